@@ -120,7 +120,7 @@ const handsOn = (
     floor.on(1, `timeout 60 bash -c 'until ${toolFor(by)} ${args}; do sleep 0.2; done'`)
   const join = async (host: number): Promise<void> => {
     await untilDone(`member add new --learner --peer-urls=${urlOf(host)}`)
-    // A unit that founded the cluster would found it anew.
+    // A unit that bootstrapped the cluster would do so again.
     await floor.on(
       host,
       `cp -p ${UNIT} ${KEPT_UNIT}; sed -i -e /^AssertPathExists=/d -e s/cluster-state=new/cluster-state=existing/ ${UNIT}; ` +

@@ -16,7 +16,7 @@ const unitOf = (changes: DesiredChanges = {}) => {
   return {
     desired,
     member,
-    unit: renderUnit(desired, member, { founded: false }),
+    unit: renderUnit(desired, member, { requiresWal: false }),
   }
 }
 const linesOf = (changes: DesiredChanges = {}) => unitOf(changes).unit.split('\n')
@@ -196,14 +196,14 @@ describe('the guard of the log', () => {
     expect(logDirectory(desired.layout)).toBe(log)
     expect(logGuard(desired.layout)).toEqual([...mounts, `AssertPathExists=${log.replaceAll('%', '%%')}`])
 
-    const founded = renderUnit(desired, member!, { founded: true })
-    const before = renderUnit(desired, member!, { founded: false })
-    expect(isGuarded(founded, desired.layout)).toBe(true)
+    const requiresWal = renderUnit(desired, member!, { requiresWal: true })
+    const before = renderUnit(desired, member!, { requiresWal: false })
+    expect(isGuarded(requiresWal, desired.layout)).toBe(true)
     expect(isGuarded(before, desired.layout)).toBe(false)
     // It is all that the two differ in, and in [Unit].
     const guard = new Set(logGuard(desired.layout))
-    expect(founded.split('\n').filter((line) => !guard.has(line))).toEqual(before.split('\n'))
-    expect(parseUnit(founded).filter(({ key }) => /^(Assert|Requires)/.test(key))).toEqual([
+    expect(requiresWal.split('\n').filter((line) => !guard.has(line))).toEqual(before.split('\n'))
+    expect(parseUnit(requiresWal).filter(({ key }) => /^(Assert|Requires)/.test(key))).toEqual([
       ...mounts.map(() => expect.objectContaining({ section: 'Unit', key: 'RequiresMountsFor' }) as unknown),
       expect.objectContaining({ section: 'Unit', key: 'AssertPathExists' }),
     ])

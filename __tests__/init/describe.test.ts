@@ -41,7 +41,7 @@ const describeDeployed = async (
       ...host,
       service: {
         ...host.service,
-        unit: publicFile(edit(renderUnit(desired, member, { founded: true }), index)),
+        unit: publicFile(edit(renderUnit(desired, member, { requiresWal: true }), index)),
       },
       files: {
         ...host.files,

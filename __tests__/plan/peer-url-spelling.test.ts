@@ -13,7 +13,7 @@ const listed = w.cluster.members.map((row, at) => ({
 describe('a member that is listed with another spelling of its peer URL', () => {
   it('has its name in hosts when it is missing for the quorum', () => {
     const of = { clusterId: w.cluster.clusterId, memberId: listed[0]!.id }
-    const observed = w.world([], { remains: [{ member: w.names[0]!, of, members: listed }] })
+    const observed = w.world([], { offlineData: [{ member: w.names[0]!, of, members: listed }] })
     expect(findSurvivors({ members }, observed)?.missing).toEqual(w.names.slice(1))
   })
 

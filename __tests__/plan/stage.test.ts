@@ -45,7 +45,7 @@ const CASES: readonly [name: string, world: Observed, stages: readonly string[]]
   ],
   [
     'a certificate beside a member that is down',
-    changed({ 0: down, 2: () => ({ wire: { kind: 'served', serial: 'abc' } }) }),
+    changed({ 0: down, 2: () => ({ handshake: { kind: 'served', serial: 'abc' } }) }),
     ['staging: 1', 'roll: 1', 'late-certificates: 3', 'verify: 1 2 3'],
   ],
   [

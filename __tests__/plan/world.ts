@@ -152,7 +152,7 @@ export const readyHost = (member: Member): HostObserved => ({
     ...bareHost(member).service,
     loadState: 'loaded',
     unitFileState: 'enabled',
-    unit: { mode: '644', owner: 'root', text: renderUnit(desired, member, { founded: false }) },
+    unit: { mode: '644', owner: 'root', text: renderUnit(desired, member, { requiresWal: false }) },
   },
   binaries: {
     etcd: { sha256: 'aa', version: '3.6.14' },

@@ -7,7 +7,7 @@ import type { Desired } from '../../src/cluster/desired.js'
 import type { Observed } from '../../src/cluster/observed.js'
 import { planRun } from '../../src/plan/make-plan.js'
 import { shownPlan } from '../../src/plan/plan.js'
-import { recordFacts } from '../../src/plan/record.js'
+import { fromRecordedWorld, recordFacts } from '../../src/plan/record.js'
 import { planDigest } from '../../src/plan/steps/digest.js'
 import { replayFile } from '../../src/replay.js'
 import { renderReportJson, replay, REPORT_SCHEMA } from '../../src/report/json.js'
@@ -153,5 +153,17 @@ describe('replay', () => {
     ],
   ])('refuses %s', (_, text, said) => {
     expect(() => replay(text)).toThrow(said)
+  })
+})
+
+describe('the names in a report', () => {
+  it('stay those of earlier releases, whatever the code calls them', () => {
+    const { plan } = JSON.parse(reportOf(w.freshWorld))
+    expect(plan.stages.map(({ kind }: { kind: string }) => kind)).toContain('found')
+
+    const observed = changed({ 0: () => ({ handshake: { kind: 'broken' } }) }, { offlineData: [] })
+    const { recorded } = JSON.parse(reportOf(observed))
+    expect([recorded.observed.remains, recorded.observed.hosts[0].wire]).toEqual([[], { kind: 'broken' }])
+    expect(fromRecordedWorld(recorded.observed)).toEqual(observed)
   })
 })

@@ -99,7 +99,7 @@ export const blockedPlan: BlockedPlan = {
     {
       member: 'etcd-192.168.1.1',
       aspect: 'release',
-      takes: 'impossible',
+      removedBy: 'impossible',
       detail: 'runs 3.5.16, expected 3.6.14',
     },
   ],

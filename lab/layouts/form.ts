@@ -48,7 +48,7 @@ export interface Installation {
   readonly alsoOwns?: readonly string[]
   /** Entries that change by themselves, which the fingerprint leaves out. */
   readonly state: readonly Entry[]
-  /** Files that are replaced once the cluster is founded; it is then restarted. */
+  /** Files that are replaced once the cluster is bootstrapped; it is then restarted. */
   readonly afterFounding?: readonly Entry[]
   readonly enable?: readonly string[]
   /** Must not wait for a quorum. */

@@ -44,7 +44,7 @@ export const startsInTurn = ({
  */
 export const timeToJoin = ({ desired, observed }: Cluster): number => {
   const peers = observed.hosts.some((host) => checksAtStart(desired, host))
-    ? Math.max(desired.members.length, observed.remains?.[0]?.members.length ?? 0) - 1
+    ? Math.max(desired.members.length, observed.offlineData?.[0]?.members.length ?? 0) - 1
     : 0
   return desired.health.timeoutMs + peers * requestTimeoutMs(desired, observed.hosts)
 }

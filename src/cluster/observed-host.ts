@@ -48,7 +48,7 @@ export interface DormantEtcdFact extends EtcdStart {
 }
 
 /** A directory with the data of a member that none of the etcds of its host explains. */
-export interface FoundDataFact {
+export interface UnexplainedData {
   readonly dir: string
   /** The process that has locked the database in it; absent if none has. */
   readonly holder?: { readonly pid: number; readonly command: string }
@@ -221,7 +221,7 @@ export interface EnvironmentFact {
 }
 
 /** The result of a TLS handshake at a member's client URL, or at its peer URL if it serves no clients yet. */
-export type WireFact =
+export type HandshakeFact =
   /** A certificate with this serial number, lower-case hex without leading zeros. */
   | { readonly kind: 'served'; readonly serial: string }
   /** The member aborts every handshake: its key and certificate do not match, or cannot be read. */
@@ -364,7 +364,7 @@ export interface HostObserved extends HostHistory {
   /** What was not searched for other etcds because the time ran out; absent if the search was complete. */
   readonly unsearched?: readonly string[]
   /** Data of other etcds in the usual places; absent if none. */
-  readonly foundData?: readonly FoundDataFact[]
+  readonly foundData?: readonly UnexplainedData[]
   /** The text of the marker of an unfinished bootstrap; undefined if there is none. */
   readonly bootstrapMarker: string | undefined
   /**
@@ -383,7 +383,7 @@ export interface HostObserved extends HostHistory {
   /** The folders for data and log that exist in the directories of the inputs; absent if none does. */
   readonly dataFolders?: readonly string[]
   /** The certificate that the member serves; absent if it does not run, or could not be checked. */
-  readonly wire?: WireFact
+  readonly handshake?: HandshakeFact
   /**
    * Source addresses that other members reject because its certificate lacks them; absent if none is known.
    */

@@ -142,7 +142,7 @@ export interface Observed {
   /** Keys of the v2 API; absent if no member enables it or shows such keys, or if they do not matter. */
   readonly v2Keys?: V2Keys
   /** The members' data after a loss of quorum; absent if there is a quorum, or no cluster yet. */
-  readonly remains?: readonly OfflineData[]
+  readonly offlineData?: readonly OfflineData[]
   /** The stored snapshots; read only if the first step of a run takes one, as no other step deletes any. */
   readonly snapshots?: SnapshotListing
   /** The data that was set aside; read only for `remove-old-data`. */

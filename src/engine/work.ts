@@ -97,7 +97,7 @@ export interface EngineState {
   /** The leader's raft index at the last look. */
   leaderIndex: string | undefined
   /** The last look, kept until the next action or wait. */
-  cachedLook: Look | undefined
+  cachedLook: ViewWithIndex | undefined
   /** The phase in progress, set by `enterPhase`. */
   currentPhase: CurrentPhase | undefined
 }
@@ -175,7 +175,7 @@ const watchActions = (world: RollWorld, onAction: () => void): RollWorld => {
  * A view of the cluster, with the leader's raft index at the previous look: members must have applied that by
  * now.
  */
-export interface Look {
+export interface ViewWithIndex {
   readonly view: ClusterView
   readonly index: string | undefined
   /** The members whose hosts were queried too; undefined means all. */
@@ -186,7 +186,7 @@ export interface Look {
  * Looks at the cluster, or reuses the last look if there was no action and no wait since. So the gate after
  * one member, the choice of the next and the gate before it share one look. Throws what the world throws.
  */
-export const look = async (work: EngineState, closely?: readonly string[]): Promise<Look> => {
+export const look = async (work: EngineState, closely?: readonly string[]): Promise<ViewWithIndex> => {
   if (work.cachedLook && coversHosts(work.cachedLook, closely)) return work.cachedLook
   const view = await work.world.look(closely)
   const index = work.leaderIndex
@@ -220,7 +220,7 @@ export const noteConfirmed = (work: EngineState, member: string): void => {
 }
 
 /** Checks whether a look has queried all the hosts that are requested now. */
-const coversHosts = ({ closely: seen }: Look, closely: readonly string[] | undefined): boolean =>
+const coversHosts = ({ closely: seen }: ViewWithIndex, closely: readonly string[] | undefined): boolean =>
   seen === undefined || (closely?.every((name) => seen.includes(name)) ?? false)
 
 /** Returns the members that need no more work: changed by this run, or up to date already. */

@@ -47,11 +47,11 @@ export const founderId = (peerUrls: readonly string[], token: string): string =>
  * (etcd server/etcdserver/api/membership/cluster.go, genID). All IDs are lower-case hex without leading
  * zeros.
  */
-export const computeClusterId = (founderIds: readonly string[]): string =>
+export const computeClusterId = (memberIds: readonly string[]): string =>
   createHash('sha1')
     .update(
       Buffer.from(
-        [...founderIds]
+        [...memberIds]
           .map((id) => id.padStart(16, '0'))
           .sort()
           .join(''),

@@ -89,7 +89,7 @@ export const isOurUnit = (text: string): boolean => text.split('\n').includes(UN
 
 export interface UnitOptions extends FlagOptions {
   /** The member has a log and must not start without it. False during a bootstrap, a join or a restore. */
-  readonly founded: boolean
+  readonly requiresWal: boolean
 }
 
 /**
@@ -107,7 +107,7 @@ export const renderUnit = (desired: Desired, member: Member, options: UnitOption
     'After=network-online.target',
     'Wants=network-online.target',
     'Documentation=https://github.com/coreos',
-    ...(options.founded ? logGuard(layout) : []),
+    ...(options.requiresWal ? logGuard(layout) : []),
     '',
     '[Service]',
     'Type=notify',

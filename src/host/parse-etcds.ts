@@ -1,5 +1,10 @@
 import { assignmentsIn } from '../cluster/environment-file.js'
-import type { DormantEtcdFact, EtcdStart, ForeignEtcdFact, FoundDataFact } from '../cluster/observed-host.js'
+import type {
+  DormantEtcdFact,
+  EtcdStart,
+  ForeignEtcdFact,
+  UnexplainedData,
+} from '../cluster/observed-host.js'
 import { SCRATCH, UNIT_HEADING } from '../cluster/places.js'
 
 import { splitOnce, withoutEnds } from '../text.js'
@@ -63,7 +68,7 @@ type RowsByKey = (key: string) => Rows
 export interface EtcdsFound {
   readonly foreignEtcd: readonly ForeignEtcdFact[]
   readonly dormantEtcd: readonly DormantEtcdFact[]
-  readonly foundData: readonly FoundDataFact[]
+  readonly foundData: readonly UnexplainedData[]
   readonly unsearched?: readonly string[]
   readonly hiddenUnit?: string
 }

@@ -1,7 +1,7 @@
 import type { MemberListed } from '../cluster/answers.js'
 import { type Desired, everyoneIn } from '../cluster/desired.js'
 import { bareHost, hasPeerUrl, type Member, portOf, urlHostname } from '../cluster/member.js'
-import type { AdoptedHost, HostObserved, WireFact } from '../cluster/observed-host.js'
+import type { AdoptedHost, HostObserved, HandshakeFact } from '../cluster/observed-host.js'
 import type { ClusterObserved, UpgradeFacts, V2Fact, OfflineData, Observed } from '../cluster/observed.js'
 import { walFolder } from '../cluster/places.js'
 import type { V2Keys } from '../cluster/v2-keys.js'
@@ -273,7 +273,7 @@ export const observeExitReason = async (
 export const observeServedCertificate = async (
   site: Pick<Site, 'openTcp'>,
   { address, clientUrl }: Pick<Member, 'address' | 'clientUrl'>,
-): Promise<WireFact | undefined> => {
+): Promise<HandshakeFact | undefined> => {
   try {
     const serial = await servedSerial(site, address, portOf(clientUrl))
     return serial === '' ? undefined : { kind: 'served', serial }
@@ -324,7 +324,7 @@ const observeRest = async (
 ): Promise<Observed> => {
   const comparing = observeData(serving)
   const listing = observeV2Keys(desired, hosts, reported)
-  const [{ data }, answering, refused, upgrade, links, wire, exitReasons, peers, raftMembers] =
+  const [{ data }, answering, refused, upgrade, links, handshake, exitReasons, peers, raftMembers] =
     await Promise.all([
       comparing,
       observeMembersOutsideHosts(hosts, { cluster: reported, serving }),
@@ -354,12 +354,12 @@ const observeRest = async (
     ])
   const cluster = reported && { ...reported, ...data, ...(answering.length > 0 ? { answering } : {}) }
   const v2Keys = await listing
-  const remains = await observeOfflineData(hosts, reported)
+  const offlineData = await observeOfflineData(hosts, reported)
   const rejected = mayBePartitioned(hosts, reported, peers) ? await observeRejected(hosts) : []
   return {
     hosts: hosts.map(({ host }, index) => ({
       ...host,
-      ...(wire[index] ? { wire: wire[index] } : {}),
+      ...(handshake[index] ? { handshake: handshake[index] } : {}),
       ...exitReasons[index],
       ...(peers[index] ? { peers: peers[index] } : {}),
       ...(raftMembers[index] ? { raftMembers: raftMembers[index] } : {}),
@@ -370,7 +370,7 @@ const observeRest = async (
     ...(silent.length > 0 ? { silent } : {}),
     ...(refused.length > 0 ? { refused } : {}),
     ...(upgrade === undefined ? {} : { upgrade }),
-    ...(remains === undefined ? {} : { remains }),
+    ...(offlineData === undefined ? {} : { offlineData }),
     ...(v2Keys && { v2Keys }),
   }
 }
@@ -390,13 +390,13 @@ const observeHost = async (
   const ports = [portOf(member.clientUrl), portOf(member.peerUrl), ...metricsPorts(etcd)]
   // These two are not awaited here: a member that does not serve may never answer, and only the facts show
   // which members serve.
-  const [wire, peers] = [observeServedCertificate(site, member), readPeers(site)]
+  const [handshake, peers] = [observeServedCertificate(site, member), readPeers(site)]
   const commands = memberCommands(member)
   const facts = withIdentity(await readFacts(site, { ports, snapshotDir, commands }))
   return {
     member,
     site,
-    wire,
+    handshake,
     peers,
     ...facts,
     host: adopted ? withAdoptedFacts(facts.host, adopted) : await withFoundFacts(site, facts.host),
@@ -406,7 +406,7 @@ const observeHost = async (
 
 interface HostWithTlsCheck extends SeenHost {
   /** The pending check of the certificate on its client port. */
-  readonly wire: Promise<WireFact | undefined>
+  readonly handshake: Promise<HandshakeFact | undefined>
 }
 
 const isActive = ({ host }: Pick<SeenHost, 'host'>): boolean => host.service.activeState === 'active'
@@ -416,10 +416,10 @@ const isActive = ({ host }: Pick<SeenHost, 'host'>): boolean => host.service.act
  * port only once the member has joined (etcd server/embed/etcd.go). An active member is asked again if
  * needed, because it may have joined since the first try.
  */
-const servedCertificate = async (seen: HostWithTlsCheck): Promise<WireFact | undefined> => {
+const servedCertificate = async (seen: HostWithTlsCheck): Promise<HandshakeFact | undefined> => {
   const { host, member, site } = seen
   if (host.process === undefined) return undefined
-  if (isActive(seen)) return (await seen.wire) ?? observeServedCertificate(site, member)
+  if (isActive(seen)) return (await seen.handshake) ?? observeServedCertificate(site, member)
   return observeServedCertificate(site, { address: member.address, clientUrl: member.peerUrl })
 }
 

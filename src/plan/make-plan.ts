@@ -182,7 +182,7 @@ export const sortObserved = (desired: Pick<Desired, 'members' | 'leaving'>, obse
       alarms: sortedBy(cluster.alarms, ({ memberId, alarm }) => `${memberId} ${alarm}`),
     }),
   })
-  const { cluster, silent, refused, upgrade, remains } = observed
+  const { cluster, silent, refused, upgrade, offlineData } = observed
   return {
     ...observed,
     hosts: byMember(observed.hosts),
@@ -199,7 +199,7 @@ export const sortObserved = (desired: Pick<Desired, 'members' | 'leaving'>, obse
         ...(upgrade.rows && { rows: byMember(upgrade.rows) }),
       },
     }),
-    ...(remains && { remains: byMember(remains) }),
+    ...(offlineData && { offlineData: byMember(offlineData) }),
   }
 }
 

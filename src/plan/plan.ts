@@ -67,14 +67,14 @@ export type Aspect =
   | 'process'
 
 /** The action that removes a difference. `start` is the first start in a bootstrap. */
-export type Takes = 'nothing' | 'start' | 'restart' | 'impossible'
+export type RemovedBy = 'nothing' | 'start' | 'restart' | 'impossible'
 
 /** One difference between a member and the inputs. */
 export interface Difference {
   /** Member name. */
   readonly member: string
   readonly aspect: Aspect
-  readonly takes: Takes
+  readonly removedBy: RemovedBy
   /** As a clause: "runs 3.5.16, expected 3.5.30". */
   readonly detail: string
 }
@@ -174,7 +174,7 @@ export interface FileChange {
 export interface PlannedUnit {
   readonly member: string
   /** The text for the member's first start; absent for a member that exists. */
-  readonly founding?: string
+  readonly firstStart?: string
   /** The text once the member has been active. For an adopted member it is our drop-in; empty for none. */
   readonly settled: string
   /** The copy of a config file that the drop-in names. It may hold secrets. */

@@ -1,17 +1,30 @@
 import type { Desired } from '../cluster/desired.js'
-import type { Observed } from '../cluster/observed.js'
+import type { HostHistory } from '../cluster/history.js'
+import type { HostObserved, HandshakeFact } from '../cluster/observed-host.js'
+import type { Observed, OfflineData } from '../cluster/observed.js'
 import { operationAndMode, type OperationWord, operationWord } from '../cluster/operations.js'
 import { NOT_SHOWN, redactConfigLines, redactUnitLines, redactValue, redactWords } from '../etcd/hidden.js'
 
 /** The inputs, with operation and mode in one word. */
 type RecordedDesired = Omit<Desired, 'operation' | 'mode'> & { readonly operation: OperationWord }
 
+// The generator of the report's schema loses inherited fields in an `Omit`.
+type RecordedHost = Omit<HostObserved, 'handshake' | keyof HostHistory> &
+  HostHistory & { readonly wire?: HandshakeFact }
+
+/** A look at the hosts and the cluster. Two fields have the names that reports were released with. */
+type RecordedWorld = Omit<Observed, 'hosts' | 'offlineData'> & {
+  readonly hosts: readonly RecordedHost[]
+  /** The members' data after a loss of quorum; absent if there is a quorum, or no cluster yet. */
+  readonly remains?: readonly OfflineData[]
+}
+
 /** The facts from which a plan was made, without secrets. They are enough to make the same plan elsewhere. */
 export interface Recorded {
   /** The runner's clock, ISO 8601. */
   readonly now: string
   readonly desired: RecordedDesired
-  readonly observed: Observed
+  readonly observed: RecordedWorld
   /** A value that may be secret was left out, so a replayed plan may differ. */
   readonly hides: boolean
 }
@@ -33,12 +46,24 @@ export const recordFacts = (desired: Desired, observed: Observed, now: Date): Re
   // Hooks are in no plan, so hiding them changes none.
   const hides =
     JSON.stringify([shown.observed, shown.desired.etcd]) !== JSON.stringify([observed, desired.etcd])
-  return { now: now.toISOString(), ...shown, hides }
+  return { now: now.toISOString(), ...shown, observed: toRecordedWorld(shown.observed), hides }
 }
 
 export const recordedInputs = ({ desired }: Pick<Recorded, 'desired'>): Desired => ({
   ...desired,
   ...operationAndMode(desired.operation, Boolean(desired.restore?.keys.length)),
+})
+
+const toRecordedWorld = ({ hosts, offlineData, ...others }: Observed): RecordedWorld => ({
+  ...others,
+  hosts: hosts.map(({ handshake, ...host }) => ({ ...host, ...(handshake && { wire: handshake }) })),
+  ...(offlineData && { remains: offlineData }),
+})
+
+export const fromRecordedWorld = ({ hosts, remains, ...others }: RecordedWorld): Observed => ({
+  ...others,
+  hosts: hosts.map(({ wire, ...host }) => ({ ...host, ...(wire && { handshake: wire }) })),
+  ...(remains && { offlineData: remains }),
 })
 
 const hideHook = (command: string): string => (command === '' ? '' : NOT_SHOWN)

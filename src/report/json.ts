@@ -15,7 +15,7 @@ import {
   type ShownPlan,
   subjectName,
 } from '../plan/plan.js'
-import { recordedInputs, type Recorded } from '../plan/record.js'
+import { fromRecordedWorld, type Recorded, recordedInputs } from '../plan/record.js'
 import { asReported, membersIn, type ReportedStage } from '../plan/stage.js'
 import { planDigest } from '../plan/steps/digest.js'
 import { withDependentEffects } from '../plan/warnings/dependents.js'
@@ -243,8 +243,8 @@ export const replay = (text: string): Replayed => {
 }
 
 const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Replayed => {
-  const { observed, now, hides } = recorded
-  const asked = recordedInputs(recorded)
+  const { now, hides } = recorded
+  const [asked, observed] = [recordedInputs(recorded), fromRecordedWorld(recorded.observed)]
   const made = planRun(asked, observed, { now: new Date(now) })
   const shown = shownPlan(withDependentEffects(made.plan, observed.hosts))
   const [was, is] = [plan, comparableTo(plan, planJson(shown))].map(throughJson)

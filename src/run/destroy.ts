@@ -27,7 +27,7 @@ import { type Run, runFor } from './run.js'
 import { withLocks, withSessions } from './sessions.js'
 import { showPlan } from './show-plan.js'
 
-interface FoundHome extends Pick<MemberToDestroy, 'home' | 'sharers'> {
+interface LocatedHome extends Pick<MemberToDestroy, 'home' | 'sharers'> {
   readonly session: HostSession
 }
 
@@ -44,7 +44,7 @@ export const destroy = (asked: Run): Promise<void> => {
 }
 
 /** Finds the cluster that is meant. A destroyed one still counts, so that no other one takes its place. */
-const findHomes = async (run: Run, sessions: readonly HostSession[]): Promise<readonly FoundHome[]> => {
+const findHomes = async (run: Run, sessions: readonly HostSession[]): Promise<readonly LocatedHome[]> => {
   const { desired, givenPlaces } = run.inputs
   const hosts = await run.part('Find the members', () =>
     Promise.all(
@@ -74,7 +74,7 @@ const findHomes = async (run: Run, sessions: readonly HostSession[]): Promise<re
   return homes
 }
 
-const lookAtHome = async ({ session, home, sharers }: FoundHome): Promise<MemberToDestroy> => {
+const lookAtHome = async ({ session, home, sharers }: LocatedHome): Promise<MemberToDestroy> => {
   const { unitText, logHead, pages, ...state } = await inspectHome(session, home)
   const { clusterId = '', memberId = '' } = walIdentity(logHead) ?? {}
   const { members } = knownMembers(pages, memberId)
@@ -92,7 +92,7 @@ const lookAtHome = async ({ session, home, sharers }: FoundHome): Promise<Member
 
 const planAndDestroy = async (
   run: Run,
-  homes: readonly FoundHome[],
+  homes: readonly LocatedHome[],
   opened: Record<'sessions' | 'cleanupSessions', readonly HostSession[]>,
 ): Promise<void> => {
   const { desired } = run.inputs

@@ -43,7 +43,7 @@ import {
   oldClusterId,
   outsiders,
   repeatedRestore,
-  type RestoreScene,
+  type RestoreSituation,
 } from '../plan/restore/old-cluster.js'
 import {
   formerState,
@@ -75,20 +75,22 @@ import {
 } from './snapshot-source.js'
 import { finalChecks } from './verdict-end.js'
 
-type Scene = Look & RestoreScene
+type Situation = Look & RestoreSituation
 
 /** Makes `hosts` a cluster with the data of a snapshot, or only shows the plan. Throws Failure. */
 export const restore = async (asked: Run): Promise<void> => {
   const choose = await prepareSource(asked)
   await withCluster(asked, async (look) => {
-    const scene = await readScene(await look())
-    const earlier = committedRestore(scene) ?? repeatedRestore(scene)
-    return earlier ? continueRestore(withRestoreTarget(scene, earlier), earlier) : beginRestore(scene, choose)
+    const situation = await readScene(await look())
+    const earlier = committedRestore(situation) ?? repeatedRestore(situation)
+    return earlier
+      ? continueRestore(withRestoreTarget(situation, earlier), earlier)
+      : beginRestore(situation, choose)
   })
 }
 
 /** Adds the records of earlier restores to a look. Throws Failure if the members cannot be changed. */
-const readScene = async (look: Look): Promise<Scene> => {
+const readScene = async (look: Look): Promise<Situation> => {
   const {
     inputs: { desired },
     progress,
@@ -96,12 +98,12 @@ const readScene = async (look: Look): Promise<Scene> => {
   const asked = desired.restore!
   // A file on the runner may have another path in the next run, or other content at the same path.
   const from = progress.restored?.snapshot.sha256 ?? JSON.stringify(asked.from)
-  const scene = { ...look, desired, asked, from, traces: [] }
-  mustHaveNone(scene, unchangeableFindings(scene))
-  return { ...scene, traces: await Promise.all(look.sites.map((site) => readTraces(scene, site))) }
+  const situation = { ...look, desired, asked, from, traces: [] }
+  mustHaveNone(situation, unchangeableFindings(situation))
+  return { ...situation, traces: await Promise.all(look.sites.map((site) => readTraces(situation, site))) }
 }
 
-const readTraces = async ({ desired, observed }: Scene, site: Site): Promise<RestoreTraces> => {
+const readTraces = async ({ desired, observed }: Situation, site: Site): Promise<RestoreTraces> => {
   const { destroyed, restored, hasMemberData } = hostOf(observed, { name: site.member })
   const [traces, since, destroyedRevision, access] = await Promise.all([
     readRestoreTraces(site),
@@ -123,7 +125,7 @@ const readTraces = async ({ desired, observed }: Scene, site: Site): Promise<Res
   }
 }
 
-const unchangedState = ({ traces }: Scene): string => {
+const unchangedState = ({ traces }: Situation): string => {
   if (!traces.some(({ record }) => isUnfinished(record))) return stateBefore()
   const state = 'this run changed nothing, and the earlier restore is still unfinished'
   return traces.some(({ record }) => record?.phase === 'committed')
@@ -132,26 +134,26 @@ const unchangedState = ({ traces }: Scene): string => {
 }
 
 /** Prints a plan, and returns it with its digest. Throws Failure if it is blocked. */
-const publish = (scene: Scene, plan: Plan): { readonly plan: ReadyPlan; readonly digest: string } => {
-  const target = { ...scene.desired, waypoints: [], isFinal: true }
-  const digest = publishPlan(scene.run, scene.observed, { plan, target, logLines: [] })
+const publish = (situation: Situation, plan: Plan): { readonly plan: ReadyPlan; readonly digest: string } => {
+  const target = { ...situation.desired, waypoints: [], isFinal: true }
+  const digest = publishPlan(situation.run, situation.observed, { plan, target, logLines: [] })
   // The plan depends on the snapshot too, so the facts of the hosts could not replay it.
-  scene.run.progress.recorded = undefined
-  if (plan.kind === 'blocked') throw blockedFailure(plan, unchangedState(scene))
+  situation.run.progress.recorded = undefined
+  if (plan.kind === 'blocked') throw blockedFailure(plan, unchangedState(situation))
   return { plan, digest }
 }
 
-const mustHaveNone = (scene: Scene, findings: readonly Finding[]): void => {
+const mustHaveNone = (situation: Situation, findings: readonly Finding[]): void => {
   const refusal = refusalOfRestore(findings)
-  if (refusal) publish(scene, refusal)
+  if (refusal) publish(situation, refusal)
 }
 
 /** Publishes a plan and checks `expect-plan`. The approval of the restore that it continues still counts. */
-const approve = (scene: Scene, plan: Plan, continued?: SharedRecord) =>
-  scene.run.part('Plan', () => {
-    const { mode, expectPlan } = scene.desired
-    const published = publish(scene, plan)
-    if (mode === 'do' && expectPlan !== continued?.digest) checkExpected(published.digest, scene.desired)
+const approve = (situation: Situation, plan: Plan, continued?: SharedRecord) =>
+  situation.run.part('Plan', () => {
+    const { mode, expectPlan } = situation.desired
+    const published = publish(situation, plan)
+    if (mode === 'do' && expectPlan !== continued?.digest) checkExpected(published.digest, situation.desired)
     return Promise.resolve({ ...published, digest: expectPlan || published.digest })
   })
 
@@ -161,15 +163,15 @@ const keepResult = ({ progress }: Run, record: SharedRecord): void => {
 }
 
 /** Finishes a committed restore. If nothing is left of it, only checks the cluster's health. */
-const continueRestore = async (scene: Scene, record: RestoreRecord): Promise<void> => {
-  const { run, desired } = scene
-  const { plan } = await approve(scene, planRestOfRestore(scene, record, run.startedAt), record)
+const continueRestore = async (situation: Situation, record: RestoreRecord): Promise<void> => {
+  const { run, desired } = situation
+  const { plan } = await approve(situation, planRestOfRestore(situation, record, run.startedAt), record)
   keepResult(run, record)
-  if (desired.mode === 'do') await carryOutRestore(scene, plan, { record })
+  if (desired.mode === 'do') await carryOutRestore(situation, plan, { record })
 }
 
 /** Plans and carries out a restore from its start, also after one that was interrupted before its commit. */
-const beginRestore = async (seen: Scene, choose: ChooseSource): Promise<void> => {
+const beginRestore = async (seen: Situation, choose: ChooseSource): Promise<void> => {
   const { run, sites } = seen
   mustHaveNone(seen, ownershipFindings(seen))
   mustHaveNone(seen, identityFindings(seen))
@@ -177,38 +179,42 @@ const beginRestore = async (seen: Scene, choose: ChooseSource): Promise<void> =>
   const pinned = begun && asksFor(seen, begun) ? begun.snapshot : undefined
   const source = await choose(sites, { ...sourceContext(seen), pinned })
   const token = randomBytes(16).toString('hex')
-  const scene = withRestoreTarget(seen, { version: restoreVersion(seen, source.snapshot), token })
-  mustHaveNone(scene, preflightFindings(scene, source.snapshot, run.startedAt))
-  const { members, mode } = scene.desired
+  const situation = withRestoreTarget(seen, { version: restoreVersion(seen, source.snapshot), token })
+  mustHaveNone(situation, preflightFindings(situation, source.snapshot, run.startedAt))
+  const { members, mode } = situation.desired
   const receivers = sites.slice(0, mode === 'plan' ? 1 : members.length)
   await withinAll<HostSession, string, void>(receivers, withScratchFolder, async (folders) => {
     const copies = receivers.map((session, index) => ({ session, path: `${folders[index]}/snapshot.db` }))
     const proven = await run.part('Test the snapshot in a temporary etcd', () =>
-      proveSnapshot(scene, source, copies[0]!).catch((error: unknown) => {
-        throw withState(error, unchangedState(scene))
+      proveSnapshot(situation, source, copies[0]!).catch((error: unknown) => {
+        throw withState(error, unchangedState(situation))
       }),
     )
-    const record = newRecord(scene, proven, token)
+    const record = newRecord(situation, proven, token)
     keepResult(run, record)
     const continued = begun && isSameRestore(begun, record) ? begun : undefined
-    const { plan, digest } = await approve(scene, planRestore(scene, proven, run.startedAt), continued)
+    const { plan, digest } = await approve(
+      situation,
+      planRestore(situation, proven, run.startedAt),
+      continued,
+    )
     if (mode === 'plan') return
-    await carryOutRestore(scene, plan, {
+    await carryOutRestore(situation, plan, {
       record: { ...record, digest },
-      source: await sourceForStages(scene, { ...source, ...proven }, copies),
+      source: await sourceForStages(situation, { ...source, ...proven }, copies),
     })
   })
 }
 
-const sourceContext = (scene: Scene): SourceContext => {
-  const [{ members }, { hosts }] = [scene.desired, scene.observed]
+const sourceContext = (situation: Situation): SourceContext => {
+  const [{ members }, { hosts }] = [situation.desired, situation.observed]
   const addresses = [
     ...members.map(({ address }) => address),
     ...hosts.flatMap(etcdsOn).flatMap((etcd) => etcd.addresses),
   ]
   return {
-    placed: runFor(scene.run, scene.desired),
-    clusterId: oldClusterId(scene),
+    placed: runFor(situation.run, situation.desired),
+    clusterId: oldClusterId(situation),
     destroyedId: destroyedOn(hosts)?.clusterId,
     own: { peerUrls: members.map(({ peerUrl }) => peerUrl), addresses },
   }
@@ -231,13 +237,13 @@ interface Copy {
  * Opens the snapshot on the first host with the release that will run it, and compares it with the cluster.
  */
 const proveSnapshot = async (
-  scene: Scene,
+  situation: Situation,
   { snapshot, deliver }: SnapshotSource,
   copy: Copy,
 ): Promise<ProvenSnapshot> => {
-  const { run, desired } = scene
+  const { run, desired } = situation
   await deliver([copy])
-  const first = restoredHosts(scene, run.startedAt)[0]!
+  const first = restoredHosts(situation, run.startedAt)[0]!
   const programs = needsRelease(first)
     ? { machine: first.host.machine, version: desired.release.version }
     : 'installed'
@@ -249,7 +255,7 @@ const proveSnapshot = async (
     { path: copy.path, programs, bump, skipHash: !snapshot.hasHash },
     async (scratch) => {
       const { contents } = scratch
-      const probes = outsiders(scene, contents.members).map(async (row) => ({
+      const probes = outsiders(situation, contents.members).map(async (row) => ({
         name: row.name || row.id,
         answers: (await idIfReachable(copy.session, row)).length > 0,
       }))
@@ -257,7 +263,7 @@ const proveSnapshot = async (
         snapshot,
         contents,
         outsiders: await Promise.all(probes),
-        ...(await readKeys(scene, scratch)),
+        ...(await readKeys(situation, scratch)),
       }
     },
   )
@@ -265,23 +271,23 @@ const proveSnapshot = async (
 
 /** Finds the clients and the loss. A restore can do without both, so this never rejects. */
 const readKeys = async (
-  scene: Scene,
+  situation: Situation,
   scratch: ScratchMember,
 ): Promise<Pick<ProvenSnapshot, 'clients' | 'loss' | 'goneKeys'>> => {
   const counter = clientCounter()
   const [fault, compared] = await Promise.all([
-    countClients(scratch, scene.desired.release.version, counter).then(
+    countClients(scratch, situation.desired.release.version, counter).then(
       () => ({}),
       (error: unknown) => ({ unread: errorClause(error) }),
     ),
-    compareKeys(scene, scratch, counter),
+    compareKeys(situation, scratch, counter),
   ])
   return { ...compared, clients: { ...counter.result(), ...fault } }
 }
 
 /** Returns lines on the keys that the restore changes, if an old member answers, and reports their counts. */
 const compareKeys = async (
-  { run, desired, observed, sites }: Scene,
+  { run, desired, observed, sites }: Situation,
   scratch: ScratchMember,
   counter: ClientCounter,
 ): Promise<Pick<ProvenSnapshot, 'loss' | 'goneKeys'>> => {
@@ -306,16 +312,16 @@ const compareKeys = async (
 }
 
 const sourceForStages = async (
-  scene: Scene,
+  situation: Situation,
   { snapshot, contents, deliver, protect }: SnapshotSource & ProvenSnapshot,
   copies: readonly Copy[],
 ): Promise<RestoreSource> => {
-  const { run, desired } = scene
+  const { run, desired } = situation
   const { session, path } = copies[0]!
   return {
     contents,
     protect,
-    quota: Math.min(...restoredHosts(scene, run.startedAt).map(({ quota }) => quota)),
+    quota: Math.min(...restoredHosts(situation, run.startedAt).map(({ quota }) => quota)),
     pems: await closedCredentials(run, desired),
     deliver: async () => {
       if (copies.length > 1) await deliver(copies.slice(1))
@@ -360,23 +366,23 @@ const isOfMember = (suffix: string): boolean => !suffix.startsWith('removed-unkn
 
 /** Carries out the stages. A failure before the commit puts the old cluster back. Throws Failure. */
 const carryOutRestore = async (
-  scene: Scene,
+  situation: Situation,
   plan: ReadyPlan,
   given: Pick<RestoreWork, 'record' | 'source'>,
 ): Promise<void> => {
-  const { desired, observed, sites } = scene
+  const { desired, observed, sites } = situation
   const { clusterId: expectClusterId, token } = given.record
-  const run = runFor(scene.run, { ...desired, health: { ...desired.health, expectClusterId } })
+  const run = runFor(situation.run, { ...desired, health: { ...desired.health, expectClusterId } })
   const work: RestoreWork = {
     ...given,
-    hasBegun: begunRestore(scene) !== undefined,
-    formerState: (name) => formerState(scene, name, { token, now: run.startedAt }),
+    hasBegun: begunRestore(situation) !== undefined,
+    formerState: (name) => formerState(situation, name, { token, now: run.startedAt }),
   }
   const end = finalChecks(run, { plan, observed, sites })
   const usual = createApplyContext(run, plan, {
-    ...scene,
+    ...situation,
     undone: [],
-    untouched: unchangedState(scene),
+    untouched: unchangedState(situation),
   })
   // The restored members have the addresses in `hosts`, whatever the old ones had.
   const context = {

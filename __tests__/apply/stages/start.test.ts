@@ -12,7 +12,7 @@ const stopped = w.but(
 )
 const waits = w.butService(w.runningHost, { activeState: 'activating', subState: 'start' })
 const { clusterId, members: rows } = w.cluster
-const remains = w.names.map((member, index): OfflineData => ({
+const offlineData = w.names.map((member, index): OfflineData => ({
   member,
   of: { clusterId, memberId: rows[index]!.id },
   members: rows,
@@ -41,7 +41,7 @@ const answersOf =
 
 const started = async (
   fates: readonly Fate[],
-  observed: Observed = w.world(w.hostsOf(stopped, stopped, stopped), { remains }),
+  observed: Observed = w.world(w.hostsOf(stopped, stopped, stopped), { offlineData }),
 ) => {
   const { context, ran, said } = hostsThat(answersOf(fates))
   const desired = { ...context.desired, health: { ...context.desired.health, timeoutMs: 300 } }
@@ -94,7 +94,7 @@ describe('members that are stopped', () => {
 
   it('are counted with those that wait for them', async () => {
     const hosts = w.hostsOf(stopped, waits, stopped)
-    const { error, starts } = await started(['serves', 'waits', 'ends'], w.world(hosts, { remains }))
+    const { error, starts } = await started(['serves', 'waits', 'ends'], w.world(hosts, { offlineData }))
     expect([error, starts]).toEqual([undefined, 2])
   })
 

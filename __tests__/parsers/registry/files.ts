@@ -24,7 +24,7 @@ import { RECORDED as RECORDED_LOG } from '../../etcd/wal.fixture.js'
 import { differs, type Parser } from '../parser.js'
 
 const desired = desiredOf()
-const UNIT = renderUnit(desired, desired.members[0]!, { founded: true })
+const UNIT = renderUnit(desired, desired.members[0]!, { requiresWal: true })
 const SOME = { voters: ['f1', '2'], learners: ['3'] }
 const BY_HAND =
   '; by hand\n[Unit]\nAfter = a \\\n# b\n  b\n[Service]\r\nExecStart=-/usr/bin/etcd "--a=b c" \'d\' \\x41\\t$$x %%n\n'

@@ -121,7 +121,7 @@ describe('an unfinished bootstrap', () => {
     expect(blockedOf(plan).differences).toContainEqual({
       member: third,
       aspect: 'release',
-      takes: 'impossible',
+      removedBy: 'impossible',
       detail: '/opt/kube/bin/etcd: 3.6.14 -> 3.6.15',
     })
   })

@@ -106,12 +106,12 @@ describe('hosts that have lost the data of their members', () => {
     const of = (memberId: string, clusterId = w.cluster.clusterId) =>
       w.but(stopped, { dataOf: { clusterId, memberId } })
     const [first] = w.cluster.members
-    const remains = ['8e9e05c521646940', 'dead'].map((memberId, at) => ({
+    const offlineData = ['8e9e05c521646940', 'dead'].map((memberId, at) => ({
       member: w.names[at]!,
       of: { clusterId: w.cluster.clusterId, memberId },
       members: [first!, w.cluster.members[2]!],
     }))
-    const removed = w.world(hosts(of('8e9e05c521646940'), of('dead'), lost), { remains })
+    const removed = w.world(hosts(of('8e9e05c521646940'), of('dead'), lost), { offlineData })
     expect(sentence(removed)).toContain(two)
     expect(findingsIn(removed)).toContainEqual(finding('data-of-non-voter', w.names[1]!, 'dead'))
     expect(findingsIn(w.world(hosts(stopped, stopped, lost)))).toContainEqual(

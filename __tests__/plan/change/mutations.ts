@@ -52,13 +52,13 @@ export const MUTATIONS: readonly [name: string, change: Change, steps: readonly 
   ],
   [
     'another certificate on the wire',
-    () => ({ wire: { kind: 'served', serial: 'abc' } }),
+    () => ({ handshake: { kind: 'served', serial: 'abc' } }),
     ['certificates @'],
   ],
-  ['no handshake', () => ({ wire: { kind: 'broken' } }), ['certificates @']],
+  ['no handshake', () => ({ handshake: { kind: 'broken' } }), ['certificates @']],
   [
     'the same certificate on the wire',
-    ({ files }) => ({ wire: { kind: 'served', serial: serialOf(files.serverCertificate!.text) } }),
+    ({ files }) => ({ handshake: { kind: 'served', serial: serialOf(files.serverCertificate!.text) } }),
     [],
   ],
   ['a drop-in', service({ dropIns: ['/etc/systemd/system/etcd.service.d/a.conf'] }), []],

@@ -137,7 +137,7 @@ it('words what keeps members from being restarted', () =>
     ...findingsOf(planOf(changed({ 1: down, 2: down }, { cluster: undefined }))),
     ...findingsOf(planOf(restartAll(1), few(1, false))),
     ...findingsOf(planOf(changed({ 0: older }, silent))),
-    ...findingsOf(planOf(changed({ 0: () => ({ wire: { kind: 'served', serial: 'abc' } }) }, silent))),
+    ...findingsOf(planOf(changed({ 0: () => ({ handshake: { kind: 'served', serial: 'abc' } }) }, silent))),
   ]))
 
 it.each<[string, Hosts]>([

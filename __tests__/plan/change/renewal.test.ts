@@ -20,7 +20,7 @@ const both =
   (host) =>
     changes.reduce<Partial<HostObserved>>((all, change) => ({ ...all, ...change({ ...host, ...all }) }), {})
 
-const broken: Change = () => ({ wire: { kind: 'broken' } })
+const broken: Change = () => ({ handshake: { kind: 'broken' } })
 /** Restarted since: its process waits for peers who do not take it. */
 const waiting = service({ activeState: 'activating', subState: 'start' })
 const ended = both(service({ activeState: 'activating', subState: 'auto-restart', mainPid: 0 }), () => ({
@@ -110,7 +110,7 @@ describe('a certificate that somebody takes', () => {
     const plan = planOf(changed({}, seen), moreNames)
     // The silent one is to get one too, and is the only one that is down.
     expect(actsOf(plan).map(shortly)).toEqual(renewals(two, three, one))
-    const beside = planOf(changed({ 0: () => ({ wire: { kind: 'served', serial: 'abc' } }) }, seen))
+    const beside = planOf(changed({ 0: () => ({ handshake: { kind: 'served', serial: 'abc' } }) }, seen))
     expect(findingsOf(beside)).toMatchObject([
       { kind: 'renewal-while-member-down', member: three, down: true },
     ])
@@ -118,7 +118,9 @@ describe('a certificate that somebody takes', () => {
 
   it('waits for the roll that brings the member up that is down', () => {
     const seen = { cluster: { ...cluster, statuses: statuses(0).slice(0, 2) } }
-    const steps = stepsOf(changed({ 0: () => ({ wire: { kind: 'served', serial: 'abc' } }), 2: down }, seen))
+    const steps = stepsOf(
+      changed({ 0: () => ({ handshake: { kind: 'served', serial: 'abc' } }), 2: down }, seen),
+    )
     expect(steps).toEqual([`staging ${three}`, `roll ${three} process`, `late-certificates ${one}`])
   })
 
@@ -149,8 +151,8 @@ describe('who is cut off', () => {
     ['ended by the runner alone', {}, late, -20 * YEAR, false],
     ['ended by the hosts alone', {}, w.now, 20 * YEAR, false],
     ['not begun by any clock', {}, new Date(0), 0, true],
-    ['no pair', { wire: { kind: 'broken' } }, w.now, 0, true],
-    ['another one on the wire', { wire: { kind: 'served', serial: 'abc' } }, w.now, 0, false],
+    ['no pair', { handshake: { kind: 'broken' } }, w.now, 0, true],
+    ['another one on the wire', { handshake: { kind: 'served', serial: 'abc' } }, w.now, 0, false],
     ['no text', w.files({ certificate: w.publicFile('x') })(host), w.now, 0, true],
   ])('%s', (_name, change, now, clockSkewMs, expected) => {
     const others = hosts.map((other) => ({ ...other, clockSkewMs }))

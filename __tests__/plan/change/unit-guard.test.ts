@@ -18,7 +18,7 @@ it.each([
 ])('the guard of a unit says why it %s', (_, has, wanted, said) => {
   const host = w.runningHost(member)
   const unit = { ...host, service: { ...host.service, unit: { ...host.service.unit!, text: has } } }
-  expect(unitDifferences(w.desired.layout, unit, wanted, { founding: false })).toEqual([
+  expect(unitDifferences(w.desired.layout, unit, wanted, { isBootstrap: false })).toEqual([
     { aspect: 'unit', needsNoRestart: 'next-start', detail: `its unit: [Unit] AssertPathExists: ${said}` },
   ])
 })

@@ -248,7 +248,7 @@ describe.each([
   const reports = matters ? 1 : 0
 
   it('on the command line of its process', () => {
-    expect(flagChanges(argv, wantedUnit(w.desired, member), { founding: false })).toHaveLength(reports)
+    expect(flagChanges(argv, wantedUnit(w.desired, member), { isBootstrap: false })).toHaveLength(reports)
   })
 
   it('in a drop-in', () => {

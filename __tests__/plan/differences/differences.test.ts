@@ -141,7 +141,7 @@ describe('one fact of one host changed', () => {
     expect(differences(change)).toContainEqual({
       member: second.name,
       aspect,
-      takes: 'impossible',
+      removedBy: 'impossible',
       detail: expect.stringContaining(detail),
     })
   })
@@ -195,7 +195,7 @@ describe('something else asked for', () => {
     expect(differences({}, desired)).toContainEqual({
       member: second.name,
       aspect,
-      takes: 'impossible',
+      removedBy: 'impossible',
       detail: expect.stringContaining(detail),
     })
   })
@@ -215,21 +215,21 @@ describe('what a difference takes', () => {
     phase: MemberPhase,
     name: string,
     change: Partial<HostObserved>,
-    takes: readonly string[],
+    removedBy: readonly string[],
   ][] = [
-    ['founding', 'another etcd', oldEtcd, ['release start']],
-    ['founding', 'another etcdctl', oldTool, ['tools start']],
-    ['founding', 'a member that is down', dead, []],
-    ['founding', 'an open directory, which each start closes', open, []],
-    ['founding', 'a service that is not started at boot', service({ unitFileState: 'disabled' }), []],
-    ['founding', 'lines that what runs need not know', unguarded, []],
-    ['founding', 'the same where nothing runs', { ...unguarded, process: undefined }, ['unit start']],
+    ['starting', 'another etcd', oldEtcd, ['release start']],
+    ['starting', 'another etcdctl', oldTool, ['tools start']],
+    ['starting', 'a member that is down', dead, []],
+    ['starting', 'an open directory, which each start closes', open, []],
+    ['starting', 'a service that is not started at boot', service({ unitFileState: 'disabled' }), []],
+    ['starting', 'lines that what runs need not know', unguarded, []],
+    ['starting', 'the same where nothing runs', { ...unguarded, process: undefined }, ['unit start']],
     ['formed', 'another etcdctl', oldTool, ['tools impossible']],
     ['formed', 'lines that what runs need not know', unguarded, []],
     ['formed', 'a comment', unit(`# mine\n${wantedUnit(w.desired, second)}`), []],
     ['formed', 'a unit that systemd has not read', service({ needsReload: true }), []],
     ['formed', 'no user', { userExists: false }, ['user nothing']],
-    ['founding', 'a unit that systemd has not read', service({ needsReload: true }), ['process start']],
+    ['starting', 'a unit that systemd has not read', service({ needsReload: true }), ['process start']],
     ['cluster', 'a unit that systemd has not read', service({ needsReload: true }), ['process restart']],
     ['cluster', 'another etcd', oldEtcd, ['release restart']],
     ['cluster', 'another etcdctl', oldTool, ['tools nothing']],
@@ -246,8 +246,8 @@ describe('what a difference takes', () => {
     ['cluster', 'a comment', unit(`# mine\n${wantedUnit(w.desired, second)}`), ['unit nothing']],
     ['cluster', 'no user', { userExists: false }, []],
   ]
-  it.each(cases)('%s: %s', (phase, _, change, takes) => {
-    const told = differences(change, w.desired, w.now, phase).map((of) => `${of.aspect} ${of.takes}`)
-    expect([...new Set(told)].sort()).toEqual([...takes].sort())
+  it.each(cases)('%s: %s', (phase, _, change, removedBy) => {
+    const told = differences(change, w.desired, w.now, phase).map((of) => `${of.aspect} ${of.removedBy}`)
+    expect([...new Set(told)].sort()).toEqual([...removedBy].sort())
   })
 })

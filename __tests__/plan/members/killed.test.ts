@@ -13,9 +13,9 @@ const SAVE_ALL = 'late-save-snapshots: 1 2 3'
 describe('a run that was killed while a member came or went is gone on with', () => {
   const listed = [...rows.slice(0, 2), unstarted(2)]
   const learner = [...rows.slice(0, 2), rowOf(2, { isLearner: true })]
-  const unit = (founded: boolean) => (world: Observed) => {
+  const unit = (requiresWal: boolean) => (world: Observed) => {
     const { units } = readyOf(planOf(worldOf(rows.slice(0, 2), w.readyHost)))
-    const text = founded ? units[0]!.settled : units[0]!.founding!
+    const text = requiresWal ? units[0]!.settled : units[0]!.firstStart!
     return {
       ...world,
       hosts: world.hosts.map((host) =>

@@ -79,7 +79,7 @@ describe('members whose addresses have changed', () => {
     const hosts = [...world.hosts.slice(0, 2), w.bareHost(w.members[2]!)]
     const plan = planOf({ ...world, hosts, cluster }, covering)
     expect(findingsOf(plan)).toEqual([])
-    expect(readyOf(plan).units[0]?.founding).toContain(`--initial-cluster=${one}=https://10.1.1.1:2380,`)
+    expect(readyOf(plan).units[0]?.firstStart).toContain(`--initial-cluster=${one}=https://10.1.1.1:2380,`)
     expect(readyOf(plan).summary).toMatch(/add .*; then restart 2 of 3 members/)
   })
 
@@ -113,7 +113,7 @@ describe('members whose addresses have changed', () => {
 })
 
 describe('members that are stopped where there is no quorum without them', () => {
-  const remains = (index: number, of: readonly Member[]): OfflineData => ({
+  const offlineData = (index: number, of: readonly Member[]): OfflineData => ({
     member: w.names[index]!,
     of: dataOf(index),
     last: { term: '3', index: '9' },
@@ -132,7 +132,7 @@ describe('members that are stopped where there is no quorum without them', () =>
       ...others.map((host, index) => ({ ...host(members[index + 1]!), dataOf: dataOf(index + 1) })),
     ]
     const listed = [was, ...members.slice(1)]
-    const seen = w.world(hosts, { remains: members.map((_, index) => remains(index, listed)) })
+    const seen = w.world(hosts, { offlineData: members.map((_, index) => offlineData(index, listed)) })
     const etcd = { ...w.desired.etcd, clusterToken: '' }
     const plan = planOf(seen, { ...covering, members, etcd })
     expect(findingsOf(plan)).toEqual([])
@@ -150,7 +150,7 @@ describe('members that are stopped where there is no quorum without them', () =>
 
   it('are listed there in any case, as the disk may show an old list', () => {
     const members = w.members.slice(0, 1)
-    const seen = w.world([stopped(dataOf(0))(old(w.members[0]!))], { remains: [remains(0, members)] })
+    const seen = w.world([stopped(dataOf(0))(old(w.members[0]!))], { offlineData: [offlineData(0, members)] })
     const plan = readyOf(planOf(seen, { ...covering, members }))
     const [first] = rollTask({ desired: { ...w.desired, members }, observed: seen, plan }).members
     expect(first?.moves).toMatchObject({ id: rows[0]!.id, to: members[0]!.peerUrl })
@@ -161,7 +161,7 @@ describe('members that are stopped where there is no quorum without them', () =>
     const was = old(w.members[0]!)
     const ended = stopped(dataOf(0), { pairRefused: 'tls: private key does not match public key' })(was)
     const host = { ...ended, service: { ...ended.service, activeState: 'failed' } }
-    const plan = planOf(w.world([host], { remains: [remains(0, [was])] }), { ...covering, members })
+    const plan = planOf(w.world([host], { offlineData: [offlineData(0, [was])] }), { ...covering, members })
     expect(toldBy(plan)).toEqual(['staging: 1', 'roll: 1'])
     expect(readyOf(plan).stages[0]?.items).toMatchObject([
       { parts: expect.arrayContaining(['certificate']) as string[] },
@@ -174,15 +174,15 @@ describe('members that are stopped where there is no quorum without them', () =>
   ])('are not where %s', (_, more) => {
     const members = w.members.slice(0, 1)
     const was = old(w.members[0]!)
-    const seen = w.world([stopped(dataOf(0))(was)], { remains: [remains(0, [was])] })
+    const seen = w.world([stopped(dataOf(0))(was)], { offlineData: [offlineData(0, [was])] })
     expect(planOf(seen, { ...covering, members, ...more }).kind).toBe('blocked')
   })
 
   it('are not while others answer that may have taken their places', () => {
     const members = w.members.slice(0, 1)
     const was = old(w.members[0]!)
-    const of = { ...remains(0, [was, w.members[1]!]), answering: [rows[1]!.id] }
-    const plan = planOf(w.world([stopped(dataOf(0))(was)], { remains: [of] }), { ...covering, members })
+    const of = { ...offlineData(0, [was, w.members[1]!]), answering: [rows[1]!.id] }
+    const plan = planOf(w.world([stopped(dataOf(0))(was)], { offlineData: [of] }), { ...covering, members })
     expect(plan.kind).toBe('blocked')
   })
 })

@@ -177,12 +177,12 @@ describe('members are planned to be those in hosts', () => {
   it('starts each new member with those that are there in its turn', () => {
     const { units } = readyOf(planOf(CASES[0]![1]))
     const clusters = units.map(
-      ({ founding }) => /--initial-cluster=(\S+)/.exec(founding ?? '')?.[1]?.split(',').length,
+      ({ firstStart }) => /--initial-cluster=(\S+)/.exec(firstStart ?? '')?.[1]?.split(',').length,
     )
     expect(clusters).toEqual([2, 3])
-    for (const { founding, settled } of units) {
-      expect(founding).toContain('--initial-cluster-state=existing')
-      expect(founding).not.toContain('AssertPathExists')
+    for (const { firstStart, settled } of units) {
+      expect(firstStart).toContain('--initial-cluster-state=existing')
+      expect(firstStart).not.toContain('AssertPathExists')
       expect(settled).toContain('AssertPathExists')
     }
   })

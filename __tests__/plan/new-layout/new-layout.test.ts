@@ -47,7 +47,7 @@ const theirs = ({ flags = '', dropIn, ...made }: Case): HostObserved[] =>
       files: Object.fromEntries(files) as HostObserved['files'],
       service: { ...host.service, unit: w.publicFile(unitText) },
       process: { pid: 4711, exeSha256: '', argv: parseExecStart(unitText)! },
-      wire: { kind: 'served', serial: 'abc' },
+      handshake: { kind: 'served', serial: 'abc' },
       account: { uid: '0', nameOfUid: 'root', groupExists: true },
       destination: { ...(made.isPrepared ? host : w.bareHost(member)), ...made.destination },
       adopted: {

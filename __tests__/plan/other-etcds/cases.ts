@@ -1,7 +1,7 @@
 import type {
   DormantEtcdFact,
   ForeignEtcdFact,
-  FoundDataFact,
+  UnexplainedData,
   HostObserved,
 } from '../../../src/cluster/observed-host.js'
 
@@ -24,7 +24,7 @@ const unit = (exec: string, more: Partial<DormantEtcdFact> = {}): Found => ({
     },
   ],
 })
-const data = (dir: string, holder?: FoundDataFact['holder']): Found => ({
+const data = (dir: string, holder?: UnexplainedData['holder']): Found => ({
   foundData: [{ dir, ...(holder === undefined ? {} : { holder }) }],
 })
 /** As the cluster for events that kubespray sets up on the same hosts. */

@@ -54,7 +54,7 @@ describe('members that hold their data and cannot start', () => {
     const [member] = w.members as [(typeof w.members)[number]]
     const host = { ...stopped(member), addresses: ['10.9.9.9'] }
     const row = w.cluster.members[0]!
-    const remains = [
+    const offlineData = [
       {
         member: one,
         of: { clusterId: w.cluster.clusterId, memberId: row.id },
@@ -69,7 +69,7 @@ describe('members that hold their data and cannot start', () => {
       clientUrl: 'https://10.9.9.9:2379',
     }
     const said = (members: typeof w.members) =>
-      findingsOf(makePlan({ ...w.desired, members }, w.world([host], { remains }), { now: w.now }))
+      findingsOf(makePlan({ ...w.desired, members }, w.world([host], { offlineData }), { now: w.now }))
     expect(said([moved])).not.toContainEqual(finding('address-lost', one))
     expect(said([member])).toContainEqual(finding('address-lost', one))
   })

@@ -16,7 +16,7 @@ const stopped = w.but(
   },
 )
 const lost = w.but(stopped, { hasMemberData: false })
-const remains = (
+const offlineData = (
   index: number,
   term: string,
   entry: string,
@@ -29,14 +29,14 @@ const remains = (
   ...more,
 })
 const left = (hosts: readonly HostObserved[], ...of: readonly OfflineData[]): Observed =>
-  w.world(hosts, { remains: of })
+  w.world(hosts, { offlineData: of })
 const force = { member: one, clusterId, gone: [] }
 const forced = (observed: Observed) => makePlan({ ...w.desired, force }, observed, { now: w.now })
 
 it('force-new-cluster is refused for a name that no member has, also while the cluster serves', () => {
   const asked = { ...w.desired, force: { ...force, member: 'infra9' } }
   const serving = w.world(w.members.map(w.runningHost), { cluster: w.cluster })
-  for (const observed of [serving, left(w.hostsOf(stopped, lost, lost), remains(0, '3', '120'))])
+  for (const observed of [serving, left(w.hostsOf(stopped, lost, lost), offlineData(0, '3', '120'))])
     expect(findingsOf(makePlan(asked, observed, { now: w.now }))).toMatchObject([
       { kind: 'survivor-unknown', next: mentioning(one) },
     ])
@@ -44,8 +44,8 @@ it('force-new-cluster is refused for a name that no member has, also while the c
 
 describe('force-new-cluster, where data contradict each other,', () => {
   it('is refused where others are a quorum of what was before one was made the only member by hand', () => {
-    const alone = remains(0, '4', '200', { members: members.slice(0, 1) })
-    const others = [remains(1, '3', '120'), remains(2, '3', '120')]
+    const alone = offlineData(0, '4', '200', { members: members.slice(0, 1) })
+    const others = [offlineData(1, '3', '120'), offlineData(2, '3', '120')]
     expect(findingsOf(forced(left(w.hostsOf(stopped, stopped, stopped), alone, ...others)))).toContainEqual(
       expect.objectContaining({ kind: 'force-not-needed', problem: mentioning('2 of them') }),
     )
@@ -55,7 +55,7 @@ describe('force-new-cluster, where data contradict each other,', () => {
 
   it('is refused where others are a quorum by what only some of the data name', () => {
     const unclear = { members: members.slice(0, 1), perhaps: members.slice(1) }
-    const all = [0, 1].map((index) => remains(index, '3', '120', unclear))
+    const all = [0, 1].map((index) => offlineData(index, '3', '120', unclear))
     expect(findingsOf(forced(left(w.hostsOf(stopped, stopped, lost), ...all)))).toContainEqual(
       expect.objectContaining({ kind: 'force-not-needed', problem: mentioning('2 of them') }),
     )
@@ -64,7 +64,7 @@ describe('force-new-cluster, where data contradict each other,', () => {
   it('counts those for members that only some of the data name', () => {
     const desired = { ...w.desired, members: w.members.slice(0, 1) }
     const alone = { members: members.slice(0, 1), perhaps: members.slice(1) }
-    const seen = left(w.hostsOf(stopped).slice(0, 1), remains(0, '3', '120', alone))
+    const seen = left(w.hostsOf(stopped).slice(0, 1), offlineData(0, '3', '120', alone))
     const plan = makePlan({ ...desired, force }, seen, { now: w.now })
     expect(findingsOf(plan)).toEqual([two, three].map((name) => finding('member-may-return', name)))
   })

@@ -18,7 +18,7 @@ const stopped = w.but(
 const lost = w.but(stopped, { hasMemberData: false })
 const waits = w.but(w.waitingHost, { bootstrapMarker: undefined })
 
-const remains = (
+const offlineData = (
   index: number,
   term: string,
   entry: string,
@@ -32,8 +32,8 @@ const remains = (
   ...more,
 })
 const left = (hosts: readonly HostObserved[], ...of: readonly OfflineData[]): Observed =>
-  w.world(hosts, { remains: of })
-const oneIsLeft = left(w.hostsOf(waits, lost, lost), remains(0, '3', '120'))
+  w.world(hosts, { offlineData: of })
+const oneIsLeft = left(w.hostsOf(waits, lost, lost), offlineData(0, '3', '120'))
 const ways = (observed: Observed) => recoveryOptions(w.desired, observed).map(told)
 
 describe('what is left of a cluster without a quorum', () => {
@@ -51,31 +51,31 @@ describe('what is left of a cluster without a quorum', () => {
 
   it('names members whose hosts are not reached', () => {
     const hosts = w.hostsOf(waits, lost).slice(0, 2)
-    expect(ways(left(hosts, remains(0, '3', '120')))[1]?.next).toContain(`gone-members: ${three}`)
+    expect(ways(left(hosts, offlineData(0, '3', '120')))[1]?.next).toContain(`gone-members: ${three}`)
   })
 
   it('is nothing to speak of where enough members have their data', () => {
-    expect(ways(left(w.hostsOf(stopped, stopped, lost), remains(0, '3', '1'), remains(1, '3', '1')))).toEqual(
-      [],
-    )
+    expect(
+      ways(left(w.hostsOf(stopped, stopped, lost), offlineData(0, '3', '1'), offlineData(1, '3', '1'))),
+    ).toEqual([])
     expect(ways(w.convergedWorld)).toEqual([])
     // Two that are in no line of hosts live on without this one.
     const answering = members.slice(1).map(({ id }) => id)
-    expect(ways(left(w.hostsOf(waits).slice(0, 1), remains(0, '3', '1', { answering })))).toEqual([])
+    expect(ways(left(w.hostsOf(waits).slice(0, 1), offlineData(0, '3', '1', { answering })))).toEqual([])
     // Nobody could read what the second one has.
-    expect(ways(left(w.hostsOf(stopped, stopped, lost), remains(0, '3', '1')))).toEqual([])
+    expect(ways(left(w.hostsOf(stopped, stopped, lost), offlineData(0, '3', '1')))).toEqual([])
   })
 
   it('is one vote where two hosts hold the data of one member', () => {
-    const copy = remains(1, '3', '120', { of: remains(0, '', '').of })
-    expect(ways(left(w.hostsOf(stopped, stopped, lost), remains(0, '3', '121'), copy))[0]?.next).toContain(
-      `${two} or ${three}`,
-    )
+    const copy = offlineData(1, '3', '120', { of: offlineData(0, '', '').of })
+    expect(
+      ways(left(w.hostsOf(stopped, stopped, lost), offlineData(0, '3', '121'), copy))[0]?.next,
+    ).toContain(`${two} or ${three}`)
   })
 
   it('is not what cannot be read any more', () => {
     const broken = w.but(stopped, { damaged: 'walpb: crc mismatch' })
-    const both = [remains(0, '3', '120'), remains(1, '3', '121')] as const
+    const both = [offlineData(0, '3', '120'), offlineData(1, '3', '121')] as const
     expect(ways(left(w.hostsOf(stopped, broken, lost), ...both))[1]).toEqual(
       finding('option-force-new-cluster', one),
     )
@@ -87,7 +87,10 @@ describe('what is left of a cluster without a quorum', () => {
 
   it('loses nothing by a member that was added and never started', async () => {
     const added = { ...members[1]!, name: '', clientUrls: [] }
-    const seen = left(w.hostsOf(waits, w.bareHost), remains(0, '3', '120', { members: [members[0]!, added] }))
+    const seen = left(
+      w.hostsOf(waits, w.bareHost),
+      offlineData(0, '3', '120', { members: [members[0]!, added] }),
+    )
     expect(ways(seen)[0]).toEqual(finding('option-start-added-member', 'the cluster', 'quorum of 2', two))
     expect(ways(seen)[1]).toEqual(finding('option-force-new-cluster', one, 'nothing is lost'))
     await expectWording('lost-quorum-added', ways(seen).slice(0, 1))
@@ -95,9 +98,9 @@ describe('what is left of a cluster without a quorum', () => {
 
   it('stops a deploy that would find nothing to do on the hosts that are left', () => {
     const desired = { ...w.desired, members: w.members.slice(0, 1) }
-    const seen = { ...left([w.runningHost(w.members[0]!)], remains(0, '3', '120')) }
+    const seen = { ...left([w.runningHost(w.members[0]!)], offlineData(0, '3', '120')) }
     expect(makePlan(desired, seen, { now: w.now }).summary).toBe('the cluster has lost its quorum')
-    expect(makePlan(desired, { ...seen, remains: [] }, { now: w.now }).kind).toBe('ready')
+    expect(makePlan(desired, { ...seen, offlineData: [] }, { now: w.now }).kind).toBe('ready')
   })
 
   it.each([
@@ -109,8 +112,8 @@ describe('what is left of a cluster without a quorum', () => {
     const of = { members: [...members, { ...five, id: 'e4', name: 'etcd-4' }, five] }
     const seen = left(
       w.hostsOf(stopped, stopped, lost),
-      remains(0, less[0], less[1], of),
-      remains(1, most[0], most[1], of),
+      offlineData(0, less[0], less[1], of),
+      offlineData(1, most[0], most[1], of),
     )
     const [best, other] = word === 'ahead of' ? [two, one] : [one, two]
     expect(ways(seen)[1]).toEqual(finding('option-force-new-cluster', best, `${word} ${other}`))
@@ -134,7 +137,7 @@ describe('force-new-cluster', () => {
   })
 
   it('leaves a host alone that nothing was ever done to', () => {
-    const plan = readyOf(planFor(left(w.hostsOf(waits, lost, w.bareHost), remains(0, '3', '120'))))
+    const plan = readyOf(planFor(left(w.hostsOf(waits, lost, w.bareHost), offlineData(0, '3', '120'))))
     expect(plan.stages[0]).toMatchObject({ kind: 'disband', items: [{ member: two }] })
   })
 
@@ -146,14 +149,14 @@ describe('force-new-cluster', () => {
     expect(makePlan(w.desired, oneIsLeft, { now: w.now }).kind).toBe('blocked')
   })
 
-  const elsewhere = remains(1, '3', '1', { of: { clusterId: 'c0ffee', memberId: 'ab' } })
+  const elsewhere = offlineData(1, '3', '1', { of: { clusterId: 'c0ffee', memberId: 'ab' } })
   const foreign = w.but(w.bareHost, {
     foreignEtcd: [{ pid: 9, unit: '', argv: ['etcd', '--listen-peer-urls=https://10.0.0.3:2380'] }],
   })
   const refusals: readonly [string, Observed, Partial<ForceNewCluster>, unknown][] = [
     [
       'beside data that cannot be read',
-      left(w.hostsOf(stopped, stopped, lost), remains(0, '3', '9')),
+      left(w.hostsOf(stopped, stopped, lost), offlineData(0, '3', '9')),
       {},
       finding('data-unreadable', two),
     ],
@@ -168,9 +171,9 @@ describe('force-new-cluster', () => {
       'for the one that holds less',
       left(
         w.hostsOf(stopped, lost, lost),
-        remains(0, '3', '1', { members: [...members, ...members, ...members] }),
+        offlineData(0, '3', '1', { members: [...members, ...members, ...members] }),
         {
-          ...remains(1, '3', '2', { members: [...members, ...members, ...members] }),
+          ...offlineData(1, '3', '2', { members: [...members, ...members, ...members] }),
         },
       ),
       {},
@@ -178,7 +181,7 @@ describe('force-new-cluster', () => {
     ],
     [
       'where enough members have their data',
-      left(w.hostsOf(stopped, stopped, lost), remains(0, '3', '1'), remains(1, '3', '1')),
+      left(w.hostsOf(stopped, stopped, lost), offlineData(0, '3', '1'), offlineData(1, '3', '1')),
       {},
       finding('force-not-needed', `${one}, ${two}`),
     ],
@@ -186,15 +189,15 @@ describe('force-new-cluster', () => {
       'for damaged data',
       left(
         w.hostsOf(w.but(stopped, { damaged: 'walpb: crc mismatch' }), stopped, lost),
-        remains(0, '3', '9'),
-        remains(1, '3', '1'),
+        offlineData(0, '3', '9'),
+        offlineData(1, '3', '1'),
       ),
       {},
       finding('data-damaged', one, 'walpb: crc mismatch'),
     ],
     [
       'where nobody knows who else could come back',
-      left(w.hostsOf(stopped, lost, lost), remains(0, '3', '9', { members: [] })),
+      left(w.hostsOf(stopped, lost, lost), offlineData(0, '3', '9', { members: [] })),
       {},
       finding('member-list-unknown', one),
     ],
@@ -208,20 +211,20 @@ describe('force-new-cluster', () => {
           lost,
           lost,
         ),
-        remains(0, '3', '9'),
+        offlineData(0, '3', '9'),
       ),
       {},
       finding('config-file', one, '/etc/etcd.yml'),
     ],
     [
       'beside data of another cluster',
-      left(w.hostsOf(stopped, stopped, lost), remains(0, '3', '9'), elsewhere),
+      left(w.hostsOf(stopped, stopped, lost), offlineData(0, '3', '9'), elsewhere),
       {},
       finding('data-of-other-cluster', two, 'c0ffee'),
     ],
     [
       'beside an etcd of others',
-      left(w.hostsOf(waits, lost, foreign), remains(0, '3', '1')),
+      left(w.hostsOf(waits, lost, foreign), offlineData(0, '3', '1')),
       {},
       finding('other-etcd', three, 'pid 9'),
     ],
@@ -240,7 +243,7 @@ describe('force-new-cluster', () => {
 
   it('needs the word of a person that a member is gone whose host nobody can stop', async () => {
     const desired = { ...w.desired, members: w.members.slice(0, 2) }
-    const seen = left(w.hostsOf(waits, lost).slice(0, 2), remains(0, '3', '120'))
+    const seen = left(w.hostsOf(waits, lost).slice(0, 2), offlineData(0, '3', '120'))
     const force = { member: one, clusterId, gone: [] }
     const plan = (gone: readonly string[]) =>
       makePlan({ ...desired, force: { ...force, gone } }, seen, { now: w.now })

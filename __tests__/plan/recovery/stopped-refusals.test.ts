@@ -19,7 +19,7 @@ describe('members that are stopped are not started', () => {
       'with data of two clusters',
       {
         ...world(stopped, stopped, stopped),
-        remains: [remainsOf(0), remainsOf(1), remainsOf(2, { of: foreign })],
+        offlineData: [remainsOf(0), remainsOf(1), remainsOf(2, { of: foreign })],
       },
       {},
       finding('data-of-other-cluster', three, 'c0ffee'),
@@ -28,7 +28,7 @@ describe('members that are stopped are not started', () => {
       'where others may serve in their place',
       {
         ...world(stopped, stopped),
-        remains: [remainsOf(0, { answering: [rows[2]!.id] }), remainsOf(1)],
+        offlineData: [remainsOf(0, { answering: [rows[2]!.id] }), remainsOf(1)],
       },
       { members: w.members.slice(0, 2) },
       finding('unlisted-member-answers', three),
@@ -37,7 +37,7 @@ describe('members that are stopped are not started', () => {
       'where one was made a cluster of its own, and the others are a quorum without it',
       {
         ...world(stopped, stopped, stopped),
-        remains: [
+        offlineData: [
           remainsOf(0, { last: { term: '9', index: '200' }, members: rows.slice(0, 1) }),
           remainsOf(1),
           remainsOf(2),
@@ -50,7 +50,7 @@ describe('members that are stopped are not started', () => {
       'where the others bootstrapped their cluster again without the data of one',
       {
         ...world(stopped, stopped, stopped),
-        remains: [
+        offlineData: [
           remainsOf(0, { last: { term: '9', index: '900' } }),
           ...[1, 2].map((index) =>
             remainsOf(index, {

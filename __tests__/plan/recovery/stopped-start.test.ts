@@ -49,10 +49,10 @@ describe('a cluster whose members are stopped', () => {
   })
 
   it('may have been upgraded from 3.5.16: whoever was restarted later has no client URLs of those before it', () => {
-    const remains = [0, 1, 2].map((index) =>
+    const offlineData = [0, 1, 2].map((index) =>
       remainsOf(index, { members: rows.map((row, at) => (at < index ? { ...row, clientUrls: [] } : row)) }),
     )
-    expect(stages({ ...world(stopped, stopped, stopped), remains })).toEqual(['start: 1 2 3'])
+    expect(stages({ ...world(stopped, stopped, stopped), offlineData })).toEqual(['start: 1 2 3'])
   })
 
   it.each([1, 2, 5])('may have %d', (size) => {
@@ -68,7 +68,7 @@ describe('a cluster whose members are stopped', () => {
     const observed = w.world(
       members.map((member) => ({ ...stopped(member), files })),
       {
-        remains: members.map(({ name }, index) => ({
+        offlineData: members.map(({ name }, index) => ({
           ...remainsOf(0, { member: name, members: listed }),
           of: { clusterId, memberId: `a${index}` },
         })),
@@ -84,7 +84,7 @@ describe('a cluster whose members are stopped', () => {
     const late = new Date(w.now.getTime() + 20 * YEAR)
     expect(stages(world(stopped, disabled, failed), {}, late).at(-1)).toBe('certificates: 1 2 3')
     // Members that run with such certificates are no quorum for the one that is stopped.
-    const refused = w.but(waits, { wire: { kind: 'broken' } })
+    const refused = w.but(waits, { handshake: { kind: 'broken' } })
     expect(stages(world(refused, refused, stopped))).toEqual(['certificates: 1 2'])
   })
 
@@ -95,14 +95,14 @@ describe('a cluster whose members are stopped', () => {
 
   it('is started where one was down while another one joined', () => {
     const before = rows.map((row, at) => (at === 2 ? { ...row, clientUrls: [] } : row))
-    const remains = [remainsOf(0, { members: before }), remainsOf(1), remainsOf(2)]
-    expect(stages({ ...world(stopped, stopped, stopped), remains })).toEqual(['start: 1 2 3'])
+    const offlineData = [remainsOf(0, { members: before }), remainsOf(1), remainsOf(2)]
+    expect(stages({ ...world(stopped, stopped, stopped), offlineData })).toEqual(['start: 1 2 3'])
   })
 
   it('is started without members that were removed one by one before', () => {
     const observed = {
       ...world(stopped, stopped, stopped),
-      remains: [
+      offlineData: [
         remainsOf(0, { last: { term: '9', index: '200' }, members: rows.slice(0, 1) }),
         remainsOf(1, { members: rows.slice(0, 2) }),
         remainsOf(2),

@@ -34,7 +34,7 @@ export const remainsOf = (index: number, more: Partial<OfflineData> = {}): Offli
 export const world = (...builds: readonly Build[]): Observed => {
   const hosts = w.hostsOf(...builds).slice(0, builds.length)
   return w.world(hosts, {
-    remains: hosts.flatMap((host, index) => (host.hasMemberData ? [remainsOf(index)] : [])),
+    offlineData: hosts.flatMap((host, index) => (host.hasMemberData ? [remainsOf(index)] : [])),
   })
 }
 export const planOf = (observed: Observed, more: Partial<Desired> = {}, now = w.now) =>

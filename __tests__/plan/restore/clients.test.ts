@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest'
 import { clientCounter, type Clients } from '../../../src/cluster/clients.js'
 import type { RestoreAsked } from '../../../src/cluster/snapshots.js'
 import type { ReadyPlan } from '../../../src/plan/plan.js'
-import type { RestoreScene } from '../../../src/plan/restore/old-cluster.js'
+import type { RestoreSituation } from '../../../src/plan/restore/old-cluster.js'
 import { newRecord, planRestOfRestore, planRestore } from '../../../src/plan/restore/restore.js'
 import { planDigest } from '../../../src/plan/steps/digest.js'
 import * as w from '../world.js'
-import { findingsIn, interrupted, proven, record, scene } from './scenes.js'
+import { findingsIn, interrupted, proven, record, situation } from './scenes.js'
 
 type Leases = RestoreAsked['leases']
 
@@ -22,11 +22,11 @@ const patroniIn = (folder: string): string[] =>
   )
 const PATRONI = patroniIn('/service/pg')
 
-const asking = (leases: Leases, seen: RestoreScene = scene()): RestoreScene => ({
+const asking = (leases: Leases, seen: RestoreSituation = situation()): RestoreSituation => ({
   ...seen,
   asked: { ...seen.asked, ...(leases && { leases }) },
 })
-const planOf = (clients: Clients, seen = scene()) =>
+const planOf = (clients: Clients, seen = situation()) =>
   planRestore(seen, { ...proven, clients }, w.now) as ReadyPlan
 
 describe('the clients that keys show', () => {
@@ -80,8 +80,8 @@ describe('the plan of a restore', () => {
   it('words what clients notice', () => {
     const clients = { ...clientsOf(...PATRONI, '/registry/a', '/apisix/a'), unread: 'it timed out' }
     const statuses = [{ member: w.names[0]!, version: '3.6.14', storageVersion: '', isLeader: true }]
-    const observed = { ...scene().observed, cluster: { ...w.cluster, statuses } }
-    const { clientEffects, warnings } = planOf(clients, { ...scene(), observed })
+    const observed = { ...situation().observed, cluster: { ...w.cluster, statuses } }
+    const { clientEffects, warnings } = planOf(clients, { ...situation(), observed })
     const down = planOf(clientsOf(...PATRONI), asking('revoke'))
     expect([clientEffects, warnings, down.clientEffects].flat()).toMatchInlineSnapshot(`
       [

@@ -3,7 +3,7 @@ import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { restoredHost, siteFindings } from '../../../src/plan/restore/hosts.js'
 import { mentioning } from '../findings.js'
 import * as w from '../world.js'
-import { scene, snapshot } from './scenes.js'
+import { situation, snapshot } from './scenes.js'
 
 describe('a restore while one unit has another data-dir', () => {
   const member = w.members[0]!
@@ -12,13 +12,15 @@ describe('a restore while one unit has another data-dir', () => {
   const service = { ...w.runningHost(member).service, unit }
 
   it('names the ways to make them equal', () =>
-    expect(siteFindings(scene({ first: { service } }), snapshot, w.now)).toMatchObject([
+    expect(siteFindings(situation({ first: { service } }), snapshot, w.now)).toMatchObject([
       { kind: 'restore-keeps-places', next: mentioning('move-data', 'gone-members') },
     ]))
 
   it('replaces that unit if its member has left', () => {
     const spent = { ...service, activeState: 'inactive', mainPid: 0, unitFileState: 'disabled' }
-    const left = scene({ first: { service: spent, process: undefined, listeners: [], hasMemberData: false } })
+    const left = situation({
+      first: { service: spent, process: undefined, listeners: [], hasMemberData: false },
+    })
     expect(siteFindings(left, snapshot, w.now)).toEqual([])
     expect(restoredHost(left, member, w.now).unit).toContain('--data-dir=/var/lib/etcd')
   })

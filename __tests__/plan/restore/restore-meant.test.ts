@@ -22,7 +22,7 @@ import {
   OLD_ID,
   proven,
   record,
-  scene,
+  situation,
   shared,
   snapshot,
 } from './scenes.js'
@@ -46,7 +46,7 @@ describe('the inputs of a finished restore', () => {
     ['no confirm, days later', ON_BLANK, '', 50 * HOUR, false, false],
   ])('with %s', (_, one, confirm, ms, hasBackup, isRepeat) => {
     const site = { since: { ms, hasBackup } }
-    const seen = scene({ all: holding(shared.clusterId), records: [one, one, one], confirm, site })
+    const seen = situation({ all: holding(shared.clusterId), records: [one, one, one], confirm, site })
     expect(repeatedRestore(seen) !== undefined).toBe(isRepeat)
   })
 })
@@ -87,11 +87,11 @@ describe('another service on the host', () => {
     ],
     ['has places of its own', { all: withData, first: other('/srv/main', 2390) }, false],
   ])('that %s', (_, changes, isRefused) =>
-    expect(kinds(ownershipFindings(scene(changes)))).toEqual(isRefused ? ['other-etcd'] : []),
+    expect(kinds(ownershipFindings(situation(changes)))).toEqual(isRefused ? ['other-etcd'] : []),
   )
 
   it('is named by a deploy too, which would start its data', () => {
-    const { desired, observed } = scene({ all: withData, first: other(dataDir, 2380) })
+    const { desired, observed } = situation({ all: withData, first: other(dataDir, 2380) })
     expect(kinds(startFindings(desired, observed, w.members[0]!, observed.hosts[0]!))).toEqual(['other-etcd'])
   })
 })
@@ -108,7 +108,7 @@ describe('a destroyed cluster', () => {
     serviceName: 'store',
     clusterId: OLD_ID,
     dataDir: layout.dataDir,
-    unitText: renderUnit({ ...w.desired, layout }, member, { founded: true }),
+    unitText: renderUnit({ ...w.desired, layout }, member, { requiresWal: true }),
   })
   const all: typeof w.bareHost = (member) => ({ ...w.bareHost(member), destroyed: factOf(member) })
   const asking = (operation: Desired['operation']): Desired => ({
@@ -121,7 +121,7 @@ describe('a destroyed cluster', () => {
     ['restore', { ...layout, serviceName: 'etcd' }],
     ['deploy', w.desired.layout],
   ] as const)('decides the places of a %s or not', (operation, expected) =>
-    expect(keepLeftOut(asking(operation), scene({ all }).observed).layout).toEqual(expected),
+    expect(keepLeftOut(asking(operation), situation({ all }).observed).layout).toEqual(expected),
   )
 
   it('gives a restore the name of its service', () => {
@@ -133,8 +133,8 @@ describe('a destroyed cluster', () => {
 
   it('keeps the revision from going back, also past a new cluster', () => {
     const site = { destroyedRevision: '1000000004' }
-    const anew = scene({ all: holding('beef'), first: { destroyed: factOf(w.members[0]!) }, site })
-    expect(oldRevision(scene({ all, site }))).toBe('1000000004')
+    const anew = situation({ all: holding('beef'), first: { destroyed: factOf(w.members[0]!) }, site })
+    expect(oldRevision(situation({ all, site }))).toBe('1000000004')
     expect([oldRevision(anew, snapshot), oldRevision(anew, { clusterId: 'beef' })]).toEqual([
       '1000000004',
       '',
@@ -143,7 +143,7 @@ describe('a destroyed cluster', () => {
 
   it('is named to a deploy that expects it', () => {
     const desired = { ...w.desired, health: { ...w.desired.health, expectClusterId: OLD_ID } }
-    const [finding] = findingsIn(makePlan(desired, scene({ all }).observed, { now: w.now }))
+    const [finding] = findingsIn(makePlan(desired, situation({ all }).observed, { now: w.now }))
     expect(finding?.next).toContain(`/srv/etcd/member.removed-${OLD_ID}`)
   })
 })
@@ -151,7 +151,7 @@ describe('a destroyed cluster', () => {
 describe('the ID that a restore has replaced', () => {
   const first = { restored: { clusterId: OLD_ID, oldClusterId: 'beef' } }
   it('is explained to a deploy and to a restore', () => {
-    const seen = scene({ first, confirm: 'beef' })
+    const seen = situation({ first, confirm: 'beef' })
     const desired = { ...w.desired, health: { ...w.desired.health, expectClusterId: 'beef' } }
     const plan = makePlan(desired, { ...seen.observed, cluster: w.cluster }, { now: w.now })
     expect([...findingsIn(plan), ...identityFindings(seen)].map(({ next }) => next)).toEqual([
@@ -173,7 +173,7 @@ describe('what keeps a deploy from starting a member', () => {
     ['environment-file-missing', { ...MISSING, by: UNIT }],
   ])('keeps a restore from it too: %s (%#)', (kind, row) => {
     const first = { environment: { given: [row] } }
-    const seen = scene({ first })
+    const seen = situation({ first })
     const rest = planRestOfRestore(interrupted(['committed'], { first }), record('committed'), w.now)
     const ofDeploy = startFindings(w.desired, seen.observed, w.members[0]!, seen.observed.hosts[0]!)
     for (const findings of [ofDeploy, preflightFindings(seen, snapshot, w.now), findingsIn(rest)])
@@ -182,13 +182,16 @@ describe('what keeps a deploy from starting a member', () => {
 })
 
 describe('a snapshot without keys', () => {
-  const named = { ...scene(), asked: { ...scene().asked, from: { kind: 'name', name: 'etcd.db' } } } as const
+  const named = {
+    ...situation(),
+    asked: { ...situation().asked, from: { kind: 'name', name: 'etcd.db' } },
+  } as const
   it.each([
-    ['chosen as the latest', scene(), 5, 'snapshot-empty'],
-    ['chosen for a cluster that does not answer', scene(), undefined, 'snapshot-empty'],
+    ['chosen as the latest', situation(), 5, 'snapshot-empty'],
+    ['chosen for a cluster that does not answer', situation(), undefined, 'snapshot-empty'],
     ['named', named, 5, 'warned'],
-    ['for a cluster without keys', scene(), 0, ''],
-    ['for blank hosts', scene({ all: w.bareHost }), undefined, ''],
+    ['for a cluster without keys', situation(), 0, ''],
+    ['for blank hosts', situation({ all: w.bareHost }), undefined, ''],
   ])('%s', (_, seen, goneKeys, expected) => {
     const plan = planRestore(seen, { ...proven, contents: { ...contents, keys: 0 }, goneKeys }, w.now)
     const isWarned = plan.kind === 'ready' && plan.warnings?.some((line) => line.includes('has no keys'))

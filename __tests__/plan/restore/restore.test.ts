@@ -10,7 +10,7 @@ import {
   outsiderFindings,
   outsiders,
   repeatedRestore,
-  type RestoreScene,
+  type RestoreSituation,
 } from '../../../src/plan/restore/old-cluster.js'
 import {
   formerState,
@@ -32,7 +32,7 @@ import {
   OLD_ID,
   proven,
   record,
-  scene,
+  situation,
   shared,
   snapshot,
 } from './scenes.js'
@@ -72,22 +72,22 @@ describe('the plan of a restore', () => {
     ['blank hosts', { all: w.bareHost, confirm: '' }, `fetch ${WITH_FILES}`],
   ])('has its stages for %s', (_, changes, stages) => {
     expect([
-      ...identityFindings(scene(changes)),
-      ...preflightFindings(scene(changes), snapshot, w.now),
+      ...identityFindings(situation(changes)),
+      ...preflightFindings(situation(changes), snapshot, w.now),
     ]).toEqual([])
-    expect(kindsIn(planRestore(scene(changes), proven, w.now))).toBe(stages)
+    expect(kindsIn(planRestore(situation(changes), proven, w.now))).toBe(stages)
   })
 
   it("keeps the hosts' release, and gives blank hosts the snapshot's", () => {
     const desired = { release: { ...w.desired.release, version: '' } }
     expect(
-      [w.runningHost, w.bareHost].map((all) => restoreVersion(scene({ all, desired }), snapshot)),
+      [w.runningHost, w.bareHost].map((all) => restoreVersion(situation({ all, desired }), snapshot)),
     ).toEqual(['3.6.14', '3.6.9'])
   })
 
   it('has a digest that depends on the file and the cluster, but not on the loss or the token', () => {
     const digest = (changes: Changes, more = {}, token = 'a'): string => {
-      const target = withRestoreTarget(scene(changes), { version: '3.6.14', token })
+      const target = withRestoreTarget(situation(changes), { version: '3.6.14', token })
       return planDigest(planRestore(target, { ...proven, ...more }, w.now), w.desired)
     }
     expect(digest({ confirm: '' }, { loss: ['/a: 1 gone'] }, 'b')).toBe(digest({}))
@@ -116,7 +116,7 @@ describe('the plan of a restore', () => {
       ],
       ['users are unread', on, { ...on, users: undefined }, ['is on', 'users could not be compared']],
     ])('warns if %s', (_, now, access, said) => {
-      const seen = scene({ site: { access: now } })
+      const seen = situation({ site: { access: now } })
       const plan = planRestore(seen, { ...proven, contents: { ...contents, access } }, w.now)
       expect(plan).toMatchObject({ warnings: said.map((words) => expect.stringContaining(words)) })
     })
@@ -125,7 +125,7 @@ describe('the plan of a restore', () => {
   it('says what comes with the snapshot', () => {
     const access = { ...contents.access, isOn: true }
     const all = { ...contents, alarms: ['NOSPACE', 'CORRUPT'], access, members: [] }
-    const plan = planRestore(scene({ confirm: '' }), { ...proven, contents: all }, w.now)
+    const plan = planRestore(situation({ confirm: '' }), { ...proven, contents: all }, w.now)
     expect(plan.kind === 'ready' && [plan.summary, plan.notes, plan.warnings].flat()).toMatchInlineSnapshot(`
       [
         "restore etcd.db to 3 members with etcd 3.6.14, in place of cluster cdf818194e3a8c32",
@@ -143,14 +143,14 @@ describe('the plan of a restore', () => {
   })
 
   it("minds the snapshot's members only if a blank host was one of them", () => {
-    const blank = scene({ all: w.bareHost, desired: { members: w.members.slice(0, 1) } })
+    const blank = situation({ all: w.bareHost, desired: { members: w.members.slice(0, 1) } })
     expect(outsiders(blank, w.cluster.members).map(({ name }) => name)).toEqual(w.names.slice(1))
     expect(outsiders(blank, w.cluster.members.slice(1))).toEqual([])
   })
 
   it('knows a member that the snapshot lists elsewhere by its unit, unless something answers there', () => {
-    const kindsWith = (changes: Parameters<typeof scene>[0], answers = false) =>
-      outsiderFindings(scene(changes), [{ name: w.names[0]!, answers }]).map(({ kind }) => kind)
+    const kindsWith = (changes: Parameters<typeof situation>[0], answers = false) =>
+      outsiderFindings(situation(changes), [{ name: w.names[0]!, answers }]).map(({ kind }) => kind)
     const unitText = w.runningHost(w.members[0]!).service.unit!.text
     const destroyed = { serviceName: 'etcd', clusterId: OLD_ID, dataDir: '', unitText }
     expect(kindsWith({ first: { hasMemberData: false } })).toEqual([])
@@ -162,7 +162,7 @@ describe('the plan of a restore', () => {
 
 describe('a restore that ran before', () => {
   const restored = holding(shared.clusterId)
-  const next = (seen: RestoreScene): string => {
+  const next = (seen: RestoreSituation): string => {
     const earlier = committedRestore(seen) ?? repeatedRestore(seen)
     return earlier ? kindsIn(planRestOfRestore(seen, earlier, w.now)) : 'begins'
   }
@@ -188,7 +188,7 @@ describe('a restore that ran before', () => {
 })
 
 describe('a restore is refused', () => {
-  const preflight = (changes: Changes) => preflightFindings(scene(changes), snapshot, w.now)
+  const preflight = (changes: Changes) => preflightFindings(situation(changes), snapshot, w.now)
   const rest = (more: Changes) =>
     findingsIn(planRestOfRestore(interrupted(['committed'], more), record('committed'), w.now))
   const { dataDir, files } = w.runningHost(w.members[0]!)
@@ -217,21 +217,21 @@ describe('a restore is refused', () => {
   }
   const theirs = { all: w.but(holding(OLD_ID), { adopted }), desired: { layout } }
   const CASES: [string, readonly Finding[]][] = [
-    ['confirm-missing', identityFindings(scene({ confirm: '' }))],
+    ['confirm-missing', identityFindings(situation({ confirm: '' }))],
     ['confirm-missing', identityFindings(interrupted(['begun'], { confirm: '' }))],
-    ['confirm-mismatch', identityFindings(scene({ confirm: 'beef' }))],
+    ['confirm-mismatch', identityFindings(situation({ confirm: 'beef' }))],
     [
       'unexpected-cluster',
-      identityFindings(scene({ desired: { health: { ...w.desired.health, expectClusterId: 'beef' } } })),
+      identityFindings(situation({ desired: { health: { ...w.desired.health, expectClusterId: 'beef' } } })),
     ],
     [
       'several-clusters',
-      identityFindings(scene({ first: { dataOf: { clusterId: 'beef', memberId: '1' } } })),
+      identityFindings(situation({ first: { dataOf: { clusterId: 'beef', memberId: '1' } } })),
     ],
-    ['member-may-return', outsiderFindings(scene(), [{ name: 'a', answers: false }])],
+    ['member-may-return', outsiderFindings(situation(), [{ name: 'a', answers: false }])],
     [
       'unlisted-member-answers',
-      outsiderFindings({ ...scene(), asked: { ...scene().asked, gone: ['a', 'b'] } }, [
+      outsiderFindings({ ...situation(), asked: { ...situation().asked, gone: ['a', 'b'] } }, [
         { name: 'a', answers: true },
         { name: 'b', answers: false },
       ]),
@@ -240,9 +240,9 @@ describe('a restore is refused', () => {
     ['snapshot-too-old', releaseFindings('3.7.1', { minor: '3.5' })],
     ['release-cannot-bump', releaseFindings('3.5.9', { minor: '' })],
     ['release-cannot-bump', releaseFindings('3.4.23', { minor: '3.4' }, true)],
-    ['not-ours-to-change', unchangeableFindings(scene({ first: { runBy: 'the container etcd' } }))],
-    ['change-unconfirmed', unchangeableFindings(scene({ first: { unconfirmed: true } }))],
-    ['restore-keeps-layout', unchangeableFindings(scene({ first: { adopted } }))],
+    ['not-ours-to-change', unchangeableFindings(situation({ first: { runBy: 'the container etcd' } }))],
+    ['change-unconfirmed', unchangeableFindings(situation({ first: { unconfirmed: true } }))],
+    ['restore-keeps-layout', unchangeableFindings(situation({ first: { adopted } }))],
     [
       'restore-keeps-places',
       preflight({ desired: { layout: { ...w.desired.layout, dataDir: '/srv/etcd' } } }),
@@ -251,7 +251,7 @@ describe('a restore is refused', () => {
       'restore-keeps-release',
       preflight({ ...theirs, first: { binaries: { etcd: { sha256: '', version: '3.5.30' } } } }),
     ],
-    ['certificate-expired', preflightFindings(scene(theirs), snapshot, new Date('2200-01-01'))],
+    ['certificate-expired', preflightFindings(situation(theirs), snapshot, new Date('2200-01-01'))],
     ['restore-needs-service', preflight({ ...theirs, all: w.bareHost })],
     ['not-writable', preflight({ ...theirs, site: { closed: ['/var/lib/etcd'] } })],
     ['data-not-renamable', preflight({ site: { fixed: ['/var/lib/etcd/member'] } })],
@@ -266,7 +266,11 @@ describe('a restore is refused', () => {
     [
       'snapshot-above-quota',
       findingsIn(
-        planRestore(scene(), { ...proven, contents: { ...contents, sizeInUseBytes: 9 * 1024 ** 3 } }, w.now),
+        planRestore(
+          situation(),
+          { ...proven, contents: { ...contents, sizeInUseBytes: 9 * 1024 ** 3 } },
+          w.now,
+        ),
       ),
     ],
     ['restore-has-other-inputs', rest({ confirm: 'beef' })],
@@ -274,7 +278,9 @@ describe('a restore is refused', () => {
     [
       'restore-unfinished',
       findingsIn(
-        makePlan(w.desired, scene({ all: w.bareHost, first: { restoring: true } }).observed, { now: w.now }),
+        makePlan(w.desired, situation({ all: w.bareHost, first: { restoring: true } }).observed, {
+          now: w.now,
+        }),
       ),
     ],
   ]

@@ -6,7 +6,7 @@ import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { RestorePhase, RestoreRecord, RestoreTraces } from '../../../src/cluster/restore-record.js'
 import type { ChosenSnapshot } from '../../../src/cluster/snapshots.js'
 import type { Finding, Plan } from '../../../src/plan/plan.js'
-import type { RestoreScene } from '../../../src/plan/restore/old-cluster.js'
+import type { RestoreSituation } from '../../../src/plan/restore/old-cluster.js'
 import { newRecord } from '../../../src/plan/restore/restore.js'
 import * as w from '../world.js'
 
@@ -50,14 +50,14 @@ export interface Changes {
   readonly site?: Partial<RestoreTraces>
 }
 
-export const scene = ({
+export const situation = ({
   all = holding(OLD_ID),
   first = {},
   desired,
   confirm = OLD_ID,
   records = [],
   site,
-}: Changes = {}): RestoreScene => ({
+}: Changes = {}): RestoreSituation => ({
   desired: {
     ...w.desired,
     operation: 'restore',
@@ -77,15 +77,15 @@ export const scene = ({
   })),
 })
 
-export const shared = newRecord(scene(), proven, 'token')
+export const shared = newRecord(situation(), proven, 'token')
 export const record = (phase: RestorePhase): RestoreRecord => ({
   ...shared,
   phase,
   suffix: 'removed-1',
   wasRunning: true,
 })
-export const interrupted = (phases: readonly RestorePhase[], more: Changes = {}): RestoreScene =>
-  scene({ all: w.readyHost, records: phases.map(record), ...more })
+export const interrupted = (phases: readonly RestorePhase[], more: Changes = {}): RestoreSituation =>
+  situation({ all: w.readyHost, records: phases.map(record), ...more })
 export const findingsIn = (plan: Plan): readonly Finding[] => (plan.kind === 'blocked' ? plan.findings : [])
 export const kindsIn = (plan: Plan): string =>
   plan.kind === 'ready' ? plan.stages.map(({ kind }) => kind.replace('restore-', '')).join(' ') : plan.summary

@@ -41,7 +41,7 @@ export const worldOf = (states: Hosts, alarm = false): World => {
   const silent = seats
     .filter(({ host, state }) => host.service.activeState === 'active' && (!cluster || !state.serves))
     .map(({ member }) => ({ member: member.name, reason: 'context deadline exceeded' }))
-  const remains = cluster === undefined ? seats.flatMap((seat) => remainsOf(seat, rows)) : []
+  const offlineData = cluster === undefined ? seats.flatMap((seat) => remainsOf(seat, rows)) : []
   return {
     desired: {
       ...w.desired,
@@ -53,7 +53,7 @@ export const worldOf = (states: Hosts, alarm = false): World => {
       links: [],
       cluster,
       ...(silent.length > 0 && { silent }),
-      ...(remains.length > 0 && { remains }),
+      ...(offlineData.length > 0 && { offlineData }),
     },
   }
 }

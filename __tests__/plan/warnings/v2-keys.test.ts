@@ -11,7 +11,7 @@ import { keepLeftOut } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { running } from '../change/worlds.js'
 import { expectWording, finding, mentioning } from '../findings.js'
-import { interrupted, proven, scene, snapshot } from '../restore/scenes.js'
+import { interrupted, proven, situation, snapshot } from '../restore/scenes.js'
 import * as w from '../world.js'
 
 const RUNS = '3.5.30'
@@ -70,7 +70,7 @@ describe('a snapshot', () => {
 
 describe('a restore', () => {
   const { cluster } = serving(LISTED)
-  const judge = (v2Keys: V2Keys, base = scene(), isUp = true) => {
+  const judge = (v2Keys: V2Keys, base = situation(), isUp = true) => {
     const seen = { ...base, observed: { ...base.observed, v2Keys, cluster: isUp ? cluster : undefined } }
     return {
       findings: preflightFindings(seen, snapshot, w.now).filter(({ kind }) => kind === 'v2-keys-dropped'),
@@ -85,10 +85,10 @@ describe('a restore', () => {
   })
 
   it.each<[string, Parameters<typeof judge>, string]>([
-    ['with consent', [LISTED, scene({ desired: { allowV2Loss: true } })], KEYS],
+    ['with consent', [LISTED, situation({ desired: { allowV2Loss: true } })], KEYS],
     ['after an interruption', [LISTED, interrupted(['begun'], { all: w.runningHost })], KEYS],
-    ['of a cluster that is down', [{ enabledOn: w.names }, scene(), false], 'could not be listed'],
-    ['of a cluster without a quorum', [DENIED, scene(), false], 'could not be listed'],
+    ['of a cluster that is down', [{ enabledOn: w.names }, situation(), false], 'could not be listed'],
+    ['of a cluster without a quorum', [DENIED, situation(), false], 'could not be listed'],
     ['of a cluster whose API is off', [OFF], KEYS],
   ])('only warns %s', (_, given, fact) => {
     expect(judge(...given)).toEqual({ findings: [], warnings: [mentioning(fact, 'member.removed-')] })

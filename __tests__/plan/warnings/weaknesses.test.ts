@@ -20,7 +20,7 @@ const SAFE = withEtcd({ hardening: true, localHttpListener: false })
 const warnings = (before: Desired, asked: Desired): readonly string[] => {
   const observed = w.world(
     w.members.map((member) => {
-      const text = renderUnit(before, member, { founded: true })
+      const text = renderUnit(before, member, { requiresWal: true })
       const host = w.butService(w.runningHost, { unit: w.publicFile(text) })(member)
       return { ...host, process: { pid: 7, exeSha256: '', argv: parseExecStart(text)! } }
     }),

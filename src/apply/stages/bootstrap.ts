@@ -214,7 +214,7 @@ const PREPARATIONS: Readonly<Record<Preparation, Act>> = {
 
   'write-unit': withLog('write unit', async (_, { site, unit }) => {
     const path = unitPath(site.layout)
-    const content = unit().founding ?? unit().settled
+    const content = unit().firstStart ?? unit().settled
     await putFiles(site, [{ path, mode: '644', owner: 'root', group: 'root', content }])
   }),
 }

@@ -15,7 +15,7 @@ import { type HostFinding, when, withSubject } from '../findings.js'
 import { sharedPlaceFindings } from '../other-etcds/neighbours.js'
 import { conflictsWithMember, runningOthers } from '../other-etcds/other-etcds.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
-import { type FoundingHost, NO_WORK } from '../stages/planned-work.js'
+import { type FirstStartHost, NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
 import { otherEtcdNotes, riskWarnings } from '../warnings/risks.js'
 import { hostOf } from './evidence.js'
@@ -135,13 +135,15 @@ export const planBootstrap = (
   { now, kind, withRealToken }: BootstrapOptions,
 ): Plan => {
   const begun = hasFormedCluster(desired, observed)
-  const hosts = desired.members.map((member): FoundingHost => {
+  const hosts = desired.members.map((member): FirstStartHost => {
     const host = hostOf(observed, member)
     const unit = foundingUnit(desired, member, host)
-    const phase = begun && host.process !== undefined ? 'formed' : 'founding'
+    const phase = begun && host.process !== undefined ? 'formed' : 'starting'
     return { member, host, differences: differencesOf(desired, member, host, { phase, unit, now }) }
   })
-  const differences = hosts.flatMap((host) => host.differences.filter(({ takes }) => takes === 'impossible'))
+  const differences = hosts.flatMap((host) =>
+    host.differences.filter(({ removedBy }) => removedBy === 'impossible'),
+  )
   if (differences.length > 0) {
     return blocked(
       'the members of an unfinished bootstrap are already running, but do not match the inputs',
@@ -169,13 +171,13 @@ export const planBootstrap = (
       ...NO_WORK,
       desired,
       observed,
-      founding: hosts,
+      firstStarts: hosts,
       skipsVerdict: false,
     }),
     summary: `${verb} ${describeCluster(desired)}`,
     units: hosts.map(({ member, host }) => ({
       member: member.name,
-      founding: foundingUnit(withRealToken, member, host),
+      firstStart: foundingUnit(withRealToken, member, host),
       settled: unitForExistingMember(withRealToken, member, host, observed.cluster),
     })),
     ...(notes.length > 0 && { notes }),

@@ -149,7 +149,7 @@ const describeLostLog = (desired: Desired, member: Member, host: HostObserved): 
 }
 
 /** The description of an unexpected etcd, and the advice for it. */
-type FoundEtcd = Pick<Evidence, 'clause' | 'next'>
+type UnexpectedEtcd = Pick<Evidence, 'clause' | 'next'>
 
 /** Finds a service with our name that keeps its data elsewhere. */
 const serviceElsewhere = (
@@ -157,7 +157,7 @@ const serviceElsewhere = (
   member: Member,
   host: HostObserved,
   hasOurMarker: boolean,
-): FoundEtcd | undefined => {
+): UnexpectedEtcd | undefined => {
   const service = unitName(desired.layout)
   const place = (): string => ownPlaces(host)?.dataDir || 'its default directory'
   if (
@@ -211,7 +211,7 @@ const unexplainedListener = (
   { name, peerUrl }: Member,
   host: HostObserved,
   hasOurMarker: boolean,
-): FoundEtcd | undefined => {
+): UnexpectedEtcd | undefined => {
   const link = links.find(({ to, outcome }) => to === name && outcome === 'reached')
   const explained = host.process !== undefined || host.listeners.some(({ port }) => port === etcd.peerPort)
   // Between two attempts of a member that keeps failing, the port opens and closes while we look.

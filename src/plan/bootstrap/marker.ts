@@ -55,8 +55,8 @@ export const begunToken = (
     const token = trimmedLines(text).includes(membersLine(desired)) ? restOfLine(text, TOKEN) : undefined
     return token === undefined || !PLAIN_TOKEN.test(token) ? [] : [token]
   }
-  const [founded] = hosts.filter(({ hasMemberData }) => hasMemberData).flatMap(tokenOf)
-  if (founded !== undefined) return founded
+  const [inUse] = hosts.filter(({ hasMemberData }) => hasMemberData).flatMap(tokenOf)
+  if (inUse !== undefined) return inUse
   const [noted, ...others] = new Set(hosts.flatMap(tokenOf))
   return others.length === 0 ? noted : undefined
 }

@@ -19,10 +19,10 @@ import { aboutMembers, type Finding } from '../plan.js'
  * returns false.
  */
 export const isCutOff = (host: HostObserved, hosts: readonly HostObserved[], now: Date): boolean => {
-  const { wire, pairRefused } = host
+  const { handshake, pairRefused } = host
   const { peerCertificate: certificate, peerKey: key } = host.files
   if (certificate === undefined || key === undefined) return true
-  if (wire?.kind === 'broken' || pairRefused !== undefined) return true
+  if (handshake?.kind === 'broken' || pairRefused !== undefined) return true
   const leaf = readCertificate(certificate.text)
   if (leaf === undefined) return true
   const clocks = [now, ...hosts.map((other) => hostTime(other, now))]

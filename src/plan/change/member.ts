@@ -14,7 +14,7 @@ import { differencesOf } from '../differences/differences.js'
 import { unitForExistingMember } from '../differences/unit.js'
 import { type HostFinding, when } from '../findings.js'
 import type { Moved } from '../members/new-address.js'
-import type { Aspect, Difference, PlannedUnit, Takes } from '../plan.js'
+import type { Aspect, Difference, PlannedUnit, RemovedBy } from '../plan.js'
 import type { Restarted } from '../stage.js'
 import { servedVersion } from '../unset-inputs/release-and-token.js'
 import { foreignDataFindings, memberIdentityFindings } from './identity.js'
@@ -175,10 +175,12 @@ const renewalCoversRejectedSources = (
 /** Returns the details of the differences that have this remedy and one of these aspects. */
 const matchingDetails = (
   differences: readonly Difference[],
-  takes: Takes,
+  removedBy: RemovedBy,
   aspects: readonly Aspect[],
 ): readonly string[] =>
-  differences.flatMap((entry) => when(entry.takes === takes && aspects.includes(entry.aspect), entry.detail))
+  differences.flatMap((entry) =>
+    when(entry.removedBy === removedBy && aspects.includes(entry.aspect), entry.detail),
+  )
 
 /**
  * Reports differing flags that a drop-in may set. The action never edits drop-ins, so a restart would not

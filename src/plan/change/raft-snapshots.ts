@@ -65,7 +65,7 @@ export const owedSnapshots = ({ hosts, cluster }: Observed): OwedSnapshots | und
 const beginsBeforeChange = ({ raftMembers }: HostObserved, cluster: ClusterObserved): boolean => {
   if (worksWithListed(raftMembers, cluster.members) !== 'yes') return false
   const now = raftMembersOf(cluster.members)
-  // Without a snapshot the log begins with the founders.
+  // Without a snapshot the log begins with the members of the bootstrap.
   return raftMembers?.snapshot === undefined
     ? now.learners.length > 0 || computeClusterId(now.voters) !== cluster.clusterId
     : !sameRaftMembers(raftMembers.snapshot.raft, now)

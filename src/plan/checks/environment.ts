@@ -169,7 +169,7 @@ const dropInCommandFindings = (
   if (replaced === undefined || wanted === undefined) return []
   const differs =
     replaced.argv[0] !== wanted[0] ||
-    flagChanges(replaced.argv, unitText, { founding: !host.hasMemberData }).length > 0
+    flagChanges(replaced.argv, unitText, { isBootstrap: !host.hasMemberData }).length > 0
   return when(differs, {
     kind: 'drop-in-replaces-command',
     problem: `a drop-in overrides the command in its unit (${replaced.source})`,

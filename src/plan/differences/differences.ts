@@ -12,7 +12,7 @@ import { requestFor } from '../../pki/issue.js'
 import { reviewCertificate } from '../../pki/review.js'
 import { sameCaBundle, droppedCaNames } from '../../pki/trust.js'
 import { when } from '../findings.js'
-import type { Aspect, Difference, Takes } from '../plan.js'
+import type { Aspect, Difference, RemovedBy } from '../plan.js'
 import { reviewForeseen } from '../steps/foreseen-certificate.js'
 import { type HostDifference, type MemberPhase, flagChanges, unitDifferences } from './unit.js'
 
@@ -86,7 +86,7 @@ const leafDifferences = (
 const servedCertificateDifferences = (
   { layout }: Desired,
   { clientUrl, peerUrl }: Member,
-  { files, wire, service, pairRefused }: HostObserved,
+  { files, handshake, service, pairRefused }: HostObserved,
 ): readonly HostDifference[] => {
   if (pairRefused !== undefined) {
     return [
@@ -96,15 +96,15 @@ const servedCertificateDifferences = (
       },
     ]
   }
-  if (wire === undefined) return []
+  if (handshake === undefined) return []
   const url = service.activeState === 'active' ? clientUrl : peerUrl
-  if (wire.kind === 'broken') {
+  if (handshake.kind === 'broken') {
     const detail = `${url} aborts every TLS handshake: its key and ${filePaths(layout).serverCertificate} may not match`
     return [{ aspect: 'certificate', detail }]
   }
   const serial = readCertificate(files.serverCertificate?.text ?? '')?.serial.replace(/^0+/, '')
-  if (serial === undefined || serial === wire.serial) return []
-  const detail = `${url} serves a certificate with serial ${wire.serial}, and ${filePaths(layout).serverCertificate} has ${serial}`
+  if (serial === undefined || serial === handshake.serial) return []
+  const detail = `${url} serves a certificate with serial ${handshake.serial}, and ${filePaths(layout).serverCertificate} has ${serial}`
   return [{ aspect: 'certificate', detail }]
 }
 
@@ -169,12 +169,12 @@ export const processDifferences = (
 ): readonly HostDifference[] => {
   const { process, service } = host
   const { release, layout } = desired
-  const founding = asked.phase !== 'cluster'
+  const isBootstrap = asked.phase !== 'cluster'
   const etcd = host.binaries.etcd
   const name = unitName(layout)
   const differs = (detail: string, aspect: Aspect = 'process'): HostDifference => ({ aspect, detail })
-  if (founding && process === undefined) return []
-  if (!founding && service.activeState !== 'active') {
+  if (isBootstrap && process === undefined) return []
+  if (!isBootstrap && service.activeState !== 'active') {
     return [differs(`${name} is ${service.activeState} (${service.subState})`)]
   }
   const otherBinary = process !== undefined && process.exeSha256 !== '' && process.exeSha256 !== etcd?.sha256
@@ -183,7 +183,7 @@ export const processDifferences = (
   const flags =
     process === undefined || unitNeedsRestart(asked)
       ? []
-      : flagChanges(process.argv, asked.wanted, { founding })
+      : flagChanges(process.argv, asked.wanted, { isBootstrap })
   return [
     ...when(
       etcd?.version === release.version && (otherBinary || otherVersion),
@@ -199,7 +199,7 @@ export const processDifferences = (
       differs(`systemd has not read the latest ${name}, and it may run with an older one`),
     ),
     ...when(
-      !founding && process?.caChangedSince === true,
+      !isBootstrap && process?.caChangedSince === true,
       differs('runs with the CA it read before ca.pem was last changed'),
     ),
   ]
@@ -241,8 +241,8 @@ export const releaseDifferences = (
 /**
  * The remedy for each aspect, by the member's phase. An aspect that is not listed is ignored in that phase.
  */
-const REMEDIES: Readonly<Record<MemberPhase, Readonly<Partial<Record<Aspect, Takes>>>>> = {
-  founding: {
+const REMEDIES: Readonly<Record<MemberPhase, Readonly<Partial<Record<Aspect, RemovedBy>>>>> = {
+  starting: {
     user: 'start',
     release: 'start',
     tools: 'start',
@@ -298,8 +298,8 @@ export const differencesOf = (
   host: HostObserved,
   { phase, unit: wanted, now, served }: DifferenceOptions,
 ): readonly Difference[] => {
-  const founding = phase !== 'cluster'
-  const unit = unitDifferences(desired.layout, host, wanted, { founding })
+  const isBootstrap = phase !== 'cluster'
+  const unit = unitDifferences(desired.layout, host, wanted, { isBootstrap })
   const all = [
     ...userDifferences(desired, host),
     ...releaseDifferences(desired, host),
@@ -308,18 +308,18 @@ export const differencesOf = (
     ...bootDifferences(desired, host),
     // A bootstrap restarts no process for these, and writes them once the member is active.
     ...unit.filter(
-      ({ needsNoRestart }) => !(founding && needsNoRestart !== undefined && host.process !== undefined),
+      ({ needsNoRestart }) => !(isBootstrap && needsNoRestart !== undefined && host.process !== undefined),
     ),
     ...processDifferences(desired, host, { wanted, unit, phase, served }),
   ]
   return all.flatMap(({ aspect, detail, needsNoRestart }) => {
-    const takes = REMEDIES[phase][aspect]
-    if (takes === undefined) return []
+    const removedBy = REMEDIES[phase][aspect]
+    if (removedBy === undefined) return []
     return [
       {
         member: member.name,
         aspect,
-        takes: needsNoRestart !== undefined && takes === 'restart' ? 'nothing' : takes,
+        removedBy: needsNoRestart !== undefined && removedBy === 'restart' ? 'nothing' : removedBy,
         detail,
       },
     ]

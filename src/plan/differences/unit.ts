@@ -14,11 +14,11 @@ import type { Difference } from '../plan.js'
 
 /**
  * The phase that a member is in.
- * - `founding`: a bootstrap, before the members have formed a cluster.
+ * - `starting`: a bootstrap, before the members have formed a cluster.
  * - `formed`: an unfinished bootstrap that accepts writes already. Running members are no longer changed.
  * - `cluster`: an existing cluster.
  */
-export type MemberPhase = 'founding' | 'formed' | 'cluster'
+export type MemberPhase = 'starting' | 'formed' | 'cluster'
 
 /** A difference on a host, before its member and its remedy are added. */
 export type HostDifference = Pick<Difference, 'aspect' | 'detail'> & {
@@ -84,7 +84,7 @@ const AT_NEXT_START: Readonly<Record<string, { readonly added: string; readonly 
 
 export interface UnitComparison {
   /** True if the member has yet to be bootstrapped, so that `ONLY_AT_BOOTSTRAP` is compared too. */
-  readonly founding: boolean
+  readonly isBootstrap: boolean
 }
 
 /**
@@ -112,7 +112,7 @@ export const unitDifferences = (
       detail: `its unit: ${change}`,
     }))
   }
-  const same = !comparison.founding && withoutBootstrapFlags(text) === withoutBootstrapFlags(wanted)
+  const same = !comparison.isBootstrap && withoutBootstrapFlags(text) === withoutBootstrapFlags(wanted)
   return when(!same, {
     aspect: 'unit',
     needsNoRestart: 'text',
@@ -148,8 +148,8 @@ const nextStartChanges = (have: Settings, want: Settings): readonly string[] =>
   })
 
 /** Returns the flags of a command line, without those that a bootstrapped member ignores. */
-const relevantFlags = (argv: readonly string[], { founding }: UnitComparison): Settings =>
-  new Map([...flagsIn(argv)].filter(([name]) => founding || !ONLY_AT_BOOTSTRAP.includes(name)))
+const relevantFlags = (argv: readonly string[], { isBootstrap }: UnitComparison): Settings =>
+  new Map([...flagsIn(argv)].filter(([name]) => isBootstrap || !ONLY_AT_BOOTSTRAP.includes(name)))
 
 /** Parses a unit into its settings, with each relevant flag of etcd as a setting of its own. */
 const comparableSettings = (text: string, comparison: UnitComparison): Settings => {
@@ -180,7 +180,7 @@ const DEFAULT_TOKEN = 'etcd-cluster'
 
 /** Renders the unit of a bootstrapped member from the inputs only. */
 export const wantedUnit = (desired: Desired, member: Member): string =>
-  renderUnit(desired, member, { founded: true })
+  renderUnit(desired, member, { requiresWal: true })
 
 /**
  * Renders the unit for a member's first start, which does not require a log yet. A member that got that
@@ -191,8 +191,9 @@ export const foundingUnit = (
   member: Member,
   { service, hasMemberData }: Pick<HostObserved, 'service' | 'hasMemberData'>,
 ): string => {
-  const founded = hasMemberData && service.unit !== undefined && isGuarded(service.unit.text, desired.layout)
-  return renderUnit(desired, member, { founded })
+  const requiresWal =
+    hasMemberData && service.unit !== undefined && isGuarded(service.unit.text, desired.layout)
+  return renderUnit(desired, member, { requiresWal })
 }
 
 /**
@@ -218,7 +219,7 @@ export const unitForExistingMember = (
   const token =
     kept.get('initial-cluster-token') ?? (text === undefined ? desired.etcd.clusterToken : DEFAULT_TOKEN)
   if (hasJoined(member, token, cluster)) kept.set('initial-cluster-state', 'existing')
-  return renderUnit(desired, member, { kept, founded: true })
+  return renderUnit(desired, member, { kept, requiresWal: true })
 }
 
 /** Checks by its ID whether a member was added after the bootstrap; false if it is not listed. */

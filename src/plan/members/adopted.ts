@@ -218,7 +218,7 @@ export const setupDifferences = (
         ],
       ]
   return details.flatMap(([aspect, detail]) =>
-    detail === '' ? [] : { member: name, aspect, takes: 'start' as const, detail },
+    detail === '' ? [] : { member: name, aspect, removedBy: 'start' as const, detail },
   )
 }
 
@@ -329,7 +329,8 @@ const refusalOfMovingAll = (desired: Desired, observed: Observed): Plan | undefi
 export const refusalInOtherLayout = (desired: Desired, observed: Observed): Plan | undefined => {
   if (!observed.hosts.some(isAdopted)) return refusalOfMovingAll(desired, observed)
   const moved = findMovedMembers(desired, observed).filter(({ member }) => layoutOf(desired, member).adopted)
-  const survivor = observed.remains && observed.hosts.find(({ member }) => member === desired.force?.member)
+  const survivor =
+    observed.offlineData && observed.hosts.find(({ member }) => member === desired.force?.member)
   const why = survivor && whyNotForceable(survivor)
   const findings = [
     ...moved.map(({ member, row }) => ({

@@ -25,7 +25,7 @@ import {
   type Remedy,
 } from '../plan.js'
 import { followerFirst } from '../stages/change.js'
-import { type FoundingHost, NO_WORK } from '../stages/planned-work.js'
+import { type FirstStartHost, NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
 import { caChangeSteps } from '../steps/waypoints.js'
 import {
@@ -255,7 +255,7 @@ export const planMembers = (
   if (findings.length > 0) return stop(blocked('the members cannot be changed now', { findings }))
 
   const cluster = observed.cluster!
-  const founding = joiners.map((joiner) => foundingHost(desired, observed, joiner, now))
+  const firstStarts = joiners.map((joiner) => foundingHost(desired, observed, joiner, now))
   const files = joiners.flatMap(({ member, setup }) => copiedFiles(member, setup))
   const warnings = inventoryWarnings(observed, change)
   const leaders = (staying.length > 0 ? staying : serving).map(({ name }) => ({
@@ -269,7 +269,7 @@ export const planMembers = (
     plan: {
       kind: 'ready',
       clusterId: cluster.clusterId,
-      units: founding.map(({ unit }) => unit),
+      units: firstStarts.map(({ unit }) => unit),
       ...(files.length > 0 && { files }),
       ...(warnings.length > 0 && { warnings }),
       stages: stagesFor({
@@ -278,7 +278,7 @@ export const planMembers = (
         observed,
         skipsVerdict: true,
         snapshotOn: from && { member: from.member, reason: 'before the first member is added or removed' },
-        membership: { ...change, founding },
+        membership: { ...change, firstStarts },
       }),
       summary: `${clusterNamed(cluster.clusterId)}: ${description.summary}`,
       quorum: description.quorum,
@@ -321,7 +321,7 @@ const foundingHost = (
   observed: Observed,
   { member, replaces, setup, joinFlags }: PlannedJoiner,
   now: Date,
-): FoundingHost & { readonly unit: PlannedUnit } => {
+): FirstStartHost & { readonly unit: PlannedUnit } => {
   const seen = hostOf(observed, member)
   // The replaced member is stopped by then.
   const host = replaces ? { ...seen, process: undefined } : seen
@@ -330,9 +330,9 @@ const foundingHost = (
     return { member, host, unit, differences: setupDifferences(desired, member, setup) }
   }
   const kept = new Map(joinFlags.map(({ name, value }) => [name, value]))
-  const render = (founded: boolean): string => renderUnit(desired, member, { kept, founded })
-  const unit = { member: member.name, founding: render(false), settled: render(true) }
-  const differences = differencesOf(desired, member, host, { phase: 'founding', unit: unit.founding, now })
+  const render = (requiresWal: boolean): string => renderUnit(desired, member, { kept, requiresWal })
+  const unit = { member: member.name, firstStart: render(false), settled: render(true) }
+  const differences = differencesOf(desired, member, host, { phase: 'starting', unit: unit.firstStart, now })
   return { member, host, unit, differences }
 }
 

@@ -29,7 +29,7 @@ import { unitForExistingMember } from '../differences/unit.js'
 import { when, withSubject } from '../findings.js'
 import { aboutMembers, type Aspect, type Plan } from '../plan.js'
 import { snapshotBeforeRoll, snapshotMember } from '../stages/change.js'
-import { type FoundingHost, NO_WORK } from '../stages/planned-work.js'
+import { type FirstStartHost, NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
 import { keptDirectories } from '../unset-inputs/kept-inputs.js'
 import { presentMembers } from '../unset-inputs/present.js'
@@ -85,7 +85,7 @@ const planLeftovers = (desired: Desired, observed: Observed): Plan => ({
 /** The change of one member, and what its new places lack. */
 interface Move {
   readonly change: MemberChange
-  readonly destination: FoundingHost
+  readonly destination: FirstStartHost
 }
 
 const planMoves = (target: Desired, observed: Observed, now: Date): Plan => {
@@ -143,7 +143,7 @@ const moveOf = (target: Desired, observed: Observed, member: Member, now: Date):
     'tools',
     ...(keepsTlsFiles(target, host) ? [] : (['ca', 'certificate', 'modes'] as const)),
   ]
-  const differences = differencesOf(target, member, destination, { phase: 'founding', unit, now }).filter(
+  const differences = differencesOf(target, member, destination, { phase: 'starting', unit, now }).filter(
     ({ aspect }) => aspects.includes(aspect),
   )
   const works = new Set(['restart', 'install'] as const)

@@ -13,7 +13,7 @@ import { when } from '../findings.js'
  * - `moved`: our own service, with its data in another directory than requested.
  * - `beside`: an etcd that does not conflict.
  */
-export type FoundSituation =
+export type OtherEtcdSituation =
   | 'member elsewhere'
   | 'member in a container'
   | 'member by a file'
@@ -30,8 +30,8 @@ export type FoundSituation =
   | 'moved'
   | 'beside'
 
-export interface FoundFacts {
-  readonly situation: FoundSituation
+export interface OtherEtcdFacts {
+  readonly situation: OtherEtcdSituation
   readonly places: EtcdPlaces
   /** The name of the unit, or the path of a static pod; empty if there is none. */
   readonly unit: string
@@ -42,10 +42,10 @@ export interface FoundFacts {
  * files, or removes a member, because the reader may be wrong about what it is. `advice-law.test.ts` checks
  * that.
  */
-export const adviceOn = (desired: Desired, facts: FoundFacts): string =>
+export const adviceOn = (desired: Desired, facts: OtherEtcdFacts): string =>
   ADVICE[facts.situation](desired, facts)
 
-type Advice = (desired: Desired, facts: FoundFacts) => string
+type Advice = (desired: Desired, facts: OtherEtcdFacts) => string
 
 const LEAVE = 'leave it running'
 const KEEP = 'keep its data, which may be the only copy of what was written'
@@ -53,7 +53,7 @@ const DOCS = 'see "Hosts that do not fit together" in docs/troubleshooting.md'
 const LET_FIND = 'leave service-name, client-port and peer-port out, so that it is found,'
 const PLAN = 'and run operation plan, which changes nothing and shows what would be changed'
 
-const ADVICE: Readonly<Record<FoundSituation, Advice>> = {
+const ADVICE: Readonly<Record<OtherEtcdSituation, Advice>> = {
   'member elsewhere': (desired, facts) =>
     `${LEAVE}: it is the member itself; ${inputAdvice(desired, facts)} ${PLAN}`,
   'member in a container': () =>
@@ -90,7 +90,7 @@ const ADVICE: Readonly<Record<FoundSituation, Advice>> = {
  * Returns the changes that point the inputs at that etcd: "set data-dir to /srv/etcd"; empty if there are
  * none.
  */
-const inputChanges = ({ layout, etcd }: Desired, { places, unit }: FoundFacts): string => {
+const inputChanges = ({ layout, etcd }: Desired, { places, unit }: OtherEtcdFacts): string => {
   const name = unit.replace(/\.service$/, '')
   const wal = walInput(places)
   const [clientPort, peerPort] = [advertisedPort(places.clientUrls), advertisedPort(places.peerUrls)]
@@ -106,7 +106,7 @@ const inputChanges = ({ layout, etcd }: Desired, { places, unit }: FoundFacts): 
 }
 
 /** Returns `inputChanges`, or the inputs to check if there are none, followed by a comma. */
-const inputAdvice = (desired: Desired, facts: FoundFacts): string =>
+const inputAdvice = (desired: Desired, facts: OtherEtcdFacts): string =>
   `${inputChanges(desired, facts) || 'check service-name, data-dir and wal-dir'},`
 
 /** Returns the port of the first URL, which is the advertised one; undefined if it has none. */

@@ -3,7 +3,7 @@ import { type Member, urlHostname, portOf } from '../../cluster/member.js'
 import type {
   DormantEtcdFact,
   ForeignEtcdFact,
-  FoundDataFact,
+  UnexplainedData,
   HostObserved,
 } from '../../cluster/observed-host.js'
 import { unitName, isWithin } from '../../cluster/places.js'
@@ -11,7 +11,7 @@ import { givenVariables, processVariables, type Variable } from '../../etcd/envi
 import { metricsPorts } from '../../etcd/flags.js'
 import { type EtcdPlaces, UNKNOWN_PLACES, findPlaces } from '../../etcd/found-start.js'
 import { isOurUnit } from '../../etcd/unit.js'
-import { adviceOn, type FoundSituation } from './advice.js'
+import { adviceOn, type OtherEtcdSituation } from './advice.js'
 
 /**
  * The relation between an etcd that was found and the requested member.
@@ -147,7 +147,7 @@ export const dormantOthers = (
     ...dormant.flatMap(({ fact, places }) => [...fact.dataIn, places.dataDir, places.walDir]),
   ])
   // Data has another path inside a container, so it is matched by the process that has it open.
-  const isOpen = ({ holder }: FoundDataFact): boolean => foreignEtcd.some(({ pid }) => pid === holder?.pid)
+  const isOpen = ({ holder }: UnexplainedData): boolean => foreignEtcd.some(({ pid }) => pid === holder?.pid)
   return [
     ...dormant.map(({ fact, places }) => describeDormant(desired, member, fact, places, relate)),
     ...foundData
@@ -280,7 +280,11 @@ const describeDormant = (
 }
 
 /** Classifies and describes a data directory that no known etcd explains, with advice. */
-const describeOrphanData = (desired: Desired, member: Member, { dir, holder }: FoundDataFact): OtherEtcd => {
+const describeOrphanData = (
+  desired: Desired,
+  member: Member,
+  { dir, holder }: UnexplainedData,
+): OtherEtcd => {
   const places = { ...UNKNOWN_PLACES, dataDir: dir }
   const relation = relationOf(desired, member, places)
   const who =
@@ -356,7 +360,7 @@ export const adviceOnOwn = (desired: Desired, member: Member, host: HostObserved
   const relation = relationOf(desired, member, places)
   const isRunning = host.process !== undefined
   const unit = unitName(desired.layout)
-  const SITUATIONS: Readonly<Record<typeof relation, FoundSituation>> = {
+  const SITUATIONS: Readonly<Record<typeof relation, OtherEtcdSituation>> = {
     member: 'moved',
     data: isRunning ? 'data in use' : 'another at rest',
     ports: isRunning ? 'ports in use' : 'another at rest',

@@ -7,7 +7,7 @@ import { blocked } from '../blocked.js'
 import { when } from '../findings.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding, type Plan, bringsMembersBack } from '../plan.js'
 
-/** The remains of a cluster that has lost its quorum. */
+/** What is left of a cluster that has lost its quorum. */
 export interface Survivors {
   readonly clusterId: string
   /** Voters with usable data, the most recent log first. */
@@ -45,10 +45,10 @@ export interface Majority {
  */
 export const findSurvivors = (
   desired: Pick<Desired, 'members' | 'leaving' | 'force'>,
-  { remains = [], hosts }: Observed,
+  { offlineData = [], hosts }: Observed,
 ): Survivors | undefined => {
-  const clusterId = chooseClusterId(remains, desired.force?.clusterId)
-  const found = remains.filter(({ of }) => of.clusterId === clusterId).sort(newestLogFirst)
+  const clusterId = chooseClusterId(offlineData, desired.force?.clusterId)
+  const found = offlineData.filter(({ of }) => of.clusterId === clusterId).sort(newestLogFirst)
   const damaged = hosts.filter((host) => host.damaged !== undefined).map(({ member }) => member)
   const usable = found
     .filter(({ member }) => !damaged.includes(member))
@@ -88,11 +88,11 @@ export const findSurvivors = (
       ...majorityOf(members, usable),
       ...(perhaps.length === 0 ? [] : majorityOf([...members, ...perhaps], usable)),
     ]),
-    others: remains.filter(({ of }) => of.clusterId !== clusterId),
+    others: offlineData.filter(({ of }) => of.clusterId !== clusterId),
     unread: hosts
       .filter(
         ({ member, hasMemberData }) =>
-          hasMemberData && !damaged.includes(member) && !remains.some((entry) => entry.member === member),
+          hasMemberData && !damaged.includes(member) && !offlineData.some((entry) => entry.member === member),
       )
       .map(({ member }) => member),
     answering: voters
@@ -131,8 +131,8 @@ export const mayRegainQuorum = (standing: Survivors): boolean => {
 export const hasNewerLog = (one: OfflineData, other: OfflineData): boolean => compareLogs(one, other) > 0
 
 /** Returns the preferred cluster ID if any host has data of it, otherwise the most common one. */
-const chooseClusterId = (remains: readonly OfflineData[], preferred = ''): string | undefined => {
-  const ids = remains.map(({ of }) => of.clusterId)
+const chooseClusterId = (offlineData: readonly OfflineData[], preferred = ''): string | undefined => {
+  const ids = offlineData.map(({ of }) => of.clusterId)
   const hostsOf = (id: string): number => ids.filter((other) => other === id).length
   return ids.includes(preferred) ? preferred : [...ids].sort((a, b) => hostsOf(b) - hostsOf(a))[0]
 }

@@ -30,11 +30,12 @@ export const stoppedMembersToMove = (desired: Desired, observed: Observed): read
   const runs = holders.filter((entry) => hostOf(observed, { name: entry.member }).process !== undefined)
   if (runs.length + 1 < quorum) return []
   return desired.members.flatMap((member) => {
-    const remains = holders.find((entry) => entry.member === member.name)
+    const offlineData = holders.find((entry) => entry.member === member.name)
     const host = hostOf(observed, member)
     const settings = host.process === undefined && !host.adopted ? unitSettings(host) : undefined
-    if (remains === undefined || settings === undefined || listensAtRequestedUrls(settings, member)) return []
-    const { memberId: id } = remains.of
+    if (offlineData === undefined || settings === undefined || listensAtRequestedUrls(settings, member))
+      return []
+    const { memberId: id } = offlineData.of
     // The newest data has the best member list.
     const row = holders.flatMap(({ members }) => members).find((entry) => entry.id === id)
     return [{ member, row: row ?? { ...UNLISTED, id, name: member.name }, up: false }]

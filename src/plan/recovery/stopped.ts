@@ -24,9 +24,9 @@ import { type Survivors, hasDataForQuorum, findSurvivors } from './lost-quorum.j
  * Reports why no member of a stopped cluster may be started: there are competing versions of its data, or a
  * member outside `hosts` may still serve.
  */
-export const unsafeFindings = (standing: Survivors, { remains = [] }: Observed): readonly Finding[] => {
+export const unsafeFindings = (standing: Survivors, { offlineData = [] }: Observed): readonly Finding[] => {
   const { others, answering, clusterId } = standing
-  const rivals = rivalQuorum(standing, remains)
+  const rivals = rivalQuorum(standing, offlineData)
   const unknown = unknownToOthers(standing)
   return [
     ...others.map(({ member, of }) => ({
@@ -92,9 +92,9 @@ const unknownToOthers = ({ holders }: Survivors): readonly string[] =>
  */
 const rivalQuorum = (
   { holders, clusterId }: Survivors,
-  remains: readonly OfflineData[],
+  offlineData: readonly OfflineData[],
 ): readonly string[] => {
-  const left = remains.filter((entry) => entry.of.clusterId === clusterId && !holders.includes(entry))
+  const left = offlineData.filter((entry) => entry.of.clusterId === clusterId && !holders.includes(entry))
   const known = ({ members }: OfflineData): string =>
     members
       .flatMap(({ id, isLearner }) => (isLearner ? [] : [id]))
@@ -281,11 +281,12 @@ const usableVoters = (
   everyoneIn(desired)
     .map((member) => ({ member, host: hostOf(observed, member) }))
     .filter(({ member, host }) => {
-      const remains = holders.find((entry) => entry.member === member.name)
+      const offlineData = holders.find((entry) => entry.member === member.name)
       // The newest data is always among the holders, even if it records that its member was removed.
       const votes =
-        remains !== undefined &&
-        (remains.members.length === 0 || remains.members.some(({ id }) => id === remains.of.memberId))
+        offlineData !== undefined &&
+        (offlineData.members.length === 0 ||
+          offlineData.members.some(({ id }) => id === offlineData.of.memberId))
       return votes && !isCutOff(host, observed.hosts, now)
     })
 

@@ -24,8 +24,8 @@ import { type HostFinding, when, withSubject } from '../findings.js'
 import { othersBeforeBootstrap } from '../other-etcds/other-etcds.js'
 import { otherServiceFindings } from '../other-etcds/other-services.js'
 import { aboutInput, aboutMembers, type Aspect, type Finding } from '../plan.js'
-import type { FoundingHost } from '../stages/planned-work.js'
-import { begunRestore, recordOn, type RestoreScene } from './old-cluster.js'
+import type { FirstStartHost } from '../stages/planned-work.js'
+import { begunRestore, recordOn, type RestoreSituation } from './old-cluster.js'
 
 /** The first patch of each minor whose `snapshot restore` has `--bump-revision` (etcd's changelogs). */
 export const BUMPS_SINCE: Readonly<Record<string, string>> = { '3.4': '3.4.27', '3.5': '3.5.10' }
@@ -35,8 +35,8 @@ export const canBump = (version: string): boolean =>
   !isDowngrade([BUMPS_SINCE[minorOf(version)] ?? ''], version)
 
 /** Returns the release of the restored members: `version`, else the hosts' newest, else the snapshot's. */
-export const restoreVersion = (scene: RestoreScene, snapshot: ChosenSnapshot): string => {
-  const { desired, observed } = scene
+export const restoreVersion = (situation: RestoreSituation, snapshot: ChosenSnapshot): string => {
+  const { desired, observed } = situation
   const { release, minor, isOldData } = snapshot
   // A destroy removes the unit, but leaves the release on which the old data ran.
   const hasRun = (version: string): boolean =>
@@ -49,7 +49,7 @@ export const restoreVersion = (scene: RestoreScene, snapshot: ChosenSnapshot): s
     })
   return (
     desired.release.version ||
-    begunRestore(scene)?.version ||
+    begunRestore(situation)?.version ||
     installed.find((version) => !isDowngrade(installed, version)) ||
     (canBump(release) && release) ||
     (BEST_PATCH[minor] ?? RECOMMENDED)
@@ -93,7 +93,7 @@ export const releaseFindings = (
 }
 
 /** A member of the restored cluster, with the files that its host lacks. */
-export interface RestoredHost extends FoundingHost {
+export interface RestoredHost extends FirstStartHost {
   /** The text of the unit that it starts with. */
   readonly unit: string
   /** Its CA file is not `ca-cert`, so its TLS files stay as they are. */
@@ -117,7 +117,7 @@ const isLeftBehind = ({ layout }: Desired, host: HostObserved): boolean =>
  * changed, and neither is a file of another tool.
  */
 export const restoredHost = (
-  { desired, observed }: RestoreScene,
+  { desired, observed }: RestoreSituation,
   member: Member,
   now: Date,
 ): RestoredHost => {
@@ -139,7 +139,7 @@ export const restoredHost = (
     desired,
     member,
     { ...host, process: undefined },
-    { phase: 'founding', unit, now },
+    { phase: 'starting', unit, now },
   )
   const hasOtherCa =
     present !== '' && host.files.ca !== undefined && all.some(({ aspect }) => aspect === 'ca')
@@ -195,7 +195,7 @@ export const certificateFindings = (
 export const unchangeableFindings = ({
   desired,
   observed,
-}: Pick<RestoreScene, 'desired' | 'observed'>): readonly Finding[] =>
+}: Pick<RestoreSituation, 'desired' | 'observed'>): readonly Finding[] =>
   observed.hosts.flatMap(({ member, runBy, adopted, unconfirmed }) =>
     withSubject(aboutMembers(member), [
       ...when(runBy !== undefined, {
@@ -217,7 +217,7 @@ export const unchangeableFindings = ({
   )
 
 /** Reports data and ports of other services. That comes first, or the plan would ask to confirm their ID. */
-export const ownershipFindings = ({ desired, observed }: RestoreScene): readonly Finding[] =>
+export const ownershipFindings = ({ desired, observed }: RestoreSituation): readonly Finding[] =>
   everyoneIn(desired).flatMap((member) => {
     const host = hostOf(observed, member)
     // A host that leaves starts nothing, and only its data is set aside.
@@ -230,7 +230,7 @@ export const ownershipFindings = ({ desired, observed }: RestoreScene): readonly
 
 /** Reports the settings with which a deploy would not start a member either, if that keeps its unit. */
 export const keptUnitFindings = (
-  { desired, observed }: RestoreScene,
+  { desired, observed }: RestoreSituation,
   { member, host, unit }: RestoredHost,
 ): readonly HostFinding[] =>
   unit === host.service.unit?.text
@@ -239,21 +239,21 @@ export const keptUnitFindings = (
 
 /** Reports everything on the hosts that would make a restore fail half-way. */
 export const siteFindings = (
-  scene: RestoreScene,
+  situation: RestoreSituation,
   snapshot: ChosenSnapshot,
   now: Date,
 ): readonly Finding[] => {
-  const { desired, observed } = scene
+  const { desired, observed } = situation
   const ofMember = (member: Member): readonly HostFinding[] => [
     ...(layoutOf(desired, member).adopted
-      ? adoptedFindings(scene, member, now)
-      : ownFindings(scene, member, now)),
-    ...spaceFindings(scene, member, snapshot),
+      ? adoptedFindings(situation, member, now)
+      : ownFindings(situation, member, now)),
+    ...spaceFindings(situation, member, snapshot),
   ]
   return [
     ...everyoneIn(desired).flatMap((member) =>
       withSubject(aboutMembers(member.name), [
-        ...folderFindings(scene, member),
+        ...folderFindings(situation, member),
         ...(desired.members.includes(member) ? ofMember(member) : []),
       ]),
     ),
@@ -263,7 +263,7 @@ export const siteFindings = (
 
 /** Checks that the old data is where the inputs say, and that it can be renamed. */
 const folderFindings = (
-  { desired, observed, traces }: RestoreScene,
+  { desired, observed, traces }: RestoreSituation,
   member: Member,
 ): readonly HostFinding[] => {
   const [layout, host] = [layoutOf(desired, member), hostOf(observed, member)]
@@ -314,12 +314,12 @@ const haveSameDirectories = (hosts: readonly HostObserved[]): boolean => {
   return ['data-dir', 'wal-dir'].every((flag) => new Set(inUse.map((host) => settingOn(host, flag))).size < 2)
 }
 
-const ownFindings = (scene: RestoreScene, member: Member, now: Date): readonly HostFinding[] => {
-  const { desired, observed } = scene
+const ownFindings = (situation: RestoreSituation, member: Member, now: Date): readonly HostFinding[] => {
+  const { desired, observed } = situation
   const { service, hasMemberData } = hostOf(observed, member)
-  const begun = service.unit !== undefined || recordOn(scene, member.name) !== undefined
+  const begun = service.unit !== undefined || recordOn(situation, member.name) !== undefined
   const ofNew = newMemberFindings(desired, observed, member, { expectsFiles: begun })
-  const ofKept = keptUnitFindings(scene, restoredHost(scene, member, now))
+  const ofKept = keptUnitFindings(situation, restoredHost(situation, member, now))
   const findings = [...ofNew, ...ofKept.filter(({ kind }) => !ofNew.some((one) => one.kind === kind))]
   if (findings.length > 0 || hasMemberData || begun) return findings
   const other =
@@ -332,7 +332,7 @@ const ownFindings = (scene: RestoreScene, member: Member, now: Date): readonly H
 }
 
 const adoptedFindings = (
-  { desired, observed }: RestoreScene,
+  { desired, observed }: RestoreSituation,
   member: Member,
   now: Date,
 ): readonly HostFinding[] => {
@@ -364,7 +364,7 @@ const adoptedFindings = (
 
 /** Checks that the new data fits beside the old. The copy of the snapshot may share its disk. */
 const spaceFindings = (
-  { desired, observed, traces }: RestoreScene,
+  { desired, observed, traces }: RestoreSituation,
   member: Member,
   { size }: ChosenSnapshot,
 ): readonly HostFinding[] => {

@@ -16,7 +16,7 @@ import { readUnit } from '../../etcd/read-unit.js'
 import { aboutInput, aboutMembers, type Finding } from '../plan.js'
 
 /** The inputs and the hosts, as a restore sees them. */
-export interface RestoreScene {
+export interface RestoreSituation {
   readonly desired: Desired
   readonly asked: RestoreAsked
   /** Identifies what `restore-from` asks for. */
@@ -25,19 +25,21 @@ export interface RestoreScene {
   readonly traces: readonly RestoreTraces[]
 }
 
-const recordsIn = ({ traces }: RestoreScene): readonly RestoreRecord[] =>
+const recordsIn = ({ traces }: RestoreSituation): readonly RestoreRecord[] =>
   traces.flatMap(({ record }) => record ?? [])
 
-export const recordOn = ({ traces }: Pick<RestoreScene, 'traces'>, name: string): RestoreRecord | undefined =>
-  traces.find(({ member }) => member === name)?.record
+export const recordOn = (
+  { traces }: Pick<RestoreSituation, 'traces'>,
+  name: string,
+): RestoreRecord | undefined => traces.find(({ member }) => member === name)?.record
 
 /** Returns the record of an interrupted restore, from a host that could still put its old data back. */
-export const begunRestore = (scene: RestoreScene): RestoreRecord | undefined =>
-  recordsIn(scene).find(({ phase }) => phase === 'begun')
+export const begunRestore = (situation: RestoreSituation): RestoreRecord | undefined =>
+  recordsIn(situation).find(({ phase }) => phase === 'begun')
 
 /** Returns the record of a restore that is committed on some host, and unfinished on some host. */
-export const committedRestore = (scene: RestoreScene): RestoreRecord | undefined => {
-  const records = recordsIn(scene)
+export const committedRestore = (situation: RestoreSituation): RestoreRecord | undefined => {
+  const records = recordsIn(situation)
   return records.find(
     ({ phase, token }) =>
       phase !== 'begun' && records.some((other) => other.token === token && isUnfinished(other)),
@@ -45,7 +47,7 @@ export const committedRestore = (scene: RestoreScene): RestoreRecord | undefined
 }
 
 /** Checks whether the inputs are those of a recorded restore, rather than a request to replace its result. */
-export const asksFor = ({ from, asked: { confirm } }: RestoreScene, record: RestoreRecord): boolean =>
+export const asksFor = ({ from, asked: { confirm } }: RestoreSituation, record: RestoreRecord): boolean =>
   record.from === from &&
   (confirm === '' ||
     (record.oldClusterId === '' ? confirm !== record.clusterId : confirm === record.oldClusterId))
@@ -57,58 +59,65 @@ const REPEAT_WITHIN_MS = 24 * 3_600_000
  * Checks whether this run repeats the job of a restore whose cluster serves by now. `confirm` must be the
  * same. Without it, a later backup than the restore's own gives `latest` another meaning.
  */
-const isRepeatOf = (scene: RestoreScene, record: RestoreRecord): boolean => {
-  const { asked, traces } = scene
+const isRepeatOf = (situation: RestoreSituation, record: RestoreRecord): boolean => {
+  const { asked, traces } = situation
   // Earlier releases did not record it, but needed it to replace a cluster.
   const hadConfirm = (record.confirm ?? record.oldClusterId) !== ''
   const own = traces.filter((trace) => trace.record?.token === record.token)
   const hasLaterBackup = own.some((trace) => trace.record?.phase === 'done' && trace.since?.hasBackup)
   return (
-    asksFor(scene, record) &&
+    asksFor(situation, record) &&
     own.every(({ since }) => (since?.ms ?? 0) < REPEAT_WITHIN_MS) &&
     (asked.confirm !== '' || !(hadConfirm || (asked.from.kind === 'latest' && hasLaterBackup)))
   )
 }
 
 /** Returns the record of the restore that this run repeats, if the hosts still hold its cluster. */
-export const repeatedRestore = (scene: RestoreScene): RestoreRecord | undefined =>
-  begunRestore(scene)
+export const repeatedRestore = (situation: RestoreSituation): RestoreRecord | undefined =>
+  begunRestore(situation)
     ? undefined
-    : recordsIn(scene).find((record) => record.clusterId === oldClusterId(scene) && isRepeatOf(scene, record))
+    : recordsIn(situation).find(
+        (record) => record.clusterId === oldClusterId(situation) && isRepeatOf(situation, record),
+      )
 
 /** Returns the hosts that hold a member, each with the ID of its cluster; empty if that is unreadable. */
-export const holders = (scene: RestoreScene): readonly { readonly member: string; readonly id: string }[] =>
-  scene.observed.hosts.flatMap(({ member, hasMemberData, dataOf, process }) => {
-    const record = recordOn(scene, member)
+export const holders = (
+  situation: RestoreSituation,
+): readonly { readonly member: string; readonly id: string }[] =>
+  situation.observed.hosts.flatMap(({ member, hasMemberData, dataOf, process }) => {
+    const record = recordOn(situation, member)
     const setAside = record?.phase === 'begun' ? record.oldClusterId : ''
     return hasMemberData || process || setAside ? [{ member, id: dataOf?.clusterId ?? setAside }] : []
   })
 
 /** Returns the ID of the cluster that is on the hosts; empty if there is none, or its ID is unreadable. */
-export const oldClusterId = (scene: RestoreScene): string =>
-  scene.observed.cluster?.clusterId ?? holders(scene).find(({ id }) => id !== '')?.id ?? ''
+export const oldClusterId = (situation: RestoreSituation): string =>
+  situation.observed.cluster?.clusterId ?? holders(situation).find(({ id }) => id !== '')?.id ?? ''
 
 /**
  * Returns the highest revision that these hosts are known to have served; empty if none is known. Once they
  * have a new cluster, a destroyed one counts only if the snapshot brings it back.
  */
-export const oldRevision = (scene: RestoreScene, snapshot?: Pick<ChosenSnapshot, 'clusterId'>): string => {
-  const { cluster, remains = [], hosts } = scene.observed
-  const bringsBack = holders(scene).length === 0 || destroyedOn(hosts)?.clusterId === snapshot?.clusterId
+export const oldRevision = (
+  situation: RestoreSituation,
+  snapshot?: Pick<ChosenSnapshot, 'clusterId'>,
+): string => {
+  const { cluster, offlineData = [], hosts } = situation.observed
+  const bringsBack = holders(situation).length === 0 || destroyedOn(hosts)?.clusterId === snapshot?.clusterId
   return highestKnown([
-    ...[...(cluster?.statuses ?? []), ...remains].map(({ revision }) => revision),
+    ...[...(cluster?.statuses ?? []), ...offlineData].map(({ revision }) => revision),
     // An earlier restore has raised the revision, even if its data is lost by now.
-    ...recordsIn(scene).map((record) =>
+    ...recordsIn(situation).map((record) =>
       record.phase === 'begun' ? record.oldRevision : revisionAfter(record),
     ),
-    ...(bringsBack ? scene.traces.map(({ destroyedRevision }) => destroyedRevision) : []),
+    ...(bringsBack ? situation.traces.map(({ destroyedRevision }) => destroyedRevision) : []),
   ])
 }
 
 /** Reports hosts of several clusters, and a `confirm` or `expect-cluster-id` that does not name theirs. */
-export const identityFindings = (scene: RestoreScene): readonly Finding[] => {
-  const { desired, asked } = scene
-  const [id, holding] = [oldClusterId(scene), holders(scene)]
+export const identityFindings = (situation: RestoreSituation): readonly Finding[] => {
+  const { desired, asked } = situation
+  const [id, holding] = [oldClusterId(situation), holders(situation)]
   const strangers = holding.filter((holder) => holder.id !== '' && holder.id !== id)
   if (strangers.length > 0) {
     return strangers.map((holder) => ({
@@ -134,7 +143,7 @@ export const identityFindings = (scene: RestoreScene): readonly Finding[] => {
     .map(([input, given]) => ({
       kind: input === 'confirm' ? 'confirm-mismatch' : 'unexpected-cluster',
       about: aboutInput(input),
-      ...(isRestoredFrom(scene.observed.hosts, id, given)
+      ...(isRestoredFrom(situation.observed.hosts, id, given)
         ? {
             problem: `names cluster ${given}, which an earlier restore has replaced with cluster ${id}`,
             next: `to restore again, which loses all writes since then, set ${input} to ${id}`,
@@ -151,16 +160,16 @@ export const identityFindings = (scene: RestoreScene): readonly Finding[] => {
  * know their members, the list in the snapshot counts, unless none of its members was on these hosts.
  */
 export const outsiders = (
-  scene: RestoreScene,
+  situation: RestoreSituation,
   inSnapshot: readonly MemberListed[],
 ): readonly MemberListed[] => {
-  const { cluster, remains = [], hosts } = scene.observed
+  const { cluster, offlineData = [], hosts } = situation.observed
   const isOnHosts = (row: MemberListed): boolean =>
-    everyoneIn(scene.desired).some(({ peerUrl }) => hasPeerUrl(row, peerUrl)) ||
+    everyoneIn(situation.desired).some(({ peerUrl }) => hasPeerUrl(row, peerUrl)) ||
     hosts.some(({ dataOf }) => dataOf?.memberId === row.id)
   const known = [
-    ...(cluster?.members ?? remains.flatMap(({ members }) => members)),
-    ...Object.entries(begunRestore(scene)?.members ?? {}).map(([name, url]) => ({
+    ...(cluster?.members ?? offlineData.flatMap(({ members }) => members)),
+    ...Object.entries(begunRestore(situation)?.members ?? {}).map(([name, url]) => ({
       id: '',
       name,
       peerUrls: [url],
@@ -184,7 +193,7 @@ export interface Outsider {
  * Checks whether a listed host has had the member of that name, and has no data now. A snapshot of etcd 3.5
  * may list a member at the address from which it has moved.
  */
-const ranOnHosts = ({ observed }: RestoreScene, name: string): boolean =>
+const ranOnHosts = ({ observed }: RestoreSituation, name: string): boolean =>
   observed.hosts.some(
     ({ member, hasMemberData, service, destroyed }) =>
       member === name &&
@@ -193,9 +202,14 @@ const ranOnHosts = ({ observed }: RestoreScene, name: string): boolean =>
   )
 
 /** Reports old members that could go on serving the old data beside the restored cluster. */
-export const outsiderFindings = (scene: RestoreScene, found: readonly Outsider[]): readonly Finding[] =>
+export const outsiderFindings = (
+  situation: RestoreSituation,
+  found: readonly Outsider[],
+): readonly Finding[] =>
   found
-    .filter(({ name, answers }) => answers || !(scene.asked.gone.includes(name) || ranOnHosts(scene, name)))
+    .filter(
+      ({ name, answers }) => answers || !(situation.asked.gone.includes(name) || ranOnHosts(situation, name)),
+    )
     .map(({ name, answers }) => ({
       kind: answers ? 'unlisted-member-answers' : 'member-may-return',
       about: aboutMembers(name),

@@ -51,32 +51,32 @@ import {
   type Outsider,
   outsiderFindings,
   recordOn,
-  type RestoreScene,
+  type RestoreSituation,
 } from './old-cluster.js'
 
 export const refusalOfRestore = (findings: readonly Finding[]): BlockedPlan | undefined =>
   blockedIfAny('the snapshot cannot be restored now', findings)
 
 /** Returns the scene with the release and token of the restored cluster in its inputs. */
-export const withRestoreTarget = <S extends RestoreScene>(
-  scene: S,
+export const withRestoreTarget = <S extends RestoreSituation>(
+  situation: S,
   { version, token }: Pick<RestoreRecord, 'version' | 'token'>,
 ): S => {
-  const { desired, observed } = scene
+  const { desired, observed } = situation
   const kept = withKeptFlags(withToken(desired, desired.etcd.clusterToken || token), desired, observed)
-  return { ...scene, desired: { ...kept, release: { ...desired.release, version } } }
+  return { ...situation, desired: { ...kept, release: { ...desired.release, version } } }
 }
 
-export const restoredHosts = (scene: RestoreScene, now: Date): readonly RestoredHost[] =>
-  scene.desired.members.map((member) => restoredHost(scene, member, now))
+export const restoredHosts = (situation: RestoreSituation, now: Date): readonly RestoredHost[] =>
+  situation.desired.members.map((member) => restoredHost(situation, member, now))
 
-/** Reports what is known before the snapshot is sent anywhere. `scene` comes from `withRestoreTarget`. */
+/** Reports what is known before the snapshot is sent anywhere. `situation` comes from `withRestoreTarget`. */
 export const preflightFindings = (
-  scene: RestoreScene,
+  situation: RestoreSituation,
   snapshot: ChosenSnapshot,
   now: Date,
 ): readonly Finding[] => {
-  const { desired, observed } = scene
+  const { desired, observed } = situation
   const risks = blockNewRisks(blocked('', {}), { ...desired, operation: 'deploy' }, observed)
   return [
     ...releaseFindings(
@@ -85,10 +85,10 @@ export const preflightFindings = (
       observed.hosts.some(({ adopted }) => adopted),
     ),
     ...unknownFlagFindings(desired, desired.release.version),
-    ...(risks.kind === 'blocked' && !begunRestore(scene) ? risks.findings : []),
-    ...(begunRestore(scene) ? [] : v2RestoreFindings(desired, observed)),
-    ...siteFindings(scene, snapshot, now),
-    ...certificateFindings(desired, restoredHosts(scene, now)),
+    ...(risks.kind === 'blocked' && !begunRestore(situation) ? risks.findings : []),
+    ...(begunRestore(situation) ? [] : v2RestoreFindings(desired, observed)),
+    ...siteFindings(situation, snapshot, now),
+    ...certificateFindings(desired, restoredHosts(situation, now)),
   ]
 }
 
@@ -105,26 +105,26 @@ export interface ProvenSnapshot {
 }
 
 /** Plans a restore that has passed `preflightFindings`. Pure. */
-export const planRestore = (scene: RestoreScene, proven: ProvenSnapshot, now: Date): Plan => {
-  const { desired } = scene
+export const planRestore = (situation: RestoreSituation, proven: ProvenSnapshot, now: Date): Plan => {
+  const { desired } = situation
   const { snapshot, contents } = proven
-  const hosts = restoredHosts(scene, now)
+  const hosts = restoredHosts(situation, now)
   const refusal = refusalOfRestore([
-    ...outsiderFindings(scene, proven.outsiders),
+    ...outsiderFindings(situation, proven.outsiders),
     ...snapshotQuotaFindings(hosts, contents),
-    ...emptyFindings(scene, proven),
+    ...emptyFindings(situation, proven),
   ])
   if (refusal) return refusal
   const everyone = everyoneIn(desired).map(({ name }) => name)
   const isUnprepared = ({ member, host, differences }: RestoredHost): boolean =>
     !layoutOf(desired, member).adopted && differences.length + directoryDifferences(desired, host).length > 0
-  const clusterId = oldClusterId(scene)
-  const isServing = scene.observed.cluster?.statuses?.some(({ isLeader }) => isLeader) ?? false
-  const effects = clientEffects(proven.clients, scene.asked, isServing)
+  const clusterId = oldClusterId(situation)
+  const isServing = situation.observed.cluster?.statuses?.some(({ isLeader }) => isLeader) ?? false
+  const effects = clientEffects(proven.clients, situation.asked, isServing)
   return {
-    ...readyPlan(scene, hosts, {
+    ...readyPlan(situation, hosts, {
       sha256: snapshot.sha256,
-      revokesLeases: scene.asked.leases === 'revoke',
+      revokesLeases: situation.asked.leases === 'revoke',
       unprepared: hosts.filter(isUnprepared).map(({ member }) => member.name),
       building: desired.members.map(({ name }) => name),
       stopping: everyone,
@@ -134,15 +134,15 @@ export const planRestore = (scene: RestoreScene, proven: ProvenSnapshot, now: Da
     summary: `restore ${snapshot.name} to ${describeCluster(desired)}${clusterId && `, in place of cluster ${clusterId}`}`,
     ...(clusterId !== '' && { clusterId, needsConfirm: clusterId }),
     ...(effects.length > 0 && { clientEffects: effects }),
-    notes: [...lossNotes(scene, proven, now), ...inputNotes(scene, hosts)],
-    warnings: restoreWarnings(scene, proven),
+    notes: [...lossNotes(situation, proven, now), ...inputNotes(situation, hosts)],
+    warnings: restoreWarnings(situation, proven),
   }
 }
 
 /** Without all of its members, the restored cluster gets no verdict and no backup. */
 const readyPlan = (
-  { desired, observed }: RestoreScene,
-  founding: readonly RestoredHost[],
+  { desired, observed }: RestoreSituation,
+  firstStarts: readonly RestoredHost[],
   restore: RestoreFacts,
   isWhole = true,
 ): Omit<ReadyPlan, 'summary'> => {
@@ -156,12 +156,12 @@ const readyPlan = (
       ...NO_WORK,
       desired,
       observed,
-      founding,
+      firstStarts,
       restore,
       snapshotOn,
       skipsVerdict: !isWhole,
     }),
-    units: founding.map(({ member, unit }) => ({ member: member.name, settled: unit })),
+    units: firstStarts.map(({ member, unit }) => ({ member: member.name, settled: unit })),
   }
 }
 
@@ -181,22 +181,22 @@ const snapshotQuotaFindings = (
 
 /** Returns a clause if a snapshot without keys would replace a cluster that has keys, or may have. */
 const emptiness = (
-  scene: RestoreScene,
+  situation: RestoreSituation,
   { snapshot, contents, goneKeys }: ProvenSnapshot,
 ): string | undefined =>
-  contents.keys > 0 || goneKeys === 0 || holders(scene).length === 0
+  contents.keys > 0 || goneKeys === 0 || holders(situation).length === 0
     ? undefined
     : `${snapshot.name} has no keys, so the cluster would lose ${goneKeys ? `all of its ${count(goneKeys, 'key')}` : 'all that it has'}`
 
 /** A backup may have run after the keys were deleted, so only a named snapshot may empty a cluster. */
-const emptyFindings = (scene: RestoreScene, proven: ProvenSnapshot): readonly Finding[] => {
-  const problem = ['latest', 'time'].includes(scene.asked.from.kind) && emptiness(scene, proven)
+const emptyFindings = (situation: RestoreSituation, proven: ProvenSnapshot): readonly Finding[] => {
+  const problem = ['latest', 'time'].includes(situation.asked.from.kind) && emptiness(situation, proven)
   const next = 'set it to the name of an earlier snapshot, or to this name if the cluster is to be empty'
   return problem ? [{ kind: 'snapshot-empty', about: aboutInput('restore-from'), problem, next }] : []
 }
 
 const lossNotes = (
-  scene: RestoreScene,
+  situation: RestoreSituation,
   { snapshot, contents: { revision, keys }, loss }: ProvenSnapshot,
   now: Date,
 ): readonly string[] => {
@@ -204,14 +204,14 @@ const lossNotes = (
   const lost = lostRevisions({
     snapshot,
     revision,
-    oldClusterId: oldClusterId(scene),
-    oldRevision: oldRevision(scene, snapshot),
+    oldClusterId: oldClusterId(situation),
+    oldRevision: oldRevision(situation, snapshot),
   })
   const age = snapshot.time && `, and was taken ${count(minutes, 'minute')} ago`
   return [
     `the snapshot has ${count(keys, 'key')} at revision ${revision}${age}`,
     ...when(
-      holders(scene).length > 0,
+      holders(situation).length > 0,
       `all later writes are lost${lost === undefined ? '' : ` (${count(Number(lost), 'revision')} so far)`}, and keys that were deleted since come back`,
     ),
     ...loss,
@@ -219,19 +219,19 @@ const lossNotes = (
 }
 
 /** Returns notes on inputs that are missing, or that a restore does not apply. */
-const inputNotes = (scene: RestoreScene, hosts: readonly RestoredHost[]): readonly string[] => {
-  const id = oldClusterId(scene)
-  const destroyed = destroyedOn(scene.observed.hosts)
+const inputNotes = (situation: RestoreSituation, hosts: readonly RestoredHost[]): readonly string[] => {
+  const id = oldClusterId(situation)
+  const destroyed = destroyedOn(situation.observed.hosts)
   return [
     ...when(
       Boolean(destroyed?.unitText) && hosts.every(({ host }) => host.service.unit === undefined),
       `cluster ${destroyed?.clusterId} was destroyed on these hosts: the members get its directories and ports unless inputs set others, but not its etcd-args`,
     ),
     ...when(
-      begunRestore(scene) !== undefined,
+      begunRestore(situation) !== undefined,
       'an earlier restore was interrupted before it was committed: this one takes its place',
     ),
-    ...when(id !== '' && scene.asked.confirm === '', `the restore needs confirm: ${id}`),
+    ...when(id !== '' && situation.asked.confirm === '', `the restore needs confirm: ${id}`),
     ...when(
       hosts.some(({ unit, host }) => unit === host.service.unit?.text),
       'existing members keep their settings: only a deploy changes those',
@@ -244,23 +244,23 @@ const inputNotes = (scene: RestoreScene, hosts: readonly RestoredHost[]): readon
   ]
 }
 
-const restoreWarnings = (scene: RestoreScene, proven: ProvenSnapshot): readonly string[] => {
+const restoreWarnings = (situation: RestoreSituation, proven: ProvenSnapshot): readonly string[] => {
   const { snapshot, contents } = proven
-  const { members, release } = scene.desired
+  const { members, release } = situation.desired
   const isClone = !contents.members.some((row) => members.some(({ peerUrl }) => hasPeerUrl(row, peerUrl)))
-  const unlinked = scene.observed.hosts.filter(({ process, hasMemberData }) => process && !hasMemberData)
+  const unlinked = situation.observed.hosts.filter(({ process, hasMemberData }) => process && !hasMemberData)
   return [
-    ...[emptiness(scene, proven) ?? []].flat(),
-    ...v2RestoreWarnings(scene.observed),
+    ...[emptiness(situation, proven) ?? []].flat(),
+    ...v2RestoreWarnings(situation.observed),
     ...when(
       isClone,
       'the snapshot comes from other hosts: this cluster will hold all their secrets, and programs that use it act on the same real systems; give a clone its own CA',
     ),
     ...accessWarnings(
-      scene.traces.flatMap(({ access }) => access ?? []),
+      situation.traces.flatMap(({ access }) => access ?? []),
       contents.access,
     ),
-    ...leaseWarnings(proven.clients, scene.asked),
+    ...leaseWarnings(proven.clients, situation.asked),
     ...when(
       contents.alarms.includes('NOSPACE'),
       'the snapshot has the alarm NOSPACE: the new data is compacted and defragmented, and the alarm disarmed',
@@ -274,7 +274,7 @@ const restoreWarnings = (scene: RestoreScene, proven: ProvenSnapshot): readonly 
       `the snapshot comes from etcd ${snapshot.release}, a later patch than ${release.version}`,
     ),
     ...when(
-      !isClone && holders(scene).length === 0 && oldRevision(scene) === '',
+      !isClone && holders(situation).length === 0 && oldRevision(situation) === '',
       'no old data shows how far the revision had got: it is raised by a billion or more, but restart all clients if they may have seen a higher one',
     ),
     ...unlinked.map(
@@ -289,37 +289,37 @@ export type SharedRecord = Omit<RestoreRecord, 'phase' | 'suffix' | 'wasRunning'
 
 /** Returns the record of a new attempt, still without the digest of its plan. */
 export const newRecord = (
-  scene: RestoreScene,
+  situation: RestoreSituation,
   { snapshot, contents }: ProvenSnapshot,
   token: string,
 ): SharedRecord => {
-  const { members, release } = scene.desired
+  const { members, release } = situation.desired
   return {
     token,
     clusterId: computeClusterId(members.map(({ peerUrl }) => founderId([peerUrl], token))),
-    oldClusterId: oldClusterId(scene),
-    confirm: scene.asked.confirm,
-    from: scene.from,
+    oldClusterId: oldClusterId(situation),
+    confirm: situation.asked.confirm,
+    from: situation.from,
     snapshot,
     digest: '',
     version: release.version,
     members: Object.fromEntries(members.map(({ name, peerUrl }) => [name, peerUrl])),
-    ...(scene.asked.leases === 'revoke' && { revokesLeases: true }),
+    ...(situation.asked.leases === 'revoke' && { revokesLeases: true }),
     revision: contents.revision,
-    oldRevision: oldRevision(scene, snapshot),
+    oldRevision: oldRevision(situation, snapshot),
   }
 }
 
 /** Returns what is needed to put a host back. After an interruption, only its record still knows that. */
 export const formerState = (
-  scene: RestoreScene,
+  situation: RestoreSituation,
   name: string,
   { token, now }: { readonly token: string; readonly now: Date },
 ): Pick<RestoreRecord, 'suffix' | 'wasRunning'> => {
-  const record = recordOn(scene, name)
+  const record = recordOn(situation, name)
   if (record && (isUnfinished(record) || record.token === token))
     return { suffix: record.suffix, wasRunning: record.wasRunning }
-  const { dataOf, service } = hostOf(scene.observed, { name })
+  const { dataOf, service } = hostOf(situation.observed, { name })
   return {
     suffix: `removed-${dataOf?.memberId ?? 'unknown'}-${fileTimestamp(now)}`,
     wasRunning: ['active', 'activating'].includes(service.activeState),
@@ -327,26 +327,28 @@ export const formerState = (
 }
 
 /** Plans what is left of a committed restore, which needs no snapshot. The plan is empty if it is done. */
-export const planRestOfRestore = (scene: RestoreScene, record: RestoreRecord, now: Date): Plan => {
-  const { desired } = scene
+export const planRestOfRestore = (situation: RestoreSituation, record: RestoreRecord, now: Date): Plan => {
+  const { desired } = situation
   const { clusterId, snapshot } = record
-  const own = scene.traces.filter((trace) => trace.record?.token === record.token)
+  const own = situation.traces.filter((trace) => trace.record?.token === record.token)
   const closed = own.filter((trace) => isUnfinished(trace.record)).map(({ member }) => member)
   const isDone = closed.length === 0 && own.some((trace) => trace.record?.phase === 'done')
-  const hosts = restoredHosts(scene, now).filter(({ member }) => closed.includes(member.name))
+  const hosts = restoredHosts(situation, now).filter(({ member }) => closed.includes(member.name))
   const findings = isDone
     ? []
     : [
-        ...otherInputFindings(scene, record, closed),
+        ...otherInputFindings(situation, record, closed),
         ...certificateFindings(desired, hosts),
-        ...hosts.flatMap((one) => withSubject(aboutMembers(one.member.name), keptUnitFindings(scene, one))),
+        ...hosts.flatMap((one) =>
+          withSubject(aboutMembers(one.member.name), keptUnitFindings(situation, one)),
+        ),
       ]
   if (findings.length > 0) return blocked('an earlier restore must be finished first', { findings })
   const opening = isDone ? [] : own.map(({ member }) => member)
   const missing = isDone ? [] : Object.keys(record.members).filter((name) => !opening.includes(name))
   const restore = { sha256: snapshot.sha256, unprepared: [], building: [], stopping: [], closed, opening }
   return {
-    ...readyPlan(scene, hosts, restore, missing.length === 0),
+    ...readyPlan(situation, hosts, restore, missing.length === 0),
     clusterId,
     summary: isDone
       ? `cluster ${clusterId} was already restored from ${snapshot.name}`
@@ -367,7 +369,7 @@ export const planRestOfRestore = (scene: RestoreScene, record: RestoreRecord, no
 
 /** Reports inputs that differ from those of the committed restore, and hosts that have gone on without it. */
 const otherInputFindings = (
-  scene: RestoreScene,
+  situation: RestoreSituation,
   record: RestoreRecord,
   closed: readonly string[],
 ): readonly Finding[] => {
@@ -380,17 +382,17 @@ const otherInputFindings = (
   const urlOf = ({ members }: Desired, name: string) =>
     members.find((member) => member.name === name)?.peerUrl
   const hasOtherHosts =
-    closed.some((name) => urlOf(scene.desired, name) !== record.members[name]) ||
-    holders(scene).some(({ member, id }) => !closed.includes(member) && id !== record.clusterId)
+    closed.some((name) => urlOf(situation.desired, name) !== record.members[name]) ||
+    holders(situation).some(({ member, id }) => !closed.includes(member) && id !== record.clusterId)
   const leases = record.revokesLeases ? 'revoke' : 'keep'
   const confirm = record.oldClusterId && ` with confirm: ${record.oldClusterId}`
   return [
     ...when(
-      !asksFor(scene, record),
+      !asksFor(situation, record),
       otherInput('restore-from', `the earlier restore is of ${record.snapshot.name}${confirm}`),
     ),
     ...when(
-      (scene.asked.leases ?? leases) !== leases,
+      (situation.asked.leases ?? leases) !== leases,
       otherInput('restore-leases', `the earlier restore has built its data with ${leases}`),
     ),
     ...when(

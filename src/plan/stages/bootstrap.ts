@@ -3,7 +3,7 @@ import { markerPath } from '../../cluster/places.js'
 import { when } from '../findings.js'
 import type { Aspect } from '../plan.js'
 import type { StageItems, Preparation } from '../stage.js'
-import type { FoundingHost } from './planned-work.js'
+import type { FirstStartHost } from './planned-work.js'
 import type { StageRecord } from './record.js'
 
 declare module '../stage.js' {
@@ -23,9 +23,9 @@ export const fetch: StageRecord<'fetch'> = {
   words: { mark: ' ', action: ({ version }) => `fetch etcd ${version}` },
   writes: false,
   incidental: true,
-  plan: ({ desired, later, founding, membership, changes, destinations = [] }) => {
+  plan: ({ desired, later, firstStarts, membership, changes, destinations = [] }) => {
     const getting = [
-      ...[...founding, ...destinations, ...(membership?.founding ?? [])].filter(needsRelease),
+      ...[...firstStarts, ...destinations, ...(membership?.firstStarts ?? [])].filter(needsRelease),
       ...changes.filter(({ parts, tools }) => parts.has('release') || tools.length > 0),
     ]
     // Every member needs the later releases, even if it has the first one already.
@@ -68,8 +68,8 @@ export const prepare: StageRecord<'prepare'> = {
   words: { mark: '+', action: ({ act }) => PREPARATION_WORDS[act], noun: 'host' },
   writes: ({ act }) => act !== 'note-bootstrap',
   certifies: ({ act }) => act === 'place-certificates',
-  plan: ({ desired: { layout }, founding }) =>
-    founding.flatMap((host) => {
+  plan: ({ desired: { layout }, firstStarts }) =>
+    firstStarts.flatMap((host) => {
       const note: Prepared = {
         member: host.member.name,
         act: 'note-bootstrap',
@@ -80,7 +80,7 @@ export const prepare: StageRecord<'prepare'> = {
 }
 
 /** A first start on a full disk leaves a cut-off database and no log. Each later start would fail at it. */
-const failedStart = ({ member, host: { hasMemberData, damaged } }: FoundingHost): readonly Prepared[] =>
+const failedStart = ({ member, host: { hasMemberData, damaged } }: FirstStartHost): readonly Prepared[] =>
   hasMemberData || damaged === undefined
     ? []
     : [{ member: member.name, act: 'clear-failed-start', reason: `they are damaged (${damaged})` }]
@@ -88,7 +88,7 @@ const failedStart = ({ member, host: { hasMemberData, damaged } }: FoundingHost)
 /** Returns the preparations that a host needs to start its member, in order. `notes` precede all files. */
 export const preparations = (
   layout: Layout,
-  host: FoundingHost,
+  host: FirstStartHost,
   notes: readonly Prepared[] = [],
 ): readonly Prepared[] => {
   const files = (['install-release', 'place-certificates', 'write-unit'] as const).flatMap((act) =>
@@ -99,12 +99,12 @@ export const preparations = (
   return [...preparationItem(host, 'create-user'), ...when(files.length > 0, directories), ...notes, ...files]
 }
 
-export const needsRelease = (host: FoundingHost): boolean =>
+export const needsRelease = (host: FirstStartHost): boolean =>
   preparationItem(host, 'install-release').length > 0
 
 /** Returns the item for one preparation, or none if the host does not need it. */
 const preparationItem = (
-  { member, differences }: FoundingHost,
+  { member, differences }: FirstStartHost,
   act: keyof typeof RESOLVED_ASPECTS,
 ): readonly Prepared[] => {
   const aspects: readonly Aspect[] = RESOLVED_ASPECTS[act]
@@ -122,21 +122,21 @@ export const firstStart: StageRecord<'bootstrap'> = {
     'Enables and starts all members at once. Restarts one that runs on older files of an unfinished bootstrap. Reports call it `found`.',
   words: { mark: '+', action: 'start', noun: 'member' },
   writes: true,
-  plan: ({ founding }) => {
-    const reasons = [...new Set(founding.map(startReason).filter((reason) => reason !== ''))].join(', ')
-    return founding
+  plan: ({ firstStarts }) => {
+    const reasons = [...new Set(firstStarts.map(startReason).filter((reason) => reason !== ''))].join(', ')
+    return firstStarts
       .filter((host) => startReason(host) !== '')
       .map(({ member }) => ({ member: member.name, reason: reasons }))
   },
 }
 
 /** Returns why a member must be started or restarted, or an empty string if it need not be. */
-const startReason = ({ host, differences }: FoundingHost): string => {
+const startReason = ({ host, differences }: FirstStartHost): string => {
   if (host.process === undefined)
     return host.hasMemberData
       ? 'members that stopped'
       : 'all at once, since no member becomes ready without a quorum'
-  return differences.some(({ takes }) => takes === 'start') ? 'members that run on older files' : ''
+  return differences.some(({ removedBy }) => removedBy === 'start') ? 'members that run on older files' : ''
 }
 
 /** An active member has had a quorum, so clients may have written to it. */
@@ -145,8 +145,8 @@ export const guard: StageRecord<'guard'> = {
   description: 'Waits until each member is active, then makes its unit require the WAL directory.',
   words: { mark: ' ', action: 'wait for', noun: 'member' },
   writes: false,
-  plan: ({ founding }) =>
-    founding.map(({ member }) => ({
+  plan: ({ firstStarts }) =>
+    firstStarts.map(({ member }) => ({
       member: member.name,
       reason: 'once it is active, its unit does not start without its data',
     })),
@@ -162,12 +162,12 @@ export const confirm: StageRecord<'confirm'> = {
   words: { mark: '-', action: 'remove the bootstrap marker from', noun: 'host' },
   writes: false,
   closes: true,
-  plan: ({ observed, founding, skipsVerdict: first }) => {
+  plan: ({ observed, firstStarts, skipsVerdict: first }) => {
     const noted = first
       ? []
       : observed.hosts.filter(
           ({ member, bootstrapMarker }) =>
-            bootstrapMarker !== undefined || founding.some((host) => host.member.name === member),
+            bootstrapMarker !== undefined || firstStarts.some((host) => host.member.name === member),
         )
     return noted.map(({ member }) => ({ member, reason: 'the bootstrap is finished' }))
   },

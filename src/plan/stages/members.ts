@@ -34,7 +34,7 @@ export const disband: StageRecord<'disband'> = {
               member !== force.survivor && (hasMemberData || service.loadState !== 'not-found'),
           )
           .map(({ member }) => {
-            const id = observed.remains?.find((data) => data.member === member)?.of.memberId
+            const id = observed.offlineData?.find((data) => data.member === member)?.of.memberId
             return {
               member,
               id: id ?? UNKNOWN_MEMBER_ID,
@@ -50,7 +50,7 @@ export const force: StageRecord<'force'> = {
   words: { mark: '~', action: 'rebuild the cluster from', noun: 'member' },
   writes: true,
   plan: ({ force, observed }) => {
-    const id = observed.remains?.find(({ member }) => member === force?.survivor)?.of.memberId
+    const id = observed.offlineData?.find(({ member }) => member === force?.survivor)?.of.memberId
     return force === undefined || id === undefined
       ? []
       : [{ member: force.survivor, id, reason: force.reason }]
@@ -107,7 +107,7 @@ export const makeReady: StageRecord<'make-ready'> = {
     ...(membership?.joining ?? []).flatMap(({ member, replaces, reason }) =>
       replaces ? [{ member: member.name, act: 'clear' as const, id: replaces.id, reason }] : [],
     ),
-    ...(membership?.founding ?? []).flatMap((host) => preparations(layout, host)),
+    ...(membership?.firstStarts ?? []).flatMap((host) => preparations(layout, host)),
   ],
 }
 

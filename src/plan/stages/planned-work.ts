@@ -17,7 +17,7 @@ export interface Relocated {
 }
 
 /** A member that is started for the first time, and what its host lacks. */
-export interface FoundingHost {
+export interface FirstStartHost {
   readonly member: Member
   readonly host: HostObserved
   readonly differences: readonly Difference[]
@@ -42,11 +42,11 @@ export interface PlannedWork {
   readonly later: readonly Desired[]
   readonly observed: Observed
   /** In the order of `hosts`; empty if a cluster exists. */
-  readonly founding: readonly FoundingHost[]
+  readonly firstStarts: readonly FirstStartHost[]
   /** In the order of `hosts`; empty if there is no cluster yet. */
   readonly changes: readonly MemberChange[]
   /** The members to add and remove, and what the hosts of new ones lack. */
-  readonly membership?: MembershipChange & { readonly founding: readonly FoundingHost[] }
+  readonly membership?: MembershipChange & { readonly firstStarts: readonly FirstStartHost[] }
   /** The member from which the cluster is rebuilt, and why it is that one. */
   readonly force?: { readonly survivor: string; readonly reason: string }
   /** Members that are stopped, and why each is started before anything else; absent: none is. */
@@ -54,7 +54,7 @@ export interface PlannedWork {
   /** Members that serve at another address than the member list has. */
   readonly unlisted?: readonly Moved[]
   /** Members that get a new layout, and what its places lack. */
-  readonly destinations?: readonly FoundingHost[]
+  readonly destinations?: readonly FirstStartHost[]
   /** Members whose data must move. */
   readonly relocated?: readonly Relocated[]
   /** Only a restore has it. */
@@ -68,9 +68,9 @@ export interface PlannedWork {
 }
 
 /** The facts of a step without work. Each planner adds its own to them. */
-export const NO_WORK: Pick<PlannedWork, 'later' | 'founding' | 'changes' | 'snapshotOn' | 'upgrade'> = {
+export const NO_WORK: Pick<PlannedWork, 'later' | 'firstStarts' | 'changes' | 'snapshotOn' | 'upgrade'> = {
   later: [],
-  founding: [],
+  firstStarts: [],
   changes: [],
   snapshotOn: undefined,
   upgrade: undefined,

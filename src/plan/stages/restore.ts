@@ -108,8 +108,8 @@ export const install: StageRecord<'restore-install'> = {
   words: { mark: '+', action: ({ act }) => PREPARATION_WORDS[act], noun: 'host' },
   writes: true,
   certifies: ({ act }) => act === 'place-certificates',
-  plan: ({ desired, founding }) =>
-    founding
+  plan: ({ desired, firstStarts }) =>
+    firstStarts
       .flatMap((host) => preparations(desired.layout, host))
       .filter(({ act }) => act !== 'create-user' && act !== 'make-directories'),
 }

@@ -195,7 +195,7 @@ const withoutNotedDependents: Effect = ({ service: { notedDependents, ...service
 })
 
 /** Replaces the facts of the former places with those of the new ones, once they are filled. */
-const withNewLayout: Effect = ({ adopted, destination, account, wire, quotaBytes, ...host }, work) => {
+const withNewLayout: Effect = ({ adopted, destination, account, handshake, quotaBytes, ...host }, work) => {
   if (!adopted || !destination) return host
   const { binDir, caDir, binaries, files, exposed = [] } = destination
   const { layout } = work.target
@@ -222,7 +222,7 @@ const withCa: Effect = (host, { target: { layout, certificates } }) => ({
   },
 })
 
-const withNewCertificate: Effect = ({ wire, pairRefused, rejectedFrom, ...host }, work) => {
+const withNewCertificate: Effect = ({ handshake, pairRefused, rejectedFrom, ...host }, work) => {
   if (host.adopted && work.target.layouts) return { ...host, files: withRenewedInPlace(host.files) }
   const certificate = foreseenCertificate(work.target, work.member, host.files.ca?.text ?? '')
   const files = { ...host.files, serverCertificate: certificate, peerCertificate: certificate }
@@ -282,7 +282,7 @@ const withNewProcess: Effect = (
 })
 
 /** Stops and disables the service, and sets its data aside. */
-const withoutMember: Effect = ({ dataOf, damaged, locked, addresses, peers, wire, ...host }) => ({
+const withoutMember: Effect = ({ dataOf, damaged, locked, addresses, peers, handshake, ...host }) => ({
   ...host,
   hasMemberData: false,
   process: undefined,

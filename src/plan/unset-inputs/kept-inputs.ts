@@ -360,7 +360,7 @@ const memberAddresses = (
     ...(cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls),
     ...present
       .flatMap(({ settings }) => settings.value('initial-cluster').split(','))
-      .map((founder) => founder.split('='))
+      .map((entry) => entry.split('='))
       .flatMap(([name, url = '']) => (present.some((one) => one.name === name) ? [] : url)),
   ]
   return [

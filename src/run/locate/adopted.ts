@@ -26,7 +26,7 @@ import { searchHost, withPortsOf, refusal, discover, requireToolkits } from './s
 import { type Located, makeSites } from './sites.js'
 
 /** A cluster whose members were found, and what they showed. */
-export interface Sighted extends Located {
+export interface LocatedAndObserved extends Located {
   readonly observed: Observed
 }
 
@@ -50,7 +50,7 @@ export const lookAtAdopted = async (
   run: Looking,
   sessions: readonly HostSession[],
   given: GivenPlaces,
-): Promise<Sighted | undefined> => {
+): Promise<LocatedAndObserved | undefined> => {
   const members = everyoneIn(run.inputs.desired)
   const searched = await Promise.all(
     members.map(async (member, index) => {
@@ -95,7 +95,7 @@ const joinedNames = (desired: Desired): string =>
     .join()
 
 /** Adds the facts that are needed to set a member up like the others. */
-const withPathFacts = async (found: Sighted): Promise<Sighted> => {
+const withPathFacts = async (found: LocatedAndObserved): Promise<LocatedAndObserved> => {
   const { desired, sites, observed } = found
   const hosts = pathQuestions(desired, observed.hosts).map(async (questions, index) => {
     const [host, session] = [observed.hosts[index]!, sites[index]!]

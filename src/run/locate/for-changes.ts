@@ -24,12 +24,15 @@ import {
 import { presentMembers } from '../../plan/unset-inputs/present.js'
 import type { HostSession } from '../../ssh/port.js'
 import { type Looking, runFor } from '../run.js'
-import { lookAtAdopted, type Sighted } from './adopted.js'
+import { lookAtAdopted, type LocatedAndObserved } from './adopted.js'
 import { makeSites, makeSite } from './sites.js'
 import { readUnits } from './units.js'
 
 /** Returns a function that finds and observes the members. It begins where it found them the last time. */
-export const finder = (run: Looking, sessions: readonly HostSession[]): (() => Promise<Sighted>) => {
+export const finder = (
+  run: Looking,
+  sessions: readonly HostSession[],
+): (() => Promise<LocatedAndObserved>) => {
   let asked = run.inputs.desired
   let last: Desired | undefined
   let search: GivenPlaces | undefined
@@ -104,7 +107,7 @@ const formerPlaces = (desired: Desired, { hosts }: Observed): GivenPlaces | unde
 }
 
 /** Completes a look at members that must leave their layout with the new one, and the facts of its places. */
-const withDestinations = async (asked: Desired, found: Sighted): Promise<Sighted> => {
+const withDestinations = async (asked: Desired, found: LocatedAndObserved): Promise<LocatedAndObserved> => {
   const { hosts } = found.observed
   const { serviceName } = found.desired.layout
   const named = withNames(
@@ -112,7 +115,7 @@ const withDestinations = async (asked: Desired, found: Sighted): Promise<Sighted
     hosts.map(({ member }) => member),
   )
   const kept = keepLeftOut({ ...named, ownLayout: true }, found.observed)
-  const look = async (desired: Desired): Promise<Sighted> => ({
+  const look = async (desired: Desired): Promise<LocatedAndObserved> => ({
     desired,
     sites: found.sites.map((site) => makeSite(site, desired, site.discovery)),
     observed: {
