@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import { whyTooOld } from '../src/old-node.js'
+import { whyNodeTooOld } from '../src/old-node.js'
 
 it('names a Node.js that is too old', () => {
-  expect(whyTooOld('16.20.2', false)).toMatch(/needs Node\.js 20 or newer, and this is 16\.20\.2/)
-  expect(whyTooOld('18.20.8', false)).toMatch(/this is 18\.20\.8/)
-  expect(whyTooOld('20.1.0', true)).toBeUndefined()
-  expect(whyTooOld('24.0.0', true)).toBeUndefined()
+  expect(whyNodeTooOld('16.20.2', false)).toMatch(/needs Node\.js 20 or newer, and this is 16\.20\.2/)
+  expect(whyNodeTooOld('18.20.8', false)).toMatch(/this is 18\.20\.8/)
+  expect(whyNodeTooOld('20.1.0', true)).toBeUndefined()
+  expect(whyNodeTooOld('24.0.0', true)).toBeUndefined()
 })

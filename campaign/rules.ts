@@ -16,7 +16,7 @@ export const RULES: Readonly<Record<string, readonly Edit[]>> = {
   /** A host takes a change back by itself if the run does not confirm it. */
   'timed-revert': [[/--on-active=\\+"\$seconds\\+"/g, '--on-active=1d']],
   /** A member that has lost its log is not taken for a new one. */
-  'bootstrap-guard': [returning('logGuard', '[]')],
+  'bootstrap-guard': [returning('walGuardLines', '[]')],
   /** A restore raises the revision above all that clients have seen. */
   'revision-bump': [returning('revisionBump', "'1'"), [/BigInt\(revision\) <= BigInt\(old\)/g, 'false']],
   /** Members of etcd 3.6 save raft snapshots after a change of members. */
@@ -28,8 +28,8 @@ export const RULES: Readonly<Record<string, readonly Edit[]>> = {
   /** `health` fails unless every member answers. */
   verdict: [
     [
-      /^const judge = \(answers, expected\) => \{/gm,
-      'const judge = (...all) => ({ ...judged(...all), healthy: true, problems: [] }), judged = (answers, expected) => {',
+      /^const judgeClusterHealth = \(answers, expected\) => \{/gm,
+      'const judgeClusterHealth = (...all) => ({ ...judged(...all), healthy: true, problems: [] }), judged = (answers, expected) => {',
     ],
   ],
 }

@@ -3623,12 +3623,28 @@ const withoutTail = (text, noise) => {
         end--;
     return text.slice(0, end);
 };
+/** Parses a JSON object. Returns an empty object for any other text. */
+const jsonFields = (text) => {
+    try {
+        const value = JSON.parse(text);
+        return typeof value === 'object' && value !== null ? value : {};
+    }
+    catch {
+        return {};
+    }
+};
+/** Splits a line at the first `separator`. The second part is empty if there is none. */
+const splitOnce = (line, separator) => {
+    const at = line.indexOf(separator);
+    return at < 0 ? [line, ''] : [line.slice(0, at), line.slice(at + separator.length)];
+};
 
 ;// CONCATENATED MODULE: ./src/ci/log.ts
 
 const EVERY_MS = 10_000;
 /**
- * Passes on the first line and then one every ten seconds, for progress in a log that cannot overwrite lines.
+ * Returns a function that writes the first line and then at most one every ten seconds, and drops the others.
+ * This shows progress in a log that cannot overwrite lines.
  */
 const throttleLines = (write, now = Date.now) => {
     let last = -Infinity;
@@ -3746,9 +3762,9 @@ const terminalLog = ({ write, width, ...plain }) => {
 /** The length limit of an annotation, in characters. GitHub truncates long ones. */
 const ANNOTATION_LIMIT = 3500;
 /**
- * Returns the port for GitHub Actions, Gitea and Forgejo. Every line is redacted, because runners mask only
- * what they know and not all of them mask. Workflow commands in it are then neutralized: a host's text that
- * stops commands would get later keys printed instead of masked.
+ * Returns the `Ci` for GitHub Actions, Gitea and Forgejo. Every log line is redacted, because runners mask
+ * only what they know and not all of them mask. Workflow commands in it are then neutralized: a host's text
+ * that stops commands would get later keys printed instead of masked.
  */
 const githubCi = (redact) => {
     const sanitize = (text) => text_inert(redact(text));
@@ -3757,7 +3773,7 @@ const githubCi = (redact) => {
         const whole = sanitize(text);
         if (whole.length > ANNOTATION_LIMIT)
             info(whole);
-        say(shorten(whole));
+        say(truncateAnnotation(whole));
     };
     return {
         group: (title, work) => group(sanitize(title), work),
@@ -3789,8 +3805,8 @@ const githubCi = (redact) => {
 };
 /** Returns a value that the main step saved for the post step; empty if there is none. */
 const savedState = (name) => getState(name);
-/** Truncates a text to the length of an annotation. */
-const shorten = (text) => text.length <= ANNOTATION_LIMIT ? text : `${text.slice(0, ANNOTATION_LIMIT)} ... (the rest is in the log)`;
+/** Truncates a text that is too long for an annotation, and adds that the rest is in the log. */
+const truncateAnnotation = (text) => text.length <= ANNOTATION_LIMIT ? text : `${text.slice(0, ANNOTATION_LIMIT)} ... (the rest is in the log)`;
 
 ;// CONCATENATED MODULE: ./src/ci/port.ts
 /**
@@ -3838,16 +3854,19 @@ class failure_Failure extends Error {
         return new failure_Failure({ ...this.facts, state: this.facts.state ? `${this.facts.state}, ${state}` : state });
     }
 }
-/** Returns the `kinds` of a failure that is caused by these findings or health problems. */
+/** Returns the kinds of these findings or health problems, each once, for the `kinds` of a failure. */
 const kindsOf = (causes) => [
     ...new Set(causes.map(({ kind }) => kind)),
 ];
-/** Returns the `kinds` and `advice` of a failure that is caused by these findings. */
-const causedBy = (findings) => {
+/**
+ * Returns the `kinds` and `advice` for a failure that these findings cause, each entry once. `advice` is
+ * absent if no finding has any.
+ */
+const kindsAndAdviceOf = (findings) => {
     const runs = new Map(findings.flatMap(({ advice }) => (advice ? [[JSON.stringify(advice), advice]] : [])));
     return { kinds: kindsOf(findings), ...(runs.size > 0 && { advice: [...runs.values()] }) };
 };
-/** Returns the message of any thrown value. */
+/** Returns the message of an Error, or "unexpected failure: VALUE" for any other thrown value. */
 const failure_errorSentence = (error) => error instanceof Error ? error.message : `unexpected failure: ${String(error)}`;
 /** Removes the final full stop, so that a sentence can be part of another. */
 const withoutStop = (sentence) => sentence.replace(/\.$/, '');
@@ -3878,7 +3897,7 @@ const failureLines = (failure) => {
         ...items.map((text) => `- ${text}`),
     ];
 };
-/** Returns the complete message of a failure. */
+/** Returns a failure's message: its sentence, followed by a line for each item. */
 const failureText = (failure) => failureLines(failure).join('\n');
 
 ;// CONCATENATED MODULE: external "node:os"
@@ -3913,7 +3932,7 @@ const PREFIX = 'ETCD_DEPLOY_OUTPUT_';
  * emptied. If there are too many lines, empty ones are dropped first, then the longest. `leftOut` names the
  * lost values.
  */
-const dotenv = (outputs, { quote, maxBytes, maxLines }) => {
+const formatDotenv = (outputs, { quote, maxBytes, maxLines }) => {
     const lines = new Map([...outputs].map(([name, value]) => [name, dotenvLine(name, quote(oneLine(value)))]));
     // Lines that say nothing must not take the place, or the bytes, of a value. Most runs list no snapshots.
     const blank = [...outputs].filter(([name, value]) => value === '' || (name === 'snapshots' && value === '[]'));
@@ -3941,6 +3960,7 @@ const dotenv = (outputs, { quote, maxBytes, maxLines }) => {
     }
     return { text: [...lines.values()].join(''), leftOut };
 };
+/** Formats an output as the line `ETCD_DEPLOY_OUTPUT_NAME=value`. The value must be quoted already. */
 const dotenvLine = (name, value) => `${PREFIX}${name.toUpperCase().replaceAll('-', '_')}=${value}\n`;
 const byteLength = (line = '') => Buffer.byteLength(line);
 /** Replaces line ends and control characters with spaces: no quoting makes them safe in a dotenv file. */
@@ -3952,7 +3972,7 @@ const FILES = {
     testReport: 'etcd-deploy-junit.xml',
 };
 /**
- * Returns a CI port that reports through files and the exit status. It cannot mask, so its input must be
+ * Returns a `Ci` that reports through files and the exit status. It cannot mask, so its input must be
  * redacted. It first removes the files of an earlier run, which could be mistaken for this one's.
  */
 const fileCi = (log, { folder, form, setFailed }) => {
@@ -3977,7 +3997,7 @@ const fileCi = (log, { folder, form, setFailed }) => {
         state: () => { },
         output: (name, value) => {
             outputs.set(name, value);
-            const { text, leftOut } = dotenv(outputs, form);
+            const { text, leftOut } = formatDotenv(outputs, form);
             for (const left of leftOut) {
                 logOnce(left, () => log.notice(`${FILES.outputs} omits ${left}, because the file would be too large; the other result files have it`));
             }
@@ -4005,12 +4025,12 @@ const reportName = (startedAt) => `etcd-deploy-report-${startedAt.replace(/[^0-9
  * reports do not count: one may have been copied there for inspection.
  */
 const holdsResults = (folder) => Object.values(FILES).some((name) => (0,external_node_fs_namespaceObject.existsSync)((0,external_node_path_namespaceObject.join)(folder, name)));
-/** Checks whether a file name is that of a result of any run. */
-const isResult = (name) => Object.values(FILES).includes(name) || /^etcd-deploy-report-\d+\.json$/.test(name);
+/** Checks whether a file name is one that this program writes results to, in this run or any other. */
+const isResultFileName = (name) => Object.values(FILES).includes(name) || /^etcd-deploy-report-\d+\.json$/.test(name);
 /** Deletes the result files in a folder. Ignores errors. */
 const removeEarlierResults = (folder) => {
     try {
-        for (const name of readdirSync(folder).filter(isResult))
+        for (const name of readdirSync(folder).filter(isResultFileName))
             rmSync(join(folder, name), { force: true });
     }
     catch {
@@ -4029,8 +4049,8 @@ const formatMegabytes = (bytes) => `${(bytes / 1e6).toFixed(1)} MB`;
 /** Formats a time for a file name: 20261219T005007Z. */
 const fileTimestamp = (at) => at.toISOString().replace(/[-:]|\.\d+/g, '');
 /**
- * Adds up numbers with units, such as `1h2.5s`, using the value of each unit in `worth`. Returns undefined
- * for any other text.
+ * Adds up a sequence of numbers with units, such as `1h2.5s`, each multiplied by its unit's factor in
+ * `worth`. Returns undefined for any other text.
  */
 const sumOfUnits = (text, worth) => {
     if (text === '')
@@ -4076,8 +4096,8 @@ const formatAge = (ms) => {
 ;// CONCATENATED MODULE: ./src/ssh/wire.ts
 
 
-/** Encodes a string in SSH's wire form: its length, then its bytes. */
-const field = (data) => {
+/** Encodes a string in SSH's wire format: its length in four bytes, then its bytes. */
+const encodeSshString = (data) => {
     const bytes = Buffer.from(data);
     const length = Buffer.alloc(4);
     length.writeUInt32BE(bytes.length);
@@ -4114,7 +4134,10 @@ const ALGORITHMS_OF_TYPE = {
     'ecdsa-sha2-nistp521': ['ecdsa-sha2-nistp521'],
     'ssh-rsa': ['rsa-sha2-512', 'rsa-sha2-256'],
 };
-/** Returns the type of a public key in wire form, or an empty text if the bytes are not a key. */
+/**
+ * Returns the type of a public key in SSH's wire format, such as `ssh-ed25519`, or an empty text if the bytes
+ * are not a key.
+ */
 const wire_keyTypeOf = (blob) => {
     if (blob.length < 4)
         return '';
@@ -4129,7 +4152,7 @@ const FIELD_BYTES = {
     'ecdsa-sha2-nistp384': [8, 97],
     'ecdsa-sha2-nistp521': [8, 133],
 };
-/** Checks that a public key in wire form has all its fields and was not truncated. */
+/** Checks that a public key in SSH's wire format has all its fields and was not truncated. */
 const wire_isCompleteKey = (blob) => {
     const lengths = [];
     let at = 0;
@@ -4148,7 +4171,7 @@ const wire_isCompleteKey = (blob) => {
 };
 /** Returns a key's fingerprint as `ssh-keygen -l` prints it: `SHA256:` and base64 without padding. */
 const fingerprintOf = (blob) => `SHA256:${createHash('sha256').update(blob).digest('base64').replaceAll('=', '')}`;
-/** Returns the type and fingerprint of a public key in wire form. */
+/** Returns the type and fingerprint of a public key in SSH's wire format. */
 const wire_nameOfKey = (blob) => ({
     type: wire_keyTypeOf(blob),
     fingerprint: fingerprintOf(blob),
@@ -4173,17 +4196,20 @@ const KEY_FIELDS = {
 const SUFFIX = '-cert-v01@openssh.com';
 /** The last second that a Date can represent. A certificate that never expires has a later one. */
 const LAST_SECOND = 8640000000000n;
-/** Parses a certificate in wire form. Returns undefined if it is malformed or of an unknown type. */
-const parseCertificate = (blob) => {
+/**
+ * Parses an OpenSSH certificate in SSH's wire format. Returns undefined if it is malformed or of an unknown
+ * type.
+ */
+const parseSshCertificate = (blob) => {
     try {
-        return decodeCertificate(blob);
+        return decodeSshCertificate(blob);
     }
     catch {
         return undefined;
     }
 };
 /** Decodes a certificate. Returns undefined for an unknown type, and throws if it is truncated. */
-const decodeCertificate = (blob) => {
+const decodeSshCertificate = (blob) => {
     const reader = fieldReader(blob);
     const type = reader.string().toString('latin1');
     const plain = type.endsWith(SUFFIX) ? type.slice(0, -SUFFIX.length) : '';
@@ -4191,7 +4217,7 @@ const decodeCertificate = (blob) => {
     if (count === undefined)
         return undefined;
     reader.string(); // nonce
-    const key = Buffer.concat([plain, ...Array.from({ length: count }, reader.string)].map(field));
+    const key = Buffer.concat([plain, ...Array.from({ length: count }, reader.string)].map(encodeSshString));
     reader.uint64(); // serial
     const kind = reader.uint32();
     const id = reader.string().toString('utf8');
@@ -4218,17 +4244,20 @@ const decodeCertificate = (blob) => {
         authority: wire_nameOfKey(authority),
     };
 };
-/** Converts Unix seconds to a Date. */
 const fromUnixSeconds = (seconds) => new Date(Number(seconds) * 1000);
-/** Parses the first certificate in the text of a `*-cert.pub` file. Returns undefined if there is none. */
-const readCertificate = (text) => {
+/**
+ * Parses the first certificate in the text of a `*-cert.pub` file. Returns undefined if there is none, or if
+ * it is malformed.
+ */
+const readSshCertificate = (text) => {
     const [, code] = /(?:^|[\s"'])[a-z0-9-]+-cert-v01@openssh\.com\s+([A-Za-z0-9+/]+={0,2})/.exec(text) ?? [];
-    return code === undefined ? undefined : parseCertificate(Buffer.from(code, 'base64'));
+    return code === undefined ? undefined : parseSshCertificate(Buffer.from(code, 'base64'));
 };
 /**
- * Returns a clause if no server can accept a certificate for a login now, because of its kind or validity.
+ * Returns why no server can accept a certificate for a login at `now`: it is a host's, has expired, or is not
+ * valid yet. Returns undefined otherwise.
  */
-const whyUnusable = ({ kind, validAfter, validBefore }, now) => {
+const whySshCertificateUnusable = ({ kind, validAfter, validBefore }, now) => {
     if (kind === 'host')
         return 'is the certificate of a host; a login needs that of a user';
     if (validBefore !== undefined && validBefore <= now)
@@ -4274,16 +4303,16 @@ const globMatches = (pattern, name) => {
     return sign === signs.length;
 };
 /** Returns a host's name in known_hosts, in lower case: plain for port 22, otherwise `[host]:port`. */
-const lookupName = (host, port) => (port === 22 ? host : `[${host}]:${port}`).toLowerCase();
+const knownHostsName = (host, port) => (port === 22 ? host : `[${host}]:${port}`).toLowerCase();
 /** Returns the known_hosts line for a host's key. */
-const knownHostsLine = (host, port, blob) => `${lookupName(host, port)} ${keyTypeOf(blob)} ${blob.toString('base64')}`;
+const knownHostsLine = (host, port, blob) => `${knownHostsName(host, port)} ${keyTypeOf(blob)} ${blob.toString('base64')}`;
 /** Reads known_hosts text; lines that cannot be understood come back as problems, the others still count. */
 const known_hosts_parseKnownHosts = (text) => {
     const entries = [];
     const authorities = [];
     const problems = [];
     for (const [index, line] of text.split(/\r\n|\n|\r/).entries()) {
-        const parsed = parseLine(line.trim());
+        const parsed = parseKnownHostsLine(line.trim());
         if (typeof parsed === 'string')
             problems.push({ line: index + 1, problem: parsed });
         else if (parsed?.marker === '@cert-authority')
@@ -4302,11 +4331,11 @@ const checkHostKey = (entries, host, port, blob) => {
     if (same.length > 0)
         return { kind: 'known' };
     const expected = ours.filter(({ revoked }) => !revoked).map((entry) => nameOfKey(entry.blob));
-    const isListed = expected.length > 0 && ours.some((entry) => entry.matches(lookupName(host, port)));
+    const isListed = expected.length > 0 && ours.some((entry) => entry.matches(knownHostsName(host, port)));
     return isListed ? { kind: 'mismatch', expected } : { kind: 'unknown' };
 };
 /** Returns the number of the first `@cert-authority` line that applies to a host. */
-const authorityLine = (authorities, host, port) => authorities.find(({ matches }) => matches(lookupName(host, port)))?.line;
+const certAuthorityLineNumber = (authorities, host, port) => authorities.find(({ matches }) => matches(knownHostsName(host, port)))?.line;
 /** Returns the types of the keys listed for a host. The handshake asks for these first. */
 const knownKeyTypes = (entries, host, port) => entriesForHost(entries, host, port)
     .filter(({ revoked }) => !revoked)
@@ -4317,11 +4346,14 @@ const knownKeyTypes = (entries, host, port) => entriesForHost(entries, host, por
  */
 const entriesForHost = (entries, host, port) => {
     const listed = (name) => entries.filter((entry) => entry.matches(name));
-    const ours = listed(lookupName(host, port));
-    return ours.length > 0 ? ours : listed(lookupName(host, 22));
+    const ours = listed(knownHostsName(host, port));
+    return ours.length > 0 ? ours : listed(knownHostsName(host, 22));
 };
-/** Parses one line of known_hosts. Returns a clause if it is invalid, and undefined if it has no content. */
-const parseLine = (line) => {
+/**
+ * Parses one line of known_hosts. Returns the reason as text if it is invalid, and undefined if it is empty
+ * or a comment.
+ */
+const parseKnownHostsLine = (line) => {
     if (line === '' || line.startsWith('#'))
         return undefined;
     const fields = line.split(/[ \t]+/);
@@ -4443,7 +4475,7 @@ const BY_VARIABLE = {
     handedOn: () => '',
 };
 /** Returns the fault for a required secret that is empty. `more` is inserted after "is empty". */
-const emptySecret = (words, input, more = '') => ({
+const emptySecretFault = (words, input, more = '') => ({
     value: '',
     rule: `is empty${more}: ${words.emptyBecause}`,
     example: words.example(input),
@@ -4501,9 +4533,12 @@ const quoted = (text) => {
 
 
 /** Returns a reader of inputs from a plain record. Values are trimmed, as CI systems do. */
-const fromRecord = (texts) => (name) => (Object.hasOwn(texts, name) ? (texts[name] ?? '') : '').trim();
-/** Expands a leading `~/`. YAML never does that, and a shell not after `=` or `@`. */
-const inHome = (path, env = process.env) => path.replace(/^~(?=\/|$)/, () => env.HOME || (0,external_node_os_namespaceObject.homedir)());
+const inputReaderFor = (texts) => (name) => (Object.hasOwn(texts, name) ? (texts[name] ?? '') : '').trim();
+/**
+ * Replaces a leading `~` with the user's home directory. YAML never does that, and a shell not after `=` or
+ * `@`.
+ */
+const expandTilde = (path, env = process.env) => path.replace(/^~(?=\/|$)/, () => env.HOME || (0,external_node_os_namespaceObject.homedir)());
 /** The inputs whose whole text may be a path on the runner. */
 const RUNNER_PATHS = new Set([
     'archive',
@@ -4517,12 +4552,13 @@ const PLUGIN = 'PLUGIN_';
  */
 const NO_INPUT = /^ETCD_DEPLOY_(?:RESULTS_DIR|DEBUG|MEMBER|ENDPOINT|STEP|OUTPUT_\w+)$/;
 /**
- * Looks for each input on the command line, then in INPUT_NAME (GitHub, Gitea, Forgejo), PLUGIN_NAME
- * (Woodpecker, Drone) and ETCD_DEPLOY_NAME, then in its fallback and the default of action.yml. An empty
- * INPUT_NAME is a value, because the runner sets all of them. Other empty variables count as not set.
+ * Collects the text of each input, with the problems and warnings on the way: from the command line, else
+ * INPUT_NAME (GitHub, Gitea, Forgejo), PLUGIN_NAME (Woodpecker, Drone), ETCD_DEPLOY_NAME, its fallback file
+ * or the default of action.yml. An empty INPUT_NAME is a value, because the runner sets all of them; other
+ * empty variables count as not set.
  */
-const openSource = ({ env, commandLine, plugin, readFile, fallbacks = {} }) => {
-    const problems = commandLine.faults.map(({ word, rule }) => problem(word || 'the command line', rule));
+const collectInputTexts = ({ env, commandLine, plugin, readFile, fallbacks = {}, }) => {
+    const problems = commandLine.faults.map(({ word, rule }) => problemWithoutValue(word || 'the command line', rule));
     // What was to fill a file or a shell's variable may have failed, which would silently drop a setting.
     const blanks = [];
     const fileText = (name, input, path) => {
@@ -4534,13 +4570,13 @@ const openSource = ({ env, commandLine, plugin, readFile, fallbacks = {} }) => {
         }
         catch (error) {
             const { code = String(error) } = error;
-            problems.push(problem(input, `names a file that cannot be read: ${path}: ${code}`));
+            problems.push(problemWithoutValue(input, `names a file that cannot be read: ${path}: ${code}`));
             return '';
         }
     };
     const flagText = (name, value) => {
         if (value.startsWith('@'))
-            return fileText(name, `--${name}`, inHome(value.slice(1), env));
+            return fileText(name, `--${name}`, expandTilde(value.slice(1), env));
         if (value.trim() === '')
             blanks.push({ name, warning: `--${name} is given, but empty` });
         if (HIDDEN_INPUTS.has(name) && value !== '')
@@ -4577,20 +4613,20 @@ const openSource = ({ env, commandLine, plugin, readFile, fallbacks = {} }) => {
     };
     const texts = Object.fromEntries(INPUT_NAMES.map((name) => {
         const text = given(name) ?? foundText(name) ?? DEFAULTS.get(name) ?? '';
-        return [name, RUNNER_PATHS.has(name) ? inHome(text.trim(), env) : text];
+        return [name, RUNNER_PATHS.has(name) ? expandTilde(text.trim(), env) : text];
     }));
-    const read = fromRecord(texts);
+    const read = inputReaderFor(texts);
     const unknown = (prefix) => Object.keys(env).filter((name) => name.startsWith(prefix) && !isInputVariable(name, prefix));
     for (const name of commandLine.flags.keys()) {
-        if (isInput(name))
+        if (isInputName(name))
             continue;
         const suggestion = didYouMean(name, INPUT_NAMES, '--');
-        problems.push(problem(`--${name}`, `is not an input${suggestion === '' ? '; --help lists all of them' : suggestion}`));
+        problems.push(problemWithoutValue(`--${name}`, `is not an input${suggestion === '' ? '; --help lists all of them' : suggestion}`));
     }
     for (const name of plugin ? unknown(PLUGIN) : []) {
         const setting = pluginSettingName(name);
         const rule = `is not a setting of this plugin; its settings are the inputs${didYouMean(setting, INPUT_NAMES)}`;
-        problems.push(problem(setting, rule));
+        problems.push(problemWithoutValue(setting, rule));
     }
     return {
         read,
@@ -4606,7 +4642,7 @@ const openSource = ({ env, commandLine, plugin, readFile, fallbacks = {} }) => {
         ],
     };
 };
-const isInput = (name) => DEFAULTS.has(name);
+const isInputName = (name) => DEFAULTS.has(name);
 /** Returns `: did you mean ETCD_DEPLOY_SSH_PORT?` for a misspelled variable, or an empty string. */
 const suggestVariable = (variable) => {
     const name = variable.slice(VARIABLE_PREFIX.length).toLowerCase().replaceAll('_', '-');
@@ -4617,7 +4653,12 @@ const isInputVariable = (variable, prefix) => INPUT_NAMES.some((name) => variabl
 /** Converts a plugin's variable to the name of its setting: `PLUGIN_SSH_PORT` -> `ssh-port`. */
 const pluginSettingName = (variable) => variable.slice(PLUGIN.length).toLowerCase().replaceAll('_', '-');
 /** Returns a problem that shows neither a value nor an example. */
-const problem = (input, rule) => ({ input, value: '', rule, example: '' });
+const problemWithoutValue = (input, rule) => ({
+    input,
+    value: '',
+    rule,
+    example: '',
+});
 /** Returns the problem for a secret that was passed as an argument, where other users can read it. */
 const secretOnCommandLine = (name) => ({
     input: name,
@@ -4628,7 +4669,10 @@ const secretOnCommandLine = (name) => ({
 });
 /** No input is this large. A device or a disk image that is named by mistake is rejected at once. */
 const MAX_BYTES = (/* unused pure expression or super */ null && (4 * 1024 * 1024));
-/** Reads an input's file in UTF-8, or in UTF-16 as PowerShell's `>` writes it. Throws if it is not text. */
+/**
+ * Reads an input's file in UTF-8, or in UTF-16 as PowerShell's `>` writes it. Throws if it cannot be read, is
+ * not text, or is larger than 4 MiB.
+ */
 const readTextFile = (path) => {
     const file = openSync(path, 'r');
     try {
@@ -4638,7 +4682,7 @@ const readTextFile = (path) => {
             read = readSync(file, bytes, length, bytes.length - length, null);
         if (length > MAX_BYTES)
             throw Object.assign(new Error('too large'), { code: 'larger than 4 MiB, the limit for an input' });
-        const text = textIn(bytes.subarray(0, length));
+        const text = decodeUtf8OrUtf16(bytes.subarray(0, length));
         if (text.includes('\0'))
             throw Object.assign(new Error('not text'), { code: NO_TEXT });
         return text;
@@ -4649,7 +4693,7 @@ const readTextFile = (path) => {
 };
 const NO_TEXT = 'not a text file, but a spreadsheet, an archive or the like; save it as text, in UTF-8';
 /** Decodes any bytes as text: as UTF-16 if they begin like it, otherwise as UTF-8. */
-const textIn = (bytes) => {
+const decodeUtf8OrUtf16 = (bytes) => {
     const [first, second] = bytes;
     // Without a byte order mark, UTF-16 shows in the zero byte next to an ASCII letter.
     if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0))
@@ -4666,7 +4710,7 @@ const textIn = (bytes) => {
  * Undefined if the file is missing or has no valid line.
  */
 const userKnownHosts = (env, readFile) => {
-    const path = inHome('~/.ssh/known_hosts', env);
+    const path = expandTilde('~/.ssh/known_hosts', env);
     try {
         const lines = readFile(path)
             .split('\n')
@@ -4686,8 +4730,8 @@ const userKnownHosts = (env, readFile) => {
 
 
 /**
- * Derives the run's URL, user and folders from the CI system's environment, the requested results folder and
- * the working directory.
+ * Derives the run's URL, user, SSH agent socket and folders (cache, temporary files, results) from the CI
+ * system's environment, the requested results folder and the working directory.
  */
 const detectPlace = (system, env, resultsDir = '', startedIn = process.cwd()) => {
     const agentSocket = env['SSH_AUTH_SOCK'];
@@ -4699,7 +4743,7 @@ const detectPlace = (system, env, resultsDir = '', startedIn = process.cwd()) =>
         return { runUrl: githubRunUrl(env), actor, agentSocket, cacheDir, tempDir, resultsDir: tempDir };
     }
     // The cache is in the user's home, because another user could create a predictable folder in /tmp first.
-    const cacheDir = (0,external_node_path_namespaceObject.join)(env['XDG_CACHE_HOME'] || inHome('~/.cache', env), 'etcd-deploy');
+    const cacheDir = (0,external_node_path_namespaceObject.join)(env['XDG_CACHE_HOME'] || expandTilde('~/.cache', env), 'etcd-deploy');
     return {
         runUrl: firstVariableSet(env, ['CI_JOB_URL', 'CI_PIPELINE_URL', 'DRONE_BUILD_LINK', 'BUILD_URL']),
         actor: firstVariableSet(env, [
@@ -4712,13 +4756,16 @@ const detectPlace = (system, env, resultsDir = '', startedIn = process.cwd()) =>
         agentSocket,
         cacheDir,
         tempDir: (0,external_node_path_namespaceObject.join)(cacheDir, 'temp'),
-        resultsDir: inHome(resultsDir || env['ETCD_DEPLOY_RESULTS_DIR'] || '', env) ||
+        resultsDir: expandTilde(resultsDir || env['ETCD_DEPLOY_RESULTS_DIR'] || '', env) ||
             (system !== 'command-line' || isInCi(env) || holdsResults(startedIn) ? startedIn : undefined),
     };
 };
 /** Returns the first non-empty value of these variables, or an empty string. */
 const firstVariableSet = (env, names) => names.map((name) => env[name] ?? '').find((value) => value !== '') ?? '';
-/** Returns the URL of the run's page. Forgejo numbers runs per repository, GitHub and Gitea globally. */
+/**
+ * Returns the URL of the run's page, or an empty string if a variable for it is missing. Forgejo numbers runs
+ * per repository, GitHub and Gitea globally.
+ */
 const githubRunUrl = (env) => {
     const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository } = env;
     const id = env['FORGEJO_ACTIONS'] === 'true' ? env['GITHUB_RUN_NUMBER'] : env['GITHUB_RUN_ID'];
@@ -4796,10 +4843,10 @@ const RECOMMENDED = '3.6.15';
 
 const live_EVERY_MS = 1000;
 /**
- * Creates a `Live` that passes the activities and their duration to `report`. It does not keep the process
- * alive.
+ * Returns a tracker of what a run is doing. While its `during` runs, it calls `report` every `everyMs` with
+ * the current activities and their duration. Its timer does not keep the process alive.
  */
-const liveLines = (report, { now = () => performance.now(), everyMs = live_EVERY_MS } = {}) => {
+const makeActivityReporter = (report, { now = () => performance.now(), everyMs = live_EVERY_MS } = {}) => {
     const entries = new Map();
     const doing = () => [...entries.values()].map(({ text }) => text).join('; ');
     return {
@@ -4857,7 +4904,7 @@ class Phases {
 }
 const PROGRESS_EVERY_MS = 5000;
 /** Returns a callback that logs the progress of a download every few seconds. */
-const live_progressLines = (fileName, write, now = Date.now) => {
+const live_makeDownloadLogger = (fileName, write, now = Date.now) => {
     let last = now();
     return (bytes, total) => {
         if (now() - last < PROGRESS_EVERY_MS)
@@ -4884,9 +4931,9 @@ const MAX_REDIRECTS = 5;
 /** Returns a URL without its user and password, for messages. */
 const download_publicUrl = (url) => url.replace(/^([a-z]+:\/\/)[^/@]*@/i, '$1');
 /**
- * Sends a GET and follows redirects, which http-client itself gets wrong for relative ones. The URL's user
- * and password go only to its own host and port. An abort rejects with the signal's reason, and the client's
- * socket timeout then ends the request.
+ * Sends a GET and follows redirects, which http-client itself gets wrong for relative ones; throws for more
+ * than five, or one that leaves https. The URL's user and password go only to its own host and port. An abort
+ * rejects with the signal's reason, and the client's socket timeout then ends the request.
  */
 const httpGet = async (client, url, signal) => {
     let address = new URL(url);
@@ -4988,7 +5035,10 @@ const download_downloadText = async (url, path, options) => {
     await download_downloadFile(url, path, { ...options, limits: { ...options.limits, maxBytes: 1_000_000 } });
     return readFile(path, 'utf8');
 };
-/** Makes one attempt at a download, within the limits for stalls, speed and size. */
+/**
+ * Makes one attempt to download a URL into a file, and returns its size and SHA-256. Throws if that fails,
+ * stalls, or is too slow or too large; a Failure means that a retry cannot help.
+ */
 const tryDownload = async (url, path, limits, { onProgress, signal, ifMissing }) => {
     const { HttpClient } = await Promise.resolve(/* import() eager */).then(__nccwpck_require__.bind(__nccwpck_require__, 495));
     const client = new HttpClient('etcd-deploy', [], {
@@ -5003,7 +5053,7 @@ const tryDownload = async (url, path, limits, { onProgress, signal, ifMissing })
     let before = 0;
     const speedCheck = setInterval(() => {
         if (bytes - before < limits.minBytes)
-            stall.abort(tooSlowError(bytes - before, limits));
+            stall.abort(slowDownloadError(bytes - before, limits));
         before = bytes;
     }, limits.windowMs);
     const stop = signal ? AbortSignal.any([signal, stall.signal]) : stall.signal;
@@ -5014,14 +5064,14 @@ const tryDownload = async (url, path, limits, { onProgress, signal, ifMissing })
         checkStatus(response, url, ifMissing);
         const total = contentLength(response);
         if (total !== undefined && total > limits.maxBytes)
-            throw tooLargeFailure(url, total);
+            throw oversizedDownloadFailure(url, total);
         const hash = createHash('sha256');
         const meter = new Transform({
             transform(chunk, _encoding, done) {
                 timer.refresh();
                 bytes += chunk.length;
                 if (bytes > limits.maxBytes)
-                    return done(tooLargeFailure(url, bytes));
+                    return done(oversizedDownloadFailure(url, bytes));
                 hash.update(chunk);
                 onProgress?.(bytes, total);
                 done(null, chunk);
@@ -5048,7 +5098,7 @@ const tryDownload = async (url, path, limits, { onProgress, signal, ifMissing })
         client.dispose();
     }
 };
-const tooSlowError = (bytes, { windowMs, minBytes }) => new Error(`the download is too slow: ${bytes} bytes in ${windowMs} ms, and at least ${minBytes} are needed`);
+const slowDownloadError = (bytes, { windowMs, minBytes }) => new Error(`the download is too slow: ${bytes} bytes in ${windowMs} ms, and at least ${minBytes} are needed`);
 /** Throws unless the status is 200: a plain Error if a retry may help, otherwise Failure. */
 const checkStatus = (response, url, ifMissing) => {
     const status = response.statusCode ?? 0;
@@ -5082,7 +5132,7 @@ const diskFailure = (url, path, cause) => new Failure({
     next: 'free some space there, or point RUNNER_TOOL_CACHE to another folder',
     cause,
 });
-const tooLargeFailure = (url, bytes) => new Failure({
+const oversizedDownloadFailure = (url, bytes) => new Failure({
     what: `cannot download ${download_publicUrl(url)}`,
     why: `it is too large for an etcd release (${bytes} bytes or more)`,
     next: 'check download-base-url',
@@ -5140,8 +5190,11 @@ const findCached = async (cacheDir, sha256, fileName, signal) => {
 const archive_PARTIALS = '.partial-';
 /** The prefix of this process's unfinished files in the cache. No other process ever uses it. */
 const PARTIAL = (/* unused pure expression or super */ null && (`${archive_PARTIALS}${randomUUID()}-`));
-/** Removes the unfinished files of an ended process, whose `PARTIAL` was `partial`. Returns their names. */
-const removePartials = async (cacheDir, partial) => {
+/**
+ * Removes the unfinished files that an ended process left in the cache, and returns their names. `partial` is
+ * the prefix of their names, that process's `PARTIAL`; any other form of prefix removes nothing.
+ */
+const removeUnfinishedCacheFiles = async (cacheDir, partial) => {
     // An empty or shorter prefix would match the files of other processes.
     if (!/^\.partial-[0-9a-f-]{36}-$/.test(partial))
         return [];
@@ -5155,12 +5208,12 @@ const removePartials = async (cacheDir, partial) => {
  * the file `inside` that folder) to its final place, so that a cached file is always complete.
  */
 const withPartialFile = async (cacheDir, work) => {
-    await makeFolder(cacheDir);
+    await makeCacheFolder(cacheDir);
     const path = join(cacheDir, `${PARTIAL}${randomUUID()}`);
     try {
         return await work(path, async (sha256, fileName, inside = '') => {
             const folder = archiveFolder(cacheDir, sha256);
-            await makeFolder(folder);
+            await makeCacheFolder(folder);
             const kept = join(folder, fileName);
             await rename(join(path, inside), kept);
             return kept;
@@ -5171,7 +5224,7 @@ const withPartialFile = async (cacheDir, work) => {
     }
 };
 /** Creates a private cache folder if it is missing. Throws Failure if that fails. */
-const makeFolder = async (folder) => {
+const makeCacheFolder = async (folder) => {
     try {
         await mkdir(folder, { recursive: true, mode: 0o700 });
     }
@@ -5189,9 +5242,12 @@ const makeFolder = async (folder) => {
  * download. The expected digest is `archive-sha256`, else the pinned one, else that in the mirror's
  * SHA256SUMS (with a warning). Throws Failure, and keeps nothing of a bad download.
  */
-const obtainArchive = async (options) => options.release.archive === '' ? obtainFromMirror(options) : obtainFromRunner(options);
-/** Verifies the file that `archive` names. Only warns if no digest is known for it. */
-const obtainFromRunner = async ({ release, arch, warn, signal }) => {
+const obtainArchive = async (options) => options.release.archive === '' ? obtainFromMirror(options) : verifyLocalArchive(options);
+/**
+ * Returns the path and digest of the release archive that the input `archive` names. Throws Failure if it is
+ * missing, is no archive or has the wrong digest, and only warns if no digest is known.
+ */
+const verifyLocalArchive = async ({ release, arch, warn, signal, }) => {
     const path = release.archive.replaceAll('{version}', release.version).replaceAll('{arch}', arch);
     const file = await stat(path).catch(() => undefined);
     if (!file?.isFile()) {
@@ -5232,7 +5288,7 @@ const obtainFromMirror = async (options) => {
         const { sha256 } = await downloadFile(url, partial, {
             limits,
             signal,
-            onProgress: onProgress && progressLines(fileName, onProgress),
+            onProgress: onProgress && makeDownloadLogger(fileName, onProgress),
             onRetry: onProgress,
             ifMissing: `check that etcd ${release.version} exists for ${arch}, and download-base-url`,
         });
@@ -5253,7 +5309,10 @@ const knownDigest = ({ version, archiveSha256 }, arch) => {
         ? undefined
         : { sha256: pinned, source: `the digest pinned for etcd ${version} on ${arch}` };
 };
-/** Fetches an archive's digest from the mirror's SHA256SUMS, and warns that it cannot detect a forgery. */
+/**
+ * Fetches an archive's digest from the mirror's SHA256SUMS, and warns that it cannot detect a forgery. Throws
+ * Failure if that file cannot be downloaded or does not list the archive.
+ */
 const fetchMirrorDigest = async ({ release, arch, warn, ...options }) => {
     const { fileName, sumsUrl } = releaseArchive(release.downloadBaseUrl, release.version, arch);
     const address = publicUrl(sumsUrl);
@@ -5302,7 +5361,10 @@ const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { at, partial, fi
             'connections, at most a minute after the network is lost, and a member whose change was not confirmed is reverted by its ' +
             'own host, which also finishes or undoes a move of data. Run it again: it looks at the hosts first and continues from there.');
     }
-    const removed = [...(await removePartials(cacheDir, partial)), ...(await removePublicFolders(tempDir))];
+    const removed = [
+        ...(await removeUnfinishedCacheFiles(cacheDir, partial)),
+        ...(await removePublicFolders(tempDir)),
+    ];
     ci.info(removed.length === 0 ? 'Nothing was left on the runner.' : `Removed ${removed.join(', ')}.`);
 };
 /** Removes the temporary certificate folders and returns their names. */
@@ -5314,8 +5376,11 @@ const removePublicFolders = async (tempDir) => {
 };
 /** No run takes this long, so older files belong to no active run. */
 const STALE_MS = (/* unused pure expression or super */ null && (24 * 3_600_000));
-/** Removes old temporary files of killed runs, for systems without a post step. Ignores all errors. */
-const removeStale = async ({ cacheDir, tempDir }, now) => {
+/**
+ * Removes the temporary files that killed runs left on the runner more than a day ago, for systems without a
+ * post step. Ignores all errors.
+ */
+const removeStaleRunnerFiles = async ({ cacheDir, tempDir }, now) => {
     const kinds = [
         { folder: cacheDir, prefix: PARTIALS },
         { folder: tempDir, prefix: PUBLIC_FOLDER },

@@ -1,7 +1,7 @@
 import { rm } from 'node:fs/promises'
 import { createServer, type Server, type Socket } from 'node:net'
 import { join } from 'node:path'
-import { unpack } from '../src/ssh/shell.js'
+import { unpackShellWords } from '../src/ssh/shell.js'
 import type { Lab } from './lab.js'
 
 /**
@@ -89,6 +89,6 @@ const nameOf = (command: string): string => {
   if (!label.startsWith('run ')) return plain
   const pieces = [...rest.matchAll(/'([^']*)'/g)].map(([, piece = '']) => piece).slice(2)
   // The script comes first, and no word of it is one of these.
-  const words = [...unpack(pieces).matchAll(/ '([a-z-]+)'(?= |$)/g)].map(([, word]) => word)
+  const words = [...unpackShellWords(pieces).matchAll(/ '([a-z-]+)'(?= |$)/g)].map(([, word]) => word)
   return [plain, ...words.filter((word) => !word?.startsWith('-'))].join(' ')
 }

@@ -6,7 +6,7 @@ import { main } from './main.js'
 import { replayFile } from './replay.js'
 
 /** Runs `replay`, `init` or an operation, and sets the exit status. */
-export const runCommand = async (commandLine: CommandLine): Promise<void> => {
+export const runCommandLine = async (commandLine: CommandLine): Promise<void> => {
   if (commandLine.asksFor === 'replay') process.exitCode = replayFile(commandLine.about || undefined)
   else if (commandLine.asksFor === 'init') process.exitCode = await init(commandLine)
   else await main(commandLine)

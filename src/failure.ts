@@ -58,20 +58,23 @@ export class Failure extends Error {
   }
 }
 
-/** Returns the `kinds` of a failure that is caused by these findings or health problems. */
+/** Returns the kinds of these findings or health problems, each once, for the `kinds` of a failure. */
 export const kindsOf = (causes: readonly { readonly kind: string }[]): readonly string[] => [
   ...new Set(causes.map(({ kind }) => kind)),
 ]
 
-/** Returns the `kinds` and `advice` of a failure that is caused by these findings. */
-export const causedBy = (
+/**
+ * Returns the `kinds` and `advice` for a failure that these findings cause, each entry once. `advice` is
+ * absent if no finding has any.
+ */
+export const kindsAndAdviceOf = (
   findings: readonly { readonly kind: string; readonly advice?: AdvisedRun }[],
 ): Pick<FailureFacts, 'kinds' | 'advice'> => {
   const runs = new Map(findings.flatMap(({ advice }) => (advice ? [[JSON.stringify(advice), advice]] : [])))
   return { kinds: kindsOf(findings), ...(runs.size > 0 && { advice: [...runs.values()] }) }
 }
 
-/** Returns the message of any thrown value. */
+/** Returns the message of an Error, or "unexpected failure: VALUE" for any other thrown value. */
 export const errorSentence = (error: unknown): string =>
   error instanceof Error ? error.message : `unexpected failure: ${String(error)}`
 
@@ -113,5 +116,5 @@ export const failureLines = (failure: ReportedFailure): readonly string[] => {
   ]
 }
 
-/** Returns the complete message of a failure. */
+/** Returns a failure's message: its sentence, followed by a line for each item. */
 export const failureText = (failure: ReportedFailure): string => failureLines(failure).join('\n')

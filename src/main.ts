@@ -1,21 +1,21 @@
 import { flushStreams, openCi } from './ci/open.js'
 import { detectSystem, STATE } from './ci/port.js'
-import { isPlanned } from './cluster/operations.js'
+import { isPlanOnly } from './cluster/operations.js'
 import type { CommandLine } from './command-line/words.js'
 import { Failure } from './failure.js'
 import { type Inputs, readInputs, wantsSummary } from './inputs/read.js'
 import { secretTexts } from './inputs/secrets.js'
-import { userKnownHosts, openSource, readTextFile } from './inputs/source.js'
+import { userKnownHosts, collectInputTexts, readTextFile } from './inputs/source.js'
 import { BY_VARIABLE, BY_WORKFLOW } from './inputs/table.js'
 import { detectPlace } from './place.js'
 import { planKind } from './plan/plan-kind.js'
 import { renderReportJson } from './report/json.js'
 import type { Outcome } from './report/outcome.js'
 import { makeSecretRegistry, maskableLines, redactAll } from './report/redact.js'
-import { cancelledFailure, isCancelled, watchSignals } from './run/cancel.js'
-import { removeStale } from './run/clean-up.js'
-import { finish, limitAnnotations } from './run/finish.js'
-import { perform } from './run/operations.js'
+import { abortedRunFailure, isCancelled, watchSignals } from './run/cancel.js'
+import { removeStaleRunnerFiles } from './run/clean-up.js'
+import { publishOutcome, limitAnnotations } from './run/finish.js'
+import { performOperation } from './run/operations.js'
 import { newRun, outcomeOf, type Run } from './run/run.js'
 import { PARTIAL } from './runner/archive.js'
 import { visible } from './text.js'
@@ -47,7 +47,7 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
     operation: source.read('operation'),
   })
   const redacted = redactAll(outcome, job.keeper)
-  await finish(ci, redacted, { folder: place.resultsDir, withSummary: wantsSummary(source.read) })
+  await publishOutcome(ci, redacted, { folder: place.resultsDir, withSummary: wantsSummary(source.read) })
   annotations.end()
   if (commandLine.json) stdout.write(visible(renderReportJson(redacted)))
   if ((run === undefined || run.progress.hasInvalidInput) && system !== 'github' && !commandLine.exitCode)
@@ -84,7 +84,7 @@ const openJob = async (commandLine: CommandLine) => {
     keeper.keep(secret)
     for (const part of maskableLines(secret)) ci.mask(part)
   }
-  const source = openSource({
+  const source = collectInputTexts({
     env,
     commandLine,
     plugin: system === 'woodpecker',
@@ -98,8 +98,8 @@ const openJob = async (commandLine: CommandLine) => {
 }
 
 /**
- * Performs the operation until it ends or is cancelled. This is the only place that catches every error.
- * `run` is undefined in the result if the inputs were invalid.
+ * Reads the inputs and performs the operation until it ends or a signal cancels it. This is the only place
+ * that catches every error: it is returned as `failure`, and `run` is undefined if the inputs were invalid.
  */
 const runOperation = async (job: Job) => {
   const { system, place, startedAt, ci, keepSecret } = job
@@ -111,13 +111,13 @@ const runOperation = async (job: Job) => {
   const { signal, abort } = cancellation
   let failure: unknown
   try {
-    if (system !== 'github') await removeStale(place, startedAt)
+    if (system !== 'github') await removeStaleRunnerFiles(place, startedAt)
     const inputs = readJobInputs(job)
     run = newRun({ ci, inputs, place, startedAt, signal, abort, keepSecret })
-    await Promise.race([perform(run, inputs.desired), cancellation.overdue])
+    await Promise.race([performOperation(run, inputs.desired), cancellation.overdue])
   } catch (error) {
-    failure = signal.aborted ? cancelledFailure(signal, error, run?.progress) : error
-    if (!isExpected(error) && error instanceof Error) ci.info(error.stack ?? '')
+    failure = signal.aborted ? abortedRunFailure(signal, error, run?.progress) : error
+    if (!isExpectedError(error) && error instanceof Error) ci.info(error.stack ?? '')
   }
   return { run, failure, signal }
 }
@@ -135,10 +135,13 @@ const readJobInputs = ({ system, source, startedAt, ci }: Job): Inputs => {
   return inputs
 }
 
-/** Checks whether an error's message explains it fully. For any other error, the stack is logged too. */
-const isExpected = (error: unknown): boolean =>
+/**
+ * Checks whether an error is a Failure or an abort, whose message explains it fully. For any other error, the
+ * stack is logged too.
+ */
+const isExpectedError = (error: unknown): boolean =>
   error instanceof Failure || (error instanceof Error && error.name === 'AbortError')
 
 /** Checks whether the run only made a plan, and that plan changes something. */
 const plansChange = ({ operation, plan }: Outcome): boolean =>
-  isPlanned(operation) && plan !== undefined && planKind(plan) !== 'none'
+  isPlanOnly(operation) && plan !== undefined && planKind(plan) !== 'none'

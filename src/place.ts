@@ -2,7 +2,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { holdsResults } from './ci/files.js'
 import { isInCi, type System } from './ci/port.js'
-import { inHome } from './inputs/source.js'
+import { expandTilde } from './inputs/source.js'
 import type { RunPlace } from './run/run.js'
 
 /** The environment of a run, and the location of its results. */
@@ -15,8 +15,8 @@ export interface Place extends RunPlace {
 }
 
 /**
- * Derives the run's URL, user and folders from the CI system's environment, the requested results folder and
- * the working directory.
+ * Derives the run's URL, user, SSH agent socket and folders (cache, temporary files, results) from the CI
+ * system's environment, the requested results folder and the working directory.
  */
 export const detectPlace = (
   system: System,
@@ -33,7 +33,7 @@ export const detectPlace = (
     return { runUrl: githubRunUrl(env), actor, agentSocket, cacheDir, tempDir, resultsDir: tempDir }
   }
   // The cache is in the user's home, because another user could create a predictable folder in /tmp first.
-  const cacheDir = join(env['XDG_CACHE_HOME'] || inHome('~/.cache', env), 'etcd-deploy')
+  const cacheDir = join(env['XDG_CACHE_HOME'] || expandTilde('~/.cache', env), 'etcd-deploy')
   return {
     runUrl: firstVariableSet(env, ['CI_JOB_URL', 'CI_PIPELINE_URL', 'DRONE_BUILD_LINK', 'BUILD_URL']),
     actor: firstVariableSet(env, [
@@ -47,7 +47,7 @@ export const detectPlace = (
     cacheDir,
     tempDir: join(cacheDir, 'temp'),
     resultsDir:
-      inHome(resultsDir || env['ETCD_DEPLOY_RESULTS_DIR'] || '', env) ||
+      expandTilde(resultsDir || env['ETCD_DEPLOY_RESULTS_DIR'] || '', env) ||
       (system !== 'command-line' || isInCi(env) || holdsResults(startedIn) ? startedIn : undefined),
   }
 }
@@ -56,7 +56,10 @@ export const detectPlace = (
 const firstVariableSet = (env: NodeJS.ProcessEnv, names: readonly string[]): string =>
   names.map((name) => env[name] ?? '').find((value) => value !== '') ?? ''
 
-/** Returns the URL of the run's page. Forgejo numbers runs per repository, GitHub and Gitea globally. */
+/**
+ * Returns the URL of the run's page, or an empty string if a variable for it is missing. Forgejo numbers runs
+ * per repository, GitHub and Gitea globally.
+ */
 const githubRunUrl = (env: NodeJS.ProcessEnv): string => {
   const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository } = env
   const id = env['FORGEJO_ACTIONS'] === 'true' ? env['GITHUB_RUN_NUMBER'] : env['GITHUB_RUN_ID']

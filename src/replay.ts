@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { Failure, errorSentence } from './failure.js'
-import { textIn } from './inputs/source.js'
+import { decodeUtf8OrUtf16 } from './inputs/source.js'
 import { replay } from './report/json.js'
 import { visible, visibleLine } from './text.js'
 
@@ -32,7 +32,7 @@ const readReport = (path: string | undefined): string => {
     })
   }
   try {
-    return textIn(readFileSync(path))
+    return decodeUtf8OrUtf16(readFileSync(path))
   } catch (cause) {
     throw new Failure({
       what: `cannot read ${path}`,

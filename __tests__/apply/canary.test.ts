@@ -6,13 +6,13 @@ import {
   type Canary,
   canaryInterval,
   type CanaryOptions,
-  currentFigures,
-  newGaps,
-  newTurn,
+  writeGapSoFar,
+  newWriteGaps,
+  withTurnGapReset,
   startCanary,
   longestGapInTurn,
-  writeAcknowledged,
-  writeFailed,
+  withAcknowledgedWrite,
+  withFailedWrite,
   type WriteGaps,
 } from '../../src/apply/canary.js'
 
@@ -198,13 +198,13 @@ const START = 1000
 /** What the events come to, and the times of the acknowledgements with the start and the end. */
 const played = (list: readonly Event[]): { gaps: WriteGaps; now: number; times: number[] } => {
   let now = START
-  let gaps = newGaps(now)
+  let gaps = newWriteGaps(now)
   const times = [now]
   for (const { kind, afterMs } of list) {
     now += afterMs
-    if (kind === 'failed') gaps = writeFailed(gaps)
+    if (kind === 'failed') gaps = withFailedWrite(gaps)
     else {
-      gaps = writeAcknowledged(gaps, now)
+      gaps = withAcknowledgedWrite(gaps, now)
       times.push(now)
     }
   }
@@ -219,7 +219,7 @@ describe('write gaps', () => {
     fc.assert(
       fc.property(events, fc.integer({ min: 0, max: 5000 }), (list, openMs) => {
         const { gaps, now, times } = played(list)
-        expect(currentFigures(gaps, now + openMs).longestMs).toBe(widest([...times, now + openMs]))
+        expect(writeGapSoFar(gaps, now + openMs).longestMs).toBe(widest([...times, now + openMs]))
       }),
     )
   })
@@ -229,7 +229,7 @@ describe('write gaps', () => {
       fc.property(events, (list) => {
         const { gaps, now } = played(list)
         const count = (kind: Event['kind']): number => list.filter((event) => event.kind === kind).length
-        expect(currentFigures(gaps, now).failed).toBe(count('failed'))
+        expect(writeGapSoFar(gaps, now).failed).toBe(count('failed'))
       }),
     )
   })
@@ -239,25 +239,25 @@ describe('write gaps', () => {
       fc.property(events, events, (before, after) => {
         const early = played(before)
         const late = played([...before, ...after])
-        expect(currentFigures(late.gaps, late.now).longestMs).toBeGreaterThanOrEqual(
-          currentFigures(early.gaps, early.now).longestMs,
+        expect(writeGapSoFar(late.gaps, late.now).longestMs).toBeGreaterThanOrEqual(
+          writeGapSoFar(early.gaps, early.now).longestMs,
         )
       }),
     )
   })
 
   it('failed writes do not end a gap', () => {
-    const gaps = writeFailed(writeAcknowledged(newGaps(0), 10))
-    expect(currentFigures(gaps, 510)).toEqual({ longestMs: 500, failed: 1 })
+    const gaps = withFailedWrite(withAcknowledgedWrite(newWriteGaps(0), 10))
+    expect(writeGapSoFar(gaps, 510)).toEqual({ longestMs: 500, failed: 1 })
   })
 
   it('counts the longest gap of a turn apart, with one that is open when the turn begins or ends', () => {
-    let gaps = writeAcknowledged(writeAcknowledged(newGaps(0), 500), 600)
+    let gaps = withAcknowledgedWrite(withAcknowledgedWrite(newWriteGaps(0), 500), 600)
     expect(longestGapInTurn(gaps, 650)).toBe(500)
-    gaps = writeAcknowledged(newTurn(gaps), 900)
+    gaps = withAcknowledgedWrite(withTurnGapReset(gaps), 900)
     expect(longestGapInTurn(gaps, 950)).toBe(300)
     expect(longestGapInTurn(gaps, 1400)).toBe(500)
-    expect(currentFigures(gaps, 950).longestMs).toBe(500)
+    expect(writeGapSoFar(gaps, 950).longestMs).toBe(500)
   })
 })
 

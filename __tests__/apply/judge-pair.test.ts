@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { staging } from '../../src/apply/stages/change.js'
+import { stageRestarts } from '../../src/apply/stages/change.js'
 import type { Restarted, Stage } from '../../src/plan/stage.js'
 import type { Command } from '../../src/ssh/port.js'
 import { names } from '../plan/world.js'
@@ -20,7 +20,7 @@ const stage = async (
     (_, command) => (command.label.includes('key and certificate') ? answers[trials.push(command) - 1]! : {}),
     { stages },
   )
-  await staging([{ member, parts, reason: '' }], {
+  await stageRestarts([{ member, parts, reason: '' }], {
     ...context,
     materials: {
       scratchPair: () => Promise.reject(new Error('not here')),

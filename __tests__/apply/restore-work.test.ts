@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { withinAll } from '../../src/apply/restore-work.js'
+import { withAllScopes } from '../../src/apply/restore-work.js'
 
 it.each([
   [['a', 'b'], 'open a, open b, work a+b, close a, close b, resolved'],
@@ -17,7 +17,7 @@ it.each([
   }
   const work = (values: readonly string[]) => Promise.resolve(events.push(`work ${values.join('+')}`))
   events.push(
-    await withinAll(items, scope, work).then(
+    await withAllScopes(items, scope, work).then(
       () => 'resolved',
       () => 'rejected',
     ),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { judgeAge, restoreDifference } from '../../src/apply/snapshot.js'
+import { judgeSnapshotRevision, restoreDifference } from '../../src/apply/snapshot.js'
 
 const member = { hash: '7', compactRevision: '30', revision: '50' }
 
@@ -36,6 +36,10 @@ it.each([
   ['more than its member has now', '61', '50', '60', '1', /has revision 61, .* is only at 60/],
   ['less, by number and not by text', '9', '10', '10', '1', /ends at revision 9/],
 ])('a snapshot holds %s', async (_, revision, before, after, compacted, expected) => {
-  const age = await judgeAge(revision, { before, after, compacted: () => Promise.resolve(compacted) })
+  const age = await judgeSnapshotRevision(revision, {
+    before,
+    after,
+    compacted: () => Promise.resolve(compacted),
+  })
   expect(age).toEqual(typeof expected === 'string' ? expected : { wrong: expect.stringMatching(expected) })
 })

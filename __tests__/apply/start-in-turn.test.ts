@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { clearStagedOnFailure } from '../../src/apply/carry-out.js'
 import type { ApplyContext } from '../../src/apply/context.js'
 import { waitUntilActive } from '../../src/apply/serving.js'
-import { startsInTurn, timeToJoin } from '../../src/apply/start-in-turn.js'
+import { newStartQueue, timeToJoin } from '../../src/apply/start-in-turn.js'
 import { siteOf } from '../host/site.js'
 import { changed, unit } from '../plan/change/worlds.js'
 import { names } from '../plan/world.js'
@@ -17,7 +17,7 @@ const withFlag = (context: ApplyContext, flag: string): ApplyContext => {
 describe('members that start together', () => {
   const order = async (flag: string, broken = -1): Promise<string> => {
     const { context, ran } = hostsThat()
-    const inTurn = startsInTurn(withFlag(context, flag))
+    const inTurn = newStartQueue(withFlag(context, flag))
     const start = async (index: number): Promise<void> => {
       ran.push('start')
       await nextTurn()

@@ -4,7 +4,7 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { dotenv, fileCi, GITLAB, SHELL } from '../../src/ci/files.js'
+import { formatDotenv, fileCi, GITLAB, SHELL } from '../../src/ci/files.js'
 import { plainLog } from '../../src/ci/log.js'
 import type { Ci } from '../../src/ci/port.js'
 
@@ -81,7 +81,7 @@ describe('a system that is told by files', () => {
 })
 
 const textOf = (outputs: Record<string, string>, form = SHELL): string =>
-  dotenv(new Map(Object.entries(outputs)), form).text
+  formatDotenv(new Map(Object.entries(outputs)), form).text
 
 describe('outputs for a shell', () => {
   it.each([
@@ -131,7 +131,7 @@ describe('outputs for GitLab', () => {
       ['endpoints', 'y'.repeat(4000)],
       ['members', 'z'.repeat(3000)],
     ])
-    const { text, leftOut } = dotenv(outputs, GITLAB)
+    const { text, leftOut } = formatDotenv(outputs, GITLAB)
     expect(leftOut).toEqual(['plan', 'endpoints'])
     expect(text.split('\n').map((line) => line.slice(0, 40))).toEqual([
       'ETCD_DEPLOY_OUTPUT_PLAN=',
@@ -140,14 +140,14 @@ describe('outputs for GitLab', () => {
       `ETCD_DEPLOY_OUTPUT_MEMBERS=${'z'.repeat(13)}`,
       '',
     ])
-    expect(dotenv(outputs, SHELL).leftOut).toEqual([])
+    expect(formatDotenv(outputs, SHELL).leftOut).toEqual([])
   })
 
   it('are 20 at most: empty ones have no line, then the longest have none and are named', () => {
     const outputs = new Map(
       Array.from({ length: 24 }, (_, at) => [`v-${at}`, at % 12 === 0 ? '' : 'x'.repeat(at)] as const),
     )
-    const { text, leftOut } = dotenv(outputs, GITLAB)
+    const { text, leftOut } = formatDotenv(outputs, GITLAB)
     expect(leftOut).toEqual(['v-23', 'v-22'])
     expect(text.match(/\n/g)).toHaveLength(20)
     expect(text).not.toMatch(/V_(?:0|12|22|23)=/)
@@ -155,7 +155,10 @@ describe('outputs for GitLab', () => {
 
   it('lose no value to outputs that only other operations fill', () => {
     const full = Array.from({ length: 20 }, (_, at) => [`v-${at + 10}`, 'x'.repeat(231)] as const)
-    const { text, leftOut } = dotenv(new Map([...full, ['snapshots', '[]'], ['data-age-s', '']]), GITLAB)
+    const { text, leftOut } = formatDotenv(
+      new Map([...full, ['snapshots', '[]'], ['data-age-s', '']]),
+      GITLAB,
+    )
     expect([text.length, leftOut]).toEqual([GITLAB.maxBytes, []])
   })
 

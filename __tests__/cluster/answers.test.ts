@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { adviceOnRefusal, authenticationAdvice, authenticationRefusal } from '../../src/cluster/answers.js'
+import {
+  adviceOnAuthenticationError,
+  authenticationAdvice,
+  authenticationRefusal,
+} from '../../src/cluster/answers.js'
 
 describe('what etcd says of authentication', () => {
   // As etcdctl 3.4.23 to 3.7.1 wrote it.
@@ -22,7 +26,7 @@ describe('what etcd says of authentication', () => {
     ],
   ] as const)('%s', (text, cause) => {
     expect(authenticationRefusal(text)?.cause).toBe(cause)
-    expect(adviceOnRefusal(text)).toBeTruthy()
+    expect(adviceOnAuthenticationError(text)).toBeTruthy()
   })
 
   it.each([

@@ -4,7 +4,7 @@ import {
   type DataSample,
   describeDivergence,
   divergenceIn,
-  isDoubtful,
+  suggestsDivergence,
   judgeHashes,
   type MemberHash,
   highestRevision,
@@ -103,7 +103,7 @@ describe('what statuses prove', () => {
     ],
     ['no reason where one lags', round(at(10, 20), at(61, 76), at(61, 76)), false],
     ['a reason where one is beyond the leader', round(at(61, 72), at(21, 27), at(21, 27)), true],
-  ])('gives %s', (_name, given, expected) => expect(isDoubtful(given)).toBe(expected))
+  ])('gives %s', (_name, given, expected) => expect(suggestsDivergence(given)).toBe(expected))
 
   it('is never said of one life, however its members lag, and whenever they are asked', () => {
     const steps = fc.array(fc.nat({ max: 3 }), { minLength: 6, maxLength: 60 })

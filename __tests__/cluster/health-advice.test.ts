@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { healthAdvice, downMember } from '../../src/cluster/health-advice.js'
+import { healthAdvice, firstDownEndpoint } from '../../src/cluster/health-advice.js'
 import {
   type EndpointHealth,
   type HealthVerdict,
-  classifyError,
+  problemKindOfError,
   type ProblemKind,
 } from '../../src/cluster/health.js'
 
@@ -81,8 +81,8 @@ describe('advice on an unhealthy cluster', () => {
 
   it('finds the member whose journal may help, which is none that only suffers from an alarm', () => {
     const alarmed = ill('Active Alarm(s): NOSPACE', ['NOSPACE'])
-    expect(downMember(verdict([], alarmed, well))).toBeUndefined()
-    expect(downMember(verdict([], alarmed, { ...ill(DOWN), name: 'etcd-3' }))?.name).toBe('etcd-3')
+    expect(firstDownEndpoint(verdict([], alarmed, well))).toBeUndefined()
+    expect(firstDownEndpoint(verdict([], alarmed, { ...ill(DOWN), name: 'etcd-3' }))?.name).toBe('etcd-3')
   })
 })
 
@@ -95,5 +95,5 @@ describe('what an answer complains of', () => {
     ['etcdserver: permission denied', 'authentication'],
     ['open /etc/kubernetes/ssl/etcd-key.pem: permission denied', 'down'],
     ['context deadline exceeded', 'down'],
-  ] as const)('%s', (said, kind) => expect(classifyError(said, 'down')).toBe(kind))
+  ] as const)('%s', (said, kind) => expect(problemKindOfError(said, 'down')).toBe(kind))
 })

@@ -7,7 +7,7 @@ import {
   prefixRange,
   showKey,
   widestPrefixes,
-  withKey,
+  sampleWithKey,
 } from '../../src/cluster/keys.js'
 
 const bytes = (text: string): string => Buffer.from(text).toString('latin1')
@@ -23,7 +23,7 @@ describe('the name of a key', () => {
   ])('is safe to show (%#)', (key, shown) => expect(showKey(key)).toBe(shown))
 
   it('is listed only for the first twenty', () => {
-    const sample = [...'abcdefghijklmnopqrstuvwxyz'].reduce(withKey, NO_KEYS)
+    const sample = [...'abcdefghijklmnopqrstuvwxyz'].reduce(sampleWithKey, NO_KEYS)
     expect(listSample(sample)).toMatch(/^a, b, .*, t and 6 more$/)
   })
 })

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { type RaftMembersSeen, worksWithListed } from '../../src/cluster/raft-members.js'
+import { type RaftMembersSeen, judgeRaftAgreement } from '../../src/cluster/raft-members.js'
 
 const LISTED = [
   { id: 'a', isLearner: false },
@@ -24,5 +24,5 @@ it.each<[string, RaftMembersSeen | undefined, string]>([
   ],
   ['it began with such a snapshot', { now: OLD, snapshot: { raft: OLD, listed: RIGHT } }, 'no'],
 ])('%s', (_, seen, expected) => {
-  expect(worksWithListed(seen, LISTED)).toBe(expected)
+  expect(judgeRaftAgreement(seen, LISTED)).toBe(expected)
 })

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { isUnreadable, withoutRecord } from '../../src/cluster/snapshots.js'
+import { isDamagedSnapshotError, withoutQuotedRecord } from '../../src/cluster/snapshots.js'
 
 const OF_STATUS =
   'cannot unmarshal value, key: "\\x00" value: "/db/password hunter2" err: proto: illegal tag 0'
@@ -11,9 +11,9 @@ it.each([
   ['no space left on device', false],
   ['snapshot missing hash but --skip-hash-check=false', false],
 ])('tells whether "%s" means a damaged database', (said, isDamaged) => {
-  expect(isUnreadable(said)).toBe(isDamaged)
+  expect(isDamagedSnapshotError(said)).toBe(isDamaged)
 })
 
 it('shows nothing of a record that etcd quotes', () => {
-  expect(withoutRecord(OF_STATUS)).toBe('cannot unmarshal value')
+  expect(withoutQuotedRecord(OF_STATUS)).toBe('cannot unmarshal value')
 })

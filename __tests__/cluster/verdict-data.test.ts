@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Divergence } from '../../src/cluster/divergence.js'
 import { healthAdvice } from '../../src/cluster/health-advice.js'
-import { judge, withDataComparison } from '../../src/cluster/verdict.js'
+import { judgeClusterHealth, withDataComparison } from '../../src/cluster/verdict.js'
 import { expected, good, IDS, nameOf, withAlarms } from './answers.fixture.js'
 
 const divergence: Divergence = {
@@ -16,7 +16,7 @@ const SAYS =
   'etcd-10.0.0.2 and etcd-10.0.0.3 are at revision 66 after 76 entries of the log'
 
 describe('a verdict with the comparison of the data', () => {
-  const verdict = judge(good, expected)
+  const verdict = judgeClusterHealth(good, expected)
 
   it('is unhealthy where they differ, however well every endpoint answers', () => {
     const diverged = withDataComparison(verdict, { divergence })
@@ -25,7 +25,7 @@ describe('a verdict with the comparison of the data', () => {
   })
 
   it('tells that first, and keeps what else is wrong', () => {
-    const alarmed = judge(withAlarms({ memberId: IDS[1]!, alarm: 'CORRUPT' }), expected)
+    const alarmed = judgeClusterHealth(withAlarms({ memberId: IDS[1]!, alarm: 'CORRUPT' }), expected)
     expect(withDataComparison(alarmed, { divergence }).problems).toEqual([
       { kind: 'data', text: SAYS },
       ...alarmed.problems,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterAnswers, Expectations } from '../../src/cluster/answers.js'
-import { judge } from '../../src/cluster/verdict.js'
+import { judgeClusterHealth } from '../../src/cluster/verdict.js'
 import {
   CLUSTER,
   IDS,
@@ -192,7 +192,7 @@ const CASES: readonly Case[] = [
 
 describe('a cluster with something wrong', () => {
   it.each(CASES)('$title', ({ answers, problems, expectations }) => {
-    const verdict = judge(answers, { ...expected, ...expectations })
+    const verdict = judgeClusterHealth(answers, { ...expected, ...expectations })
     expect(verdict.healthy).toBe(false)
     expect(verdict.problems.map(({ text }) => text)).toEqual(
       problems.map((problem) => (typeof problem === 'string' ? problem : expect.stringMatching(problem))),

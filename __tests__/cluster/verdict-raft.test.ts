@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { healthAdvice, memberToBlame } from '../../src/cluster/health-advice.js'
 import { findRaftMismatch } from '../../src/cluster/raft-members.js'
-import { judge, withRaftMismatches } from '../../src/cluster/verdict.js'
+import { judgeClusterHealth, withRaftMismatches } from '../../src/cluster/verdict.js'
 import { expected, failed, good, IDS, member, nameOf, withEndpoint, withStatus } from './answers.fixture.js'
 
 const [A, B, C] = IDS as [string, string, string]
@@ -34,7 +34,7 @@ describe('how the members that a member works with differ from the list', () => 
 
 describe('a verdict with the members that each member works with', () => {
   it('is unhealthy if one works with old ones, however well every endpoint answers', () => {
-    const verdict = withRaftMismatches(judge(good, expected), [asOld(nameOf(1))])
+    const verdict = withRaftMismatches(judgeClusterHealth(good, expected), [asOld(nameOf(1))])
     expect(verdict.healthy).toBe(false)
     expect(verdict.problems).toEqual([
       {
@@ -49,14 +49,14 @@ describe('a verdict with the members that each member works with', () => {
 
   it('names that member before the one that suffers from it', () => {
     const down = withEndpoint(2, (answers) => ({ ...answers, health: failed('x'), status: failed('x') }))
-    const verdict = withRaftMismatches(judge(down, expected), [asOld(nameOf(1))])
+    const verdict = withRaftMismatches(judgeClusterHealth(down, expected), [asOld(nameOf(1))])
     expect(verdict.problems.map(({ kind }) => kind)).toEqual(['raft', 'down'])
     expect(memberToBlame(verdict)).toBe(nameOf(1))
   })
 
   it('stays healthy if one is right until its next restart', () => {
     const atOdds = [{ member: nameOf(1), works: 'until-restart', says: 'x' }] as const
-    expect(withRaftMismatches(judge(good, expected), atOdds)).toMatchObject({
+    expect(withRaftMismatches(judgeClusterHealth(good, expected), atOdds)).toMatchObject({
       healthy: true,
       problems: [],
       atOdds,
@@ -64,7 +64,7 @@ describe('a verdict with the members that each member works with', () => {
   })
 
   it('tells of a downgrade that was left enabled', () => {
-    expect(judge(withStatus(0, { downgradeTo: '3.5.0' }), expected)).toMatchObject({
+    expect(judgeClusterHealth(withStatus(0, { downgradeTo: '3.5.0' }), expected)).toMatchObject({
       healthy: true,
       downgradeTo: '3.5.0',
     })

@@ -3,10 +3,10 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { between, table } from '../../script/generators/between.js'
 import { answerWithoutRun } from '../../src/command-line/help.js'
-import { readWords } from '../../src/command-line/words.js'
+import { parseProgramArguments } from '../../src/command-line/words.js'
 import { Failure } from '../../src/failure.js'
 import { readInputs } from '../../src/inputs/read.js'
-import { openSource, userKnownHosts } from '../../src/inputs/source.js'
+import { collectInputTexts, userKnownHosts } from '../../src/inputs/source.js'
 import { BY_VARIABLE } from '../../src/inputs/table.js'
 import { ca, knownHost } from '../inputs/setting.js'
 import { now } from '../pki/now.js'
@@ -74,7 +74,7 @@ const readFile = (path: string): string => {
  * inputs, as src/main.ts does, so no try can connect to anything.
  */
 const answerTo = (typed: string): string => {
-  const commandLine = readWords(typed.split(' ').filter((word) => word !== ''))
+  const commandLine = parseProgramArguments(typed.split(' ').filter((word) => word !== ''))
   const { text } = answerWithoutRun(commandLine, {
     bare: typed === '',
     atTerminal: false,
@@ -83,7 +83,7 @@ const answerTo = (typed: string): string => {
   })
   if (text !== '') return text
   const fallbacks = { 'ssh-known-hosts': () => userKnownHosts(ENV, readFile) }
-  const source = openSource({ env: ENV, commandLine, plugin: false, readFile, fallbacks })
+  const source = collectInputTexts({ env: ENV, commandLine, plugin: false, readFile, fallbacks })
   try {
     readInputs(source.read, ENV, now, { ...source, secrets: BY_VARIABLE })
     return ''

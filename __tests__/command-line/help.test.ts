@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { readAction, readGroups } from '../../script/generators/action-tables.js'
 import { OPERATION_WORDS } from '../../src/cluster/operations.js'
 import { helpText, answerWithoutRun } from '../../src/command-line/help.js'
-import { COMMANDS, INIT_FLAGS, readWords } from '../../src/command-line/words.js'
+import { COMMANDS, INIT_FLAGS, parseProgramArguments } from '../../src/command-line/words.js'
 import { HIDDEN_INPUTS } from '../../src/inputs/table.js'
 import { ACTION_YML } from '../inputs/setting.js'
 
@@ -46,7 +46,7 @@ describe('the help text', () => {
 })
 
 const tell = (words: readonly string[], env: NodeJS.ProcessEnv = {}, bare = words.length === 0) =>
-  answerWithoutRun(readWords(words), { bare, atTerminal: false, env, version: '1.2.3' })
+  answerWithoutRun(parseProgramArguments(words), { bare, atTerminal: false, env, version: '1.2.3' })
 
 describe('what is told without a run', () => {
   it('is how to go on, in a few lines, where there is not a word, and the exit status says that nothing was done', () => {
@@ -72,7 +72,7 @@ describe('what is told without a run', () => {
     [[], { ETCD_DEPLOY_HOSTS: 'a', ETCD_DEPLOY_OPERATION: 'health' }, 0],
     [['init'], {}, 0],
   ])('is the usage at a terminal, unless an operation is named: %j %j', (words, env, code) => {
-    const told = answerWithoutRun(readWords(words), {
+    const told = answerWithoutRun(parseProgramArguments(words), {
       bare: words.length === 0,
       atTerminal: true,
       env,
@@ -90,7 +90,7 @@ describe('what is told without a run', () => {
     const { text, code } = tell([operation, '--help'])
     expect(code).toBe(0)
     const [, call = ''] = /^ {2}etcd-deploy (.*)$/m.exec(text.replace('\\\n', '')) ?? []
-    const read = readWords(call.split(/\s+/))
+    const read = parseProgramArguments(call.split(/\s+/))
     expect(read.faults).toEqual([])
     expect(read.flags.get('operation')).toEqual([operation])
     expect(tell(['help', operation]).text).toBe(text)

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { INPUT_FLAGS, readWords, SWITCHES } from '../../src/command-line/words.js'
+import { INPUT_FLAGS, parseProgramArguments, SWITCHES } from '../../src/command-line/words.js'
 
-const flagsOf = (...words: string[]) => Object.fromEntries(readWords(words).flags)
+const flagsOf = (...words: string[]) => Object.fromEntries(parseProgramArguments(words).flags)
 const faultsOf = (...words: string[]) =>
-  readWords(words).faults.map(({ word, rule }) => `${word} ${rule}`.trim())
+  parseProgramArguments(words).faults.map(({ word, rule }) => `${word} ${rule}`.trim())
 
 describe('flags', () => {
   const cases: readonly [name: string, words: string[], flags: Record<string, string[]>][] = [
@@ -50,7 +50,10 @@ describe('flags', () => {
     const valued = INPUT_FLAGS.filter((name) => !SWITCHES.has(name) && name !== 'operation')
     fc.assert(
       fc.property(fc.array(fc.tuple(fc.constantFrom(...valued), fc.string({ unit: 'binary' }))), (given) => {
-        const { flags, faults } = readWords(['plan', ...given.map(([name, value]) => `--${name}=${value}`)])
+        const { flags, faults } = parseProgramArguments([
+          'plan',
+          ...given.map(([name, value]) => `--${name}=${value}`),
+        ])
         expect(faults).toEqual([])
         for (const [name] of given) {
           expect(flags.get(name)).toEqual(given.filter(([other]) => other === name).map(([, value]) => value))
@@ -64,7 +67,7 @@ describe('flags', () => {
       fc.property(
         fc.array(fc.oneof(fc.string(), fc.constantFrom('--hosts', '--canary', '--', '-h'))),
         (words) => {
-          const { faults } = readWords(['deploy', 'hunter22', ...words])
+          const { faults } = parseProgramArguments(['deploy', 'hunter22', ...words])
           expect(JSON.stringify(faults)).not.toContain('hunter22')
         },
       ),
@@ -110,7 +113,7 @@ describe('what is asked for', () => {
     [['hunter22'], 'unknown', ''],
     [[''], 'unknown', ''],
   ])('of %j is %s %s', (words, asksFor, about) => {
-    expect(readWords(words)).toMatchObject({ asksFor, about })
+    expect(parseProgramArguments(words)).toMatchObject({ asksFor, about })
   })
 
   it.each([
@@ -118,15 +121,15 @@ describe('what is asked for', () => {
     [['plan', '--json', '--exit-code', '--results-dir=/r'], { json: true, exitCode: true, resultsDir: '/r' }],
     [['plan', '--json=false'], { json: false }],
   ])('%j', (words, asked) => {
-    expect(readWords(words)).toMatchObject(asked)
-    expect([...readWords(words).flags.keys()]).toEqual(['operation'])
+    expect(parseProgramArguments(words)).toMatchObject(asked)
+    expect([...parseProgramArguments(words).flags.keys()]).toEqual(['operation'])
   })
 })
 
 it.each(['hardening', 'local-http-listener'])(
   '%s is a switch, although action.yml has no default',
   (name) => {
-    expect(readWords([`--${name}`, `--no-${name}`])).toMatchObject({
+    expect(parseProgramArguments([`--${name}`, `--no-${name}`])).toMatchObject({
       flags: new Map([[name, ['true', 'false']]]),
       faults: [],
     })
@@ -139,5 +142,5 @@ it.each([
   [['--json=False'], { json: false, faults: [] }],
   [['--json=yes'], { faults: [{ word: '--json' }] }],
 ])('the value of a switch of the command is used or refused: %j', (words, read) =>
-  expect(readWords(['plan', ...words])).toMatchObject(read),
+  expect(parseProgramArguments(['plan', ...words])).toMatchObject(read),
 )

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readWords } from '../../src/command-line/words.js'
+import { parseProgramArguments } from '../../src/command-line/words.js'
 import { INPUT_NAMES } from '../../src/inputs/table.js'
 import { projectFiles, projectPages, textOf } from './pages.js'
 
@@ -14,7 +14,7 @@ const wordsOf = (command: string): readonly string[] => command.replaceAll(/["']
 
 /** What the program would complain of, but for values. */
 const problemsOf = (command: string): readonly string[] => {
-  const { asksFor, faults, flags } = readWords(wordsOf(command))
+  const { asksFor, faults, flags } = parseProgramArguments(wordsOf(command))
   return [
     ...(asksFor === 'unknown' ? ['unknown operation'] : []),
     ...faults.map(({ word, rule }) => `${word} ${rule}`),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { RollPolicy, RollTask, RollWorld } from '../../src/engine/port.js'
-import { type Prove, RENEW_RULES, renewWith } from '../../src/engine/renew.js'
+import { type Prove, RENEW_RULES, createRenewalEngine } from '../../src/engine/renew.js'
 import { wordsForTask } from '../../src/engine/stop.js'
 import { Failure } from '../../src/failure.js'
 import { mentioning } from '../plan/findings.js'
@@ -40,7 +40,14 @@ const renewing = (members: Members = {}, clusterId = CLUSTER_ID) => {
     readonly world?: Partial<RollWorld>
     readonly policy?: Partial<RollPolicy>
     readonly signal?: AbortSignal
-  } = {}) => renewWith(prove)(task, { ...POLICY, ...policy }, { ...run.world, ...world }, signal, RENEW_RULES)
+  } = {}) =>
+    createRenewalEngine(prove)(
+      task,
+      { ...POLICY, ...policy },
+      { ...run.world, ...world },
+      signal,
+      RENEW_RULES,
+    )
   return { cluster, run, calls, asked, go }
 }
 

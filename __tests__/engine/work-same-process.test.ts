@@ -1,14 +1,19 @@
 import { describe, expect, it } from 'vitest'
 import { defragmentEngine, DEFRAGMENT_RULES } from '../../src/engine/defragment.js'
 import type { RollWorld } from '../../src/engine/port.js'
-import { RENEW_RULES, renewWith } from '../../src/engine/renew.js'
+import { RENEW_RULES, createRenewalEngine } from '../../src/engine/renew.js'
 import { mentioning } from '../plan/findings.js'
 import { failureOf, POLICY, setUp } from './rolling.fixture.js'
 
 describe('a restart before the first healthy look', () => {
   it.each([
     { act: 'defragment', during: 'defragment', engine: defragmentEngine, rules: DEFRAGMENT_RULES },
-    { act: 'renew', during: 'swap', engine: renewWith(() => Promise.resolve()), rules: RENEW_RULES },
+    {
+      act: 'renew',
+      during: 'swap',
+      engine: createRenewalEngine(() => Promise.resolve()),
+      rules: RENEW_RULES,
+    },
   ] as const)('stops $act at that member', async ({ act, during, engine, rules }) => {
     const { run, task, calls } = setUp(['good', 'good', 'good'], '')
     // The second member is changed after a look that asked no host.

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { flagsInConfig, withSettings } from '../../src/etcd/config-keys.js'
+import { flagsInConfig, editConfigText } from '../../src/etcd/config-keys.js'
 import { SAMPLES } from './config-keys.fixture.js'
 
 it('reads back every flag that it writes', () => {
   expect(SAMPLES.length).toBeGreaterThan(100)
-  expect(new Set(flagsInConfig(withSettings('other: 1', SAMPLES)!))).toEqual(new Set(SAMPLES))
+  expect(new Set(flagsInConfig(editConfigText('other: 1', SAMPLES)!))).toEqual(new Set(SAMPLES))
 })

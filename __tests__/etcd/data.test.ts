@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest'
 import {
   checkV2Store,
   computeClusterId,
-  founderId,
-  isDamage,
+  bootstrapMemberId,
+  showsDamagedData,
   parseSnapshotStatus,
   parseV2Check,
   snapshotName,
@@ -14,7 +14,7 @@ import {
 import { endpointHashKv, moveLeader, snapshotSave, statusAsStranger } from '../../src/etcd/etcdctl.js'
 import { parseAuthenticationStatus, hashKvAnswer, parseEndpointHashKv } from '../../src/etcd/replies.js'
 
-describe('isDamage', () => {
+describe('showsDamagedData', () => {
   it.each([
     'walpb: crc mismatch',
     'wal: file not found',
@@ -25,7 +25,7 @@ describe('isDamage', () => {
     'adjusted commit index 12 exceeds the last WAL entry index 9',
     'failed to unmarshal raft entry',
     'panic: freepages: failed to get all reachable pages (page 12: multiple references)',
-  ])('knows it by "%s"', (said) => expect(isDamage(said)).toBe(true))
+  ])('knows it by "%s"', (said) => expect(showsDamagedData(said)).toBe(true))
 
   it.each([
     'failed to open WAL: open /var/lib/etcd/member/wal/0.wal: permission denied',
@@ -34,7 +34,7 @@ describe('isDamage', () => {
     'wal: write 0.wal: no space left on device',
     'listen tcp 10.0.0.1:2380: bind: address already in use',
     '',
-  ])('takes no data for damaged at "%s"', (said) => expect(isDamage(said)).toBe(false))
+  ])('takes no data for damaged at "%s"', (said) => expect(showsDamagedData(said)).toBe(false))
 })
 
 it.each([
@@ -42,12 +42,14 @@ it.each([
   [['http://localhost:2380'], 'etcd-cluster', '8e9e05c52164694d'],
   [['http://localhost:2380'], 'another', expect.not.stringMatching('8e9e05c52164694d')],
 ])('the founder at %j with token %s is %s', (urls, token, id) => {
-  expect(founderId(urls, token)).toEqual(id)
+  expect(bootstrapMemberId(urls, token)).toEqual(id)
 })
 
 it('does not depend on the order of URLs, and has no leading zeros', () => {
-  expect(founderId(['https://b:1', 'https://a:1'], 't')).toBe(founderId(['https://a:1', 'https://b:1'], 't'))
-  const ids = Array.from({ length: 200 }, (_, port) => founderId([`https://a:${port}`], 't'))
+  expect(bootstrapMemberId(['https://b:1', 'https://a:1'], 't')).toBe(
+    bootstrapMemberId(['https://a:1', 'https://b:1'], 't'),
+  )
+  const ids = Array.from({ length: 200 }, (_, port) => bootstrapMemberId([`https://a:${port}`], 't'))
   expect(ids.some((id) => id.length === 15)).toBe(true)
   expect(ids.filter((id) => !/^[1-9a-f][0-9a-f]*$/.test(id))).toEqual([])
 })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type DropInWish, planDropIn, startAfter } from '../../src/etcd/drop-in.js'
+import { type DropInWish, planDropIn, startAfterDropIn } from '../../src/etcd/drop-in.js'
 import { foreignSettings, type ForeignStart } from '../../src/etcd/foreign-start.js'
 import { resolveSettings } from '../../src/etcd/settings.js'
 import { SNAPSHOT_COUNT } from '../../src/etcd/upgrade-flags.js'
@@ -31,7 +31,7 @@ const plan = (start: ForeignStart, wish: Wish = {}) =>
 const applied = (start: ForeignStart, wish: Wish): ForeignStart => {
   const { files, findings } = plan(start, wish)
   expect(findings).toEqual([])
-  return startAfter(start, folder, files!)
+  return startAfterDropIn(start, folder, files!)
 }
 const settings = (start: ForeignStart): Texts =>
   Object.fromEntries(foreignSettings(start).all.map(({ name, value }) => [name, value]))
@@ -198,7 +198,7 @@ const CLOSE: Wish = { localHttpListener: false }
 /** Returns a member with the drop-in that a release wrote which only appended its flags. */
 const withOlderDropIn = (start: ForeignStart, wish: Wish): ForeignStart => {
   const { dropIn, config } = plan(start, wish).files!
-  return startAfter(start, folder, {
+  return startAfterDropIn(start, folder, {
     dropIn: dropIn.replace(/.*replaced\.invalid.*\n/, ''),
     ...(config && { config: config.replace(/auto-compaction-mode.*\n/, '') }),
   })

@@ -1,7 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { EnvironmentRow } from '../../src/cluster/observed-host.js'
-import { environmentFile, givenVariables, processVariables, proxyFor } from '../../src/etcd/environment.js'
+import {
+  environmentFile,
+  nextStartVariables,
+  processVariables,
+  proxyFor,
+} from '../../src/etcd/environment.js'
 
 const valuesIn = (text: string): Readonly<Record<string, string | undefined>> =>
   Object.fromEntries(environmentFile.read(text, '/f').map(({ name, value }) => [name, value]))
@@ -148,9 +153,9 @@ const row = (
   ...more,
 })
 const given = (...rows: readonly EnvironmentRow[]) =>
-  givenVariables({ given: rows }).map(({ name, value }) => [name, value])
+  nextStartVariables({ given: rows }).map(({ name, value }) => [name, value])
 
-describe('givenVariables', () => {
+describe('nextStartVariables', () => {
   it.each<[string, EnvironmentRow, string]>([
     ['bare', row('unit', 'ETCD_A=1'), '1'],
     ['a word in quotes', row('unit', '"ETCD_A=a b"'), 'a b'],
@@ -203,12 +208,12 @@ describe('givenVariables', () => {
       row('file', 'ETCD_B=1', { file: '/etc/default/etcd', by: UNIT }),
       row('unit', 'ETCD_C=1'),
     ]
-    expect(givenVariables({ given: rows }, { without: UNIT }).map(({ name }) => name)).toEqual(['ETCD_C'])
+    expect(nextStartVariables({ given: rows }, { without: UNIT }).map(({ name }) => name)).toEqual(['ETCD_C'])
   })
 
   it('leaves out what the unit takes away', () => {
     const rows = [row('manager', 'HTTPS_PROXY=http://p:1'), row('unit', 'ETCD_A=1')]
-    expect(givenVariables({ given: rows }, { unset: ['HTTPS_PROXY'] }).map(({ name }) => name)).toEqual([
+    expect(nextStartVariables({ given: rows }, { unset: ['HTTPS_PROXY'] }).map(({ name }) => name)).toEqual([
       'ETCD_A',
     ])
   })
@@ -222,7 +227,9 @@ describe('givenVariables', () => {
   })
 
   it('names file and line, and no value that may be secret', () => {
-    const [token] = givenVariables({ given: [row('unit', 'ETCD_INITIAL_CLUSTER_TOKEN=', { hidden: true })] })
+    const [token] = nextStartVariables({
+      given: [row('unit', 'ETCD_INITIAL_CLUSTER_TOKEN=', { hidden: true })],
+    })
     expect(token).toEqual({
       name: 'ETCD_INITIAL_CLUSTER_TOKEN',
       value: undefined,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { lastWords, pairRefusal, rejectedPeers } from '../../src/etcd/last-words.js'
+import { exitReasonInJournal, whyKeyPairRejected, rejectedPeers } from '../../src/etcd/last-words.js'
 import { RECORDED_COMPLAINTS, RECORDED_ENDS } from './last-words.fixture.js'
 
 const AT = '2026-11-24T21:15:57+0000 node-1'
@@ -12,9 +12,9 @@ const exited = (status: string) => [
 const STARTING = bySystemd(['Starting etcd.service - Etcd Server...'])
 const FAILED = bySystemd(['Failed to start etcd.service - Etcd Server.'])
 const read = (etcd: readonly string[], systemd: readonly string[]) =>
-  lastWords([...STARTING, ...byEtcd(etcd), ...bySystemd(systemd), ...FAILED].join('\n'))
+  exitReasonInJournal([...STARTING, ...byEtcd(etcd), ...bySystemd(systemd), ...FAILED].join('\n'))
 
-describe('lastWords', () => {
+describe('exitReasonInJournal', () => {
   it.each([
     // As 3.6 writes it for the store, for the log, and once it runs.
     [
@@ -190,7 +190,7 @@ describe('lastWords', () => {
     ['lines that are cut', `${AT} etcd[812]: {"level":"fatal","msg":"cut in the mid`],
     ['lines that no log has', `${AT} etcd[812]: {"level":7}\n${AT} etcd[812]: null\n-- Boot 1 --`],
   ])('finds nothing in %s', (_, journal) => {
-    expect(lastWords(journal)).toEqual({ ended: '', said: '' })
+    expect(exitReasonInJournal(journal)).toEqual({ ended: '', said: '' })
   })
 
   it('gives one short line that neither looks like more of our sentence nor steers a runner', () => {
@@ -242,23 +242,23 @@ describe('why Go refuses a pair', () => {
       '2026-11-26 01:21:56.757021 I | embed: rejected connection from "127.0.0.1:47786" (error "remote error: tls: bad certificate", ServerName "")\nError: context deadline exceeded',
       'etcdctl rejects it as a server certificate',
     ],
-  ])('%s', (_name, text, reason) => expect(pairRefusal(text)).toBe(reason))
+  ])('%s', (_name, text, reason) => expect(whyKeyPairRejected(text)).toBe(reason))
 
   it('is the reason, not its echo, whichever comes first', () => {
     const echo = '{"error":"remote error: tls: bad certificate"}'
     const real = '{"error":"x509: certificate specifies an incompatible key usage"}'
     for (const text of [`${echo}\n${real}`, `${real}\n${echo}`])
-      expect(pairRefusal(text)).toBe('x509: certificate specifies an incompatible key usage')
+      expect(whyKeyPairRejected(text)).toBe('x509: certificate specifies an incompatible key usage')
   })
 
   it.each(['', 'listen tcp 127.0.0.1:4: bind: address already in use', 'panic: no space left on device'])(
     'is not known from %j',
-    (text) => expect(pairRefusal(text)).toBe(''),
+    (text) => expect(whyKeyPairRejected(text)).toBe(''),
   )
 
   it('takes time in step with its input, and gives one line that is not too long', () => {
     for (const piece of ['"', '\\', '\\"', 'x509: ', 'a']) {
-      const reason = pairRefusal(`"x509: ${piece.repeat(200_000)}`)
+      const reason = whyKeyPairRejected(`"x509: ${piece.repeat(200_000)}`)
       expect(reason.length).toBeLessThanOrEqual(300)
       expect(reason).not.toMatch(/\p{Cc}/u)
     }

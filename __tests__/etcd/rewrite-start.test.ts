@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { renderFirstStart, withValues } from '../../src/etcd/rewrite-start.js'
+import { renderFirstStart, replaceFlagValues } from '../../src/etcd/rewrite-start.js'
 
 const CLUSTER = { name: 'initial-cluster', value: 'b=https://[::2]:2380' }
 const STATE = { name: 'initial-cluster-state', value: 'existing' }
@@ -17,11 +17,13 @@ it.each([
 ])('replaces only the value in %j', (form) => {
   const olds = ['a=https://a:2380,c=https://c:2380', '${PEERS}', ...(/ VALUE/.test(form) ? [] : [''])]
   for (const old of olds)
-    expect(withValues(form.replace('VALUE', old), [CLUSTER])).toBe(form.replace('VALUE', CLUSTER.value))
+    expect(replaceFlagValues(form.replace('VALUE', old), [CLUSTER])).toBe(
+      form.replace('VALUE', CLUSTER.value),
+    )
 })
 
 it.each(['a=x,\\\nc=y', '"a=x,\\\nc=y"', '"a=x,\nc=y"'])('replaces all lines of the value %j', (value) =>
-  expect(withValues(`ETCD_INITIAL_CLUSTER=${value}\nA="b"`, [CLUSTER]).replaceAll('"', '')).toBe(
+  expect(replaceFlagValues(`ETCD_INITIAL_CLUSTER=${value}\nA="b"`, [CLUSTER]).replaceAll('"', '')).toBe(
     `ETCD_INITIAL_CLUSTER=${CLUSTER.value}\nA=b`,
   ),
 )
@@ -51,5 +53,5 @@ it.each([
   ['A=1\nETCD_NAME= "a"\n', 'A=1\nETCD_NAME= "b"\n'],
   ['Environment=ETCD_NAME= A=1', 'Environment=ETCD_NAME=b A=1'],
 ])('replaces the value in %j, with blanks around =', (text, changed) =>
-  expect(withValues(text, [{ name: 'name', value: 'b' }])).toBe(changed),
+  expect(replaceFlagValues(text, [{ name: 'name', value: 'b' }])).toBe(changed),
 )

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest'
 import { logDirectory } from '../../src/cluster/places.js'
 import { memberFlags } from '../../src/etcd/flags.js'
 import { parseExecStart, parseUnit } from '../../src/etcd/parse-unit.js'
-import { isGuarded, logGuard, renderUnit } from '../../src/etcd/unit.js'
+import { unitRequiresWal, walGuardLines, renderUnit } from '../../src/etcd/unit.js'
 import { type DesiredChanges, desiredOf } from './desired.fixture.js'
 
 const unitOf = (changes: DesiredChanges = {}) => {
@@ -194,14 +194,17 @@ describe('the guard of the log', () => {
     const desired = desiredOf(layout === undefined ? {} : { layout })
     const [member] = desired.members
     expect(logDirectory(desired.layout)).toBe(log)
-    expect(logGuard(desired.layout)).toEqual([...mounts, `AssertPathExists=${log.replaceAll('%', '%%')}`])
+    expect(walGuardLines(desired.layout)).toEqual([
+      ...mounts,
+      `AssertPathExists=${log.replaceAll('%', '%%')}`,
+    ])
 
     const requiresWal = renderUnit(desired, member!, { requiresWal: true })
     const before = renderUnit(desired, member!, { requiresWal: false })
-    expect(isGuarded(requiresWal, desired.layout)).toBe(true)
-    expect(isGuarded(before, desired.layout)).toBe(false)
+    expect(unitRequiresWal(requiresWal, desired.layout)).toBe(true)
+    expect(unitRequiresWal(before, desired.layout)).toBe(false)
     // It is all that the two differ in, and in [Unit].
-    const guard = new Set(logGuard(desired.layout))
+    const guard = new Set(walGuardLines(desired.layout))
     expect(requiresWal.split('\n').filter((line) => !guard.has(line))).toEqual(before.split('\n'))
     expect(parseUnit(requiresWal).filter(({ key }) => /^(Assert|Requires)/.test(key))).toEqual([
       ...mounts.map(() => expect.objectContaining({ section: 'Unit', key: 'RequiresMountsFor' }) as unknown),
@@ -222,6 +225,6 @@ describe('the guard of the log', () => {
     ['[Unit]\n# AssertPathExists=/var/lib/etcd/member/wal\n', false],
     ['[Unit]\nAssertPathExists = /var/lib/etcd/member/wal\n', true],
   ])('%j: %s', (text, guarded) => {
-    expect(isGuarded(text, desiredOf().layout)).toBe(guarded)
+    expect(unitRequiresWal(text, desiredOf().layout)).toBe(guarded)
   })
 })

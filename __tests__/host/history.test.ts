@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdir, mkdtemp, readFile, rm, utimes, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { historyOf, sinceRestore } from '../../src/host/history.js'
+import { parseHostHistory, sinceRestore } from '../../src/host/history.js'
 import { localSession, SHELLS } from './local-session.js'
 
 describe.each(SHELLS)('under $name', ({ argv }) => {
@@ -39,5 +39,5 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
 
 it('a damaged note says nothing', () => {
   const rows = ['{"clusterId":', '{"clusterId":"../x"}', 'null'].map((note) => [btoa(note)])
-  expect(historyOf('etcd', (key) => (key === 'newdata' ? [] : rows))).toEqual({})
+  expect(parseHostHistory('etcd', (key) => (key === 'newdata' ? [] : rows))).toEqual({})
 })

@@ -1,7 +1,7 @@
 import { chmodSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { judgePair } from '../../src/host/judge-pair.js'
+import { tryKeyAndCertificate } from '../../src/host/judge-pair.js'
 import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './own-folder.js'
 import { siteOf } from './site.js'
@@ -23,10 +23,10 @@ echo starting
 exec '${process.execPath}' -e 'require("net").createServer().listen(process.argv[1], "127.0.0.1")' "$port"`
 
 // The key is handed to another user, which only root can do.
-describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('judgePair under $name', ({ argv }) => {
+describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('tryKeyAndCertificate under $name', ({ argv }) => {
   const judged = (caDir = '/nowhere', withKey = true) => {
     const parts = { caPem: 'ca\n', certificatePem: 'certificate\n' }
-    return judgePair(
+    return tryKeyAndCertificate(
       siteOf(localSession(argv, { ...process.env, ETCD_NAME: 'x' }), { serviceUser: 'daemon', caDir }),
       {
         etcd: join(folder, 'etcd'),

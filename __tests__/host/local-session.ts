@@ -3,8 +3,9 @@ import { once } from 'node:events'
 import { connect } from 'node:net'
 import { Duplex } from 'node:stream'
 import type { ClientChannel } from 'ssh2'
-import { slots } from '../../src/ssh/connect.js'
-import { type ExecContext, holdCommand, runCommand } from '../../src/ssh/exec.js'
+import { createSemaphore } from '../../src/ssh/connect.js'
+import { type ExecContext, runRemoteCommand } from '../../src/ssh/exec.js'
+import { holdCommand } from '../../src/ssh/hold.js'
 import { type HostSession, OpenFailure } from '../../src/ssh/port.js'
 import type { Ending, StartedCommand } from '../../src/ssh/session-channel.js'
 import { ENVIRONMENT, quote } from '../../src/ssh/shell.js'
@@ -101,7 +102,7 @@ export const localSession = (
     return { channel: new LocalChannel(child) as unknown as ClientChannel, ending: () => ending }
   }
   const context: ExecContext = {
-    connection: { sessions: slots(Infinity), lost: () => undefined, onLost: () => () => {}, exec },
+    connection: { sessions: createSemaphore(Infinity), lost: () => undefined, onLost: () => () => {}, exec },
     where: 'etcd-local (root@localhost:22)',
     sudo: false,
   }
@@ -110,7 +111,7 @@ export const localSession = (
     target: 'root@localhost:22',
     ran,
     running,
-    run: (command) => runCommand(context, command),
+    run: (command) => runRemoteCommand(context, command),
     hold: (command) => holdCommand(context, command),
     openTcp: (address, port, timeoutMs) =>
       new Promise<Duplex>((resolve, reject) => {

@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { readDataExcerpts } from '../../src/host/data.js'
 import { readFacts } from '../../src/host/facts.js'
 import { checkMemberFiles } from '../../src/host/find-etcds.js'
-import { addressesOfName, decodeSocket, readRunning } from '../../src/host/network.js'
+import { addressesOfName, decodeSocket, readRunningFacts } from '../../src/host/network.js'
 import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './own-folder.js'
 import { siteOf } from './site.js'
@@ -67,8 +67,8 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
     await once(server, 'listening')
     const socket = { address: '127.0.0.2', port: (server.address() as AddressInfo).port }
     const of = async (pid: number) =>
-      (await readRunning(siteOf(localSession(argv), { serviceName: `pid:${pid}`, caDir: folder }))).sockets ??
-      []
+      (await readRunningFacts(siteOf(localSession(argv), { serviceName: `pid:${pid}`, caDir: folder })))
+        .sockets ?? []
     const [own, parents] = await Promise.all([of(process.pid), of(process.ppid)]).finally(() =>
       server.close(),
     )

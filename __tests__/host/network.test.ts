@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { readClients, readRunning } from '../../src/host/network.js'
+import { readConnectedClients, readRunningFacts } from '../../src/host/network.js'
 import { localSession, SHELLS } from './local-session.js'
 import { siteOf } from './site.js'
 
@@ -28,7 +28,10 @@ const FROM_HERE = [
 describe.each(SHELLS)('who is connected, under $name', ({ argv }) => {
   const seenWith = (script: string) => {
     writeFileSync(join(folder, 'ss'), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
-    return readClients(localSession(argv, { ...process.env, PATH: `${folder}:${process.env['PATH']}` }), 2379)
+    return readConnectedClients(
+      localSession(argv, { ...process.env, PATH: `${folder}:${process.env['PATH']}` }),
+      2379,
+    )
   }
 
   it('is told once, by address or by the name of the program', async () => {
@@ -53,7 +56,7 @@ afterAll(() => rmSync(caDir, { recursive: true }))
 
 it('a health check reads what a member shows and what it trusts, where they are there', async () => {
   const read = async () =>
-    (await readRunning(siteOf(localSession(), { serviceName: 'no-such-etcd', caDir }))).pems
+    (await readRunningFacts(siteOf(localSession(), { serviceName: 'no-such-etcd', caDir }))).pems
   expect(await read()).toEqual({ certificate: '', ca: '' })
   writeFileSync(join(caDir, 'ca.pem'), 'the CA\n')
   expect(await read()).toEqual({ certificate: '', ca: 'the CA\n' })

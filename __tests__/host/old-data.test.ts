@@ -2,7 +2,7 @@ import { chmodSync, existsSync, mkdirSync, rmSync, symlinkSync, writeFileSync } 
 import { dirname } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { removeOldFolder } from '../../src/host/old-data.js'
-import { findFile, inspectSnapshot } from '../../src/host/stored-snapshots.js'
+import { findSnapshotOnHost, inspectSnapshot } from '../../src/host/stored-snapshots.js'
 import { oldDataOn } from '../../src/observe/old-data.js'
 import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './own-folder.js'
@@ -67,11 +67,19 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
 
   it('finds a file by its path, unless others could exchange it', async () => {
     symlinkSync('other/snap/db', `${root}/latest`)
-    expect(await findFile(session, `${root}/latest`)).toEqual({ path: `${root}/other/snap/db`, size: 4 })
-    expect(await findFile(session, `${root}/data/missing`)).toBeUndefined()
-    expect(await findFile(session, `${root}/other`)).toEqual({ path: `${root}/other/snap/db`, size: 4 })
-    await expect(findFile(session, `${root}/former`)).rejects.toThrow('folder')
+    expect(await findSnapshotOnHost(session, `${root}/latest`)).toEqual({
+      path: `${root}/other/snap/db`,
+      size: 4,
+    })
+    expect(await findSnapshotOnHost(session, `${root}/data/missing`)).toBeUndefined()
+    expect(await findSnapshotOnHost(session, `${root}/other`)).toEqual({
+      path: `${root}/other/snap/db`,
+      size: 4,
+    })
+    await expect(findSnapshotOnHost(session, `${root}/former`)).rejects.toThrow('folder')
     for (const path of ['data', 'data/member', 'data/member/snap/db'])
-      await expect(findFile(session, `${root}/${path}`)).rejects.toThrow(`opy ${root}/data/member/snap/db to`)
+      await expect(findSnapshotOnHost(session, `${root}/${path}`)).rejects.toThrow(
+        `opy ${root}/data/member/snap/db to`,
+      )
   })
 })

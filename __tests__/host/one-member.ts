@@ -17,7 +17,7 @@ import {
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Layout } from '../../src/cluster/desired.js'
-import { armRevert, disarm, revertNow } from '../../src/host/revert.js'
+import { armRevert, disarmRevert, revertNow } from '../../src/host/revert.js'
 import { type NextFiles, stageNext, swapStaged } from '../../src/host/roll.js'
 import { changeState } from './change-state.js'
 import { localSession } from './local-session.js'
@@ -112,7 +112,7 @@ export const oneMember = (shell: readonly string[]) => {
     arm,
     swap,
     state: join(roots.stateDir, 'etcd'),
-    confirm: () => disarm(siteOf(session, layout), '', roots),
+    confirm: () => disarmRevert(siteOf(session, layout), '', roots),
     revert: () => revertNow(siteOf(session, layout), roots),
     where: () => changeState(session, layout, roots),
     /** Stages, arms and swaps. */

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { shellScript } from '../../script/generators/shell-json.js'
 import type { EnvironmentFact } from '../../src/cluster/observed-host.js'
-import { environmentFile, givenVariables } from '../../src/etcd/environment.js'
+import { environmentFile, nextStartVariables } from '../../src/etcd/environment.js'
 import { estimateClockSkew, parseEnvironment, parseFacts } from '../../src/host/parse-facts.js'
 import { localSession, SHELLS } from './local-session.js'
 
@@ -128,7 +128,7 @@ describe.each(SHELLS)('what a host tells of an environment, under $name', ({ arg
     Object.fromEntries(variables.map(({ name, value }) => [name, value]))
   const variablesOf = async (service?: string) =>
     valuesIn(
-      givenVariables({ given: (await read(0, service)).given.filter(({ kind }) => kind !== 'manager') }),
+      nextStartVariables({ given: (await read(0, service)).given.filter(({ kind }) => kind !== 'manager') }),
     )
 
   it('sends whole assignments, which mean what they mean in their file', async () => {

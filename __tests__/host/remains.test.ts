@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { knownMembers } from '../../src/etcd/database.js'
-import { lastEntry } from '../../src/etcd/wal.js'
+import { lastWalEntry } from '../../src/etcd/wal.js'
 import { readDataExcerpts } from '../../src/host/data.js'
 import { GROWN } from '../etcd/database.fixture.js'
 import { desiredOf } from '../etcd/desired.fixture.js'
@@ -38,7 +38,7 @@ describe.each(SHELLS)('what is left of a member, read by $name', ({ name, argv }
     const { head, end, published, database } = await readDataExcerpts(siteOf(localSession(argv), layout))
     expect(published).toContain('8e9e05c521646942')
     expect(head).toEqual(Buffer.concat([before, RECORDED]).subarray(0, 160))
-    expect(lastEntry(end)).toEqual({ term: '2', index: '6' })
+    expect(lastWalEntry(end)).toEqual({ term: '2', index: '6' })
     const { rows } = knownMembers(database, '')
     expect(rows.map(({ name }) => name).sort()).toEqual(['', '', 'etcd-1'])
   })

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { audit } from '../../src/host/service.js'
+import { writeAuditEntry } from '../../src/host/service.js'
 import { localSession, SHELLS } from './local-session.js'
 
 let folder: string
@@ -26,14 +26,14 @@ describe.each(SHELLS)('audit under $name', ({ argv }) => {
     ['one line of several', { what: 'a\nb\tc', run: '', actor: '' }, 'etcd-local: a b c\n'],
   ])('writes %s', async (_name, entry, line) => {
     program(`echo "$*" >'${folder}/words'; cat >'${folder}/line'`)
-    await audit(session(), entry)
+    await writeAuditEntry(session(), entry)
     expect(readFileSync(join(folder, 'line'), 'utf8')).toBe(line)
     expect(readFileSync(join(folder, 'words'), 'utf8')).toBe('-t etcd-deploy -p notice\n')
   })
 
   it('says so where it cannot', async () => {
     program('echo no journal >&2; exit 1')
-    await expect(audit(session(), { what: 'x', run: '', actor: '' })).rejects.toThrow(
+    await expect(writeAuditEntry(session(), { what: 'x', run: '', actor: '' })).rejects.toThrow(
       /cannot write into the journal: no journal/,
     )
   })

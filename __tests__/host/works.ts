@@ -1,12 +1,12 @@
 import { chmodSync, mkdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Layout } from '../../src/cluster/desired.js'
-import { correctHost, ensureDirectories, putFiles, putUnit } from '../../src/host/files.js'
+import { correctKeyAndEnableService, ensureDirectories, putFiles, putUnit } from '../../src/host/files.js'
 import { holdLock } from '../../src/host/lock.js'
 import { activateRelease, pruneReleases, uploadArchive } from '../../src/host/release.js'
-import { armRevert, disarm, revertNow } from '../../src/host/revert.js'
+import { armRevert, disarmRevert, revertNow } from '../../src/host/revert.js'
 import { clearStaged, stageNext, swapStaged } from '../../src/host/roll.js'
-import { judgePair } from '../../src/host/judge-pair.js'
+import { tryKeyAndCertificate } from '../../src/host/judge-pair.js'
 import { fetchFile, keepSnapshot, prepareSnapshot } from '../../src/host/snapshot.js'
 import { NEXT, oneMember } from './one-member.js'
 import { siteOf } from './site.js'
@@ -52,7 +52,7 @@ export const WORKS: Readonly<Record<string, Work>> = {
   },
   'correcting modes': {
     where: ({ layout }) => layout.caDir,
-    go: ({ session, layout }) => correctHost(siteOf(session, layout)),
+    go: ({ session, layout }) => correctKeyAndEnableService(siteOf(session, layout)),
   },
   'putting the unit': {
     where: ({ roots }) => roots.unitDir,
@@ -111,7 +111,7 @@ export const WORKS: Readonly<Record<string, Work>> = {
     where: ({ layout }) => layout.caDir,
     go: async ({ session, layout, folder }) => {
       const pair = { etcd: '/bin/false', caPem: '', certificatePem: '' }
-      const judged = await judgePair(siteOf(session, layout), pair, join(folder, 'scratch'))
+      const judged = await tryKeyAndCertificate(siteOf(session, layout), pair, join(folder, 'scratch'))
       throw new Error(judged.kind === 'untried' ? judged.why : judged.kind)
     },
   },
@@ -119,7 +119,11 @@ export const WORKS: Readonly<Record<string, Work>> = {
     where: ({ folder }) => join(folder, 'scratches'),
     go: async ({ session, layout, folder }) => {
       const pair = { etcd: '/bin/false', caPem: '', certificatePem: '', privateKeyPem: () => '' }
-      const judged = await judgePair(siteOf(session, layout), pair, join(folder, 'scratches', 'next'))
+      const judged = await tryKeyAndCertificate(
+        siteOf(session, layout),
+        pair,
+        join(folder, 'scratches', 'next'),
+      )
       throw new Error(judged.kind === 'untried' ? judged.why : judged.kind)
     },
   },
@@ -172,7 +176,7 @@ export const WORKS: Readonly<Record<string, Work>> = {
   ),
   'confirming a change': {
     where: ({ state }) => state,
-    go: ({ session, layout, roots }) => disarm(siteOf(session, layout), '', roots),
+    go: ({ session, layout, roots }) => disarmRevert(siteOf(session, layout), '', roots),
   },
 }
 

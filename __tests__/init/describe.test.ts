@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import type { HostObserved } from '../../src/cluster/observed-host.js'
 import { renderUnit } from '../../src/etcd/unit.js'
-import { describeMembers, otherServices } from '../../src/init/describe.js'
+import { inputsForMembers, otherEtcdServices } from '../../src/init/describe.js'
 import { type InputTexts, parseForLook } from '../../src/init/request.js'
 import { checkAuthority } from '../../src/pki/authority.js'
-import { issueForRequest, requestFor } from '../../src/pki/issue.js'
+import { issueForRequest, memberCertificateRequest } from '../../src/pki/issue.js'
 import { createCa } from '../../src/pki/new-ca.js'
 import { bareHost, publicFile } from '../plan/world.js'
 import { userKey } from '../ssh/server.js'
@@ -32,10 +32,14 @@ const describeDeployed = async (
   const { members, certificates } = desired
   const hosts = members.map(async (member, index): Promise<HostObserved> => {
     const host = bareHost(member)
-    const issued = await issueForRequest(authority!, requestFor({ member, members, certificates }), {
-      days: certificates.days,
-      now,
-    })
+    const issued = await issueForRequest(
+      authority!,
+      memberCertificateRequest({ member, members, certificates }),
+      {
+        days: certificates.days,
+        now,
+      },
+    )
     const placed = (text: string) => ({ ...publicFile(text), path: '' })
     return {
       ...host,
@@ -51,7 +55,7 @@ const describeDeployed = async (
     }
   })
   const seen = await Promise.all(hosts)
-  const look = (known: InputTexts) => describeMembers(desiredFor(known), seen, { user: 'root', port: 22 })
+  const look = (known: InputTexts) => inputsForMembers(desiredFor(known), seen, { user: 'root', port: 22 })
   // As in init, the second look knows the addresses that the first one has found.
   return look({ hosts: look({}).inputs.hosts! })
 }
@@ -93,6 +97,6 @@ it('counts as a service only an etcd that systemd has started itself', () => {
     { unit: 'session-1.scope' },
   ].map((etcd) => ({ pid: 7, argv: ['etcd'], ...etcd }))
   expect(
-    otherServices(desiredFor({}).members.map((member) => ({ ...bareHost(member), foreignEtcd }))),
+    otherEtcdServices(desiredFor({}).members.map((member) => ({ ...bareHost(member), foreignEtcd }))),
   ).toEqual(['kv'])
 })

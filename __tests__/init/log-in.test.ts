@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import type { Dialog } from '../../src/init/dialog.js'
-import { knownHostsFor, logIn } from '../../src/init/log-in.js'
+import { knownHostsFor, logInConfirmingHostKeys } from '../../src/init/log-in.js'
 import { type InputTexts, parseForLook } from '../../src/init/request.js'
 import { fingerprint, openSshKey } from '../ssh/keys.js'
 import { lineFor, startServer, type TestServer, userKey } from '../ssh/server.js'
@@ -16,7 +16,7 @@ afterEach(() => Promise.all([host.close(), jump.close()]))
 
 const knownAfterLogin = async (dialog: Dialog, more: InputTexts = {}): Promise<string> => {
   const texts = { hosts: '127.0.0.1', 'ssh-port': String(host.port), 'ssh-private-key': userKey, ...more }
-  const { sessions, knownHosts } = await logIn(parseForLook(texts, {}), {}, dialog)
+  const { sessions, knownHosts } = await logInConfirmingHostKeys(parseForLook(texts, {}), {}, dialog)
   await Promise.all(sessions.map((session) => session.close()))
   return knownHosts.trim()
 }

@@ -11,9 +11,9 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { readWords } from '../../src/command-line/words.js'
+import { parseProgramArguments } from '../../src/command-line/words.js'
 import { writeNewFiles } from '../../src/init/files.js'
-import { readRequest } from '../../src/init/request.js'
+import { readInitRequest } from '../../src/init/request.js'
 import { openSshKey } from '../ssh/keys.js'
 import { answering } from './answers.js'
 
@@ -27,14 +27,14 @@ afterAll(() => rmSync(home, { recursive: true }))
 
 const FLAGS = ['--hosts=192.0.2.1', `--ssh-private-key=@${home}/key`]
 const request = (words: readonly string[], dialog = answering()) =>
-  readRequest(readWords(['init', ...words]), {
+  readInitRequest(parseProgramArguments(['init', ...words]), {
     env: { HOME: home },
     cwd: join(home, 'repo/sub'),
     dialog,
     keepSecret: () => {},
   })
 
-describe('readRequest', () => {
+describe('readInitRequest', () => {
   it('names all missing flags if there is no terminal', async () => {
     await expect(request([])).rejects.toThrow(/- --hosts .*\n- --ssh-private-key/)
   })

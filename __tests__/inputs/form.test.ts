@@ -2,7 +2,7 @@ import { createPrivateKey } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
 import { holdsPrivateKey } from '../../src/inputs/form.js'
 import { secretTexts } from '../../src/inputs/secrets.js'
-import { fromRecord } from '../../src/inputs/source.js'
+import { inputReaderFor } from '../../src/inputs/source.js'
 import { INPUT_NAMES, SECRET_INPUTS } from '../../src/inputs/table.js'
 import { makeRedactor } from '../../src/report/redact.js'
 import { openSshKey } from '../ssh/keys.js'
@@ -64,7 +64,7 @@ describe.each(BOTH)('a key as %s', (_, text) => {
   })
 
   it('is hidden in every log from then on', () => {
-    const redact = makeRedactor(secretTexts(fromRecord({ ...defaults, 'ssh-user': text })))
+    const redact = makeRedactor(secretTexts(inputReaderFor({ ...defaults, 'ssh-user': text })))
     expect(redact(`logged in as ${text.trim()}`)).not.toContain(text.trim())
   })
 })
@@ -129,6 +129,6 @@ describe('what only looks a little like a key', () => {
     expect(readWith({ ...deploy, 'ca-cert': base64(ca.certPem) }).desired.certificates.caPem).toContain(
       'BEGIN',
     )
-    expect(secretTexts(fromRecord({ 'ca-cert': ca.certPem }))).toEqual([])
+    expect(secretTexts(inputReaderFor({ 'ca-cert': ca.certPem }))).toEqual([])
   })
 })

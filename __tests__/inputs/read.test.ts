@@ -3,7 +3,7 @@ import { readAction } from '../../script/generators/action-tables.js'
 import { OPERATION_WORDS } from '../../src/cluster/operations.js'
 import { Failure } from '../../src/failure.js'
 import { readInputs, wantsSummary } from '../../src/inputs/read.js'
-import { fromRecord } from '../../src/inputs/source.js'
+import { inputReaderFor } from '../../src/inputs/source.js'
 import { INPUT_NAMES, SECRET_INPUTS, DEFAULT_PLACES } from '../../src/inputs/table.js'
 import { OUTPUT_NAMES } from '../../src/report/outputs.js'
 import {
@@ -29,7 +29,7 @@ describe('action.yml', () => {
     ['health', healthByEndpoints],
   ])('has exactly the inputs that %s reads', (_, texts) => {
     const asked = new Set<string>()
-    const read = fromRecord(texts)
+    const read = inputReaderFor(texts)
     readInputs((name) => (asked.add(name), read(name)), {}, now)
     expect([...asked].sort()).toEqual(Object.keys(inputs).sort())
   })
@@ -126,11 +126,11 @@ describe('the inputs of a run', () => {
 
   it('are refused together with what is wrong with how they were handed over', () => {
     const problems = [{ input: '--host', value: '', rule: 'is not an input', example: '' }]
-    const read = fromRecord({ ...deploy, 'ssh-port': 'x' })
+    const read = inputReaderFor({ ...deploy, 'ssh-port': 'x' })
     expect(() => readInputs(read, {}, now, { problems })).toThrow(
       /^2 invalid .*\n- --host is not an input\n- ssh-port "x"/,
     )
-    expect(() => readInputs(fromRecord(deploy), {}, now, { problems })).toThrow('--host is not an input')
+    expect(() => readInputs(inputReaderFor(deploy), {}, now, { problems })).toThrow('--host is not an input')
   })
 })
 

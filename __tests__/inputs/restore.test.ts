@@ -1,7 +1,7 @@
 import { generateIdentity, identityToRecipient } from 'age-encryption'
 import { describe, expect, it } from 'vitest'
 import { secretTexts } from '../../src/inputs/secrets.js'
-import { fromRecord } from '../../src/inputs/source.js'
+import { inputReaderFor } from '../../src/inputs/source.js'
 import { deploy, healthByEndpoints, problemsIn, readWith, type Texts } from './setting.js'
 
 const KEY = await generateIdentity()
@@ -89,7 +89,7 @@ describe('the inputs of a restore', () => {
     const texts = { ...restore, 'snapshot-identity': text }
     expect(readWith(texts).secrets.snapshotIdentities).toEqual([KEY])
     expect(JSON.stringify(readWith(texts))).not.toContain(KEY)
-    expect(secretTexts(fromRecord(texts))).toContain(KEY)
+    expect(secretTexts(inputReaderFor(texts))).toContain(KEY)
   })
 
   it('restores single keys with another operation, which needs no CA', () => {

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { cleanPem } from '../../src/inputs/secret-text.js'
 import { secretTexts } from '../../src/inputs/secrets.js'
-import { fromRecord } from '../../src/inputs/source.js'
+import { inputReaderFor } from '../../src/inputs/source.js'
 import { checkAuthority } from '../../src/pki/authority.js'
 import { makeRedactor } from '../../src/report/redact.js'
 import { checkPrivateKey } from '../../src/ssh/private-key.js'
@@ -68,7 +68,7 @@ describe('cleanPem', () => {
     fc.assert(
       fc.property(anyManglings, (manglings) => {
         const given = mangled(ca.keyPem, manglings)
-        const hide = makeRedactor(secretTexts(fromRecord({ 'ca-key': given })))
+        const hide = makeRedactor(secretTexts(inputReaderFor({ 'ca-key': given })))
         const shown = hide([given, cleanPem(given)].join('\n'))
         for (const line of [...lines(ca.keyPem).slice(0, -1), ...lines(given)])
           expect(shown).not.toContain(line)

@@ -3,7 +3,7 @@ import { inspect } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import { Failure } from '../../src/failure.js'
 import { secretTexts } from '../../src/inputs/secrets.js'
-import { fromRecord } from '../../src/inputs/source.js'
+import { inputReaderFor } from '../../src/inputs/source.js'
 import { INPUT_NAMES } from '../../src/inputs/table.js'
 import { writePem } from '../../src/pki/certificate.js'
 import { makeRedactor } from '../../src/report/redact.js'
@@ -48,7 +48,7 @@ describe('the secrets of a run', () => {
 
 describe('the texts to keep out of every log', () => {
   const base64 = (text: string): string => Buffer.from(text).toString('base64')
-  const textsOf = (texts: Texts): readonly string[] => secretTexts(fromRecord(texts))
+  const textsOf = (texts: Texts): readonly string[] => secretTexts(inputReaderFor(texts))
   /** What is hidden of a text that shows all of `shown`. */
   const hides = (texts: Texts, shown: string): string => makeRedactor(textsOf(texts))(shown)
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { readAction } from '../../script/generators/action-tables.js'
 import { Failure } from '../../src/failure.js'
 import { type Inputs, readInputs, type RunnerEnvironment } from '../../src/inputs/read.js'
-import { fromRecord } from '../../src/inputs/source.js'
+import { inputReaderFor } from '../../src/inputs/source.js'
 import { now } from '../pki/now.js'
 import { makeCa } from '../pki/openssl.js'
 import { openSshKey, parsed } from '../ssh/keys.js'
@@ -54,7 +54,7 @@ export const healthByEndpoints: Texts = {
 }
 
 export const readWith = (texts: Texts, env: RunnerEnvironment = {}, at: Date = now): Inputs =>
-  readInputs(fromRecord(texts), env, at)
+  readInputs(inputReaderFor(texts), env, at)
 
 /** The lines that name problems, without their dash; empty where the inputs are right. */
 export const problemsIn = (texts: Texts, env: RunnerEnvironment = {}, at: Date = now): readonly string[] => {

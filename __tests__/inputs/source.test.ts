@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { readAction } from '../../script/generators/action-tables.js'
-import { readWords } from '../../src/command-line/words.js'
+import { parseProgramArguments } from '../../src/command-line/words.js'
 import { readInputs } from '../../src/inputs/read.js'
-import { openSource, readTextFile, type Source } from '../../src/inputs/source.js'
+import { collectInputTexts, readTextFile, type Source } from '../../src/inputs/source.js'
 import { HIDDEN_INPUTS, INPUT_NAMES, renderProblem, variableOf } from '../../src/inputs/table.js'
 import { ACTION_YML, deploy, now } from './setting.js'
 
@@ -17,9 +17,9 @@ interface Given {
 }
 
 const sourceOf = ({ env = {}, words = [], plugin = false, files = {} }: Given): Source =>
-  openSource({
+  collectInputTexts({
     env,
-    commandLine: readWords(words),
+    commandLine: parseProgramArguments(words),
     plugin,
     readFile: (path) => {
       const text = files[path]

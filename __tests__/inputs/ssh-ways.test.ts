@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readCertificate } from '../../src/ssh/wire.js'
+import { readSshCertificate } from '../../src/ssh/wire.js'
 import { sshAuthority } from '../ssh/certificates-signed.js'
 import { deploy, problemsIn, readWith, type Texts } from './setting.js'
 
@@ -68,7 +68,7 @@ describe('ssh-certificate', () => {
   ])('is taken %s, for whatever principals: hosts may map them to logins', (_, text) => {
     expect(told(text)).toEqual([])
     const texts = { ...deploy, 'ssh-private-key': ours.privateKey, 'ssh-certificate': text }
-    expect(readCertificate(readWith(texts).secrets.sshCertificate)?.principals).toEqual(['ops'])
+    expect(readSshCertificate(readWith(texts).secrets.sshCertificate)?.principals).toEqual(['ops'])
   })
 
   it.each<[string, string, string]>([

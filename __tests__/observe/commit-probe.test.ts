@@ -4,7 +4,7 @@ import { Agent, createServer, type Server } from 'node:http'
 import { type AddressInfo, createServer as createTcpServer } from 'node:net'
 import { afterEach, describe, expect, it } from 'vitest'
 import type { EtcdctlResult } from '../../src/etcd/etcdctl.js'
-import { commitProbe, type CommitProbe, percentilesOf } from '../../src/observe/commit-probe.js'
+import { measureCommitLatency, type CommitProbe, percentilesOf } from '../../src/observe/commit-probe.js'
 
 const cleanups: (() => void)[] = []
 afterEach(() => cleanups.splice(0).forEach((cleanup) => cleanup()))
@@ -60,10 +60,10 @@ const probe = (endpoint: string, more: Partial<CommitProbe> = {}): CommitProbe =
   ...more,
 })
 
-describe('commitProbe', () => {
+describe('measureCommitLatency', () => {
   it('writes leased keys over one kept connection and ends the lease', async () => {
     const { endpoint, calls, connections } = await gateway()
-    const found = await commitProbe(probe(endpoint))
+    const found = await measureCommitLatency(probe(endpoint))
     expect(found).toMatchObject({ endpoint, method: 'gateway', reason: '' })
     expect(found.p50).toBeGreaterThan(0)
     expect(found.p50).toBeLessThanOrEqual(found.p99)
@@ -89,7 +89,7 @@ describe('commitProbe', () => {
   ] as const)('falls back to etcdctl where the gateway %s', async (_name, reply, reason) => {
     const { endpoint } = await gateway(() => reply)
     const { words, fallback } = etcdctl()
-    const found = await commitProbe(probe(endpoint, { fallback, count: 2 }))
+    const found = await measureCommitLatency(probe(endpoint, { fallback, count: 2 }))
     expect(found.method).toBe('etcdctl')
     expect(found.reason).toMatch(reason)
     expect(words.map(([first, second]) => `${first} ${second}`)).toEqual([
@@ -106,9 +106,9 @@ describe('commitProbe', () => {
     await once(holder, 'listening')
     const endpoint = `http://127.0.0.1:${(holder.address() as AddressInfo).port}`
     await new Promise((done) => holder.close(done))
-    const { method, reason } = await commitProbe(probe(endpoint))
+    const { method, reason } = await measureCommitLatency(probe(endpoint))
     expect([method, /ECONNREFUSED/.test(reason)]).toEqual(['etcdctl', true])
-    expect(await commitProbe(probe(endpoint, { agent: undefined }))).toMatchObject({
+    expect(await measureCommitLatency(probe(endpoint, { agent: undefined }))).toMatchObject({
       method: 'etcdctl',
       reason: 'the runner has no client certificate that every member accepts',
     })
@@ -119,7 +119,7 @@ describe('commitProbe', () => {
     const { endpoint, calls } = await gateway(({ path }, index) =>
       path === '/v3/kv/put' && index > 2 ? noSpace : undefined,
     )
-    await expect(commitProbe(probe(endpoint))).rejects.toThrow(
+    await expect(measureCommitLatency(probe(endpoint))).rejects.toThrow(
       /cannot write a key: etcdserver: mvcc: database space exceeded; the keys written so far expire/,
     )
     expect(calls.at(-1)?.path).toBe('/v3/lease/revoke')
@@ -127,7 +127,7 @@ describe('commitProbe', () => {
 
   it('fails with etcdctl’s reason where neither works', async () => {
     const { endpoint } = await gateway(() => [404, {}])
-    await expect(commitProbe(probe(endpoint, { fallback: etcdctl(true).fallback }))).rejects.toThrow(
+    await expect(measureCommitLatency(probe(endpoint, { fallback: etcdctl(true).fallback }))).rejects.toThrow(
       /cannot write a key: etcdserver: no leader/,
     )
   })

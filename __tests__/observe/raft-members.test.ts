@@ -1,7 +1,7 @@
 import { chmodSync, mkdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { worksWithListed } from '../../src/cluster/raft-members.js'
+import { judgeRaftAgreement } from '../../src/cluster/raft-members.js'
 import { observeRaftMembers } from '../../src/observe/raft-members.js'
 import { snapshotFile } from '../etcd/raft-snapshot.fixture.js'
 import { localSession, SHELLS } from '../host/local-session.js'
@@ -70,7 +70,7 @@ describe.each(SHELLS)('the members that the raft of a member works with, under $
     const site = hostOf(argv, host)
     const layout = { serviceName: 'etcd', dataDir: join(folder, 'data') }
     const found = await observeRaftMembers(siteOf(site, layout), { version, runs, snapshotFile })
-    return { works: worksWithListed(found, LISTED), asked: site.ran.length > 0 }
+    return { works: judgeRaftAgreement(found, LISTED), asked: site.ran.length > 0 }
   }
 
   it.each(['3.5.30', '3.7.1', ''])('are not looked for in etcd %s', async (version) =>

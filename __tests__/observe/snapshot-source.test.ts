@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { HashKvEntry, StatusEntry } from '../../src/cluster/answers.js'
-import { compareSource, type Witness } from '../../src/observe/snapshot-source.js'
+import { compareSnapshotSource, type Witness } from '../../src/observe/snapshot-source.js'
 
 /** A member: its answers to HashKV in turn, of which the last one repeats. A text is an error. */
 interface Told {
@@ -31,14 +31,14 @@ const compare = async (...told: readonly Told[]) => {
       },
     }
   })
-  const result = await compareSource(source!, others, { voters: told.length, pauseMs: 0 })
+  const result = await compareSnapshotSource(source!, others, { voters: told.length, pauseMs: 0 })
   const groups = result.kind === 'differ' ? result.divergence.sides : result.kind === 'same' ? [result] : []
   return [`${result.kind} ${groups.map(({ members }) => members.join('')).join(' ')}`.trim(), asked.join(' ')]
 }
 
 const IDLE = has({ compactRevision: '9' })
 
-describe('compareSource', () => {
+describe('compareSnapshotSource', () => {
   it.each<readonly [string, readonly Told[], string, string]>([
     ['asks one follower and spares the leader', [has(1), has(1), has(1)], 'same ac', 'a0 c9'],
     ['asks the leader if no follower answers', [has(1), has(1), DOWN], 'same ab', 'a0 b9'],

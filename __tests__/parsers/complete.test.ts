@@ -46,9 +46,9 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
 
 /** Exported readers that the registry does not name, and those of it that go through them. */
 const INSIDE: Readonly<Record<string, string>> = {
-  'etcd/flags.ts readMetricsUrl': 'readEtcd',
-  'inputs/source.ts readTextFile': 'textIn',
-  'pki/review.ts readSigned': 'readCertificate',
+  'etcd/flags.ts readMetricsUrl': 'readEtcdInputs',
+  'inputs/source.ts readTextFile': 'decodeUtf8OrUtf16',
+  'pki/review.ts readSignedCertificate': 'readCertificate',
 }
 /** One that runs a command on a host, and gives its answer as it is. */
 const NO_READER = 'host/files.ts readPublicFile'

@@ -11,7 +11,7 @@ import {
   ipOctets,
   ipText,
   sameName,
-  sortSans,
+  splitSansByKind,
 } from '../../src/pki/der.js'
 
 describe('checkSubject', () => {
@@ -158,10 +158,10 @@ describe('ipOctets', () => {
   })
 })
 
-describe('sortSans', () => {
+describe('splitSansByKind', () => {
   it('sorts names and addresses, and drops what is there twice under another spelling', () => {
     expect(
-      sortSans([
+      splitSansByKind([
         'ETCD-1.example',
         '10.0.0.1',
         'etcd-1.example.',

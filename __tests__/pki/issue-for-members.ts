@@ -1,7 +1,7 @@
 import type { DesiredCertificates } from '../../src/cluster/desired.js'
 import type { Member } from '../../src/cluster/member.js'
 import type { Authority } from '../../src/pki/authority.js'
-import { type IssuedCertificate, issueForRequest, requestFor } from '../../src/pki/issue.js'
+import { type IssuedCertificate, issueForRequest, memberCertificateRequest } from '../../src/pki/issue.js'
 
 export interface IssueForMembersOptions {
   readonly authority: Authority
@@ -22,7 +22,7 @@ export const issueForMembers = async ({
   now,
 }: IssueForMembersOptions): Promise<ReadonlyMap<string, IssuedCertificate>> => {
   const issue = (member: Member): Promise<IssuedCertificate> =>
-    issueForRequest(authority, requestFor({ member, members, certificates }), {
+    issueForRequest(authority, memberCertificateRequest({ member, members, certificates }), {
       days: certificates.days,
       now,
     })

@@ -11,7 +11,7 @@ import {
   issueCertificate,
   issueClientCertificate,
   issueForRequest,
-  requestFor,
+  memberCertificateRequest,
 } from '../../src/pki/issue.js'
 import { intermediate, now, root } from './cas.js'
 import { cn, craft, type Craft, type Crafted, ecKeys, EXT, ext, hex, NAME, rsaKeys, seq } from './craft.js'
@@ -316,7 +316,7 @@ describe('a CA from which etcd takes no certificate at all is refused', () => {
 describe('a certificate that was signed', () => {
   const member = memberAt('10.0.0.1')
   const certificates = desiredCertificates()
-  const request = requestFor({ member, members: [member], certificates })
+  const request = memberCertificateRequest({ member, members: [member], certificates })
 
   it('does not leave where etcd would refuse it', async () => {
     const authority = limitedTo(NAME.ip(10, 0, 0, 1, 255, 255, 255, 255), NAME.dns('localhost'))

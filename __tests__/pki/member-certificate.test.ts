@@ -7,7 +7,7 @@ import {
   generateKey,
   issueClientCertificate,
   issueForRequest,
-  requestFor,
+  memberCertificateRequest,
   validityWithin,
 } from '../../src/pki/issue.js'
 import { farAhead, intermediate, now, root } from './cas.js'
@@ -21,7 +21,7 @@ const fourth = memberAt('etcd-4.example')
 const members = [first, second, third, fourth]
 const authority = authorityOf(root, now)
 
-describe('requestFor', () => {
+describe('memberCertificateRequest', () => {
   it.each([
     ['a member with an IPv4 address', first, {}, ['localhost'], ['10.0.0.1', '127.0.0.1']],
     ['a member with an IPv6 address', third, {}, ['localhost'], ['fd00::3', '127.0.0.1']],
@@ -41,7 +41,7 @@ describe('requestFor', () => {
       ['10.0.0.1', '10.0.0.2', 'fd00::3', '127.0.0.1'],
     ],
   ])('names what is dialled: %s', (_, member, change, dns, ips) => {
-    const request = requestFor({
+    const request = memberCertificateRequest({
       member,
       members,
       certificates: desiredCertificates(change),
@@ -96,7 +96,7 @@ describe('generateKey', () => {
 
 describe('issueForRequest', () => {
   it('gives a certificate and the key that belongs to it', async () => {
-    const request = requestFor({
+    const request = memberCertificateRequest({
       member: third,
       members,
       certificates: desiredCertificates({ key: 'rsa-2048' }),
@@ -110,7 +110,7 @@ describe('issueForRequest', () => {
 
   it('adds the intermediate, so that clients that know only the root can follow', async () => {
     const bundled = authorityOf({ ...intermediate, certPem: intermediate.certPem + root.certPem }, now)
-    const request = requestFor({ member: first, members, certificates: desiredCertificates() })
+    const request = memberCertificateRequest({ member: first, members, certificates: desiredCertificates() })
     const { certificatePem } = await issueForRequest(bundled, request, { days: 30, now })
     expect(certificatePem.endsWith(intermediate.certPem)).toBe(true)
     expect(readCertificate(certificatePem)?.issuer).toEqual([['CN', 'intermediate']])
@@ -118,7 +118,7 @@ describe('issueForRequest', () => {
 
   it('ends with a CA that ends before it', async () => {
     const short = authorityOf(makeCa({ days: 5 }), now)
-    const request = requestFor({ member: first, members, certificates: desiredCertificates() })
+    const request = memberCertificateRequest({ member: first, members, certificates: desiredCertificates() })
     const { certificatePem } = await issueForRequest(short, request, { days: 3650, now })
     expect(readCertificate(certificatePem)?.notAfter).toEqual(short.issuer.notAfter)
   })

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { readPem, writePem } from '../../src/pki/certificate.js'
-import { bits, childrenOf, decode, encode, sequence, time } from '../../src/pki/der.js'
+import { bits, childrenOf, decodeDer, encodeDer, sequence, time } from '../../src/pki/der.js'
 
 /** A CA made by openssl, the independent judge of these tests; its key is a throw-away. */
 export interface TestCa {
@@ -94,15 +94,15 @@ export const makeCa = ({
 
 /** The same certificate, valid from an hour ago; openssl itself can say that from 3.4 on. */
 const begun = (certPem: string, signerPem: string): string => {
-  const [body, algorithm] = childrenOf(decode(readPem(certPem)[0]!.der))
+  const [body, algorithm] = childrenOf(decodeDer(readPem(certPem)[0]!.der))
   const parts = childrenOf(body)
   // Version, serial number, algorithm, issuer, validity (RFC 5280 4.1).
   const [, end] = childrenOf(parts[4])
   const begins = time(new Date(Date.now() - 3_600_000))
   const anew = sequence(...parts.slice(0, 4), sequence(begins, end!), ...parts.slice(5))
   const key = createPrivateKey(signerPem)
-  const signature = sign(key.asymmetricKeyType === 'ed25519' ? null : 'sha256', encode(anew), key)
-  return writePem('CERTIFICATE', encode(sequence(anew, algorithm!, bits(signature))))
+  const signature = sign(key.asymmetricKeyType === 'ed25519' ? null : 'sha256', encodeDer(anew), key)
+  return writePem('CERTIFICATE', encodeDer(sequence(anew, algorithm!, bits(signature))))
 }
 
 /**

@@ -7,11 +7,11 @@ import {
   type GeneratedKey,
   generateKey,
   issueCertificate,
-  requestFor,
+  memberCertificateRequest,
   signingRequest,
 } from '../../src/pki/issue.js'
 import { checkIssuer, type Issuer } from '../../src/pki/issuer.js'
-import { readSigned, reviewCertificate } from '../../src/pki/review.js'
+import { readSignedCertificate, reviewCertificate } from '../../src/pki/review.js'
 import { daysLeft, expiresSoon, sameCaBundle } from '../../src/pki/trust.js'
 import { ec, farAhead, intermediate, now, root } from './cas.js'
 import { authorityOf, desiredCertificates, memberAt } from './members.js'
@@ -243,7 +243,7 @@ describe('a certificate that is signed elsewhere', () => {
   })()
 
   const asked = (key: CertificateKey = 'ecdsa-p256') =>
-    requestFor({ member, members: [member], certificates: desiredCertificates({ key }) })
+    memberCertificateRequest({ member, members: [member], certificates: desiredCertificates({ key }) })
 
   /** As a signer does that takes what the request says; `more`: what it does otherwise. */
   const sign = (request: string, by: TestCa = ca, more: readonly string[] = []): string => {
@@ -254,7 +254,13 @@ describe('a certificate that is signed elsewhere', () => {
     )
   }
   const read = (printed: string, { publicKey }: GeneratedKey, key?: CertificateKey) =>
-    readSigned(printed, { issuer, request: asked(key), publicKey, now, renewBeforeMs: 30 * 86_400_000 })
+    readSignedCertificate(printed, {
+      issuer,
+      request: asked(key),
+      publicKey,
+      now,
+      renewBeforeMs: 30 * 86_400_000,
+    })
 
   it.each(['rsa-2048', 'ecdsa-p256', 'ecdsa-p384'] as const)(
     'is asked for as PKCS#10 and taken, with a key %s',
@@ -290,7 +296,7 @@ describe('a certificate that is signed elsewhere', () => {
     const { publicKey } = await key
     const extensions = extended(`subjectAltName=${names}\nextendedKeyUsage=serverAuth,clientAuth`)
     const printed = sign(signingRequest(request, await key), ca, ['-copy_extensions', 'none', ...extensions])
-    const signed = readSigned(printed, { issuer, request, publicKey, now, renewBeforeMs: 0 })
+    const signed = readSignedCertificate(printed, { issuer, request, publicKey, now, renewBeforeMs: 0 })
     expect('wrong' in signed ? signed.wrong : undefined).toEqual(wrong)
   })
 

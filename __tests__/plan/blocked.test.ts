@@ -3,7 +3,7 @@ import type { Desired } from '../../src/cluster/desired.js'
 import { DIVERGED, type Divergence } from '../../src/cluster/divergence.js'
 import type { Member } from '../../src/cluster/member.js'
 import type { Observed } from '../../src/cluster/observed.js'
-import { blockedFailure, checkExpected } from '../../src/plan/blocked.js'
+import { blockedFailure, requireExpectedDigest } from '../../src/plan/blocked.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { actsOf, blockedOf, findingsOf } from './acts.js'
@@ -108,7 +108,7 @@ it.each([
   ['restore-keys', 'plan-restore-keys'],
   ['destroy', 'plan-destroy'],
 ] as const)('an outdated approval of %s leads to %s', (operation, plan) => {
-  expect(() => checkExpected('a'.repeat(64), { operation, expectPlan: 'b'.repeat(64) })).toThrow(
+  expect(() => requireExpectedDigest('a'.repeat(64), { operation, expectPlan: 'b'.repeat(64) })).toThrow(
     `run operation ${plan} again`,
   )
 })

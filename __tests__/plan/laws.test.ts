@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { quorumOf } from '../../src/cluster/member.js'
 import type { HostObserved } from '../../src/cluster/observed-host.js'
 import type { Observed } from '../../src/cluster/observed.js'
-import { isGuarded } from '../../src/etcd/unit.js'
+import { unitRequiresWal } from '../../src/etcd/unit.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { IS_LONG_RUN } from '../long.js'
@@ -43,7 +43,9 @@ describe('law 10: bootstrap only where nothing is', () => {
     fc.assert(
       fc.property(anyWorld, (observed) => {
         const gone = ({ service, hasMemberData, process }: HostObserved): boolean =>
-          isGuarded(service.unit?.text ?? '', w.desired.layout) && !hasMemberData && process === undefined
+          unitRequiresWal(service.unit?.text ?? '', w.desired.layout) &&
+          !hasMemberData &&
+          process === undefined
         const lost = observed.hosts.filter(gone).map(({ member }) => member)
         fc.pre(lost.length > 0)
         const plan = planOf(observed)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { isServiceOf } from '../../src/plan/members/who-joins-and-leaves.js'
+import { isUnitOfCluster } from '../../src/plan/members/who-joins-and-leaves.js'
 import { findSurvivors } from '../../src/plan/recovery/lost-quorum.js'
 import * as w from './world.js'
 
@@ -22,6 +22,6 @@ describe('a member that is listed with another spelling of its peer URL', () => 
       `[Service]\nExecStart=/usr/bin/etcd --initial-cluster=a=${members[0]!.peerUrl}\n`,
     )
     const host = w.butService(w.readyHost, { unit })(w.members[1]!)
-    expect(isServiceOf(host, { ...w.cluster, members: listed })).toBe(true)
+    expect(isUnitOfCluster(host, { ...w.cluster, members: listed })).toBe(true)
   })
 })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { fileChanges, mergeSentences } from '../../src/report/steps.js'
+import { mergeFileChanges, mergeSentences } from '../../src/report/steps.js'
 
 describe('mergeSentences', () => {
   it('keeps the order, and what is about nobody or alone as it is', () => {
@@ -15,7 +15,7 @@ describe('mergeSentences', () => {
   })
 })
 
-describe('fileChanges', () => {
+describe('mergeFileChanges', () => {
   const of = (member: string, ...diff: readonly string[]) => ({
     member,
     path: '/etc/x',
@@ -26,13 +26,16 @@ describe('fileChanges', () => {
 
   it('shows a difference once, without the lines around it that differ from host to host', () => {
     const files = ['a', 'b'].map((name) => of(name, '...', ` --name=${name}`, ' same', '-old', '+new'))
-    expect(fileChanges(files, ['a', 'b', 'c'])).toEqual([
+    expect(mergeFileChanges(files, ['a', 'b', 'c'])).toEqual([
       { title: '/etc/x of a, b', diff: ['...', ' same', '-old', '+new'] },
     ])
   })
 
   it('shows each where what changes differs', () => {
     const files = ['a', 'b'].map((name) => of(name, `+--name=${name}`))
-    expect(fileChanges(files, ['a', 'b']).map(({ title }) => title)).toEqual(['/etc/x of a', '/etc/x of b'])
+    expect(mergeFileChanges(files, ['a', 'b']).map(({ title }) => title)).toEqual([
+      '/etc/x of a',
+      '/etc/x of b',
+    ])
   })
 })

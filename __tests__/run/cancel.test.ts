@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { Failure } from '../../src/failure.js'
 import {
   Cancelled,
-  cancelledFailure,
+  abortedRunFailure,
   isCancelled,
   type SignalSource,
   watchSignals,
@@ -68,7 +68,7 @@ describe('watchSignals', () => {
   })
 })
 
-describe('cancelledFailure', () => {
+describe('abortedRunFailure', () => {
   const controller = new AbortController()
   const reason = new Cancelled('by SIGINT')
   controller.abort(reason)
@@ -121,12 +121,12 @@ describe('cancelledFailure', () => {
       `the run was cancelled: by SIGINT, during "Bootstrap the cluster"; ${again}:\n- broken`,
     ],
   ])('says where it stopped: %s', (_, error, progress, sentence) => {
-    expect(cancelledFailure(signal, error, progress).message).toBe(sentence)
+    expect(abortedRunFailure(signal, error, progress).message).toBe(sentence)
   })
 
   it('keeps the kinds of a failure, and the ways on from an unfinished restore', () => {
     const facts = { kinds: ['restore-unfinished'], next: 'cancel or finish it' }
-    expect(cancelledFailure(signal, reason.withFacts(facts), part).facts).toMatchObject(facts)
+    expect(abortedRunFailure(signal, reason.withFacts(facts), part).facts).toMatchObject(facts)
   })
 })
 
@@ -158,7 +158,7 @@ describe('a run that ends itself', () => {
     const signal = AbortSignal.abort(lost)
     const part = { at: 'during "Roll 3 members"', changed: true }
     const error = new Failure({ what: 'stopped before etcd-3', state: 'updated and confirmed: etcd-1' })
-    expect(cancelledFailure(signal, error, part).message).toBe(
+    expect(abortedRunFailure(signal, error, part).message).toBe(
       'etcd-2 (10.0.0.2:22): the lock of etcd was lost: its connection ended, during "Roll 3 members"; ' +
         'see that no other run works there:\n- stopped before etcd-3; updated and confirmed: etcd-1.',
     )

@@ -7,7 +7,7 @@ import { planKind } from '../../src/plan/plan-kind.js'
 import type { Stage } from '../../src/plan/stage.js'
 import { withToken } from '../../src/plan/unset-inputs/release-and-token.js'
 import { planLines } from '../../src/report/lines.js'
-import { decide, patientLook, progressGuard } from '../../src/run/deploy.js'
+import { decideNextStep, repeatLookWhileBlocked, progressGuard } from '../../src/run/deploy.js'
 import type { Run } from '../../src/run/run.js'
 import { running } from '../plan/change/worlds.js'
 import * as w from '../plan/world.js'
@@ -34,14 +34,14 @@ const runOf = (change: Partial<Desired> = {}) => {
 }
 const digestOf = (observed: Observed, change: Partial<Desired> = {}): string => {
   const { run } = runOf(change)
-  decide(run, observed)
+  decideNextStep(run, observed)
   return run.progress.planDigest ?? ''
 }
 
 describe('decide', () => {
   it('keeps and prints the plan with its digest', () => {
     const { run, lines } = runOf({ mode: 'plan' })
-    expect(planKind(decide(run, w.freshWorld).plan)).toBe('bootstrap')
+    expect(planKind(decideNextStep(run, w.freshWorld).plan)).toBe('bootstrap')
     expect(planKind(run.progress.plan!)).toBe('bootstrap')
     expect(run.progress.planDigest).toMatch(/^[0-9a-f]{64}$/)
     expect(lines.at(-1)).toBe(`plan digest: ${run.progress.planDigest}`)
@@ -59,7 +59,7 @@ describe('decide', () => {
   it('lets what an earlier run left unconfirmed be settled, whatever plan is expected afterwards', () => {
     const hosts = w.convergedWorld.hosts.map((host) => ({ ...host, unconfirmed: true }))
     const { run, lines } = runOf({ expectPlan: 'ab' })
-    const { plan } = decide(run, { ...w.convergedWorld, hosts })
+    const { plan } = decideNextStep(run, { ...w.convergedWorld, hosts })
     expect(plan.stages.map(({ kind }) => kind)).toEqual(['revert-leftovers', 'verify'])
     // What is planned for files that may go back is not the plan of this run.
     expect(run.progress).toMatchObject({ plan: undefined, planDigest: undefined })
@@ -67,13 +67,13 @@ describe('decide', () => {
       `confirm or revert ${hosts.map(({ member }) => member).join(', ')}: an earlier run left its change unconfirmed`,
       'the rest is planned after that',
     ])
-    expect(() => decide(run, w.convergedWorld)).toThrow('expect-plan')
+    expect(() => decideNextStep(run, w.convergedWorld)).toThrow('expect-plan')
   })
 
   it('refuses a deploy whose plan is another one, with both digests', () => {
     const expectPlan = digestOf(w.freshWorld)
     const { run } = runOf({ expectPlan })
-    expect(() => decide(run, w.convergedWorld)).toThrow(
+    expect(() => decideNextStep(run, w.convergedWorld)).toThrow(
       expect.objectContaining({
         message: expect.stringMatching(
           new RegExp(`this plan has the digest [0-9a-f]{64}, expect-plan is ${expectPlan}`),
@@ -86,7 +86,7 @@ describe('decide', () => {
   it('fails where nothing may be done', () => {
     const { run } = runOf()
     const broken = w.world(w.hostsOf(w.runningHost, w.bareHost, w.bareHost))
-    expect(() => decide(run, broken)).toThrow()
+    expect(() => decideNextStep(run, broken)).toThrow()
     expect(run.progress).toMatchObject({ plan: { kind: 'blocked' }, planDigest: undefined })
   })
 })
@@ -96,13 +96,13 @@ describe('decide, on a way over several minors', () => {
   const expectPlan = digestOf(all('3.4.23'))
   const first = () => {
     const { run, lines } = runOf({ expectPlan })
-    return { run, lines, done: decide(run, all('3.4.23')) }
+    return { run, lines, done: decideNextStep(run, all('3.4.23')) }
   }
 
   it('takes the next leg for approved with the whole, which stays the plan of the run', () => {
     const { run, lines, done } = first()
     const shown = { ...run.progress }
-    const { plan, target } = decide(run, all('3.5.33'), done)
+    const { plan, target } = decideNextStep(run, all('3.5.33'), done)
     expect(target.release.version).toBe('3.6.14')
     expect(plan.steps).toBeUndefined()
     expect(run.progress).toEqual(shown)
@@ -115,7 +115,7 @@ describe('decide, on a way over several minors', () => {
       ...host,
       service: { ...host.service, unitFileState: 'disabled' },
     }))
-    expect(() => decide(run, { ...all('3.5.33'), hosts: disabled }, done)).toThrow(
+    expect(() => decideNextStep(run, { ...all('3.5.33'), hosts: disabled }, done)).toThrow(
       /not in the plan that expect-plan names.*every member runs etcd 3\.5\.33; nothing was changed since/,
     )
   })
@@ -123,7 +123,7 @@ describe('decide, on a way over several minors', () => {
   it('says where it is blocked between the legs', () => {
     const { run, done } = first()
     const v2 = [{ member: 'etcd-1', kind: 'found', reason: 'detected custom content in v2store' }] as const
-    expect(() => decide(run, { ...all('3.5.33'), upgrade: { v2 } }, done)).toThrow(
+    expect(() => decideNextStep(run, { ...all('3.5.33'), upgrade: { v2 } }, done)).toThrow(
       /the earlier steps are done, and every member runs etcd 3\.5\.33; nothing was changed since/,
     )
     // What the plan was made from is what a replay needs.
@@ -132,7 +132,9 @@ describe('decide, on a way over several minors', () => {
 
   it('refuses the digest of the whole for the rest of it in another run, and says why that may be', () => {
     const { run } = runOf({ expectPlan })
-    expect(() => decide(run, all('3.5.33'))).toThrow(/a run that stopped half-way has done a part of it/)
+    expect(() => decideNextStep(run, all('3.5.33'))).toThrow(
+      /a run that stopped half-way has done a part of it/,
+    )
   })
 })
 
@@ -149,7 +151,7 @@ describe('decide, where version and cluster-token are left out', () => {
   ])('gives each bootstrap a token of its own, and every plan of it the same digest: %s', (_, observed) => {
     const decided = [1, 2].map(() => {
       const { run } = runOf(LEFT_OUT)
-      const { target, plan } = decide(run, observed)
+      const { target, plan } = decideNextStep(run, observed)
       return { token: target.etcd.clusterToken, units: plan.units, of: run.progress, lines: planLines(plan) }
     })
     for (const { token, units, of, lines } of decided) {
@@ -169,7 +171,9 @@ describe('decide, where version and cluster-token are left out', () => {
     const note = (clusterToken: string) => bootstrapMarker(withToken({ ...w.desired, release }, clusterToken))
     const noted = w.but(w.bareHost, { bootstrapMarker: note('begun') })
     const { run } = runOf(LEFT_OUT)
-    expect(decide(run, w.world(w.hostsOf(noted, noted, noted))).target.etcd.clusterToken).toBe('begun')
+    expect(decideNextStep(run, w.world(w.hostsOf(noted, noted, noted))).target.etcd.clusterToken).toBe(
+      'begun',
+    )
     expect(run.progress.planDigest).toBe(digestOf(w.freshWorld, LEFT_OUT))
   })
 
@@ -180,13 +184,13 @@ describe('decide, where version and cluster-token are left out', () => {
 
   it('says which release it is, and what that one lacks, as the inputs do of one that is given', () => {
     const old = runOf(LEFT_OUT)
-    const { plan, target } = decide(old.run, running('3.5.30', '3.5.30', '3.5.30'))
+    const { plan, target } = decideNextStep(old.run, running('3.5.30', '3.5.30', '3.5.30'))
     expect(planKind(plan)).toBe('none')
     expect(target.release).toMatchObject({ version: '3.5.30', kept: true })
     expect(old.lines[0]).toBe('version is not set: keeping etcd 3.5.30, which every member runs')
     expect(old.warnings).toEqual([expect.stringMatching(/^etcd 3\.5\.30 lacks fixes/)])
     const given = runOf({ release: { ...w.desired.release, version: '3.5.30' } })
-    decide(given.run, running('3.5.30', '3.5.30', '3.5.30'))
+    decideNextStep(given.run, running('3.5.30', '3.5.30', '3.5.30'))
     expect(given.warnings).toEqual([])
   })
 })
@@ -200,7 +204,7 @@ const unsettled: Observed = {
 /** Looks that are blocked until the one with this number, counted from 1. */
 const look = async (first: Observed, passesAt: number, later = first) => {
   let looks = 1
-  const seen = await patientLook(
+  const seen = await repeatLookWhileBlocked(
     first,
     () => looks < passesAt,
     () => {
@@ -211,7 +215,7 @@ const look = async (first: Observed, passesAt: number, later = first) => {
   return { seen, looks }
 }
 
-describe('patientLook', () => {
+describe('repeatLookWhileBlocked', () => {
   it.each([
     ['once where nothing stands in the way', unsettled, 1, 1],
     ['once where something does, and no earlier run is the cause', settled, 99, 1],

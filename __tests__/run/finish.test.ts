@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { githubCi } from '../../src/ci/github.js'
 import type { Outcome } from '../../src/report/outcome.js'
-import { cleanUpAfterMainStep, removeStale } from '../../src/run/clean-up.js'
-import { finish } from '../../src/run/finish.js'
+import { cleanUpAfterMainStep, removeStaleRunnerFiles } from '../../src/run/clean-up.js'
+import { publishOutcome } from '../../src/run/finish.js'
 import { outcome } from '../report/samples.js'
 
 afterEach(() => {
@@ -21,7 +21,7 @@ describe("a run says how it ended where the runner's files cannot be written", (
   const logOf = async (ended: Outcome): Promise<string> => {
     let log = ''
     vi.spyOn(process.stdout, 'write').mockImplementation((text) => ((log += String(text)), true))
-    await finish(
+    await publishOutcome(
       githubCi((text) => text),
       ended,
       { folder: undefined, withSummary: true },
@@ -121,7 +121,7 @@ describe('leftovers', () => {
       join(tempDir, 'etcd-deploy-public-x1'),
     ]
     for (const path of [...old, join(tempDir, 'report.json')]) await utimes(path, dayAgo, dayAgo)
-    await removeStale(place(), new Date())
+    await removeStaleRunnerFiles(place(), new Date())
     expect((await readdir(cacheDir)).sort()).toEqual(
       [`${PARTIAL}a`, '.partial-of-another-run', 'digest'].sort(),
     )
@@ -130,7 +130,7 @@ describe('leftovers', () => {
 
   it('elsewhere is content with folders that are not there', async () => {
     await expect(
-      removeStale({ cacheDir: '/nothing', tempDir: '/nothing' }, new Date()),
+      removeStaleRunnerFiles({ cacheDir: '/nothing', tempDir: '/nothing' }, new Date()),
     ).resolves.toBeUndefined()
   })
 })

@@ -3,7 +3,7 @@ import type { Failure } from '../../src/failure.js'
 import type { Run } from '../../src/run/run.js'
 import { withLocks } from '../../src/run/sessions.js'
 import type { HostSession } from '../../src/ssh/port.js'
-import { liveLines } from '../../src/time/live.js'
+import { makeActivityReporter } from '../../src/time/live.js'
 
 /** A host whose held commands end when `lose` is called, or they are released. */
 const hostOf = (member: string) => {
@@ -28,7 +28,7 @@ const runOf = () => {
   const run = {
     place: { runUrl: '', actor: '' },
     startedAt: new Date(),
-    live: liveLines(() => {}),
+    live: makeActivityReporter(() => {}),
     signal: controller.signal,
     abort: (reason: Failure) => {
       reasons.push(reason)

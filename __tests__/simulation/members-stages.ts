@@ -1,5 +1,5 @@
 import type { Engine } from '../../src/engine/engine.js'
-import { joinWith, MEMBER_RULES, removeEngine } from '../../src/engine/members.js'
+import { createJoinEngine, MEMBER_RULES, removeEngine } from '../../src/engine/members.js'
 import type { RollResult, RollTask, RollWorld } from '../../src/engine/port.js'
 import { Failure } from '../../src/failure.js'
 import { stageKindsOf } from '../../src/plan/stages/planners.js'
@@ -33,7 +33,7 @@ export interface Hands {
 }
 
 export const GOOD: Hands = {
-  join: joinWith(() => Promise.resolve()),
+  join: createJoinEngine(() => Promise.resolve()),
   remove: removeEngine,
   stages: stageKindsOf('deploy').filter(isKind),
   isLost: (cluster, host) => host.life === undefined || worksOf(cluster, host) === 'no',

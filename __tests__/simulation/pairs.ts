@@ -2,7 +2,7 @@ import type { Prove } from '../../src/engine/renew.js'
 import type { Cluster } from './cluster.js'
 import type { Host } from './host.js'
 
-/** Throws what new connections to a member and from it would show, as `provePair` in src/apply does. */
+/** Throws what new connections to a member and from it would show, as `newCertificateCheck` in src/apply does. */
 export const provePair = (
   { hosts, now }: Cluster,
   host: Host,

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import type { RollPolicy, RollResult, RollTask } from '../../src/engine/port.js'
-import { RENEW_RULES, renewWith } from '../../src/engine/renew.js'
+import { RENEW_RULES, createRenewalEngine } from '../../src/engine/renew.js'
 import { finishEarlier } from '../../src/engine/roll.js'
 import { Cluster } from './cluster.js'
 import type { Build, Host } from './host.js'
@@ -87,7 +87,7 @@ export interface Engines {
 export const ENGINES: Engines = {
   settle: (task, policy, { world, signal }) => finishEarlier(task, policy, world, signal),
   renew: (task, policy, { world, prove, signal }) =>
-    renewWith(prove)(task, policy, world, signal, RENEW_RULES),
+    createRenewalEngine(prove)(task, policy, world, signal, RENEW_RULES),
 }
 
 /** Plays runs with faults, then puts the world right. The one run after that has to renew all that are left. */

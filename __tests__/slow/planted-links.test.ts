@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { chmodSync, chownSync, mkdirSync, renameSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { correctHost } from '../../src/host/files.js'
+import { correctKeyAndEnableService } from '../../src/host/files.js'
 import { discardSnapshot } from '../../src/host/snapshot.js'
 import { siteOf } from '../host/site.js'
 import { type Host, hostFor, saved, snapshots, WORKS } from '../host/works.js'
@@ -79,7 +79,7 @@ describe.skipIf(process.getuid?.() !== 0)('a directory that somebody else may ex
     symlinkSync(real, key)
     chmodSync(real, 0o644)
     // Here is no systemd, which comes last.
-    await correctHost(siteOf(host.session, host.layout)).catch(() => undefined)
+    await correctKeyAndEnableService(siteOf(host.session, host.layout)).catch(() => undefined)
     expect(look(real)).toMatch(/ f 600 daemon /)
     expect(look(key)).toMatch(/ l 777 root /)
   })

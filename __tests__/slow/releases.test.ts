@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { archivesHere, flagsOf } from '../../script/generators/binary-flags.js'
 import type { EtcdFlag } from '../../src/cluster/desired.js'
 import { minorOf } from '../../src/cluster/version.js'
-import { withSettings } from '../../src/etcd/config-keys.js'
+import { editConfigText } from '../../src/etcd/config-keys.js'
 import { TABLED_FLAGS, TABLED_RELEASES, whyFlagUnknown, whyNoFlag } from '../../src/etcd/judge-flag.js'
 import { isDropped, translateFlag } from '../../src/etcd/upgrade-flags.js'
 import { SAMPLES } from '../etcd/config-keys.fixture.js'
@@ -51,7 +51,7 @@ it.for([...new Set(TABLED_RELEASES.map(minorOf))])(
     expect(etcd(...words, '--version')).toMatchObject({ status: 0 })
 
     // etcd checks the URLs after the types, so it exits before it listens anywhere.
-    writeFileSync(join(cwd, 'etcd.yml'), withSettings('other: 1', known)!)
+    writeFileSync(join(cwd, 'etcd.yml'), editConfigText('other: 1', known)!)
     expect(etcd('--config-file=etcd.yml').stderr).toContain('setting up listen-peer-urls')
   },
 )

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { PASSED, type RollWorld } from '../../src/engine/port.js'
-import { RENEW_RULES, renewWith } from '../../src/engine/renew.js'
+import { RENEW_RULES, createRenewalEngine } from '../../src/engine/renew.js'
 import { RollFailure } from '../../src/engine/stop.js'
 import { SEED } from '../simulation/play.js'
 import { ENGINES, type Engines, renewals, simulateRenewal } from '../simulation/renew.js'
@@ -39,7 +39,7 @@ const withoutCancel: Renew = (task, policy, run) =>
   ENGINES.renew(task, policy, { ...run, signal: new AbortController().signal })
 
 const withoutGate: Renew = (task, policy, { world, prove, signal }) =>
-  renewWith(prove)(task, policy, world, signal, {
+  createRenewalEngine(prove)(task, policy, world, signal, {
     ...RENEW_RULES,
     judgeMember: () => PASSED,
     judgeCluster: () => PASSED,

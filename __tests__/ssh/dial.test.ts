@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { spawnSync } from 'node:child_process'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { startCommand } from '../../src/runner/shell.js'
-import { proxyCommandFor, unknownTokens, unsafeWords } from '../../src/ssh/dial.js'
+import { startLocalCommand } from '../../src/runner/shell.js'
+import { proxyCommandFor, unknownTokens, unsafeTokenValues } from '../../src/ssh/dial.js'
 import { openAll, type OpenOptions } from '../../src/ssh/session.js'
 import { failureOf, optionsFor, streamed, targetOf } from './open.js'
 import { startServer, type TestServer } from './server.js'
@@ -29,7 +29,7 @@ const by = (command: string, pids: number[] = []): Partial<OpenOptions> => ({
     command,
     start: async (line) => {
       const env = { PATH: process.env['PATH'] ?? '' }
-      const started = await startCommand(`echo $$ >&2; ${line}`, { env })
+      const started = await startLocalCommand(`echo $$ >&2; ${line}`, { env })
       started.stderr.once('data', (text) => pids.push(Number(String(text).split('\n')[0])))
       return started
     },
@@ -133,7 +133,7 @@ describe('proxyCommandFor', () => {
       fc.property(nasty, fc.constantFrom('%r', '"%r"', "'%r'"), (user, quoted) => {
         const to = { ...target, user }
         const command = `printf "<%%s>" ${quoted}`
-        if (unsafeWords(command, to).length > 0) {
+        if (unsafeTokenValues(command, to).length > 0) {
           expect(() => proxyCommandFor(command, to)).toThrow('not a word')
           return
         }
@@ -142,6 +142,6 @@ describe('proxyCommandFor', () => {
       }),
       { numRuns: 200 },
     )
-    expect(unsafeWords('%r', { ...target, user: 'first.last_1-x' })).toEqual([])
+    expect(unsafeTokenValues('%r', { ...target, user: 'first.last_1-x' })).toEqual([])
   })
 })

@@ -1,11 +1,17 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { frameReader, type FrameState, type Mark, newMark, streamReader } from '../../src/ssh/frame.js'
+import {
+  frameReader,
+  type FrameState,
+  type Mark,
+  newOutputDelimiter,
+  streamReader,
+} from '../../src/ssh/frame.js'
 import { IS_LONG_RUN } from '../long.js'
 
 /** One whose end is no beginning of it: the noise below knows parts of it, which would make a mark with the one that follows. */
 const unlikeItself = (): Mark => {
-  const made = newMark()
+  const made = newOutputDelimiter()
   const repeats = [...made.text].some((_, at) => at > 0 && made.text.startsWith(made.text.slice(at)))
   return repeats ? unlikeItself() : made
 }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import {
-  authorityLine,
+  certAuthorityLineNumber,
   checkHostKey,
   knownHostsLine,
   knownKeyTypes,
@@ -89,8 +89,8 @@ describe('parseKnownHosts', () => {
 
   it('finds the certificate authority of a host', () => {
     const { authorities } = parseKnownHosts(`# ours\n@cert-authority *.example.com ${entry}`)
-    expect(authorityLine(authorities, 'node1.example.com', 22)).toBe(2)
-    expect(authorityLine(authorities, 'node1.example.org', 22)).toBeUndefined()
+    expect(certAuthorityLineNumber(authorities, 'node1.example.com', 22)).toBe(2)
+    expect(certAuthorityLineNumber(authorities, 'node1.example.org', 22)).toBeUndefined()
   })
 
   it.each([

@@ -5,9 +5,16 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { Failure } from '../../src/failure.js'
-import { frameReader, newMark, streamReader } from '../../src/ssh/frame.js'
+import { frameReader, newOutputDelimiter, streamReader } from '../../src/ssh/frame.js'
 import type { Command } from '../../src/ssh/port.js'
-import { BOOT, commandLine, type FrameKind, pack, quote, unpack } from '../../src/ssh/shell.js'
+import {
+  BOOT,
+  commandLine,
+  type FrameKind,
+  packShellWords,
+  quote,
+  unpackShellWords,
+} from '../../src/ssh/shell.js'
 
 const argument = fc.string({ unit: 'binary', maxLength: 40 }).filter((text) => !text.includes('\0'))
 const nasty = fc.constantFrom(
@@ -54,7 +61,7 @@ const through = (
   kind: FrameKind = 'answer',
   sh = 'sh',
 ): string => {
-  const mark = newMark()
+  const mark = newOutputDelimiter()
   const line = commandLine({ label: 'x', ...command }, { sudo: false, mark, kind }).replace(
     ' sh -c ',
     ` ${sh} -c `,
@@ -150,7 +157,7 @@ describe('commandLine', () => {
   })
 
   it('names itself and what it is for in $0, in words that no shell takes for more', () => {
-    const mark = newMark()
+    const mark = newOutputDelimiter()
     const line = commandLine(
       { label: "look at what's\nthere!", script: 'id' },
       { sudo: true, mark, kind: 'answer' },
@@ -161,15 +168,15 @@ describe('commandLine', () => {
   })
 
   it('shows its mark nowhere in one piece', () => {
-    const mark = newMark()
+    const mark = newOutputDelimiter()
     expect(mark.text).toHaveLength(32)
     const line = commandLine({ label: 'x', script: 'id' }, { sudo: false, mark, kind: 'answer' })
     expect(line).not.toContain(mark.text)
-    expect(newMark().text).not.toBe(mark.text)
+    expect(newOutputDelimiter().text).not.toBe(mark.text)
   })
 
   it('lets the host end what outlives its limit, on either side of sudo', () => {
-    const mark = newMark()
+    const mark = newOutputDelimiter()
     expect(
       commandLine({ label: 'x', script: 'id' }, { sudo: true, mark, kind: 'answer', limitMs: 1500 }),
     ).toMatch(/^sudo -n -- timeout -k 5 4 env -i /)
@@ -185,7 +192,7 @@ describe('commandLine', () => {
     expect(() =>
       commandLine(
         { label: 'x', script: 'cat', args: ['x'.repeat(130_000)] },
-        { sudo: false, mark: newMark(), kind: 'answer' },
+        { sudo: false, mark: newOutputDelimiter(), kind: 'answer' },
       ),
     ).toThrow(/a Linux host accepts at most/)
   })
@@ -201,10 +208,10 @@ describe('the words of a command line', () => {
     fc.assert(
       fc.property(fc.array(any, { maxLength: 200 }), (parts) => {
         const text = parts.join('')
-        const pieces = pack(text)
+        const pieces = packShellWords(text)
         for (const piece of pieces) expect(piece).toMatch(/^[\x20-\x26\x28-\x7e]{1,900}$/)
         for (const piece of pieces) expect(piece).not.toMatch(/!|\\$|\\[^0]/)
-        expect(unpack(pieces)).toBe(Buffer.from(text).toString('utf8'))
+        expect(unpackShellWords(pieces)).toBe(Buffer.from(text).toString('utf8'))
       }),
     )
   })

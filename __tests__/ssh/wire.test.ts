@@ -4,9 +4,9 @@ import { explainCertificateLogin } from '../../src/ssh/login.js'
 import {
   describeCertificate,
   fingerprintOf,
-  parseCertificate,
-  readCertificate,
-  whyUnusable,
+  parseSshCertificate,
+  readSshCertificate,
+  whySshCertificateUnusable,
 } from '../../src/ssh/wire.js'
 import { sshAuthority } from './certificates-signed.js'
 import { parsed } from './keys.js'
@@ -20,7 +20,7 @@ describe('an SSH certificate', () => {
     'for a key of type %s says what ssh-keygen put into it',
     (kind) => {
       const { certificate, privateKey } = ca.sign(kind, RANGE)
-      const read = readCertificate(certificate)
+      const read = readSshCertificate(certificate)
       expect(read).toMatchObject({
         kind: 'user',
         id: 'a test',
@@ -42,28 +42,28 @@ describe('an SSH certificate', () => {
     ['2030-06-01T00:00:00Z', undefined],
     ['2031-01-01T00:00:00Z', 'expired at 2031-01-01T00:00:00Z'],
   ])('is at %s: %s', (at, why) => {
-    const read = readCertificate(ca.sign('ed25519', RANGE).certificate)
-    expect(read && whyUnusable(read, new Date(at))).toBe(why)
+    const read = readSshCertificate(ca.sign('ed25519', RANGE).certificate)
+    expect(read && whySshCertificateUnusable(read, new Date(at))).toBe(why)
   })
 
   it('without end is good for ever, and one of a host for no login', () => {
     const [user, host] = [ca.sign('ed25519'), ca.sign('ed25519', ['-h', '-n', 'a.example.com'])]
-    const [ours, theirs] = [user, host].map(({ certificate }) => readCertificate(certificate))
+    const [ours, theirs] = [user, host].map(({ certificate }) => readSshCertificate(certificate))
     expect(ours?.validBefore).toBeUndefined()
-    expect(ours && whyUnusable(ours, new Date('9000-01-01'))).toBeUndefined()
-    expect(theirs && whyUnusable(theirs, new Date())).toContain('is the certificate of a host')
+    expect(ours && whySshCertificateUnusable(ours, new Date('9000-01-01'))).toBeUndefined()
+    expect(theirs && whySshCertificateUnusable(theirs, new Date())).toContain('is the certificate of a host')
   })
 
   it('that was cut off or altered is none, or another one, and never an error', () => {
     const blob = Buffer.from(ca.sign('rsa').certificate.split(' ')[1] ?? '', 'base64')
     for (let length = 0; length < blob.length; length++) {
-      expect(parseCertificate(blob.subarray(0, length))).toBeUndefined()
+      expect(parseSshCertificate(blob.subarray(0, length))).toBeUndefined()
     }
     fc.assert(
       fc.property(fc.nat(blob.length - 1), fc.nat(255), (at, byte) => {
         const altered = Buffer.from(blob)
         altered[at] = byte
-        parseCertificate(altered)
+        parseSshCertificate(altered)
       }),
     )
   })
@@ -71,7 +71,7 @@ describe('an SSH certificate', () => {
 
 describe('what is said of a certificate that was refused', () => {
   const words = (more: readonly string[], user = 'root') => {
-    const read = readCertificate(ca.sign('ed25519', more).certificate)
+    const read = readSshCertificate(ca.sign('ed25519', more).certificate)
     return explainCertificateLogin({ user, certificates: read ? [read] : [] })
   }
   it.each<[string, readonly string[], RegExp]>([

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { isHarmless } from '../../src/host/harmless.js'
+import { isOutputSafeToLog } from '../../src/host/harmless.js'
 import sh from '../../src/host/sh.json'
 import { Failure } from '../../src/failure.js'
 import type { Command, CommandResult, HostSession } from '../../src/ssh/port.js'
@@ -93,7 +93,7 @@ const told = async (
   const lines: string[] = []
   const session = { member: 'etcd-1', run } as unknown as HostSession
   const full = { label: 'read facts', script: sh['service-state'], timeoutMs: 1, ...command }
-  await withTranscript(session, (line) => void lines.push(line.replace(/\d+ ms/, 'N ms')), isHarmless)
+  await withTranscript(session, (line) => void lines.push(line.replace(/\d+ ms/, 'N ms')), isOutputSafeToLog)
     .run(full)
     .catch(() => undefined)
   return lines

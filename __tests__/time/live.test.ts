@@ -1,13 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import { formatByteProgress } from '../../src/time/format.js'
-import { type Live, liveLines, progressLines } from '../../src/time/live.js'
+import { type Live, makeActivityReporter, makeDownloadLogger } from '../../src/time/live.js'
 
 /** What is told while `work` has a few ticks of time, by a clock that goes 1000 ms a tick of its own. */
 const toldDuring = async (work: (live: Live, tick: () => Promise<void>) => Promise<void>) => {
   let now = 0
   const told: string[] = []
-  const live = liveLines((text, ms) => void told.push(`${text} ${ms}`), { now: () => now, everyMs: 5 })
+  const live = makeActivityReporter((text, ms) => void told.push(`${text} ${ms}`), {
+    now: () => now,
+    everyMs: 5,
+  })
   const tick = async (): Promise<void> => {
     now += 1000
     const before = told.length
@@ -17,7 +20,7 @@ const toldDuring = async (work: (live: Live, tick: () => Promise<void>) => Promi
   return [...new Set(told)]
 }
 
-describe('liveLines', () => {
+describe('makeActivityReporter', () => {
   it('tells the title of a part that says nothing itself, and for how long', async () => {
     expect(
       await toldDuring(async (_, tick) => {
@@ -59,7 +62,7 @@ describe('liveLines', () => {
 
   it('is silent afterwards, also of what was never cleared, and passes failures on', async () => {
     const told: string[] = []
-    const live = liveLines((text) => void told.push(text), { everyMs: 2 })
+    const live = makeActivityReporter((text) => void told.push(text), { everyMs: 2 })
     await expect(
       live.during('one', () => {
         live.set('left over')
@@ -83,7 +86,7 @@ describe('formatByteProgress', () => {
 it('writes a line every five seconds, not for every piece', () => {
   const lines: string[] = []
   let now = 0
-  const tell = progressLines(
+  const tell = makeDownloadLogger(
     'etcd.tar.gz',
     (line) => lines.push(line),
     () => now,

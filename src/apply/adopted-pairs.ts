@@ -8,8 +8,11 @@ import type { ApplyContext, CertificatePair, HostContext } from './context.js'
 
 export type Issuing = Pick<ApplyContext, 'desired' | 'observed' | 'materials' | 'startedAt'>
 
-/** Issues the pairs that the plan renews for an adopted member. Equal requests get the same pair. */
-const issueInPlace = (
+/**
+ * Issues the keys and certificates that the plan renews for an adopted member, each with the path of the file
+ * that it replaces. Equal requests get the same pair.
+ */
+const issueAdoptedPairs = (
   { desired, observed, materials, startedAt }: Issuing,
   member: Member,
 ): Promise<readonly PairInPlace[]> =>
@@ -27,20 +30,26 @@ const issueInPlace = (
 /** The new pairs of a member's client port and peer port. One that stays is absent. */
 export type NewPairs = Readonly<Partial<Record<PairInPlace['role'], CertificatePair>>>
 
-/** Returns the pairs that a renewal gives a member, in any layout. Throws Failure. */
+/**
+ * Issues the keys and certificates that a renewal gives a member's client port and peer port, in any layout.
+ * A second call returns the same ones. Throws Failure.
+ */
 export const newPairsOf = async (context: Issuing, { member, site }: HostContext): Promise<NewPairs> => {
   if (site.layout.adopted) {
-    return Object.fromEntries((await issueInPlace(context, member)).map((pair) => [pair.role, pair]))
+    return Object.fromEntries((await issueAdoptedPairs(context, member)).map((pair) => [pair.role, pair]))
   }
   const pair = await context.materials.certificateFor(member)
   return { server: pair, peer: pair }
 }
 
-/** Adds an adopted member's new pairs to its staged files. Throws Failure. */
+/**
+ * Issues an adopted member's new keys and certificates, and adds them to the files that are staged on its
+ * host. Throws Failure.
+ */
 export const stageAdoptedPairs = async (context: Issuing, { member, site }: HostContext): Promise<void> => {
   const rights = toolkitOf(site)?.process ?? site.discovery?.process
   if (rights === undefined) throw new Error(`the user of ${member.name} is not known`)
-  const pairs = await issueInPlace(context, member)
+  const pairs = await issueAdoptedPairs(context, member)
   const distinct = new Map(pairs.map((pair) => [`${pair.keyPath}\t${pair.certificatePath}`, pair]))
 
   await stagePairsInPlace(site, rights, [...distinct.values()])

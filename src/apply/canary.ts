@@ -160,34 +160,43 @@ export interface WriteGaps {
   readonly failed: number
 }
 
-/** Returns the figures of a writer that starts now. */
-export const newGaps = (now: number): WriteGaps => ({
+/** Returns the canary's statistics of pauses between writes, for a canary that starts at `now`. */
+export const newWriteGaps = (now: number): WriteGaps => ({
   lastAt: now,
   longestMs: 0,
   turnMs: 0,
   failed: 0,
 })
 
-/** Returns the figures after an acknowledged write. */
-export const writeAcknowledged = (gaps: WriteGaps, now: number): WriteGaps => ({
+/** Returns the canary's statistics after a write that was acknowledged at `now`, which ends the open gap. */
+export const withAcknowledgedWrite = (gaps: WriteGaps, now: number): WriteGaps => ({
   ...gaps,
   lastAt: Math.max(gaps.lastAt, now),
   longestMs: Math.max(gaps.longestMs, now - gaps.lastAt),
   turnMs: Math.max(gaps.turnMs, now - gaps.lastAt),
 })
 
-/** Returns the figures after a write that failed at every endpoint. */
-export const writeFailed = (gaps: WriteGaps): WriteGaps => ({ ...gaps, failed: gaps.failed + 1 })
+/** Returns the canary's statistics after a write that failed at every endpoint. */
+export const withFailedWrite = (gaps: WriteGaps): WriteGaps => ({ ...gaps, failed: gaps.failed + 1 })
 
-/** Starts the figures for the next member's turn. A gap that is still open counts for both members. */
-export const newTurn = (gaps: WriteGaps): WriteGaps => ({ ...gaps, turnMs: 0 })
+/**
+ * Resets the longest write gap that is counted per member, when the work moves on to the next member. A gap
+ * that is still open counts for both members.
+ */
+export const withTurnGapReset = (gaps: WriteGaps): WriteGaps => ({ ...gaps, turnMs: 0 })
 
-/** Returns the longest gap in the current member's turn, including the one that is still open. */
+/**
+ * Returns the longest pause between the canary's writes since the work on the current member began, in
+ * milliseconds. It includes the pause that is still open.
+ */
 export const longestGapInTurn = ({ lastAt, turnMs }: WriteGaps, now: number): number =>
   Math.max(turnMs, now - lastAt)
 
-/** Returns the failed writes and the longest gap, including the one that is still open. */
-export const currentFigures = ({ lastAt, longestMs, failed }: WriteGaps, now: number): WriteGap => ({
+/**
+ * Returns the number of the canary's failed writes and its longest pause between writes, including the one
+ * that is still open.
+ */
+export const writeGapSoFar = ({ lastAt, longestMs, failed }: WriteGaps, now: number): WriteGap => ({
   longestMs: Math.max(longestMs, now - lastAt),
   failed,
 })
@@ -195,8 +204,9 @@ export const currentFigures = ({ lastAt, longestMs, failed }: WriteGaps, now: nu
 const EVERY_MS = 25
 
 /**
- * Returns the time between two writes. Every member stores each write, so it grows with the members beyond
- * three, which keeps the load the same. A gap that can stop the run is always measured at the finest pace.
+ * Returns the milliseconds between two writes of the canary. Every member stores each write, so the interval
+ * grows with the members beyond three, which keeps the load the same. If a long gap can stop the run, the
+ * shortest interval is always used.
  */
 export const canaryInterval = ({ members, roll }: Pick<Desired, 'members' | 'roll'>): number =>
   roll.maxWriteGapMs === undefined ? Math.round(EVERY_MS * Math.max(1, members.length / 3)) : EVERY_MS
@@ -253,7 +263,7 @@ export const startCanary = async ({
     return denied ? { kind: 'denied', reason: denied } : { kind: 'unusable', reason: reasons.join('; ') }
   }
 
-  let gaps = newGaps(performance.now())
+  let gaps = newWriteGaps(performance.now())
   let wake = (): void => {}
   const clock = (): number => stoppedAt ?? performance.now()
   const loop = async (): Promise<void> => {
@@ -262,7 +272,7 @@ export const startCanary = async ({
       key.renewWhenDue()
       const acknowledged = await key.write()
       if (stoppedAt !== undefined) return
-      gaps = acknowledged ? writeAcknowledged(gaps, performance.now()) : writeFailed(gaps)
+      gaps = acknowledged ? withAcknowledgedWrite(gaps, performance.now()) : withFailedWrite(gaps)
       const restMs = Math.max(0, began + everyMs - performance.now())
       await new Promise<void>((resolve) => {
         wake = resolve
@@ -274,10 +284,10 @@ export const startCanary = async ({
   return {
     kind: 'running',
     canary: {
-      gap: () => currentFigures(gaps, clock()),
+      gap: () => writeGapSoFar(gaps, clock()),
       turn: () => {
         const ms = longestGapInTurn(gaps, clock())
-        gaps = newTurn(gaps)
+        gaps = withTurnGapReset(gaps)
         return ms
       },
       stop: async () => {

@@ -10,7 +10,7 @@ import {
   type StageContext,
   type VerifyingContext,
 } from './context.js'
-import { settleDependents } from './dependents.js'
+import { resumeDependentsAfterStages } from './dependents.js'
 import type { RestoreContext } from './restore-work.js'
 import * as bootstrap from './stages/bootstrap.js'
 import { cancelRestore } from './stages/cancel-restore.js'
@@ -18,14 +18,14 @@ import * as change from './stages/change.js'
 import * as defrag from './stages/defrag.js'
 import * as destroy from './stages/destroy.js'
 import { type KeysContext, writeKeys } from './stages/keys.js'
-import { memberRows } from './stages/member-rows.js'
+import { completeStoredMemberLists } from './stages/member-rows.js'
 import * as members from './stages/members.js'
-import { newPlaces } from './stages/new-layout.js'
+import { prepareNewLayout } from './stages/new-layout.js'
 import { removeOldData } from './stages/old-data.js'
 import { relocate, settleLeftovers } from './stages/relocate.js'
 import * as restore from './stages/restore.js'
 import * as raft from './stages/save-snapshots.js'
-import { start } from './stages/start.js'
+import { startStoppedMembers } from './stages/start.js'
 
 /** Time limit for cleaning up after a cancel. A silent host must not use up the time for the report. */
 const CLEANUP_AFTER_CANCEL_MS = 1200
@@ -70,62 +70,71 @@ const EXECUTORS: { readonly [O in keyof Contexts]: Executors<StageKindOf<O>, Con
     'revert-leftovers': settleLeftovers,
     // `carryOut` does this work after any stage that starts a member.
     resume: () => Promise.resolve(),
-    disband: members.disband,
-    force: members.force,
-    fetch: bootstrap.fetch,
-    prepare: bootstrap.prepare,
-    bootstrap: bootstrap.found,
-    guard: bootstrap.guard,
-    'new-places': newPlaces,
-    correct: change.correct,
-    tools: change.tools,
-    certificates: change.certificates,
-    start,
+    disband: members.disbandOtherMembers,
+    force: members.rebuildFromOneMember,
+    fetch: bootstrap.fetchReleases,
+    prepare: bootstrap.prepareHosts,
+    bootstrap: bootstrap.startNewCluster,
+    guard: bootstrap.requireWalOnceActive,
+    'new-places': prepareNewLayout,
+    correct: change.correctHosts,
+    tools: change.installTools,
+    certificates: change.renewCertificatesBeforeRoll,
+    start: startStoppedMembers,
     'cancel-downgrade': raft.cancelLeftDowngrade,
-    'save-snapshots': raft.saveSnapshots,
-    'member-rows': memberRows,
-    snapshot: change.snapshot,
-    staging: change.staging,
-    'take-out': members.takeOut,
-    'make-ready': members.makeReady,
-    join: members.join,
-    remove: members.remove,
-    retire: members.retire,
-    readdress: members.readdress,
+    'save-snapshots': raft.saveRaftSnapshots,
+    'member-rows': completeStoredMemberLists,
+    snapshot: change.takePlannedSnapshots,
+    staging: change.stageRestarts,
+    'take-out': members.removeFaultyMembers,
+    'make-ready': members.prepareJoiningHosts,
+    join: members.joinMembers,
+    remove: members.removeRunningMembers,
+    retire: members.retireRemovedMembers,
+    readdress: members.updatePeerUrls,
     relocate,
-    roll: change.roll,
-    prune: change.prune,
-    'late-save-snapshots': raft.saveSnapshots,
-    'late-certificates': change.lateCertificates,
+    roll: change.rollMembers,
+    prune: change.pruneOldReleases,
+    'late-save-snapshots': raft.saveRaftSnapshots,
+    'late-certificates': change.renewCertificatesAfterRoll,
     verify,
-    confirm: bootstrap.confirm,
+    confirm: bootstrap.removeBootstrapMarkers,
   },
-  backup: { snapshot: change.snapshot, 'remove-old-data': removeOldData },
-  defrag: { compact: defrag.compact, defragment: defrag.defragment, disarm: defrag.disarm, verify },
-  restore: {
-    fetch: bootstrap.fetch,
-    'restore-prepare': restore.prepare,
-    'restore-build': restore.build,
-    'restore-stop': restore.stop,
-    'restore-set-aside': restore.setAside,
-    'restore-prove': restore.prove,
-    'restore-commit': restore.commit,
-    'restore-install': bootstrap.prepare,
-    'restore-open': restore.open,
+  backup: { snapshot: change.takePlannedSnapshots, 'remove-old-data': removeOldData },
+  defrag: {
+    compact: defrag.compactHistory,
+    defragment: defrag.defragment,
+    disarm: defrag.disarmNoSpaceAlarm,
     verify,
-    snapshot: change.snapshot,
-    'restore-finish': restore.finish,
+  },
+  restore: {
+    fetch: bootstrap.fetchReleases,
+    'restore-prepare': restore.prepareRestoreHosts,
+    'restore-build': restore.buildRestoreData,
+    'restore-stop': restore.stopOldMembers,
+    'restore-set-aside': restore.setAllOldDataAside,
+    'restore-prove': restore.runRestoreTrial,
+    'restore-commit': restore.commitRestore,
+    'restore-install': bootstrap.prepareHosts,
+    'restore-open': restore.startRestoredMembers,
+    verify,
+    snapshot: change.takePlannedSnapshots,
+    'restore-finish': restore.finishRestore,
   },
   'restore-keys': { 'write-keys': writeKeys, verify },
-  destroy: { 'shut-down': destroy.shutDown, dispose: destroy.dispose },
+  destroy: { 'shut-down': destroy.shutDownMembers, dispose: destroy.disposeOfAllData },
 }
 
 /**
- * Removes the staged and temporary files of a dead run, and the new data of a restore that it had not begun.
- * They may hold a key or a snapshot. No member uses them, so this is no change, and a host that refuses keeps
- * them until the next run.
+ * Removes the staged and temporary files of a dead run, and the data that it built for a restore which it had
+ * not begun. They may hold a key or a snapshot. No member uses them, so this is no change, and a host that
+ * refuses keeps them until the next run.
  */
-export const clearAbandoned = async ({ desired, observed, cleanupSites }: ApplyContext): Promise<void> => {
+export const removeAbandonedFiles = async ({
+  desired,
+  observed,
+  cleanupSites,
+}: ApplyContext): Promise<void> => {
   const isRestoring = observed.hosts.some(({ restoring }) => restoring)
   await Promise.allSettled(
     cleanupSites.flatMap((site) => {
@@ -140,8 +149,8 @@ export const clearAbandoned = async ({ desired, observed, cleanupSites }: ApplyC
 }
 
 /**
- * Carries out the planned stages, in the order of their operation. Throws the Failure of the first one that
- * fails; a later run continues from there.
+ * Carries out the planned stages in the order of their operation, then starts the systemd units that were
+ * stopped with etcd. Throws the Failure of the first stage that fails; a later run continues from there.
  */
 export const carryOut = async <O extends keyof Contexts>(
   operation: O,
@@ -160,10 +169,13 @@ export const carryOut = async <O extends keyof Contexts>(
     const planned = stages.filter(({ kind }) => chapter.stages.some((record) => record.kind === kind))
     if (planned.length > 0) await carryOutChapter(chapter, planned, context, execute)
   }
-  await settleDependents(stages, context)
+  await resumeDependentsAfterStages(stages, context)
 }
 
-/** Carries out the planned stages of one chapter, in its log group. */
+/**
+ * Carries out the planned stages of one chapter (stages that share a log group), in parallel if the chapter
+ * says so. If they stage files on the hosts and fail, those files are removed.
+ */
 const carryOutChapter = (
   { title, parallel }: Chapter,
   stages: readonly Stage[],

@@ -4,12 +4,12 @@
  */
 import type { Answer, HashKvEntry, StatusEntry } from '../cluster/answers.js'
 import type { SnapshotContents } from '../cluster/keys.js'
-import { isAddress, type Member } from '../cluster/member.js'
+import { isIpAddress, type Member } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
-import { highestKnown } from '../cluster/restore-record.js'
+import { highestKnownRevision } from '../cluster/restore-record.js'
 import { inMebibytes, isNearQuota, timeForDatabase } from '../cluster/sizes.js'
 import { compareMinors } from '../cluster/version.js'
-import { mainComplaint } from '../etcd/last-words.js'
+import { mainLoggedError } from '../etcd/last-words.js'
 import {
   asFields,
   asNumber,
@@ -22,7 +22,7 @@ import {
 } from '../etcd/replies.js'
 import { parseLeases } from '../etcd/transactions.js'
 import { errorClause, Failure } from '../failure.js'
-import { askClosed, CLOSED_EXITED, revokeClosed, whileClosed } from '../host/restore.js'
+import { askClosedMember, CLOSED_EXITED, revokeLeasesWithEtcdctl, whileClosed } from '../host/restore.js'
 import { revokeOverConnection } from '../host/restore-leases.js'
 import type { Site } from '../host/site.js'
 import { settingOn } from '../plan/restore/hosts.js'
@@ -30,7 +30,7 @@ import type { SharedRecord } from '../plan/restore/restore.js'
 import { count, visibleLine } from '../text.js'
 import { pollUntil } from '../time/poll.js'
 import { type ApplyContext, awaitAllThenThrowFirst } from './context.js'
-import { type RestoreSource, withinAll } from './restore-work.js'
+import { type RestoreSource, withAllScopes } from './restore-work.js'
 
 export interface ClosedMember {
   readonly member: Member
@@ -48,41 +48,51 @@ export interface ClosedStart
   readonly timeoutMs: number
 }
 
-/** Starts the new members, verifies them, and stops them again. Throws Failure. */
-export const proveClosed = (start: ClosedStart): Promise<void> =>
-  withinAll<ClosedMember, void, void>(
+/**
+ * Starts the restored members so that no client can reach them, checks their member list, data and a write,
+ * and stops them again. Meanwhile it clears the snapshot's alarms and downgrade, and revokes its leases if
+ * that was asked for. Throws Failure.
+ */
+export const verifyRestoredMembers = (start: ClosedStart): Promise<void> =>
+  withAllScopes<ClosedMember, void, void>(
     start.members,
-    (one, inside) => whileClosed(one.site, closedCommand(one, start.record.version), inside),
+    (one, inside) => whileClosed(one.site, trialStartCommand(one, start.record.version), inside),
     async () => {
       // No client is served meanwhile, so requests that do not depend on each other are sent together.
-      const serving = start.members.map((one) => firstStatus(start, one))
+      const serving = start.members.map((one) => waitForRestoredStatus(start, one))
       const hashing = start.members.map(async (one, index) => {
         await serving[index]
         // The keys are hashed before leases can expire.
-        return mustAsk(start, one, HASH, readHash)
+        return requireRestoredAnswer(start, one, HASH, readHash)
       })
       const [hashes, statuses] = await Promise.all([
         Promise.all(hashing),
-        Promise.all(serving).then((all) => checkMembers(start, all)),
+        Promise.all(serving).then((all) => requireRestoredIdentity(start, all)),
       ])
-      await clearLeftovers(start, statuses)
+      await clearDowngradeAndAlarms(start, statuses)
       await awaitAllThenThrowFirst([
-        compareData(start, hashes),
-        mustAsk(start, start.members[0]!, ['put', PROBE_KEY, 'written'], () => undefined),
+        requireSnapshotData(start, hashes),
+        requireRestoredAnswer(start, start.members[0]!, ['put', PROBE_KEY, 'written'], () => undefined),
       ])
       if (start.record.revokesLeases) await revokeLeases(start)
       // Each member answers only once it has applied all that came before.
-      await askAll(start, ['del', PROBE_KEY], String)
+      await requireAllRestoredAnswers(start, ['del', PROBE_KEY], String)
       start.say('the new members have a leader and no alarm, and accept writes')
     },
   )
 
 const PROBE_KEY = 'etcd-deploy/probe/restore'
 
-/** Returns the command line of a closed member, except for its directories and its listener for clients. */
-const closedCommand = ({ member, observed, programs }: ClosedMember, version: string): readonly string[] => {
+/**
+ * Returns etcd's command line for the first start of a restored member, which no client can reach. It leaves
+ * out the directories and the listener for clients.
+ */
+const trialStartCommand = (
+  { member, observed, programs }: ClosedMember,
+  version: string,
+): readonly string[] => {
   const { name, address, peerUrl, clientUrl } = member
-  const usual = isAddress(address) ? peerUrl : peerUrl.replace(`//${address}`, '//0.0.0.0')
+  const usual = isIpAddress(address) ? peerUrl : peerUrl.replace(`//${address}`, '//0.0.0.0')
   const given = settingOn(observed, 'election-timeout') ?? ''
   const electionMs = /^\d{1,9}$/.test(given) ? Number(given) : 1000
   return [
@@ -101,48 +111,69 @@ const closedCommand = ({ member, observed, programs }: ClosedMember, version: st
   ]
 }
 
-const failure = (
+/**
+ * Returns the Failure for restored members that did not pass their check. By default it advises to look at
+ * the disks.
+ */
+const restoreCheckFailure = (
   why: string,
   where?: string,
   next = 'look at the disks of the hosts (dmesg), then run again',
 ): Failure => new Failure({ what: 'the restored members failed their check', where, why, next })
 
-/** Asks one member. Throws Failure if its etcd has exited. */
-const ask = async <T>(
+/**
+ * Runs etcdctl with `words` against one restored member for at most `ms`, and returns the parsed reply or the
+ * reason why there is none. Throws Failure if its etcd has exited.
+ */
+const askRestoredMember = async <T>(
   one: ClosedMember,
   words: readonly string[],
   parse: (stdout: string) => T,
   ms: number,
 ): Promise<Answer<T>> => {
-  const result = await askClosed(one.site, [one.programs.etcdctl, ...words], ms)
+  const result = await askClosedMember(one.site, [one.programs.etcdctl, ...words], ms)
   if (result.code !== CLOSED_EXITED) return toAnswer(result, parse)
-  throw failure(
-    `etcd exited: ${mainComplaint(result.stderr) || 'it logged no reason'}`,
+  throw restoreCheckFailure(
+    `etcd exited: ${mainLoggedError(result.stderr) || 'it logged no reason'}`,
     one.member.name,
     'fix that, then run again',
   )
 }
 
-const slowMs = ({ contents }: ClosedStart): number => timeForDatabase(contents.sizeBytes)
+/** Returns the time limit for a request that may process the whole restored database. */
+const wholeDatabaseTimeoutMs = ({ contents }: ClosedStart): number => timeForDatabase(contents.sizeBytes)
 
-const mustAsk = async <T>(
+/**
+ * Runs etcdctl with `words` against one restored member, and returns the parsed reply. Throws Failure if the
+ * command fails.
+ */
+const requireRestoredAnswer = async <T>(
   start: ClosedStart,
   one: ClosedMember,
   words: readonly string[],
   parse: (stdout: string) => T,
 ): Promise<T> => {
-  const answer = await ask(one, words, parse, slowMs(start))
+  const answer = await askRestoredMember(one, words, parse, wholeDatabaseTimeoutMs(start))
   if (answer.ok) return answer.value
-  throw failure(`etcdctl ${words.join(' ')}: ${answer.reason}`, one.member.name, 'run again')
+  throw restoreCheckFailure(`etcdctl ${words.join(' ')}: ${answer.reason}`, one.member.name, 'run again')
 }
 
-const askAll = <T>(
+/**
+ * Runs etcdctl with `words` against all restored members at once, and returns the parsed replies in their
+ * order. Throws Failure if one fails.
+ */
+const requireAllRestoredAnswers = <T>(
   start: ClosedStart,
   words: readonly string[],
   parse: (stdout: string) => T,
-): Promise<readonly T[]> => Promise.all(start.members.map((one) => mustAsk(start, one, words, parse)))
+): Promise<readonly T[]> =>
+  Promise.all(start.members.map((one) => requireRestoredAnswer(start, one, words, parse)))
 
-const firstRow =
+/**
+ * Wraps a parser of `etcdctl endpoint` output so that it returns only the first row, and throws if there is
+ * none.
+ */
+const firstRowParser =
   <T>(parse: (stdout: string) => readonly T[]) =>
   (stdout: string): T => {
     const [row] = parse(stdout)
@@ -154,48 +185,60 @@ const [STATUS, HASH] = [
   ['endpoint', 'status'],
   ['endpoint', 'hashkv'],
 ]
-const [readStatus, readHash] = [firstRow(parseEndpointStatus), firstRow(parseEndpointHashKv)]
+const [readStatus, readHash] = [firstRowParser(parseEndpointStatus), firstRowParser(parseEndpointHashKv)]
 
-/** Waits until a member serves, which needs a quorum, and returns its status. */
-const firstStatus = async (start: ClosedStart, one: ClosedMember): Promise<StatusEntry> => {
-  const timeoutMs = start.timeoutMs + slowMs(start) - timeForDatabase(0)
-  const look = () => ask(one, STATUS, readStatus, 3000)
+/**
+ * Waits until a restored member serves, which needs a quorum, and returns its status. Throws Failure if it
+ * exits or does not serve in time.
+ */
+const waitForRestoredStatus = async (start: ClosedStart, one: ClosedMember): Promise<StatusEntry> => {
+  const timeoutMs = start.timeoutMs + wholeDatabaseTimeoutMs(start) - timeForDatabase(0)
+  const look = () => askRestoredMember(one, STATUS, readStatus, 3000)
   const status = await pollUntil(look, ({ ok }) => ok, { timeoutMs, everyMs: 100, signal: start.signal })
   if (status.ok) return status.value
-  throw failure(
+  throw restoreCheckFailure(
     `it did not join the others: ${status.reason}`,
     one.member.name,
     'check that the peer port is open between the hosts, or raise health-timeout',
   )
 }
 
-/** Checks the cluster's ID, its member list and its revision. */
-const checkMembers = async (
+/**
+ * Throws Failure unless the member list has exactly the restored members, and each has the planned cluster ID
+ * and a revision above the old one. Returns `statuses` unchanged.
+ */
+const requireRestoredIdentity = async (
   start: ClosedStart,
   statuses: readonly StatusEntry[],
 ): Promise<readonly StatusEntry[]> => {
   const { members, record } = start
-  const list = await mustAsk(start, members[0]!, ['member', 'list'], parseMemberList)
+  const list = await requireRestoredAnswer(start, members[0]!, ['member', 'list'], parseMemberList)
   const [listed, found] = [list.members.map(({ id }) => id), statuses.map(({ memberId }) => memberId)].map(
     (ids) => ids.sort().join(', '),
   )
-  if (listed !== found) throw failure(`the member list has ${listed}, but the hosts run ${found}`)
-  const old = highestKnown([record.oldRevision, record.revision])
+  if (listed !== found) throw restoreCheckFailure(`the member list has ${listed}, but the hosts run ${found}`)
+  const old = highestKnownRevision([record.oldRevision, record.revision])
   for (const [index, { clusterId, revision }] of statuses.entries()) {
     const { name } = members[index]!.member
     if (clusterId !== record.clusterId)
-      throw failure(`it belongs to cluster ${clusterId} instead of ${record.clusterId}`, name)
+      throw restoreCheckFailure(`it belongs to cluster ${clusterId} instead of ${record.clusterId}`, name)
     if (BigInt(revision) <= BigInt(old))
-      throw failure(`its revision ${revision} is not above the old one, ${old}`, name)
+      throw restoreCheckFailure(`its revision ${revision} is not above the old one, ${old}`, name)
   }
   return statuses
 }
 
-/** Ends a downgrade and the alarms that came with the snapshot, and shrinks a database that is full. */
-const clearLeftovers = async (start: ClosedStart, statuses: readonly StatusEntry[]): Promise<void> => {
+/**
+ * Cancels a downgrade and disarms the alarms that came with the snapshot, and first defragments a restored
+ * database that is full. Throws Failure if it is still at its quota.
+ */
+const clearDowngradeAndAlarms = async (
+  start: ClosedStart,
+  statuses: readonly StatusEntry[],
+): Promise<void> => {
   const { members, contents, quota, say } = start
   if (statuses.some(({ downgradeTo }) => downgradeTo)) {
-    await mustAsk(start, members[0]!, ['downgrade', 'cancel'], String)
+    await requireRestoredAnswer(start, members[0]!, ['downgrade', 'cancel'], String)
     say('the downgrade that was enabled in the snapshot is cancelled')
   }
   const isFull = contents.alarms.includes('NOSPACE') || isNearQuota(contents.sizeBytes, quota)
@@ -203,13 +246,19 @@ const clearLeftovers = async (start: ClosedStart, statuses: readonly StatusEntry
   if (isFull) {
     // Each member has been compacting since its start. This request fails, but only once that is finished
     // (server/storage/mvcc/kvstore.go, updateCompactRev).
-    await Promise.all(members.map((one) => ask(one, ['compact', '--physical', '1'], String, slowMs(start))))
-    await askAll(start, ['defrag'], String)
+    await Promise.all(
+      members.map((one) =>
+        askRestoredMember(one, ['compact', '--physical', '1'], String, wholeDatabaseTimeoutMs(start)),
+      ),
+    )
+    await requireAllRestoredAnswers(start, ['defrag'], String)
   }
-  await mustAsk(start, members[0]!, ['alarm', 'disarm'], String)
-  const size = Math.max(...(await askAll(start, STATUS, readStatus)).map(({ dbSize }) => dbSize))
+  await requireRestoredAnswer(start, members[0]!, ['alarm', 'disarm'], String)
+  const size = Math.max(
+    ...(await requireAllRestoredAnswers(start, STATUS, readStatus)).map(({ dbSize }) => dbSize),
+  )
   if (size >= quota)
-    throw failure(
+    throw restoreCheckFailure(
       `without its history the database still holds ${inMebibytes(size)}, and the quota is ${inMebibytes(quota)}`,
       undefined,
       'raise --quota-backend-bytes, then run again',
@@ -217,24 +266,30 @@ const clearLeftovers = async (start: ClosedStart, statuses: readonly StatusEntry
   say(`the database holds ${inMebibytes(size)}, and all alarms are disarmed`)
 }
 
-/** Returns the leases that any member has. */
+/** Returns the IDs of the leases that any restored member has. Throws Failure. */
 const listLeases = async (start: ClosedStart): Promise<readonly string[]> => {
   // A member lists its own leases, so it must first catch up with the others, as it does for this read.
-  await askAll(start, ['get', PROBE_KEY], String)
-  return [...new Set((await askAll(start, ['lease', 'list'], parseLeases)).flat())]
+  await requireAllRestoredAnswers(start, ['get', PROBE_KEY], String)
+  return [...new Set((await requireAllRestoredAnswers(start, ['lease', 'list'], parseLeases)).flat())]
 }
 
 const LEASES_PER_CALL = 128
 
-/** Tries to revoke leases with the etcdctl of all hosts, and returns its last complaint. */
-const revokeOnHosts = async ({ members }: ClosedStart, ids: readonly string[]): Promise<string> => {
+/**
+ * Tries to revoke leases with etcdctl, shared out among all hosts. Returns the last error line that etcdctl
+ * printed; empty if there was none.
+ */
+const revokeLeasesFromAllHosts = async (
+  { members }: ClosedStart,
+  ids: readonly string[],
+): Promise<string> => {
   const left = [...ids]
   const share = Math.min(LEASES_PER_CALL, Math.ceil(ids.length / members.length))
   let complaint = ''
   await awaitAllThenThrowFirst(
     members.map(async (one) => {
       while (left.length > 0) {
-        const said = await revokeClosed(one.site, one.programs.etcdctl, left.splice(0, share))
+        const said = await revokeLeasesWithEtcdctl(one.site, one.programs.etcdctl, left.splice(0, share))
         complaint = said.trim().split('\n').at(-1) || complaint
       }
     }),
@@ -243,8 +298,8 @@ const revokeOnHosts = async ({ members }: ClosedStart, ids: readonly string[]): 
 }
 
 /**
- * Revokes all leases, and sees that no member has one left. Deleting only their keys would not do: a client
- * that can still renew its lease believes that it holds its locks.
+ * Revokes all leases of the restored cluster, and throws Failure if a member has one left. Deleting only
+ * their keys would not do: a client that can still renew its lease believes that it holds its locks.
  */
 const revokeLeases = async (start: ClosedStart): Promise<void> => {
   const { members, pems, say, signal } = start
@@ -256,36 +311,47 @@ const revokeLeases = async (start: ClosedStart): Promise<void> => {
   })
   let left = await listLeases(start)
   if (left.length > 0) {
-    const complaint = await revokeOnHosts(start, left)
+    const complaint = await revokeLeasesFromAllHosts(start, left)
     left = await listLeases(start)
     const why = `${left.length} of ${count(all.length, 'lease')} could not be revoked: ${complaint}`
-    if (left.length > 0) throw failure(why, undefined, 'run again')
+    if (left.length > 0) throw restoreCheckFailure(why, undefined, 'run again')
   }
   say(`revoked ${count(all.length, 'lease')}, and no member has one left`)
 }
 
-const readCount = (stdout: string): number => asNumber(asFields(parseExactJson(stdout, 'get'))['count']) ?? 0
+/** Returns the number of keys in the JSON output of `etcdctl get`; 0 if it has no count. */
+const parseKeyCount = (stdout: string): number =>
+  asNumber(asFields(parseExactJson(stdout, 'get'))['count']) ?? 0
 
-/** Compares the members' keys with each other, and with those of the scratch member. */
-const compareData = async (start: ClosedStart, first: readonly HashKvEntry[]): Promise<void> => {
+/**
+ * Throws Failure unless all restored members have the snapshot's number of keys and the same hash. While
+ * their revision has not moved on, that must also be the hash of the test restore. `first` has their hashes
+ * from right after the start.
+ */
+const requireSnapshotData = async (start: ClosedStart, first: readonly HashKvEntry[]): Promise<void> => {
   const { members, reference, say } = start
   const restoredAt = first[0]!.compactRevision
   // This read also waits until each member has caught up with the others.
-  const counts = await askAll(
+  const counts = await requireAllRestoredAnswers(
     start,
     ['get', '--from-key', '', '--keys-only', '--limit=1', `--rev=${restoredAt}`],
-    readCount,
+    parseKeyCount,
   )
   // Expired leases may have moved members on, and older releases cannot hash a compacted revision.
-  const at = highestKnown(first.map(({ revision }) => revision))
-  const hashes = at === restoredAt ? first : await askAll(start, [...HASH, `--rev=${at}`], readHash)
+  const at = highestKnownRevision(first.map(({ revision }) => revision))
+  const hashes =
+    at === restoredAt ? first : await requireAllRestoredAnswers(start, [...HASH, `--rev=${at}`], readHash)
   const isComparable = at === restoredAt && reference.hash !== ''
   const expected = isComparable ? reference.hash : hashes[0]!.hash
   for (const [index, { member }] of members.entries()) {
     const [keys, { hash }] = [counts[index]!, hashes[index]!]
-    if (hash !== expected) throw failure(`its keys hash to ${hash} instead of ${expected}`, member.name)
+    if (hash !== expected)
+      throw restoreCheckFailure(`its keys hash to ${hash} instead of ${expected}`, member.name)
     if (keys !== start.contents.keys)
-      throw failure(`it has ${count(keys, 'key')}, and the snapshot has ${start.contents.keys}`, member.name)
+      throw restoreCheckFailure(
+        `it has ${count(keys, 'key')}, and the snapshot has ${start.contents.keys}`,
+        member.name,
+      )
   }
   say(
     `every member has the snapshot's ${count(start.contents.keys, 'key')}, and HashKV ${expected} at revision ${at}${isComparable ? ', like the test restore' : ''}`,

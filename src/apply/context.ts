@@ -131,8 +131,11 @@ export type RunEngine = <T>(
   bystanders?: Bystanders,
 ) => Promise<T>
 
-/** Pairs each item with the host of its member, in the order of the items. */
-export const withHosts = <I extends Item, H extends MemberAtSite>(
+/**
+ * Returns each item of a stage with the host of its member, in the order of the items. Throws Error if a
+ * member has no host.
+ */
+export const itemsWithHosts = <I extends Item, H extends MemberAtSite>(
   { hosts }: { readonly hosts: readonly H[] },
   items: readonly I[],
 ): readonly { readonly item: I; readonly host: H }[] =>
@@ -146,7 +149,7 @@ export const withHosts = <I extends Item, H extends MemberAtSite>(
 export const hostsOfItems = <H extends MemberAtSite>(
   context: { readonly hosts: readonly H[] },
   items: readonly Item[],
-): readonly H[] => withHosts(context, items).map(({ host }) => host)
+): readonly H[] => itemsWithHosts(context, items).map(({ host }) => host)
 
 /** Joins the names of the hosts' members with commas. */
 export const namesOfHosts = (hosts: readonly Pick<HostContext, 'member'>[]): string =>
@@ -170,7 +173,10 @@ export const onAllHosts = async <H>(
   }
 }
 
-/** Waits for all promises, even if one fails, then throws one error that names every failure. */
+/**
+ * Waits for all promises, even if one fails, then throws the only error, or one Failure that names them all.
+ * Rejections by a cancel are left out if there are real failures.
+ */
 export const awaitAll = async (
   works: readonly Promise<void>[],
   { where, signal }: { readonly where?: string; readonly signal: AbortSignal },

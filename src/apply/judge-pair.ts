@@ -3,10 +3,10 @@
  * will use a certificate judges it, in a scratch member on the host (host/judge-pair.ts). If that cannot be
  * tried, the run continues: a restart or renewal that fails is still reverted.
  */
-import { pairRefusal } from '../etcd/last-words.js'
+import { whyKeyPairRejected } from '../etcd/last-words.js'
 import { Failure } from '../failure.js'
 import { describeHost } from '../host/refusal.js'
-import { judgePair, type PairToJudge } from '../host/judge-pair.js'
+import { tryKeyAndCertificate, type PairToJudge } from '../host/judge-pair.js'
 import type { Site } from '../host/site.js'
 import { membersIn } from '../plan/stage.js'
 import { formatDuration } from '../time/format.js'
@@ -20,8 +20,11 @@ interface Setup {
   readonly caPem: string
 }
 
-/** Has etcd on the host try a new pair before it is installed. Throws Failure with Go's reason. */
-export const judgeNewPair = async (
+/**
+ * Has a temporary etcd on the host try a new key and certificate before they are installed. Throws Failure
+ * with Go's reason if it rejects them, and only logs if they could not be tried.
+ */
+export const requireEtcdAcceptsNewPair = async (
   context: ApplyContext,
   host: HostContext,
   pair: CertificatePair,
@@ -53,11 +56,11 @@ const adviceOnNewPair = (why: string): string => {
 const CLOCK_ADVICE = 'synchronise the clocks of that host and the runner (NTP)'
 
 /**
- * Has etcd on the host try the pair that a member keeps, with the release and CA file that its restart
- * brings. The key stays on the host. Throws Failure if the pair works now and would not work after the
- * restart.
+ * Has a temporary etcd on the host try the key and certificate that a member keeps, with the release and CA
+ * file that its restart brings. The key stays on the host. Throws Failure if they work now and would not work
+ * after the restart.
  */
-export const judgeKeptPair = async (
+export const requireEtcdAcceptsKeptPair = async (
   context: ApplyContext,
   host: HostContext,
   { release, caChanges }: Pick<Setup, 'release'> & { readonly caChanges: boolean },
@@ -102,17 +105,20 @@ type Trial =
   | { readonly kind: 'accepted'; readonly took: string }
   | { readonly kind: 'rejected' | 'untried'; readonly why: string }
 
-/** Tries a pair in a scratch member, as server and as client. Only a TLS error counts as a rejection. */
+/**
+ * Tries a key and certificate in a temporary etcd on the host, as server and as client. Only a TLS error
+ * counts as a rejection.
+ */
 const tryPair = async (
   site: Site,
   pair: Pick<PairToJudge, 'certificatePem' | 'privateKeyPem'>,
   { release, caPem }: Setup,
 ): Promise<Trial> => {
   const start = performance.now()
-  const judged = await judgePair(site, { etcd: etcdBinary(site.layout, release), caPem, ...pair })
+  const judged = await tryKeyAndCertificate(site, { etcd: etcdBinary(site.layout, release), caPem, ...pair })
   if (judged.kind === 'accepted') return { kind: 'accepted', took: formatDuration(performance.now() - start) }
   if (judged.kind === 'untried') return judged
-  const why = pairRefusal(judged.said)
+  const why = whyKeyPairRejected(judged.said)
   return why === ''
     ? { kind: 'untried', why: 'the temporary etcd did not answer' }
     : { kind: 'rejected', why }

@@ -76,12 +76,12 @@ export const readServiceState = ({ siteOf }: LookTargets, { name }: Member): Pro
 
 /** Reads a member's metrics. Returns undefined if they are not available. */
 export const readMetrics = async (hosts: LookTargets, member: Member): Promise<MemberMetrics | undefined> => {
-  const ask = loopbackTo(hosts, member)
+  const ask = metricsClientFor(hosts, member)
   return ask && readMetricsPort(ask, COMMAND_MS)
 }
 
 /** Returns a client for a member's metrics port, or undefined without a session to its host. */
-const loopbackTo = ({ siteOf, loopbackOf }: LookTargets, { name }: Member): AskLoopback | undefined => {
+const metricsClientFor = ({ siteOf, loopbackOf }: LookTargets, { name }: Member): AskLoopback | undefined => {
   const site = siteOf(name)
   return site && (loopbackOf?.(name) ?? askLoopback(site))
 }
@@ -108,7 +108,7 @@ const servesReads = async (
   isLearner: Promise<boolean>,
 ): Promise<boolean> => {
   const site = hosts.siteOf(member.name)
-  const ask = loopbackTo(hosts, member)
+  const ask = metricsClientFor(hosts, member)
   if (!site || !ask) {
     const health = await askFromOtherHosts(hosts, member, endpointHealth, (result) =>
       healthAnswer(result, member.clientUrl),
@@ -120,7 +120,7 @@ const servesReads = async (
   if (await Promise.race([nobodyListens(site, member), sleep(COMMAND_MS, false, UNREF)])) return false
   if (await Promise.race([isLearner, sleep(QUICK_MS, false, UNREF)])) return false
   const health = await answerInTime(
-    askFrom(hosts, member, member, endpointHealth, (result) => healthAnswer(result, member.clientUrl)),
+    runEtcdctlFrom(hosts, member, member, endpointHealth, (result) => healthAnswer(result, member.clientUrl)),
   )
   return health.ok && readSucceeded(health.value)
 }
@@ -142,7 +142,7 @@ const askFromOtherHosts = async <T>(
   const others = hosts.members.filter(({ name }) => name !== member.name && hosts.siteOf(name))
   let answer: Answer<T> = { ok: false, reason: NO_SESSION }
   for (const other of others) {
-    answer = await answerInTime(askFrom(hosts, other, member, command, read))
+    answer = await answerInTime(runEtcdctlFrom(hosts, other, member, command, read))
     if (answer.ok) return answer
   }
   return answer
@@ -182,7 +182,7 @@ const statusByEtcdctl = async (hosts: LookTargets, member: Member): Promise<Answ
   }
   const ask = (from: Member): Promise<Answer<StatusEntry>> =>
     answerInTime(
-      askFrom(hosts, from, member, endpointStatus, (result) => statusAnswer(result, member.clientUrl)),
+      runEtcdctlFrom(hosts, from, member, endpointStatus, (result) => statusAnswer(result, member.clientUrl)),
     )
   const own = ask(member)
   const { members } = hosts
@@ -197,10 +197,10 @@ const statusByEtcdctl = async (hosts: LookTargets, member: Member): Promise<Answ
 
 /** Returns the first good answer of the two. If both fail, returns the preferred one's reason. */
 const firstGood = <T>(preferred: Promise<Answer<T>>, other: Promise<Answer<T>>): Promise<Answer<T>> =>
-  Promise.any([preferred, other].map(orThrow)).catch(() => preferred)
+  Promise.any([preferred, other].map(rejectFailedAnswer)).catch(() => preferred)
 
 /** Rejects if the answer is a failure, so that `Promise.any` skips it. */
-const orThrow = async <T>(asked: Promise<Answer<T>>): Promise<Answer<T>> => {
+const rejectFailedAnswer = async <T>(asked: Promise<Answer<T>>): Promise<Answer<T>> => {
   const answer = await asked
   if (!answer.ok) throw new Error(answer.reason)
   return answer
@@ -236,7 +236,9 @@ export const readMemberList = async (
     if (!found) return mostCompleteList(lists)
     asked.add(found)
     const listed = await gatewayOrEtcdctl(hosts.gatewayOf?.(found.name)?.members(COMMAND_MS), () =>
-      answerInTime(askFrom(hosts, found, found, memberList, (result) => toAnswer(result, parseMemberList))),
+      answerInTime(
+        runEtcdctlFrom(hosts, found, found, memberList, (result) => toAnswer(result, parseMemberList)),
+      ),
     )
     // If a member seems never to have started, another member's list may be more complete.
     if (listed.ok && listed.value.members.every(({ clientUrls }) => clientUrls.length > 0))
@@ -246,7 +248,7 @@ export const readMemberList = async (
 }
 
 /** Runs etcdctl on the host of `from` against `to`. Returns undefined without a session to that host. */
-const askFrom = <T>(
+const runEtcdctlFrom = <T>(
   { siteOf }: LookTargets,
   from: Member,
   to: Member,
@@ -270,8 +272,9 @@ const answerInTime = async <T>(work: Promise<Answer<T>> | undefined): Promise<An
 }
 
 /**
- * Returns the current state of the cluster, within a time limit. All members are asked at once, each on its
- * own host. See RollWorld.look for `closely`. Throws Failure if no host answers at all.
+ * Returns the current state of the cluster within a time limit, asking all members at once, each on its own
+ * host. If `closely` is given, systemd is asked only about the members that it names and those that do not
+ * serve. Throws Failure if no host answers at all.
  */
 export const lookOverSsh = async (hosts: LookTargets, closely?: readonly string[]): Promise<ClusterView> => {
   const { members } = hosts
@@ -392,8 +395,11 @@ const lookAtMember = async (
 const SERVING_STATE = { activeState: 'active', subState: 'running', restarts: 0, mainPid: 0 } as const
 const SERVING = { ...SERVING_STATE, unconfirmed: false } as const
 
-/** Returns the assumed state for a member that serves, and asks systemd about any other. */
-const stateUnlessServing = async (
+/**
+ * Returns a member's service state. One that serves is assumed to be active, with no unconfirmed change;
+ * systemd is asked about any other.
+ */
+const assumeOrReadServiceState = async (
   hosts: LookTargets,
   member: Member,
   { ready, status }: PendingAnswers,
@@ -414,7 +420,7 @@ const lookAtMemberOnce = async (
     // Without a session to the host, a look can only find out whether the member serves.
     close && hosts.siteOf(member.name)
       ? readServiceState(hosts, member)
-      : stateUnlessServing(hosts, member, asked),
+      : assumeOrReadServiceState(hosts, member, asked),
     asked.ready,
     asked.status,
     readMetrics(hosts, member),

@@ -1,16 +1,20 @@
 /** Prepares the host of a joining member in another tool's layout. Each part may run again. */
 import { firstStartPaths } from '../cluster/member-setup.js'
 import { folderOf } from '../cluster/places.js'
-import { type FirstStart, withValues } from '../etcd/rewrite-start.js'
+import { type FirstStart, replaceFlagValues } from '../etcd/rewrite-start.js'
 import { Failure } from '../failure.js'
 import { describePaths, type EntryToPut, putEntries, reloadUnits } from '../host/entries.js'
 import { ensureDirectories, ensureUser, putFiles } from '../host/files.js'
 import type { Copy, MemberSetup, NewFile } from '../plan/members/setup.js'
-import { type ApplyContext, type HostContext, withHosts } from './context.js'
+import { type ApplyContext, type HostContext, itemsWithHosts } from './context.js'
 import { startDiskCheck } from './disk.js'
 import { installRelease } from './release.js'
 
-/** Carries out a setup, and starts nothing. Throws Failure. */
+/**
+ * Prepares the host of a joining member in another tool's layout: users, directories, a check of the disk,
+ * and either a copy of another member's installation or a drop-in for the first start. Starts nothing. Throws
+ * Failure.
+ */
 export const setUpMember = async (
   context: ApplyContext,
   host: HostContext,
@@ -21,12 +25,16 @@ export const setUpMember = async (
   await putEntries(host.site, folders)
   await ensureDirectories(host.site)
   if (folders.length > 0) await startDiskCheck(context, host)()
-  if (firstStart) await putFirstStart(host, setup, firstStart)
-  if (copy) await putCopy(context, host, setup, copy)
+  if (firstStart) await writeFirstStartFiles(host, setup, firstStart)
+  if (copy) await installLikeModelMember(context, host, setup, copy)
   await reloadUnits(host.site)
 }
 
-const putCopy = async (
+/**
+ * Gives a blank host the release, new keys and certificates, and the configuration and unit that are copied
+ * from an existing member. Throws Failure.
+ */
+const installLikeModelMember = async (
   context: ApplyContext,
   host: HostContext,
   setup: MemberSetup,
@@ -35,17 +43,21 @@ const putCopy = async (
   await installRelease(context, host)
   const files = [
     ...copy.caFiles,
-    ...(await issuePairs(context, host, copy)),
-    ...(await readEnvironment(context, copy)),
+    ...(await issuePairFiles(context, host, copy)),
+    ...(await copyEnvironmentFiles(context, copy)),
     ...copy.files,
   ]
   await putEntries(host.site, [
-    ...programs(setup, copy),
+    ...programCopyEntries(setup, copy),
     ...files.map((file) => ({ ...file, kind: 'file' as const })),
   ])
 }
 
-const putFirstStart = (
+/**
+ * Writes the settings file and the systemd drop-in with which another tool's unit starts a joining member for
+ * the first time.
+ */
+const writeFirstStartFiles = (
   { site }: HostContext,
   { layout }: MemberSetup,
   { dropIn, settings }: FirstStart,
@@ -63,8 +75,11 @@ const putFirstStart = (
   ])
 }
 
-/** Returns copies of the release's programs. The other tool would write through links into our store. */
-const programs = ({ layout }: MemberSetup, { program }: Copy): readonly EntryToPut[] =>
+/**
+ * Returns the entries that copy etcd, etcdctl and etcdutl from this action's release to where another tool
+ * has its programs. They are not links, because that tool would write through them into the stored release.
+ */
+const programCopyEntries = ({ layout }: MemberSetup, { program }: Copy): readonly EntryToPut[] =>
   ['etcd', 'etcdctl', 'etcdutl'].map((tool) => ({
     kind: 'program',
     path: tool === 'etcd' ? program : `${folderOf(program)}/${tool}`,
@@ -74,8 +89,11 @@ const programs = ({ layout }: MemberSetup, { program }: Copy): readonly EntryToP
     group: 'root',
   }))
 
-/** Issues a new member's pairs. Each key comes first, so a host that has a certificate has its key. */
-export const issuePairs = async (
+/**
+ * Issues the keys and certificates of a joining member in another tool's layout, and returns them as files to
+ * write. Each key comes first, so a host that has a certificate has its key.
+ */
+export const issuePairFiles = async (
   { materials }: Pick<ApplyContext, 'materials'>,
   { member }: HostContext,
   { pairs }: Copy,
@@ -90,12 +108,15 @@ export const issuePairs = async (
   return (await Promise.all(issued)).flat()
 }
 
-/** Reads the model's environment files, and gives them the new member's values. */
-const readEnvironment = async (
+/**
+ * Reads the environment files of the member whose installation is copied, and returns them with the new
+ * member's values. Throws Failure if one is gone.
+ */
+const copyEnvironmentFiles = async (
   context: ApplyContext,
   { model, environmentFiles, flags }: Copy,
 ): Promise<readonly NewFile[]> => {
-  const { site } = withHosts(context, [{ member: model, reason: '' }])[0]!.host
+  const { site } = itemsWithHosts(context, [{ member: model, reason: '' }])[0]!.host
   const read = await describePaths(
     site,
     environmentFiles.map(({ path }) => ({ kind: 'text', path })),
@@ -104,6 +125,6 @@ const readEnvironment = async (
     const found = read.find(({ path, isUnsafe }) => path === file.path && !isUnsafe)
     if (!found)
       throw new Failure({ what: `${file.path} was removed during this run`, where: model, next: 'run again' })
-    return { ...file, content: withValues(found.content, flags) }
+    return { ...file, content: replaceFlagValues(found.content, flags) }
   })
 }

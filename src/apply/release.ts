@@ -19,7 +19,10 @@ export const etcdBinary = (layout: Pick<Layout, 'binDir' | 'adopted'>, release?:
 /** An upload slower than this many bytes a second counts as stalled. */
 const MIN_UPLOAD_RATE = 50_000
 
-/** Uploads, checks and unpacks the release into a host's store, without activating it. Throws Failure. */
+/**
+ * Uploads, checks and unpacks the desired release on a host, unless it is there already, and does not
+ * activate it. Throws Failure.
+ */
 export const sendRelease = async (
   { desired, materials, say, live }: ApplyContext,
   { member, machine, site }: HostContext,

@@ -41,10 +41,10 @@ export interface RestoreSource {
 }
 
 /**
- * Runs `work` inside one scope for each item. All scopes open at once and close at once, and all are closed
- * when the promise settles.
+ * Calls `scope`, a with-style function that provides a resource, for all items at once, and runs `work` with
+ * all those resources. They are released together, and before the promise settles.
  */
-export const withinAll = async <I, V, T>(
+export const withAllScopes = async <I, V, T>(
   items: readonly I[],
   scope: (item: I, inside: (value: V) => Promise<void>) => Promise<void>,
   work: (values: readonly V[]) => Promise<T>,

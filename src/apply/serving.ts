@@ -54,7 +54,7 @@ export const waitUntilActive = async (
     )
     // A member that has become active is told of even if another one has failed.
     for (const { host, state } of states) if (state.activeState === 'active') onActive(host)
-    for (const { host, state } of states) if (hasFailed(state)) throw exitFailure(host, state)
+    for (const { host, state } of states) if (hasServiceFailed(state)) throw exitFailure(host, state)
     return (waiting = states.filter(({ state }) => state.activeState !== 'active').map(({ host }) => host))
   }
   const onWaiting = (): void => live.set(`waiting for ${namesOfHosts(waiting)} to join the cluster`)
@@ -68,7 +68,7 @@ export const waitUntilActive = async (
 }
 
 /** Checks whether a service has failed, or has exited and waits for its automatic restart. */
-const hasFailed = ({ activeState, subState }: ServiceState): boolean =>
+const hasServiceFailed = ({ activeState, subState }: ServiceState): boolean =>
   activeState === 'failed' || subState.startsWith('auto-restart')
 
 /** Returns the Failure for a member whose process exited after its start. */

@@ -6,8 +6,11 @@ import type { HostSession } from '../ssh/port.js'
 import { formatByteProgress } from '../time/format.js'
 import type { Live } from '../time/live.js'
 
-/** Returns the source for a verified snapshot. `holder` is its host, if it is in `snapshot-dir`. */
-export const snapshotSource = (
+/**
+ * Returns a verified snapshot with the functions that copy it to hosts and keep backups from deleting it.
+ * `holder` is its host, if it is in `snapshot-dir`; otherwise there is nothing to protect.
+ */
+export const makeSnapshotSource = (
   snapshot: ChosenSnapshot,
   read: () => AsyncIterable<Uint8Array>,
   live: Live,

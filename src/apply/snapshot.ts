@@ -7,7 +7,7 @@ import type { Answer, HashKvEntry, StatusEntry } from '../cluster/answers.js'
 import type { SnapshotPolicy } from '../cluster/desired.js'
 import { folderOf } from '../cluster/places.js'
 import { spaceForSnapshot, timeForBytes } from '../cluster/sizes.js'
-import { isUnreadable, type SourceCompared, withoutRecord } from '../cluster/snapshots.js'
+import { isDamagedSnapshotError, type SourceCompared, withoutQuotedRecord } from '../cluster/snapshots.js'
 import { compareMinors } from '../cluster/version.js'
 import { parseSnapshotStatus, snapshotName, snapshotStatus } from '../etcd/data.js'
 import {
@@ -56,11 +56,11 @@ export type Age = 'right' | 'unsure' | { readonly wrong: string }
 const UNWRITTEN = 1n
 
 /**
- * Checks that a snapshot's newest revision lies between its member's revisions before and after saving. A
- * lower one is possible only if the newest change was a deletion that has been compacted
- * (server/storage/mvcc/index.go, Compact).
+ * Returns `right` if a snapshot's newest revision lies between its member's revisions before and after
+ * saving, and otherwise why it is wrong. A lower one is `unsure` if the member has compacted that far,
+ * because the newest change may have been a deletion (server/storage/mvcc/index.go, Compact).
  */
-export const judgeAge = async (
+export const judgeSnapshotRevision = async (
   revision: string,
   { before, after, compacted }: RevisionsAround,
 ): Promise<Age> => {
@@ -106,10 +106,11 @@ const DAMAGED_NEXT =
 type Hashed = Pick<HashKvEntry, 'hash' | 'compactRevision' | 'revision'>
 
 /**
- * Restores a snapshot into a scratch member on the same host, and compares its hash with the real member's.
- * Returns the revision compared. Throws Failure if the restore fails, cannot be tried, or has other data.
+ * Restores a snapshot into a temporary etcd on the same host, and compares the hash of its keys with the real
+ * member's. Returns the revision compared. Throws Failure if the restore fails, cannot be tried, or has other
+ * data.
  */
-export const proveSnapshot = async (snapshot: SnapshotToProve): Promise<string> => {
+export const requireTestRestoreMatches = async (snapshot: SnapshotToProve): Promise<string> => {
   const { site, access, scratchPair, saved, revision, age, verify, stepMs } = snapshot
   const fail = (why: string, next: string, kinds?: readonly string[]): Failure =>
     new Failure({
@@ -138,7 +139,7 @@ export const proveSnapshot = async (snapshot: SnapshotToProve): Promise<string> 
       const otherwise = verify === 'restore' ? 'or set snapshot-verify to digest' : 'then run again'
       return fail(`it could not be tried: ${why}`, next ?? `fix that, ${otherwise}`)
     }
-    return isUnreadable(why)
+    return isDamagedSnapshotError(why)
       ? fail(`etcd does not start on it: ${why}`, DAMAGED_NEXT, [DAMAGED])
       : fail(`etcd does not start on it: ${why}`, 'look at the disk there (dmesg), then run again')
   }
@@ -159,8 +160,8 @@ export const proveSnapshot = async (snapshot: SnapshotToProve): Promise<string> 
 }
 
 /**
- * Returns how the restored data differs from the member's as one clause, or undefined if it is the same. If
- * `at` is "0", each was hashed at its newest revision.
+ * Returns how the data of a test restore differs from its member's as one clause, or undefined if it is the
+ * same. If `at` is "0", each was hashed at its newest revision.
  */
 export const restoreDifference = (member: Hashed, scratch: Hashed, at: string): string | undefined => {
   if (at === NEWEST && member.revision !== scratch.revision) {
@@ -185,7 +186,7 @@ export interface AnswersAround {
  * Checks that a snapshot holds its member's data: by its revision, and by a test restore if that is requested
  * or the revision leaves doubt. Returns the revision of the test restore, if any. Throws Failure.
  */
-export const judgeSnapshot = async (
+export const requireSnapshotMatchesMember = async (
   snapshot: Omit<SnapshotToProve, 'age'>,
   { before, after }: AnswersAround,
 ): Promise<string | undefined> => {
@@ -200,9 +201,15 @@ export const judgeSnapshot = async (
     const result = await runEtcdctl(site, endpointHashKv({ ...access, commandTimeoutMs: stepMs }, NEWEST))
     return valueOrThrow(hashKvAnswer(result, access.endpoint)).compactRevision
   }
-  const age = await judgeAge(revision, { before, after: valueOrThrow(after).revision, compacted })
+  const age = await judgeSnapshotRevision(revision, {
+    before,
+    after: valueOrThrow(after).revision,
+    compacted,
+  })
   if (typeof age !== 'object') {
-    return verify === 'restore' || age === 'unsure' ? proveSnapshot({ ...snapshot, age }) : undefined
+    return verify === 'restore' || age === 'unsure'
+      ? requireTestRestoreMatches({ ...snapshot, age })
+      : undefined
   }
   throw fail(
     'the snapshot does not match the data of its member',
@@ -281,14 +288,14 @@ const mustBeHealthy = async (site: Site, access: EtcdctlAccess): Promise<void> =
 const ONLY_NOSPACE = /^Active Alarm\(s\): (?:NOSPACE ?){1,9}$/
 
 /**
- * Looks for records that etcd cannot read, if neither another member nor `snapshot status` has vouched for
- * them. That command decodes them only since 3.6 (etcdutl/snapshot/v3_snapshot.go, Status). Nobody has asked
- * for this test restore, so it throws Failure only for damage.
+ * Test-restores a snapshot to find records that etcd cannot read, which `snapshot status` decodes only since
+ * 3.6 (etcdutl/snapshot/v3_snapshot.go, Status). Returns the revision compared, or why the test gave no
+ * result. Nobody has asked for this test, so a failed one throws Failure only if it shows damage.
  */
 const searchForDamage = (
   snapshot: Omit<SnapshotToProve, 'age'>,
 ): Promise<{ readonly proven?: string; readonly unchecked?: string }> =>
-  proveSnapshot({ ...snapshot, age: 'right' }).then(
+  requireTestRestoreMatches({ ...snapshot, age: 'right' }).then(
     (proven) => ({ proven }),
     (error: unknown) => {
       const isOfTheTest = error instanceof Failure && error.facts.what === TEST_FAILED
@@ -321,10 +328,10 @@ export const takeSnapshot = async (
     throw new Failure({
       what,
       where: site.member,
-      why: withoutRecord(answer.reason),
+      why: withoutQuotedRecord(answer.reason),
       state: UNTOUCHED,
       next: explainStderr(answer.reason)?.next ?? 'look at the disk and the journal there, then run again',
-      ...(isUnreadable(answer.reason) && { next: DAMAGED_NEXT, kinds: [DAMAGED] }),
+      ...(isDamagedSnapshotError(answer.reason) && { next: DAMAGED_NEXT, kinds: [DAMAGED] }),
     })
   }
   try {
@@ -341,7 +348,7 @@ export const takeSnapshot = async (
     )
     const { version } = status
     const snapshot = { site, access, scratchPair, saved, revision, verify, stepMs }
-    const judged = await judgeSnapshot(snapshot, { before: status.revision, after: later })
+    const judged = await requireSnapshotMatchesMember(snapshot, { before: status.revision, after: later })
     const isCompared = compared.kind === 'same'
     const isRead = judged !== undefined || isCompared || compareMinors(version, '3.6.0') >= 0
     const { proven = judged, unchecked } = isRead ? {} : await searchForDamage(snapshot)

@@ -1,6 +1,6 @@
 /** Keeps members that check for corruption at their start from waiting for each other. */
 import { requestTimeoutMs } from '../etcd/etcdctl.js'
-import { checksAtStart } from '../etcd/initial-check.js'
+import { runsInitialCorruptCheck } from '../etcd/initial-check.js'
 import { awaitInitialCheck } from '../host/service.js'
 import type { Site } from '../host/site.js'
 import { waitAtMost } from '../time/abort.js'
@@ -12,11 +12,12 @@ type Cluster = Pick<ApplyContext, 'desired' | 'observed'>
 export type InTurn = <T>(site: Site, start: () => Promise<T>) => Promise<T>
 
 /**
- * Returns a queue for members that are started together. One with the check starts once the one before it is
- * past its own, so each peer either answers or refuses the connection. Others start at once, and so do all
- * after a cancel. A start that fails or hangs does not hold up the rest for longer than `health-timeout`.
+ * Returns a queue for members that are started together. One with etcd's initial corruption check starts once
+ * the one before it is past its own, so each peer either answers or refuses the connection. Others start at
+ * once, and so do all after a cancel. A start that fails or hangs does not hold up the rest for longer than
+ * `health-timeout`.
  */
-export const startsInTurn = ({
+export const newStartQueue = ({
   desired,
   observed,
   signal,
@@ -25,7 +26,7 @@ export const startsInTurn = ({
   let afterPrevious = (): Promise<unknown> => Promise.resolve()
   return (site, start) => {
     const host = observed.hosts.find(({ member }) => member === site.member)
-    if (signal.aborted || !host || !checksAtStart(desired, host)) return start()
+    if (signal.aborted || !host || !runsInitialCorruptCheck(desired, host)) return start()
     const turn = afterPrevious()
     const started = turn.then(start)
 
@@ -39,11 +40,12 @@ export const startsInTurn = ({
 }
 
 /**
- * Returns the milliseconds that members get to join the cluster after a start. That is `health-timeout`, and
- * what the check can cost: a peer whose host is gone lets a request run into its timeout too.
+ * Returns the milliseconds that members get to join the cluster after a start. That is `health-timeout`, plus
+ * one request timeout for each peer if etcd checks for corruption at its start, because a peer's host may be
+ * gone.
  */
 export const timeToJoin = ({ desired, observed }: Cluster): number => {
-  const peers = observed.hosts.some((host) => checksAtStart(desired, host))
+  const peers = observed.hosts.some((host) => runsInitialCorruptCheck(desired, host))
     ? Math.max(desired.members.length, observed.offlineData?.[0]?.members.length ?? 0) - 1
     : 0
   return desired.health.timeoutMs + peers * requestTimeoutMs(desired, observed.hosts)

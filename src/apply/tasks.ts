@@ -1,7 +1,7 @@
 /** Turns the stages of a plan into tasks for the engine. */
 import type { Member } from '../cluster/member.js'
 import { listedAt } from '../plan/members/member-list.js'
-import { oldMembersIn } from '../plan/members/outdated-list.js'
+import { membersWithOutdatedList } from '../plan/members/outdated-list.js'
 import type { Observed } from '../cluster/observed.js'
 import { bringsMembersBack } from '../plan/plan.js'
 import { fullDatabases } from '../plan/warnings/risks.js'
@@ -36,8 +36,8 @@ export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
       mendsLinks: linksMendedBy(desired, observed, member),
       version: desired.release.version,
       roll: rolling.includes(member.name),
-      unconfirmed: isUnconfirmed(observed, member.name),
-      ...outdatedFlag(observed, member.name),
+      unconfirmed: hasUnconfirmedChangeOn(observed, member.name),
+      ...outdatedListField(observed, member.name),
     })),
     clusterId: cluster?.clusterId ?? '',
     quotaBytes: databaseQuota(desired),
@@ -47,8 +47,9 @@ export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
 }
 
 /**
- * Builds the engine's task for confirming or reverting the changes of an earlier run. If the plan is to bring
- * members back, the task is a renewal: there may be no quorum to return the member list.
+ * Builds the engine's task for confirming or reverting the unconfirmed changes of an earlier run. If the plan
+ * is to bring members back, the task is marked as a certificate renewal, because there may be no quorum to
+ * return the member list.
  */
 export const leftoversTask = (input: TaskInput): RollTask => ({
   ...rollTask(input),
@@ -73,8 +74,8 @@ export const renewalTask = (
       version: '',
       roll: renewal !== undefined,
       cutOff: renewal?.cutOff ?? false,
-      unconfirmed: isUnconfirmed(observed, name),
-      ...outdatedFlag(observed, name),
+      unconfirmed: hasUnconfirmedChangeOn(observed, name),
+      ...outdatedListField(observed, name),
     }
   }),
   act: 'renew',
@@ -94,7 +95,7 @@ export const defragmentTask = (
     votes: isVoter(observed, member),
     version: '',
     roll: items.some((item) => item.member === member.name),
-    ...outdatedFlag(observed, member.name),
+    ...outdatedListField(observed, member.name),
   })),
   act: 'defragment',
   clusterId: observed.cluster?.clusterId ?? '',
@@ -108,7 +109,10 @@ export type ChangingMembers = readonly (Pick<RollTask['members'][number], 'joins
   readonly member: Member
 })[]
 
-/** Builds the engine's task for adding, removing or moving members. `staying` are all other members. */
+/**
+ * Builds the engine's task for adding or removing members, or moving their data. `moving` are the members
+ * that this is done to, and `staying` are all others.
+ */
 export const memberTask = (
   { desired, observed }: Pick<TaskInput, 'desired' | 'observed'>,
   act: 'join' | 'remove' | 'move',
@@ -122,7 +126,7 @@ export const memberTask = (
         votes: isVoter(observed, member),
         version,
         roll: false,
-        ...outdatedFlag(observed, member.name),
+        ...outdatedListField(observed, member.name),
       })),
       ...moving.map(({ member, ...how }) => ({
         name: member.name,
@@ -131,7 +135,7 @@ export const memberTask = (
         version,
         roll: true,
         // A joining member starts with empty data, so its member list cannot be outdated.
-        ...(act === 'join' ? {} : outdatedFlag(observed, member.name)),
+        ...(act === 'join' ? {} : outdatedListField(observed, member.name)),
       })),
     ],
     act,
@@ -142,14 +146,17 @@ export const memberTask = (
   }
 }
 
-/** Returns `isOld` for a member whose raft uses an outdated member list. Such a member must not lead. */
-const outdatedFlag = (observed: Observed, name: string): Pick<RollTask['members'][number], 'isOld'> =>
-  oldMembersIn(observed).some(({ member }) => member === name) ? { isOld: true } : {}
+/**
+ * Returns `{ isOld: true }` for a member whose raft uses an outdated member list, and otherwise `{}`. Such a
+ * member must not lead.
+ */
+const outdatedListField = (observed: Observed, name: string): Pick<RollTask['members'][number], 'isOld'> =>
+  membersWithOutdatedList(observed).some(({ member }) => member === name) ? { isOld: true } : {}
 
 /** Checks whether a member votes. Every member does, unless the member list shows it as a learner. */
 const isVoter = ({ cluster }: ApplyContext['observed'], { peerUrl }: Member): boolean =>
   (cluster && listedAt(cluster, peerUrl))?.isLearner !== true
 
 /** Checks whether an earlier run left an unconfirmed change on a member's host. */
-const isUnconfirmed = ({ hosts }: ApplyContext['observed'], name: string): boolean =>
+const hasUnconfirmedChangeOn = ({ hosts }: ApplyContext['observed'], name: string): boolean =>
   hosts.some(({ member, unconfirmed }) => member === name && unconfirmed === true)

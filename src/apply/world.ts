@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { adviceOnRefusal, type MemberListed } from '../cluster/answers.js'
+import { adviceOnAuthenticationError, type MemberListed } from '../cluster/answers.js'
 import { hasPeerUrl, type Member } from '../cluster/member.js'
 import { dataDirOnHost } from '../cluster/places.js'
 import { findRaftMismatch } from '../cluster/raft-members.js'
@@ -21,9 +21,15 @@ import { toAnswer, parseMemberList } from '../etcd/replies.js'
 import { Failure } from '../failure.js'
 import { etcdctlOn, runEtcdctl } from '../host/etcdctl.js'
 import { preloadDatabase } from '../host/read-ahead.js'
-import { armRevert, disarm, revertNow } from '../host/revert.js'
+import { armRevert, disarmRevert, revertNow } from '../host/revert.js'
 import { readUnconfirmedChange, swapStaged } from '../host/roll.js'
-import { audit, type AuditEntry, auditLine, enableAndStart, restartService } from '../host/service.js'
+import {
+  writeAuditEntry,
+  type AuditEntry,
+  auditLine,
+  enableAndStart,
+  restartService,
+} from '../host/service.js'
 import type { Site } from '../host/site.js'
 import { queryFreeSpace } from '../host/snapshot.js'
 import { syncDatabase } from '../host/sync-database.js'
@@ -60,7 +66,7 @@ export const defragmentOn = async (
   }
   const command = defrag({ endpoint: clientUrl, commandTimeoutMs: timeoutMs })
   const answer = toAnswer(await untilAborted(runEtcdctl(site, command), wake), () => undefined)
-  if (!answer.ok) throw failure(answer.reason, adviceOnRefusal(answer.reason))
+  if (!answer.ok) throw failure(answer.reason, adviceOnAuthenticationError(answer.reason))
   const unsynced = await syncDatabase(site, dataDir)
   return (
     unsynced &&
@@ -85,7 +91,7 @@ export const moveLeadership = async (
       where: from.name,
       why,
       state: 'no member was restarted for it',
-      next: adviceOnRefusal(why) ?? 'look at the health of both members, then run again',
+      next: adviceOnAuthenticationError(why) ?? 'look at the health of both members, then run again',
     })
 
   const moved = toAnswer(await runEtcdctl(site, moveLeader(access, to.id)), () => undefined)
@@ -157,26 +163,26 @@ const changeMemberList = async (
 ): Promise<readonly MemberListed[]> => {
   const list = async (): Promise<readonly MemberListed[]> => {
     const listed = toAnswer(await runEtcdctl(through.site, memberList(accessTo(through))), parseMemberList)
-    if (!listed.ok) throw failure(through, listed.reason)
+    if (!listed.ok) throw memberListChangeFailure(through, listed.reason)
     return listed.value.members
   }
   const changed = toAnswer(await runEtcdctl(through.site, command), () => undefined)
-  if (!changed.ok && NOT_YET.test(changed.reason)) throw failure(through, changed.reason)
+  if (!changed.ok && NOT_YET.test(changed.reason)) throw memberListChangeFailure(through, changed.reason)
   const rows = await list()
-  if (!isDone(rows)) throw failure(through, changed.ok ? 'the member list did not change' : changed.reason)
+  if (!isDone(rows))
+    throw memberListChangeFailure(through, changed.ok ? 'the member list did not change' : changed.reason)
   return rows
 }
 
 /** Temporary rejections by etcd. Nothing has changed after one, so the list need not be read. */
 const NOT_YET = /unhealthy cluster|not enough started members|in sync with leader/
 
-/** Returns the Failure for a change of the member list that was not made. */
-const failure = ({ member }: MemberAccess, why: string): Failure =>
+const memberListChangeFailure = ({ member }: MemberAccess, why: string): Failure =>
   new Failure({
     what: 'cannot change the member list',
     where: member.name,
     why,
-    next: adviceOnRefusal(why) ?? 'look at the health of the members, then run again',
+    next: adviceOnAuthenticationError(why) ?? 'look at the health of the members, then run again',
   })
 
 export interface SshWorld {
@@ -279,7 +285,7 @@ export const sshWorld = ({
     disarm: async (name, done) => {
       const site = siteOf(name)
       const line = done === undefined ? '' : auditLine(site, auditEntry(done))
-      const outcome = await disarm(site, line)
+      const outcome = await disarmRevert(site, line)
       if (outcome === 'reverted') onReverted(name)
       return outcome
     },
@@ -303,7 +309,7 @@ export const sshWorld = ({
     },
     lastWords: (name) => lastWords?.(siteOf(name)) ?? Promise.resolve(NO_WORDS),
     hook: (when, name) => hook(when, memberOf(name)),
-    audit: (name, what) => audit(siteOf(name), auditEntry(what)),
+    audit: (name, what) => writeAuditEntry(siteOf(name), auditEntry(what)),
     writeGap,
     say,
   }

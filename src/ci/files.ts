@@ -36,7 +36,7 @@ const PREFIX = 'ETCD_DEPLOY_OUTPUT_'
  * emptied. If there are too many lines, empty ones are dropped first, then the longest. `leftOut` names the
  * lost values.
  */
-export const dotenv = (
+export const formatDotenv = (
   outputs: ReadonlyMap<string, string>,
   { quote, maxBytes, maxLines }: DotenvForm,
 ): { readonly text: string; readonly leftOut: readonly string[] } => {
@@ -67,6 +67,7 @@ export const dotenv = (
   return { text: [...lines.values()].join(''), leftOut }
 }
 
+/** Formats an output as the line `ETCD_DEPLOY_OUTPUT_NAME=value`. The value must be quoted already. */
 const dotenvLine = (name: string, value: string): string =>
   `${PREFIX}${name.toUpperCase().replaceAll('-', '_')}=${value}\n`
 
@@ -91,7 +92,7 @@ export interface FileResults {
 }
 
 /**
- * Returns a CI port that reports through files and the exit status. It cannot mask, so its input must be
+ * Returns a `Ci` that reports through files and the exit status. It cannot mask, so its input must be
  * redacted. It first removes the files of an earlier run, which could be mistaken for this one's.
  */
 export const fileCi = (log: ErrorLog, { folder, form, setFailed }: FileResults): Ci => {
@@ -113,7 +114,7 @@ export const fileCi = (log: ErrorLog, { folder, form, setFailed }: FileResults):
     state: () => {},
     output: (name, value) => {
       outputs.set(name, value)
-      const { text, leftOut } = dotenv(outputs, form)
+      const { text, leftOut } = formatDotenv(outputs, form)
       for (const left of leftOut) {
         logOnce(left, () =>
           log.notice(
@@ -149,14 +150,15 @@ export const reportName = (startedAt: string): string =>
 export const holdsResults = (folder: string): boolean =>
   Object.values(FILES).some((name) => existsSync(join(folder, name)))
 
-/** Checks whether a file name is that of a result of any run. */
-const isResult = (name: string): boolean =>
+/** Checks whether a file name is one that this program writes results to, in this run or any other. */
+const isResultFileName = (name: string): boolean =>
   Object.values<string>(FILES).includes(name) || /^etcd-deploy-report-\d+\.json$/.test(name)
 
 /** Deletes the result files in a folder. Ignores errors. */
 const removeEarlierResults = (folder: string): void => {
   try {
-    for (const name of readdirSync(folder).filter(isResult)) rmSync(join(folder, name), { force: true })
+    for (const name of readdirSync(folder).filter(isResultFileName))
+      rmSync(join(folder, name), { force: true })
   } catch {
     // Either the folder does not exist, or writing to it will fail too and report the error.
   }

@@ -7,9 +7,9 @@ import type { Ci, StateName } from './port.js'
 const ANNOTATION_LIMIT = 3500
 
 /**
- * Returns the port for GitHub Actions, Gitea and Forgejo. Every line is redacted, because runners mask only
- * what they know and not all of them mask. Workflow commands in it are then neutralized: a host's text that
- * stops commands would get later keys printed instead of masked.
+ * Returns the `Ci` for GitHub Actions, Gitea and Forgejo. Every log line is redacted, because runners mask
+ * only what they know and not all of them mask. Workflow commands in it are then neutralized: a host's text
+ * that stops commands would get later keys printed instead of masked.
  */
 export const githubCi = (redact: (text: string) => string): Ci => {
   const sanitize = (text: string): string => inert(redact(text))
@@ -19,7 +19,7 @@ export const githubCi = (redact: (text: string) => string): Ci => {
     (text: string): void => {
       const whole = sanitize(text)
       if (whole.length > ANNOTATION_LIMIT) core.info(whole)
-      say(shorten(whole))
+      say(truncateAnnotation(whole))
     }
   return {
     group: (title, work) => core.group(sanitize(title), work),
@@ -51,6 +51,6 @@ export const githubCi = (redact: (text: string) => string): Ci => {
 /** Returns a value that the main step saved for the post step; empty if there is none. */
 export const savedState = (name: StateName): string => core.getState(name)
 
-/** Truncates a text to the length of an annotation. */
-const shorten = (text: string): string =>
+/** Truncates a text that is too long for an annotation, and adds that the rest is in the log. */
+const truncateAnnotation = (text: string): string =>
   text.length <= ANNOTATION_LIMIT ? text : `${text.slice(0, ANNOTATION_LIMIT)} ... (the rest is in the log)`

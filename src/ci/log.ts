@@ -4,7 +4,8 @@ import type { ErrorLog } from './port.js'
 const EVERY_MS = 10_000
 
 /**
- * Passes on the first line and then one every ten seconds, for progress in a log that cannot overwrite lines.
+ * Returns a function that writes the first line and then at most one every ten seconds, and drops the others.
+ * This shows progress in a log that cannot overwrite lines.
  */
 export const throttleLines = (
   write: (line: string) => void,

@@ -13,7 +13,10 @@ export interface CiSettings {
   readonly folder: string | undefined
 }
 
-/** Returns the port for the given CI system. GitHub's toolkit is loaded only on GitHub. */
+/**
+ * Returns the `Ci` for the given CI system. GitHub's toolkit is loaded only on GitHub. On other systems, the
+ * result files of an earlier run are deleted.
+ */
 export const openCi = async (system: System, settings: CiSettings): Promise<Ci> => OPENERS[system](settings)
 
 const OPENERS: Readonly<Record<System, (settings: CiSettings) => Ci | Promise<Ci>>> = {

@@ -175,7 +175,7 @@ export const authenticationAdvice = ({ cause }: AuthenticationRefusal, user: str
 }
 
 /** Returns advice if a text contains an authentication error, or else undefined. */
-export const adviceOnRefusal = (text: string): string | undefined => {
+export const adviceOnAuthenticationError = (text: string): string | undefined => {
   const refusal = authenticationRefusal(text)
   return refusal && authenticationAdvice(refusal, '')
 }

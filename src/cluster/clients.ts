@@ -24,7 +24,11 @@ const PATRONI =
   /^(.{1,200}?)\/(?:(initialize|config|leader|failover|history|status|sync|failsafe|optime\/leader)|members\/[^/]+)$/s
 const MAX_FOLDERS = 10_000
 
-/** Returns a counter that takes keys in any order, also twice. Its memory is bounded. */
+/**
+ * Returns a collector that tells from key names which programs use a cluster (Kubernetes, APISIX, Patroni,
+ * others), and counts leased keys by prefix. Keys may be added in any order, and twice unless marked as
+ * leased. Its memory is bounded.
+ */
 export const clientCounter = () => {
   const found = { hasKubernetes: false, hasApisix: false, hasOthers: false }
   const namesByFolder = new Map<Bytes, Set<string>>()

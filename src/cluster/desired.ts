@@ -325,17 +325,20 @@ export interface Target extends Desired {
   readonly isFinal: boolean
 }
 
-/** Returns all members whose hosts are worked on, those that stay first. */
-export const everyoneIn = ({
+/** Returns all members whose hosts are worked on: those that stay, then those marked to leave. */
+export const stayingAndLeavingMembers = ({
   members,
   leaving = [],
 }: Pick<Desired, 'members' | 'leaving'>): readonly Member[] => [...members, ...leaving]
 
-/** Returns the inputs with other names or URLs for the members, which are in the order of `everyoneIn`. */
-export const withEveryone = (desired: Desired, everyone: readonly Member[]): Desired => {
+/**
+ * Returns the inputs with each staying and leaving member replaced by the one at its position in `everyone`,
+ * which lists the staying ones first. The member names in `force` and `etcd.inherited` change with them.
+ */
+export const withMembersReplaced = (desired: Desired, everyone: readonly Member[]): Desired => {
   const { members, leaving, force, etcd } = desired
   const rename = <T extends { readonly member: string }>(about: T): T => {
-    const index = everyoneIn(desired).findIndex(({ name }) => name === about.member)
+    const index = stayingAndLeavingMembers(desired).findIndex(({ name }) => name === about.member)
     return { ...about, member: everyone[index]?.name ?? about.member }
   }
   return {
@@ -347,13 +350,16 @@ export const withEveryone = (desired: Desired, everyone: readonly Member[]): Des
   }
 }
 
-/** Returns the layout that a member must have, whoever has set it up. */
+/** Returns the layout that a member must have: its own entry in `layouts`, or else the common one. */
 export const layoutOf = (
   { layout, layouts = {} }: Pick<Desired, 'layout' | 'layouts'>,
   { name }: Pick<Member, 'name'>,
 ): Layout => (Object.hasOwn(layouts, name) ? layouts[name]! : layout)
 
-/** Returns the inputs with one member's layout and client port, for functions about only that member. */
+/**
+ * Returns the inputs with one member's layout and client port, for functions about only that member. Without
+ * per-member `layouts`, they are unchanged.
+ */
 export const desiredFor = (desired: Desired, member: Pick<Member, 'name' | 'clientUrl'>): Desired =>
   desired.layouts
     ? {

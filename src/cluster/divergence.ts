@@ -52,16 +52,19 @@ export const DIVERGED_NEXT =
   'do not restart, remove or replace any member: take a snapshot of each of them first (etcdctl snapshot save), then decide which copy is right; ' +
   'docs/troubleshooting.md, "The members hold different data", shows how'
 
-/** Describes all sides in one clause: "etcd-1 hashes to 77 at revision 61, etcd-2 and etcd-3 hash to ...". */
+/**
+ * Describes in one clause what each group of diverged members holds: "etcd-1 hashes to 77 at revision 61,
+ * etcd-2 and etcd-3 hash to ...".
+ */
 export const describeDivergence = ({ sides }: Divergence): string =>
   sides.map(({ members, holds }) => `${joinNames(members)} ${holds}`).join(', ')
 
 /**
- * Checks whether a single round suggests a divergence. That is not a proof: etcd reads revision and index one
- * after the other while writes continue (server/etcdserver/api/v3rpc/maintenance.go, Status), and members are
- * asked at slightly different times.
+ * Checks whether one status of each member suggests that they hold different data. That is not a proof: etcd
+ * reads revision and index one after the other while writes continue
+ * (server/etcdserver/api/v3rpc/maintenance.go, Status), and members are asked at slightly different times.
  */
-export const isDoubtful = (round: Round): boolean => divergenceIn([round, round]) !== undefined
+export const suggestsDivergence = (round: Round): boolean => divergenceIn([round, round]) !== undefined
 
 /**
  * Returns the divergence that rounds of samples prove despite concurrent writes, or undefined. Every member
@@ -76,7 +79,10 @@ export const isDoubtful = (round: Round): boolean => divergenceIn([round, round]
 export const divergenceIn = (rounds: readonly Round[]): Divergence | undefined =>
   divergenceByRevision(rounds) ?? divergenceByLog(rounds)
 
-/** Groups the members whose revisions are consistent with each other. Several groups are a divergence. */
+/**
+ * Groups the members whose revisions fit each other's applied indexes in all rounds of statuses. Returns the
+ * groups as a divergence if there are several, otherwise undefined.
+ */
 const divergenceByRevision = (rounds: readonly Round[]): Divergence | undefined => {
   const names = sampledNames(rounds)
   const differ = (a: string, b: string): boolean => fallsBehind(rounds, a, b) || fallsBehind(rounds, b, a)
@@ -101,8 +107,8 @@ const divergenceByRevision = (rounds: readonly Round[]): Divergence | undefined 
 const NO_STATUS = { revision: '?', raftAppliedIndex: '?' }
 
 /**
- * Checks whether `behind` had applied as much as `ahead`, and was still at an older revision in a later
- * round.
+ * Checks whether the member `behind` had applied as many log entries as the member `ahead`, and in a later
+ * round of statuses was still at an older revision. That proves that their data differs.
  */
 const fallsBehind = (rounds: readonly Round[], behind: string, ahead: string): boolean => {
   const [own, others] = [progressByRound(rounds, behind), progressByRound(rounds, ahead)]
@@ -129,7 +135,9 @@ const sampledNames = (rounds: readonly Round[]): readonly string[] => [
 ]
 
 /**
- * Finds members that had applied more entries in the first round than the leader has committed in the last.
+ * Returns a divergence if members had applied more log entries in the first round of statuses than the leader
+ * has committed in the last. Returns undefined otherwise, and if the leader or the term was not the same
+ * throughout.
  */
 const divergenceByLog = (rounds: readonly Round[]): Divergence | undefined => {
   const [first, last] = [rounds[0], rounds.at(-1)]
@@ -178,8 +186,11 @@ export const hashPaceFor = (statuses: readonly Sizes[]): HashPace =>
     ? 'together'
     : 'one by one'
 
-/** Calls `ask` for all members at once or one by one, and returns the answers in the order of `members`. */
-export const hashPaced = async <M, A>(
+/**
+ * Calls `ask` once with all members, or with one member after the other, as `pace` says. Returns the answers
+ * in the order of `members`.
+ */
+export const askAtHashPace = async <M, A>(
   members: readonly M[],
   pace: HashPace,
   ask: (members: readonly M[]) => Promise<readonly A[]>,
@@ -205,9 +216,9 @@ export interface MemberHash extends Omit<KeysHash, 'member'> {
 }
 
 /**
- * Compares hashes of one revision, only among members with the same version and compact revision. Returns
- * `unclear` if those agree but a compaction is in progress; the caller must then ask again (etcd
- * tests/robustness/client/kvhash.go).
+ * Compares HashKV results of one revision, only among members with the same version and compact revision, and
+ * returns `same`, or `differ` with the divergence. Returns `unclear` if those agree but a compaction is in
+ * progress; the caller must then ask again (etcd tests/robustness/client/kvhash.go).
  */
 export const judgeHashes = (
   hashes: readonly MemberHash[],
@@ -219,11 +230,20 @@ export const judgeHashes = (
     .map((group) => groupBy(group, ({ hash }) => hash))
     .find((sides) => sides.length > 1)
   if (split === undefined) return { kind: comparable.length > versions.length ? 'unclear' : 'same' }
-  return { kind: 'differ', divergence: { shownBy: 'hashes', sides: hashSides(split.flat(), revision) } }
+  return {
+    kind: 'differ',
+    divergence: { shownBy: 'hashes', sides: groupMembersByHash(split.flat(), revision) },
+  }
 }
 
-/** Groups the members by their hashes, which must be comparable. */
-export const hashSides = (hashes: readonly MemberHash[], revision: string): readonly DivergentSide[] =>
+/**
+ * Returns a group for each hash, with its members and a clause such as "hash to 77 at revision 61". All
+ * hashes must come from the same version and compact revision.
+ */
+export const groupMembersByHash = (
+  hashes: readonly MemberHash[],
+  revision: string,
+): readonly DivergentSide[] =>
   groupBy(hashes, ({ hash }) => hash).map((side) => ({
     members: side.map(({ name }) => name),
     holds: `${side.length === 1 ? 'hashes' : 'hash'} to ${side[0]?.hash} at revision ${revision}`,

@@ -15,11 +15,11 @@ interface Assignment {
 export const assignmentsIn = (text: string, file: string): readonly Assignment[] => {
   const found: Assignment[] = []
   const lineAt = lineCounter(text)
-  let at = skip(BLANK, text, 0)
+  let at = offsetAfterMatch(BLANK, text, 0)
   while (at < text.length) {
     const start = at
-    const end = skip(COMMENT, text, at)
-    const equals = skip(NAME, text, at)
+    const end = offsetAfterMatch(COMMENT, text, at)
+    const equals = offsetAfterMatch(NAME, text, at)
     if (end > at || text[equals] !== '=') at = Math.max(end, equals)
     else {
       const value = valueAt(text, equals + 1)
@@ -28,7 +28,7 @@ export const assignmentsIn = (text: string, file: string): readonly Assignment[]
       found.push({ name: withoutTail(text.slice(start, equals), SPACES), value: value.text, source })
       at = value.end
     }
-    at = skip(BLANK, text, at)
+    at = offsetAfterMatch(BLANK, text, at)
   }
   return found
 }
@@ -44,23 +44,26 @@ const DOUBLE = /"(?:\\[^]|[^"\\])*\\?"?/y
 const BARE = /(?:\\[^]|[^\\\n\r])*\\?/y
 
 /** Returns the offset after a match of a sticky pattern at `at`, or `at` if it does not match. */
-const skip = (pattern: RegExp, text: string, at: number): number => {
+const offsetAfterMatch = (pattern: RegExp, text: string, at: number): number => {
   pattern.lastIndex = at
   return pattern.test(text) ? pattern.lastIndex : at
 }
 
-/** Reads the value that starts at `from`: its quoted pieces, joined, and then the rest of the line. */
+/**
+ * Decodes the value that starts at the offset `from` of an environment file: its quoted pieces, joined, and
+ * then the rest of the line. Returns it with the offset of its end.
+ */
 const valueAt = (text: string, from: number): { readonly text: string; readonly end: number } => {
   const pieces: string[] = []
-  let at = skip(SPACE, text, from)
+  let at = offsetAfterMatch(SPACE, text, from)
   while (text[at] === '"' || text[at] === "'") {
-    const end = skip(text[at] === '"' ? DOUBLE : SINGLE, text, at)
+    const end = offsetAfterMatch(text[at] === '"' ? DOUBLE : SINGLE, text, at)
     pieces.push(
       text[at] === '"' ? unescapeDoubleQuoted(text.slice(at, end)) : stripQuotes(text.slice(at, end)),
     )
-    at = skip(SPACE, text, end)
+    at = offsetAfterMatch(SPACE, text, end)
   }
-  const end = skip(BARE, text, at)
+  const end = offsetAfterMatch(BARE, text, at)
   return { text: [...pieces, unescapeUnquoted(text.slice(at, end))].join(''), end }
 }
 

@@ -37,20 +37,26 @@ export interface AdviceContext {
 }
 
 /** Returns the first endpoint that is down, whose service and journal may show why; undefined if none is. */
-export const downMember = ({ endpoints }: HealthVerdict): EndpointHealth | undefined =>
+export const firstDownEndpoint = ({ endpoints }: HealthVerdict): EndpointHealth | undefined =>
   endpoints.find(({ down }) => down)
 
-/** Returns the name of the first member whose raft works with old members, if any. */
+/**
+ * Returns the name of the first member whose raft configuration differs from the cluster's member list, if
+ * any.
+ */
 const memberWithOldRaft = ({ atOdds }: HealthVerdict): string | undefined =>
   atOdds?.find(({ works }) => works === 'no')?.member
 
-/** Checks whether any member's raft works with other members than those in the member list. */
+/** Checks whether any member's raft configuration differs from the cluster's member list. */
 export const worksWithOldMembers = (verdict: HealthVerdict): boolean =>
   memberWithOldRaft(verdict) !== undefined
 
-/** Names the member to investigate first. One that works with old members may be why another one is down. */
+/**
+ * Names the member to investigate first: one whose raft configuration is outdated, which may be why another
+ * one is down, or else the first that is down. Undefined if there is neither.
+ */
 export const memberToBlame = (verdict: HealthVerdict): string | undefined =>
-  memberWithOldRaft(verdict) ?? downMember(verdict)?.name
+  memberWithOldRaft(verdict) ?? firstDownEndpoint(verdict)?.name
 
 /** Returns advice on the most serious problem of an unhealthy verdict, as a clause. */
 export const healthAdvice = (verdict: HealthVerdict, { askedFrom }: AdviceContext): string => {
@@ -66,7 +72,7 @@ export const healthAdvice = (verdict: HealthVerdict, { askedFrom }: AdviceContex
       ? 'check that ca-cert, client-cert and client-key belong to this cluster'
       : 'check the certificates in ca-dir of the members named here'
   }
-  if (downMember(verdict)) return 'look at systemctl status and journalctl of the members named here'
+  if (firstDownEndpoint(verdict)) return 'look at systemctl status and journalctl of the members named here'
   const alarm = ['CORRUPT', 'NOSPACE'].find((name) => alarms.includes(name))
   if (alarm !== undefined) return alarmAdvice(alarm)
   return 'every endpoint answers: fix the problems named here, or change the inputs to match the cluster'
@@ -134,7 +140,10 @@ const plaintextWarnings = ({ members }: HealthVerdict): readonly string[] =>
         ]
   })
 
-/** Warns of members that a restart would give old members, and of an enabled downgrade. */
+/**
+ * Warns of members that would come back from a restart with an outdated raft configuration, and of an enabled
+ * downgrade.
+ */
 const raftWarnings = ({ atOdds = [], downgradeTo }: HealthVerdict): readonly string[] => [
   ...atOdds.flatMap(({ member, works, says }) =>
     works === 'until-restart' ? [`${member} ${says}: to prevent that, run deploy before you restart it`] : [],

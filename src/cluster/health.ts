@@ -62,11 +62,9 @@ export interface HealthProblem {
   readonly text: string
 }
 
-/** Turns sentences into problems of one kind. */
 export const problemsOfKind = (kind: ProblemKind, texts: readonly string[]): readonly HealthProblem[] =>
   texts.map((text) => ({ kind, text }))
 
-/** Returns the sentences of some problems. */
 export const problemTexts = (problems: readonly HealthProblem[]): readonly string[] =>
   problems.map(({ text }) => text)
 
@@ -205,14 +203,16 @@ export const checkAgreement = (answers: ClusterAnswers, expectedClusterId: strin
         'leader',
         leaderless.map(({ from }) => `${describeEndpoint(from)} sees no leader`),
       ),
-      ...problemsOfKind('cluster', disagreement('do not belong to one cluster', clusters)),
+      ...problemsOfKind('cluster', disagreementProblems('do not belong to one cluster', clusters)),
       // Each cluster has a leader and a term of its own.
       ...(clusters.size > 1
         ? []
-        : problemsOfKind('leader', disagreement('do not agree on a leader', leaders))),
-      ...(clusters.size > 1 ? [] : problemsOfKind('term', disagreement('disagree on the raft term', terms))),
-      ...problemsOfKind('leader', unlistedLeader(leader, answers)),
-      ...problemsOfKind('cluster', wrongCluster(clusterId, clusters.size, expectedClusterId)),
+        : problemsOfKind('leader', disagreementProblems('do not agree on a leader', leaders))),
+      ...(clusters.size > 1
+        ? []
+        : problemsOfKind('term', disagreementProblems('disagree on the raft term', terms))),
+      ...problemsOfKind('leader', unlistedLeaderProblems(leader, answers)),
+      ...problemsOfKind('cluster', wrongClusterProblems(clusterId, clusters.size, expectedClusterId)),
     ],
   }
 }
@@ -220,7 +220,7 @@ export const checkAgreement = (answers: ClusterAnswers, expectedClusterId: strin
 /** Returns a sentence for each alarm, which names the member that raised it. */
 export const alarmProblems = ({ alarms }: ClusterAnswers, listed: readonly MemberListed[]): string[] =>
   alarms.ok
-    ? alarms.value.map((entry) => `${describeRaiser(entry, listed)} has raised ${describeAlarm(entry)}`)
+    ? alarms.value.map((entry) => `${describeAlarmRaiser(entry, listed)} has raised ${describeAlarm(entry)}`)
     : []
 
 /** Returns a sentence for each endpoint whose health check took longer than the limit. */
@@ -236,7 +236,9 @@ export const latencyProblems = (
 
 type EndpointStatus = { readonly from: EndpointAnswers; readonly status: StatusEntry }
 
-/** Groups the endpoints by one value of their status. */
+/**
+ * Maps each value that `pick` reads from a status to the endpoints that reported it, named as in messages.
+ */
 const endpointsByValue = (
   seen: readonly EndpointStatus[],
   pick: (status: StatusEntry) => string,
@@ -253,37 +255,40 @@ const endpointsByValue = (
 const agreedValue = (values: Map<string, string[]>): string | undefined =>
   values.size === 1 ? [...values.keys()][0] : undefined
 
-/** Returns a sentence on which endpoint reported which value, or none if they agree. */
-const disagreement = (what: string, values: Map<string, string[]>): string[] => {
+/**
+ * Returns the sentence "the endpoints `what` (...)", which lists who reported which value, or none if all
+ * agree.
+ */
+const disagreementProblems = (what: string, values: Map<string, string[]>): string[] => {
   if (values.size < 2) return []
   const sides = [...values].map(([value, endpoints]) => `${endpoints.join(', ')}: ${value || 'none'}`)
   return [`the endpoints ${what} (${sides.join('; ')})`]
 }
 
 /** Returns a sentence if the agreed leader is missing from the member list. */
-const unlistedLeader = (leader: string, { members }: ClusterAnswers): string[] =>
+const unlistedLeaderProblems = (leader: string, { members }: ClusterAnswers): string[] =>
   leader !== '' && members.ok && !members.value.members.some(({ id }) => id === leader)
     ? [`the leader ${leader} is not in the member list`]
     : []
 
 /**
- * Returns a sentence if the cluster ID is not the expected one. Returns none if no endpoint answered, which
- * is reported elsewhere.
+ * Returns a sentence if the cluster ID is not the expected one. Returns none if `expected` is empty, or if no
+ * endpoint answered, which is reported elsewhere.
  */
-const wrongCluster = (clusterId: string, clusterCount: number, expected: string): string[] =>
+const wrongClusterProblems = (clusterId: string, clusterCount: number, expected: string): string[] =>
   expected === '' || (clusterId === '' && clusterCount === 0) || clusterId === expected
     ? []
     : [`this is cluster ${clusterId || 'unclear'}, expected cluster ${expected}`]
 
 /** Names the member that raised an alarm, or "the cluster" if the alarm has none. */
-const describeRaiser = ({ memberId }: AlarmEntry, listed: readonly MemberListed[]): string =>
+const describeAlarmRaiser = ({ memberId }: AlarmEntry, listed: readonly MemberListed[]): string =>
   memberId === '' ? 'the cluster' : `member ${listed.find(({ id }) => id === memberId)?.name || memberId}`
 
 /** TLS errors of Go (crypto/tls, crypto/x509), and the kernel's error when etcd aborts a handshake. */
 const TLS_ERROR = /(?:tls|x509): |connection reset by peer/
 
 /** Classifies an error of etcd or etcdctl as `authentication` or `tls`, or else returns `otherwise`. */
-export const classifyError = (message: string, otherwise: ProblemKind): ProblemKind => {
+export const problemKindOfError = (message: string, otherwise: ProblemKind): ProblemKind => {
   if (authenticationRefusal(message) !== undefined) return 'authentication'
   return TLS_ERROR.test(message) ? 'tls' : otherwise
 }

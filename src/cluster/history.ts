@@ -34,6 +34,6 @@ export const isRestoredFrom = (
 ): boolean =>
   hosts.some(({ restored }) => restored?.clusterId === clusterId && restored.oldClusterId === oldClusterId)
 
-/** Returns the destroyed member of the first host that remembers one. */
-export const destroyedOn = (hosts: readonly HostHistory[]): DestroyedFact | undefined =>
+/** Returns the record of a member that `destroy` has stopped, from the first host that has one. */
+export const firstDestroyedMember = (hosts: readonly HostHistory[]): DestroyedFact | undefined =>
   hosts.find(({ destroyed }) => destroyed)?.destroyed

@@ -65,7 +65,10 @@ export const escapedByte = (byte: Bytes): string => `\\x${byte.charCodeAt(0).toS
 
 const MAX_SHOWN_BYTES = 200
 
-/** Returns a key's name for one line of a log. Anybody who can write to etcd may have chosen it. */
+/**
+ * Makes a key's name safe for one line of a log, because anybody who can write to etcd may have chosen it. It
+ * is cut after 200 bytes, and bytes become `\xNN` unless it is printable UTF-8.
+ */
 export const showKey = (key: Bytes): string => {
   const start = key.slice(0, MAX_SHOWN_BYTES)
   const text = Buffer.from(start, 'latin1').toString('utf8')
@@ -73,7 +76,7 @@ export const showKey = (key: Bytes): string => {
   return inert(shown) + (start === key ? '' : '...')
 }
 
-/** Returns a prefix of the inputs for one line of a log. */
+/** Makes a key prefix from the inputs safe for one line of a log, as `showKey` does with a key. */
 export const showPrefix = (prefix: string): string => showKey(prefixRange(prefix).from)
 
 /** The numbers of keys that a restore changes. */
@@ -110,12 +113,17 @@ const folderOfKey = (key: Bytes): Bytes =>
     .slice(0, -1)
     .join('/')
 
-const sumOf = (rows: readonly LossCounts[]): LossCounts => {
+/** Adds up the numbers of keys that a restore deletes, sets back and brings back. */
+const sumLossCounts = (rows: readonly LossCounts[]): LossCounts => {
   const sum = (kind: keyof LossCounts): number => rows.reduce((total, row) => total + row[kind], 0)
   return { gone: sum('gone'), older: sum('older'), back: sum('back') }
 }
 
-/** Returns a counter of changed keys by prefix. Its memory is bounded, however many prefixes there are. */
+/**
+ * Returns a counter of the keys that a restore deletes, sets back or brings back, by their first two folders.
+ * Its result has the largest groups and one row for the rest. Its memory is bounded, however many prefixes
+ * there are.
+ */
 export const lossCounter = () => {
   const byFolder = new Map<Bytes, Record<keyof LossCounts, number>>()
   return {
@@ -132,12 +140,16 @@ export const lossCounter = () => {
       const named = rows.filter(({ prefix }) => prefix !== '').sort((a, b) => size(b) - size(a))
       const shown = named.slice(0, MAX_SHOWN_PREFIXES - 1)
       const rest = rows.filter((row) => !shown.includes(row))
-      const others = rest.length === 0 ? [] : [{ prefix: OTHER_KEYS, ...sumOf(rest) }]
-      return { liveRevision, ...sumOf(rows), prefixes: [...shown, ...others] }
+      const others = rest.length === 0 ? [] : [{ prefix: OTHER_KEYS, ...sumLossCounts(rest) }]
+      return { liveRevision, ...sumLossCounts(rows), prefixes: [...shown, ...others] }
     },
   }
 }
 
+/**
+ * Says what a restore does to keys, without the counts that are 0: "deletes 3 newer keys, brings back 1
+ * deleted key".
+ */
 const describeLoss = ({ gone, older, back }: LossCounts): string =>
   [
     gone > 0 && `deletes ${count(gone, 'newer key')}`,
@@ -152,7 +164,7 @@ export const lossLines = ({ prefixes }: Pick<Loss, 'prefixes'>): string[] =>
   prefixes.map((row) => `${row.prefix}: the restore ${describeLoss(row)}`)
 
 /** Describes a snapshot in a few words: "revision 42, 17 keys, etcd 3.5". */
-export const describeContents = ({ revision, keys, release }: SnapshotContents): string =>
+export const describeSnapshotContents = ({ revision, keys, release }: SnapshotContents): string =>
   `revision ${revision}, ${count(keys, 'key')}${release === '' ? '' : `, etcd ${release}`}`
 
 /** A number of keys, with the first names among them. The names are safe to show. */
@@ -184,17 +196,20 @@ export interface PrefixSurvey extends Readonly<Record<KeyState, KeySample>> {
 /** The most names that are shown for one group of keys. */
 const MAX_NAMES = 20
 
-/** Lists a sample: "/a, /b and 7 more". */
+/** Lists the key names in a sample, and counts the rest: "/a, /b and 7 more". */
 export const listSample = ({ count: total, names }: KeySample): string =>
   names.join(', ') + (total > names.length ? ` and ${total - names.length} more` : '')
 
-/** Returns a sample with one more key. */
-export const withKey = ({ count: total, names }: KeySample, key: Bytes): KeySample => ({
+/**
+ * Returns the sample with one more key counted. The key's name is added only while the sample has fewer than
+ * MAX_NAMES.
+ */
+export const sampleWithKey = ({ count: total, names }: KeySample, key: Bytes): KeySample => ({
   count: total + 1,
   names: names.length < MAX_NAMES ? [...names, showKey(key)] : names,
 })
 
-/** Returns one sample for the keys of several. */
+/** Merges samples of keys: adds up their counts, and keeps the first MAX_NAMES names. */
 export const joinSamples = (samples: readonly KeySample[]): KeySample => ({
   count: samples.reduce((sum, sample) => sum + sample.count, 0),
   names: samples.flatMap(({ names }) => names).slice(0, MAX_NAMES),

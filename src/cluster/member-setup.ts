@@ -15,7 +15,10 @@ export interface PathFact extends AdoptedFile {
   readonly content: string
 }
 
-/** Returns the paths of the files with which a member joins. The drop-in sorts after all others. */
+/**
+ * Returns the paths of the temporary drop-in and settings file with which a new member joins a cluster under
+ * another tool's unit. The drop-in sorts after all others.
+ */
 export const firstStartPaths = (layout: Pick<Layout, 'serviceName'>, unitDir?: string) => ({
   dropIn: `${unitPath(layout, unitDir)}.d/zzz-etcd-deploy-join.conf`,
   settings: `${unitPath(layout, unitDir)}.d/zzz-etcd-deploy-join.settings`,

@@ -25,7 +25,10 @@ export const nameWithAddress = (member: Member): string =>
 /** Removes the brackets of an IPv6 address from the hostname of a URL. */
 export const bareHost = (hostname: string): string => hostname.replace(/^\[|\]$/g, '')
 
-/** Returns the hostname of a URL in one spelling, or the text itself if it is no URL. */
+/**
+ * Returns the hostname of a URL, normalised and in lower case (IPv6 in brackets), or the text itself if it is
+ * no URL.
+ */
 export const urlHostname = (url: string): string =>
   URL.canParse(url) ? new URL(url).hostname.toLowerCase() : url
 
@@ -33,6 +36,7 @@ export const urlHostname = (url: string): string =>
 export const hasPeerUrl = ({ peerUrls }: { readonly peerUrls: readonly string[] }, url: string): boolean =>
   peerUrls.some((peer) => canonicalUrl(peer) === canonicalUrl(url))
 
+/** Normalises a URL, so that its spellings compare equal. Any other text is unchanged. */
 const canonicalUrl = (url: string): string => (URL.canParse(url) ? new URL(url).href : url)
 
 /** Returns the port of an HTTP or HTTPS URL. `URL.port` is empty for the default of its scheme. */
@@ -45,8 +49,10 @@ export const portOf = (url: string | URL): number => {
 export const originOf = (url: URL, hostname = url.hostname): string =>
   `${url.protocol}//${hostname}:${portOf(url)}`
 
-/** Checks whether a host is an IP address (IPv6 without brackets) rather than a DNS name. */
-export const isAddress = (host: string): boolean => /^\d+(?:\.\d+){3}$/.test(host) || host.includes(':')
+/**
+ * Tells an IP address (IPv6 without brackets) from a DNS name by its form. It does not validate the address.
+ */
+export const isIpAddress = (host: string): boolean => /^\d+(?:\.\d+){3}$/.test(host) || host.includes(':')
 
 /** Returns how many of `voters` must be up for the cluster to accept writes. */
 export const quorumOf = (voters: number): number => Math.floor(voters / 2) + 1
@@ -57,7 +63,7 @@ export const faultTolerance = (voters: number): number => Math.max(0, voters - q
 /**
  * Returns the member name `etcd-ADDRESS`. IPv6 colons become dashes, to keep `--initial-cluster` readable.
  */
-export const defaultName = (address: string): string => `etcd-${address.replaceAll(':', '-')}`
+export const defaultMemberName = (address: string): string => `etcd-${address.replaceAll(':', '-')}`
 
 /** Normalises an IPv6 address, which has several spellings. Other addresses are unchanged. */
 export const canonicalAddress = (address: string): string => {

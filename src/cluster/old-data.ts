@@ -47,23 +47,34 @@ export interface WayBack {
 
 const ENDING = /\.(?:(?:removed|kept)-[0-9a-z]{1,16}|moved)-(\d{4})(\d\d)(\d\dT\d\d)(\d\d)(\d\dZ)$/
 
-/** Returns when a folder was set aside, by its name or path; empty if this action did not give that name. */
+/**
+ * Returns when a data folder was set aside (ISO 8601 in UTC), from the ending of its name or path; empty if
+ * this action did not give that name.
+ */
 export const timeSetAside = (name: string): string => {
   const [, year, month, dayAndHour, minute, second] = ENDING.exec(name) ?? []
   const time = `${year}-${month}-${dayAndHour}:${minute}:${second}`
   return year === undefined || Number.isNaN(Date.parse(time)) ? '' : time
 }
 
-/** Returns the path of a folder before it was set aside. */
+/**
+ * Returns the path that a data folder had before it was set aside, by removing an ending such as
+ * `.removed-ID-TIME`.
+ */
 export const formerPath = (path: string): string => path.replace(ENDING, '')
 
 const DATABASE = '/snap/db'
 
-/** Returns the path of the database in a member's folder. */
+/**
+ * Returns the path of the database in etcd's `member` folder, or in one that was set aside: `FOLDER/snap/db`.
+ */
 export const databaseIn = (folder: string): string => `${folder}${DATABASE}`
 
-/** Returns the old data that a name or a path stands for, also that of its database; empty if it is none. */
-export const oldFolderIn = (text: string): string => {
+/**
+ * Returns a name or path without a final `/snap/db` if it is that of a data folder which this action has set
+ * aside, otherwise an empty string.
+ */
+export const setAsideFolderIn = (text: string): string => {
   const folder = text.endsWith(DATABASE) ? text.slice(0, -DATABASE.length) : text
   return timeSetAside(folder) === '' ? '' : folder
 }

@@ -157,21 +157,24 @@ const WORDS: Readonly<Record<OperationWord, Asked>> = {
 export const isOperationWord = (text: string): text is OperationWord =>
   OPERATION_WORDS.some((word) => word === text)
 
-/** Returns the operation and the mode that a value of the input `operation` stands for. */
+/**
+ * Returns the operation and the mode that a value of the input `operation` stands for. With `hasRestoreKeys`,
+ * a restore becomes the operation `restore-keys`.
+ */
 export const operationAndMode = (word: OperationWord, hasRestoreKeys = false): Asked =>
   hasRestoreKeys && WORDS[word].operation === 'restore'
     ? { ...WORDS[word], operation: 'restore-keys' }
     : WORDS[word]
 
 /** Checks whether an operation only shows a plan. */
-export const isPlanned = (word: OperationWord): boolean => WORDS[word].mode === 'plan'
+export const isPlanOnly = (word: OperationWord): boolean => WORDS[word].mode === 'plan'
 
 /**
  * Checks whether an operation ends with a health check, and fails if the cluster is unhealthy. A restore of
  * keys skips the check if a member is down, and then does not report the cluster as healthy.
  */
 export const judgesHealth = (word: OperationWord): boolean =>
-  word === 'restore-keys' || (!isPlanned(word) && OPERATIONS[WORDS[word].operation].judgesHealth)
+  word === 'restore-keys' || (!isPlanOnly(word) && OPERATIONS[WORDS[word].operation].judgesHealth)
 
 /** Returns the value of the input `operation` for an operation and a mode. Throws Error if there is none. */
 export const operationWord = ({ operation, mode }: Asked): OperationWord => {
@@ -182,6 +185,8 @@ export const operationWord = ({ operation, mode }: Asked): OperationWord => {
   return word
 }
 
-/** Returns the requirements of an operation, or undefined if the operation is unknown. */
+/**
+ * Returns what an operation requires of inputs and hosts, and what it reports. Undefined only if `asked` is.
+ */
 export const operationNeeds = (asked: Asked | undefined): OperationNeeds | undefined =>
   asked && OPERATIONS[asked.operation]

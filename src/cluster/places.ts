@@ -36,14 +36,18 @@ export const overridePaths = (layout: Pick<Layout, 'serviceName'>, unitDir = UNI
 /** etcd's programs. */
 export type Tool = 'etcd' | 'etcdctl' | 'etcdutl'
 
-/** Returns the path of a program in `bin-dir`: a link into the store, or a file that others installed. */
+/**
+ * Returns the path of a program in `bin-dir`, which is a link to an unpacked release or a file that others
+ * installed. For the etcd of an adopted member, returns the program that its next start runs.
+ */
 export const toolPath = ({ binDir, adopted }: Pick<Layout, 'binDir' | 'adopted'>, tool: Tool): string =>
   adopted && tool === 'etcd' ? adopted.program : `${binDir}/${tool}`
 
 /**
- * Returns the value of `--wal-dir`, which is a folder inside `wal-dir`, or an empty string if that is not
- * set. etcd creates its first WAL in a sibling folder and renames that into place (server/storage/wal/wal.go
- * Create, renameWAL). So the service user must own the parent, and the folder cannot be a mount point.
+ * Returns the value of `--wal-dir`: the folder `wal` inside `wal-dir`, `wal-dir` itself if another tool chose
+ * it, or an empty string if it is not set. etcd creates its first WAL in a sibling folder and renames that
+ * into place (server/storage/wal/wal.go Create, renameWAL). So the service user must own the parent, and the
+ * folder cannot be a mount point.
  */
 export const walFolder = ({
   walDir,
@@ -64,13 +68,13 @@ export const hasForeignDirectories = (layout: Pick<Layout, 'adopted' | 'inherits
 export type FolderMove = readonly [from: string, to: string]
 
 /** Returns the path of the marker of a bootstrap that has begun but was not yet seen healthy. */
-export const markerPath = (serviceName: string): string => `${STATE_DIR}/${serviceName}/bootstrap`
+export const bootstrapMarkerPath = (serviceName: string): string => `${STATE_DIR}/${serviceName}/bootstrap`
 
 /** Returns the path of the note that a run has enabled a downgrade and not yet cancelled it. */
 export const downgradeNotePath = (serviceName: string): string => `${STATE_DIR}/${serviceName}/downgrade`
 
 /** Returns the path of each TLS file. Our layout has kubeasz's names, and one pair for clients and peers. */
-export const filePaths = ({
+export const tlsFilePaths = ({
   caDir,
   adopted,
 }: Pick<Layout, 'caDir' | 'adopted'>): Readonly<Record<FileRole, string>> => {
@@ -89,7 +93,8 @@ export const filePaths = ({
 }
 
 /**
- * Returns the name of a release in the store, from its version and its archive's digest in lower-case hex.
+ * Returns the folder name of an unpacked release on a host: `vX.Y.Z-` and the first 12 digits of its
+ * archive's SHA-256 in lower-case hex.
  */
 export const releaseName = (version: string, sha256: string): string => `v${version}-${sha256.slice(0, 12)}`
 
@@ -107,7 +112,10 @@ export const withoutEndingSlashes = (path: string): string => withoutTail(path, 
 export const isWithin = (path: string, directory: string): boolean =>
   path === directory || path.startsWith(`${directory}/`)
 
-/** Returns the parent folder of a path. */
+/**
+ * Returns the part of an absolute path before its last slash, which is empty for an entry of the root
+ * directory.
+ */
 export const folderOf = (path: string): string => path.slice(0, path.lastIndexOf('/'))
 
 /** The process of a running etcd. Programs and files that it names are used only with its rights. */
@@ -160,7 +168,10 @@ export interface Discovery {
   readonly layout?: Layout
 }
 
-/** Returns the path at which a host can measure the free space of its member's data directory. */
+/**
+ * Returns the path at which a host sees its member's data directory, to measure the free space. For a
+ * container, it leads through `/proc/PID/root`.
+ */
 export const dataDirOnHost = ({ process, dataDir }: Discovery): string =>
   process?.container ? `/proc/${process.pid}/root${dataDir}` : dataDir
 

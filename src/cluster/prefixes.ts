@@ -28,12 +28,23 @@ export interface OpenQuestion {
 
 type HasKeys = (prefix: string) => boolean
 
-/** Returns every prefix whose keys `settlePrefixes` asks about. */
+/**
+ * Returns every key prefix that the ambiguous lines of `restore-keys` may mean, each once. `settlePrefixes`
+ * needs to know which of them have keys.
+ */
 export const prefixesInQuestion = (lines: readonly UnclearLine[]): readonly string[] => [
   ...new Set(lines.flatMap(({ line, readings }) => [line, ...readings.flatMap(({ prefixes }) => prefixes)])),
 ]
 
-const settleLine = ({ line, readings }: UnclearLine, hasKeys: HasKeys): LineReading | OpenQuestion => {
+/**
+ * Chooses the reading of an ambiguous line of `restore-keys` whose prefixes all have keys, or else its usual
+ * reading. Returns a question for the user instead if two readings match keys, or if only a wider, doubtful
+ * one does.
+ */
+const resolveAmbiguousLine = (
+  { line, readings }: UnclearLine,
+  hasKeys: HasKeys,
+): LineReading | OpenQuestion => {
   const all: readonly LineReading[] = [{ prefixes: [line], fit: 'plain' }, ...readings]
   const [first, ...others] = all.filter(({ prefixes }) => prefixes.every(hasKeys))
   if (first !== undefined && first.fit !== 'unlikely') {
@@ -46,14 +57,18 @@ const settleLine = ({ line, readings }: UnclearLine, hasKeys: HasKeys): LineRead
   return wider ? { line, bothMatch: false, narrow: usual.prefixes, wide: wider.prefixes } : usual
 }
 
-/** Replaces each unclear line among `keys` by the prefixes that it means, or else asks about it. */
+/**
+ * Returns the key prefixes that the lines of `restore-keys` (`keys`) mean. An ambiguous line is decided by
+ * which of its readings have keys in the snapshot; if that fails, it is left out and returned as a question
+ * for the user.
+ */
 export const settlePrefixes = (
   keys: readonly string[],
   unclear: readonly UnclearLine[],
   hasKeys: HasKeys,
 ): { readonly prefixes: readonly string[]; readonly questions: readonly OpenQuestion[] } => {
   const lines = new Set(unclear.map(({ line }) => line))
-  const settled = unclear.map((line) => settleLine(line, hasKeys))
+  const settled = unclear.map((line) => resolveAmbiguousLine(line, hasKeys))
   return {
     prefixes: [
       ...keys.filter((key) => !lines.has(key)),

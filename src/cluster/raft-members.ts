@@ -41,8 +41,11 @@ export interface RaftMembersSeen {
  */
 export type WorksWithListed = 'yes' | 'until-restart' | 'no' | 'unknown'
 
-/** Judges whether a member's raft agrees with the member list, now and after its next restart. */
-export const worksWithListed = (
+/**
+ * Judges whether a member's raft configuration agrees with the member list: `yes`, `no`, only
+ * `until-restart`, or `unknown` if its host gave no evidence.
+ */
+export const judgeRaftAgreement = (
   seen: RaftMembersSeen | undefined,
   listed: readonly MemberListed[],
 ): WorksWithListed => {
@@ -83,9 +86,9 @@ export const findRaftMismatch = (
   seen: RaftMembersSeen | undefined,
   listed: readonly MemberListed[],
 ): AtOdds | undefined => {
-  const works = worksWithListed(seen, listed)
+  const works = judgeRaftAgreement(seen, listed)
   if (works === 'no')
-    return { member, works, says: `works with old members: ${describeMismatch(seen!.now!, listed)}` }
+    return { member, works, says: `works with old members: ${describeRaftMismatch(seen!.now!, listed)}` }
   if (works !== 'until-restart') return undefined
   return { member, works, says: 'would come back from a restart with old members (a fault of etcd 3.6)' }
 }
@@ -95,10 +98,10 @@ export const OLD_MEMBERS_ADVICE =
   'run deploy, which repairs it; until then, do not restart, add or remove any member'
 
 /**
- * Describes which listed members raft lacks, which removed ones it counts, and which voters it takes for
- * learners.
+ * Describes which listed members a raft configuration lacks, which removed ones it still counts, and which
+ * voters it treats as learners.
  */
-const describeMismatch = (now: RaftMembers, listed: readonly MemberListed[]): string => {
+const describeRaftMismatch = (now: RaftMembers, listed: readonly MemberListed[]): string => {
   const joinNames = (rows: readonly MemberListed[]): string =>
     rows.map(({ name, id }) => name || id).join(' and ')
   const known = [...now.voters, ...now.learners]

@@ -64,7 +64,7 @@ export interface RestoreTraces {
 }
 
 /** Checks whether a host is in the middle of a restore, so that its service cannot start. */
-export const isUnfinished = (record: RestoreRecord | undefined): boolean =>
+export const isRestoreUnfinished = (record: RestoreRecord | undefined): boolean =>
   record?.phase === 'begun' || record?.phase === 'committed'
 
 /** What a look shows of the record of an unfinished restore. It leaves out the cluster token. */
@@ -116,15 +116,21 @@ export const revisionBump = ({
   return String(((ahead > 0n ? ahead + UNSEEN_REVISIONS : 0n) / BUMP_STEP + 1n) * BUMP_STEP)
 }
 
-/** Returns the revision at which a restored cluster began, in decimal. */
-export const revisionAfter = (record: Pick<RestoreRecord, 'revision' | 'oldRevision'>): string =>
+/**
+ * Returns the revision at which a restored cluster begins, in decimal: that of the snapshot plus
+ * `revisionBump`.
+ */
+export const revisionAfterRestore = (record: Pick<RestoreRecord, 'revision' | 'oldRevision'>): string =>
   String(BigInt(record.revision) + BigInt(revisionBump(record)))
 
 /** Returns the highest of some decimal revisions, or an empty string if none is known. */
-export const highestKnown = (revisions: readonly (string | undefined)[]): string =>
+export const highestKnownRevision = (revisions: readonly (string | undefined)[]): string =>
   revisions.reduce<string>((highest, one) => (one && BigInt(one) >= BigInt(highest) ? one : highest), '')
 
-/** Returns how many revisions a restore drops. Those of different clusters cannot be compared. */
+/**
+ * Returns how many revisions the old cluster had beyond the snapshot, in decimal. Undefined if its revision
+ * or ID is unknown, or if the snapshot is from another cluster, whose revisions cannot be compared.
+ */
 export const lostRevisions = ({
   snapshot: { clusterId },
   oldClusterId,
@@ -133,5 +139,5 @@ export const lostRevisions = ({
 }: Pick<RestoreRecord, 'snapshot' | 'oldClusterId' | 'revision' | 'oldRevision'>): string | undefined => {
   if (oldRevision === '' || oldClusterId === '' || (clusterId !== '' && clusterId !== oldClusterId))
     return undefined
-  return String(BigInt(highestKnown([oldRevision, revision])) - BigInt(revision))
+  return String(BigInt(highestKnownRevision([oldRevision, revision])) - BigInt(revision))
 }

@@ -43,7 +43,10 @@ const RESERVE_BYTES = 64 * 1024 * 1024
 /** Space that a scratch member needs on top of its database: two WAL segments of 64 MB, and some growth. */
 const SCRATCH_BYTES = 160 * 1024 * 1024
 
-/** Returns the free bytes needed to restore a snapshot of `size` bytes into a scratch member. */
+/**
+ * Returns the free bytes needed to restore a snapshot of `size` bytes into a temporary etcd: its database and
+ * a WAL.
+ */
 export const spaceForScratch = (size: number): number => size + SCRATCH_BYTES
 
 /** Returns the free bytes needed to save a snapshot of a database and, for `restore`, to test-restore it. */

@@ -181,8 +181,11 @@ const UNREADABLE = [
 ]
 
 /** Checks whether etcd or its tools reject a snapshot because the database in it is damaged. */
-export const isUnreadable = (error: string): boolean => UNREADABLE.some((sign) => sign.test(error))
+export const isDamagedSnapshotError = (error: string): boolean => UNREADABLE.some((sign) => sign.test(error))
 
-/** Cuts off the record that `snapshot status` quotes if it cannot decode it. It may hold a secret. */
-export const withoutRecord = (error: string): string =>
+/**
+ * Cuts from an error of `snapshot status` the key and value that it quotes if it cannot decode them. They may
+ * hold a secret.
+ */
+export const withoutQuotedRecord = (error: string): string =>
   error.replace(/(cannot unmarshal value), key: [^]*/, '$1')

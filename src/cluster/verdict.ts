@@ -15,7 +15,7 @@ import {
   checkAgreement,
   alarmProblems,
   latencyProblems,
-  classifyError,
+  problemKindOfError,
   type EndpointHealth,
   type HealthProblem,
   type HealthVerdict,
@@ -39,8 +39,8 @@ export const membershipProblems = (
   if (!answers.members.ok) return []
   const listed = answers.members.value.members
   return [
-    ...(expected ? expectedProblems(listed, expected) : []),
-    ...listed.flatMap((member) => stateProblems(member, answers)),
+    ...(expected ? expectedMemberProblems(listed, expected) : []),
+    ...listed.flatMap((member) => memberStateProblems(member, answers)),
     ...(expected ? misplacedProblems(answers, listed, expected) : []),
   ]
 }
@@ -54,11 +54,11 @@ export const membershipNotes = (answers: ClusterAnswers): string[] => {
   const checked = new Set(endpointStatuses(answers).map(({ status }) => status.memberId))
   return answers.members.value.members
     .filter((member) => isStarted(member) && !member.isLearner && !checked.has(member.id))
-    .map((member) => `${describeMember(member)} is not covered by any of the checked endpoints`)
+    .map((member) => `${describeListedMember(member)} is not covered by any of the checked endpoints`)
 }
 
 /** Returns a sentence for each member that is missing, unexpected, or has another name or peer URL. */
-const expectedProblems = (listed: readonly MemberListed[], expected: ExpectedMembers): string[] => {
+const expectedMemberProblems = (listed: readonly MemberListed[], expected: ExpectedMembers): string[] => {
   const found = expected.map((wanted) => ({ wanted, member: findExpected(listed, wanted) }))
   const known = new Set(found.map(({ member }) => member?.id))
   const others = listed.filter(({ id }) => !known.has(id))
@@ -71,7 +71,7 @@ const expectedProblems = (listed: readonly MemberListed[], expected: ExpectedMem
       const renamed = isStarted(member) && member.name !== name
       return renamed ? [`the member at ${peerUrl} is named ${member.name}, expected ${name}`] : []
     }),
-    ...others.map((member) => `${describeMember(member)} is in the member list but not expected`),
+    ...others.map((member) => `${describeListedMember(member)} is in the member list but not expected`),
   ]
 }
 
@@ -86,17 +86,17 @@ const findExpected = (
   listed.find((member) => hasPeerUrl(member, peerUrl)) ?? listed.find((member) => member.name === name)
 
 /** Returns a sentence if a listed member has no name, is a learner, or advertises no client URL. */
-const stateProblems = (member: MemberListed, answers: ClusterAnswers): string[] => {
+const memberStateProblems = (member: MemberListed, answers: ClusterAnswers): string[] => {
   if (!isStarted(member)) {
     const serves = endpointStatuses(answers).some(({ status }) => status.memberId === member.id)
     return [
       serves
-        ? `${describeMember(member)} serves, but etcd 3.6 does not know its name, because 3.5 left the member list in its database incomplete: run operation deploy, which completes it`
-        : `${describeMember(member)} was added but has never started`,
+        ? `${describeListedMember(member)} serves, but etcd 3.6 does not know its name, because 3.5 left the member list in its database incomplete: run operation deploy, which completes it`
+        : `${describeListedMember(member)} was added but has never started`,
     ]
   }
-  if (member.isLearner) return [`${describeMember(member)} is a learner, not a voter`]
-  return member.clientUrls.length === 0 ? [`${describeMember(member)} advertises no client URL`] : []
+  if (member.isLearner) return [`${describeListedMember(member)} is a learner, not a voter`]
+  return member.clientUrls.length === 0 ? [`${describeListedMember(member)} advertises no client URL`] : []
 }
 
 /**
@@ -112,7 +112,9 @@ const misplacedProblems = (
     const right = wanted && findExpected(listed, wanted)
     if (!right || right.id === status.memberId) return []
     const actual = listed.find(({ id }) => id === status.memberId)
-    const who = actual ? describeMember(actual) : `member ${status.memberId}, which is not in the member list`
+    const who = actual
+      ? describeListedMember(actual)
+      : `member ${status.memberId}, which is not in the member list`
     return [`${describeEndpoint(from)} is answered by ${who}`]
   })
 
@@ -124,7 +126,7 @@ const endpointStatuses = (answers: ClusterAnswers): { from: EndpointAnswers; sta
 const isStarted = ({ name }: MemberListed): boolean => name !== ''
 
 /** Names a listed member for messages, by its peer URLs if it has no name. */
-const describeMember = ({ name, id, peerUrls }: MemberListed): string =>
+const describeListedMember = ({ name, id, peerUrls }: MemberListed): string =>
   name === '' ? `the member ${id} at ${peerUrls.join(', ')}` : `member ${name} (${id})`
 
 /**
@@ -135,10 +137,10 @@ const describeMember = ({ name, id, peerUrls }: MemberListed): string =>
  * Alarms are judged here for all versions, because `endpoint health` checks them only since 3.5.0
  * (etcdctl/ctlv3/command/ep_command.go).
  */
-export const judge = (answers: ClusterAnswers, expected: Expectations): HealthVerdict => {
+export const judgeClusterHealth = (answers: ClusterAnswers, expected: Expectations): HealthVerdict => {
   const listed = answers.members.ok ? answers.members.value.members : []
   const alarms = answers.alarms.ok ? answers.alarms.value : []
-  const endpoints = answers.endpoints.map((endpoint) => endpointHealth(endpoint, listed, alarms))
+  const endpoints = answers.endpoints.map((endpoint) => endpointVerdict(endpoint, listed, alarms))
   const agreement = checkAgreement(answers, expected.clusterId)
   const problems = [
     ...answers.endpoints.flatMap((endpoint) => answerProblems(endpoint, alarms)),
@@ -167,7 +169,10 @@ export const judge = (answers: ClusterAnswers, expected: Expectations): HealthVe
   }
 }
 
-/** Adds the result of the data comparison to a verdict. A divergence becomes its first problem. */
+/**
+ * Adds the result of comparing the members' data to a verdict. A divergence makes it unhealthy and becomes
+ * its first problem; an `unknown` result only adds a note.
+ */
 export const withDataComparison = (
   verdict: HealthVerdict,
   { divergence, unknown }: { readonly divergence?: Divergence; readonly unknown?: string },
@@ -182,8 +187,9 @@ export const withDataComparison = (
 }
 
 /**
- * Adds raft mismatches to a verdict. A member that works with old members is listed first, because it may be
- * why another one is unhealthy.
+ * Adds to a verdict the members whose raft configuration disagrees with the member list. One that does so
+ * now, and not only after a restart, makes it unhealthy. That problem comes first, because it may be why
+ * another member is unhealthy.
  */
 export const withRaftMismatches = (verdict: HealthVerdict, atOdds: readonly AtOdds[]): HealthVerdict => {
   if (atOdds.length === 0) return verdict
@@ -209,7 +215,7 @@ export const healthLines = (verdict: HealthVerdict): string[] =>
   )
 
 /** Combines the health, status and alarms of one endpoint into its row of the verdict. */
-const endpointHealth = (
+const endpointVerdict = (
   { endpoint, name, health, status }: EndpointAnswers,
   listed: MemberListReply['members'],
   alarms: readonly AlarmEntry[],
@@ -267,13 +273,13 @@ const answerProblems = (
     const message = `${ownError}${cause}`
     return alarms.length > 0 && ownError.startsWith(ALARM_PREFIX)
       ? []
-      : [{ kind: classifyError(message, 'down'), text: `${name} is unhealthy: ${message}` }]
+      : [{ kind: problemKindOfError(message, 'down'), text: `${name} is unhealthy: ${message}` }]
   }
   return status.ok
     ? []
     : [
         {
-          kind: classifyError(status.reason, 'status'),
+          kind: problemKindOfError(status.reason, 'status'),
           text: `${name} did not return its status: ${status.reason}`,
         },
       ]
@@ -286,7 +292,7 @@ const ALARM_PREFIX = 'Active Alarm'
 const unreadProblems = ({ endpoints, members, alarms }: ClusterAnswers): readonly HealthProblem[] => {
   if (!endpoints.some(({ health }) => health.ok && health.value.healthy)) return []
   const unread = (what: string, reason: string): HealthProblem => ({
-    kind: classifyError(reason, 'unread'),
+    kind: problemKindOfError(reason, 'unread'),
     text: `${what} could not be read: ${reason}`,
   })
   return [

@@ -1,4 +1,4 @@
-import { isPlanned, type OperationWord, OPERATION_WORDS } from '../cluster/operations.js'
+import { isPlanOnly, type OperationWord, OPERATION_WORDS } from '../cluster/operations.js'
 import action from '../inputs/action.json'
 import { HIDDEN_INPUTS, type InputName, variableOf, didYouMean, INPUT_NAMES } from '../inputs/table.js'
 import {
@@ -7,7 +7,7 @@ import {
   RESULTS_DIR,
   SWITCHES,
   COMMANDS,
-  isSwitch,
+  needsNoValue,
   type CommandLine,
 } from './words.js'
 
@@ -75,7 +75,7 @@ export const EXAMPLES: Readonly<Record<OperationWord, { readonly does: string; r
 
 const WIDTH = 100
 
-/** Breaks a text into lines that fit a terminal, each indented by `indent` blanks. */
+/** Breaks a text between words into lines of at most 100 columns, each indented by `indent` blanks. */
 export const wrapText = (text: string, indent = 0): readonly string[] => {
   const lines: string[] = []
   let line = ''
@@ -164,16 +164,21 @@ const initHelp = (): string =>
     '',
   ].join('\n')
 
+/** Returns the synopsis and the list of operations, which both the short and the full help show. */
 const usageLines = (): readonly string[] => [
   'Usage: etcd-deploy OPERATION [--INPUT VALUE]...',
   '       etcd-deploy init | replay REPORT | completion bash|zsh|fish | help [OPERATION] | version',
   '',
-  ...wrapText(`Operations (${OPERATION_WORDS.filter(isPlanned).join(', ')} show what they would do):`),
-  ...OPERATION_WORDS.filter((name) => !isPlanned(name)).map(
+  ...wrapText(`Operations (${OPERATION_WORDS.filter(isPlanOnly).join(', ')} show what they would do):`),
+  ...OPERATION_WORDS.filter((name) => !isPlanOnly(name)).map(
     (name) => `  ${name.padEnd(14)}${EXAMPLES[name].does}`,
   ),
 ]
 
+/**
+ * Returns the part of `--help` before the list of inputs: usage, examples, how inputs and results are passed,
+ * and exit statuses.
+ */
 const introLines = (): readonly string[] => [
   ...wrapText(action.description),
   '',
@@ -207,6 +212,7 @@ const introLines = (): readonly string[] => [
   'Exit status: 0 when all is done and healthy, 1 when not, 2 when an input is invalid.',
 ]
 
+/** Returns the help for the flags that are not inputs, such as `--json`. */
 const ownFlagLines = (): readonly string[] => [
   'Flags:',
   ...Object.entries(OWN_FLAGS).flatMap(([name, does]) => [
@@ -232,15 +238,15 @@ const withoutBackticks = (markdown: string): string => markdown.replaceAll('`', 
 
 /** The generator of each shell's completion script. */
 const SHELLS: Readonly<Record<string, () => string>> = {
-  bash: () => bashScript(),
-  zsh: () => zshScript(),
-  fish: () => fishScript(),
+  bash: () => bashCompletionScript(),
+  zsh: () => zshCompletionScript(),
+  fish: () => fishCompletionScript(),
 }
 
 export const SHELL_NAMES: readonly string[] = Object.keys(SHELLS)
 
 /** Returns the completion script for a shell, or undefined if the shell is not supported. */
-export const completion = (shell: string): string | undefined =>
+export const completionScript = (shell: string): string | undefined =>
   Object.hasOwn(SHELLS, shell) ? SHELLS[shell]?.() : undefined
 
 /** Returns every flag that a shell can complete. */
@@ -252,10 +258,10 @@ const completableFlags = (): readonly {
   ...action.inputs.map(({ name, description }) => ({
     name,
     summary: firstSentence(description),
-    takesValue: !isSwitch(name),
+    takesValue: !needsNoValue(name),
   })),
   ...[...SWITCHES].map((name) => ({ name: `no-${name}`, summary: `${name} is false`, takesValue: false })),
-  ...Object.entries(OWN_FLAGS).map(([name, summary]) => ({ name, summary, takesValue: !isSwitch(name) })),
+  ...Object.entries(OWN_FLAGS).map(([name, summary]) => ({ name, summary, takesValue: !needsNoValue(name) })),
   ...Object.entries(INIT_FLAGS).map(([name, { description }]) => ({
     name,
     summary: `For init. ${description}`,
@@ -270,16 +276,17 @@ const firstSentence = (markdown: string): string =>
     .replace(/\s+/g, ' ')
     .trim()
 
-const allFlags = (): string =>
+/** Returns every flag that a shell can complete, as `--name` words separated by blanks. */
+const completableFlagWords = (): string =>
   completableFlags()
     .map(({ name }) => `--${name}`)
     .join(' ')
 
-const bashScript = (): string => `_etcd_deploy() {
+const bashCompletionScript = (): string => `_etcd_deploy() {
   local word=\${COMP_WORDS[COMP_CWORD]}
   COMPREPLY=()
   if [ "$COMP_CWORD" = 1 ] && [ "\${word#-}" = "$word" ]; then COMPREPLY=($(compgen -W '${COMMANDS.join(' ')}' -- "$word"))
-  elif [ "\${word#--}" != "$word" ]; then COMPREPLY=($(compgen -W '${allFlags()}' -- "$word"))
+  elif [ "\${word#--}" != "$word" ]; then COMPREPLY=($(compgen -W '${completableFlagWords()}' -- "$word"))
   elif [ "\${COMP_WORDS[1]}" = completion ]; then COMPREPLY=($(compgen -W '${SHELL_NAMES.join(' ')}' -- "$word"))
   elif [ "\${word#@}" != "$word" ]; then COMPREPLY=($(compgen -f -P @ -- "\${word#@}"))
   else COMPREPLY=($(compgen -f -- "$word")); fi
@@ -287,7 +294,7 @@ const bashScript = (): string => `_etcd_deploy() {
 complete -F _etcd_deploy etcd-deploy
 `
 
-const zshScript = (): string => `#compdef etcd-deploy
+const zshCompletionScript = (): string => `#compdef etcd-deploy
 _etcd_deploy() {
   _arguments '1:operation:(${COMMANDS.join(' ')})' \\
 ${completableFlags()
@@ -297,7 +304,7 @@ ${completableFlags()
 compdef _etcd_deploy etcd-deploy
 `
 
-const fishScript = (): string =>
+const fishCompletionScript = (): string =>
   [
     `complete -c etcd-deploy -n __fish_use_subcommand -f -a '${COMMANDS.join(' ')}'`,
     `complete -c etcd-deploy -n '__fish_seen_subcommand_from completion' -f -a '${SHELL_NAMES.join(' ')}'`,
@@ -325,7 +332,10 @@ export interface Invocation {
   readonly version: string
 }
 
-/** Answers what needs no run: help, our version, a completion, and a call that names no work. */
+/**
+ * Returns the text and exit status for a command line that needs no run: help, our version, a completion
+ * script, an unknown command, or a call that names no work. The text is empty for any other.
+ */
 export const answerWithoutRun = (
   commandLine: CommandLine,
   { bare, atTerminal, env, version }: Invocation,
@@ -337,32 +347,37 @@ export const answerWithoutRun = (
       `unknown operation${about === '' ? `; ${OPERATIONS_HINT}` : `: did you mean ${about}?`}`,
     )
   }
-  if (asksFor === 'version') return success(`${version}\n`)
+  if (asksFor === 'version') return successAnswer(`${version}\n`)
   if (asksFor === 'completion') {
-    const script = completion(about)
+    const script = completionScript(about)
     return script === undefined
       ? usageError(`completion needs the name of a shell: ${SHELL_NAMES.join(', ')}`)
-      : success(script)
+      : successAnswer(script)
   }
   const isSet = (name: InputName): boolean =>
     commandLine.flags.has(name) || Boolean(env[variableOf(name)] || env[`INPUT_${name.toUpperCase()}`])
   // In a pipeline, inputs without an operation are a deploy. A person who types that wants to know more.
   const namesNoWork = atTerminal ? !isSet('operation') : bare && !INPUT_NAMES.some(isSet)
-  return asksFor === 'run' && namesNoWork ? { text: usageText(), code: 2 } : success('')
+  return asksFor === 'run' && namesNoWork ? { text: usageText(), code: 2 } : successAnswer('')
 }
 
 const OPERATIONS_HINT = `the operations are ${OPERATION_WORDS.join(', ')}, and etcd-deploy --help lists the flags`
 
-/** Returns the help for a command, or all help if none is named. */
+/**
+ * Returns the help for `init` or an operation, all help if `about` is empty, and a usage error for any other
+ * word.
+ */
 const helpAbout = (about: string): Answer => {
-  if (about === 'init') return success(initHelp())
+  if (about === 'init') return successAnswer(initHelp())
   const operation = OPERATION_WORDS.find((name) => name === about)
-  if (operation !== undefined) return success(operationHelp(operation))
-  if (about === '') return success(helpText())
+  if (operation !== undefined) return successAnswer(operationHelp(operation))
+  if (about === '') return successAnswer(helpText())
   const suggestion = didYouMean(about, OPERATION_WORDS)
   return usageError(`unknown operation${suggestion || `; ${OPERATIONS_HINT}`}`)
 }
 
-const success = (text: string): Answer => ({ text, code: 0 })
+/** Returns an answer that prints the text and exits with status 0. */
+const successAnswer = (text: string): Answer => ({ text, code: 0 })
 
+/** Returns an answer that prints the sentence as an error and exits with status 2. */
 const usageError = (sentence: string): Answer => ({ text: `error: ${sentence}\n`, code: 2 })

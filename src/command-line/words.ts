@@ -41,8 +41,8 @@ export const INPUT_FLAGS: readonly string[] = action.inputs.map(({ name }) => na
 /** The names of all flags of a run, without the `no-` forms of switches. */
 export const FLAGS: readonly string[] = [...INPUT_FLAGS, ...Object.keys(OWN_FLAGS)]
 
-/** Checks whether a flag needs no value. */
-export const isSwitch = (name: string): boolean =>
+/** Checks whether a flag of this program may stand without a value, like `--canary` or `--json`. */
+export const needsNoValue = (name: string): boolean =>
   SWITCHES.has(name) || (Object.hasOwn(OWN_FLAGS, name) && name !== RESULTS_DIR)
 
 /** A parsed command line. */
@@ -62,7 +62,7 @@ export interface CommandLine extends GivenFlags {
  * A value that begins with `--` must be written with `=`, unless it is a flag for `etcd-args`.
  * A bare `--version` asks for this program's version. With a value, it is the input of that name.
  */
-export const readWords = (words: readonly string[]): CommandLine => {
+export const parseProgramArguments = (words: readonly string[]): CommandLine => {
   const flags = new Map<string, string[]>()
   const faults: { word: string; rule: string }[] = []
   const addValue = (name: string, value: string): void => {
@@ -138,7 +138,7 @@ const tokenize = (words: readonly string[]) => {
   const options = Object.fromEntries(
     FLAGS.map((name) => [
       name,
-      { type: isSwitch(name) ? ('boolean' as const) : ('string' as const), multiple: true },
+      { type: needsNoValue(name) ? ('boolean' as const) : ('string' as const), multiple: true },
     ]),
   )
   const all = { ...options, help: { type: 'boolean' as const, short: 'h' } }
@@ -166,7 +166,7 @@ const readFlags = (words: readonly string[], { addValue, addFault }: FlagCollect
     if (SWITCHES.has(negated)) {
       if (value === undefined) addValue(negated, 'false')
       else addFault(rawName, `takes no value: it means that ${negated} is false`)
-    } else if (isSwitch(name)) {
+    } else if (needsNoValue(name)) {
       const explicit = nextWord !== undefined && /^(?:true|false)$/i.test(nextWord) ? nextWord : undefined
       if (explicit !== undefined) at++
       addValue(name, value ?? explicit ?? 'true')

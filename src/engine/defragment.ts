@@ -4,12 +4,12 @@ import { defineEngine, requireSameData, waitForCluster } from './engine.js'
 import { judgeCluster, judgeMember } from './gates.js'
 import { type ClusterView, refusalFacts, type Verdict, type RollResult } from './port.js'
 import { cancelledBefore, rollFailure, type RollFailure } from './stop.js'
-import { type Act, oneByOne, refuseDowntime, takeTurn } from './turns.js'
+import { type Act, oneByOne, refuseDowntime, changeMemberWithChecks } from './turns.js'
 import { findLeader, findMember, voterNames } from './view.js'
 import { waitFor, type WaitResult } from './wait.js'
 import {
   judgeAllExcept,
-  judgeSteady,
+  steadyMemberCheck,
   memberRequirements,
   enterPhase,
   endPhase,
@@ -53,7 +53,8 @@ export const defragmentMember: Act = async (work, { member }, before) => {
 }
 
 /**
- * Checks that the member has not become the leader again and that all are still healthy. Returns that view.
+ * Waits until all members are healthy, and returns that view. Throws RollFailure if they are not in time, if
+ * the member has become the leader again, or if the run is cancelled.
  */
 const checkBeforeDefragment = async (
   work: EngineState,
@@ -89,7 +90,7 @@ const waitUntilHealthyAgain = (
   const seen = findMember(before, member)
   const process = seen && { pid: seen.mainPid, restarts: seen.restarts }
   enterPhase(work, member, 'join')
-  return waitFor(work, judgeSteady(work, { ...memberRequirements(work, member), process }), {
+  return waitFor(work, steadyMemberCheck(work, { ...memberRequirements(work, member), process }), {
     until: world.now() + busyMs + policy.timeoutMs + policy.soakMs,
     steadyMs: policy.soakMs,
     closely: [member],
@@ -170,7 +171,7 @@ export const DEFRAGMENT_RULES: RollRules = {
 export const defragmentEngine = defineEngine<RollResult>(async (work) => {
   refuseDowntime(work)
   await requireSameData(work, 'before the first member was defragmented')
-  await oneByOne(work, (turn) => takeTurn(work, turn, defragmentMember))
+  await oneByOne(work, (turn) => changeMemberWithChecks(work, turn, defragmentMember))
   await waitForCluster(work, [], 'all members were defragmented, but the cluster is not healthy', false)
   await requireSameData(work, 'after the last member was defragmented')
   return successResult(work)

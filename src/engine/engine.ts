@@ -14,7 +14,7 @@ import {
   refusalFacts,
 } from './port.js'
 import { cancelledBefore, rollFailure, wordsForTask } from './stop.js'
-import { relieveOldLeader } from './turns.js'
+import { moveLeadershipIfOutdated } from './turns.js'
 import { findMemberId, newestRevision } from './view.js'
 import { waitFor } from './wait.js'
 import {
@@ -25,7 +25,7 @@ import {
   type RollRules,
   type EngineState,
   judgeAllExcept,
-  keepingLook,
+  callKeepingCachedLook,
   unhealthyMembers,
   remainingMembers,
   look,
@@ -60,9 +60,10 @@ export const defineEngine =
   }
 
 /**
- * Waits for the member list and records the member IDs, which later looks must match. Continues without the
- * list if there is no quorum, because the roll may be what restores it. Moves the leadership away from a
- * member with an outdated membership.
+ * Waits for the member list and records the member IDs, which later looks must match; without a quorum it
+ * continues without the list, because the roll may be what restores it. Also moves the leadership away from a
+ * member with an outdated membership. Throws RollFailure if that fails, if no look succeeds, or after a
+ * cancel.
  */
 const identifyMembers = async (work: EngineState): Promise<void> => {
   const { world, policy, task, ids } = work
@@ -78,7 +79,7 @@ const identifyMembers = async (work: EngineState): Promise<void> => {
   const wait = task.clusterId === '' ? 0 : policy.timeoutMs
   const { verdict, view, cancelled } = await waitFor(work, recordIds, { until: world.now() + wait })
   if (cancelled) throw cancelledBefore(work, wordsForTask(task).began)
-  if (view) await relieveOldLeader(work, view)
+  if (view) await moveLeadershipIfOutdated(work, view)
   if (!verdict.ok && !view) throw rollFailure(work, { what: wordsForTask(task).cannot, why: verdict.reason })
 }
 
@@ -106,7 +107,8 @@ const HASH_ATTEMPTS = 4
 
 /**
  * Compares the HashKV of all members at one revision, and throws RollFailure unless they match. Returns false
- * if it skipped the comparison because an unhealthy member is about to be repaired; `always` forbids that.
+ * without comparing if a member is unhealthy and members are still to be changed, which may repair it;
+ * `always` forbids that.
  */
 export const requireSameData = async (
   work: EngineState,
@@ -128,7 +130,7 @@ export const requireSameData = async (
         return false
       }
       const pace = hashPaceFor(view.members.flatMap(({ status }) => status ?? []))
-      const hashes = await keepingLook(work, () => world.hashKv(newestRevision(view), pace))
+      const hashes = await callKeepingCachedLook(work, () => world.hashKv(newestRevision(view), pace))
       const verdict = judgeSameData(hashes, view)
       if (verdict.ok) return true
       why = describeRefusal(verdict)

@@ -114,7 +114,7 @@ export const judgeLinks = (view: ClusterView, want: LinkRequirements): Verdict =
   for (const from of up) {
     for (const to of up) {
       if (from === to || (want.of !== undefined && want.of !== from.name && want.of !== to.name)) continue
-      if (isLinked(from, to, want) || isExcused(from, to, up, want)) continue
+      if (isLinked(from, to, want) || isMissingLinkExcused(from, to, up, want)) continue
       return {
         ok: false,
         reason:
@@ -139,7 +139,7 @@ const isLinked = (from: MemberView, to: MemberView, { ids }: LinkRequirements): 
  * opposite direction is enough. Two members that both await their restart need no connection at all, as long
  * as some member reaches a quorum.
  */
-const isExcused = (
+const isMissingLinkExcused = (
   from: MemberView,
   to: MemberView,
   up: readonly MemberView[],
@@ -184,7 +184,8 @@ export interface ClusterRequirements {
 
 /**
  * Checks `CLUSTER_CONDITIONS` in order and returns the first refusal: unchanged member list, healthy members,
- * one leader, no alarm, free quota, no revert timer, peer connections, cluster version.
+ * one leader, no alarm, free quota, no revert timer, peer connections, cluster version. Passes unchecked if
+ * the members in `except` leave no quorum, so that they can be repaired.
  */
 export const judgeCluster = (view: ClusterView, asked: ClusterRequirements): Verdict => {
   const want = forCurrentMembers(asked)
@@ -232,7 +233,10 @@ const finalRefusal = (reason: string, member?: string): Refusal => ({
   final: true,
 })
 
-/** Checks that the member list has exactly the expected members, all of them started voters. */
+/**
+ * Checks that the member list has exactly the expected members, all of them started voters. Members that are
+ * joining or leaving may be listed or not.
+ */
 const judgeMemberList = (
   { listed }: ClusterView,
   { ids, task, changing, except }: CurrentRequirements,
@@ -297,6 +301,10 @@ const judgeLeader = ({ members, listed }: ClusterView): Verdict => {
     : notYet(`the leader ${leader} is not in the member list`)
 }
 
+/**
+ * Checks that no alarm is raised. Refuses for good if one is, and for now if no member has reported the
+ * alarms.
+ */
 const judgeAlarms = ({ alarms, members }: ClusterView): Verdict => {
   if (!alarms) return notYet('no healthy member returned the alarms')
   const alarm = alarms[0]

@@ -4,7 +4,7 @@ import { errorSentence } from '../failure.js'
 import { defineEngine, ROLL_RULES } from './engine.js'
 import { type ClusterView, type Verdict, type RollResult, refusalFacts, type RollTask } from './port.js'
 import { cancelledBefore, rollFailure, causeFacts } from './stop.js'
-import { oneByOne, takeTurn, refuseDowntime, type Act } from './turns.js'
+import { oneByOne, changeMemberWithChecks, refuseDowntime, type Act } from './turns.js'
 import { findLeader, findMember, isOutsideCluster } from './view.js'
 import { type WaitResult, waitFor, whyUnhealthy } from './wait.js'
 import {
@@ -13,7 +13,7 @@ import {
   look,
   type EngineState,
   memberRequirements,
-  judgeSteady,
+  steadyMemberCheck,
   successResult,
   judgeAllExcept,
   type Next,
@@ -89,8 +89,11 @@ export interface Newcomer {
   readonly runs: boolean
 }
 
-/** Starts a learner and waits until it has caught up with the leader. Throws RollFailure. */
-export const catchUp = async (
+/**
+ * Starts a learner unless it runs already, and waits until it has caught up with the leader. Starts it again,
+ * at most twice, if it exits. Throws RollFailure.
+ */
+export const startLearnerAndCatchUp = async (
   work: EngineState,
   member: string,
   { before, runs }: Newcomer,
@@ -161,16 +164,16 @@ export type Settle = (member: string) => Promise<void>
 
 /**
  * Returns the engine that adds members one at a time. Each is added as a learner, started, and promoted once
- * it has caught up, so the quorum never depends on a member without data. `beforePromotion` must succeed
- * while it is a learner, so a run that is killed leaves that work to the next one. It may be called again.
- *
- * The engine needs `MEMBER_RULES`. It throws RollFailure; a new run continues from there.
+ * it has caught up, so the quorum never depends on a member without data. `beforePromotion` may be called
+ * again, and must succeed while the member is a learner, so that a killed run leaves that work to the next
+ * one. `settle` runs once it votes, and its failure is only logged. The engine needs `MEMBER_RULES` and
+ * throws RollFailure; a new run continues from there.
  */
-export const joinWith = (settle: Settle, beforePromotion?: Settle) =>
+export const createJoinEngine = (settle: Settle, beforePromotion?: Settle) =>
   defineEngine<RollResult>(async (work) => {
     const { world } = work
     await oneByOne(work, (turn) =>
-      takeTurn(work, turn, async (_, { member }, view) => {
+      changeMemberWithChecks(work, turn, async (_, { member }, view) => {
         const id = await joinMember(work, member, view, beforePromotion)
         work.rolled.push(member)
         const logDeferred = (error: unknown): void =>
@@ -182,7 +185,10 @@ export const joinWith = (settle: Settle, beforePromotion?: Settle) =>
     return successResult(work)
   })
 
-/** Adds, starts, promotes and soaks one member. Returns its ID. */
+/**
+ * Adds one member as a learner, starts and promotes it, and waits until it has stayed healthy. Returns its
+ * ID. Throws RollFailure.
+ */
 const joinMember = async (
   work: EngineState,
   member: string,
@@ -199,7 +205,7 @@ const joinMember = async (
   work.ids.set(member, id)
   // An earlier run may have started it, and it may have copied a lot already.
   const runs = findMember(before, member)?.status?.memberId === id
-  await catchUp(work, member, { before, runs })
+  await startLearnerAndCatchUp(work, member, { before, runs })
   await retryRequest(work, member, {
     phase: 'promote',
     what: 'it could not be promoted to a voter',
@@ -219,13 +225,17 @@ const joinMember = async (
 const soakNewVoter = async (work: EngineState, member: string): Promise<void> => {
   const { world, policy } = work
   enterPhase(work, member, 'join')
-  const { verdict, cancelled } = await waitFor(work, judgeSteady(work, memberRequirements(work, member)), {
-    until: world.now() + policy.timeoutMs + policy.soakMs,
-    steadyMs: policy.soakMs,
-    closely: [member],
-    onCancel: 'finish',
-    onPass: (at) => enterPhase(work, member, 'soak', at),
-  })
+  const { verdict, cancelled } = await waitFor(
+    work,
+    steadyMemberCheck(work, memberRequirements(work, member)),
+    {
+      until: world.now() + policy.timeoutMs + policy.soakMs,
+      steadyMs: policy.soakMs,
+      closely: [member],
+      onCancel: 'finish',
+      onPass: (at) => enterPhase(work, member, 'soak', at),
+    },
+  )
   if (verdict.ok) return
   if (cancelled) throw cancelledBefore(work, `${member} was seen to stay healthy; it is a voter now`)
   throw rollFailure(work, {
@@ -240,14 +250,14 @@ const soakNewVoter = async (work: EngineState, member: string): Promise<void> =>
 export type Move = (member: string, through: () => Promise<string>) => Promise<void>
 
 /**
- * Returns the engine that moves members one at a time. It needs `MEMBER_RULES` and throws RollFailure; a new
- * run continues from there.
+ * Returns the engine that calls `move` for one member at a time between health checks, never while that
+ * member leads others. It needs `MEMBER_RULES` and throws RollFailure; a new run continues from there.
  */
-export const moveWith = (move: Move) =>
+export const createMoveEngine = (move: Move) =>
   defineEngine<RollResult>(async (work) => {
     refuseDowntime(work)
     await oneByOne(work, (turn) =>
-      takeTurn(work, turn, async (_, { member }) => {
+      changeMemberWithChecks(work, turn, async (_, { member }) => {
         enterPhase(work, member, 'move')
         try {
           await move(member, () => chooseCoordinator(work, member))
@@ -273,7 +283,7 @@ export const moveWith = (move: Move) =>
  * Needs `MEMBER_RULES`. Throws RollFailure; a new run continues from there.
  */
 export const removeEngine = defineEngine<RollResult>(async (work) => {
-  await oneByOne(work, (turn) => takeTurn(work, turn, removeMember))
+  await oneByOne(work, (turn) => changeMemberWithChecks(work, turn, removeMember))
   return successResult(work)
 })
 

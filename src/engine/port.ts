@@ -267,7 +267,10 @@ export const describeRefusal = (
   inHand?: string,
 ): string => (member === undefined || member === inHand ? reason : `${member}: ${reason}`)
 
-/** Returns the member and the reason of a failed check, as fields of a `Stop`. */
+/**
+ * Returns the member and the reason of a failed check, as fields for `rollFailure`; no fields if the check
+ * passed.
+ */
 export const refusalFacts = (
   verdict: Verdict,
 ): { readonly member?: string | undefined; readonly why?: string } =>

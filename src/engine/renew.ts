@@ -10,7 +10,7 @@ import {
   type Verdict,
   type RollResult,
 } from './port.js'
-import { revertAndExplain, RESERVE_MS, type PendingChange, finishLeftovers } from './revert.js'
+import { revertAndExplain, RESERVE_MS, type PendingChange, settleUnconfirmedMembers } from './revert.js'
 import { cancelledBefore, rollFailure } from './stop.js'
 import { armAndSwap, confirmSwap, stepOrRevert } from './swap.js'
 import { type Turn, oneByOne } from './turns.js'
@@ -20,7 +20,7 @@ import {
   type Next,
   type Unhealthy,
   judgeAllExcept,
-  judgeSteady,
+  steadyMemberCheck,
   memberRequirements,
   enterPhase,
   type EngineState,
@@ -66,9 +66,9 @@ export type Prove = (
 const PROOF_MS = 10_000
 
 /**
- * Replaces the key and certificate of one member: gate, timer, swap, proof, soak, confirmation. A running
- * process is not restarted; one that exited over its certificate is started. On a failure it restores the old
- * pair and throws RollFailure.
+ * Replaces the key and certificate of one member under its host's revert timer, and confirms them once they
+ * work on new connections. A running process is not restarted; one that exited over its certificate is
+ * started. On a failure it restores the old pair and throws RollFailure.
  */
 const renewMember = async (work: EngineState, turn: Turn, prove: Prove): Promise<void> => {
   const { member } = turn
@@ -95,8 +95,8 @@ const wasCutOff = ({ task }: EngineState, member: string): boolean =>
   task.members.some(({ name, cutOff }) => name === member && cutOff === true)
 
 /**
- * Waits until the cluster is healthy, and returns that view. A member that is cut off is down already and
- * does not wait.
+ * Waits until the cluster is healthy and returns that view, or throws RollFailure. Does not wait for a member
+ * whose old certificate the others reject: it is down already.
  */
 const gateBeforeRenewal = async (work: EngineState, { member, sick }: Turn): Promise<ClusterView> => {
   enterPhase(work, member, 'gate')
@@ -111,7 +111,10 @@ const gateBeforeRenewal = async (work: EngineState, { member, sick }: Turn): Pro
   })
 }
 
-/** Verifies the new pair on new connections. Otherwise restores the old one and throws RollFailure. */
+/**
+ * Verifies a member's new key and certificate on new connections. If that fails, restores the old ones and
+ * throws RollFailure.
+ */
 const proveOrRevert = async (
   work: EngineState,
   turn: Turn,
@@ -180,7 +183,7 @@ const soakOrRevert = async (
   const seen = findMember(before, member)
   const process = seen && seen.mainPid !== 0 ? { pid: seen.mainPid, restarts: seen.restarts } : undefined
   enterPhase(work, member, 'soak')
-  const itself = judgeSteady(work, { ...memberRequirements(work, member), process }, sick)
+  const itself = steadyMemberCheck(work, { ...memberRequirements(work, member), process }, sick)
   const others = judgeAllExcept(work, [member, ...sick])
   const until = Math.min(world.now() + policy.timeoutMs + policy.soakMs, pending.armedUntil - RESERVE_MS)
   const { verdict, view, cancelled } = await waitFor(
@@ -219,23 +222,22 @@ export const RENEW_RULES: RollRules = {
 }
 
 /**
- * Returns the engine that replaces certificates one member at a time, without restarts. Each is verified on
- * new connections, then confirmed or reverted. Members that are cut off come first and need no healthy
- * cluster.
- *
- * The engine needs `RENEW_RULES`. It throws RollFailure; a new run continues from there.
+ * Returns the engine that replaces certificates one member at a time, without restarts. `prove` verifies each
+ * on new connections; then it is confirmed or reverted. Members whose old certificate is rejected come first
+ * and need no healthy cluster. The engine needs `RENEW_RULES` and throws RollFailure; a new run continues
+ * from there.
  */
-export const renewWith = (prove: Prove) =>
+export const createRenewalEngine = (prove: Prove) =>
   defineEngine<RollResult>(async (work) => {
-    await finishLeftovers(work, 'continue')
+    await settleUnconfirmedMembers(work, 'continue')
     await oneByOne(work, (turn) => renewMember(work, turn, prove))
     await verifyAfterRenewal(work)
     return successResult(work)
   })
 
 /**
- * Waits until the cluster is healthy after the renewal. If it had no quorum before, a failure is only logged:
- * the caller looks and plans again.
+ * If a certificate was renewed, waits until the cluster is healthy, and throws RollFailure if it is not. If
+ * there was no quorum before, a failure is only logged: the caller looks and plans again.
  */
 const verifyAfterRenewal = async (work: EngineState): Promise<void> => {
   const { world, policy, task } = work
@@ -254,7 +256,10 @@ const verifyAfterRenewal = async (work: EngineState): Promise<void> => {
   })
 }
 
-/** Checks the whole cluster or, after a repair, only the renewed members. Later stages handle the others. */
+/**
+ * Checks the health of the whole cluster after a renewal. If a rejected certificate was replaced, checks only
+ * the renewed members: later stages handle the others.
+ */
 const judgeRenewed = (work: EngineState, view: ClusterView, index: string | undefined): Verdict => {
   const { task, rules } = work
   const repaired = task.members.some(({ name, cutOff }) => cutOff === true && work.rolled.includes(name))

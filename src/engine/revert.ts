@@ -18,7 +18,7 @@ import { isHostUnreachable, findMember } from './view.js'
 import { waitFor, whyUnhealthy } from './wait.js'
 import {
   type EngineState,
-  judgeSteady,
+  steadyMemberCheck,
   unhealthyMembers,
   enterPhase,
   endPhase,
@@ -107,7 +107,7 @@ export const revertAndExplain = async (
     shown,
     cancelled: cancelled && reason === undefined,
   }
-  if (isPastReturn(work, pending, seen)) {
+  if (isPastPointOfNoReturn(work, pending, seen)) {
     const kept = (await sendConfirmation(work, pending)) === 'confirmed'
     return rollFailure(work, {
       ...stop,
@@ -137,7 +137,7 @@ export const revertAndExplain = async (
     })
   }
   await pending.afterRevert?.()
-  const state = await stateAfterRevert(work, pending)
+  const state = await awaitAndDescribeRevert(work, pending)
   endPhase(work, work.currentPhase?.verdict?.ok === true)
   return rollFailure(work, { ...stop, reverted: true, state })
 }
@@ -155,9 +155,9 @@ interface Obstacle {
 }
 
 /**
- * Waits, as long as the timer allows, until a revert would not take a second member down. That is so if the
- * member still runs its old process, if it is unhealthy itself, or if all others are healthy. Returns the
- * remaining obstacle, if any.
+ * Waits, as long as the revert timer allows, until a revert would not take a second member down: the member
+ * still runs its old process, is unhealthy itself, or all others are healthy. Returns the remaining obstacle,
+ * if any.
  */
 const findRevertObstacle = async (
   work: EngineState,
@@ -177,17 +177,18 @@ const findRevertObstacle = async (
 }
 
 /**
- * Waits until a reverted member has stayed healthy for the soak time, and describes its state in one clause.
- * After a cancel the wait is short, and one healthy look is enough.
+ * Waits until a reverted member has stayed healthy for the soak time, notes the revert in its host's journal,
+ * and returns a clause on its state, healthy or not. After a cancel the wait is short, and one healthy look
+ * is enough.
  */
-export const stateAfterRevert = async (
+export const awaitAndDescribeRevert = async (
   work: EngineState,
   { member, version }: PendingChange,
 ): Promise<string> => {
   const { world, policy, task, ids } = work
   const want = { name: member, clusterId: task.clusterId, memberId: ids.get(member), version }
   const steady = work.cancelledAt === undefined ? { steadyMs: policy.soakMs } : {}
-  const { verdict, view } = await waitFor(work, judgeSteady(work, want), {
+  const { verdict, view } = await waitFor(work, steadyMemberCheck(work, want), {
     until: world.now() + policy.timeoutMs + policy.soakMs,
     ...steady,
     closely: [member],
@@ -222,7 +223,7 @@ const tryRevert = (work: EngineState, member: string): Promise<string | undefine
  * Checks whether the cluster version has moved to the new minor, after which the old binary refuses to start.
  * That happens within seconds once all members run the new one.
  */
-const isPastReturn = (
+const isPastPointOfNoReturn = (
   work: EngineState,
   { member, version }: PendingChange,
   seen: ClusterView | undefined,
@@ -235,18 +236,17 @@ const isPastReturn = (
 const STILL_UNCONFIRMED = 'an earlier run left it unconfirmed, and this run could not confirm it either'
 
 /**
- * Settles members that an earlier run left with a running revert timer, which could otherwise fire while
- * another member is down. Throws RollFailure.
- * - A member that is up to date is checked and confirmed like any other.
- * - A member that needs this run's change is reverted first, so that the files kept for a revert are proven
- *   ones.
- * - A certificate that is newer than the member's process is reverted. Open connections prove nothing about
- *   it, and the key that a proof would need is only on that host.
- *
- * If an up-to-date member ends up reverted, the task is outdated. With `continue` that is a failure; with
- * `replan` the member is recorded as reverted.
+ * Confirms or reverts the members that an earlier run left with a running revert timer, which could otherwise
+ * fire while another member is down. An up-to-date member is checked and confirmed. One that needs this run's
+ * change is reverted first, so that the files kept for a revert are proven ones. A certificate newer than the
+ * member's process is reverted: open connections prove nothing about it, and the key for a proof is only on
+ * that host. Reverting an up-to-date member outdates the task, which is a failure with `continue` and is only
+ * recorded with `replan`. Throws RollFailure.
  */
-export const finishLeftovers = async (work: EngineState, then: 'continue' | 'replan'): Promise<void> => {
+export const settleUnconfirmedMembers = async (
+  work: EngineState,
+  then: 'continue' | 'replan',
+): Promise<void> => {
   const { world, policy } = work
   const until = world.now() + policy.timeoutMs
   const { verdict, view, cancelled } = await waitFor(work, judgeHostsRespond, { until })
@@ -337,7 +337,7 @@ const soakAndConfirm = async (
 ): Promise<'confirmed' | 'reverted'> => {
   const { world, policy } = work
   const { member } = pending
-  const waited = await waitFor(work, judgeSteady(work, memberRequirements(work, member)), {
+  const waited = await waitFor(work, steadyMemberCheck(work, memberRequirements(work, member)), {
     until: world.now() + policy.timeoutMs + policy.soakMs,
     steadyMs: policy.soakMs,
   })
@@ -367,8 +367,8 @@ const confirmLeftover = async (
 }
 
 /**
- * Reverts an earlier run's change. That restarts the member, so if it serves, all others must be healthy
- * first.
+ * Reverts an earlier run's unconfirmed change. That restarts the member, so if it serves, this first waits
+ * until all others are healthy. Throws RollFailure if they are not, or if the revert fails.
  */
 const revertWhenSafe = async (work: EngineState, pending: PendingChange): Promise<void> => {
   const { world, policy } = work
@@ -402,12 +402,19 @@ const revertLeftover = async (work: EngineState, member: string): Promise<void> 
   throw rollFailure(work, { what, member, inHand: true, why: error })
 }
 
-/** Records a member as reverted, waits for it, and logs its state. */
+/**
+ * Records that an earlier run's change of a member was reverted, waits for the member to be healthy, and logs
+ * whether it is.
+ */
 const recordRevert = async (work: EngineState, pending: PendingChange): Promise<void> => {
   work.revertedLeftovers.push(pending.member)
-  work.world.say(`${pending.member}: ${await stateAfterRevert(work, pending)}`)
+  work.world.say(`${pending.member}: ${await awaitAndDescribeRevert(work, pending)}`)
 }
 
+/**
+ * Records that an earlier run's unconfirmed certificate was reverted: in the engine's state, the log and the
+ * host's journal.
+ */
 const recordCertificateRevert = async (work: EngineState, member: string): Promise<void> => {
   const { world } = work
   work.revertedLeftovers.push(member)

@@ -4,16 +4,16 @@ import { defineEngine, requireSameData, waitForCluster } from './engine.js'
 import type { MemberRequirements } from './gates.js'
 import { retryRequest, chooseCoordinator } from './members.js'
 import { type ClusterView, type RollTask, describeRefusal, type Verdict, type RollResult } from './port.js'
-import { revertAndExplain, RESERVE_MS, type PendingChange, finishLeftovers } from './revert.js'
+import { revertAndExplain, RESERVE_MS, type PendingChange, settleUnconfirmedMembers } from './revert.js'
 import { rollFailure } from './stop.js'
 import { armAndSwap, confirmSwap, stepOrRevert } from './swap.js'
-import { type Turn, type Act, oneByOne, refuseDowntime, takeTurn } from './turns.js'
+import { type Turn, type Act, oneByOne, refuseDowntime, changeMemberWithChecks } from './turns.js'
 import { findLeader, findMember, voterNames } from './view.js'
 import { waitFor, type WaitResult, whyUnhealthy } from './wait.js'
 import {
   judgeAllExcept,
-  judgeSteady,
-  keepingLook,
+  steadyMemberCheck,
+  callKeepingCachedLook,
   memberRequirements,
   noteConfirmed,
   enterPhase,
@@ -25,7 +25,8 @@ import {
 } from './work.js'
 
 /**
- * Rolls one member: timer, swap, restart, gate, soak, confirmation. On a failure it reverts the member, if
+ * Restarts one member with its staged files under its host's revert timer, and confirms the change once the
+ * member is healthy. Also writes a new peer URL to the member list. On a failure it reverts the member, if
  * that is still possible, and throws RollFailure.
  */
 const rollMember: Act = async (work, turn, view) => {
@@ -153,8 +154,9 @@ const checkBeforeRestart = async (work: EngineState, turn: Turn, pending: Pendin
 }
 
 /**
- * Waits until the restarted member has stayed healthy, then confirms it. Otherwise reverts it and throws
- * RollFailure.
+ * Waits until the restarted member has stayed healthy and confirms it, or else reverts it and throws
+ * RollFailure. The last member of a minor upgrade is confirmed as soon as it is healthy, and is not reverted
+ * if it fails after that.
  */
 const gateAndConfirm = async (
   work: EngineState,
@@ -164,7 +166,7 @@ const gateAndConfirm = async (
 ): Promise<void> => {
   const { world, policy, task } = work
   const { member } = turn
-  const judge = judgeSteady(work, want, turn.sick)
+  const judge = steadyMemberCheck(work, want, turn.sick)
   enterPhase(work, member, 'join')
   const onPass = (at: number) => enterPhase(work, member, 'soak', at)
   const until = Math.min(world.now() + policy.timeoutMs + policy.soakMs, pending.armedUntil - RESERVE_MS)
@@ -177,7 +179,7 @@ const gateAndConfirm = async (
   if (!waited.verdict.ok) throw await revertAndExplain(work, pending, revertReason(waited, policy.timeoutMs))
 
   const send = () => confirmSwap(work, pending, `rolled, serves ${targetVersion(work, member)}`)
-  await (isLast ? send() : keepingLook(work, send))
+  await (isLast ? send() : callKeepingCachedLook(work, send))
   if (!isLast) return noteConfirmed(work, member)
   const wait = { until: world.now() + policy.timeoutMs, steadyMs: policy.soakMs }
   const soaked = await waitFor(work, judge, { ...common, ...wait })
@@ -216,16 +218,16 @@ export const rollEngine = defineEngine<RollResult>((work) => rollAll(work))
  * caller must look at the hosts and plan again afterwards. Throws RollFailure.
  */
 export const finishEarlier = defineEngine<readonly string[]>(async (work) => {
-  await finishLeftovers(work, 'replan')
+  await settleUnconfirmedMembers(work, 'replan')
   return [...work.revertedLeftovers]
 })
 
 /**
- * Settles leftovers of an earlier run, then rolls the remaining members, comparing their data before and
- * after.
+ * Confirms or reverts what an earlier run left unconfirmed, then restarts the members that need the change,
+ * one at a time. Compares their data before and after. Throws RollFailure.
  */
 const rollAll = async (work: EngineState): Promise<RollResult> => {
-  await finishLeftovers(work, 'continue')
+  await settleUnconfirmedMembers(work, 'continue')
   if (remainingMembers(work).length === 0) return successResult(work)
   refuseDowntime(work)
   let compared = await requireSameData(work, 'before the rolling restart')
@@ -235,7 +237,7 @@ const rollAll = async (work: EngineState): Promise<RollResult> => {
     if (!compared && turn.sick.length === 0) {
       compared = await requireSameData(work, `before ${turn.member} was touched`, 'always')
     }
-    await takeTurn(work, turn, rollMember)
+    await changeMemberWithChecks(work, turn, rollMember)
     // A member that was down may come back with different data.
     if (turn.sick.length > 0) compared = false
   })
@@ -244,8 +246,8 @@ const rollAll = async (work: EngineState): Promise<RollResult> => {
 }
 
 /**
- * Checks health and data once more before the last member of a minor upgrade. Until that one restarts, all
- * others can still be downgraded.
+ * Checks health and data once more before the last member of a minor upgrade, because until that one
+ * restarts, all others can still be downgraded. Throws RollFailure.
  */
 const checkBeforeLastMember = async (work: EngineState, sick: readonly string[]): Promise<void> => {
   const [last] = remainingMembers(work)
@@ -260,7 +262,9 @@ const checkBeforeLastMember = async (work: EngineState, sick: readonly string[])
   if (sick.length === 0) await requireSameData(work, `before the last member`)
 }
 
-/** Checks that the cluster is healthy on the target version and that all members have the same data. */
+/**
+ * Throws RollFailure unless the cluster is healthy on the target version and all members have the same data.
+ */
 const verifyAfterRoll = async (work: EngineState): Promise<void> => {
   await waitForCluster(work, [], 'all members were updated, but the cluster is not healthy', false)
   await requireSameData(work, 'after the rolling restart')

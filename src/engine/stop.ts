@@ -94,7 +94,9 @@ const WORDS = {
   move: MOVE_WORDS,
 } as const
 
-/** Returns the phrases for the task's kind of change. */
+/**
+ * Returns the phrases that messages use for the task's kind of change, such as "renewed" or "defragmented".
+ */
 export const wordsForTask = ({ act = 'roll' }: Pick<RollTask, 'act'>): RollWords => WORDS[act]
 
 /** The failure of a roll that stopped early, with its progress. */
@@ -187,7 +189,10 @@ export const cancelledBefore = (work: EngineState, what: string): RollFailure =>
 export const thenRunAgain = (next: string): string =>
   next === 'run again' ? JUST_RUN_AGAIN : `${next.replace(/,? then run again$/, '')}, then ${JUST_RUN_AGAIN}`
 
-/** Extracts reason, state and advice from the error of a step, without repeating the step and the member. */
+/**
+ * Extracts reason, state and advice from the error of a step, as fields for `rollFailure`. Unless it is a
+ * Failure with both reason and advice, its whole message becomes the reason.
+ */
 export const causeFacts = (cause: unknown): Pick<Stop, 'state' | 'next'> & { readonly why: string } => {
   const { why, next, state } = cause instanceof Failure ? cause.facts : {}
   if (why === undefined || next === undefined) return { why: errorSentence(cause) }

@@ -5,7 +5,7 @@ import type { RollPhase } from '../cluster/roll-phase.js'
 import { errorClause } from '../failure.js'
 import { formatDuration } from '../time/format.js'
 import type { ClusterView } from './port.js'
-import { type PendingChange, revertAndExplain, sendConfirmation, stateAfterRevert } from './revert.js'
+import { type PendingChange, revertAndExplain, sendConfirmation, awaitAndDescribeRevert } from './revert.js'
 import { causeFacts, rollFailure } from './stop.js'
 import { findMember } from './view.js'
 import { type EngineState, enterPhase } from './work.js'
@@ -30,6 +30,10 @@ const CERTIFICATE_WORDS: typeof FILES_WORDS = {
   timerActs: () => 'reverts to the old one on its own',
 }
 
+/**
+ * Returns the phrases for failures while files are replaced: those about a certificate in a renewal, else
+ * those about files.
+ */
 const swapWords = ({ task }: EngineState) => (task.act === 'renew' ? CERTIFICATE_WORDS : FILES_WORDS)
 
 /**
@@ -101,7 +105,7 @@ export const confirmSwap = async (work: EngineState, pending: PendingChange, don
   const outcome = await sendConfirmation(work, pending, done)
   if (outcome === 'confirmed') return
   if (outcome === 'reverted') {
-    const state = await stateAfterRevert(work, pending)
+    const state = await awaitAndDescribeRevert(work, pending)
     throw rollFailure(work, { what: words.tooLate, member, inHand: true, reverted: true, state })
   }
   throw rollFailure(work, {

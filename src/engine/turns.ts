@@ -1,5 +1,5 @@
 // Members take turns in one place: restarts, defragmentation and membership changes all go through
-// `takeTurn`. Certificate renewal uses only `oneByOne`, because it needs no change of leader.
+// `changeMemberWithChecks`. Certificate renewal uses only `oneByOne`, because it needs no change of leader.
 
 import { errorClause } from '../failure.js'
 import { count } from '../text.js'
@@ -73,14 +73,17 @@ export const transferLeadership = async (
   })
 }
 
+/**
+ * Checks whether the task marks a member's raft as working with an outdated member list, a bug of etcd 3.6.
+ */
 const hasOldMembership = ({ task }: EngineState, member: string): boolean =>
   task.members.some((candidate) => candidate.name === member && candidate.isOld === true)
 
 /**
- * Moves the leadership away from a member with an outdated membership. This must precede every gate: new
- * members are unhealthy as long as it leads. Throws RollFailure.
+ * Moves the leadership away from a leader whose raft has an outdated member list. This must precede every
+ * health check: new members are unhealthy as long as it leads. Throws RollFailure.
  */
-export const relieveOldLeader = async (work: EngineState, view: ClusterView): Promise<void> => {
+export const moveLeadershipIfOutdated = async (work: EngineState, view: ClusterView): Promise<void> => {
   const leader = findLeader(view)?.name
   if (leader !== undefined && hasOldMembership(work, leader)) await transferLeadership(work, leader, view)
 }
@@ -133,8 +136,11 @@ export const refuseDowntime = (work: EngineState): void => {
   })
 }
 
-/** Throws RollFailure between two members if the run was cancelled or `max-write-gap` was exceeded. */
-export const checkSafePoint = (work: EngineState): void => {
+/**
+ * Throws RollFailure between two members if the run was cancelled or `max-write-gap` was exceeded. Does
+ * nothing once all members are done.
+ */
+export const stopIfCancelledOrWritesStalled = (work: EngineState): void => {
   const { world, policy, signal } = work
   if (remainingMembers(work).length === 0) return
   if (signal.aborted) throw cancelledBefore(work, 'the next member was touched')
@@ -160,14 +166,17 @@ export interface Turn {
  */
 export const oneByOne = async (work: EngineState, act: (turn: Turn) => Promise<void>): Promise<void> => {
   for (;;) {
-    checkSafePoint(work)
+    stopIfCancelledOrWritesStalled(work)
     const turn = await chooseNext(work)
     if (!turn) return
     await act(turn)
   }
 }
 
-/** Chooses the next member, waiting while an unhealthy one blocks it. Returns undefined when all are done. */
+/**
+ * Chooses the next member to change, waiting while an unhealthy one blocks it. Returns undefined when all are
+ * done. Throws RollFailure after the health timeout or a cancel.
+ */
 const chooseNext = async (work: EngineState): Promise<Turn | undefined> => {
   const { world, policy, task, rules } = work
   if (remainingMembers(work).length === 0) return undefined
@@ -198,10 +207,11 @@ const chooseNext = async (work: EngineState): Promise<Turn | undefined> => {
 export type Act = (work: EngineState, turn: Turn, view: ClusterView) => Promise<void>
 
 /**
- * Runs the turn of one member: hook, gate, leadership transfer, act, gate, hook. Throws RollFailure. Only the
- * act touches the member.
+ * Runs `act` on one member once the cluster is healthy and the leadership is moved away from it, then checks
+ * the cluster and the dependent units. The hooks `before-member` and `after-member` run around that. Only
+ * `act` touches the member. Throws RollFailure.
  */
-export const takeTurn = async (work: EngineState, turn: Turn, act: Act): Promise<void> => {
+export const changeMemberWithChecks = async (work: EngineState, turn: Turn, act: Act): Promise<void> => {
   const { member } = turn
   await runBeforeHook(work, member)
   const view = await transferLeadership(work, member, await gateBefore(work, turn))
@@ -221,7 +231,10 @@ export const DEPENDENTS_DOWN = {
   kinds: ['dependent-unit-down'],
 } as const
 
-/** Throws RollFailure if a client on the member's host stays down, because the next host's would too. */
+/**
+ * Throws RollFailure if a unit that was stopped with the member's etcd does not run again, because the same
+ * would happen on the next host.
+ */
 const requireDependents = async (work: EngineState, member: string): Promise<void> => {
   const down = await work.world.dependentsDown?.(member).catch((cause: unknown) => [errorClause(cause)])
   if (down === undefined || down.length === 0) return
@@ -244,8 +257,8 @@ const gateBefore = async (work: EngineState, { member, sick }: Turn): Promise<Cl
 }
 
 /**
- * Waits until the cluster is healthy after a member's change. A failure stops the roll but reverts nothing:
- * the member itself is healthy and confirmed.
+ * Waits until the cluster is healthy after a member's change. Otherwise throws RollFailure but reverts
+ * nothing: the member itself is healthy and confirmed.
  */
 const gateAfter = async (work: EngineState, { member, sick }: Turn): Promise<void> => {
   const { world, policy } = work
@@ -276,7 +289,10 @@ const runBeforeHook = async (work: EngineState, member: string): Promise<void> =
   }
 }
 
-/** Runs a hook. Anything can happen during one, so the cached look survives only if no hook is set. */
+/**
+ * Runs the user's `before-member` or `after-member` hook, and rejects if it fails. Anything can happen during
+ * one, so the cached look survives only if no hook is set.
+ */
 const callHook = async (work: EngineState, when: 'before' | 'after', member: string): Promise<void> => {
   const { cachedLook } = work
   work.cachedLook = undefined

@@ -39,7 +39,10 @@ const CONDITIONS_WITHOUT_STATUS: ReadonlySet<string | undefined> = new Set([
 /** Checks whether a refusal comes from what a member reported, rather than from a missing response. */
 const isBasedOnStatus = ({ condition }: Refusal): boolean => !CONDITIONS_WITHOUT_STATUS.has(condition)
 
-/** Appends the earlier reason if the last look got no response, which happens now and then on a busy host. */
+/**
+ * Returns the last refusal of a wait. If it is only about a missing response, as happens now and then on a
+ * busy host, the reason of the `earlier` one is appended.
+ */
 const withEarlierReason = (last: Refusal, earlier: Refusal | undefined): Refusal =>
   earlier === undefined || isBasedOnStatus(last)
     ? last

@@ -200,10 +200,11 @@ export const look = async (work: EngineState, closely?: readonly string[]): Prom
 const BRIEF_MS = 500
 
 /**
- * Makes a call that leaves the members running as they are, and keeps the last look if the call was brief.
- * Every look loads every member. The one right before a restart is never saved this way.
+ * Makes a call that leaves the members running as they are, and keeps the cached look if it took at most half
+ * a second, because a new look puts load on every member. Not for use right before a restart, which needs a
+ * fresh look.
  */
-export const keepingLook = async <T>(work: EngineState, call: () => Promise<T>): Promise<T> => {
+export const callKeepingCachedLook = async <T>(work: EngineState, call: () => Promise<T>): Promise<T> => {
   const { cachedLook, world } = work
   const began = world.now()
   const result = await call()
@@ -241,8 +242,9 @@ export const successResult = ({ rolled }: EngineState): RollResult => ({
 })
 
 /**
- * Returns which hosts a gate queries. The first and the last gate query all, because an earlier run may have
- * left a timer. Gates between two members query none, because the locks keep other runs out.
+ * Returns the wait option that says which hosts a health check queries besides etcd. Before the first member
+ * and after the last it is all, because an earlier run may have left a revert timer. In between it is none,
+ * because the locks keep other runs out.
  */
 export const hostsToQuery = (work: EngineState): { readonly closely?: readonly string[] } =>
   work.rolled.length > 0 && remainingMembers(work).length > 0 ? { closely: [] } : {}
@@ -266,13 +268,16 @@ export const judgeAllExcept =
     work.rules.judgeCluster(view, { task: work.task, ids: work.ids, done: doneMembers(work), except, index })
 
 /**
- * Returns a health check of one member and its peer connections. The process must stay the same:
- * `want.process`, or else the first one that passes. A member that was unhealthy may need a restart first.
- *
- * The connections of a member that was unhealthy before (`sick`) are left to the gate after it. They were
+ * Returns a health check of one member and its peer connections that also fails if the process changes from
+ * `want.process`, or else from the first one that passes. For a member in `sick`, `want.process` is ignored,
+ * because it may need a restart first. Its connections are left to the next check of the cluster: they were
  * unknown before, and a revert would only make it unhealthy again.
  */
-export const judgeSteady = (work: EngineState, want: MemberRequirements, sick: readonly string[] = []) => {
+export const steadyMemberCheck = (
+  work: EngineState,
+  want: MemberRequirements,
+  sick: readonly string[] = [],
+) => {
   let process = sick.includes(want.name) ? undefined : want.process
   return (view: ClusterView, index: string | undefined): Verdict => {
     const verdict = work.rules.judgeMember(view, { ...want, process, index })

@@ -63,7 +63,10 @@ export const YAML_OPTIONS = {
   prettyErrors: false,
 } as const
 
-/** Returns the settings in a YAML text, or undefined if the text is not a YAML map. */
+/**
+ * Returns the pairs of name and value in the first document of a YAML text. Undefined if that is invalid, not
+ * a map, or nested too deeply.
+ */
 const parseSettings = (text: string): Entries | undefined => {
   if (isNestedTooDeeply(text)) return undefined
   const [document] = yaml().parseAllDocuments(text, YAML_OPTIONS)

@@ -32,7 +32,10 @@ const IRREGULAR_KEYS: ReadonlyMap<string, string> = new Map([
   ['version', ''],
 ])
 
-const keyOf = (flag: string): string => IRREGULAR_KEYS.get(flag) ?? configFile.nameOf(flag)
+/**
+ * Returns a flag's key in a config file, as `group.name` if it is nested, or an empty string if it has none.
+ */
+const configKeyForFlag = (flag: string): string => IRREGULAR_KEYS.get(flag) ?? configFile.nameOf(flag)
 
 const TYPES = {
   duration: /-(?:time|duration)$|(?:batch|sleep|notify|keepalive)-interval$|keepalive-timeout$/,
@@ -43,47 +46,58 @@ const TYPES = {
     /enable(?!-v2v3)|^(?:debug|pre-vote|force-new-cluster)$|-(?:check|advance|mlock|defrag|buffer|fsync|auth|tls|verification|compatible)$|^socket-/,
 } as const
 
-/** Returns the type of a flag's key. The first pattern that matches counts. */
-const typeOf = (flag: string) =>
+/**
+ * Returns the type that a flag's value has in a config file, judged by the flag's name. The first pattern
+ * that matches counts, and the default is `string`.
+ */
+const flagValueType = (flag: string) =>
   (['duration', 'number', 'list', 'boolean'] as const).find((type) => TYPES[type].test(flag)) ?? 'string'
 
-/** Checks whether a flag is a boolean, which needs no value on a command line. */
-export const isSwitch = (flag: string): boolean => typeOf(flag) === 'boolean'
+/** Checks by its name whether a flag of etcd is a boolean, which needs no value on a command line. */
+export const isBooleanFlag = (flag: string): boolean => flagValueType(flag) === 'boolean'
 
 /** Nanoseconds in the units of Go's time.ParseDuration, largest first. */
 const UNITS = new Map(Object.entries({ h: 36e11, m: 6e10, s: 1e9, ms: 1e6, us: 1e3, µs: 1e3, ns: 1 }))
 
 /** Parses a duration of Go into nanoseconds, the only form that a config file accepts. NaN if invalid. */
-const nanoseconds = (text: string): number => {
+const parseNanoseconds = (text: string): number => {
   if (text === '0') return 0
   const parts = [...text.matchAll(/([\d.]+)([a-zµ]+)/gy)]
   if (text === '' || parts.map(([all]) => all).join('') !== text) return NaN
   return Math.round(parts.reduce((sum, [, n, unit = '']) => sum + Number(n) * (UNITS.get(unit) ?? NaN), 0))
 }
 
-/** Returns one spelling for all that mean the same: `True` and `1`, or `60s` and `1m`. */
+/**
+ * Normalises the value of a boolean or duration flag, so that equal values compare equal: `True` and `1`
+ * become `true`, `60s` becomes `1m`. Other values are unchanged.
+ */
 export const canonicalValue = ({ name, value }: EtcdFlag): string => {
-  const type = typeOf(name)
+  const type = flagValueType(name)
   if (type === 'boolean' && isGoFalse(value)) return 'false'
   if (type === 'boolean' && /^(?:1|t|T|true|TRUE|True)$/.test(value)) return 'true'
-  const time = type === 'duration' ? nanoseconds(value) : NaN
+  const time = type === 'duration' ? parseNanoseconds(value) : NaN
   if (time === 0) return '0s'
   const unit = [...UNITS].find(([, size]) => time % size === 0)
   return unit === undefined ? value : `${time / unit[1]}${unit[0]}`
 }
 
-/** Returns the settings of a config file as flags. Keys that no release knows are left out. */
+/**
+ * Returns the settings of a config file as flags. Empty values, and keys that no release knows, are left out.
+ */
 export const flagsInConfig = (text: string): readonly EtcdFlag[] => {
-  const flags = new Map([...FLAG_CATALOGUE.keys()].map((flag) => [keyOf(flag), flag]))
+  const flags = new Map([...FLAG_CATALOGUE.keys()].map((flag) => [configKeyForFlag(flag), flag]))
   return configFile.read(text, '').flatMap(({ name: key, value = '' }) => {
     const name = key === '' ? undefined : flags.get(key)
     return name === undefined || value === '' ? [] : [{ name, value: asFlagValue(name, value) }]
   })
 }
 
-/** Converts the value of a key. etcd reads YAML 1.1, in which `yes` and `on` are true. */
+/**
+ * Converts a value in a config file to the form that the flag `name` has on a command line: nanoseconds get a
+ * unit, and booleans become `true` or `false`. etcd reads YAML 1.1, in which `yes` and `on` are true.
+ */
 const asFlagValue = (name: string, value: string): string => {
-  const type = typeOf(name)
+  const type = flagValueType(name)
   if (type === 'boolean') return String(/^(?:y|yes|on|true)$/i.test(value))
   const number = Number(value.replaceAll('_', ''))
   if (!Number.isSafeInteger(number)) return value
@@ -91,40 +105,51 @@ const asFlagValue = (name: string, value: string): string => {
   return type === 'number' ? String(number) : value
 }
 
-/** Returns a clause if a flag cannot be put into a config file with the certainty that etcd uses it. */
-export const whyNoKey = (flag: EtcdFlag): string | undefined => {
-  const key = keyOf(flag.name)
+/**
+ * Returns why a flag cannot be set through a config file, as a clause: it has no key that every release
+ * reads, or its value has the wrong type. Undefined if it can.
+ */
+export const whyNotInConfigFile = (flag: EtcdFlag): string | undefined => {
+  const key = configKeyForFlag(flag.name)
   if (key === '') return 'has no key in a config file'
   const isNested = IRREGULAR_KEYS.has(flag.name) && key.includes('.')
   if (isNested || !FLAG_CATALOGUE.has(flag.name) || flag.name.endsWith('-san-verification')) {
     return 'has no key that every release reads from a config file'
   }
-  const type = typeOf(flag.name)
+  const type = flagValueType(flag.name)
   const form = { duration: /^\d+$/, number: /^(?:0|-?[1-9]\d*)$/, boolean: /^(?:true|false)$/ }
-  return type === 'list' || type === 'string' || form[type].test(plainValue(flag))
+  return type === 'list' || type === 'string' || form[type].test(unquotedConfigValue(flag))
     ? undefined
     : `must be a ${type}`
 }
 
-const plainValue = (flag: EtcdFlag): string =>
-  typeOf(flag.name) === 'duration' ? String(nanoseconds(flag.value)) : canonicalValue(flag)
+/**
+ * Returns a flag's value as it is written without quotes in a config file: a duration in nanoseconds, a
+ * boolean as `true` or `false`.
+ */
+const unquotedConfigValue = (flag: EtcdFlag): string =>
+  flagValueType(flag.name) === 'duration' ? String(parseNanoseconds(flag.value)) : canonicalValue(flag)
 
-const scalar = (text: string, type: Scalar.Type): Scalar => Object.assign(new (yaml().Scalar)(text), { type })
+/** Returns a YAML node that writes a text in the given style, such as plain or in double quotes. */
+const yamlScalar = (text: string, type: Scalar.Type): Scalar =>
+  Object.assign(new (yaml().Scalar)(text), { type })
 
 /** Returns the YAML for a flag's value. Strings are quoted, because etcd rejects a number in their place. */
-const nodeFor = (flag: EtcdFlag): Scalar | YAMLSeq => {
-  const type = typeOf(flag.name)
-  if (type === 'string') return scalar(flag.value, 'QUOTE_DOUBLE')
-  if (type !== 'list') return scalar(plainValue(flag), 'PLAIN')
+const yamlNodeForFlag = (flag: EtcdFlag): Scalar | YAMLSeq => {
+  const type = flagValueType(flag.name)
+  if (type === 'string') return yamlScalar(flag.value, 'QUOTE_DOUBLE')
+  if (type !== 'list') return yamlScalar(unquotedConfigValue(flag), 'PLAIN')
   const items = flag.value.split(',').filter((item) => item !== '')
-  return Object.assign(new (yaml().YAMLSeq)(), { items: items.map((item) => scalar(item, 'QUOTE_DOUBLE')) })
+  return Object.assign(new (yaml().YAMLSeq)(), {
+    items: items.map((item) => yamlScalar(item, 'QUOTE_DOUBLE')),
+  })
 }
 
 /**
  * Returns a config file with the flags in `set`, and without the top-level keys of those named in `removed`.
  * Other keys and comments stay. Returns undefined if the text is not a YAML map that can be edited.
  */
-export const withSettings = (
+export const editConfigText = (
   text: string,
   set: readonly EtcdFlag[],
   removed: readonly string[] = [],
@@ -133,12 +158,12 @@ export const withSettings = (
   const [document] = yaml().parseAllDocuments(text, YAML_OPTIONS)
   if (document === undefined || document.errors.length > 0 || !yaml().isMap(document.contents))
     return undefined
-  const replaced = new Set([...removed, ...set.map(({ name }) => name)].map(keyOf))
+  const replaced = new Set([...removed, ...set.map(({ name }) => name)].map(configKeyForFlag))
   document.contents.items = document.contents.items.filter(
     ({ key }) => !(yaml().isScalar(key) && replaced.has(String(key.value).toLowerCase())),
   )
   try {
-    for (const flag of set) document.setIn(keyOf(flag.name).split('.'), nodeFor(flag))
+    for (const flag of set) document.setIn(configKeyForFlag(flag.name).split('.'), yamlNodeForFlag(flag))
     return document.toString({ lineWidth: 0 })
   } catch {
     // An alias refers to a value that was replaced, or a group is not a map.
@@ -162,6 +187,10 @@ const FLAG_DEFAULTS: ReadonlyMap<string, readonly EtcdFlag[]> = new Map([
   ],
 ])
 
-/** Returns the further settings without which a flag means something else in a config file before 3.6. */
-export const impliedBy = ({ name, value }: EtcdFlag): readonly EtcdFlag[] =>
+/**
+ * Returns the settings that must accompany a flag in a config file before etcd 3.6, which lacks some defaults
+ * of the command line: `auto-compaction-retention` needs `auto-compaction-mode`. None if the flag is empty or
+ * off.
+ */
+export const configDefaultsNeededBy = ({ name, value }: EtcdFlag): readonly EtcdFlag[] =>
   value === '' || isGoFalse(value) ? [] : (FLAG_DEFAULTS.get(name) ?? [])

@@ -27,7 +27,7 @@ const OBSTACLES =
   /permission denied|no space left|read-only file system|input\/output error|too many open files|cannot allocate memory|already locked/i
 
 /** Checks whether the last output of a member shows that it exited because its data is damaged. */
-export const isDamage = (output: string): boolean =>
+export const showsDamagedData = (output: string): boolean =>
   !OBSTACLES.test(output) && DAMAGE_PATTERNS.some((sign) => sign.test(output))
 
 /**
@@ -35,7 +35,7 @@ export const isDamage = (output: string): boolean =>
  * without leading zeros. The ID of a member that is added later also depends on the time (etcd
  * server/etcdserver/api/membership/member.go, computeMemberID).
  */
-export const founderId = (peerUrls: readonly string[], token: string): string =>
+export const bootstrapMemberId = (peerUrls: readonly string[], token: string): string =>
   createHash('sha1')
     .update([...peerUrls].sort().join('') + token)
     .digest('hex')
@@ -104,7 +104,7 @@ export const parseSnapshotStatus = (stdout: string): SnapshotStatus => {
 export const snapshotName = (clusterId: string, at: Date, revision: string): string =>
   `${snapshotPrefix(clusterId)}${fileTimestamp(at)}-rev${revision}.db`
 
-/** Returns the start of the file names of a cluster's snapshots, up to the time. */
+/** Returns `etcd-CLUSTERID-`, with which the file names of a cluster's snapshots begin. */
 export const snapshotPrefix = (clusterId: string): string => `etcd-${clusterId}-`
 
 /** The check reads a member's log from its latest raft snapshot on, which takes long on a slow disk. */

@@ -40,7 +40,10 @@ const decodePageLine = (line: string): { readonly number: number; readonly octet
 const MAGIC = 0xed0cdaed
 const CHECKSUM_OFFSET = 56
 
-/** Returns the page at which the list of buckets begins, or undefined if the header is incomplete. */
+/**
+ * Returns the page at which the list of buckets begins, from a bbolt meta header. Undefined if the header is
+ * too short, or its magic number or checksum is wrong.
+ */
 const rootPageNumber = (header: Buffer): number | undefined =>
   header.length >= CHECKSUM_OFFSET + 8 &&
   header.readUInt32LE(0) === MAGIC &&
@@ -98,8 +101,11 @@ const leafRows = (page: Buffer): Bucket | undefined => {
   )
 }
 
-/** Reads the state of authentication (server/storage/schema/auth.go); undefined if it is unreadable. */
-export const accessIn = (lines: readonly string[]): Access | undefined => {
+/**
+ * Reads from a database (the output of host/sh/lib/database-pages.sh) whether authentication is on, and a
+ * digest of each user and role (server/storage/schema/auth.go). Undefined if it is unreadable.
+ */
+export const authenticationInDatabase = (lines: readonly string[]): Access | undefined => {
   const bucket = readDatabase(lines)
   // A user's row has the hash of its password, which must not get any further.
   const digests = (rows: Bucket | undefined): Accounts =>
@@ -171,8 +177,10 @@ const fallbackName = ({ id, peerUrls: [url = ''] }: MemberListed): string => {
   return /^[\w.-]+$/.test(address) ? address : id
 }
 
-/** Parses a database value as JSON. Returns undefined if that fails. */
-const tryParseJson = (value: Buffer): unknown => {
+/**
+ * Parses a database value as JSON, with every integer as a decimal string. Returns undefined if that fails.
+ */
+const parseDatabaseJson = (value: Buffer): unknown => {
   try {
     return parseExactJson(value.toString('utf8'), 'a member')
   } catch {
@@ -183,7 +191,7 @@ const tryParseJson = (value: Buffer): unknown => {
 
 /** Parses a row of the bucket `members`. Returns one member, or none if the row is damaged. */
 const parseMemberRow = (value: Buffer): readonly MemberListed[] => {
-  const row = asFields(tryParseJson(value))
+  const row = asFields(parseDatabaseJson(value))
   const id = asHexId(row['id'])
   return id === ''
     ? []
@@ -200,7 +208,7 @@ const parseMemberRow = (value: Buffer): readonly MemberListed[] => {
 
 /** Returns the voters and learners of a raftpb.ConfState in Go's JSON. */
 const parseConfState = (value: Buffer): readonly Pick<MemberListed, 'id' | 'isLearner'>[] => {
-  const state = asFields(tryParseJson(value))
+  const state = asFields(parseDatabaseJson(value))
   const membersInField = (field: string, isLearner: boolean) =>
     asStrings(state[field]).map((id) => ({ id: asHexId(id), isLearner }))
   return [...membersInField('voters', false), ...membersInField('learners', true)]

@@ -7,37 +7,45 @@
  */
 import type { EtcdFlag } from '../cluster/desired.js'
 import { minorOf } from '../cluster/version.js'
-import { canonicalValue, impliedBy, isSwitch, whyNoKey, withSettings } from './config-keys.js'
-import { variableForFlag } from './environment.js'
+import {
+  canonicalValue,
+  configDefaultsNeededBy,
+  isBooleanFlag,
+  whyNotInConfigFile,
+  editConfigText,
+} from './config-keys.js'
+import {
+  DROP_IN_HEAD,
+  type DropInRequests,
+  flagAsArgument,
+  readDropIn,
+  type RecordedRequests,
+  renderDropIn,
+} from './drop-in-text.js'
 import { FLAG_CATALOGUE } from './flag-catalogue.js'
 import {
   CONFIG_COPY,
   DROP_IN,
   type ForeignStart,
-  isOurFile,
-  lineFlags,
+  isOurOverrideFile,
+  execStartFlags,
   foreignSettings,
   type ForeignSettings,
-  unquoted,
+  unquoteUnitWord,
 } from './foreign-start.js'
 import { NOT_SHOWN, redactValue } from './hidden.js'
 import { whyFlagUnknown } from './judge-flag.js'
-import { quoteArgument, quoteProgram, quoteWord } from './parse-unit.js'
-import { replacing } from './repeated-flags.js'
-import { mergeRepeated, type Setting } from './settings.js'
-import { GATES, isDecidedBy, isDropped, SNAPSHOT_COUNT, successorOf, translateFlag } from './upgrade-flags.js'
+import type { Setting } from './settings.js'
+import {
+  GATES,
+  isAlreadySetIn,
+  isDropped,
+  SNAPSHOT_COUNT,
+  successorOf,
+  translateFlag,
+} from './upgrade-flags.js'
 
-/** The requests that a drop-in records. One that is left out stays as the drop-in has it. */
-interface Requests {
-  readonly program?: string | undefined
-  /** `etcd-args`. A list that is not empty replaces the recorded one. */
-  readonly args?: readonly EtcdFlag[] | undefined
-  /** The value of `--listen-metrics-urls`. */
-  readonly metricsUrls?: string | undefined
-  readonly localHttpListener?: boolean | undefined
-}
-
-export interface DropInWish extends Requests {
+export interface DropInWish extends DropInRequests {
   /** The path of `NAME.service.d`. */
   readonly folder: string
   /** The release that the member runs, and the one that it must run. */
@@ -74,50 +82,12 @@ export interface DropInPlan {
   readonly flags: readonly EtcdFlag[]
 }
 
-interface Recorded extends Requests {
-  /** Dropped settings that were in effect before an upgrade. Others never were, and stay ignored. */
-  readonly translated: readonly string[]
-}
-
-const HEAD = '# Written by etcd-deploy, which replaces changes made here: change its inputs instead.'
-
-/** Reads the requests in the comments of a drop-in. */
-export const readDropIn = (text: string): Recorded => {
-  const values = (key: string): readonly string[] =>
-    text
-      .split('\n')
-      .filter((line) => line.startsWith(`# ${key}: `))
-      .map((line) => unquoted(line.slice(`# ${key}: `.length)).replaceAll('%%', '%'))
-  const [listener] = values('local-http-listener')
-  return {
-    program: values('program')[0],
-    args: values('etcd-args').flatMap((word) => {
-      const [, name, value = ''] = /^--([a-z\d-]+)=([^]*)$/.exec(word) ?? []
-      return name === undefined ? [] : [{ name, value }]
-    }),
-    metricsUrls: values('metrics-urls')[0],
-    localHttpListener: listener === undefined ? undefined : listener === 'true',
-    translated: values('translated'),
-  }
-}
-
-const asWord = ({ name, value }: EtcdFlag): string => `--${name}=${value}`
-
-/** Returns the comments that `readDropIn` reads. */
-const recordLines = ({ program, args = [], metricsUrls, localHttpListener, translated }: Recorded) =>
-  Object.entries({
-    program: [program],
-    'etcd-args': args.map(asWord),
-    'metrics-urls': [metricsUrls],
-    'local-http-listener': [localHttpListener?.toString()],
-    translated,
-  }).flatMap(([key, values]) =>
-    values.flatMap((value) => (value === undefined ? [] : [`# ${key}: ${quoteWord(value)}`])),
-  )
-
-/** Combines a wish with the requests of earlier runs. */
-const requestsFor = ({ units }: ForeignStart, wish: DropInWish): Recorded => {
-  const recorded = readDropIn(units.find(isOurFile)?.text ?? '')
+/**
+ * Returns the program and inputs that a member's drop-in must apply: those of this run, and for each that it
+ * leaves out, the one that the existing drop-in has recorded. The temporary SNAPSHOT_COUNT is left out.
+ */
+const mergeWithRecordedRequests = ({ units }: ForeignStart, wish: DropInWish): RecordedRequests => {
+  const recorded = readDropIn(units.find(isOurOverrideFile)?.text ?? '')
   const args = wish.args?.filter((flag) => flag !== SNAPSHOT_COUNT) ?? []
   return {
     program: wish.program ?? recorded.program,
@@ -137,7 +107,11 @@ interface Edits {
   readonly findings: readonly Obstacle[]
 }
 
-/** Returns `--listen-client-urls` with or without plain HTTP on loopback, if that is a change. */
+/**
+ * Returns the `--listen-client-urls` that adds or removes plain HTTP on loopback, as `local-http-listener`
+ * asks; none if nothing changes. Returns a finding instead if no other client port is known, or loopback is
+ * already in use at that port.
+ */
 const listenerEdits = (flags: readonly Setting[], wanted: boolean | undefined): Omit<Edits, 'removed'> => {
   const name = 'listen-client-urls'
   const urls = flags.find((flag) => flag.name === name)?.value?.split(',') ?? []
@@ -156,10 +130,15 @@ const listenerEdits = (flags: readonly Setting[], wanted: boolean | undefined): 
   return { set: [{ name, value }], findings: [] }
 }
 
-const known = ({ name, value = '' }: Setting): EtcdFlag => ({ name, value })
+/** Returns a setting's name and value as a flag. An unknown value becomes an empty string. */
+const settingAsFlag = ({ name, value = '' }: Setting): EtcdFlag => ({ name, value })
 
-/** Decides which flags to set and which to remove, so that the release runs with the requested settings. */
-const editsFor = (theirs: readonly Setting[], requests: Recorded, wish: DropInWish): Edits => {
+/**
+ * Decides which flags a drop-in sets and which of the other tool's it removes, so that the target release
+ * runs with the requested settings. Flags that the release has dropped are translated; one that cannot be, or
+ * a listener that cannot be applied, is a finding.
+ */
+const dropInFlagEdits = (theirs: readonly Setting[], requests: RecordedRequests, wish: DropInWish): Edits => {
   const listener = listenerEdits(theirs, requests.localHttpListener)
   const { args = [], metricsUrls } = requests
   const asked = [
@@ -171,18 +150,20 @@ const editsFor = (theirs: readonly Setting[], requests: Recorded, wish: DropInWi
   const set = new Map(asked.map(({ name, value }) => [name, value]))
   const left = theirs.filter(({ name }) => !set.has(name))
   // etcd 3.6 exits if a setting is there under both its old and its new name.
-  const twins = left.filter((flag) => isTwin(known(flag), asked))
+  const twins = left.filter((flag) => isRequestedUnderOtherName(settingAsFlag(flag), asked))
   const all = [
     ...left.filter((flag) => !twins.includes(flag)),
     ...[...set].map(([name, value]): Setting => ({ name, value, source: 'etcd-args', from: 'flag' })),
   ]
   const matters = (flag: Setting): boolean =>
-    flag.from === 'flag' || requests.translated.includes(flag.name) || !isDropped(wish.runs, known(flag))
-  const dropped = all.filter((flag) => isDropped(wish.version, known(flag)) && matters(flag))
-  const staying = all.filter((flag) => !dropped.includes(flag)).map(known)
+    flag.from === 'flag' ||
+    requests.translated.includes(flag.name) ||
+    !isDropped(wish.runs, settingAsFlag(flag))
+  const dropped = all.filter((flag) => isDropped(wish.version, settingAsFlag(flag)) && matters(flag))
+  const staying = all.filter((flag) => !dropped.includes(flag)).map(settingAsFlag)
   for (const { name } of dropped) set.delete(name)
   for (const successor of dropped.flatMap((flag) => translateFlag(wish.version, flag) ?? [])) {
-    if (isDecidedBy(staying, successor)) continue
+    if (isAlreadySetIn(staying, successor)) continue
     const gates = set.get(GATES) ?? staying.find(({ name }) => name === GATES)?.value
     set.set(
       successor.name,
@@ -193,73 +174,61 @@ const editsFor = (theirs: readonly Setting[], requests: Recorded, wish: DropInWi
   return {
     set: [...set].map(([name, value]) => ({ name, value })),
     removed: [...twins, ...dropped].map(({ name }) => name),
-    findings: [...listener.findings, ...lost.map((flag) => lostSetting(flag, wish))],
+    findings: [...listener.findings, ...lost.map((flag) => droppedSettingFinding(flag, wish))],
   }
 }
 
-/** Checks whether a requested flag is the same setting as `flag` under its other name. */
-const isTwin = (flag: EtcdFlag, asked: readonly EtcdFlag[]): boolean => {
+/**
+ * Checks whether `asked` sets the same thing as `flag` under another name: that of its successor, or with
+ * `experimental-` before it.
+ */
+const isRequestedUnderOtherName = (flag: EtcdFlag, asked: readonly EtcdFlag[]): boolean => {
   const successor = successorOf(flag)
   return (
-    (successor !== undefined && isDecidedBy(asked, successor)) ||
+    (successor !== undefined && isAlreadySetIn(asked, successor)) ||
     asked.some(({ name }) => name === `experimental-${flag.name}`)
   )
 }
 
-const lostSetting = ({ name, source }: Setting, { runs, version }: DropInWish): Obstacle => ({
+/**
+ * Returns the finding for a setting in use that the target release has dropped, and that cannot be
+ * translated.
+ */
+const droppedSettingFinding = ({ name, source }: Setting, { runs, version }: DropInWish): Obstacle => ({
   kind: 'setting-dropped',
   problem: `it runs with --${name} (${source}), which etcd ${version} has dropped, and which cannot be translated`,
-  next: isSwitch(name)
+  next: isBooleanFlag(name)
     ? `if nothing needs it, first deploy ${runs} with --${name}=false in etcd-args`
     : 'if nothing needs it, remove it there and restart the member',
 })
 
-/** Renders the drop-in. Words that systemd expands stay unless removed, and our flags override them. */
-const renderDropIn = (
-  start: ForeignStart,
-  { line }: ForeignSettings,
-  requests: Recorded,
+/**
+ * Adds to the edits of a member with a config file the defaults that such a file lacks before etcd 3.6, such
+ * as `auto-compaction-mode` beside a retention. For a later release, only those that the member already has
+ * are added, so that an upgrade keeps them.
+ */
+const withConfigDefaults = (
   edits: Edits,
-): string => {
-  const { set, removed } = edits
-  const names = set.map(({ name }) => name)
-  const kept = line.args.filter(
-    ({ name, value }) => !removed.includes(name) && (value === undefined || !names.includes(name)),
-  )
-  const before = mergeRepeated(lineFlags(start, { ...line, args: kept }))
-  const appended = set.flatMap((flag) =>
-    replacing(before.find(({ name }) => name === flag.name)?.value, flag),
-  )
-  const words = [
-    line.lead + (requests.program === undefined ? line.program : quoteProgram(requests.program)),
-    ...kept.map(({ written }) => written),
-    ...appended.map((flag) => quoteArgument(asWord(flag))),
-  ]
-  return [
-    HEAD,
-    ...recordLines(requests),
-    '[Service]',
-    ...[...new Set([...names, ...removed])].map((name) => `UnsetEnvironment=${variableForFlag(name)}`),
-    'ExecStart=',
-    `ExecStart=${words.join(' \\\n  ')}`,
-    '',
-  ].join('\n')
-}
-
-/** Adds the keys that make settings mean in a config file what they mean as flags. An upgrade keeps them. */
-const withImplied = (edits: Edits, theirs: ForeignSettings, now: ForeignSettings, version: string): Edits => {
+  theirs: ForeignSettings,
+  now: ForeignSettings,
+  version: string,
+): Edits => {
   if (theirs.config === undefined) return edits
   const isIn = (flags: readonly Pick<EtcdFlag, 'name'>[], flag: EtcdFlag): boolean =>
     flags.some(({ name }) => name === flag.name)
   const implied = edits.set
-    .flatMap(impliedBy)
+    .flatMap(configDefaultsNeededBy)
     .filter((flag) => !isIn([...edits.set, ...theirs.all], flag))
     .filter((flag) => ['3.4', '3.5'].includes(minorOf(version)) || isIn(now.all, flag))
   return { ...edits, set: [...edits.set, ...implied] }
 }
 
-/** Moves the edits into a copy of the config file, and returns those that are left for the command line. */
-const throughConfig = (
+/**
+ * Applies the edits to a copy of the member's config file, if it has one, because etcd then ignores flags.
+ * Returns that copy as `config`, if one is needed, and as `onLine` the edits left for ExecStart=, with
+ * findings for what the copy cannot hold.
+ */
+const moveEditsToConfigCopy = (
   start: ForeignStart,
   theirs: ForeignSettings,
   edits: Edits,
@@ -268,13 +237,13 @@ const throughConfig = (
   if (theirs.config === undefined) return { onLine: edits }
   const { path, text } = theirs.config
   // etcd parses its flags although it does not use them. A dropped key needs no copy, because it is ignored.
-  const removed = lineFlags(start, theirs.line)
-    .filter((flag) => isDropped(version, known(flag)))
+  const removed = execStartFlags(start, theirs.line)
+    .filter((flag) => isDropped(version, settingAsFlag(flag)))
     .map(({ name }) => name)
   if (text !== undefined && edits.set.length === 0) return { onLine: { ...edits, removed } }
-  const copy = text === undefined ? undefined : withSettings(text, edits.set, edits.removed)
+  const copy = text === undefined ? undefined : editConfigText(text, edits.set, edits.removed)
   const keyless = edits.set.flatMap((flag) => {
-    const why = whyNoKey(flag)
+    const why = whyNotInConfigFile(flag)
     const problem = `it reads only ${path}, and --${flag.name} ${why}`
     return why === undefined
       ? []
@@ -287,11 +256,18 @@ const throughConfig = (
   }
   const findings = [...edits.findings, ...keyless, ...(copy === undefined ? [unreadable] : [])]
   const set = [{ name: 'config-file', value: `${folder}/${CONFIG_COPY}` }]
-  return { onLine: { set, removed, findings }, config: `# Copy of ${path}\n${HEAD}\n${copy ?? ''}` }
+  return { onLine: { set, removed, findings }, config: `# Copy of ${path}\n${DROP_IN_HEAD}\n${copy ?? ''}` }
 }
 
-/** Reports a command line that a drop-in cannot change as needed. */
-const lineFindings = (start: ForeignStart, { line }: ForeignSettings, { removed }: Edits): Obstacle[] => {
+/**
+ * Returns findings if a drop-in cannot change ExecStart= as needed: etcd is started through a shell or
+ * script, a later drop-in overrides ours, or a flag that must go comes from a variable.
+ */
+const execStartFindings = (
+  start: ForeignStart,
+  { line }: ForeignSettings,
+  { removed }: Edits,
+): Obstacle[] => {
   if (line.program === '') {
     const problem = `ExecStart= in ${line.path} starts etcd through a shell or a script, which a drop-in cannot change`
     return [{ kind: 'start-wrapped', problem, next: `start etcd directly there, ${OR_OWN}` }]
@@ -302,7 +278,7 @@ const lineFindings = (start: ForeignStart, { line }: ForeignSettings, { removed 
     return [{ kind: 'drop-in-overridden', problem, next }]
   }
   const written = new Set(line.args.flatMap(({ name, value }) => (value === undefined ? [] : [name])))
-  return lineFlags(start, line)
+  return execStartFlags(start, line)
     .filter(({ name, from }) => removed.includes(name) && (from === 'expansion' || !written.has(name)))
     .map(({ name }) => ({
       kind: 'flag-from-variable',
@@ -311,8 +287,11 @@ const lineFindings = (start: ForeignStart, { line }: ForeignSettings, { removed 
     }))
 }
 
-/** Reports `etcd-args` that the release does not have yet. A config file would ignore them silently. */
-const unknownFindings = ({ set }: Edits, { version }: DropInWish): readonly Obstacle[] =>
+/**
+ * Returns a finding for each flag to be set that the target release does not accept. A config file would
+ * ignore it silently.
+ */
+const dropInUnknownFlagFindings = ({ set }: Edits, { version }: DropInWish): readonly Obstacle[] =>
   set.flatMap((flag) => {
     const why = whyFlagUnknown(version, flag)
     return why === undefined
@@ -323,7 +302,10 @@ const unknownFindings = ({ set }: Edits, { version }: DropInWish): readonly Obst
 /** A member with data ignores these flags, which other tools rewrite whenever members change. */
 const BOOTSTRAP = /^(?:initial-cluster|initial-advertise-peer-urls|discovery)/
 
-/** Returns the settings that differ between two starts, each with its clause for the plan. */
+/**
+ * Returns the settings that differ between two starts of a member, each with a clause for the plan that hides
+ * secrets: `--snapshot-count: 10000 -> 50000`. Flags that only matter at bootstrap are left out.
+ */
 const settingChanges = (now: ForeignSettings, next: ForeignSettings) => {
   const valuesOf = ({ all }: ForeignSettings) =>
     new Map(all.map(({ name, value = NOT_SHOWN }) => [name, canonicalValue({ name, value })]))
@@ -336,27 +318,43 @@ const settingChanges = (now: ForeignSettings, next: ForeignSettings) => {
     })
 }
 
-/** Returns the requests that are not in effect. `changed` names what a new drop-in would change. */
+/**
+ * Returns the names of the requested inputs (`etcd-args`, `metrics-urls`, `local-http-listener`) that the
+ * member's settings do not obey yet. `changed` names the flags that a new drop-in would change.
+ */
 const unmetRequests = (
-  requests: Requests,
+  requests: DropInRequests,
   now: ForeignSettings,
   changed: readonly string[],
 ): readonly RequestInput[] => {
   const { args = [], metricsUrls, localHttpListener } = requests
   const rows: readonly (readonly [RequestInput, boolean])[] = [
-    ['etcd-args', [...args, ...args.flatMap(impliedBy)].some(({ name }) => changed.includes(name))],
+    [
+      'etcd-args',
+      [...args, ...args.flatMap(configDefaultsNeededBy)].some(({ name }) => changed.includes(name)),
+    ],
     ['metrics-urls', metricsUrls !== undefined && changed.includes('listen-metrics-urls')],
     ['local-http-listener', listenerEdits(now.all, localHttpListener).set.length > 0],
   ]
   return rows.flatMap(([input, isUnmet]) => (isUnmet ? input : []))
 }
 
-/** Returns the parts of a line whose effect only a start shows. */
-const opaqueWords = ({ line }: ForeignSettings): string =>
+/**
+ * Returns, as one text, the parts of ExecStart= that cannot be compared as settings: whatever precedes the
+ * program, arguments with variables or specifiers, and words that are not flags.
+ */
+const unresolvedStartWords = ({ line }: ForeignSettings): string =>
   [line.lead, ...line.args.flatMap(({ written, value }) => (value === undefined ? [written] : []))].join(' ')
 
-/** Reports changes below the drop-in that move a member or endanger it, which no restart may bring in. */
-const movedFindings = (names: readonly string[], { config, line }: ForeignSettings): readonly Obstacle[] =>
+/**
+ * Returns a finding for each changed flag in `names` that defines the member (name, directories, URLs, TLS
+ * files) or forces a new cluster, except the client and metrics listeners. Such a change was made in the
+ * other tool's files after our drop-in was written, and no restart may bring it into effect.
+ */
+const riskyUnitChangeFindings = (
+  names: readonly string[],
+  { config, line }: ForeignSettings,
+): readonly Obstacle[] =>
   names
     .filter((name) => FLAG_CATALOGUE.get(name)?.owner !== undefined || name === 'force-new-cluster')
     .filter((name) => name !== 'listen-metrics-urls' && name !== 'listen-client-urls')
@@ -366,22 +364,29 @@ const movedFindings = (names: readonly string[], { config, line }: ForeignSettin
       next: `undo that change, or make it in ${config ? CONFIG_COPY : DROP_IN} too and restart the member`,
     }))
 
-/** Returns a member's files with ours replaced. */
-const withFiles = ({ units, configs = [] }: ForeignStart, folder: string, files?: DropInFiles) => {
+/**
+ * Returns a member's unit files and config files with this action's drop-in and config copy replaced by
+ * `files`, or removed if `files` is not given.
+ */
+const withDropInFiles = ({ units, configs = [] }: ForeignStart, folder: string, files?: DropInFiles) => {
   const ours = (name: string, text?: string) =>
     text === undefined ? [] : [{ path: `${folder}/${name}`, text }]
   return {
-    units: [...units.filter((file) => !isOurFile(file)), ...ours(DROP_IN, files?.dropIn)],
-    configs: [...configs.filter((file) => !isOurFile(file)), ...ours(CONFIG_COPY, files?.config)],
+    units: [...units.filter((file) => !isOurOverrideFile(file)), ...ours(DROP_IN, files?.dropIn)],
+    configs: [...configs.filter((file) => !isOurOverrideFile(file)), ...ours(CONFIG_COPY, files?.config)],
   }
 }
 
-/** Plans the drop-in of one member. Only a change of the program or of a setting gives files to write. */
+/**
+ * Plans the drop-in that gives another tool's member the requested program and settings, and returns the
+ * changes and any findings against it. The result has files to write only if something changes and there is
+ * no finding.
+ */
 export const planDropIn = (start: ForeignStart, wish: DropInWish): DropInPlan => {
   const now = foreignSettings(start)
-  const theirs = foreignSettings(start, withFiles(start, wish.folder))
-  const requests = requestsFor(start, wish)
-  const edits = withImplied(editsFor(theirs.all, requests, wish), theirs, now, wish.version)
+  const theirs = foreignSettings(start, withDropInFiles(start, wish.folder))
+  const requests = mergeWithRecordedRequests(start, wish)
+  const edits = withConfigDefaults(dropInFlagEdits(theirs.all, requests, wish), theirs, now, wish.version)
   const program = requests.program ?? theirs.program
   const unchanged = {
     findings: [],
@@ -392,41 +397,51 @@ export const planDropIn = (start: ForeignStart, wish: DropInWish): DropInPlan =>
     flags: edits.set,
   }
   const isSet = (flag: EtcdFlag): boolean =>
-    theirs.all.some((one) => one.name === flag.name && canonicalValue(known(one)) === canonicalValue(flag))
+    theirs.all.some(
+      (one) => one.name === flag.name && canonicalValue(settingAsFlag(one)) === canonicalValue(flag),
+    )
   const isAsAsked = edits.set.every(isSet) && edits.removed.length + edits.findings.length === 0
-  if (isAsAsked && program === now.program && !start.units.some(isOurFile)) return unchanged
+  if (isAsAsked && program === now.program && !start.units.some(isOurOverrideFile)) return unchanged
 
-  const { onLine, config } = throughConfig(start, theirs, edits, wish)
+  const { onLine, config } = moveEditsToConfigCopy(start, theirs, edits, wish)
   const obstacles = [
-    ...lineFindings(start, theirs, onLine),
-    ...unknownFindings(edits, wish),
+    ...execStartFindings(start, theirs, onLine),
+    ...dropInUnknownFlagFindings(edits, wish),
     ...onLine.findings,
   ]
   if (obstacles.length > 0) return { ...unchanged, findings: obstacles }
   const dropIn = renderDropIn(start, theirs, { ...requests, translated: edits.removed }, onLine)
   const files = config === undefined ? { dropIn } : { dropIn, config }
-  const next = foreignSettings(start, withFiles(start, wish.folder, files))
+  const next = foreignSettings(start, withDropInFiles(start, wish.folder, files))
   const changed = settingChanges(now, next)
   const names = changed.map(({ name }) => name)
   // Without its copy the member cannot start, so every setting seems new.
   const isCopyLost = now.config !== undefined && now.config.text === undefined
-  const findings = isCopyLost ? [] : movedFindings(names, theirs)
+  const findings = isCopyLost ? [] : riskyUnitChangeFindings(names, theirs)
   const changes = [
     ...(isCopyLost ? [`${CONFIG_COPY} is missing`] : changed.map(({ clause }) => clause)),
-    ...(opaqueWords(now) === opaqueWords(next) ? [] : [`ExecStart= in ${theirs.line.path} has changed`]),
+    ...(unresolvedStartWords(now) === unresolvedStartWords(next)
+      ? []
+      : [`ExecStart= in ${theirs.line.path} has changed`]),
   ]
   const isChange = changes.length > 0 || next.program !== now.program
   const unmet = isCopyLost ? [] : unmetRequests(requests, now, names)
   return { ...unchanged, findings, changes, unmet, ...(isChange && findings.length === 0 && { files }) }
 }
 
-/** Forecasts a member's start after it was restarted with these files. */
-export const startAfter = (start: ForeignStart, folder: string, files: DropInFiles): ForeignStart => {
-  const after = withFiles(start, folder, files)
+/**
+ * Forecasts the unit files, config files and command line that a member has once it is restarted with this
+ * drop-in.
+ */
+export const startAfterDropIn = (start: ForeignStart, folder: string, files: DropInFiles): ForeignStart => {
+  const after = withDropInFiles(start, folder, files)
   const { line } = foreignSettings(start, after)
   return {
     ...start,
     ...after,
-    argv: [unquoted(line.program), ...lineFlags(start, line).map(known).map(asWord)],
+    argv: [
+      unquoteUnitWord(line.program),
+      ...execStartFlags(start, line).map(settingAsFlag).map(flagAsArgument),
+    ],
   }
 }

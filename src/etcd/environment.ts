@@ -42,7 +42,7 @@ export const processVariables = ({ process }: EnvironmentFact): readonly Variabl
  * UnsetEnvironment= and `unset` remove variables. `without` names a file to ignore, such as a unit that is
  * about to be replaced.
  */
-export const givenVariables = (
+export const nextStartVariables = (
   { given }: EnvironmentFact,
   { without, unset = [] }: { readonly without?: string; readonly unset?: readonly string[] } = {},
 ): readonly Variable[] => {
@@ -90,7 +90,7 @@ const parseVariables = (row: EnvironmentRow, specifiers?: Specifiers): readonly 
   (row.kind === 'file' ? environmentFile.read(row.text, '') : parseAssignment(row, specifiers)).map(
     ({ name, value = '' }) => ({
       name,
-      value: row.hidden ? undefined : withoutUser(name, value),
+      value: row.hidden ? undefined : withoutUrlLogin(name, value),
       source: describeSource(row),
     }),
   )
@@ -117,11 +117,12 @@ const unquoteAssignment = ({ kind, text }: EnvironmentRow, specifiers?: Specifie
 }
 
 /** Removes the login from a URL in a variable. The host's filter does so too, but may miss a spelling. */
-const withoutUser = (name: string, value: string): string =>
+const withoutUrlLogin = (name: string, value: string): string =>
   /_proxy$/i.test(name)
     ? value.replace(/^(?:([a-z0-9+.-]+:\/\/))?.*@/i, '$1')
     : value.replace(/^([^/@]*:\/\/)[^]*@/, '$1')
 
+/** Removes one pair of matching single or double quotes around a word. */
 const withoutQuotes = (word: string): string => word.replace(/^(["'])(.*)\1$/, '$2')
 
 /** Returns the place where a variable is set, in words for a message. */
@@ -160,7 +161,8 @@ export const proxyFor = (variables: readonly Variable[], host: Host): Variable |
   if (proxy === undefined) return undefined
   const noProxy = first('NO_PROXY', 'no_proxy')?.value ?? ''
   const isLocal =
-    host.address === 'localhost' || loopbacks().some((network) => containsAddress(network, host.address))
+    host.address === 'localhost' ||
+    loopbackNetworks().some((network) => containsAddress(network, host.address))
   return isLocal || noProxy.split(',').some((rule) => matchesNoProxy(rule, host)) ? undefined : proxy
 }
 
@@ -206,4 +208,4 @@ const containsAddress = (network: BlockList, address: string): boolean =>
 const MAPPED_BITS = 96
 // These are functions because Node's first check of an IPv6 address takes milliseconds.
 const allOfIpv4 = () => makeNetwork('::ffff:0:0', MAPPED_BITS)!
-const loopbacks = () => [makeNetwork('127.0.0.0', 8)!, makeNetwork('::1')!]
+const loopbackNetworks = () => [makeNetwork('127.0.0.0', 8)!, makeNetwork('::1')!]

@@ -66,7 +66,7 @@ export const memberRemove = (access: EtcdctlAccess, id: string): EtcdctlCommand 
 /**
  * Builds `endpoint status` with a made-up login, to find out whether authentication is on. etcd 3.4 has no
  * command for that. If it is off, etcdctl continues without the login (client/v3/client.go getToken).
- * `isAuthenticationOn` reads the result.
+ * `parseAuthenticationStatus` reads the result.
  */
 export const statusAsStranger = (access: EtcdctlAccess): EtcdctlCommand =>
   buildCommand(access, '--user=etcd-deploy-nobody:nothing', 'endpoint', 'status')
@@ -95,14 +95,17 @@ export const endpointHashKv = (access: EtcdctlAccess, revision: string): Etcdctl
 export const moveLeader = (access: EtcdctlAccess, target: string): EtcdctlCommand =>
   buildCommand(access, 'move-leader', target)
 
-/** Builds `defrag`. The member serves no client until it is done. Only `access` limits the time. */
+/**
+ * Builds `defrag`. The member serves no client until it is done. etcdctl gives up after
+ * `access.commandTimeoutMs`, so that must allow for the whole database.
+ */
 export const defrag = (access: EtcdctlAccess): EtcdctlCommand => buildCommand(access, 'defrag')
 
 /**
  * Builds `compact`, which deletes the history before a decimal revision on all members. The command returns
  * once the endpoint's own member has done so.
  */
-export const compact = (access: EtcdctlAccess, revision: string): EtcdctlCommand =>
+export const compactCommand = (access: EtcdctlAccess, revision: string): EtcdctlCommand =>
   buildCommand(access, 'compact', '--physical', revision)
 
 /** Builds `alarm disarm`, which clears every alarm of every member. */
@@ -129,7 +132,10 @@ export const downgradeCancel = (access: EtcdctlAccess): EtcdctlCommand =>
 export const downgradeValidate = (access: EtcdctlAccess, minor: string): EtcdctlCommand =>
   buildCommand(access, 'downgrade', 'validate', minor)
 
-/** Builds `snapshot save` from one endpoint into a new file. Only `access` limits the time. */
+/**
+ * Builds `snapshot save` from one endpoint into a new file. `access.commandTimeoutMs` must allow for the
+ * whole transfer.
+ */
 export const snapshotSave = (access: EtcdctlAccess, path: string): EtcdctlCommand =>
   buildCommand(access, 'snapshot', 'save', path)
 

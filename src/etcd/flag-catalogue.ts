@@ -46,11 +46,18 @@ export interface FlagRecord {
   readonly neverBackported?: true
 }
 
-/** Checks whether a value turns a switch on. etcd itself rejects a value that is not a boolean. */
-const isOn = (value: string): boolean => !isOff(value)
-const isOff = (value: string): boolean => value === '' || isGoFalse(value)
+/**
+ * Checks whether a value turns a boolean flag on, which is any but an empty or false one. etcd itself rejects
+ * a value that is not a boolean.
+ */
+const isOnValue = (value: string): boolean => !isOffValue(value)
+/** Checks whether the value of a boolean flag is empty, or one that Go parses as false. */
+const isOffValue = (value: string): boolean => value === '' || isGoFalse(value)
 
-/** Returns a constructor for rules with this verdict. */
+/**
+ * Returns a function that builds an objection to a flag in `etcd-args` with this verdict, from its reason and
+ * an optional test of the value.
+ */
 const ruleWith =
   (verdict: FlagRule['verdict']) =>
   (clause: string, appliesTo?: FlagRule['appliesTo']): FlagRule => ({
@@ -61,9 +68,16 @@ const ruleWith =
 const refused = ruleWith('refused')
 const warned = ruleWith('warned')
 const kept = ruleWith('kept')
-const weakens: typeof warned = (clause, appliesTo) => ({ ...warned(clause, appliesTo), weakens: true })
+/**
+ * Builds a rule that warns of a flag which weakens a member for as long as it has it. `appliesTo` limits it
+ * to some values.
+ */
+const weakeningRule: typeof warned = (clause, appliesTo) => ({ ...warned(clause, appliesTo), weakens: true })
 
-/** Returns the rule with `risk` set. */
+/**
+ * Marks a rule's flag as one that exposes a member or endangers its data, so that a member that already has
+ * it gets a warning.
+ */
 const markRisky = (rule: FlagRule): FlagRule => ({ ...rule, risk: true })
 
 const PRINTS = refused('makes etcd print something and exit, so that no member would ever start')
@@ -71,7 +85,10 @@ const AUTO_TLS =
   'is for certificates that etcd creates itself and nobody can verify: those of members come from ca-cert and ca-key'
 const CERTIFICATE_AUTH = [
   markRisky(
-    refused('lets anyone who can reach the port read and write everything, without a certificate', isOff),
+    refused(
+      'lets anyone who can reach the port read and write everything, without a certificate',
+      isOffValue,
+    ),
   ),
   refused('is already set to true by this action; leave it out'),
 ]
@@ -81,7 +98,7 @@ const OTHER_PAIR = kept(
 const ANY_PEER = markRisky(
   kept(
     'lets a certificate be used from any address: one that was stolen from a member would work for a member elsewhere',
-    isOn,
+    isOnValue,
   ),
 )
 const DISCOVERY = refused('takes the list of members from elsewhere: only the input hosts may define them')
@@ -108,13 +125,15 @@ const OUTPUTS = [
 ]
 const ROTATION = refused(
   'keeps etcd from starting unless --log-outputs has exactly one file to rotate, as in stderr,FILE',
-  (value, flagValue) => isOn(value) && logFiles(flagValue('log-outputs') ?? '').length !== 1,
+  (value, flagValue) => isOnValue(value) && logFiles(flagValue('log-outputs') ?? '').length !== 1,
 )
-const V2_API = weakens(
+const V2_API = weakeningRule(
   'serves the v2 API, which has separate users, and which no release from 3.6 on has',
-  isOn,
+  isOnValue,
 )
-const DEBUG = weakens('logs each request with its key, which fills the journal and shows what is stored')
+const DEBUG = weakeningRule(
+  'logs each request with its key, which fills the journal and shows what is stored',
+)
 const REVOKED = warned(
   'names a file that this action neither places nor renews: without it on every host, readable by service-user, each handshake fails',
   (value) => value !== '',
@@ -123,9 +142,9 @@ const NAMES_ALLOWED = warned(
   'must match the certificates of all members and clients, including this action: otherwise they reject each other',
   (value) => value !== '',
 )
-const KEEPS_ALL = weakens('keeps all old files until the disk is full', (value) => /^0+$/.test(value))
-const TRACES = weakens('sends traces of requests to a collector without TLS', isOn)
-const LOCKED = warned('needs LimitMEMLOCK= in the unit, which this action does not set', isOn)
+const KEEPS_ALL = weakeningRule('keeps all old files until the disk is full', (value) => /^0+$/.test(value))
+const TRACES = weakeningRule('sends traces of requests to a collector without TLS', isOnValue)
+const LOCKED = warned('needs LimitMEMLOCK= in the unit, which this action does not set', isOnValue)
 
 /** A tuning flag that may have any value: it exposes, hides and loses nothing. */
 const FREE: FlagRecord = {}
@@ -143,20 +162,23 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'auth-token-ttl': FREE,
   'auto-compaction-mode': FREE,
   'auto-compaction-retention': FREE,
-  'auto-tls': { rules: [markRisky(refused(AUTO_TLS, isOn)), refused(AUTO_TLS)] },
+  'auto-tls': { rules: [markRisky(refused(AUTO_TLS, isOnValue)), refused(AUTO_TLS)] },
   'backend-batch-interval': FREE,
   'backend-batch-limit': FREE,
   'backend-bbolt-freelist-type': { neverBackported: true },
   'bcrypt-cost': {
     rules: [
-      weakens('makes passwords cheap to guess (the default of etcd is 10)', (value) => Number(value) < 10),
+      weakeningRule(
+        'makes passwords cheap to guess (the default of etcd is 10)',
+        (value) => Number(value) < 10,
+      ),
     ],
   },
   'bootstrap-defrag-threshold-megabytes': FREE,
   'cert-file': { owner: 'ca-dir' },
   'cipher-suites': {
     rules: [
-      weakens(
+      weakeningRule(
         'has suites that are known to be weak (RC4, 3DES, CBC, or a key exchange with only RSA)',
         (value) => /RC4|3DES|_CBC_|(?:^|,)TLS_RSA_/.test(value),
       ),
@@ -174,14 +196,14 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'corrupt-check-time': FREE,
   cors: {
     rules: [
-      weakens(
+      weakeningRule(
         'lets web pages of these origins ask etcd with the certificate that a browser holds',
         (value) => value !== '',
       ),
     ],
   },
   'data-dir': { owner: 'data-dir' },
-  debug: { rules: [weakens(DEBUG.clause, isOn)], instead: '--log-level=debug' },
+  debug: { rules: [weakeningRule(DEBUG.clause, isOnValue)], instead: '--log-level=debug' },
   discovery: { rules: [DISCOVERY] },
   'discovery-cacert': { rules: [DISCOVERY_OPTION] },
   'discovery-cert': { rules: [DISCOVERY_OPTION] },
@@ -215,7 +237,10 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'enable-log-rotation': { rules: [ROTATION] },
   'enable-pprof': {
     rules: [
-      weakens('shows the memory and the command line of etcd to anyone with a client certificate', isOn),
+      weakeningRule(
+        'shows the memory and the command line of etcd to anyone with a client certificate',
+        isOnValue,
+      ),
     ],
   },
   'enable-v2': { rules: [V2_API] },
@@ -248,7 +273,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'experimental-watch-progress-notify-interval': FREE,
   'feature-gates': {
     rules: [
-      weakens('switches on all unfinished features, now and in each later release', (value) =>
+      weakeningRule('switches on all unfinished features, now and in each later release', (value) =>
         /(?:^|,)All(?:Alpha|Beta)=(?:true|1|t)\b/i.test(value),
       ),
     ],
@@ -256,7 +281,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   },
   'force-new-cluster': {
     rules: [
-      markRisky(refused('removes all other members from the cluster at every restart', isOn)),
+      markRisky(refused('removes all other members from the cluster at every restart', isOnValue)),
       refused('would remove all other members from the cluster at every restart'),
     ],
   },
@@ -288,11 +313,11 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'listen-metrics-urls': { owner: 'metrics-urls' },
   'listen-peer-urls': { owner: 'hosts and peer-port' },
   'log-format': FREE,
-  'log-level': { rules: [weakens(DEBUG.clause, (value) => value === 'debug')] },
+  'log-level': { rules: [weakeningRule(DEBUG.clause, (value) => value === 'debug')] },
   'log-output': { rules: OUTPUTS, instead: '--log-outputs' },
   'log-outputs': { rules: OUTPUTS },
   'log-package-levels': {
-    rules: [weakens(DEBUG.clause, (value) => /DEBUG|TRACE/i.test(value))],
+    rules: [weakeningRule(DEBUG.clause, (value) => /DEBUG|TRACE/i.test(value))],
     instead: '--log-level',
   },
   'log-rotation-config-json': { neverBackported: true },
@@ -307,7 +332,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   metrics: FREE,
   name: { owner: 'hosts' },
   'next-cluster-version-compatible': { removed: { since: '3.5' } },
-  'peer-auto-tls': { rules: [markRisky(refused(AUTO_TLS, isOn)), refused(AUTO_TLS)] },
+  'peer-auto-tls': { rules: [markRisky(refused(AUTO_TLS, isOnValue)), refused(AUTO_TLS)] },
   'peer-cert-allowed-cn': { rules: [NAMES_ALLOWED] },
   'peer-cert-allowed-hostname': { rules: [NAMES_ALLOWED] },
   'peer-cert-file': { owner: 'ca-dir' },
@@ -318,7 +343,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'peer-key-file': { owner: 'ca-dir' },
   'peer-skip-client-san-verification': { rules: [ANY_PEER], neverBackported: true },
   'peer-trusted-ca-file': { owner: 'ca-dir' },
-  'pre-vote': { rules: [weakens('lets a member that comes back disturb the leader', isOff)] },
+  'pre-vote': { rules: [weakeningRule('lets a member that comes back disturb the leader', isOffValue)] },
   proxy: {
     rules: [refused(V2_PROXY.clause, (value) => value !== 'off')],
     instead: 'etcd grpc-proxy, a process of its own',
@@ -329,7 +354,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'proxy-refresh-interval': { rules: [V2_PROXY] },
   'proxy-write-timeout': { rules: [V2_PROXY] },
   'quota-backend-bytes': {
-    rules: [weakens('lets the database grow until the disk is full', (value) => /^-\d/.test(value))],
+    rules: [weakeningRule('lets the database grow until the disk is full', (value) => /^-\d/.test(value))],
   },
   'raft-read-timeout': FREE,
   'raft-write-timeout': FREE,
@@ -338,16 +363,18 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'snapshot-count': FREE,
   'socket-reuse-address': FREE,
   'socket-reuse-port': {
-    rules: [weakens('lets a second process of the same user take connections on the same ports', isOn)],
+    rules: [
+      weakeningRule('lets a second process of the same user take connections on the same ports', isOnValue),
+    ],
   },
   'strict-reconfig-check': {
-    rules: [markRisky(kept('allows a change of members that loses the quorum', isOff))],
+    rules: [markRisky(kept('allows a change of members that loses the quorum', isOffValue))],
   },
   'tls-max-version': FREE,
   'tls-min-version': FREE,
   'trusted-ca-file': { owner: 'ca-dir' },
   'unsafe-no-fsync': {
-    rules: [markRisky(kept('loses writes that were acknowledged when a host goes down', isOn))],
+    rules: [markRisky(kept('loses writes that were acknowledged when a host goes down', isOnValue))],
   },
   'v2-deprecation': { removed: { since: '3.8' } },
   version: { rules: [PRINTS] },
@@ -360,7 +387,10 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
 /** The record of each flag, by its name without dashes. A Map, because the names come from users. */
 export const FLAG_CATALOGUE: ReadonlyMap<string, FlagRecord> = new Map(Object.entries(RECORDS))
 
-/** Returns the rules that apply to a flag with this value. Some depend on another flag in `allFlags`. */
+/**
+ * Returns the objections in the flag catalogue (refusals and warnings) that apply to a flag with this value.
+ * Some depend on another flag in `allFlags`.
+ */
 export const matchingRules = (
   { name, value }: EtcdFlag,
   allFlags: readonly EtcdFlag[] = [],
@@ -370,6 +400,9 @@ export const matchingRules = (
   return rules.filter(({ appliesTo }) => appliesTo === undefined || appliesTo(value, flagValue))
 }
 
-/** Returns a clause if a setting weakens its member. etcd treats an empty value as not set. */
+/**
+ * Returns how a setting makes its member less safe or reliable, as a clause, or undefined if it does not.
+ * etcd treats an empty value as not set.
+ */
 export const weaknessOf = (flag: EtcdFlag): string | undefined =>
   flag.value === '' ? undefined : matchingRules(flag).find((rule) => rule.weakens)?.clause

@@ -1,6 +1,6 @@
 import { type Desired, type EtcdFlag, type Inherited } from '../cluster/desired.js'
-import { type Member, bareHost, isAddress } from '../cluster/member.js'
-import { filePaths, walFolder } from '../cluster/places.js'
+import { type Member, bareHost, isIpAddress } from '../cluster/member.js'
+import { tlsFilePaths, walFolder } from '../cluster/places.js'
 import { Failure } from '../failure.js'
 import { isGoFalse } from './flag-catalogue.js'
 import { QUOTA_FLAG, quotaFor } from './quota.js'
@@ -44,7 +44,8 @@ export const readMetricsUrl = (url: string): MetricsUrl | undefined => {
 /** Checks whether a URL listens on every address of the host. In Go, both forms cover IPv4 and IPv6. */
 export const isWildcardUrl = ({ host }: MetricsUrl): boolean => host === '0.0.0.0' || host === '[::]'
 
-export const isLoopback = ({ host }: MetricsUrl): boolean => host.startsWith('127.') || host === '[::1]'
+export const isLoopbackMetricsUrl = ({ host }: MetricsUrl): boolean =>
+  host.startsWith('127.') || host === '[::1]'
 
 /** Checks whether a metrics URL answers at this port of loopback without TLS. */
 export const coversLoopback = (url: string, port = METRICS_PORT): boolean => {
@@ -64,7 +65,7 @@ export const listenMetricsUrls = ({ etcd }: Pick<Desired, 'etcd'>, { clientUrl }
   return [...new Set(covered ? urls : [metricsUrlAt(etcd.metricsPort), ...urls])].join(',')
 }
 
-/** Returns the ports of all metrics URLs, beginning with the one that this action reads. */
+/** Returns the ports of all metrics URLs, each once, beginning with the one that this action reads. */
 export const metricsPorts = ({
   metricsUrls = [],
   metricsPort = METRICS_PORT,
@@ -73,8 +74,9 @@ export const metricsPorts = ({
 ]
 
 /**
- * Returns what a member has from another tool's unit, with the flags that `etcd-args` does not set, in the
- * form of the release. A flag that has no such form stays, so that the upgrade is refused.
+ * Returns the flags, URLs and unit lines that a member keeps from another tool's unit, or undefined if it had
+ * none. Flags that `etcd-args` sets are left out, and those that the release has dropped are translated. One
+ * that cannot be translated stays, so that the upgrade is refused.
  */
 export const inheritedBy = (
   { etcd, release: { version } }: Desired,
@@ -94,7 +96,10 @@ export const inheritedBy = (
   return { ...inherited, flags: [...flags].map(([name, value]) => ({ name, value })) }
 }
 
-/** Returns the inherited value of a flag for URLs, at the address and port of `url`. */
+/**
+ * Returns the URLs that a member keeps for a flag from another tool's unit, with the address and port of
+ * `url` in place of the placeholders. Undefined if it keeps none.
+ */
 const inheritedUrls = (
   inherited: Inherited | undefined,
   flag: (typeof URL_FLAGS)[number],
@@ -168,7 +173,7 @@ export const memberFlags = (
   options: FlagOptions = {},
 ): readonly EtcdFlag[] => {
   const { layout, etcd, members } = desired
-  const paths = filePaths(layout)
+  const paths = tlsFilePaths(layout)
   const inherited = inheritedBy(desired, member)
   const args = new Map([...(inherited?.flags ?? []), ...etcd.args].map(({ name, value }) => [name, value]))
   const kept = new Map(keptFlags(desired, member.name).map(({ name, value }) => [name, value]))
@@ -233,17 +238,23 @@ const listenClientUrls = ({ etcd }: Desired, member: Member, inherited: Inherite
  */
 const listenUrl = (url: string): string => {
   const { hostname, port } = splitUrl(url)
-  return isAddress(bareHost(hostname)) || hostname === 'localhost' ? url : `https://0.0.0.0:${port}`
+  return isIpAddress(bareHost(hostname)) || hostname === 'localhost' ? url : `https://0.0.0.0:${port}`
 }
 
-/** Splits a member's URL into host and port. `new URL` would drop the default port of the scheme. */
+/**
+ * Splits a member's URL into host and port, and throws Error unless it is `http(s)://HOST:PORT`. `new URL`
+ * would drop the default port of the scheme.
+ */
 const splitUrl = (url: string): { hostname: string; port: string } => {
   const match = /^https?:\/\/(\[[^\]]+\]|[^:/]+):(\d+)$/.exec(url)
   if (!match) throw new Error(`not a member URL: ${url}`)
   return { hostname: match[1] ?? '', port: match[2] ?? '' }
 }
 
-/** Checks whether `etcd-args` turns off the JSON gateway, which is on by default. */
+/**
+ * Checks whether `etcd-args`, or a flag kept from another tool's unit, turns off the JSON gateway, which is
+ * on by default.
+ */
 export const gatewayIsOff = ({ etcd }: Pick<Desired, 'etcd'>): boolean =>
   isGoFalse(lastFlag(etcd, 'enable-grpc-gateway')?.value ?? '')
 

@@ -1,5 +1,5 @@
 /** Reads the settings of a member whose unit another tool wrote, with or without this action's drop-in. */
-import { flagsInConfig, isSwitch } from './config-keys.js'
+import { flagsInConfig, isBooleanFlag } from './config-keys.js'
 import type { Variable } from './environment.js'
 import { parseUnit, splitWords } from './parse-unit.js'
 import { flagsIn, isStray, resolveSettings, type Setting, type Settings } from './settings.js'
@@ -27,7 +27,8 @@ export interface ForeignStart {
   readonly configs?: readonly TextFile[] | undefined
 }
 
-export const isOurFile = ({ path }: Pick<TextFile, 'path'>): boolean =>
+/** Checks by its name whether a file is this action's drop-in, or its copy of another tool's config file. */
+export const isOurOverrideFile = ({ path }: Pick<TextFile, 'path'>): boolean =>
   path.endsWith(`/${DROP_IN}`) || path.endsWith(`/${CONFIG_COPY}`)
 
 /** A flag with its value, or any other word, in ExecStart=. */
@@ -57,59 +58,74 @@ const WORD = /(?:"(?:\\[^]|[^"\\])*"?|'(?:\\[^]|[^'\\])*'?|\\[^]?|[^\s"'\\])+/g
 const PRIORITY_COMMAND = /(?:^|\/)(?:nice|ionice|taskset|numactl|chrt)$/
 const ETCD = /^(?:\/.*\/)?etcd(?:-?v?\d[\d.]*)?$/
 
-export const unquoted = (written: string): string => splitWords(written).join(' ')
+/**
+ * Removes systemd's quotes and escapes from a word of a unit. Several words are joined with single spaces.
+ */
+export const unquoteUnitWord = (written: string): string => splitWords(written).join(' ')
 
 /** Returns the values of a key in the [Service] section of a file. */
 const serviceValues = ({ text }: TextFile, name: string): readonly string[] =>
   parseUnit(text).flatMap(({ section, key, value }) => (section === 'Service' && key === name ? [value] : []))
 
-/** Returns the last ExecStart= of a unit and its drop-ins. */
+/**
+ * Splits the last ExecStart= of a unit and its drop-ins into what precedes etcd, the program and its
+ * arguments. All three are empty unless it starts etcd directly, or through a command such as `nice`.
+ */
 export const startLine = (units: readonly TextFile[]): StartLine => {
   const file = units.findLast((one) => serviceValues(one, 'ExecStart').length > 0)
   const path = (file ?? units[0])?.path ?? ''
   const line = (file && serviceValues(file, 'ExecStart').at(-1)) ?? ''
   const prefix = /^[-+!]*/.exec(line)?.[0] ?? ''
   const words: readonly string[] = line.slice(prefix.length).match(WORD) ?? []
-  const at = words.findIndex((word) => ETCD.test(unquoted(word)))
-  const isDirect = at === 0 || (at > 0 && PRIORITY_COMMAND.test(unquoted(words[0] ?? '')))
+  const at = words.findIndex((word) => ETCD.test(unquoteUnitWord(word)))
+  const isDirect = at === 0 || (at > 0 && PRIORITY_COMMAND.test(unquoteUnitWord(words[0] ?? '')))
   if (!isDirect) return { path, lead: '', program: '', args: [] }
   const lead = prefix + [...words.slice(0, at), ''].join(' ')
   return { path, lead, program: words[at] ?? '', args: groupArguments(words.slice(at + 1)) }
 }
 
-/** Joins each flag with its value. A switch never takes the next word, as in Go's flag package. */
+/**
+ * Groups the words of a command line into arguments, each flag with its value. A boolean flag never consumes
+ * the next word, as in Go's flag package.
+ */
 const groupArguments = (words: readonly string[]): readonly Argument[] => {
   const args: Argument[] = []
   for (let at = 0; at < words.length; at++) {
     const [written = '', next] = [words[at], words[at + 1]]
-    const [, name = '', value] = /^--?([a-z][\w-]*)(?:=([^]*))?$/.exec(unquoted(written)) ?? []
+    const [, name = '', value] = /^--?([a-z][\w-]*)(?:=([^]*))?$/.exec(unquoteUnitWord(written)) ?? []
     if (name === '') args.push({ written, name, value: undefined })
-    else if (value !== undefined) args.push({ written, name, value: literal(value) })
-    else if (next === undefined || isSwitch(name) || /^--?[a-z]/.test(unquoted(next))) {
+    else if (value !== undefined) args.push({ written, name, value: valueWithoutExpansion(value) })
+    else if (next === undefined || isBooleanFlag(name) || /^--?[a-z]/.test(unquoteUnitWord(next))) {
       args.push({ written, name, value: 'true' })
     } else {
-      args.push({ written: `${written} ${next}`, name, value: literal(unquoted(next)) })
+      args.push({ written: `${written} ${next}`, name, value: valueWithoutExpansion(unquoteUnitWord(next)) })
       at++
     }
   }
   return args
 }
 
-/** Returns the text that etcd gets for a word, or undefined if it has a variable or a specifier. */
-const literal = (word: string): string | undefined =>
+/**
+ * Returns the text that etcd gets for a word of ExecStart=, with `$$` and `%%` unescaped. Undefined if it has
+ * a variable or a specifier.
+ */
+const valueWithoutExpansion = (word: string): string | undefined =>
   /[$%]/.test(word.replace(/\$\$|%%/g, '')) ? undefined : word.replace(/([$%])\1/g, '$1')
 
-/** Returns the place of the first word, such as `$DAEMON_ARGS`, that may stand for any flags. */
-const openPlace = ({ args }: StartLine): number => {
+/**
+ * Returns the index of the first argument that is not a flag, such as `$DAEMON_ARGS`, which may expand to any
+ * flags. Without one, returns the number of arguments.
+ */
+const firstNonFlagIndex = ({ args }: StartLine): number => {
   const at = args.findIndex(({ name }) => name === '')
   return at < 0 ? args.length : at
 }
 
 /**
- * Returns the flags that a line passes to etcd, in their order. Our drop-in keeps all words that systemd
- * expands, so the running process shows what they stand for, with or without it.
+ * Returns the flags that an ExecStart= passes to etcd, in order. What its variables and specifiers stand for
+ * is read from the running process. That works with or without our drop-in, which keeps all such words.
  */
-export const lineFlags = (start: ForeignStart, line: StartLine): readonly Setting[] => {
+export const execStartFlags = (start: ForeignStart, line: StartLine): readonly Setting[] => {
   const running = flagsIn(start.argv ?? [])
   const inEffect = startLine(start.units)
   /** Tells the values of a flag in the process apart: from an open word, or from a value with a variable. */
@@ -117,7 +133,7 @@ export const lineFlags = (start: ForeignStart, line: StartLine): readonly Settin
     const isIt = ({ name }: Argument): boolean => name === flag
     const words = inEffect.args.filter(isIt)
     const values = [...(running.get(`--${flag}`) ?? [])]
-    const at = inEffect.args.slice(0, openPlace(inEffect)).filter(isIt).length
+    const at = inEffect.args.slice(0, firstNonFlagIndex(inEffect)).filter(isIt).length
     const expanded = values.splice(at, Math.max(values.length - words.length, 0))
     return {
       expanded,
@@ -136,7 +152,7 @@ export const lineFlags = (start: ForeignStart, line: StartLine): readonly Settin
     args
       .filter(({ name }) => name !== '')
       .map(({ name, value = valuesOf(name).unwritten }): Setting => ({ name, value, source, from: 'flag' }))
-  const at = openPlace(line)
+  const at = firstNonFlagIndex(line)
   return [...written(line.args.slice(0, at)), ...expanded, ...written(line.args.slice(at))]
 }
 
@@ -147,17 +163,21 @@ export interface ForeignSettings extends Settings {
   readonly config?: { readonly path: string; readonly text?: string }
 }
 
-/** Returns the settings of a member's next start, with its present files or others. Some may be secret. */
+/**
+ * Returns the settings with which another tool's unit starts its member next, together with its ExecStart=
+ * and config file. The second argument replaces the member's present files. Some values may be secret.
+ */
 export const foreignSettings = (
   start: ForeignStart,
   { units, configs = [] }: Pick<ForeignStart, 'units' | 'configs'> = start,
 ): ForeignSettings => {
   const line = startLine(units)
-  const unset = units.filter(isOurFile).flatMap((file) => serviceValues(file, 'UnsetEnvironment'))
-  const configAt = (path: string) => configs.find((file) => isOurFile(file) === isOurFile({ path }))
+  const unset = units.filter(isOurOverrideFile).flatMap((file) => serviceValues(file, 'UnsetEnvironment'))
+  const configAt = (path: string) =>
+    configs.find((file) => isOurOverrideFile(file) === isOurOverrideFile({ path }))
   const settings = resolveSettings({
-    argv: [unquoted(line.program) || (start.argv?.[0] ?? '')],
-    flags: lineFlags(start, line),
+    argv: [unquoteUnitWord(line.program) || (start.argv?.[0] ?? '')],
+    flags: execStartFlags(start, line),
     variables: start.variables.filter(({ name }) => !unset.includes(name)),
     readConfig: (path) => {
       const file = configAt(path)

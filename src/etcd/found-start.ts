@@ -1,7 +1,7 @@
 import type { EtcdStart } from '../cluster/observed-host.js'
-import { filePaths, folderOf } from '../cluster/places.js'
+import { tlsFilePaths, folderOf } from '../cluster/places.js'
 import { parseExecStart, parseUnit, splitWords } from './parse-unit.js'
-import { onceForEach, resolveSettings, type Settings, settingsInConfig } from './settings.js'
+import { memoizeByObject, resolveSettings, type Settings, settingsInConfig } from './settings.js'
 
 const WRAPPERS = [
   'sh',
@@ -71,7 +71,7 @@ export const UNKNOWN_PLACES: EtcdPlaces = {
 }
 
 /** Returns the settings of an etcd found on a host. Undefined if its unit starts no etcd. */
-export const startSettings = onceForEach((start: EtcdStart): Settings | undefined => {
+export const startSettings = memoizeByObject((start: EtcdStart): Settings | undefined => {
   const { unitText, config, folder } = start
   const command = unitText === undefined ? start.argv : etcdCommand(parseExecStart(unitText) ?? [])
   if (command === undefined) return undefined
@@ -122,12 +122,16 @@ const unitVariables = (unitText: string): Readonly<Record<string, string>> =>
       .map((word) => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)]),
   )
 
-/** Returns the directories of our layout that lead to these settings. Each is undefined if none does. */
+/**
+ * Derives `bin-dir`, `ca-dir`, `data-dir` and `wal-dir` from an etcd's settings. One that they do not show in
+ * the form of this action's layout is undefined, and an unset `wal-dir` is empty. `hasOurNames` tells whether
+ * all TLS files are named as this action names them.
+ */
 export const directoriesIn = ({ program, value }: Settings) => {
   const binDir = /^(\/.+)\/etcd$/.exec(program)?.[1]
   const walDir = value('wal-dir') && /^(\/.+)\/wal\/?$/.exec(value('wal-dir'))?.[1]
   const caDir = folderOf(value('cert-file'))
-  const expected = filePaths({ caDir })
+  const expected = tlsFilePaths({ caDir })
   const hasOurNames = Object.entries({
     'cert-file': expected.serverCertificate,
     'key-file': expected.serverKey,

@@ -72,6 +72,10 @@ export const redactConfigLines = (lines: string): string =>
     .map((line) => (line === '' || hasOnlyPublicSettings(line) ? redactWords(line) : NOT_SHOWN))
     .join('\n')
 
+/**
+ * Checks whether a line of a config file sets something, and only names, directories or URLs that are no
+ * secret.
+ */
 const hasOnlyPublicSettings = (line: string): boolean => {
   const given = configFile.read(line, '')
   return given.length > 0 && given.every(({ name }) => PUBLIC_SETTINGS.includes(name))

@@ -1,6 +1,6 @@
 /** Compares the settings of a running etcd with what the kernel and etcd itself report about it. */
 import type { EtcdFlag } from '../cluster/desired.js'
-import { bareHost, canonicalAddress, isAddress, type Socket } from '../cluster/member.js'
+import { bareHost, canonicalAddress, isIpAddress, type Socket } from '../cluster/member.js'
 import { QUOTA_FLAG, quotaFor } from './quota.js'
 
 /** What was seen of a running etcd. Each is undefined if it could not be read. */
@@ -31,7 +31,8 @@ const LISTENERS = {
 
 export type Listener = keyof typeof LISTENERS
 
-const valueIn = (settings: readonly EtcdFlag[], flag: string): string =>
+/** Returns the last value of a flag among the settings, or an empty string if it is not set. */
+const lastFlagValue = (settings: readonly EtcdFlag[], flag: string): string =>
   settings.findLast(({ name }) => name === flag)?.value ?? ''
 
 /** Returns the TCP sockets that a list of URLs names. An address may be a host name; a bad port is NaN. */
@@ -49,35 +50,47 @@ export const socketsIn = (urls: string): readonly (Socket & { readonly isPlain: 
       }
     })
 
-/** Returns the sockets that one setting names. Its default is left out. */
-export const socketsOf = (settings: readonly EtcdFlag[], flag: Listener) => socketsIn(valueIn(settings, flag))
+/**
+ * Returns the TCP sockets that a `--listen-*-urls` setting names. Returns none if it is not set, although
+ * etcd may then use a default.
+ */
+export const socketsOf = (settings: readonly EtcdFlag[], flag: Listener) =>
+  socketsIn(lastFlagValue(settings, flag))
 
 /** Checks whether an address stands for every interface. In Go, each form covers IPv4 and IPv6. */
 export const isEveryAddress = (address: string): boolean => ['', '0.0.0.0', '::'].includes(address)
 
 export const isLoopbackAddress = (address: string): boolean =>
-  address === 'localhost' || address === '::1' || (isAddress(address) && address.startsWith('127.'))
+  address === 'localhost' || address === '::1' || (isIpAddress(address) && address.startsWith('127.'))
 
-/** Checks whether a socket may be the one that a setting names. A host name may stand for any address. */
-const isNamedBy = (named: Socket, { address, port }: Socket): boolean => {
+/**
+ * Checks whether an open socket may be the one that a listen URL asks for (`named`). A host name there may
+ * stand for any address.
+ */
+const matchesListenAddress = (named: Socket, { address, port }: Socket): boolean => {
   if (named.port !== port) return false
   if (isEveryAddress(named.address)) return isEveryAddress(address)
   if (named.address === 'localhost') return isLoopbackAddress(address)
-  return named.address === address || !isAddress(named.address)
+  return named.address === address || !isIpAddress(named.address)
 }
 
+/** Returns `ADDRESS:PORT`, with an IPv6 address in brackets. */
 const describeSocket = ({ address, port }: Socket): string =>
   `${address.includes(':') ? `[${address}]` : address}:${port}`
 
+/**
+ * Returns a fault for each socket that an etcd listens at although its settings do not name it, and for each
+ * named one that it lacks. Reports the check as not made if the sockets or a port are unknown.
+ */
 const judgeSockets = (settings: readonly EtcdFlag[], sockets: Seen['sockets']): InForce => {
   const named = Object.entries(LISTENERS).flatMap(([flag, usual]) =>
-    socketsIn(valueIn(settings, flag) || usual).map((socket) => ({ ...socket, flag })),
+    socketsIn(lastFlagValue(settings, flag) || usual).map((socket) => ({ ...socket, flag })),
   )
   // The kernel chooses a port for 0.
   if (sockets === undefined || named.some(({ port }) => !port))
     return { faults: [], unchecked: ['at which addresses it listens'] }
-  const surplus = sockets.filter((socket) => !named.some((one) => isNamedBy(one, socket)))
-  const missing = named.filter((one) => !sockets.some((socket) => isNamedBy(one, socket)))
+  const surplus = sockets.filter((socket) => !named.some((one) => matchesListenAddress(one, socket)))
+  const missing = named.filter((one) => !sockets.some((socket) => matchesListenAddress(one, socket)))
   const faults: InForce['faults'] = [
     ...surplus.map((socket) => ({
       kind: 'port-still-open' as const,
@@ -91,8 +104,12 @@ const judgeSockets = (settings: readonly EtcdFlag[], sockets: Seen['sockets']): 
   return { faults, unchecked: [] }
 }
 
+/**
+ * Returns a fault if the quota that an etcd reports differs from its `--quota-backend-bytes`. A quota that is
+ * set but cannot be compared is reported as unchecked.
+ */
 const judgeQuota = (settings: readonly EtcdFlag[], reported: Seen['quotaBytes']): InForce => {
-  const value = valueIn(settings, QUOTA_FLAG)
+  const value = lastFlagValue(settings, QUOTA_FLAG)
   // Go also reads octal and hex numbers. Without a quota there is nothing to report.
   const isDecimal = /^(?:[1-9]\d{0,14}|0|)$/.test(value)
   if (reported === undefined || !isDecimal)

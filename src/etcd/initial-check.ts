@@ -7,18 +7,24 @@ import type { Desired } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { unitSettings } from './settings.js'
 
-/** Go's words for false (strconv.ParseBool). */
-const isOn = (value: string | undefined): boolean => value !== undefined && !/^(?:0|f|false)$/i.test(value)
+/** Checks whether a boolean setting has a value other than Go's words for false (strconv.ParseBool). */
+const isSetAndNotFalse = (value: string | undefined): boolean =>
+  value !== undefined && !/^(?:0|f|false)$/i.test(value)
 
-/** Checks whether a member runs the check at its next start, by its unit or by `etcd-args`. */
-export const checksAtStart = ({ etcd }: Pick<Desired, 'etcd'>, host: HostObserved): boolean => {
+/**
+ * Checks whether a member's unit or `etcd-args` turns on etcd's check for corruption at its next start, by
+ * flag or by feature gate.
+ */
+export const runsInitialCorruptCheck = ({ etcd }: Pick<Desired, 'etcd'>, host: HostObserved): boolean => {
   const settings = unitSettings(host)
   const valuesOf = (flag: string): readonly (string | undefined)[] => [
     settings?.get(flag).value,
     etcd.args.findLast(({ name }) => name === flag)?.value,
   ]
   return (
-    valuesOf('experimental-initial-corrupt-check').some(isOn) ||
-    valuesOf('feature-gates').some((gates = '') => isOn(/\bInitialCorruptCheck=(\w+)/.exec(gates)?.[1]))
+    valuesOf('experimental-initial-corrupt-check').some(isSetAndNotFalse) ||
+    valuesOf('feature-gates').some((gates = '') =>
+      isSetAndNotFalse(/\bInitialCorruptCheck=(\w+)/.exec(gates)?.[1]),
+    )
   )
 }

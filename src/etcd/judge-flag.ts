@@ -56,22 +56,22 @@ const removalFor = ({ name, value }: EtcdFlag): FlagRemoval | undefined => {
 }
 
 /**
- * Returns a clause if the generated table proves that a release lacks a flag: "is not a flag of etcd 3.5 (it
- * exists in 3.6, 3.7)". Patches add flags and never remove one, so the table proves nothing for a release
- * that is newer than all of its minor in it.
+ * Returns a clause if flag-table.json proves that a release lacks a flag: "is not a flag of etcd 3.5 (it
+ * exists in 3.6, 3.7)". Patches add flags and never remove one, so the table proves nothing for a patch that
+ * is newer than those it has of that minor.
  */
 export const whyNoFlag = (version: string, name: string): string | undefined => {
   const minor = minorOf(version)
   const tabled = TABLED_RELEASES.filter((release) => minorOf(release) === minor)
   const minors = minorsWith(name)
-  if (minors.includes(minor) || tabled.every((release) => isBefore(release, version))) return undefined
+  if (minors.includes(minor) || tabled.every((release) => isOlderRelease(release, version))) return undefined
   return minors.length === 0
     ? `is not a flag of etcd ${minor}, nor of any other minor that this action knows`
     : `is not a flag of etcd ${minor} (it exists in ${minors.join(', ')})`
 }
 
 /** Checks whether release `one` is older than `other`. False if either is not a version. */
-const isBefore = (one: string, other: string): boolean => {
+const isOlderRelease = (one: string, other: string): boolean => {
   const [a, b] = [parseVersion(one), parseVersion(other)]
   return a !== undefined && b !== undefined && compareVersions(a, b) < 0
 }
@@ -145,7 +145,7 @@ export const judgeFlag = (
     clause,
     flag: `--${flag.name}`,
   })
-  if (owner !== undefined) return judgement('refused', describeOwner(owner))
+  if (owner !== undefined) return judgement('refused', describeOwningInputs(owner))
   const rules = matchingRules(flag, allFlags)
   const worst = rules.find(({ verdict }) => verdict === 'refused') ?? rules[0]
   if (worst?.verdict === 'refused') return judgementFromRule(worst, flag)
@@ -169,7 +169,7 @@ const judgementFromRule = (
 })
 
 /** Returns the clause that points the user to the inputs that set a flag. */
-const describeOwner = (owner: string): string =>
+const describeOwningInputs = (owner: string): string =>
   `is set by the input${owner.includes(' and ') ? 's' : ''} ${owner}; set it there`
 
 /** Returns a clause, with advice, if a release is known not to accept a flag. Otherwise undefined. */
@@ -195,7 +195,10 @@ const hasFlag = (version: string, name: string): boolean =>
   whyNoFlag(version, name) === undefined &&
   explainUnknownFlag(version, { name, value: '' }) === undefined
 
-/** Checks whether a release already accepts the flag that a replacement begins with. */
+/**
+ * Checks whether a release already accepts the flag that replaces a removed one. `instead` is the advice,
+ * such as `--log-level=debug`; false if it does not begin with a flag.
+ */
 const acceptsReplacement = (version: string, instead: string): boolean => {
   const name = /^--([a-z0-9-]+)/.exec(instead)?.[1]
   return name !== undefined && hasFlag(version, name)

@@ -59,7 +59,7 @@ const MAX_LENGTH = 300
  * line first). systemd logs how (src/core/service.c, "Main process exited"), and etcd logs why. For a process
  * that still runs, `said` is its latest error or warning.
  */
-export const lastWords = (journal: string): LastWords => {
+export const exitReasonInJournal = (journal: string): LastWords => {
   const lines = journal.split('\n').flatMap((line) => {
     const [, from, message] = PREFIX.exec(line) ?? []
     return from === undefined || message === undefined ? [] : [{ from, message }]
@@ -67,9 +67,11 @@ export const lastWords = (journal: string): LastWords => {
   const isSystemd = ({ from }: { readonly from: string }): boolean => /^(?:systemd\b|\()/.test(from)
   const unitLines = lines.filter((line) => isSystemd(line) && UNIT.test(line.message))
   const bySystemd = unitLines.map(({ message }) => message.replace(UNIT, ''))
-  const byEtcd = lines.filter((line) => !isSystemd(line)).flatMap(({ message }) => parseComplaint(message))
+  const byEtcd = lines
+    .filter((line) => !isSystemd(line))
+    .flatMap(({ message }) => parseLoggedProblem(message))
   const ended = describeExit(bySystemd)
-  const said = ended === '' ? latestComplaint(byEtcd) : fatalComplaint(byEtcd) || failedStep(bySystemd)
+  const said = ended === '' ? latestProblemText(byEtcd) : fatalLogText(byEtcd) || failedSystemdStep(bySystemd)
   // A killed process had no warning, so its last line is about something else.
   const last = ended.startsWith('exited') ? byEtcd.at(-1)?.text : undefined
   return { ended, said: withV2Hint(sanitizeClause(said || (last ?? ''))) }
@@ -87,9 +89,9 @@ const withV2Hint = (said: string): string =>
 /**
  * Returns the most relevant error in the output of an etcd that ran without a journal, or an empty string.
  */
-export const mainComplaint = (output: string): string => {
-  const all = output.split('\n').flatMap(parseComplaint)
-  return sanitizeClause(fatalComplaint(all) || latestComplaint(all))
+export const mainLoggedError = (output: string): string => {
+  const all = output.split('\n').flatMap(parseLoggedProblem)
+  return sanitizeClause(fatalLogText(all) || latestProblemText(all))
 }
 
 /**
@@ -121,7 +123,7 @@ const describeExit = (bySystemd: readonly string[]): string => {
 }
 
 /** Returns systemd's first message about a step that failed, or an empty string. */
-const failedStep = (bySystemd: readonly string[]): string =>
+const failedSystemdStep = (bySystemd: readonly string[]): string =>
   bySystemd.find((message) => /^(?:Failed to|Failed at step|Unable to) /.test(message)) ?? ''
 
 interface Complaint {
@@ -135,9 +137,12 @@ interface Complaint {
   readonly error?: string
 }
 
-/** Parses a log line of etcd. Returns one complaint, or none for a routine line. */
-const parseComplaint = (message: string): readonly Complaint[] =>
-  message.startsWith('{') ? parseJsonComplaint(message) : parseTextComplaint(message)
+/**
+ * Parses a log line of etcd, JSON or plain text, into a problem with its severity. Returns a list of one, or
+ * none for a routine line.
+ */
+const parseLoggedProblem = (message: string): readonly Complaint[] =>
+  message.startsWith('{') ? parseJsonLoggedProblem(message) : parseTextLoggedProblem(message)
 
 /** Messages that add nothing to the error that comes with them. */
 const WRAPPERS = [
@@ -157,8 +162,11 @@ const WEIGHTS = new Map<unknown, Complaint['weight']>([
   ['warn', 'warning'],
 ])
 
-/** Parses a JSON log line. Returns one complaint, or none for a routine line. */
-const parseJsonComplaint = (message: string): readonly Complaint[] => {
+/**
+ * Parses a JSON log line of etcd into a problem with its severity. Returns none unless it is fatal, an error,
+ * or a warning with the field `error`.
+ */
+const parseJsonLoggedProblem = (message: string): readonly Complaint[] => {
   const fields = jsonFields(message)
   const weight = WEIGHTS.get(fields['level'])
   if (!weight) return []
@@ -186,8 +194,11 @@ const CAPNSLOG_WEIGHTS = new Map<string, Complaint['weight']>([
 const GO_END =
   /^(?:panic: |fatal error: |SIG[A-Z]+: |flag provided but not defined: |invalid (?:boolean )?value .* for (?:boolean )?flag )/
 
-/** Parses a plain-text log line. Returns one complaint, or none for a routine line. */
-const parseTextComplaint = (message: string): readonly Complaint[] => {
+/**
+ * Parses a plain-text log line of etcd into a problem with its severity, which is `plain` if the line has no
+ * level. Returns none for a blank or routine line.
+ */
+const parseTextLoggedProblem = (message: string): readonly Complaint[] => {
   const [, level, text] = CAPNSLOG.exec(message) ?? []
   if (level !== undefined && text !== undefined) {
     const weight = CAPNSLOG_WEIGHTS.get(level)
@@ -201,16 +212,19 @@ const parseTextComplaint = (message: string): readonly Complaint[] => {
  * Returns the first fatal line of a process, preceded by the last error before it if that adds something.
  * Without a fatal line, returns the last error or warning.
  */
-const fatalComplaint = (complaints: readonly Complaint[]): string => {
+const fatalLogText = (complaints: readonly Complaint[]): string => {
   const at = complaints.findIndex(({ weight }) => weight === 'end')
   const end = complaints[at]
-  if (end === undefined) return latestComplaint(complaints)
+  if (end === undefined) return latestProblemText(complaints)
   const cause = complaints.slice(0, at).findLast(({ weight }) => weight === 'error')?.text
   return cause === undefined || cause.includes(end.error ?? end.text) ? end.text : `${cause} / ${end.text}`
 }
 
-/** Returns the text of the last complaint that has a log level, or an empty string. */
-const latestComplaint = (complaints: readonly Complaint[]): string =>
+/**
+ * Returns the text of the last fatal line, error or warning, or an empty string. Lines without a log level
+ * are skipped.
+ */
+const latestProblemText = (complaints: readonly Complaint[]): string =>
   complaints.findLast(({ weight }) => weight !== 'plain')?.text ?? ''
 
 /** Makes foreign text fit into a message: one short line, without "; " and without commands to the runner. */
@@ -228,7 +242,7 @@ const sanitizeClause = (text: string): string => {
  * private key does not match public key". Returns an empty string if there is no reason in it. etcdctl 3.4
  * does not print its reason, so the result then only says that it rejected the certificate.
  */
-export const pairRefusal = (text: string): string => {
+export const whyKeyPairRejected = (text: string): string => {
   const reasons = text.split('\n').flatMap(tlsReasons)
   const first = reasons.find((reason) => reason.startsWith('x509: ')) ?? reasons[0]
   return first ?? (text.includes('remote error: tls: ') ? 'etcdctl rejects it as a server certificate' : '')

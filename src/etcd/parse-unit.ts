@@ -128,7 +128,10 @@ export const quoteArgument = (text: string): string => quoteWord(text.replaceAll
 /** Quotes the program of ExecStart=, in which systemd expands specifiers but not variables. */
 export const quoteProgram = (path: string): string => quoteWord(path)
 
-/** Quotes one word of a setting that is a list of words, such as ReadWritePaths=. */
+/**
+ * Quotes, if needed, one word of a unit's setting that is a list of words, such as ReadWritePaths=. `%` is
+ * doubled, so that systemd expands no specifier.
+ */
 export const quoteWord = (text: string): string => {
   const specified = quotePath(text)
   return PLAIN.test(specified) ? specified : `"${[...specified].map(escapeCharacter).join('')}"`

@@ -16,7 +16,10 @@ import { parseExecStart, parseUnit } from './parse-unit.js'
 import { resolveSettings, type Settings } from './settings.js'
 import { INHERITED } from './unit.js'
 
-/** Returns the first URL in a setting that other hosts can use, or else the first one, taken apart. */
+/**
+ * Returns the scheme, host, bare address and port of the first URL in a setting that is not on loopback, or
+ * else of its first URL. Undefined if it has no URL of the form `http(s)://HOST:PORT`.
+ */
 export const mainUrl = (flag: string, settings: Settings) => {
   const urls = settings.urls(flag).flatMap((url) => readMetricsUrl(url) ?? [])
   const url = urls.find(({ host }) => !/^(?:127\.|localhost$|\[::1\]$)/.test(host)) ?? urls[0]
@@ -27,10 +30,15 @@ export const mainUrl = (flag: string, settings: Settings) => {
 export const settingsIn = (unitText: string): Settings =>
   resolveSettings({ argv: parseExecStart(unitText) ?? [] })
 
+/** Returns the settings in the [Service] section of a unit, in order. */
 const serviceLines = (unitText: string) => parseUnit(unitText).filter(({ section }) => section === 'Service')
 
-/** Returns the inputs that a unit shows. Each is undefined if no value of it leads to these settings. */
-export const readUnit = (unitText: string, settings = settingsIn(unitText)) => {
+/**
+ * Derives from a member's unit the inputs that would render it: directories, name, address, ports, user,
+ * listeners and hardening. A directory, address or port that the unit does not show in this action's form is
+ * undefined.
+ */
+export const inputsFromUnit = (unitText: string, settings = settingsIn(unitText)) => {
   const lines = serviceLines(unitText)
   const line = (name: string): string | undefined => lines.findLast(({ key }) => key === name)?.value
   const client = mainUrl('advertise-client-urls', settings)
@@ -38,7 +46,7 @@ export const readUnit = (unitText: string, settings = settingsIn(unitText)) => {
   const peer = mainUrl('listen-peer-urls', settings) ?? mainUrl('initial-advertise-peer-urls', settings)
   return {
     ...directoriesIn(settings),
-    ...readMetrics(settings, client?.host ?? ''),
+    ...metricsInputsFromSettings(settings, client?.host ?? ''),
     settings,
     name: settings.get('name').value,
     address: client?.address,
@@ -53,10 +61,13 @@ export const readUnit = (unitText: string, settings = settingsIn(unitText)) => {
   }
 }
 
-export type UnitInputs = ReturnType<typeof readUnit>
+export type UnitInputs = ReturnType<typeof inputsFromUnit>
 
-/** Returns the port at which the host can read a member's metrics, and the URLs of `metrics-urls`. */
-const readMetrics = (settings: Settings, host: string) => {
+/**
+ * Derives from `--listen-metrics-urls` the loopback port at which the host can read metrics, if any, and the
+ * value of `metrics-urls`. `host` is the member's own, which becomes `{address}` there.
+ */
+const metricsInputsFromSettings = (settings: Settings, host: string) => {
   const urls = settings.urls('listen-metrics-urls')
   const ports = urls.flatMap((url) => readMetricsUrl(url)?.port ?? [])
   const metricsPort = [METRICS_PORT, ...ports].find((port) => urls.some((url) => coversLoopback(url, port)))
@@ -71,13 +82,16 @@ const readMetrics = (settings: Settings, host: string) => {
 export const RESOURCE_SETTING =
   /^(?:Nice|Slice|TasksMax|LimitMEMLOCK|LimitNPROC|(?:CPU|IO|NUMA)\w+|Memory(?:Min|Low|High|Max|SwapMax))$/
 
-/** Returns what a member takes along from a unit: the named flags, its URLs and its share of the host. */
+/**
+ * Returns what a member keeps when this action's unit replaces another: the flags in `names`, its listen and
+ * client URLs with placeholders for address and port, and systemd's resource settings such as `Nice=`.
+ */
 export const inheritFrom = (
   unitText: string,
   names: readonly string[],
   settings = settingsIn(unitText),
 ): Inherited => {
-  const { clientPort, peerPort } = readUnit(unitText, settings)
+  const { clientPort, peerPort } = inputsFromUnit(unitText, settings)
   const host = mainUrl('advertise-client-urls', settings)?.host
   const flags = names.flatMap((name): readonly EtcdFlag[] => {
     const { value } = settings.get(name)
@@ -101,7 +115,10 @@ export const inheritFrom = (
   }
 }
 
-/** Returns what a unit of ours has from the one that it replaced; undefined if it replaced none. */
+/**
+ * Returns the flags, URLs and resource settings that a unit of this action has kept from another tool's unit,
+ * whose flags it lists in a comment. Undefined if it replaced none.
+ */
 export const inheritedIn = (unitText: string): Inherited | undefined => {
   const names = unitText
     .split('\n')

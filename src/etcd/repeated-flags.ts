@@ -4,10 +4,11 @@ import type { EtcdFlag } from '../cluster/desired.js'
 const isUrlList = (name: string): boolean => name.endsWith('-urls') || name === 'cors'
 
 /**
- * Returns the value that a flag has once it is given again. A list of URLs ignores an empty value, and a URL
- * that it has already (etcd pkg/flags/unique_urls.go, Set). Feature gates add up (pkg/featuregate, Set).
+ * Returns the value that a flag has if it is given again after `before`, which is usually the new one. A list
+ * of URLs ignores an empty value, and a URL that it has already (etcd pkg/flags/unique_urls.go, Set). Feature
+ * gates add up (pkg/featuregate, Set).
  */
-export const valueAfter = (before: string, { name, value }: EtcdFlag): string => {
+export const valueAfterRepeat = (before: string, { name, value }: EtcdFlag): string => {
   if (isUrlList(name)) return value === '' || before.split(',').includes(value) ? before : value
   if (name !== 'feature-gates') return value
   const gates = [before, value].flatMap((list) => list.split(',')).filter((gate) => gate !== '')
@@ -17,8 +18,11 @@ export const valueAfter = (before: string, { name, value }: EtcdFlag): string =>
 /** A URL that no list has. Given before another value, it empties the list, and etcd never uses it. */
 const NO_URL = 'http://replaced.invalid:1'
 
-/** Returns the flags that give a flag this value, whatever value a list of URLs had `before`. */
-export const replacing = (before: string | undefined, flag: EtcdFlag): readonly EtcdFlag[] =>
-  isUrlList(flag.name) && before !== undefined && valueAfter(before, flag) !== flag.value
+/**
+ * Returns the flags to append so that `flag` replaces its earlier value `before`. That is the flag itself,
+ * preceded by one with a dummy URL if etcd would otherwise keep the earlier list of URLs.
+ */
+export const flagsToOverride = (before: string | undefined, flag: EtcdFlag): readonly EtcdFlag[] =>
+  isUrlList(flag.name) && before !== undefined && valueAfterRepeat(before, flag) !== flag.value
     ? [{ name: flag.name, value: NO_URL }, flag]
     : [flag]

@@ -77,19 +77,23 @@ export const asStrings = (value: unknown): string[] =>
 
 /** Converts a decimal 64-bit ID to lower-case hex without leading zeros. Empty if it is 0 or omitted. */
 export const asHexId = (value: unknown): string => {
-  if (!isInteger(value)) return ''
+  if (!isIntegerText(value)) return ''
   const id = BigInt.asUintN(64, BigInt(value))
   return id === 0n ? '' : id.toString(16)
 }
 
-/** Returns a 64-bit number as a decimal string, or "0" if it is omitted. */
-export const asDecimal = (value: unknown): string => (isInteger(value) ? value : '0')
+/**
+ * Returns a JSON value if it is an integer as a decimal string, otherwise "0": Go omits a field that is zero.
+ */
+export const asDecimal = (value: unknown): string => (isIntegerText(value) ? value : '0')
 
 /** Converts an integer that is known to be below 2^53, such as a size. Undefined if it is omitted. */
-export const asNumber = (value: unknown): number | undefined => (isInteger(value) ? Number(value) : undefined)
+export const asNumber = (value: unknown): number | undefined =>
+  isIntegerText(value) ? Number(value) : undefined
 
 /** Checks for a decimal string of at most 20 digits. etcd has no longer numbers, and they convert slowly. */
-const isInteger = (value: unknown): value is string => typeof value === 'string' && /^-?\d{1,20}$/.test(value)
+const isIntegerText = (value: unknown): value is string =>
+  typeof value === 'string' && /^-?\d{1,20}$/.test(value)
 
 /** Milliseconds of each unit of Go's time.Duration.String(); micro has two code points (U+00B5, U+03BC). */
 const UNIT_MS = {

@@ -1,6 +1,6 @@
 /** Changes settings in the texts of another tool's member, and keeps the form in which they are written. */
 import type { EtcdFlag } from '../cluster/desired.js'
-import { withSettings } from './config-keys.js'
+import { editConfigText } from './config-keys.js'
 import { variableForFlag } from './environment.js'
 import { parseUnit } from './parse-unit.js'
 
@@ -10,10 +10,18 @@ export const isPlainValue = (value: string): boolean => /^[\w@:/.,=+[\]-]*$/.tes
 /** Matches a value, with its opening quote as a group. A quote after an empty value closes an outer word. */
 const VALUE = String.raw`(?:(\\?["'])(?=\S)[^"']*?\2|[^\s"'\\]*(?:(?<=,)\\\n(?!-)[^\s"'\\]+)*)`
 
+/**
+ * Returns a pattern that finds a flag with its value in the text of a unit or an environment file. Group 1 is
+ * the flag up to its value, and group 2 the value's opening quote.
+ */
 const flagPattern = (name: string): RegExp =>
   new RegExp(String.raw`(?<=[\s"'=])(--?${name}(?:=|[ \t\\][\s\\]*(?<!\\)))${VALUE}`, 'g')
 
-/** An environment file may have blanks around `=`. In a unit, a blank after it ends the assignment. */
+/**
+ * Returns a pattern that finds the assignment of a flag's `ETCD_*` variable, with the same groups as
+ * `flagPattern`. An environment file may have blanks around `=`; in a unit, a blank after it ends the
+ * assignment.
+ */
 const variablePattern = (name: string): RegExp => {
   const variable = variableForFlag(name)
   const equals = String.raw`[ \t]+=[ \t]*|=(?:(?<=^${variable}=)[ \t]+)?`
@@ -22,20 +30,29 @@ const variablePattern = (name: string): RegExp => {
 
 /**
  * Replaces the values of flags and of their variables in a unit or an environment file. It adds no setting.
- * All values must be plain.
+ * No value may need quoting (`isPlainValue`).
  */
-export const withValues = (text: string, flags: readonly EtcdFlag[]): string =>
+export const replaceFlagValues = (text: string, flags: readonly EtcdFlag[]): string =>
   flags.reduce((changed, { name, value }) => {
     const replace = (_: string, lead: string, quote = ''): string => `${lead}${quote}${value}${quote}`
     return changed.replace(flagPattern(name), replace).replace(variablePattern(name), replace)
   }, text)
 
-const assignments = (flags: readonly EtcdFlag[], prefix = ''): string =>
+/**
+ * Returns a line `ETCD_NAME=VALUE` for each flag, without quoting. Each begins with `prefix`, such as
+ * `Environment=`.
+ */
+const variableAssignmentLines = (flags: readonly EtcdFlag[], prefix = ''): string =>
   flags.map(({ name, value }) => `${prefix}${variableForFlag(name)}=${value}\n`).join('')
 
-/** Returns a unit that also sets these flags, as variables. */
+/**
+ * Returns a unit with a further [Service] section that sets these flags as `ETCD_*` variables. Values are not
+ * quoted.
+ */
 export const withVariables = (unitText: string, flags: readonly EtcdFlag[]): string =>
-  flags.length === 0 ? unitText : `${unitText.trimEnd()}\n\n[Service]\n${assignments(flags, 'Environment=')}`
+  flags.length === 0
+    ? unitText
+    : `${unitText.trimEnd()}\n\n[Service]\n${variableAssignmentLines(flags, 'Environment=')}`
 
 /** Returns the values of a key in [Service] that are in effect. An empty one resets those before it. */
 export const valuesInEffect = (unitText: string, name: string): readonly string[] => {
@@ -54,8 +71,9 @@ export interface FirstStart {
 const MARK = '# Written by etcd-deploy, which removes this file once the member has joined.'
 
 /**
- * Returns the files that start a member with other values than its own files have. `unitText` includes all
- * drop-ins. Returns undefined if its config file cannot be edited.
+ * Returns the temporary drop-in and settings file that start a joining member with `flags` in place of the
+ * values in its own files. `unitText` includes all drop-ins. Returns undefined if its config file cannot be
+ * edited, or has a path that needs quoting.
  */
 export const renderFirstStart = (
   { unitText, config }: { unitText: string; config?: { path: string; lines: string } | undefined },
@@ -68,10 +86,13 @@ export const renderFirstStart = (
     // etcd exits if both a flag and its variable are set.
     const variables = flags.filter(({ name }) => !flagPattern(name).test(line))
     const start =
-      variables.length < flags.length ? ['ExecStart=', `ExecStart=${withValues(line, flags)}`] : []
-    return { dropIn: dropIn(...start, `EnvironmentFile=${settingsPath}`), settings: assignments(variables) }
+      variables.length < flags.length ? ['ExecStart=', `ExecStart=${replaceFlagValues(line, flags)}`] : []
+    return {
+      dropIn: dropIn(...start, `EnvironmentFile=${settingsPath}`),
+      settings: variableAssignmentLines(variables),
+    }
   }
-  const changed = withSettings(config.lines, flags)
+  const changed = editConfigText(config.lines, flags)
   if (changed === undefined || !isPlainValue(config.path)) return undefined
   return {
     // A mount keeps the command line as it is. systemd before 233 ignores it, and must not start etcd then.

@@ -1,6 +1,6 @@
 /** A member's settings as etcd resolves them from its flags, its variables and its config file. */
 import type { EtcdFlag } from '../cluster/desired.js'
-import { bareHost, isAddress, type Member, portOf } from '../cluster/member.js'
+import { bareHost, isIpAddress, type Member, portOf } from '../cluster/member.js'
 import type { ConfigText, HostObserved } from '../cluster/observed-host.js'
 import { withoutEndingSlashes } from '../cluster/places.js'
 import type { SettingsFormat } from './config-file.js'
@@ -8,14 +8,14 @@ import { flagsInConfig } from './config-keys.js'
 import {
   flagForVariable,
   type Variable,
-  givenVariables,
+  nextStartVariables,
   processVariables,
   specifiersIn,
 } from './environment.js'
 import { FLAG_CATALOGUE } from './flag-catalogue.js'
 import { quoteArgument, quoteProgram, parseExecStart } from './parse-unit.js'
 import { QUOTA_FLAG, quotaFor } from './quota.js'
-import { valueAfter } from './repeated-flags.js'
+import { valueAfterRepeat } from './repeated-flags.js'
 
 /** One setting, named like its flag without dashes. */
 export interface Setting {
@@ -78,20 +78,23 @@ export const resolveSettings = (sources: Sources): Settings => {
   const variables = (sources.variables ?? []).flatMap(variableSetting)
   const given = [...variables, ...flags]
   const named = given.findLast(({ name, value }) => name === 'config-file' && value !== '')
-  if (named === undefined) return withLookUps(sources, given, undefined)
+  if (named === undefined) return buildSettings(sources, given, undefined)
   const { value: path = 'its config file' } = named
   const keys = sources
     .readConfig?.(path)
     ?.map((key): Setting => ({ ...key, from: 'config file', source: path }))
-  return withLookUps(sources, keys ?? (sources.ignoresUnreadConfig ? given : []), {
+  return buildSettings(sources, keys ?? (sources.ignoresUnreadConfig ? given : []), {
     path: pathFrom(sources.folder, path),
     source: named.from === 'variable' ? `${path} (${named.source})` : path,
     isRead: keys !== undefined,
   })
 }
 
-/** Builds the look-ups. Of two settings in `given` with one name, the later one counts. */
-const withLookUps = (
+/**
+ * Builds the `Settings` object, which looks up values, paths and URLs, from the settings that are in effect.
+ * Of two in `given` with one name, the later one counts.
+ */
+const buildSettings = (
   { argv, folder }: Sources,
   given: readonly Setting[],
   configFile: Settings['configFile'],
@@ -148,12 +151,16 @@ export const mergeRepeated = (flags: readonly Setting[]): readonly Setting[] => 
     const { name, value } = flag
     const before = merged.get(name)?.value
     const isKnown = before !== undefined && value !== undefined
-    merged.set(name, isKnown ? { ...flag, value: valueAfter(before, { name, value }) } : flag)
+    merged.set(name, isKnown ? { ...flag, value: valueAfterRepeat(before, { name, value }) } : flag)
   }
   return [...merged.values()]
 }
 
-/** Returns the values of each flag in an argv. Understands `--name=value`, `--name value` and `--name`. */
+/**
+ * Returns the values of each flag in an argv, by its name with two dashes. Understands `--name=value`,
+ * `--name value` and `--name`, which means `true`. Any other word after the program gets a key that `isStray`
+ * recognises.
+ */
 export const flagsIn = (argv: readonly string[]): ReadonlyMap<string, readonly string[]> => {
   const pairs: (readonly [string, string])[] = []
   for (let at = 1; at < argv.length; at++) {
@@ -213,8 +220,8 @@ export const execStart: ExecStart = {
   },
 }
 
-/** Makes a function of unchanging facts compute its result only once for each object. */
-export const onceForEach = <Facts extends object, Result>(compute: (facts: Facts) => Result) => {
+/** Wraps a function so that it computes its result only once for each object. The objects must not change. */
+export const memoizeByObject = <Facts extends object, Result>(compute: (facts: Facts) => Result) => {
   const results = new WeakMap<Facts, Result>()
   return (facts: Facts): Result => {
     if (!results.has(facts)) results.set(facts, compute(facts))
@@ -223,7 +230,7 @@ export const onceForEach = <Facts extends object, Result>(compute: (facts: Facts
 }
 
 /** Returns the settings in a config file. */
-export const settingsInConfig = onceForEach(({ lines }: ConfigText) => flagsInConfig(lines))
+export const settingsInConfig = memoizeByObject(({ lines }: ConfigText) => flagsInConfig(lines))
 
 interface ConfigFacts extends Pick<HostObserved, 'environment' | 'adopted'> {
   /** The settings in the member's config file. They take the place of the files in `adopted`. */
@@ -243,7 +250,7 @@ const configAt = (path: string, { config, adopted }: ConfigFacts): readonly Etcd
 }
 
 /** Returns the settings of a member's process, or undefined if none runs. */
-export const runningSettings = onceForEach(
+export const runningSettings = memoizeByObject(
   (host: ProcessFacts): Settings | undefined =>
     host.process &&
     resolveSettings({
@@ -254,13 +261,13 @@ export const runningSettings = onceForEach(
 )
 
 /** Returns the settings of the unit on disk, or undefined if it starts nothing. */
-export const unitSettings = onceForEach((host: UnitFacts): Settings | undefined => {
+export const unitSettings = memoizeByObject((host: UnitFacts): Settings | undefined => {
   const argv = host.service.unit && parseExecStart(host.service.unit.text, specifiersIn(host.environment))
   return (
     argv &&
     resolveSettings({
       argv,
-      variables: host.environment ? givenVariables(host.environment) : [],
+      variables: host.environment ? nextStartVariables(host.environment) : [],
       readConfig: (path) => configAt(path, host),
     })
   )
@@ -285,8 +292,9 @@ export const knownSettings = (
 const WILDCARD_ADDRESSES = ['0.0.0.0', '::']
 
 /**
- * Checks whether an etcd with these settings listens at a peer or client URL. Also true if that is unknown: a
- * host name may resolve to any address, and a config file is not read.
+ * Checks whether an etcd with these settings listens at a peer or client URL. Also true if that is unknown:
+ * the URL has a host name, which may resolve to any address, or the settings show no listen URLs, as with a
+ * config file that was not read.
  */
 export const listensAt = (settings: Settings, asked: string, to: 'peer' | 'client' = 'peer'): boolean => {
   const urls = settings.urls(`listen-${to}-urls`).map(hostAndPort)
@@ -296,7 +304,7 @@ export const listensAt = (settings: Settings, asked: string, to: 'peer' | 'clien
     (url) =>
       url === undefined ||
       (url.port === place.port &&
-        (url.host === place.host || WILDCARD_ADDRESSES.includes(url.host) || !isAddress(place.host))),
+        (url.host === place.host || WILDCARD_ADDRESSES.includes(url.host) || !isIpAddress(place.host))),
   )
 }
 

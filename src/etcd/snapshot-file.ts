@@ -45,7 +45,10 @@ const PACKINGS = {
 
 export type Packing = keyof typeof PACKINGS
 
-/** Returns the format that a file is packed in, by its first bytes; undefined if it is none of them. */
+/**
+ * Returns the archive, compression or encryption format of a file (such as tar, gzip or age), by its first
+ * bytes; undefined if it has none that is known.
+ */
 export const packingOf = (head: Buffer): Packing | undefined =>
   (Object.keys(PACKINGS) as Packing[]).find((packing) => PACKINGS[packing][0].test(head.toString('latin1')))
 
@@ -63,7 +66,10 @@ const OTHER_FILES: readonly (readonly [sign: string, kind: string, next: string]
   ['<', 'HTML or XML, probably an error page', 'check the step that downloaded it'],
 ]
 
-/** Explains a file that does not begin like a database. */
+/**
+ * Says what a file is that does not begin like a database (empty, packed, encrypted, an error page, ...),
+ * with advice on what to do.
+ */
 const explainOtherFile = (head: Buffer): FileProblem => {
   if (head.length === 0) return { why: 'it is empty', next: 'check the step that wrote it' }
   const packing = packingOf(head)
@@ -74,12 +80,18 @@ const explainOtherFile = (head: Buffer): FileProblem => {
   return { why: `it is ${kind}`, next }
 }
 
-/** Checks whether a file of this size ends with a digest, by default by the rule of `snapshot restore`. */
+/**
+ * Checks whether a snapshot of this size ends with a SHA-256, which it does if 32 bytes follow whole pages.
+ * The default page size is the one that `snapshot restore` assumes for this test.
+ */
 export const hasDigestBySize = (size: number, pageSize = 512): boolean =>
   size > pageSize && size % pageSize === DIGEST_BYTES
 
-/** Returns why a file cannot be restored, or undefined if it is a whole snapshot. */
-export const fileProblem = (
+/**
+ * Returns why a file cannot be restored, with advice, or undefined if it is a whole snapshot. `allowUnhashed`
+ * also accepts an etcd database without a digest at its end.
+ */
+export const snapshotFileProblem = (
   { head, size, digestMatches, pages }: SnapshotFileFacts,
   allowUnhashed: boolean,
 ): FileProblem | undefined => {
@@ -113,8 +125,11 @@ const MAX_KEPT_PAGES = 2000
 /** Checks whether a page is a leaf whose first row is a bucket. */
 const listsBuckets = (page: Buffer): boolean => page.readUInt16LE(8) === LEAF && page.readUInt32LE(16) === 1
 
-/** Collects the lines for `readDatabase` from all pages of a database, which pass by in order. */
-const bucketPages = () => {
+/**
+ * Returns a collector whose `add` must get every page of a database in order. Its `lines` keep the newest
+ * header and the pages that list buckets, in the form that `readDatabase` reads.
+ */
+const bucketPageCollector = () => {
   const lines: string[] = []
   let [number, root, transaction] = [0, -1, -1n]
   const add = (page: Buffer): void => {
@@ -129,7 +144,11 @@ const bucketPages = () => {
   return { lines, add }
 }
 
-/** Reads a file once, holding one chunk at a time. A file that is not a database is not read. */
+/**
+ * Streams a snapshot once, and returns its size, its SHA-256, whether the digest at its end matches, and the
+ * pages that list its buckets. `chunks` is the whole file, and is not read if `head` is not that of a
+ * database.
+ */
 export const scanSnapshot = async (
   head: Buffer,
   chunks: AsyncIterable<Uint8Array>,
@@ -137,7 +156,7 @@ export const scanSnapshot = async (
   const pageSize = pageSizeOf(head)
   if (pageSize === undefined) return { head, size: 0, sha256: '', digestMatches: false, pages: [] }
   const hash = createHash('sha256')
-  const { lines, add } = bucketPages()
+  const { lines, add } = bucketPageCollector()
   let rest = Buffer.alloc(0)
   let size = 0
   for await (const chunk of chunks) {

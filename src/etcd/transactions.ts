@@ -6,13 +6,16 @@ import { type Bytes, escapedByte, type KeyRange, type StoredKey } from '../clust
 import { Failure } from '../failure.js'
 import { asDecimal, asFields, asNumber, asObjects, asString, type Fields } from './replies.js'
 
-/** Writes bytes as a string literal of Go. */
-const literal = (bytes: Bytes): string => `"${bytes.replace(/[^ !#-[\]-~]/g, escapedByte)}"`
+/**
+ * Quotes bytes as a string literal of Go, with `\xNN` for quotes, backslashes and all but printable ASCII.
+ */
+const goStringLiteral = (bytes: Bytes): string => `"${bytes.replace(/[^ !#-[\]-~]/g, escapedByte)}"`
 
 /**
- * The input has the conditions, the requests if they hold, and the requests if not. A blank line ends each.
+ * Returns the stdin of `etcdctl txn`: the conditions, the requests if they hold, and no requests if they do
+ * not. A blank line ends each part.
  */
-const transaction = (conditions: readonly string[], requests: readonly string[]): string =>
+const transactionInput = (conditions: readonly string[], requests: readonly string[]): string =>
   [...conditions, '', ...requests, '', '', ''].join('\n')
 
 export interface PageRequest extends KeyRange {
@@ -29,17 +32,26 @@ export interface PageRequest extends KeyRange {
 /** By default etcd accepts this many operations in a transaction (server/embed/config.go). */
 export const MAX_OPERATIONS = 128
 
-const get = ({ from, to, limit, withValues, isByValue, revision, isLocal }: PageRequest): string => {
+/** Returns the `get` line of `etcdctl txn` that reads the first `limit` keys of a range. */
+const rangeRequestLine = ({
+  from,
+  to,
+  limit,
+  withValues,
+  isByValue,
+  revision,
+  isLocal,
+}: PageRequest): string => {
   const flags = `--limit=${limit} --rev=${revision} --keys-only=${!withValues} --consistency=${isLocal ? 's' : 'l'}`
-  return `get ${flags}${isByValue ? ' --sort-by=VALUE' : ''} -- ${literal(from)} ${literal(to)}`
+  return `get ${flags}${isByValue ? ' --sort-by=VALUE' : ''} -- ${goStringLiteral(from)} ${goStringLiteral(to)}`
 }
 
-/** Returns the transaction that reads the first keys of each range. */
+/** Returns the stdin of `etcdctl txn` that reads the first `limit` keys of each range. */
 export const pageTransaction = (requests: readonly PageRequest[]): string =>
-  transaction([], requests.map(get))
+  transactionInput([], requests.map(rangeRequestLine))
 
 /** Checks whether an error of etcdctl says that a smaller transaction is needed. */
-export const isTooLarge = (stderr: string): boolean =>
+export const isTransactionTooLarge = (stderr: string): boolean =>
   /too many operations|request is too large|larger than max/.test(stderr)
 
 /** A write that happens only if the key was not changed. */
@@ -48,27 +60,43 @@ export interface GuardedPut extends Pick<StoredKey, 'key' | 'value' | 'lease'> {
   readonly ifRevision: string
 }
 
-/** Returns the transaction that writes all of these keys, or none. */
+/**
+ * Returns the stdin of `etcdctl txn` that writes all of these keys if each still has its `ifRevision`, and
+ * otherwise none.
+ */
 export const putTransaction = (puts: readonly GuardedPut[]): string =>
-  transaction(
-    puts.map(({ key, ifRevision }) => `mod(${literal(key)}) = "${ifRevision}"`),
-    puts.map(({ key, value, lease }) => `put --lease=${lease || '0'} -- ${literal(key)} ${literal(value)}`),
+  transactionInput(
+    puts.map(({ key, ifRevision }) => `mod(${goStringLiteral(key)}) = "${ifRevision}"`),
+    puts.map(
+      ({ key, value, lease }) =>
+        `put --lease=${lease || '0'} -- ${goStringLiteral(key)} ${goStringLiteral(value)}`,
+    ),
   )
 
-/** The error never quotes the answer, which may hold values. */
-const unreadable = (): Failure =>
+/**
+ * Returns the Failure for output of etcdctl that is not the expected JSON. It never quotes the output, which
+ * may hold the values of keys.
+ */
+const unreadableAnswerFailure = (): Failure =>
   new Failure({ what: 'cannot read the answer of etcdctl', why: 'it is not the JSON that was expected' })
 
-/** Parses JSON whose only strings are names and base64, with every integer as decimal text. */
-const exactFields = (stdout: string): Fields => {
+/**
+ * Parses a JSON reply of etcdctl whose only strings are names and base64, with each integer field as decimal
+ * text. Throws Failure if it is not JSON.
+ */
+const parseKeysReply = (stdout: string): Fields => {
   try {
     return asFields(JSON.parse(stdout.replace(/": ?(-?\d{1,20})/g, '":"$1"')))
   } catch {
-    throw unreadable()
+    throw unreadableAnswerFailure()
   }
 }
 
+/**
+ * Decodes a JSON value from base64 into a string with one character for each byte. Empty if it is omitted.
+ */
 const asBytes = (value: unknown): Bytes => Buffer.from(asString(value), 'base64').toString('latin1')
+/** Converts a decimal lease ID in JSON to signed hex. Empty if it is 0 or omitted. */
 const asLease = (value: unknown): string =>
   asDecimal(value) === '0' ? '' : BigInt(asDecimal(value)).toString(16)
 
@@ -79,10 +107,14 @@ export interface Page {
   readonly total: number
 }
 
+/**
+ * Converts one range response of a transaction into its keys, the size of the whole range, and whether more
+ * keys follow. Throws Failure if it is missing or of another kind.
+ */
 const asPage = (answer: Fields | undefined): Page => {
   const response = asFields(answer?.['Response'])
   const range = asFields(response['ResponseRange'] ?? response['response_range'])
-  if (range['header'] === undefined) throw unreadable()
+  if (range['header'] === undefined) throw unreadableAnswerFailure()
   return {
     keys: asObjects(range['kvs']).map((row) => ({
       key: asBytes(row['key']),
@@ -96,19 +128,25 @@ const asPage = (answer: Fields | undefined): Page => {
   }
 }
 
-/** Parses the answer to a `pageTransaction` with this number of requests. Throws Failure. */
+/**
+ * Parses the answer to a `pageTransaction` into one page of keys for each of its `requests`. Throws Failure
+ * if it is not JSON, or a page is missing.
+ */
 export const parsePages = (stdout: string, requests: number): readonly Page[] => {
-  const answers = asObjects(exactFields(stdout)['responses'])
+  const answers = asObjects(parseKeysReply(stdout)['responses'])
   return Array.from({ length: requests }, (_, index) => asPage(answers[index]))
 }
 
-/** Parses the answer to `putTransaction`, and returns whether the keys were written. Throws Failure. */
+/**
+ * Parses the answer to `putTransaction`, and returns whether the keys were written. Throws Failure if it is
+ * not a reply of etcd.
+ */
 export const parseWritten = (stdout: string): boolean => {
-  const reply = exactFields(stdout)
-  if (reply['header'] === undefined) throw unreadable()
+  const reply = parseKeysReply(stdout)
+  if (reply['header'] === undefined) throw unreadableAnswerFailure()
   return reply['succeeded'] === true
 }
 
-/** Parses `lease list`, and returns the IDs in signed hex. Throws Failure. */
+/** Parses `lease list`, and returns the IDs in signed hex. Throws Failure if it is not JSON. */
 export const parseLeases = (stdout: string): readonly string[] =>
-  asObjects(exactFields(stdout)['leases']).map((row) => asLease(row['id'] ?? row['ID']))
+  asObjects(parseKeysReply(stdout)['leases']).map((row) => asLease(row['id'] ?? row['ID']))

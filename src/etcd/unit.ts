@@ -14,13 +14,16 @@ import { execStart } from './settings.js'
  * A log on its own disk exists only once that is mounted. WorkingDirectory= already waits for the mount of
  * the data directory.
  */
-export const logGuard = (layout: Layout): readonly string[] => [
+export const walGuardLines = (layout: Layout): readonly string[] => [
   ...(layout.walDir === '' ? [] : [`RequiresMountsFor=${quoteWord(layout.walDir)}`]),
   `AssertPathExists=${quotePath(logDirectory(layout))}`,
 ]
 
-/** Checks whether a unit refuses to start its member without the log. If so, the member once had a log. */
-export const isGuarded = (unitText: string, layout: Layout): boolean =>
+/**
+ * Checks whether a unit refuses to start its member without the WAL directory (AssertPathExists=). If so, the
+ * member once had a WAL.
+ */
+export const unitRequiresWal = (unitText: string, layout: Layout): boolean =>
   parseUnit(unitText).some(
     ({ section, key, value }) =>
       section === 'Unit' && key === 'AssertPathExists' && value === quotePath(logDirectory(layout)),
@@ -76,7 +79,10 @@ export const sandboxLines = ({ layout, etcd }: Desired): readonly string[] => {
 /** The comment that names the flags which a member has from another tool's unit. */
 export const INHERITED = '# Taken over from another unit. These flags stay unless etcd-args sets them:'
 
-/** Returns the lines that record what a member has from another tool's unit. */
+/**
+ * Returns the unit lines that a member keeps from another tool's unit, and a comment that names the flags it
+ * keeps. None if it had no such unit.
+ */
 const inheritedLines = (desired: Desired, member: Member): readonly string[] => {
   const inherited = inheritedBy(desired, member)
   return inherited
@@ -107,7 +113,7 @@ export const renderUnit = (desired: Desired, member: Member, options: UnitOption
     'After=network-online.target',
     'Wants=network-online.target',
     'Documentation=https://github.com/coreos',
-    ...(options.requiresWal ? logGuard(layout) : []),
+    ...(options.requiresWal ? walGuardLines(layout) : []),
     '',
     '[Service]',
     'Type=notify',

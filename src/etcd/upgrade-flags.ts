@@ -16,7 +16,10 @@ export const SNAPSHOT_COUNT: EtcdFlag = { name: 'snapshot-count', value: '10' }
 export const isDropped = (version: string, flag: EtcdFlag): boolean =>
   Boolean(explainUnknownFlag(version, flag)?.use)
 
-/** Returns the flag that has the same effect in later releases; undefined if there is none. */
+/**
+ * Returns the flag and value that replace a removed flag in later releases, such as a feature gate. Undefined
+ * if there is none, or if the flag is off and needs none.
+ */
 export const successorOf = (flag: EtcdFlag): EtcdFlag | undefined => {
   // The levels of single packages cannot be expressed as one level.
   if (flag.name === 'log-package-levels') return undefined
@@ -28,10 +31,14 @@ export const successorOf = (flag: EtcdFlag): EtcdFlag | undefined => {
   return value === 'false' ? undefined : { name, value: fixed }
 }
 
+/** Returns NAME of a feature gate that is written `NAME=VALUE`. */
 const gateName = (gate: string): string => gate.split('=')[0]?.trim() ?? ''
 
-/** Checks whether `flags` already decide what `flag` sets. Each feature gate is a setting of its own. */
-export const isDecidedBy = (flags: readonly EtcdFlag[], flag: EtcdFlag): boolean =>
+/**
+ * Checks whether `flags` have a flag with the name of `flag`, whatever its value. For `--feature-gates`, they
+ * must name the same gate.
+ */
+export const isAlreadySetIn = (flags: readonly EtcdFlag[], flag: EtcdFlag): boolean =>
   flags.some(
     ({ name, value }) =>
       name === flag.name && (name !== GATES || value.split(',').map(gateName).includes(gateName(flag.value))),

@@ -189,7 +189,10 @@ export const BAD_RELEASES: readonly BadReleases[] = [
   },
 ]
 
-/** Returns a hop's old log entries if they can keep `release` from starting, otherwise undefined. */
+/**
+ * Returns the rule about WAL entries from an older minor that can keep `release` from starting after this
+ * upgrade. Undefined if the upgrade has no such rule, or the release can read those entries.
+ */
 export const oldLogObstacle = ({ oldLog }: Hop, release: string): OldLog | undefined => {
   const [version, reads] = [release, oldLog?.readSince ?? ''].map(parseVersion)
   return version !== undefined && reads !== undefined && compareVersions(version, reads) >= 0

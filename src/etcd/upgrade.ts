@@ -104,11 +104,12 @@ export const pathBetween = (from: string, to: string): readonly string[] => {
   const path = [from]
   for (let at = from; minorOf(at) !== minorOf(to); at = path.at(-1) ?? to) {
     const hop = HOPS.find((candidate) => candidate.from === minorOf(at))
-    if (hop === undefined || isAfter(at, to)) return []
+    if (hop === undefined || isNewerRelease(at, to)) return []
     const stop = BEST_PATCH[hop.from] ?? hop.recommendedFrom
-    if (isAfter(hop.minimumFrom, at) || (isAfter(hop.recommendedFrom, at) && isPinned(stop))) path.push(stop)
+    if (isNewerRelease(hop.minimumFrom, at) || (isNewerRelease(hop.recommendedFrom, at) && isPinned(stop)))
+      path.push(stop)
     if (hop.to !== minorOf(to)) path.push(BEST_PATCH[hop.to] ?? hop.minimumTo)
-    else path.push(isAfter(hop.minimumTo, to) ? (BEST_PATCH[hop.to] ?? hop.minimumTo) : to)
+    else path.push(isNewerRelease(hop.minimumTo, to) ? (BEST_PATCH[hop.to] ?? hop.minimumTo) : to)
   }
   if (path.at(-1) !== to && minorOf(path.at(-1) ?? '') === minorOf(to) && path.length === 1) path.push(to)
   return path
@@ -117,8 +118,9 @@ export const pathBetween = (from: string, to: string): readonly string[] => {
 /** Checks whether this action knows the digest of a release for amd64. */
 const isPinned = (release: string): boolean => pinnedDigest(release, 'amd64') !== undefined
 
-/** Checks whether release `a` is newer than `b`. */
-const isAfter = (a: string, b: string): boolean => compareVersions(versionOrZero(a), versionOrZero(b)) > 0
+/** Checks whether release `a` is newer than `b`. A text that is not a version counts as the oldest. */
+const isNewerRelease = (a: string, b: string): boolean =>
+  compareVersions(versionOrZero(a), versionOrZero(b)) > 0
 
 /** Parses a version. Any other text becomes 0.0.0, which is older than every release. */
 const versionOrZero = (text: string): Version => parseVersion(text) ?? { major: 0, minor: 0, patch: 0 }
@@ -127,8 +129,12 @@ const versionOrZero = (text: string): Version => parseVersion(text) ?? { major: 
 export type V2Judgement =
   { readonly refusal: string; readonly next: string } | { readonly notes: readonly string[] }
 
-/** Checks whether v2 data was found in the store. A new raft snapshot helps only if it is just in the log. */
-export const isInStore = ({ kind, reason }: V2Fact): boolean => kind === 'found' && /v2store/.test(reason)
+/**
+ * Checks whether a member's v2 data is in its v2 store, and not only in its log. A new raft snapshot removes
+ * only the latter.
+ */
+export const hasV2DataInStore = ({ kind, reason }: V2Fact): boolean =>
+  kind === 'found' && /v2store/.test(reason)
 
 /**
  * Judges whether v2 data blocks the upgrade of `members`, which still run 3.5. etcd 3.6 panics at its start
@@ -146,7 +152,7 @@ export const judgeV2 = (
       refusal:
         `${memberNames(found)} ${found.length === 1 ? 'holds' : 'hold'} data of the v2 API, on which etcd 3.6 does not start ` +
         `(${[...new Set(found.map(({ reason }) => reason))].join('; ')})`,
-      next: found.some(isInStore)
+      next: found.some(hasV2DataInStore)
         ? `delete the keys of the v2 API with their directories, and its users and roles (ETCDCTL_API=2 etcdctl ls, then rm --recursive; if that API is off, first deploy the version that runs now with --enable-v2=true in etcd-args), then ${NEW_SNAPSHOT}`
         : NEW_SNAPSHOT,
     }
@@ -194,15 +200,15 @@ export const judgeUpgrade = (question: UpgradeQuestion): UpgradeJudgement => {
   const known = question.from.filter(({ version }) => parseVersion(version) !== undefined)
   const [oldest] = [...known].sort((a, b) => compareReleases(a.version, b.version))
   if (oldest === undefined) {
-    return refuse('no member reports its version', 'bring up a member that does, then run again')
+    return refuseUpgrade('no member reports its version', 'bring up a member that does, then run again')
   }
   const [clause] = unknownFlags(to, flags)
-  if (clause !== undefined) return refuse(`etcd ${to} ${clause}`, 'correct that flag in etcd-args')
+  if (clause !== undefined) return refuseUpgrade(`etcd ${to} ${clause}`, 'correct that flag in etcd-args')
   const downgrading = known.find(
     ({ downgradeTo = '' }) => downgradeTo !== '' && minorOf(downgradeTo) !== minorOf(to),
   )
   if (downgrading?.downgradeTo !== undefined) {
-    return refuse(
+    return refuseUpgrade(
       `a downgrade to ${minorOf(downgrading.downgradeTo)} is enabled in etcd, and the cluster stays at that version until the downgrade is cancelled`,
       `run etcdctl downgrade cancel, or set version to a release of ${minorOf(downgrading.downgradeTo)}`,
     )
@@ -220,12 +226,15 @@ export const judgeUpgrade = (question: UpgradeQuestion): UpgradeJudgement => {
       ? judgePatch(known, to)
       : compareReleases(oldest.version, to) > 0
         ? judgeDowngrade(known, to)
-        : judgeHop(question, known, oldest.version)
+        : judgeMinorUpgrade(question, known, oldest.version)
   if (!judgement.ok || bad === undefined) return judgement
   return { ...judgement, notes: [...judgement.notes, `etcd ${to} ${bad.why}`] }
 }
 
-/** Allows a change within a minor, or back to a minor that some members never left. Notes each downgrade. */
+/**
+ * Allows a change of release within a minor, or back to a minor that some members never left. Its notes name
+ * the members that go back to an older release.
+ */
 const judgePatch = (known: readonly MemberVersion[], to: string): UpgradeJudgement => {
   const ahead = known.filter(({ version }) => minorOf(version) !== minorOf(to))
   const newer = known.filter(
@@ -248,7 +257,7 @@ const judgePatch = (known: readonly MemberVersion[], to: string): UpgradeJudgeme
 }
 
 /** Judges an upgrade to a higher minor by the rules in HOPS. `oldest` is the oldest running release. */
-const judgeHop = (
+const judgeMinorUpgrade = (
   { to, facts = {} }: UpgradeQuestion,
   known: readonly MemberVersion[],
   oldest: string,
@@ -256,7 +265,7 @@ const judgeHop = (
   const hop = HOPS.find(({ from }) => from === minorOf(oldest))
   const path = pathBetween(oldest, to)
   if (hop === undefined) {
-    return refuse(
+    return refuseUpgrade(
       `no rule is known for an upgrade from ${oldest} to ${to}`,
       'set version to a release that this action knows, or use a newer release of the action',
     )
@@ -284,12 +293,12 @@ const judgeHop = (
   }
   if (hop.from === '3.4' && facts.authentication === true) return AUTHENTICATION
   const v2 = hop.from === '3.5' ? judgeV2(facts.v2 ?? [], old) : { notes: [] }
-  if ('refusal' in v2) return refuse(v2.refusal, v2.next)
-  return { ok: true, minor: true, notes: [...hopNotes(hop, to, old, facts), ...v2.notes] }
+  if ('refusal' in v2) return refuseUpgrade(v2.refusal, v2.next)
+  return { ok: true, minor: true, notes: [...minorUpgradeNotes(hop, to, old, facts), ...v2.notes] }
 }
 
 /** Returns the plan's notes on an allowed upgrade to the next minor. `old` lists the members to upgrade. */
-const hopNotes = (
+const minorUpgradeNotes = (
   hop: Hop,
   to: string,
   old: readonly MemberVersion[],
@@ -309,7 +318,12 @@ const hopNotes = (
 }
 
 /** Returns a refusal with advice and without an upgrade path. */
-const refuse = (reason: string, next: string): UpgradeJudgement => ({ ok: false, reason, path: [], next })
+const refuseUpgrade = (reason: string, next: string): UpgradeJudgement => ({
+  ok: false,
+  reason,
+  path: [],
+  next,
+})
 
 /** Returns a refusal that recommends an upgrade path, or another target if there is no path. */
 const refuseWithPath = (reason: string, path: readonly string[]): UpgradeJudgement => ({
@@ -319,7 +333,7 @@ const refuseWithPath = (reason: string, path: readonly string[]): UpgradeJudgeme
   next: path.length > 1 ? `go ${path.join(' -> ')}` : 'set version to a release that can be reached',
 })
 
-const AUTHENTICATION = refuse(
+const AUTHENTICATION = refuseUpgrade(
   'authentication is switched on, and etcd does not support 3.4 and 3.5 side by side with it, because they write it to the log differently (etcd.io docs/v3.5/upgrades/upgrade_3_5)',
   'run etcdctl auth disable, deploy this version, then run etcdctl auth enable: users, roles and permissions stay; until then every client can read all keys: block those that must not',
 )

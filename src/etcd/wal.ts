@@ -23,15 +23,18 @@ export const decodeProtobuf = (octets: Buffer): readonly ProtobufField[] | undef
   return fields
 }
 
-/** Returns the fields of a protocol buffer by number. Only the last value of a repeated field is kept. */
-export const wireFields = (octets: Buffer): ReadonlyMap<number, bigint | Buffer> | undefined => {
+/**
+ * Returns the fields of a protocol buffer by number, or undefined if it cannot be decoded. Only the last
+ * value of a repeated field is kept.
+ */
+export const protobufFieldsByNumber = (octets: Buffer): ReadonlyMap<number, bigint | Buffer> | undefined => {
   const fields = decodeProtobuf(octets)
   return fields && new Map(fields)
 }
 
 /** Returns a bytes field of a protocol buffer, or undefined if the field or the buffer is missing. */
 export const bytesField = (octets: Buffer | undefined, number: number): Buffer | undefined => {
-  const value = octets && wireFields(octets)?.get(number)
+  const value = octets && protobufFieldsByNumber(octets)?.get(number)
   return typeof value === 'object' ? value : undefined
 }
 
@@ -137,11 +140,11 @@ const ENTRY = 2n
 const KINDS = [1n, 2n, 3n, 4n, 5n]
 
 /**
- * Finds the last entry in the tail of a WAL file, if there is one. The tail must start at a multiple of eight
- * bytes, and may end in zeros. Nothing marks the start of a record, so this looks for a chain of valid
- * records that reaches the end.
+ * Returns the term and index of the last raft entry in the tail of a WAL file, if there is one. The tail must
+ * start at a multiple of eight bytes, and may end in zeros. Nothing marks the start of a record, so this
+ * looks for a chain of valid records that reaches the end.
  */
-export const lastEntry = (end: Buffer): LogPosition | undefined => {
+export const lastWalEntry = (end: Buffer): LogPosition | undefined => {
   /** The records from which a chain leads to the end, by offset. */
   const leading = new Map<number, { readonly next: number; readonly entry?: LogPosition }>()
   const last = end.length - (end.length % 8)
@@ -178,12 +181,12 @@ const recordSizeAt = (octets: Buffer, at: number): number => {
 
 /** Decodes a WAL record, with its position if it is a log entry. Undefined if it is not a record. */
 const decodeRecord = (octets: Buffer): { readonly entry?: LogPosition } | undefined => {
-  const record = wireFields(octets)
+  const record = protobufFieldsByNumber(octets)
   const kind = record?.get(1)
   if (record === undefined || typeof kind !== 'bigint' || !KINDS.includes(kind) || !record.has(2))
     return undefined
   const data = record.get(3)
-  const entry = kind === ENTRY && Buffer.isBuffer(data) ? wireFields(data) : undefined
+  const entry = kind === ENTRY && Buffer.isBuffer(data) ? protobufFieldsByNumber(data) : undefined
   const [term, index] = [entry?.get(2), entry?.get(3)]
   return typeof term === 'bigint' && typeof index === 'bigint'
     ? { entry: { term: term.toString(), index: index.toString() } }
@@ -203,7 +206,7 @@ export const walIdentity = (head: Buffer): DataIdentity | undefined => {
     const size = head.readUIntLE(at, 6)
     // Records are padded to eight bytes. The last byte of the length field holds the padding.
     const filled = size + (head[at + 7]! & 0x80 ? head[at + 7]! & 0x07 : 0)
-    const record = wireFields(head.subarray(at + 8, at + 8 + size))
+    const record = protobufFieldsByNumber(head.subarray(at + 8, at + 8 + size))
     if (record === undefined) return undefined
     if (record.get(1) === METADATA) return decodeIdentity(record.get(3))
     at += 8 + filled
@@ -213,7 +216,7 @@ export const walIdentity = (head: Buffer): DataIdentity | undefined => {
 
 /** Decodes the member ID and cluster ID in the metadata record of a WAL. */
 const decodeIdentity = (metadata: bigint | Buffer | undefined): DataIdentity | undefined => {
-  const fields = Buffer.isBuffer(metadata) ? wireFields(metadata) : undefined
+  const fields = Buffer.isBuffer(metadata) ? protobufFieldsByNumber(metadata) : undefined
   const [memberId, clusterId] = [fields?.get(1), fields?.get(2)]
   return typeof memberId === 'bigint' && typeof clusterId === 'bigint'
     ? { memberId: memberId.toString(16), clusterId: clusterId.toString(16) }

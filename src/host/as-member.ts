@@ -7,7 +7,7 @@ import {
   folderOf,
   type Tool,
   type Toolkit,
-  filePaths,
+  tlsFilePaths,
   toolPath,
 } from '../cluster/places.js'
 import sh from './sh.json'
@@ -15,11 +15,17 @@ import type { Site } from './site.js'
 
 type ClientFiles = NonNullable<Toolkit['tls']>
 
-/** Returns the five values of sh/lib/member-rights.sh. */
+/**
+ * Returns the PID, user, group, further groups and container of an etcd process, as the arguments with which
+ * a script assumes its rights (sh/lib/member-rights.sh).
+ */
 export const processArguments = ({ pid, uid, gid, groups, container }: EtcdProcess): readonly string[] =>
   [pid, uid, gid, groups, container].map(String)
 
-/** Returns the words that run a program with the rights of a member. `folder` is that of a snapshot. */
+/**
+ * Returns the start of a command line that runs a program with the rights of a member's etcd. `folder` is
+ * that of a snapshot which the program reads or writes.
+ */
 export const memberPrefix = ({ process, tls }: Toolkit, folder = ''): readonly string[] => {
   const { ca = '', certificate = '', key = '' } = tls ?? {}
   return ['sh', '-c', sh['as-member'], 'sh', ...processArguments(process), ca, certificate, key, folder]
@@ -35,21 +41,30 @@ export const tlsPaths = ({ process, tls }: Toolkit): ClientFiles => {
 
 const FIRST_THAT_EXISTS = 'program=$0; [ -x "$program" ] || program=$1; shift; exec "$program" "$@"'
 
-/** Returns the words that start a tool. The host chooses, because a roll or its revert changes the store. */
+/**
+ * Returns the start of a command line for one of etcd's tools. With a release store, the host runs the
+ * program in it if that exists and else the fallback, because a roll or its revert changes the store.
+ */
 const programWords = ({ programs, store }: Toolkit, tool: Tool): readonly string[] =>
   store ? ['sh', '-c', FIRST_THAT_EXISTS, `${store.folder}/${tool}`, store.fallback[tool]] : [programs[tool]]
 
-/** Returns the toolkit of a member that a search has found, if it has one. */
+/**
+ * Returns the toolkit from the search of a site's host; undefined if the host was not searched or has no
+ * usable one.
+ */
 export const toolkitOf = ({ discovery }: Site): Toolkit | undefined =>
   typeof discovery?.toolkit === 'object' ? discovery.toolkit : undefined
 
 /** Checks whether a host has what it needs to query the cluster. */
 export const canQuery = ({ discovery }: Site): boolean => typeof discovery?.toolkit !== 'string'
 
-/** Returns the TLS files with which a host queries the cluster, as `toolCommand` sees them. */
+/**
+ * Returns the paths of the CA, certificate and key with which a host queries the cluster, as a program
+ * started by `toolCommand` sees them.
+ */
 export const clientFiles = (site: Site): ClientFiles => {
   const toolkit = toolkitOf(site)
-  const { ca, serverCertificate: certificate, serverKey: key } = filePaths(site.layout)
+  const { ca, serverCertificate: certificate, serverKey: key } = tlsFilePaths(site.layout)
   return toolkit ? tlsPaths(toolkit) : { ca, certificate, key }
 }
 
@@ -62,7 +77,11 @@ export const withClientFiles = (
     ? argv.toSpliced(2, 0, `--cacert=${ca}`, `--cert=${certificate}`, `--key=${key}`)
     : argv
 
-/** Returns a command of `etcdctl` or `etcdutl` with a host's own program, and the rights to run it with. */
+/**
+ * Rewrites a command line of `etcdctl` or `etcdutl` to use a host's own program and, if a search discovered
+ * the member, its rights. Adds no TLS flags. On a host without a usable toolkit, the result prints the reason
+ * and exits with 127.
+ */
 export const toolCommand = (
   { layout, discovery }: Site,
   [name, ...words]: readonly string[],
@@ -78,6 +97,6 @@ export const toolCommand = (
   return [...memberPrefix(toolkit, folderOf(file)), ...program, ...words.slice(0, -1), snapshot]
 }
 
-/** Returns a command of `etcdctl` or `etcdutl` as it must run on a host. */
+/** Rewrites a command line of `etcdctl` or `etcdutl` to use a host's own program, rights and TLS files. */
 export const commandAt = (site: Site, argv: readonly string[]): readonly string[] =>
   toolCommand(site, withClientFiles(argv, clientFiles(site)))

@@ -129,7 +129,10 @@ export interface RemovedMember {
  * Stops and disables the service of a removed member, and renames its data to `member.removed-ID-TIME`.
  * Deletes nothing. Returns the new paths, or none if there was no data. Throws Failure.
  */
-export const setAside = async (site: Site, { id, at }: RemovedMember): Promise<readonly string[]> => {
+export const retireRemovedMember = async (
+  site: Site,
+  { id, at }: RemovedMember,
+): Promise<readonly string[]> => {
   const { layout } = site
   const { stdout } = await runScript(site, {
     label: 'set the data of a removed member aside',

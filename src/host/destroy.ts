@@ -7,14 +7,18 @@ import { STATE_DIR, UNIT_DIR } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { fileTimestamp } from '../time/format.js'
 import { fromBase64, linesIn } from './etcdctl.js'
-import { fieldOf, idIn } from './history.js'
+import { jsonStringField, clusterIdInNote } from './history.js'
 import { runScript } from './refusal.js'
 import sh from './sh.json'
 
 /** Time limit for stopping a member or deleting a large database. */
 const TIMEOUT_MS = 600_000
 
-const homeArguments = ({ serviceName, dataDir, logDir }: MemberHome): readonly string[] => [
+/**
+ * Returns the first arguments of the scripts of `destroy`: state folder, unit folder, service name, data
+ * directory and WAL directory.
+ */
+const destroyScriptArguments = ({ serviceName, dataDir, logDir }: MemberHome): readonly string[] => [
   `${STATE_DIR}/${serviceName}`,
   UNIT_DIR,
   serviceName,
@@ -25,7 +29,10 @@ const homeArguments = ({ serviceName, dataDir, logDir }: MemberHome): readonly s
 /** `systemctl enable` makes these want a service. */
 const BOOT_TARGETS = ['multi-user.target', 'graphical.target', 'default.target']
 
-/** Returns the members that earlier runs have destroyed, as if they were stopped. Throws Failure. */
+/**
+ * Reads the notes of the members that earlier runs have destroyed on a host, and returns each as a stopped
+ * etcd with its former directories and URLs. Throws Failure.
+ */
 export const findDestroyed = async (session: HostSession): Promise<readonly EtcdCandidate[]> => {
   const label = 'look for destroyed members'
   const { stdout } = await runScript(session, {
@@ -35,14 +42,14 @@ export const findDestroyed = async (session: HostSession): Promise<readonly Etcd
     timeoutMs: 30_000,
   })
   return linesIn(stdout).map((note) => ({
-    owner: `${fieldOf(note, 'serviceName')}.service (destroyed)`,
-    serviceName: fieldOf(note, 'serviceName'),
+    owner: `${jsonStringField(note, 'serviceName')}.service (destroyed)`,
+    serviceName: jsonStringField(note, 'serviceName'),
     argv: [
       'etcd',
-      `--data-dir=${fieldOf(note, 'dataDir')}`,
-      `--wal-dir=${fieldOf(note, 'logDir')}`,
-      `--initial-advertise-peer-urls=${fieldOf(note, 'peerUrls')}`,
-      `--advertise-client-urls=${fieldOf(note, 'clientUrls')}`,
+      `--data-dir=${jsonStringField(note, 'dataDir')}`,
+      `--wal-dir=${jsonStringField(note, 'logDir')}`,
+      `--initial-advertise-peer-urls=${jsonStringField(note, 'peerUrls')}`,
+      `--advertise-client-urls=${jsonStringField(note, 'clientUrls')}`,
     ],
   }))
 }
@@ -55,13 +62,13 @@ export interface HomeReply extends Omit<HomeState, 'isOurUnit' | 'clusterId' | '
 }
 
 /** Reads the state of a member's service and directories. Changes nothing. Throws Failure. */
-export const inspectHome = async (session: HostSession, home: MemberHome): Promise<HomeReply> => {
+export const inspectServiceAndData = async (session: HostSession, home: MemberHome): Promise<HomeReply> => {
   const label = `look at ${home.serviceName} and its data`
   const limits = { timeoutMs: 60_000, mostBytes: 4 * 1024 * 1024 } as const
   const { stdout } = await runScript(session, {
     label,
     script: sh['destroy-look'],
-    args: homeArguments(home),
+    args: destroyScriptArguments(home),
     ...limits,
   })
   const lines = linesIn(stdout)
@@ -86,13 +93,16 @@ export const inspectHome = async (session: HostSession, home: MemberHome): Promi
     data: texts('data'),
     setAside: texts('aside'),
     fixed: texts('fixed'),
-    notedClusterId: texts('note').flatMap((note) => idIn(note) || [])[0] ?? '',
+    notedClusterId: texts('note').flatMap((note) => clusterIdInNote(note) || [])[0] ?? '',
     logHead: Buffer.from(coded('log')[0] ?? '', 'base64'),
     pages: lines.filter((line) => /^\d/.test(line)),
   }
 }
 
-/** Notes a member with its revision for a later restore, then stops it for good. Throws Failure. */
+/**
+ * Records a member's directories, cluster ID and revision on its host for a later restore, then stops and
+ * disables its service. Throws Failure.
+ */
 export const shutDownMember = async (
   session: HostSession,
   home: MemberHome,
@@ -100,7 +110,7 @@ export const shutDownMember = async (
   revision: string,
 ): Promise<void> => {
   const label = 'stop and disable the member'
-  const args = [...homeArguments(home), JSON.stringify({ ...home, clusterId, revision })]
+  const args = [...destroyScriptArguments(home), JSON.stringify({ ...home, clusterId, revision })]
   await runScript(session, { label, script: sh['destroy-stop'], args, timeoutMs: TIMEOUT_MS })
 }
 
@@ -121,7 +131,7 @@ export const disposeOfData = async (
   { home, clusterId, act, isOurUnit, at }: Disposal,
 ): Promise<void> => {
   const label = act === 'delete' ? 'delete the data' : 'set the data aside'
-  const args = [...homeArguments(home), clusterId, fileTimestamp(at), act, isOurUnit ? 'ours' : '']
+  const args = [...destroyScriptArguments(home), clusterId, fileTimestamp(at), act, isOurUnit ? 'ours' : '']
   await runScript(session, {
     label,
     script: sh['destroy-data'],

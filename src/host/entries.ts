@@ -5,7 +5,10 @@ import { fromBase64 } from './etcdctl.js'
 import { runScript } from './refusal.js'
 import sh from './sh.json'
 
-/** Describes those of the paths that exist. Changes nothing. Throws Failure. */
+/**
+ * Returns mode, owner, group and any requested content for those of the paths that exist on a host. Changes
+ * nothing. Throws Failure.
+ */
 export const describePaths = async (
   session: HostSession,
   questions: readonly PathQuestion[],
@@ -51,8 +54,11 @@ export const putEntries = async (session: HostSession, entries: readonly EntryTo
   }
 }
 
-/** Removes the files at `firstStartPaths`, if any. The member keeps running. Throws Failure. */
-export const endFirstStart = async (
+/**
+ * Removes the drop-in and the settings file with which a member joined the cluster, if any, and reloads
+ * systemd. The member keeps running. Throws Failure.
+ */
+export const removeJoinDropIn = async (
   session: HostSession,
   { dropIn, settings }: { readonly dropIn: string; readonly settings: string },
 ): Promise<void> => {

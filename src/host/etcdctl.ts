@@ -60,9 +60,9 @@ const runWithTimeout = async (
 }
 
 /**
- * Returns an etcdctl runner that saves round trips when the commands are known in advance. If the first of
- * `commands` succeeds, the others run in parallel in the same trip. Their results are kept until they are
- * asked for.
+ * Returns an etcdctl runner that saves round trips when the commands are known in advance. When it is asked
+ * for the first of `commands` and that succeeds, the others run in parallel in the same trip. Each of their
+ * results answers one later call.
  */
 export const prefetchingEtcdctl = (site: Site, commands: readonly TimedCommand[]) => {
   const run = etcdctlOn(site)
@@ -88,6 +88,7 @@ export const prefetchingEtcdctl = (site: Site, commands: readonly TimedCommand[]
   }
 }
 
+/** Returns a command line as one string, for use as the key of a map. */
 const commandKey = (argv: readonly string[]): string => argv.join('\0')
 
 /** A command line with its time limit. */
@@ -120,8 +121,10 @@ export const batchResults = (
     return { ...result, stderr: result.stderr + timeoutMessage(result, commands[index]?.timeoutMs ?? 0) }
   })
 
+/** Returns the label of a command in logs and errors, such as "run etcdctl". */
 const commandLabel = ([program = 'etcdctl']: readonly string[]): string => `run ${program}`
 
+/** Formats milliseconds as seconds for timeout(1), such as "1.500". */
 const formatSeconds = (timeoutMs: number): string => (timeoutMs / 1000).toFixed(3)
 
 /** Returns an error line in etcdctl's style if the command timed out, or else an empty string. */

@@ -1,5 +1,5 @@
 import type { HostObserved } from '../cluster/observed-host.js'
-import { markerPath, UNIT_DIR } from '../cluster/places.js'
+import { bootstrapMarkerPath, UNIT_DIR } from '../cluster/places.js'
 import { Failure } from '../failure.js'
 import type { CommandResult } from '../ssh/port.js'
 import { batchRows, type TimedCommand, batchResults, batchArguments } from './etcdctl.js'
@@ -58,7 +58,7 @@ export const readFacts = async (
       layout.walDir,
       layout.serviceUser,
       ports.join(' '),
-      markerPath(layout.serviceName),
+      bootstrapMarkerPath(layout.serviceName),
       UNIT_DIR,
       TEMP_DIR,
       snapshotDir ?? '',

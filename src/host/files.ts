@@ -1,8 +1,8 @@
 import {
   folderOf,
-  filePaths,
+  tlsFilePaths,
   downgradeNotePath,
-  markerPath,
+  bootstrapMarkerPath,
   unitPath,
   overridePaths,
 } from '../cluster/places.js'
@@ -76,12 +76,12 @@ export const putFiles = async (session: HostSession, files: readonly FileToPut[]
 /**
  * Sets mode and owner of the private key, and enables the service at boot. Restarts nothing. Throws Failure.
  */
-export const correctHost = async (site: Site): Promise<void> => {
+export const correctKeyAndEnableService = async (site: Site): Promise<void> => {
   const { layout } = site
   await runScript(site, {
     label: 'correct modes, owners and the start at boot',
     script: sh.correct,
-    args: [layout.serviceName, layout.serviceUser, filePaths(layout).serverKey],
+    args: [layout.serviceName, layout.serviceUser, tlsFilePaths(layout).serverKey],
     timeoutMs: 30_000,
   })
 }
@@ -136,11 +136,11 @@ export const ensureDirectories = async (site: Site): Promise<readonly string[]> 
  * run that the data there belongs to this unfinished bootstrap.
  */
 export const writeBootstrapMarker = (site: Site, text: string): Promise<void> =>
-  writeNote(site, markerPath(site.layout.serviceName), text)
+  writeNote(site, bootstrapMarkerPath(site.layout.serviceName), text)
 
 /** Removes the bootstrap marker, if any. Call it once the cluster was seen healthy. */
 export const removeBootstrapMarker = (site: Site): Promise<void> =>
-  removeNote(site, markerPath(site.layout.serviceName))
+  removeNote(site, bootstrapMarkerPath(site.layout.serviceName))
 
 /**
  * Records on the host that this run is about to enable a downgrade of the cluster. If the run dies, the next
@@ -190,7 +190,10 @@ export const filesQuery = (unit: string, paths: readonly string[]): Command => (
   timeoutMs: 5000,
 })
 
-/** Runs a `filesQuery`. Changes nothing. Rejects if the host cannot be reached. */
+/**
+ * Runs the command from `filesQuery`, and returns the paths that are missing on the host and the text of the
+ * unit. Changes nothing. Rejects if the host cannot be reached.
+ */
 export const missingFiles = async (session: HostSession, query: Command): Promise<MissingFiles> => {
   const { stdout } = await session.run(query)
   const rows = stdout.split('\n').map((line) => line.split('\t'))
@@ -238,7 +241,8 @@ export const putUnit = async (site: Site, text: string, unitDir?: string): Promi
 }
 
 /**
- * Creates the service's system user and group, without home or login. Returns true if the user was missing.
+ * Creates the service's system user and group, without a home directory or login. Returns true if the user
+ * was missing. Throws Failure.
  */
 export const ensureUser = async (session: HostSession, user: string): Promise<boolean> => {
   const { stdout } = await runScript(session, {

@@ -37,7 +37,10 @@ export const findEtcds = async (session: HostSession): Promise<readonly EtcdCand
   return candidates
 }
 
-/** Returns a look-up of the rows with a key, each as its further fields. */
+/**
+ * Splits a script's output into tab-separated rows. Returns a function that gives the rows whose first field
+ * is `key`, without that field.
+ */
 const rowsByKey = (text: string) => {
   const rows = text.split('\n').map((line) => line.split('\t'))
   return (key: string) => rows.filter(([first]) => first === key).map((row) => row.slice(1))
@@ -58,9 +61,13 @@ export const parseCandidates = (text: string): readonly EtcdCandidate[] => {
   ]
 }
 
+/** Returns the `owner` and `serviceName` of an etcd that the systemd unit `unit` starts. */
 const ownedByUnit = (unit: string) => ({ owner: unit, serviceName: unit.replace(/\.service$/, '') })
 
-/** Parses a `running` row. Returns nothing for a process that exited while it was read. */
+/**
+ * Parses a `running` row of sh/find-etcds.sh into one running etcd, or into none if the process exited while
+ * it was read. `rootCgroup` is the text of `/proc/1/cgroup`.
+ */
 const parseRunning = (row: readonly string[], rootCgroup: string): readonly EtcdCandidate[] => {
   const [pid, uid, gid, groups = '', kind, network, cgroup, program, argv, ...texts] = row
   if (!cgroup || !argv || ![pid, uid, gid].every((id) => /^\d{1,10}$/.test(id ?? ''))) return []
@@ -139,7 +146,10 @@ export const readService = async (
   return parseService(serviceName, stdout)
 }
 
-/** Parses the output of sh/read-service.sh. */
+/**
+ * Parses the output of sh/read-service.sh into the unit files, environment and user of a service; undefined
+ * if it has no unit file.
+ */
 export const parseService = (serviceName: string, text: string): FoundService | undefined => {
   const all = rowsByKey(text)
   const [user, group = '', uid, gid, groups = ''] = all('rights')[0] ?? []

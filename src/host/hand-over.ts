@@ -1,6 +1,6 @@
 /** Hands a member over to our unit within a restart, under its revert timer (sh/lib/hand-over.sh). */
 import type { Layout } from '../cluster/desired.js'
-import { filePaths, unitPath } from '../cluster/places.js'
+import { tlsFilePaths, unitPath } from '../cluster/places.js'
 import { putFiles } from './files.js'
 import { rollStateDir, ROOTS, stageNext } from './roll.js'
 import sh from './sh.json'
@@ -16,8 +16,8 @@ export interface HandOver {
 }
 
 /**
- * Stages a hand-over to the layout of `site`, for the member's next restart. Does not touch the running
- * member. Throws Failure.
+ * Stages the files with which a member's next restart moves it from the service and user in `from` to this
+ * action's unit and the layout of `site`. Does not touch the running member. Throws Failure.
  */
 export const stageHandOver = async (
   site: Site,
@@ -32,7 +32,7 @@ export const stageHandOver = async (
     group: 'root',
     content: `${lines.join('\n')}\n`,
   })
-  const places = [roots.unitDir, to.dataDir, to.walDir, filePaths(to).serverKey]
+  const places = [roots.unitDir, to.dataDir, to.walDir, tlsFilePaths(to).serverKey]
   await stageNext(site, {}, roots)
   await putFiles(site, [
     file('next/new-unit', [unit.trimEnd()]),
@@ -50,7 +50,10 @@ export const stageHandOver = async (
   ])
 }
 
-/** Returns systemd's rating of a service, such as "9.6 UNSAFE", or "unknown". Never throws. */
+/**
+ * Returns the exposure that `systemd-analyze security` gives the member's service, such as "9.6 UNSAFE", or
+ * "unknown". Never throws.
+ */
 export const rateSandbox = async (site: Site): Promise<string> => {
   const command = {
     label: `rate the sandbox of ${site.layout.serviceName}`,

@@ -27,4 +27,4 @@ const HARMLESS: ReadonlySet<string> = new Set([
 ])
 
 /** Checks whether a command is known to print neither secrets nor data of the cluster's users. */
-export const isHarmless = ({ script }: Command): boolean => HARMLESS.has(script)
+export const isOutputSafeToLog = ({ script }: Command): boolean => HARMLESS.has(script)

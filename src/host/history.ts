@@ -3,20 +3,23 @@ import type { DestroyedFact, HostHistory } from '../cluster/history.js'
 import { timeSetAside } from '../cluster/old-data.js'
 import { STATE_DIR } from '../cluster/places.js'
 import {
-  highestKnown,
+  highestKnownRevision,
   type RestoreRecord,
   type RestoreTraces,
-  revisionAfter,
+  revisionAfterRestore,
   type UnfinishedRestore,
 } from '../cluster/restore-record.js'
 import type { HostSession } from '../ssh/port.js'
 import { fromBase64, linesIn } from './etcdctl.js'
 import { runScript } from './refusal.js'
-import { recordIn } from './restore.js'
+import { tryParseRestoreRecord } from './restore.js'
 import sh from './sh.json'
 
-/** Returns one text of a note in JSON; empty if the note is damaged. */
-export const fieldOf = (note: string, name: string): string => {
+/**
+ * Returns the field `name` of the JSON object in `note`; empty if the JSON is damaged or the field is not a
+ * string.
+ */
+export const jsonStringField = (note: string, name: string): string => {
   try {
     const value = (JSON.parse(note) as Record<string, unknown>)[name]
     return typeof value === 'string' ? value : ''
@@ -25,45 +28,64 @@ export const fieldOf = (note: string, name: string): string => {
   }
 }
 
-/** Returns a cluster's ID in a note; empty if it has none. */
-export const idIn = (note: string, name = 'clusterId'): string =>
-  /^[0-9a-f]{1,16}$/.exec(fieldOf(note, name))?.[0] ?? ''
+/**
+ * Returns the hex cluster ID in the field `name` of a JSON note that `destroy` or `restore` has left; empty
+ * if it has no valid one.
+ */
+export const clusterIdInNote = (note: string, name = 'clusterId'): string =>
+  /^[0-9a-f]{1,16}$/.exec(jsonStringField(note, name))?.[0] ?? ''
 
-const revisionIn = (note: string, name: string): string => /^\d{1,19}$/.exec(fieldOf(note, name))?.[0] ?? ''
+/**
+ * Returns the decimal revision in the field `name` of a JSON note that `destroy` or `restore` has left; empty
+ * if it has no valid one.
+ */
+const revisionInNote = (note: string, name: string): string =>
+  /^\d{1,19}$/.exec(jsonStringField(note, name))?.[0] ?? ''
 
-const withoutToken = (record: RestoreRecord): UnfinishedRestore => {
+/**
+ * Returns the fields of a restore's record that go into a host's facts. The cluster token is not among them.
+ */
+const toUnfinishedRestore = (record: RestoreRecord): UnfinishedRestore => {
   const { phase, clusterId, oldClusterId, members, suffix, wasRunning } = record
   return { phase, clusterId, oldClusterId, members, suffix, wasRunning }
 }
 
 type Rows = readonly (readonly string[])[]
 
-/** Turns the rows of sh/facts/history.sh into the history of a service. */
-export const historyOf = (serviceName: string, all: (key: string) => Rows): HostHistory => {
+/**
+ * Parses the rows of sh/facts/history.sh into what earlier runs have left on a host: destroyed members, a
+ * finished or unfinished restore, and data that was set aside.
+ */
+export const parseHostHistory = (serviceName: string, all: (key: string) => Rows): HostHistory => {
   const members = all('destroyed').flatMap(([coded, unit]): readonly DestroyedFact[] => {
     const note = fromBase64(coded)
-    const [serviceName, dataDir] = [fieldOf(note, 'serviceName'), fieldOf(note, 'dataDir')]
-    return idIn(note) ? [{ serviceName, clusterId: idIn(note), dataDir, unitText: fromBase64(unit) }] : []
+    const [serviceName, dataDir] = [jsonStringField(note, 'serviceName'), jsonStringField(note, 'dataDir')]
+    return clusterIdInNote(note)
+      ? [{ serviceName, clusterId: clusterIdInNote(note), dataDir, unitText: fromBase64(unit) }]
+      : []
   })
   const destroyed = members.find((member) => member.serviceName === serviceName)
   const destroyedOthers = members.filter((member) => member !== destroyed)
   const record = fromBase64(all('restored')[0]?.[0])
-  const unfinished = recordIn(fromBase64(all('restoring')[0]?.[0]))
+  const unfinished = tryParseRestoreRecord(fromBase64(all('restoring')[0]?.[0]))
   const oldData = all('aside').flatMap(([path = '']) => (timeSetAside(path) === '' ? [] : path))
   return {
-    ...(unfinished && { unfinishedRestore: withoutToken(unfinished) }),
+    ...(unfinished && { unfinishedRestore: toUnfinishedRestore(unfinished) }),
     ...(all('newdata').length > 0 && { hasNewData: true as const }),
     ...(oldData.length > 0 && { oldData }),
     ...(destroyed && { destroyed }),
     ...(destroyedOthers.length > 0 && { destroyedOthers }),
-    ...(idIn(record) && {
-      restored: { clusterId: idIn(record), oldClusterId: idIn(record, 'oldClusterId') },
+    ...(clusterIdInNote(record) && {
+      restored: { clusterId: clusterIdInNote(record), oldClusterId: clusterIdInNote(record, 'oldClusterId') },
     }),
   }
 }
 
-/** Returns the highest revision in a service's notes, and pages of a cluster's old data. Throws Failure. */
-export const inspectPast = async (
+/**
+ * Returns the highest revision that `destroy` or `restore` has noted for a service, and the raw database
+ * pages of the old data of the cluster `clusterId`. Throws Failure.
+ */
+export const readOldRevisionSources = async (
   session: HostSession,
   { serviceName, dataDir, clusterId }: Omit<DestroyedFact, 'unitText'>,
 ): Promise<{ readonly noted: string; readonly pages: readonly string[] }> => {
@@ -78,14 +100,20 @@ export const inspectPast = async (
   const [notes = '', ...pages] = linesIn(stdout)
   const [, note = '', record = ''] = notes.split('\t').map(fromBase64)
   const restored = {
-    revision: revisionIn(record, 'revision'),
-    oldRevision: revisionIn(record, 'oldRevision'),
+    revision: revisionInNote(record, 'revision'),
+    oldRevision: revisionInNote(record, 'oldRevision'),
   }
-  const noted = highestKnown([revisionIn(note, 'revision'), restored.revision && revisionAfter(restored)])
+  const noted = highestKnownRevision([
+    revisionInNote(note, 'revision'),
+    restored.revision && revisionAfterRestore(restored),
+  ])
   return { noted, pages }
 }
 
-/** Finds out what has happened since a service was restored as the cluster `clusterId`. Throws Failure. */
+/**
+ * Returns the milliseconds since a service was restored as the cluster `clusterId` (0 without a record), and
+ * whether the host has a snapshot of it that was taken since. Throws Failure.
+ */
 export const sinceRestore = async (
   session: HostSession,
   { serviceName, snapshotDir, clusterId }: Record<'serviceName' | 'snapshotDir' | 'clusterId', string>,

@@ -1,4 +1,4 @@
-import { filePaths, SCRATCH } from '../cluster/places.js'
+import { tlsFilePaths, SCRATCH } from '../cluster/places.js'
 import sh from './sh.json'
 import type { Site } from './site.js'
 
@@ -20,12 +20,12 @@ export type Judged =
   | { readonly kind: 'untried'; readonly why: string }
 
 /**
- * Tries a key and certificate in a scratch etcd, which runs as the service user on a free port of 127.0.0.1.
- * The etcdctl of the same release connects with the same pair. Go checks every name in the certificate
+ * Tries a key and certificate in a temporary etcd on a free port of 127.0.0.1, run as the service user, to
+ * which etcdctl of the same release connects with the same pair. Go checks every name in the certificate
  * against the name constraints, not only the one dialled (crypto/x509/verify.go), and uses the host's clock.
  * Leaves nothing behind, and does not touch the running member. Throws Failure if the session is lost.
  */
-export const judgePair = async (
+export const tryKeyAndCertificate = async (
   site: Site,
   { etcd, caPem, certificatePem, privateKeyPem }: PairToJudge,
   scratch = `${SCRATCH}-${site.layout.serviceName}`,
@@ -41,7 +41,7 @@ export const judgePair = async (
       etcd,
       etcd.replace(/etcd$/, 'etcdctl'),
       site.layout.serviceUser,
-      privateKeyPem ? '' : filePaths(site.layout).serverKey,
+      privateKeyPem ? '' : tlsFilePaths(site.layout).serverKey,
       ...parts.map(({ length }) => String(length)),
     ],
     stdin: Buffer.concat(parts),

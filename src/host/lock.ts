@@ -75,6 +75,7 @@ export const holdLock = async (
   }
 }
 
+/** Encodes the run that holds a lock as base64 JSON, for the lock file. */
 const encodeHolder = (info: LockInfo): string => Buffer.from(JSON.stringify(info)).toString('base64')
 
 /** Turns a known error of the lock script into a Failure with advice. Returns other errors unchanged. */

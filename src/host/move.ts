@@ -30,12 +30,14 @@ const STOP_MS = 100_000
 /** The timer must not fire while the move runs: systemd would hold the member's start back for the revert. */
 const TIMER_SLACK_MS = 30_000
 
+/** Returns the time limit in milliseconds for stopping a member, copying its data and starting it again. */
 const timeForMove = ({ copyMs, startMs }: MoveLimits): number => STOP_MS + copyMs + startMs
 
 /**
  * Records a move on the host, stops the member, moves its folders and starts it with the new unit. A folder
- * that moves to another disk is copied, and its original is kept under a new name. Returns the paths of those
- * originals. Throws Failure. In both cases the host ends the move by itself, and `settleMove` says how.
+ * that moves to another disk is copied and its original is kept under a new name; the paths of those
+ * originals are returned. Throws Failure. Whether this succeeds or not, the host keeps or undoes the move by
+ * itself, and `settleMove` tells which.
  */
 export const moveData = async (site: Site, move: DataMove, roots = ROOTS): Promise<readonly string[]> => {
   const { serviceName, serviceUser } = site.layout
@@ -65,9 +67,9 @@ export const moveData = async (site: Site, move: DataMove, roots = ROOTS): Promi
 }
 
 /**
- * Waits for a move that the host is working on, and has the host end it now. It keeps the move if the member
- * serves from its new place, and otherwise brings the data back and starts the member there. Returns whether
- * the move was kept. Throws Failure.
+ * Has the host end a move of a member's data now, after waiting for work in progress. The host keeps the move
+ * if the member serves from its new directories, and otherwise brings the data back and starts the member
+ * there. Returns whether the move was kept. Throws Failure.
  */
 export const settleMove = async (site: Site, limits: MoveLimits, roots = ROOTS): Promise<boolean> => {
   const { layout } = site

@@ -1,6 +1,6 @@
-import { canonicalAddress, isAddress, type Socket } from '../cluster/member.js'
+import { canonicalAddress, isIpAddress, type Socket } from '../cluster/member.js'
 import type { HostObserved, ProcessFact } from '../cluster/observed-host.js'
-import { filePaths, unitPath } from '../cluster/places.js'
+import { tlsFilePaths, unitPath } from '../cluster/places.js'
 import type { HostSession, HeldCommand } from '../ssh/port.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 import { parseEnvironment } from './parse-facts.js'
@@ -20,7 +20,10 @@ export interface ClientsSeen {
  * Lists the clients connected to etcd's client port. Returns undefined if the host cannot list connections.
  * Throws Failure if it cannot be reached.
  */
-export const readClients = async (session: HostSession, port: number): Promise<ClientsSeen | undefined> => {
+export const readConnectedClients = async (
+  session: HostSession,
+  port: number,
+): Promise<ClientsSeen | undefined> => {
   const { code, stdout } = await session.run({
     label: 'see who is connected',
     script: sh.clients,
@@ -56,7 +59,10 @@ export const holdProbeListener = (
     timeoutMs: 10_000,
   })
 
-/** Returns those of a host's own addresses that a name has there, the preferred one first. Throws Failure. */
+/**
+ * Resolves a name on a host, and returns those of its addresses that are the host's own, the preferred one
+ * first. Throws Failure.
+ */
 export const addressesOfName = async (session: HostSession, name: string): Promise<readonly string[]> => {
   const label = `look up ${name}`
   const { stdout } = await runScript(session, {
@@ -65,7 +71,7 @@ export const addressesOfName = async (session: HostSession, name: string): Promi
     args: [name],
     timeoutMs: 30_000,
   })
-  return [...new Set(stdout.split('\n').filter(isAddress))]
+  return [...new Set(stdout.split('\n').filter(isIpAddress))]
 }
 
 /** The result of a connection attempt from a host. `word` is the first line received, if any. */
@@ -119,13 +125,21 @@ export const decodeSocket = (text: string, machine = ''): Socket | undefined => 
   return { address, port: Number.parseInt(port, 16) }
 }
 
-/** Reads the few facts of a host that a health check needs. Throws Failure if the host cannot be reached. */
-export const readRunning = async (site: Site): Promise<RunningFacts> => {
+/**
+ * Reads the facts of a host that a health check needs: the member's flags, environment, sockets, sandbox,
+ * certificate and CA. Throws Failure if the host cannot be reached.
+ */
+export const readRunningFacts = async (site: Site): Promise<RunningFacts> => {
   const { layout } = site
   const { stdout } = await site.run({
     label: 'read what runs',
     script: sh.running,
-    args: [layout.serviceName, filePaths(layout).serverCertificate, filePaths(layout).ca, unitPath(layout)],
+    args: [
+      layout.serviceName,
+      tlsFilePaths(layout).serverCertificate,
+      tlsFilePaths(layout).ca,
+      unitPath(layout),
+    ],
     timeoutMs: 15_000,
   })
   const rows = stdout.split('\n').map((line) => line.split('\t'))

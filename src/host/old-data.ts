@@ -16,7 +16,10 @@ export interface OldFolder {
   readonly lastKeys: readonly Buffer[]
 }
 
-/** Parses the output of sh/list-old-data.sh. */
+/**
+ * Parses the output of sh/list-old-data.sh into the data folders that were set aside, each with its size and
+ * raw excerpts of its WAL and database.
+ */
 export const parseOldFolders = (stdout: string): readonly OldFolder[] =>
   `\n${stdout}`
     .split('\nfolder\t')
@@ -36,7 +39,10 @@ export const parseOldFolders = (stdout: string): readonly OldFolder[] =>
       }
     })
 
-/** Lists what was set aside beside `folders`, and beside those of the service's moves. Throws Failure. */
+/**
+ * Lists the data folders that were set aside next to `folders`, and next to the directories of the service's
+ * earlier data moves. Throws Failure.
+ */
 export const listOldFolders = async (
   session: HostSession,
   { serviceName, folders }: { readonly serviceName: string; readonly folders: readonly string[] },

@@ -93,7 +93,7 @@ export const parseEtcds = (all: RowsByKey): EtcdsFound => {
 /** Returns the other etcd processes of the host, each with the unit or container that it runs in. */
 const parseRunningEtcds = (all: RowsByKey): readonly ForeignEtcdFact[] => {
   const states = parseUnitStates(all('unit-show'))
-  const startDetails = indexStarts(all)
+  const startDetails = startDetailsLookup(all)
   const root = fromBase64(all('first')[0]?.[0])
   const etcdUnits = new Map(all('dormant').map(([name = '', , text]) => [name, fromBase64(text)]))
   // An exiting process no longer has a command line.
@@ -126,7 +126,7 @@ const isOurTemporaryEtcd = (argv: readonly string[]): boolean =>
 /** Returns the stopped units, static pod manifests and stopped containers that could start an etcd. */
 const parseDormantEtcds = (all: RowsByKey, runningUnits: ReadonlySet<string>): readonly DormantEtcdFact[] => {
   const states = parseUnitStates(all('unit-show'))
-  const startDetails = indexStarts(all)
+  const startDetails = startDetailsLookup(all)
   const units = all('dormant').map(([name = '', , text]) => ({ name, unitText: fromBase64(text) }))
   const holds = all('holds')
   const dataIn = (key: string) => holds.filter(([owner]) => owner === key).map(([, dir = '']) => dir)
@@ -200,9 +200,10 @@ const parseUnitStates = (rows: Rows): ReadonlyMap<string, UnitState> =>
   )
 
 /**
- * Returns a look-up of an etcd's variables, config file and working directory by PID, unit or container ID.
+ * Returns a function that gives an etcd's variables, config file and working directory by its PID, unit or
+ * container ID.
  */
-const indexStarts = (all: RowsByKey) => {
+const startDetailsLookup = (all: RowsByKey) => {
   const starts = new Map(all('start').map(([key = '', text, folder = '']) => [key, { text, folder }]))
   const configs = new Map(all('config').map(([key = '', path = '', lines]) => [key, { path, lines }]))
   return (key: string): Omit<EtcdStart, 'argv'> => {
@@ -233,7 +234,8 @@ export const parseEtcdVariables = (text: string): Readonly<Record<string, string
       .split('\n')
       .map((line) => splitOnce(line, '='))
       .filter(([name]) => name.startsWith('ETCD_'))
-      .map(([name, value]) => [name, unquote(value)]),
+      .map(([name, value]) => [name, trimQuotes(value)]),
   )
 
-const unquote = (word: string): string => withoutEnds(word, /["']/)
+/** Removes all single and double quotes from both ends of a word, paired or not. */
+const trimQuotes = (word: string): string => withoutEnds(word, /["']/)

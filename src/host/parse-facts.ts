@@ -12,14 +12,17 @@ import type {
   BinaryFact,
   ListenerFact,
 } from '../cluster/observed-host.js'
-import { filePaths, type FileRole, STATE_DIR, unitName, unitPath, UNIT_DIR } from '../cluster/places.js'
+import { tlsFilePaths, type FileRole, STATE_DIR, unitName, unitPath, UNIT_DIR } from '../cluster/places.js'
 import { Failure } from '../failure.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
-import { historyOf } from './history.js'
+import { parseHostHistory } from './history.js'
 import { parseEtcds } from './parse-etcds.js'
 import { parseServiceState } from './service.js'
 
-/** Parses the `user` row. Returns undefined if the user does not exist, or the row has no numeric ID. */
+/**
+ * Parses the `user` row of sh/facts.sh into the account of the service user. Returns undefined if the user
+ * does not exist, or the row has no numeric ID.
+ */
 export const parseAccount = (row: readonly string[] | undefined): AccountFact | undefined => {
   const [uid = '', nameOfUid = '', group = ''] = row ?? []
   return /^\d+$/.test(uid) ? { uid, nameOfUid, groupExists: group !== 'no' } : undefined
@@ -64,7 +67,10 @@ export const parseExposed = (exposed: Rows, nested: Rows): { readonly exposed?: 
   return facts.length === 0 ? {} : { exposed: facts }
 }
 
-/** Parses one row of label, "mode, owner" and directory. Returns nothing for an unknown label. */
+/**
+ * Parses one row (label, "mode, owner", path) about a directory that users other than root can write to.
+ * Returns nothing for an unknown label.
+ */
 const parseExposedRow = (
   [label, how = '', path = '']: readonly string[],
   isEtcds: boolean,
@@ -85,13 +91,14 @@ const FILE_LABELS: Readonly<Record<FileRole, FileLabel>> = {
 }
 
 /**
- * Maps each role to its file in a layout. `fileAt` looks a file up, and returns undefined if it is missing.
+ * Returns a layout's TLS files by role: CA, and certificate and key for server and peer. `fileAt` looks a
+ * file up, and returns undefined if it is missing.
  */
 export const filesByRole = (
   layout: Pick<Layout, 'caDir'>,
   fileAt: (label: FileLabel, path: string) => FileFact | undefined,
 ): HostObserved['files'] => {
-  const paths = filePaths(layout)
+  const paths = tlsFilePaths(layout)
   const placed = (role: FileRole): PlacedFile | undefined => {
     const file = fileAt(FILE_LABELS[role], paths[role])
     return file && { path: paths[role], ...file }
@@ -125,7 +132,8 @@ export type Storage = ReadonlyMap<string, Space & Pick<DirectoryFact, 'mount'>>
 type Space = Partial<Pick<DirectoryFact, 'availableInodes' | 'availableBytes'>>
 
 /**
- * Parses the rows of sh/facts/mount-of.sh and storage.sh. Leaves out values that are missing or malformed.
+ * Parses the rows of sh/facts/mount-of.sh and storage.sh into the mount and free space of each directory, by
+ * its label. Leaves out values that are missing or malformed.
  */
 export const parseStorage = ({ mounts, lines, storage, labels }: StorageRows): Storage => {
   const known = new Map(
@@ -232,7 +240,7 @@ export const parseFacts = (input: FactsText): HostObserved => {
     ...(account === undefined ? {} : { account }),
     listeners: parseListeners(all('listener')),
     ...parseEtcds(all),
-    ...historyOf(layout.serviceName, all),
+    ...parseHostHistory(layout.serviceName, all),
     bootstrapMarker: output.texts.get('marker'),
     ...(first('unconfirmed') === undefined ? {} : { unconfirmed: true }),
     ...(first('abandoned') && { abandoned: true as const }),
@@ -347,7 +355,7 @@ const parseProcess = (
     pid: Number(pid),
     exeSha256: (exe === 'same' ? installed?.sha256 : exe) ?? '',
     argv: decodeArgv(argv),
-    ...caChangedSinceStart(stats.get(filePaths(layout).ca)?.changed, first('born')?.[0]),
+    ...caChangedSinceStart(stats.get(tlsFilePaths(layout).ca)?.changed, first('born')?.[0]),
   }
 }
 

@@ -11,7 +11,8 @@ export type RaftNow =
   | 'unknown'
 
 /**
- * Searches the journal of the running etcd for raft's current members, which may take seconds. Changes
+ * Searches the journal of the running etcd for the members that its raft works with, which may take seconds.
+ * Returns the journal line, `snapshot` if the newest raft snapshot still applies, or `unknown`. Changes
  * nothing. Throws Failure if the host cannot be reached.
  */
 export const readRaftNow = async (site: Site): Promise<RaftNow> => {

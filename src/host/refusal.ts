@@ -1,4 +1,4 @@
-import { adviceOnRefusal } from '../cluster/answers.js'
+import { adviceOnAuthenticationError } from '../cluster/answers.js'
 import { Failure, type FailureFacts } from '../failure.js'
 import type { CommandResult, HostSession, Command } from '../ssh/port.js'
 
@@ -75,7 +75,7 @@ export const commandFailure = (
 export const explainStderr = (
   stderr: string,
 ): { readonly why: string; readonly next: string } | undefined => {
-  const advice = adviceOnRefusal(stderr)
+  const advice = adviceOnAuthenticationError(stderr)
   if (advice !== undefined) return { why: "etcd's authentication refuses it", next: advice }
   const [, why, next] = DISK_REASONS.find(([pattern]) => pattern.test(stderr)) ?? []
   return why === undefined || next === undefined ? undefined : { why, next }

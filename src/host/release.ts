@@ -92,6 +92,10 @@ export const uploadArchive = async (session: HostSession, release: ReleaseArchiv
   }).finally(() => clearInterval(timer))
 }
 
+/**
+ * Returns reason and advice for each exit code of sh/upload-release.sh. `errorLine` is the last line of its
+ * stderr.
+ */
 const uploadFailures = ({ binDir, arch }: ReleaseArchive, errorLine: string): FailuresByExitCode => ({
   21: {
     why: `the archive that arrived is not the one asked for: ${errorLine}`,

@@ -23,7 +23,11 @@ const revokeRequest = (id: string): Buffer => {
   return Buffer.from([0, 0, 0, 0, message.length, ...message])
 }
 
-const revoke = (client: ClientHttp2Session, id: string): Promise<void> =>
+/**
+ * Sends one LeaseRevoke call over gRPC, and resolves when it ends, whatever etcd answered. Rejects if the
+ * stream fails.
+ */
+const sendLeaseRevoke = (client: ClientHttp2Session, id: string): Promise<void> =>
   new Promise((resolve, reject) => {
     const request = client.request({
       ':method': 'POST',
@@ -35,9 +39,10 @@ const revoke = (client: ClientHttp2Session, id: string): Promise<void> =>
   })
 
 /**
- * Asks the member of `whileClosed` to revoke leases. Its answers are not read, because a lease may run out
- * meanwhile: the caller must look at what is left. `pems` are the CA, the certificate and the key of the
- * closed start. Rejects if sshd forbids forwarding, or the connection fails.
+ * Asks a restored member that is still closed to clients (`whileClosed`) to revoke leases, over one forwarded
+ * connection with its temporary CA, certificate and key. The answers are not read, because a lease may run
+ * out meanwhile: the caller must look at what is left. Rejects if sshd forbids forwarding, or the connection
+ * fails.
  */
 export const revokeOverConnection = async (
   site: Site,
@@ -60,7 +65,7 @@ export const revokeOverConnection = async (
   const revokeInTurn = async (): Promise<void> => {
     for (const id of left) {
       signal.throwIfAborted()
-      await revoke(client, id)
+      await sendLeaseRevoke(client, id)
     }
   }
   try {

@@ -6,12 +6,15 @@ import { Failure } from '../failure.js'
 import type { Command, CommandResult, HostSession } from '../ssh/port.js'
 import { linesIn } from './etcdctl.js'
 import { type FailuresByExitCode, runScript } from './refusal.js'
-import { MAX_ANSWER_BYTES, whileHeld } from './scratch-member.js'
+import { MAX_ANSWER_BYTES, whileScriptRuns } from './scratch-member.js'
 import sh from './sh.json'
 import type { Site } from './site.js'
 
-/** Returns the arguments of sh/lib/restore.sh. */
-const placeArguments = (layout: Layout): readonly string[] => {
+/**
+ * Returns the first arguments of every restore script (sh/lib/restore.sh): state folder, service, user, data
+ * directory, and the WAL folder unless it is the default one.
+ */
+const restoreScriptArguments = (layout: Layout): readonly string[] => {
   const { serviceName, serviceUser, dataDir } = layout
   const log = walFolder(layout)
   return [
@@ -26,22 +29,26 @@ const placeArguments = (layout: Layout): readonly string[] => {
 /** systemd waits 90 s for a stop, and a script may first wait a minute for one of a dead run. */
 const STEP_MS = 180_000
 
-/** Runs a script and returns its output. `workMs` is the time for work that grows with the database. */
-const runStep = async (
+/**
+ * Runs a restore script with the member's service and directories as its first arguments, and returns its
+ * stdout. `workMs` is extra time for work that grows with the database. Throws Failure.
+ */
+const runRestoreScript = async (
   site: Site,
   { args = [], workMs = 0, ...command }: Omit<Command, 'timeoutMs'> & { readonly workMs?: number },
   failures?: FailuresByExitCode,
 ): Promise<string> => {
   const { stdout } = await runScript(site, {
     ...command,
-    args: [...placeArguments(site.layout), ...args],
+    args: [...restoreScriptArguments(site.layout), ...args],
     timeoutMs: STEP_MS + workMs,
     failures,
   })
   return stdout
 }
 
-const seconds = (ms: number): string => String(Math.ceil(ms / 1000))
+/** Formats milliseconds as whole seconds, rounded up, for a script. */
+const wholeSecondsArgument = (ms: number): string => String(Math.ceil(ms / 1000))
 
 /** The fields of a record that become parts of paths, units and numbers on other hosts. */
 const RECORD_FORMS = {
@@ -54,8 +61,11 @@ const RECORD_FORMS = {
   suffix: /^removed-[\w-]{1,64}$/,
 }
 
-/** Parses a record; undefined if it is damaged. */
-export const recordIn = (text: string): RestoreRecord | undefined => {
+/**
+ * Parses the JSON in which a host records the progress of a restore; undefined if it is damaged or a field is
+ * malformed.
+ */
+export const tryParseRestoreRecord = (text: string): RestoreRecord | undefined => {
   try {
     const record = JSON.parse(text) as RestoreRecord
     const texts = [
@@ -77,9 +87,12 @@ export const recordIn = (text: string): RestoreRecord | undefined => {
   return undefined
 }
 
-/** Parses a record. Throws Failure if it is damaged, because a guess could start half a restore. */
-const parseRecord = (member: string, text: string): RestoreRecord => {
-  const record = recordIn(text)
+/**
+ * Parses the JSON in which a host records the progress of a restore. Throws Failure if it is damaged, because
+ * a guess could start half a restore.
+ */
+const parseRestoreRecord = (member: string, text: string): RestoreRecord => {
+  const record = tryParseRestoreRecord(text)
   if (record) return record
   throw new Failure({
     what: `the record of an earlier restore in ${STATE_DIR} cannot be read`,
@@ -88,14 +101,17 @@ const parseRecord = (member: string, text: string): RestoreRecord => {
   })
 }
 
-/** Parses the output of sh/restore-look.sh. Throws Failure if the record is damaged. */
+/**
+ * Parses the output of sh/restore-look.sh into the record of a host's latest restore, and what could hinder a
+ * new one. Throws Failure if the record is damaged.
+ */
 export const parseRestoreTraces = (member: string, stdout: string): RestoreTraces => {
   const rows = linesIn(stdout).map((line) => line.split('\t'))
   const values = (name: string) => rows.flatMap(([key, value = '']) => (key === name ? [value] : []))
   const [record] = values('record')
   return {
     member,
-    ...(record !== undefined && { record: parseRecord(member, record) }),
+    ...(record !== undefined && { record: parseRestoreRecord(member, record) }),
     fixed: values('fixed'),
     closed: values('closed'),
     leftBytes: (Number(values('left')[0]) || 0) * 1024,
@@ -106,14 +122,14 @@ export const parseRestoreTraces = (member: string, stdout: string): RestoreTrace
 export const readRestoreTraces = async (site: Site): Promise<RestoreTraces> =>
   parseRestoreTraces(
     site.member,
-    await runStep(site, { label: 'look at the places for a restore', script: sh['restore-look'] }),
+    await runRestoreScript(site, { label: 'look at the places for a restore', script: sh['restore-look'] }),
   )
 
 /** Reads the records of the unfinished restores of all services on a host. */
 export const readUnfinishedRestores = async (session: HostSession): Promise<readonly RestoreRecord[]> => {
   const command = { script: sh['restore-records'], args: [STATE_DIR], timeoutMs: 3000 }
   const { stdout } = await session.run({ label: 'look for an unfinished restore', ...command })
-  return linesIn(stdout).map((line) => parseRecord(session.member, line))
+  return linesIn(stdout).map((line) => parseRestoreRecord(session.member, line))
 }
 
 export interface DataToBuild {
@@ -127,12 +143,14 @@ export interface DataToBuild {
   readonly workMs: number
 }
 
-/** Builds a member's new data beside the old, which it does not touch. */
+/**
+ * Restores a snapshot into new data beside the member's old data, which it does not touch. Throws Failure.
+ */
 export const buildRestoredData = (
   site: Site,
   { file, token, command, pems, workMs }: DataToBuild,
 ): Promise<unknown> =>
-  runStep(site, {
+  runRestoreScript(site, {
     label: 'build the new data',
     script: sh['restore-build'],
     args: [file, token, ...command],
@@ -142,64 +160,90 @@ export const buildRestoredData = (
     workMs,
   })
 
-/** Writes the first record. From then on the service cannot start until it is opened or put back. */
+/**
+ * Records on a host that a restore has begun, and keeps the service from starting, also after a reboot, until
+ * `openRestored` or `putOldDataBack`. A running member goes on serving. Throws Failure.
+ */
 export const fenceForRestore = (site: Site, record: RestoreRecord): Promise<unknown> =>
-  runStep(site, {
+  runRestoreScript(site, {
     label: 'record the restore as begun',
     script: sh['restore-fence'],
     args: [JSON.stringify(record)],
   })
 
-/** Stops the service after `fenceForRestore`. `kill` ends an etcd that takes more than a second for that. */
+/**
+ * Stops the service after `fenceForRestore`. With `kill`, an etcd that has not ended after a second is
+ * killed. Throws Failure.
+ */
 export const stopForRestore = (site: Site, ifSlow: 'kill' | 'wait'): Promise<unknown> =>
-  runStep(site, { label: 'stop the old member', script: sh['restore-stop'], args: [ifSlow] })
+  runRestoreScript(site, { label: 'stop the old member', script: sh['restore-stop'], args: [ifSlow] })
 
-/** Renames the old data. Returns what `tool` prints as its `snapshot status`; empty if it is unreadable. */
+/**
+ * Renames a member's old data with the suffix of the restore. Returns the output of `snapshot status` for its
+ * database, run with `tool`; empty if that is unreadable. Throws Failure.
+ */
 export const setOldDataAside = (
   site: Site,
   { suffix }: RestoreRecord,
   tool: string,
   workMs: number,
 ): Promise<string> =>
-  runStep(site, {
+  runRestoreScript(site, {
     label: 'set the old data aside',
     script: sh['restore-set-aside'],
-    args: [suffix, tool, seconds(workMs)],
+    args: [suffix, tool, wholeSecondsArgument(workMs)],
     workMs,
   })
 
-/** Runs etcd on the new data during `work`, closed to clients. The host ends it if the run dies. */
+/**
+ * Runs etcd on a member's restored data, closed to clients, for the duration of `work`, and returns the
+ * result of `work`. The host ends that etcd if the run dies. Throws Failure.
+ */
 export const whileClosed = <T>(site: Site, argv: readonly string[], work: () => Promise<T>): Promise<T> => {
   const command = {
     script: sh['restore-closed'],
-    args: [...placeArguments(site.layout), ...argv],
+    args: [...restoreScriptArguments(site.layout), ...argv],
     timeoutMs: STEP_MS,
   }
-  return whileHeld(site, { label: 'start the new member without clients', ...command }, work)
+  return whileScriptRuns(site, { label: 'start the new member without clients', ...command }, work)
 }
 
-/** The exit code of `askClosed` if etcd has exited. stderr then has the end of its log. */
+/** The exit code of `askClosedMember` if etcd has exited. stderr then has the end of its log. */
 export const CLOSED_EXITED = 22
 
-/** Runs etcdctl against the member of `whileClosed`. `argv` has no flags for the connection. */
-export const askClosed = (site: Site, argv: readonly string[], timeoutMs: number): Promise<CommandResult> =>
+/**
+ * Runs etcdctl against a restored member that is still closed to clients (`whileClosed`), and returns the
+ * result whatever its exit code. `argv` has no flags for the connection.
+ */
+export const askClosedMember = (
+  site: Site,
+  argv: readonly string[],
+  timeoutMs: number,
+): Promise<CommandResult> =>
   site.run({
     label: `ask the new member: ${argv
       .slice(1, 3)
       .filter((word) => /^[a-z]+$/.test(word))
       .join(' ')}`,
     script: sh['restore-ask'],
-    args: [...placeArguments(site.layout), seconds(timeoutMs), ...argv],
+    args: [...restoreScriptArguments(site.layout), wholeSecondsArgument(timeoutMs), ...argv],
     timeoutMs: timeoutMs + 15_000,
     mostBytes: MAX_ANSWER_BYTES,
   })
 
-/** Tries to revoke leases in the member of `whileClosed`. Returns what etcdctl said of those that failed. */
-export const revokeClosed = async (site: Site, etcdctl: string, ids: readonly string[]): Promise<string> => {
+/**
+ * Tries to revoke leases in a restored member that is still closed to clients (`whileClosed`). Returns what
+ * etcdctl said of those that failed. Throws Failure.
+ */
+export const revokeLeasesWithEtcdctl = async (
+  site: Site,
+  etcdctl: string,
+  ids: readonly string[],
+): Promise<string> => {
   const { stderr } = await runScript(site, {
     label: 'revoke leases',
     script: sh['revoke-leases'],
-    args: [...placeArguments(site.layout), etcdctl, ...ids],
+    args: [...restoreScriptArguments(site.layout), etcdctl, ...ids],
     timeoutMs: STEP_MS,
   })
   return stderr
@@ -207,19 +251,23 @@ export const revokeClosed = async (site: Site, etcdctl: string, ids: readonly st
 
 /** Records on a host that the restore is committed or done. */
 export const writeRestoreRecord = (site: Site, record: RestoreRecord): Promise<unknown> =>
-  runStep(site, {
+  runRestoreScript(site, {
     label: `record the restore as ${record.phase}`,
     script: sh['restore-record'],
     args: [record.phase === 'done' ? 'restored' : 'restore', JSON.stringify(record)],
   })
 
-/** Moves the new data into place and starts the service. `disable` is for a host that leaves. */
+/**
+ * Moves a member's restored data into place and starts the service without waiting for it; `enable` also
+ * enables it at boot. `disable` is for a host that leaves the cluster, and disables its service instead.
+ * Throws Failure.
+ */
 export const openRestored = (
   site: Site,
   record: RestoreRecord,
   how: 'start' | 'enable' | 'disable',
 ): Promise<unknown> =>
-  runStep(
+  runRestoreScript(
     site,
     {
       label: 'start the restored member',
@@ -234,17 +282,23 @@ export const openRestored = (
     },
   )
 
-/** Deletes new data, unless the host has a record of its restore. */
+/**
+ * Deletes the data that an interrupted restore has built, unless the host has a record of that restore.
+ * Throws Failure.
+ */
 export const discardUnrecordedData = (site: Site): Promise<unknown> =>
-  runStep(site, { label: 'delete the new data of a dead restore', script: sh['restore-discard'] })
+  runRestoreScript(site, { label: 'delete the new data of a dead restore', script: sh['restore-discard'] })
 
-/** Deletes the new data, puts the old data back, and starts the member if it was running. */
+/**
+ * Undoes a restore that is not committed: deletes the new data, puts the old data back, and starts the member
+ * if it was running. With `keepsRecord`, the host's record of the restore stays. Throws Failure.
+ */
 export const putOldDataBack = (
   site: Site,
   { suffix, wasRunning }: Pick<RestoreRecord, 'suffix' | 'wasRunning'>,
   { keepsRecord = false } = {},
 ): Promise<unknown> =>
-  runStep(site, {
+  runRestoreScript(site, {
     label: 'put the old data back',
     script: sh['restore-put-back'],
     args: [suffix, wasRunning ? 'start' : '', keepsRecord ? 'keep' : ''],

@@ -21,7 +21,7 @@ export const armRevert = async (site: Site, seconds: number, roots = ROOTS): Pro
   const { layout } = site
   const state = rollStateDir(layout, roots)
   const { stdout } = await runScript(site, {
-    ...command('set the timer that reverts a failed change', sh['arm-revert'], [
+    ...stateFolderCommand('set the timer that reverts a failed change', sh['arm-revert'], [
       state,
       layout.serviceName,
       revertUnit(layout.serviceName),
@@ -49,10 +49,14 @@ export const armRevert = async (site: Site, seconds: number, roots = ROOTS): Pro
  * Returns `reverted` if the host has already reverted the change. Otherwise returns `confirmed`, even if no
  * timer was set, so the call can be repeated. Throws Failure, also while a revert is in progress.
  */
-export const disarm = async (site: Site, line = '', roots = ROOTS): Promise<'confirmed' | 'reverted'> => {
+export const disarmRevert = async (
+  site: Site,
+  line = '',
+  roots = ROOTS,
+): Promise<'confirmed' | 'reverted'> => {
   const args = [...revertArguments(site.layout, roots), line]
   const { stdout } = await runScript(site, {
-    ...command('confirm the change', sh.disarm, args),
+    ...stateFolderCommand('confirm the change', sh.disarm, args),
     failures: {
       ...lockFailures(rollStateDir(site.layout, roots)),
       21: {
@@ -77,7 +81,7 @@ export const revertNow = async (site: Site, roots = ROOTS): Promise<'reverted' |
   const state = rollStateDir(layout, roots)
   const args = [...revertArguments(layout, roots), layout.serviceName]
   const { stdout } = await runScript(site, {
-    ...command('revert the change', sh['revert-now'], args),
+    ...stateFolderCommand('revert the change', sh['revert-now'], args),
     timeoutMs: 180_000,
     state: `the previous files are kept in ${state}/previous`,
     failures: ({ stderr }) => ({
@@ -100,15 +104,21 @@ export const revertNow = async (site: Site, roots = ROOTS): Promise<'reverted' |
   return outcome === 'reverted' ? 'reverted' : 'none'
 }
 
-/** Returns the first arguments of disarm.sh and revert-now.sh. */
+/**
+ * Returns the first arguments of sh/disarm.sh and sh/revert-now.sh: state folder, name of the revert unit,
+ * and unit folder.
+ */
 const revertArguments = (layout: Layout, roots: typeof ROOTS): readonly string[] => [
   rollStateDir(layout, roots),
   revertUnit(layout.serviceName),
   roots.unitDir,
 ]
 
-/** Builds a command whose time limit allows for a slow disk and for waiting for the state folder's lock. */
-const command = (label: string, script: string, args: readonly string[]): Command => ({
+/**
+ * Builds a command for a script that works on a member's state folder. Its time limit of 90 s allows for a
+ * slow disk and for waiting for that folder's lock.
+ */
+const stateFolderCommand = (label: string, script: string, args: readonly string[]): Command => ({
   label,
   script,
   args,

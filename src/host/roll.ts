@@ -1,6 +1,6 @@
 import type { Layout } from '../cluster/desired.js'
 import {
-  filePaths,
+  tlsFilePaths,
   STATE_DIR,
   UNIT_DIR,
   unitPath,
@@ -50,7 +50,7 @@ export const rolledFiles = (layout: Layout, { unitDir } = ROOTS): readonly Rolle
       { name: 'unit', path: dropIn, mode: '644', owner: 'root' },
     ]
   }
-  const { ca, serverCertificate, serverKey } = filePaths(layout)
+  const { ca, serverCertificate, serverKey } = tlsFilePaths(layout)
   return [
     { name: 'unit', path: unitPath(layout, unitDir), mode: '644', owner: 'root' },
     { name: 'ca.pem', path: ca, mode: '644', owner: 'root' },

@@ -5,7 +5,7 @@
 import { randomBytes } from 'node:crypto'
 import { Readable } from 'node:stream'
 import { type EtcdProcess, folderOf, type Toolkit } from '../cluster/places.js'
-import { isUnreadable, withoutRecord } from '../cluster/snapshots.js'
+import { isDamagedSnapshotError, withoutQuotedRecord } from '../cluster/snapshots.js'
 import { Failure } from '../failure.js'
 import type { Command, CommandResult, HostSession } from '../ssh/port.js'
 import { visibleLine } from '../text.js'
@@ -23,11 +23,16 @@ const SILENCE_S = String((4 * HEARTBEAT_MS) / 1000)
 /** This directory is owned by root and on disk, also on a blank host. */
 const PARENT = '/var/lib'
 
-const newFolder = (parent: string): string =>
+/** Returns a random path for a temporary folder in `parent`. Creates nothing. */
+const newScratchPath = (parent: string): string =>
   `${parent}/.etcd-deploy-scratch-${randomBytes(8).toString('hex')}`
 
-/** Keeps a script of sh/lib/scratch-folder.sh running during `work`. */
-export const whileHeld = async <T>(
+/**
+ * Starts a script on a host, runs `work` once it is ready, and then ends it. The script gets heartbeats on
+ * stdin, and cleans up by itself after a minute without one (sh/lib/scratch-folder.sh). Throws Failure if it
+ * does not get ready.
+ */
+export const whileScriptRuns = async <T>(
   session: HostSession,
   { args = [], stdin: firstLine, ...command }: Command & { readonly stdin?: string },
   work: () => Promise<T>,
@@ -71,7 +76,7 @@ const refusalIn = ({ facts }: Failure): ScratchRefusal => {
     : explainStderr(said)?.next
   const [, rejection] = said.split('rejected: ')
   return {
-    why: withoutRecord(rejection ?? said),
+    why: withoutQuotedRecord(rejection ?? said),
     isRejected: rejection !== undefined && next === undefined,
     next,
   }
@@ -82,20 +87,24 @@ const explainForRestore = ({ why, isRejected, next }: ScratchRefusal, failure: F
   isRejected
     ? failure.withFacts({
         why: `etcd rejects it (${why})`,
-        next: isUnreadable(why)
+        next: isDamagedSnapshotError(why)
           ? 'the database in this file is damaged: set restore-from to an older snapshot, or to one of another member (operation snapshots lists them)'
           : 'use an etcd release that is not older than the snapshot, or set restore-from to another complete file from operation: backup or etcdctl snapshot save',
       })
     : failure.withFacts({ why, next })
 
+/**
+ * Runs `work` with a new temporary folder in `parent` on a host, which deletes it afterwards, even if the run
+ * dies. Throws Failure.
+ */
 const withFolder = <T>(
   session: HostSession,
   { parent, mode }: { readonly parent: string; readonly mode: string },
   work: (folder: string) => Promise<T>,
 ): Promise<T> => {
-  const folder = newFolder(parent)
+  const folder = newScratchPath(parent)
   const command = { script: sh['scratch-folder'], args: [folder, mode], timeoutMs: 60_000 }
-  return whileHeld(session, { label: 'create a temporary folder', ...command }, () => work(folder))
+  return whileScriptRuns(session, { label: 'create a temporary folder', ...command }, () => work(folder))
 }
 
 /** Runs `work` with an empty folder in `parent` that only root can enter. Throws Failure. */
@@ -106,8 +115,8 @@ export const withScratchFolder = <T>(
 ): Promise<T> => withFolder(session, { parent, mode: '0700' }, work)
 
 /**
- * Runs `work` with the temporary folder of an unpacked release. That is on the file system of `binDir`,
- * because others may be mounted noexec. Throws Failure.
+ * Uploads a release into a temporary folder on a host, and runs `work` with the folder of its programs. That
+ * is on the file system of `binDir`, because others may be mounted noexec. Throws Failure.
  */
 export const withScratchRelease = async <T>(
   session: HostSession,
@@ -130,7 +139,10 @@ const ANSWER_S = 120
 /** Runs a command of etcdctl, given without the program and the flags for the connection. */
 export type DataEtcdctl = (words: readonly string[], stdin?: string) => Promise<CommandResult>
 
-/** Returns an etcdctl for the users' data, which no transcript shows. `start` begins each command line. */
+/**
+ * Returns a function that runs etcdctl on a host to read or write the users' keys. Its output is never
+ * logged, and is cut off at `MAX_ANSWER_BYTES`. `start` is the program with its connection flags.
+ */
 export const dataEtcdctl =
   (session: HostSession, start: readonly string[], seconds = ANSWER_S): DataEtcdctl =>
   (words, stdin = '') =>
@@ -146,7 +158,10 @@ export const dataEtcdctl =
 /** A reserved ID without an account, so no other process has it. A blank host has no service user. */
 const NO_ACCOUNT: EtcdProcess = { pid: 0, uid: 65533, gid: 65533, groups: '', container: '' }
 
-/** Returns the toolkit for programs that root has installed in a folder. */
+/**
+ * Returns a toolkit that runs the etcd programs in `folder` under a user ID without an account, and has no
+ * TLS files.
+ */
 export const toolkitIn = (folder: string): Toolkit => ({
   process: NO_ACCOUNT,
   programs: { etcd: `${folder}/etcd`, etcdctl: `${folder}/etcdctl`, etcdutl: `${folder}/etcdutl` },
@@ -218,9 +233,9 @@ export const withScratchEtcd = <T>(
   request: ScratchRequest,
   work: (scratch: ScratchEtcd) => Promise<T>,
 ): Promise<T> => {
-  const folder = newFolder(PARENT)
+  const folder = newScratchPath(PARENT)
   const { command, client } = scratchCommands(request, { folder, kind: 'stored', stepS: STEP_S })
-  return whileHeld(session, command, async () => {
+  return whileScriptRuns(session, command, async () => {
     const { stdout } = await runScript(session, {
       label: 'read the snapshot',
       script: sh['print-file'],
@@ -250,8 +265,8 @@ export const withNewSnapshotRestored = <T>(
   { stepMs, explain, ...snapshot }: NewSnapshot,
   work: (etcdctl: DataEtcdctl) => Promise<T>,
 ): Promise<T> => {
-  const [folder, stepS] = [newFolder(folderOf(snapshot.path)), Math.ceil(stepMs / 1000)]
+  const [folder, stepS] = [newScratchPath(folderOf(snapshot.path)), Math.ceil(stepMs / 1000)]
   const request = { ...snapshot, toolkit: toolkitOf(site) ?? toolkitIn(site.layout.binDir) }
   const { command, client } = scratchCommands(request, { folder, kind: 'new', stepS })
-  return whileHeld(site, command, () => work(dataEtcdctl(site, client, stepS)), explain)
+  return whileScriptRuns(site, command, () => work(dataEtcdctl(site, client, stepS)), explain)
 }

@@ -89,8 +89,11 @@ export const lastStartJournal = async (site: Site): Promise<string> =>
 export const rejectedConnections = async (site: Site): Promise<string> =>
   readDiagnostic(site, `journal of ${site.layout.serviceName}`, sh.rejected, [site.layout.serviceName])
 
-/** Returns those of these members to which this etcd has an open stream, by its journal. Never rejects. */
-export const ownStreams = async (site: Site, ids: readonly string[]): Promise<readonly string[]> => {
+/**
+ * Returns those of the member `ids` from which this etcd reads a raft stream over a connection of its own,
+ * according to its journal. Never rejects.
+ */
+export const peersWithOpenStream = async (site: Site, ids: readonly string[]): Promise<readonly string[]> => {
   const args = [site.layout.serviceName, ...ids]
   const lines = await readDiagnostic(site, `journal of ${site.layout.serviceName}`, sh['own-streams'], args)
   return ids.filter((id) => lines.split('\n').includes(id))
@@ -137,7 +140,7 @@ export const auditLine = (
 /**
  * Writes an entry to the host's journal (`journalctl -t etcd-deploy`), for later debugging. Throws Failure.
  */
-export const audit = async (session: HostSession, entry: AuditEntry): Promise<void> => {
+export const writeAuditEntry = async (session: HostSession, entry: AuditEntry): Promise<void> => {
   await runScript(session, {
     label: 'write a line into the journal',
     script: sh.audit,

@@ -85,7 +85,10 @@ export interface SnapshotToKeep {
   >
 }
 
-/** Returns a record as one line. Earlier releases of this action skip the words that they do not know. */
+/**
+ * Formats the facts that are stored beside a snapshot as one line of `name=value` words. Earlier releases of
+ * this action skip the words that they do not know.
+ */
 const recordLine = ({
   release,
   proven,
@@ -184,7 +187,7 @@ export const fetchFile = async (session: HostSession, file: FileToFetch): Promis
   const hash = createHash('sha256')
   const content = tapStream((chunk) => hash.update(chunk), onProgress)
   try {
-    await mustFit(dirname(to), size)
+    await requireRunnerSpace(dirname(to), size)
     void streamFromHost(session, file, content)
     await writePrivateFile(partial, seal ? Readable.fromWeb(await seal(Readable.toWeb(content))) : content)
     const found = hash.digest('hex')
@@ -212,7 +215,7 @@ const RUNNER_ERROR = /^(?:E[A-Z]{1,20}: |the runner has )/
 /**
  * Throws unless a folder on the runner has space for `size` bytes. Encryption adds less than a thousandth.
  */
-const mustFit = async (folder: string, size: number): Promise<void> => {
+const requireRunnerSpace = async (folder: string, size: number): Promise<void> => {
   const { bavail, bsize } = await statfs(folder)
   const need = Math.ceil(size * 1.001) + MIB
   if (bavail * bsize >= need) return

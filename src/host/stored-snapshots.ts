@@ -11,7 +11,10 @@ import { streamFromHost, timeForTransfer } from './snapshot.js'
 
 const MIB = 1024 * 1024
 
-/** Parses the output of sh/list-snapshots.sh. A record that is missing or damaged counts as empty. */
+/**
+ * Parses the output of sh/list-snapshots.sh into files, each with its size and the facts that were stored
+ * beside it. Facts that are missing or damaged count as empty.
+ */
 export const parseListedSnapshots = (stdout: string): readonly SnapshotListed[] =>
   stdout.split('\n').flatMap((line) => {
     const [size = '', name = '', ...record] = line.split(' ')
@@ -36,7 +39,10 @@ export const parseListedSnapshots = (stdout: string): readonly SnapshotListed[] 
     }
   })
 
-/** Lists the files in `dir`, which may be missing. Throws Failure. */
+/**
+ * Lists the files in a host's snapshot directory, each with the facts that were stored beside it; none if
+ * `dir` is missing. Throws Failure.
+ */
 export const listSnapshots = async (
   session: HostSession,
   dir: string,
@@ -52,8 +58,11 @@ export const listSnapshots = async (
   return parseListedSnapshots(stdout)
 }
 
-/** Returns the file that a path leads to, or undefined if the host has nothing there. Throws Failure. */
-export const findFile = async (
+/**
+ * Returns the real path and size of the snapshot file at `path` on a host, or undefined if nothing is there.
+ * Throws Failure if it is not a regular file, or if a user other than root could exchange it.
+ */
+export const findSnapshotOnHost = async (
   session: HostSession,
   path: string,
 ): Promise<Pick<ChosenSnapshot, 'path' | 'size'> | undefined> => {
@@ -74,7 +83,10 @@ export const findFile = async (
   })
 }
 
-/** Reads a stored snapshot to its end, and returns the facts to judge it by. Throws Failure. */
+/**
+ * Reads a snapshot on a host to its end. Returns its size, first bytes, SHA-256 and some database pages, and
+ * whether the digest that etcd appended matches. Throws Failure.
+ */
 export const inspectSnapshot = async (
   session: HostSession,
   { path, size: listedSize }: Pick<ChosenSnapshot, 'path' | 'size'>,
@@ -97,7 +109,10 @@ export const inspectSnapshot = async (
   }
 }
 
-/** Keeps later backups from deleting one snapshot in `dir`. Throws Failure. */
+/**
+ * Keeps later backups from deleting the snapshot `name` in `dir`. This replaces the protection of any other,
+ * and an empty name protects none. Throws Failure.
+ */
 export const protectSnapshot = async (session: HostSession, dir: string, name: string): Promise<void> => {
   const command = { script: sh['protect-snapshot'], args: [dir, name], timeoutMs: 30_000 }
   await runScript(session, {
@@ -136,7 +151,10 @@ export interface SnapshotSource {
   protect(): Promise<void>
 }
 
-/** Stores a copy from `stdin`, or without it from the snapshot's own file on this host. */
+/**
+ * Writes a copy of a snapshot on a host, from `stdin` or else from the snapshot's own file there, and checks
+ * its SHA-256. Throws Failure, also if there is not enough space.
+ */
 const receiveSnapshot = async (
   { session, path }: Destination,
   snapshot: ChosenSnapshot,

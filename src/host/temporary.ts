@@ -4,7 +4,10 @@ import { rollStateDir, ROOTS } from './roll.js'
 import sh from './sh.json'
 import type { Site } from './site.js'
 
-/** Deletes those of sh/lib/temporary.sh that are not in use. Needs the service's lock. Throws Failure. */
+/**
+ * Deletes the temporary files and folders that a dead run or a power loss has left on a host, except those in
+ * use (sh/lib/temporary.sh lists them). Needs the service's lock. Throws Failure.
+ */
 export const removeTemporary = async (
   site: Site,
   snapshotDir: string,

@@ -16,8 +16,9 @@ export interface PairInPlace {
 }
 
 /**
- * Adds pairs to the files that `stageNext` has staged. The swap gives them the owners and modes of the files
- * that they replace. `rights` are the member's. Throws Failure if a file cannot be replaced safely.
+ * Adds new keys and certificates, for the paths that another tool chose, to the files that `stageNext` has
+ * staged. Once installed, they have the owners and modes of the files that they replace. `rights` are the
+ * member's. Throws Failure if a file cannot be replaced safely.
  */
 export const stagePairsInPlace = async (
   site: Site,

@@ -3,13 +3,13 @@
  * decides that the inputs are right. `init` asks the planner for that.
  */
 import type { Desired } from '../cluster/desired.js'
-import { type Member, defaultName } from '../cluster/member.js'
+import { type Member, defaultMemberName } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { memberFlags, TOKEN, TUNING } from '../etcd/flags.js'
 import { findPlaces } from '../etcd/found-start.js'
 import { redactValue } from '../etcd/hidden.js'
 import { judgeFlag } from '../etcd/judge-flag.js'
-import { mainUrl, readUnit } from '../etcd/read-unit.js'
+import { mainUrl, inputsFromUnit } from '../etcd/read-unit.js'
 import { resolveSettings, serviceSettings, type Settings } from '../etcd/settings.js'
 import { isOurUnit } from '../etcd/unit.js'
 import { INPUT_NAMES, type InputName } from '../inputs/table.js'
@@ -25,8 +25,11 @@ export interface Description {
   readonly gaps: readonly string[]
 }
 
-/** Returns the names of the other systemd services on these hosts that run an etcd, or have its data. */
-export const otherServices = (hosts: readonly HostObserved[]): readonly string[] => {
+/**
+ * Returns the sorted names of the systemd services on these hosts, other than the one in the inputs, that run
+ * an etcd or have its data.
+ */
+export const otherEtcdServices = (hosts: readonly HostObserved[]): readonly string[] => {
   const units = hosts.flatMap(({ foreignEtcd, dormantEtcd = [] }) => [
     ...foreignEtcd
       .filter(({ container, byHand }) => container === undefined && !byHand)
@@ -39,11 +42,12 @@ export const otherServices = (hosts: readonly HostObserved[]): readonly string[]
 }
 
 /**
- * Returns the inputs that describe the members on `hosts`, which are in the order of `desired.members`.
- * Certificates are described correctly only once `desired` has the members' `ca-dir`.
- * If members differ, the most common value counts. `login`: the SSH user and port that lines need not name.
+ * Returns the inputs that describe the members on `hosts`, which are in the order of `desired.members`, and
+ * what no input can express. If members differ, the most common value counts. Certificates are described
+ * correctly only once `desired` has the members' `ca-dir`. `login`: the SSH user and port that lines need not
+ * name.
  */
-export const describeMembers = (
+export const inputsForMembers = (
   desired: Desired,
   hosts: readonly HostObserved[],
   login: Omit<Member['ssh'], 'host'>,
@@ -51,7 +55,7 @@ export const describeMembers = (
   const found = desired.members.flatMap((member, index) => {
     const host = hosts[index]
     const settings = host && serviceSettings(host)
-    return settings ? [{ name: member.name, ...describeMember(desired, member, host, settings) }] : []
+    return settings ? [{ name: member.name, ...inputsForMember(desired, member, host, settings) }] : []
   })
   const gaps = [...new Set(found.flatMap((member) => member.gaps))].map((gap) => {
     const names = found.filter((member) => member.gaps.includes(gap)).map(({ name }) => name)
@@ -93,16 +97,20 @@ const hostLine = (
       settings,
     )?.address ?? member.address
   const foundName = /^[\w.:-]+$/.exec(settings.value('name'))?.[0]
-  const name = member.name === defaultName(member.address) ? (foundName ?? member.name) : member.name
+  const name = member.name === defaultMemberName(member.address) ? (foundName ?? member.name) : member.name
   const target = formatTarget(member.ssh)
   return [
     address,
-    ...(name === defaultName(address) ? [] : [`name=${name}`]),
+    ...(name === defaultMemberName(address) ? [] : [`name=${name}`]),
     ...(target === formatTarget({ ...login, host: address }) ? [] : [`ssh=${target}`]),
   ].join(' ')
 }
 
-const describeMember = (
+/**
+ * Returns the inputs that describe one member, and what no input can express. For another tool's member, that
+ * is only `ca-cert`.
+ */
+const inputsForMember = (
   desired: Desired,
   member: Member,
   host: HostObserved,
@@ -112,20 +120,23 @@ const describeMember = (
   const unit = unitTextOf(host)
   // Another tool's member keeps all its settings.
   if (!isOurUnit(unit)) return { inputs: ca, gaps: [] }
-  const { inputs, gaps } = describeExtraFlags(desired, member, settings)
+  const { inputs, gaps } = etcdArgsInput(desired, member, settings)
   return {
     inputs: {
       ...inputs,
       ...ca,
-      ...describeLifetime(desired, host),
-      'keep-proxy': String(readUnit(unit).keepProxy),
+      ...certificateLifetimeInputs(desired, host),
+      'keep-proxy': String(inputsFromUnit(unit).keepProxy),
     },
     gaps,
   }
 }
 
-/** Returns `etcd-args`: the flags that no other input sets, and tuning values that are not the default. */
-const describeExtraFlags = (desired: Desired, member: Member, settings: Settings): Description => {
+/**
+ * Returns `etcd-args` for a member: the flags that no other input sets, and tuning values that are not the
+ * default. Flags that may hold a secret, or that the input rejects, are named in `gaps` instead.
+ */
+const etcdArgsInput = (desired: Desired, member: Member, settings: Settings): Description => {
   const plain = { ...desired, etcd: { ...desired.etcd, args: [], localHttpListener: false } }
   const standard = new Set([TOKEN, ...memberFlags(plain, member).map(({ name }) => name)])
   const flags = settings.configFile
@@ -149,8 +160,11 @@ const describeExtraFlags = (desired: Desired, member: Member, settings: Settings
   return { inputs: { 'etcd-args': lines.join('\n') }, gaps }
 }
 
-/** Returns the inputs for the lifetime of certificates, if a member's certificate shows it. */
-const describeLifetime = ({ certificates }: Desired, { files }: HostObserved): InputTexts => {
+/**
+ * Returns `certificate-days` as a member's certificate shows it, and `renew-before` if the present one is too
+ * long for that. Returns neither if the certificate or its CA is missing, or if the CA's end cut it short.
+ */
+const certificateLifetimeInputs = ({ certificates }: Desired, { files }: HostObserved): InputTexts => {
   const ca = readCertificate(files.ca?.text ?? '')
   const certificate = readCertificate(files.serverCertificate?.text ?? '')
   // A certificate that ends with its CA was cut short, and does not show how many days were asked for.

@@ -69,10 +69,10 @@ export interface Question {
 }
 
 /**
- * Returns the checked answer to a question, from its flag, the person or its suggestion.
- * A person is asked again after a wrong answer. Any other wrong answer throws Failure.
+ * Returns the checked answer to a question: the value of its flag, else what the user types, else the
+ * suggested answer. The user is asked again after a wrong answer. Any other wrong answer throws Failure.
  */
-export const ask = async (
+export const askQuestion = async (
   { print, prompt }: Dialog,
   { text, given, suggested, check, kind }: Question,
 ): Promise<string> => {

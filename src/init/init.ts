@@ -6,8 +6,8 @@ import { makeSecretRegistry } from '../report/redact.js'
 import { count, inert } from '../text.js'
 import { Cancelled, terminalPrompt } from './dialog.js'
 import { writeNewFiles } from './files.js'
-import { logIn } from './log-in.js'
-import { type InitRequest, parseForLook, readRequest, type Surroundings } from './request.js'
+import { logInConfirmingHostKeys } from './log-in.js'
+import { type InitRequest, parseForLook, readInitRequest, type Surroundings } from './request.js'
 import { keyFiles, nextSteps, renderWorkflow } from './results.js'
 import { type Survey, surveyHosts } from './survey.js'
 
@@ -28,8 +28,8 @@ export const init = async (commandLine: CommandLine): Promise<number> => {
   const around = { env, dialog, cwd: process.cwd(), keepSecret: keeper.keep }
   let request: InitRequest | undefined
   try {
-    request = await readRequest(commandLine, around)
-    printTo(stdout)(await setUp(request, around))
+    request = await readInitRequest(commandLine, around)
+    printTo(stdout)(await surveyAndWriteFiles(request, around))
     return EXIT.done
   } catch (error) {
     if (!(error instanceof Failure)) throw error
@@ -40,12 +40,15 @@ export const init = async (commandLine: CommandLine): Promise<number> => {
   }
 }
 
-/** Looks at the hosts and writes the files. Returns the text that sums it up. Throws Failure. */
-const setUp = async (request: InitRequest, around: Surroundings): Promise<string> => {
+/**
+ * Logs in to the hosts, looks at them, and writes the workflow and key files. Returns the text that sums this
+ * up and lists the next steps. Throws Failure.
+ */
+const surveyAndWriteFiles = async (request: InitRequest, around: Surroundings): Promise<string> => {
   const { env, dialog } = around
   const inputs = parseForLook(request.given, env)
   dialog.print(`Looking at ${count(inputs.desired.members.length, 'host')}. Nothing is changed there.`)
-  const { sessions, knownHosts } = await logIn(inputs, env, dialog)
+  const { sessions, knownHosts } = await logInConfirmingHostKeys(inputs, env, dialog)
   let survey: Survey
   try {
     survey = await surveyHosts({ ...request.given, 'ssh-known-hosts': knownHosts }, sessions, around)

@@ -1,12 +1,12 @@
 import type { SshTarget } from '../cluster/member.js'
 import { Failure } from '../failure.js'
 import type { Inputs } from '../inputs/read.js'
-import { startCommand, environmentWithCredentials } from '../runner/shell.js'
-import { checkHostKey, knownHostsLine, lookupName, parseKnownHosts } from '../ssh/known-hosts.js'
+import { startLocalCommand, environmentWithCredentials } from '../runner/shell.js'
+import { checkHostKey, knownHostsLine, knownHostsName, parseKnownHosts } from '../ssh/known-hosts.js'
 import type { HostSession } from '../ssh/port.js'
 import { openAll } from '../ssh/session.js'
 import { type ConnectTrouble, TroubleError } from '../ssh/trouble.js'
-import { ask, type Dialog } from './dialog.js'
+import { askQuestion, type Dialog } from './dialog.js'
 
 export interface LoggedIn {
   /** One session for each member, in the order of `hosts`. */
@@ -22,7 +22,7 @@ type UnknownKey = Extract<ConnectTrouble, { kind: 'host-key' }>
  * the fingerprint, and the next attempt knows the key. A changed or revoked key is never offered for that.
  * Throws Failure.
  */
-export const logIn = async (
+export const logInConfirmingHostKeys = async (
   { desired, secrets, commands }: Inputs,
   env: NodeJS.ProcessEnv,
   dialog: Dialog,
@@ -34,7 +34,7 @@ export const logIn = async (
     certificate: secrets.sshCertificate,
     agentSocket: env['SSH_AUTH_SOCK'],
   }
-  const start = (line: string) => startCommand(line, { env: environmentWithCredentials(env) })
+  const start = (line: string) => startLocalCommand(line, { env: environmentWithCredentials(env) })
   const proxy = commands.sshProxy === '' ? undefined : { command: commands.sshProxy, start }
   let { knownHosts } = ssh
   for (;;) {
@@ -81,7 +81,7 @@ const confirmKeys = async (keys: readonly UnknownKey[], dialog: Dialog): Promise
       next: 'if the fingerprints match, add the lines above to a file, and pass it as --ssh-known-hosts @FILE',
     })
   }
-  const answer = await ask(dialog, {
+  const answer = await askQuestion(dialog, {
     text: 'Do all of them match? (yes/no)',
     suggested: '',
     check: (text) => {
@@ -100,7 +100,7 @@ export const knownHostsFor = (targets: readonly SshTarget[], knownHosts: string)
   const { entries } = parseKnownHosts(knownHosts)
   const lines = targets.flatMap(({ host, port }) => {
     const listed = entries.filter(
-      ({ matches }) => matches(lookupName(host, port)) || matches(lookupName(host, 22)),
+      ({ matches }) => matches(knownHostsName(host, port)) || matches(knownHostsName(host, 22)),
     )
     return listed
       .filter(({ blob }) => checkHostKey(listed, host, port, blob).kind === 'known')

@@ -5,10 +5,10 @@ import { type CommandLine, INIT_FLAGS } from '../command-line/words.js'
 import { Failure, errorSentence } from '../failure.js'
 import { looksSecret } from '../inputs/form.js'
 import { parseList } from '../inputs/list.js'
-import { parseHostLine, parseLogin } from '../inputs/parse-host.js'
+import { parseHostLine, parseLoginName } from '../inputs/parse-host.js'
 import { type Inputs, readInputs } from '../inputs/read.js'
 import { secretTexts } from '../inputs/secrets.js'
-import { inHome, openSource, readTextFile, userKnownHosts } from '../inputs/source.js'
+import { expandTilde, collectInputTexts, readTextFile, userKnownHosts } from '../inputs/source.js'
 import {
   BY_VARIABLE,
   defaultOf,
@@ -22,7 +22,7 @@ import {
   DEFAULTS,
 } from '../inputs/table.js'
 import { checkPrivateKey } from '../ssh/private-key.js'
-import { ask, type Dialog } from './dialog.js'
+import { askQuestion, type Dialog } from './dialog.js'
 import { isTaken, realPath, repositoryRoot, unusedPath } from './files.js'
 
 /** Texts of inputs, by name. An input that is absent has its default. */
@@ -56,8 +56,8 @@ export const parseInputs = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs =
   })
 
 /**
- * Parses inputs while the CA and the host keys may still be unknown.
- * `accept-new` only keeps the parser from asking for host keys: `logIn` always checks them strictly.
+ * Parses inputs as for `health`, so that the CA and the host keys may still be unknown. `accept-new` only
+ * keeps the parser from asking for host keys: `logInConfirmingHostKeys` always checks them strictly.
  */
 export const parseForLook = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs =>
   parseInputs(
@@ -71,24 +71,29 @@ export const parseForLook = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs 
     env,
   )
 
-/** Reads the flags, and asks for what they leave open. Contacts no host. Throws Failure. */
-export const readRequest = async (commandLine: CommandLine, around: Surroundings): Promise<InitRequest> => {
+/**
+ * Reads the flags of `init`, and asks the user for what they leave open. Contacts no host. Throws Failure.
+ */
+export const readInitRequest = async (
+  commandLine: CommandLine,
+  around: Surroundings,
+): Promise<InitRequest> => {
   const { dialog, env, cwd } = around
   const flagged = readGivenInputs(commandLine, around)
   if (dialog.prompt === undefined) requireFlags(flagged, env)
-  const hosts = await ask(dialog, {
+  const hosts = await askQuestion(dialog, {
     text: 'Addresses of the hosts, with commas',
     kind: 'list',
     given: flagged.hosts,
     suggested: '',
-    check: checkHosts,
+    check: checkHostsAnswer,
   })
-  const user = await ask(dialog, {
+  const user = await askQuestion(dialog, {
     text: 'SSH user (root, or one with passwordless sudo)',
     given: flagged['ssh-user'],
     suggested: defaultOf('ssh-user'),
     check: (answer) => {
-      const parsed = parseLogin(answer)
+      const parsed = parseLoginName(answer)
       if (!parsed.ok) throw faultsFailure('ssh-user', parsed.faults)
     },
   })
@@ -106,7 +111,7 @@ export const readRequest = async (commandLine: CommandLine, around: Surroundings
   const [first] = parseForLook(given, env).desired.members
   const flaggedFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) =>
     value.startsWith('@') && more.length === 0
-      ? [[name, resolve(cwd, inHome(value.slice(1), env))] as const]
+      ? [[name, resolve(cwd, expandTilde(value.slice(1), env))] as const]
       : [],
   )
   return {
@@ -117,10 +122,13 @@ export const readRequest = async (commandLine: CommandLine, around: Surroundings
   }
 }
 
-/** Returns the inputs that flags and variables set. Throws Failure if one does not apply to `init`. */
+/**
+ * Returns the inputs that flags, variables and ~/.ssh/known_hosts supply, registers their secrets and prints
+ * warnings. Throws Failure if one cannot be read or does not apply to `init`.
+ */
 const readGivenInputs = (commandLine: CommandLine, { env, dialog, keepSecret }: Surroundings): InputTexts => {
   const flags = new Map([...commandLine.flags].filter(([name]) => !Object.hasOwn(INIT_FLAGS, name)))
-  const source = openSource({
+  const source = collectInputTexts({
     env,
     commandLine: { flags, faults: commandLine.faults },
     plugin: false,
@@ -153,7 +161,10 @@ const readGivenInputs = (commandLine: CommandLine, { env, dialog, keepSecret }: 
   return Object.fromEntries(names.map((name) => [name, source.read(name)]))
 }
 
-/** Throws Failure that names every flag which is needed because nobody can be asked. */
+/**
+ * Throws Failure if the hosts or a way to log in are missing, and names the flags to add. Without a terminal,
+ * nobody can be asked for them.
+ */
 const requireFlags = (given: InputTexts, env: NodeJS.ProcessEnv): void => {
   const missing = [
     ...(given.hosts ? [] : ['--hosts ADDRESS,ADDRESS,ADDRESS']),
@@ -183,7 +194,11 @@ const faultsFailure = (input: InputName, faults: readonly Fault[]): Failure =>
       .join('\n  '),
   })
 
-const checkHosts = (text: string): void => {
+/**
+ * Throws Failure if the text for `hosts` is malformed or empty, repeats an address, or marks a member with
+ * `leave`.
+ */
+const checkHostsAnswer = (text: string): void => {
   const { values, faults } = parseList(text, parseHostLine)
   if (faults.length > 0) throw faultsFailure('hosts', faults)
   if (values.length === 0)
@@ -200,11 +215,11 @@ const checkHosts = (text: string): void => {
 }
 
 /**
- * Makes a path absolute. No shell has seen an answer, so it may begin with `~/`, or have the quotes or
- * backslashes that a terminal adds to a file that is dragged into it.
+ * Makes a path that the user has typed absolute. No shell has seen it, so it may begin with `~/`, or have the
+ * quotes or backslashes that a terminal adds to a file that is dragged into it.
  */
 const absolutePath = (path: string, { env, cwd }: Surroundings): string =>
-  resolve(cwd, inHome(/^(['"])(.+)\1$/.exec(path)?.[2] ?? path.replaceAll('\\ ', ' '), env))
+  resolve(cwd, expandTilde(/^(['"])(.+)\1$/.exec(path)?.[2] ?? path.replaceAll('\\ ', ' '), env))
 
 const AGENT = 'agent'
 
@@ -214,7 +229,7 @@ const askKeyFile = async (around: Surroundings): Promise<string | undefined> => 
   const usual = ['ed25519', 'ecdsa', 'rsa']
     .map((type) => `~/.ssh/id_${type}`)
     .find((path) => existsSync(absolutePath(path, around)))
-  const answer = await ask(around.dialog, {
+  const answer = await askQuestion(around.dialog, {
     text: 'File of the private key that you log in with',
     suggested: hasAgent ? AGENT : (usual ?? ''),
     check: (path) => {
@@ -224,6 +239,9 @@ const askKeyFile = async (around: Surroundings): Promise<string | undefined> => 
   return hasAgent && answer === AGENT ? undefined : absolutePath(answer, around)
 }
 
+/**
+ * Throws Failure unless the file can be read and holds a usable SSH private key, which may need a passphrase.
+ */
 const checkKeyFile = (path: string): void => {
   let text: string
   try {
@@ -245,7 +263,7 @@ const checkKeyFile = (path: string): void => {
 const askPassphrase = async (key: string, dialog: Dialog): Promise<string> => {
   const plain = checkPrivateKey(key)
   if (plain.ok || plain.kind !== 'needs-passphrase' || !dialog.prompt) return ''
-  return ask(dialog, {
+  return askQuestion(dialog, {
     text: 'Passphrase of that key',
     kind: 'secret',
     suggested: '',
@@ -255,10 +273,10 @@ const askPassphrase = async (key: string, dialog: Dialog): Promise<string> => {
   })
 }
 
-/** Asks for the parts of the job that are not inputs. */
+/** Asks for the workflow job's `uses`, `runs-on` and `environment`, unless flags give them. */
 const askJobSettings = async ({ flags }: CommandLine, dialog: Dialog) => {
   const askFor = (flag: keyof typeof INIT_FLAGS, text: string, pattern: RegExp, form: string) =>
-    ask(dialog, {
+    askQuestion(dialog, {
       text,
       given: flags.get(flag)?.at(-1),
       suggested: INIT_FLAGS[flag].default,
@@ -291,7 +309,7 @@ const askPaths = async ({ flags }: CommandLine, address: string, around: Surroun
   // GitHub runs only YAML files in its own folder, so a bare name means a file there.
   const workflowAt = (path: string): string =>
     /^[\w-]+$/.test(path) ? join(dirname(usual), `${path}.yml`) : absolutePath(path, around)
-  const workflow = await ask(dialog, {
+  const workflow = await askQuestion(dialog, {
     text: 'Workflow file to write',
     given: flags.get('workflow')?.at(-1),
     suggested: relative(realPath(cwd), usual),
@@ -305,7 +323,7 @@ const askPaths = async ({ flags }: CommandLine, address: string, around: Surroun
   })
   const workflowPath = workflowAt(workflow)
   const configDir = absolutePath(env['XDG_CONFIG_HOME'] || '~/.config', around)
-  const keys = await ask(dialog, {
+  const keys = await askQuestion(dialog, {
     text: 'Folder for keys, outside the repository',
     given: flags.get('keys-dir')?.at(-1),
     suggested: unusedPath(join(configDir, 'etcd-deploy', address)),

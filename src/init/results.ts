@@ -65,7 +65,10 @@ export const renderWorkflow = ({ uses, runsOn, environment }: InitRequest, input
   return `${heading}\n${yaml().stringify(workflow, { lineWidth: 0, singleQuote: true })}`
 }
 
-/** Returns the files for `keys-dir`, with a new SSH key for a new cluster. No given private key is copied. */
+/**
+ * Returns the files to write to `keys-dir`: known_hosts, the CA and, for a new cluster, an SSH key that is
+ * generated here. No private key that the user has given is copied.
+ */
 export const keyFiles = (
   { keysDir, given }: InitRequest,
   { inputs, isNewCluster }: Findings,
@@ -85,15 +88,15 @@ export const keyFiles = (
 /** Quotes a word for a shell only if it needs that, because people read these commands. */
 const shellWord = (word: string): string => (/^[\w@=:,./-]+$/.test(word) ? word : quote(word))
 
-/** Returns the numbered steps that are left to the person, with commands to paste. */
+/** Returns the numbered steps that are left to the user after `init`, with commands to paste. */
 export const nextSteps = (request: InitRequest, findings: Findings, written: readonly NewFile[]): string => {
   const { environment, keysDir, uses } = request
-  const store = storeCommands(request, findings.inputs, written)
+  const store = storeSecretsCommands(request, findings.inputs, written)
   const step = (text: readonly string[], commands: readonly string[] = []): string =>
     [text.join('\n   '), ...commands.map((command) => `     ${command}`)].join('\n')
   const steps = [
     ...(findings.isNewCluster
-      ? [step(['Let the new SSH key log in:'], authorizeCommands(request, findings))]
+      ? [step(['Let the new SSH key log in:'], authorizeKeyCommands(request, findings))]
       : []),
     step(
       [
@@ -118,8 +121,10 @@ export const nextSteps = (request: InitRequest, findings: Findings, written: rea
 
 const PLACEHOLDER = 'PATH/TO/'
 
-/** Returns the `gh` commands that create the environment, and fill it from files. */
-const storeCommands = (
+/**
+ * Returns the `gh` commands that create the GitHub environment, and set its secrets and variables from files.
+ */
+const storeSecretsCommands = (
   { environment, keysDir, inputFiles }: InitRequest,
   inputs: InputTexts,
   written: readonly NewFile[],
@@ -138,8 +143,11 @@ const storeCommands = (
   ]
 }
 
-/** Returns an `ssh-copy-id` for each jump host and host, which uses the confirmed host keys. */
-const authorizeCommands = (
+/**
+ * Returns the commands that let the new SSH key log in: an `ssh-copy-id` for each jump host and host, which
+ * uses the confirmed host keys.
+ */
+const authorizeKeyCommands = (
   { keysDir, inputFiles }: InitRequest,
   { desired, inputs }: Findings,
 ): readonly string[] => {

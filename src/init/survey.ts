@@ -11,11 +11,11 @@ import { blockedFailure } from '../plan/blocked.js'
 import { makePlan } from '../plan/make-plan.js'
 import type { ReadyPlan } from '../plan/plan.js'
 
-import { finder } from '../run/locate/for-changes.js'
+import { newMemberFinder } from '../run/locate/for-changes.js'
 import { makeSite } from '../run/locate/sites.js'
 import type { HostSession } from '../ssh/port.js'
-import { describeMembers, otherServices } from './describe.js'
-import { ask, type Dialog } from './dialog.js'
+import { inputsForMembers, otherEtcdServices } from './describe.js'
+import { askQuestion, type Dialog } from './dialog.js'
 import { type InputTexts, parseForLook, parseInputs, type Surroundings } from './request.js'
 
 /** The inputs that a workflow needs for some hosts, and what its first run would do. */
@@ -34,8 +34,9 @@ export const NEW_CLUSTER: InputTexts = {
 }
 
 /**
- * Finds the inputs for these hosts, and makes a plan with them. Given inputs win over found ones.
- * Only reads on the hosts. Throws Failure if a deploy would be refused.
+ * Works out the workflow's inputs for these hosts, with a new CA if they have no cluster and none is given,
+ * makes a plan with them, and prints its warnings. Given inputs win over detected ones. Only reads on the
+ * hosts. Throws Failure if a deploy would be refused.
  */
 export const surveyHosts = async (
   given: InputTexts,
@@ -43,9 +44,9 @@ export const surveyHosts = async (
   around: Surroundings,
 ): Promise<Survey> => {
   const { env, dialog } = around
-  const found = await findCluster(given, sessions, around)
+  const found = await detectClusterInputs(given, sessions, around)
   const inputs = found ?? { ...NEW_CLUSTER, ...given, ...(await caForNewCluster(given, around)) }
-  const parsed = parseFound(() => parseInputs({ ...inputs, operation: 'plan' }, env))
+  const parsed = parseAfterLogin(() => parseInputs({ ...inputs, operation: 'plan' }, env))
   const { warnings } = parsed
   const { desired, observed } = await lookAsDeploy(parsed, sessions, around)
   const plan = makePlan(desired, observed, { now: new Date() })
@@ -61,9 +62,12 @@ export const surveyHosts = async (
 
 /** Finds and observes the members as `plan` and `deploy` do. */
 const lookAsDeploy = (inputs: Inputs, sessions: readonly HostSession[], { dialog }: Surroundings) =>
-  finder({ inputs, ci: { warning: (text) => dialog.print(`warning: ${text}`) } }, sessions)()
+  newMemberFinder({ inputs, ci: { warning: (text) => dialog.print(`warning: ${text}`) } }, sessions)()
 
-/** Creates a CA, unless the person brings one. */
+/**
+ * Creates a CA, registers its key as a secret, and returns it as `ca-cert` and `ca-key`. Returns no inputs if
+ * the user has given any input for a CA.
+ */
 const caForNewCluster = async (given: InputTexts, { keepSecret }: Surroundings): Promise<InputTexts> => {
   if (given['ca-cert'] || given['ca-key'] || given['ca-sign-command']) return {}
   const { certificatePem, privateKeyPem } = await createCa(new Date())
@@ -72,10 +76,11 @@ const caForNewCluster = async (given: InputTexts, { keepSecret }: Surroundings):
 }
 
 /**
- * Returns the inputs of the cluster on the hosts, or undefined if no host has an etcd service.
- * Each look shows where the next one must go: the service, then the members' addresses, then the rest.
+ * Returns the inputs that describe the cluster on the hosts, or undefined if no host has an etcd service. It
+ * looks for the service (and asks if there are several), then the members' addresses, then the rest, and
+ * prints what no input can describe. Throws Failure if there is no CA certificate.
  */
-const findCluster = async (
+const detectClusterInputs = async (
   given: InputTexts,
   sessions: readonly HostSession[],
   around: Surroundings,
@@ -86,12 +91,12 @@ const findCluster = async (
     port: Number(given['ssh-port'] ?? defaultOf('ssh-port')),
   }
   const look = async (texts: InputTexts) => {
-    const { desired } = parseFound(() => parseForLook(texts, env))
+    const { desired } = parseAfterLogin(() => parseForLook(texts, env))
     const request = { ports: [desired.etcd.clientPort, desired.etcd.peerPort] }
     const hosts = await Promise.all(
       sessions.map(async (session) => (await readFacts(makeSite(session, desired), request)).host),
     )
-    return { hosts, lines: describeMembers(desired, hosts, login).inputs.hosts ?? '' }
+    return { hosts, lines: inputsForMembers(desired, hosts, login).inputs.hosts ?? '' }
   }
   const first = await look(given)
   const services = servicesOn(first.hosts)
@@ -99,13 +104,13 @@ const findCluster = async (
   const atService = { ...given, ...(service && { 'service-name': service }) }
   const hosts = (await look(atService)).lines
   const { desired, sites, observed } = await lookAsDeploy(
-    parseFound(() => parseForLook({ ...atService, hosts }, env)),
+    parseAfterLogin(() => parseForLook({ ...atService, hosts }, env)),
     sessions,
     around,
   )
   const member = observed.hosts.find((host) => host.runBy ?? serviceSettings(host))
   if (member === undefined) return undefined
-  const { inputs, gaps } = describeMembers(desired, observed.hosts, login)
+  const { inputs, gaps } = inputsForMembers(desired, observed.hosts, login)
   dialog.print(`Found etcd as ${member.runBy ?? unitName(sites[observed.hosts.indexOf(member)]!.layout)}.`)
   if (gaps.length > 0) dialog.print(['No input can describe this:', ...gaps].join('\n  - '))
   const needed = { ...inputs, ...(services.length > 1 ? atService : given), hosts }
@@ -119,13 +124,19 @@ const findCluster = async (
 
 /** Returns the names of the etcd services on the hosts. */
 const servicesOn = (hosts: readonly HostObserved[]): readonly string[] => [
-  ...new Set([...(hosts.some(serviceSettings) ? [defaultOf('service-name')] : []), ...otherServices(hosts)]),
+  ...new Set([
+    ...(hosts.some(serviceSettings) ? [defaultOf('service-name')] : []),
+    ...otherEtcdServices(hosts),
+  ]),
 ]
 
-/** Returns the only service, if there is any, and asks if there are several. */
+/**
+ * Returns the only service name, or undefined if there is none. Asks the user if there are several, and
+ * throws Failure if there is no terminal for that.
+ */
 const chooseService = async (names: readonly string[], dialog: Dialog): Promise<string | undefined> => {
   if (names.length < 2) return names[0]
-  return ask(dialog, {
+  return askQuestion(dialog, {
     text: `Which service is the cluster? (${names.join(', ')})`,
     suggested: '',
     check: (name) => {
@@ -138,8 +149,11 @@ const chooseService = async (names: readonly string[], dialog: Dialog): Promise<
   })
 }
 
-/** Runs a parser of inputs, and replaces its failure's headline, which says that no host was contacted. */
-const parseFound = (parse: () => Inputs): Inputs => {
+/**
+ * Calls a parser of inputs, and rethrows its Failure under another headline, because the usual one says that
+ * no host was contacted.
+ */
+const parseAfterLogin = (parse: () => Inputs): Inputs => {
   try {
     return parse()
   } catch (cause) {

@@ -6,17 +6,17 @@ import { isWithin } from '../cluster/places.js'
 import { checkAuthority, type Authority } from '../pki/authority.js'
 import { checkCaBundle, kubernetesCaWarnings } from '../pki/ca-bundle.js'
 import { certificatesIn } from '../pki/certificate.js'
-import { checkSubject, type SubjectAltNames, sortSans } from '../pki/der.js'
-import { requestFor } from '../pki/issue.js'
+import { checkSubject, type SubjectAltNames, splitSansByKind } from '../pki/der.js'
+import { memberCertificateRequest } from '../pki/issue.js'
 import { checkIssuer, type Issuer } from '../pki/issuer.js'
 import { type ChainProblem, verifyBeforeSigning } from '../pki/verify.js'
 import { checkClientPair, type ClientPair } from './client-pair.js'
 import { type Form, ifComplete } from './form.js'
 import { saysNone } from './layout.js'
-import { oneOf, integer, durationUpTo, parseSan, parseSubject } from './parse.js'
+import { oneOf, integerParser, durationUpTo, parseSan, parseSubject } from './parse.js'
 import { whyNoPem, cleanPem } from './secret-text.js'
-import { inHome } from './source.js'
-import { bad, good, type Parsed, emptySecret } from './table.js'
+import { expandTilde } from './source.js'
+import { bad, good, type Parsed, emptySecretFault } from './table.js'
 
 /** The variables that name a job's workspace, from which CI systems show, keep or upload files. */
 export interface WorkspaceEnvironment {
@@ -28,12 +28,16 @@ export interface WorkspaceEnvironment {
 
 const EXAMPLE = 'backup=/run/etcd-backup'
 
-/** Reads `client-certificates`. Rejects folders whose files a CI system could publish. */
-export const readClients = (
+/**
+ * Reads `client-certificates`: for which clients to issue a certificate, and into which folder. Reports a
+ * folder that two clients share or whose files a CI system could publish, an operation that issues none, and
+ * a missing CA.
+ */
+export const readClientCertificateRequests = (
   form: Form,
   { asked, env }: { readonly asked: Asked | undefined; readonly env: WorkspaceEnvironment },
 ): readonly ClientAsked[] => {
-  const clients = form.askList('client-certificates', parseClient) ?? []
+  const clients = form.askList('client-certificates', parseClientCertificateLine) ?? []
   const fault = (value: string, rule: string, example = ''): void =>
     form.fault('client-certificates', { value, rule, example })
   if (clients.length === 0) return []
@@ -60,8 +64,8 @@ export const readClients = (
   return clients
 }
 
-/** Parses one NAME=FOLDER line of `client-certificates`. */
-const parseClient = (text: string): Parsed<ClientAsked> => {
+/** Parses one NAME=FOLDER line of `client-certificates`, and makes the folder absolute. */
+const parseClientCertificateLine = (text: string): Parsed<ClientAsked> => {
   const equals = text.indexOf('=')
   const [name, folder] = [text.slice(0, Math.max(0, equals)).trim(), text.slice(equals + 1).trim()]
   if (name === '' || folder === '') return bad(text, 'is not NAME=FOLDER', EXAMPLE)
@@ -69,7 +73,7 @@ const parseClient = (text: string): Parsed<ClientAsked> => {
     return bad(text, 'contains more than one NAME=FOLDER; each goes on a line of its own', EXAMPLE)
   const [rule] = checkSubject([['CN', name]])
   return rule === undefined
-    ? good({ name, folder: resolve(inHome(folder)) })
+    ? good({ name, folder: resolve(expandTilde(folder)) })
     : bad(text, `has a NAME that cannot be the CN of a certificate: ${rule}`, EXAMPLE)
 }
 
@@ -95,16 +99,16 @@ export interface CertificateInputs {
 }
 
 /** Reads the settings for certificates, the CA that signs them, and the runner's client certificate. */
-export const readCertificates = (form: Form, needs: CertificateNeeds): CertificateInputs => {
+export const readCertificateInputs = (form: Form, needs: CertificateNeeds): CertificateInputs => {
   const { caPem, authority, issuer } = readCa(form, needs)
   const client = readClientPair(form, needs, caPem ?? '')
-  const days = form.ask('certificate-days', integer(1, MAX_DAYS, '3650'))
+  const days = form.ask('certificate-days', integerParser(1, MAX_DAYS, '3650'))
   const renewBeforeMs = form.ask('renew-before', durationUpTo(MAX_DAYS * DAY_MS, '30d'))
   if (days !== undefined && renewBeforeMs !== undefined && renewBeforeMs >= days * DAY_MS) {
     const rule = `is not shorter than certificate-days (${days}), so every run would renew every certificate`
     form.fault('renew-before', { value: form.text('renew-before'), rule, example: '30d' })
   }
-  const clients = readClients(form, needs)
+  const clients = readClientCertificateRequests(form, needs)
   const certificates = ifComplete<Omit<DesiredCertificates, 'issuerPem' | 'clients' | 'caChange'>>({
     caPem,
     rotation: form.ask('ca-rotation', oneOf(['pause', 'finish'])),
@@ -140,7 +144,7 @@ const readCa = (form: Form, { asked, tlsEndpoints, now }: CertificateNeeds): Ca 
   // `plan` signs nothing, so a job that only plans does not need the key.
   const needed = operationNeeds(asked)?.ca === true
   const certNeeded = needed || tlsEndpoints || key !== ''
-  if (cert === '' && certNeeded) form.fault('ca-cert', emptySecret(form.secrets, 'ca-cert'))
+  if (cert === '' && certNeeded) form.fault('ca-cert', emptySecretFault(form.secrets, 'ca-cert'))
   const signCommand = form.text('ca-sign-command').trim()
   if (key !== '' && signCommand !== '') {
     const rule = 'is set together with ca-key; set only the one that signs'
@@ -148,7 +152,7 @@ const readCa = (form: Form, { asked, tlsEndpoints, now }: CertificateNeeds): Ca 
   }
   // Another tool's cluster needs the key only for a new certificate, so the plan decides (run/deploy.ts).
   if (key === '' && signCommand === '' && needed && asked?.mode === 'do')
-    form.doubt('ca-key', emptySecret(form.secrets, 'ca-key'))
+    form.doubt('ca-key', emptySecretFault(form.secrets, 'ca-key'))
   if (cert === '') return { caPem: certNeeded ? undefined : '' }
   const withoutKey = signCommand === '' ? checkCaBundle : checkIssuer
   const check = key === '' ? withoutKey(cert, now) : checkAuthority(cert, key, now)
@@ -164,7 +168,10 @@ const readCa = (form: Form, { asked, tlsEndpoints, now }: CertificateNeeds): Ca 
     : { caPem: undefined }
 }
 
-/** Reads `client-cert` and `client-key`. Returns undefined if they are not set or are invalid. */
+/**
+ * Reads `client-cert` and `client-key`, and reports their problems to the form. Both are required for
+ * endpoints with TLS. Returns undefined if they are not set or are invalid.
+ */
 const readClientPair = (
   form: Form,
   { tlsEndpoints, now }: CertificateNeeds,
@@ -173,8 +180,8 @@ const readClientPair = (
   const cert = cleanPem(form.text('client-cert'))
   const key = cleanPem(form.text('client-key'))
   if (cert === '' && key === '' && !tlsEndpoints) return undefined
-  if (cert === '') form.fault('client-cert', emptySecret(form.secrets, 'client-cert'))
-  if (key === '') form.fault('client-key', emptySecret(form.secrets, 'client-key'))
+  if (cert === '') form.fault('client-cert', emptySecretFault(form.secrets, 'client-cert'))
+  if (key === '') form.fault('client-key', emptySecretFault(form.secrets, 'client-key'))
   if (cert === '' || key === '') return undefined
   const { pair, problems } = checkClientPair(cert, key, now, caPem)
   reportPemProblems(form, problems)
@@ -218,14 +225,14 @@ export const checkCaNames = (form: Form, { asked, members, certificates, now }: 
   )
     return
   if (certificates.caPem === '' || members.length === 0) return
-  const requests = members.map((member) => requestFor({ member, members, certificates }).sans)
-  const sans = sortSans(requests.flatMap(({ dns, ips }) => [...dns, ...ips]))
-  const extra = sortSans(certificates.sans)
-  const needed = sortSans(members.map(({ address }) => address).concat('127.0.0.1', 'localhost'))
+  const requests = members.map((member) => memberCertificateRequest({ member, members, certificates }).sans)
+  const sans = splitSansByKind(requests.flatMap(({ dns, ips }) => [...dns, ...ips]))
+  const extra = splitSansByKind(certificates.sans)
+  const needed = splitSansByKind(members.map(({ address }) => address).concat('127.0.0.1', 'localhost'))
   for (const { forbidden } of violatedConstraints(certificates, sans, now)) {
     if (forbidden === undefined) continue
     const { names, by, limit } = forbidden
-    const avoidable = names.filter((name) => hasName(extra, name) && !hasName(needed, name))
+    const avoidable = names.filter((name) => isAmongSans(extra, name) && !isAmongSans(needed, name))
     form.fault('ca-cert', {
       value: form.text('ca-cert'),
       rule:
@@ -255,6 +262,6 @@ const violatedConstraints = (
   return usable.some((problems) => problems.length === 0) ? [] : (usable[0] ?? [])
 }
 
-/** Checks whether a name is among the DNS names or addresses. */
-const hasName = ({ dns, ips }: SubjectAltNames, name: string): boolean =>
+/** Checks whether a name is literally among the DNS names or IP addresses. Wildcards are not expanded. */
+const isAmongSans = ({ dns, ips }: SubjectAltNames, name: string): boolean =>
   dns.includes(name) || ips.includes(name)

@@ -25,8 +25,9 @@ export interface ClientPairProblem {
 }
 
 /**
- * Checks that a certificate and a key can be used together as a client of etcd today. If the certificate
- * comes from a CA in `caPem`, its chain is checked too. No problem quotes either text.
+ * Checks that a certificate and a key can be used together as a client of etcd at `now`, and returns them as
+ * canonical PEM, or their problems. If the certificate comes from a CA in `caPem`, its chain is checked too.
+ * No problem quotes either text.
  */
 export const checkClientPair = (
   certText: string,

@@ -7,7 +7,7 @@ import { compareMinors, compareVersions, formatVersion, minorOf, parseVersion } 
 import { weaknessOf } from '../etcd/flag-catalogue.js'
 import {
   isWildcardUrl,
-  isLoopback,
+  isLoopbackMetricsUrl,
   METRICS_URL,
   type MetricsUrl,
   OWN_ADDRESS,
@@ -28,7 +28,10 @@ import { bad, good } from './table.js'
 const INPUT = 'metrics-urls'
 const METRICS_URL_EXAMPLE = `http://${OWN_ADDRESS}:2381`
 
-/** Reads `metrics-urls`, and reports URLs that etcd cannot listen at. Empty if it is just METRICS_URL. */
+/**
+ * Reads `metrics-urls`, and reports and leaves out URLs that etcd cannot listen at. Returns an empty list for
+ * `none`, and if the only URL is the default, METRICS_URL.
+ */
 export const readMetricsUrls = (form: Form, ports: Ports, members: readonly Member[]): readonly string[] => {
   if (saysNone(form, INPUT)) return []
   const fault = (value: string, rule: string): void =>
@@ -71,7 +74,10 @@ const whyNotForAllMembers = ({ host }: MetricsUrl, members: readonly Member[]): 
     : `has the address of ${owner.name}, where no other member can listen; ${OWN_ADDRESS} stands for the address of each member`
 }
 
-/** Returns a clause if a metrics URL is unusable. `named` is a member that is addressed by a DNS name. */
+/**
+ * Returns why etcd cannot serve metrics at a URL, as a clause, or undefined if it can. `named` is a member
+ * that is addressed by a DNS name, if there is one.
+ */
 const whyCannotListen = (
   url: MetricsUrl,
   { client, peer }: Ports,
@@ -88,7 +94,7 @@ const whyCannotListen = (
   if (host !== OWN_ADDRESS && isIP(bareHost(host)) === 0) {
     return `does not contain an IP address, and etcd listens on nothing else; ${OWN_ADDRESS} stands for the address of each member`
   }
-  const ours = port === METRICS_PORT && (isWildcardUrl(url) || isLoopback(url))
+  const ours = port === METRICS_PORT && (isWildcardUrl(url) || isLoopbackMetricsUrl(url))
   return scheme === 'https' && ours
     ? 'uses port 2381 of loopback, where this action reads the state of members without TLS; use another port'
     : undefined
@@ -134,8 +140,11 @@ export interface EtcdNeeds {
   readonly writesUnits: boolean
 }
 
-/** Reads how etcd itself is run. */
-export const readEtcd = (
+/**
+ * Reads how etcd itself is run: cluster token and state, listeners, `keep-proxy`, `hardening` and
+ * `etcd-args`. Reports problems to the form, and returns undefined if a needed value is invalid.
+ */
+export const readEtcdInputs = (
   form: Form,
   { ports, user, members, version, writesUnits }: EtcdNeeds,
 ): DesiredEtcd | undefined => {
@@ -153,7 +162,7 @@ export const readEtcd = (
     localHttpListener,
     keepProxy: form.ask('keep-proxy', parseBoolean),
     hardening,
-    args: readArgs(form, version, writesUnits),
+    args: readEtcdArgs(form, version, writesUnits),
   })
   return etcd && metricsUrls.length > 0 ? { ...etcd, metricsUrls } : etcd
 }
@@ -161,10 +170,11 @@ export const readEtcd = (
 const EXAMPLE = '--heartbeat-interval=200'
 
 /**
- * Reads `etcd-args`, and judges each flag for `version`, which is empty if it is not known yet. Values may
- * contain commas, so a comma separates flags only before `--`.
+ * Reads `etcd-args` and, if the run may write units, checks each flag for `version`, which is empty if it is
+ * not known yet. Returns undefined after reporting an invalid or repeated flag. Values may contain commas, so
+ * a comma separates flags only before `--`.
  */
-const readArgs = (form: Form, version: string, writesUnits: boolean): readonly EtcdFlag[] | undefined => {
+const readEtcdArgs = (form: Form, version: string, writesUnits: boolean): readonly EtcdFlag[] | undefined => {
   const { values, faults } = parseList(form.text('etcd-args'), parseEtcdFlag, BETWEEN_FLAGS)
   for (const fault of faults) form.fault('etcd-args', fault)
   const names = new Set<string>()

@@ -1,5 +1,5 @@
-import { withoutComment, listOf } from './list.js'
-import { repeatUntilStable, withoutPercent } from './secret-text.js'
+import { withoutComment, listParser } from './list.js'
+import { repeatUntilStable, decodePercentEscapes } from './secret-text.js'
 import type { ReadInput } from './source.js'
 import {
   BY_WORKFLOW,
@@ -59,10 +59,13 @@ export const holdsPem = (text: string): boolean =>
     MAX_LAYERS,
   )
 
-/** Checks whether `found` is true for a text, or for anything it decodes to in up to `layers` steps. */
+/**
+ * Checks whether a predicate is true for a text, or for anything that it decodes to in up to `layers` rounds
+ * of base64 or hexadecimal. Each is also tried without blanks, quotes and percent-encoding.
+ */
 const matchesAnyLayer = (text: string, found: (inside: string) => boolean, layers: number): boolean => {
   if (found(text)) return true
-  const whole = unfold(text)
+  const whole = joinAndPercentDecode(text)
   return (
     found(whole) ||
     (layers > 0 &&
@@ -73,16 +76,20 @@ const matchesAnyLayer = (text: string, found: (inside: string) => boolean, layer
 /** Blanks, line ends and quotes, escaped or not. They interrupt encoded text and are not part of it. */
 const SEPARATORS = /\\{1,16}[nrt]|[\s"'`\\]+/g
 
-/** Joins a text into one piece and percent-decodes it, even if a line ended in the middle of `%0A`. */
-const unfold = (given: string): string =>
-  repeatUntilStable(given, (text) => withoutPercent(text.replace(SEPARATORS, '')))
+/**
+ * Removes blanks, line ends, quotes and backslashes from a text and percent-decodes it, even if a line ended
+ * in the middle of `%0A`.
+ */
+const joinAndPercentDecode = (given: string): string =>
+  repeatUntilStable(given, (text) => decodePercentEscapes(text.replace(SEPARATORS, '')))
 
 /**
- * Decodes each run of base64 or hex that is long enough for a key, as Latin-1. `whole` is `text` unfolded.
+ * Decodes each run of base64 or hex that is long enough for a key, as Latin-1. `whole` is `text` after
+ * `joinAndPercentDecode`.
  */
 const possibleDecodings = (text: string, whole: string): readonly string[] => {
   // A blank may also be what separates the encoded text from a word before it.
-  const texts = [whole, withoutPercent(text)]
+  const texts = [whole, decodePercentEscapes(text)]
   const runs = [...new Set(texts.flatMap((each) => each.match(/[A-Za-z0-9+/_=-]{32,}/g) ?? []))]
   return runs.flatMap((run) => [
     ...base64Candidates(run).map((code) => Buffer.from(code, 'base64').toString('latin1')),
@@ -90,7 +97,10 @@ const possibleDecodings = (text: string, whole: string): readonly string[] => {
   ])
 }
 
-/** Returns a run of base64 with and without a leading name. `KEY=` in `KEY=LS0t` is in the alphabet too. */
+/**
+ * Returns a run of base64 characters and, if it begins with a name as in `KEY=LS0t`, also the part after the
+ * `=`. Such a name consists of base64 characters too.
+ */
 const base64Candidates = (run: string): readonly string[] => {
   const valueStart = run.search(/=(?=[^=])/) + 1
   return valueStart > 0 ? [run, run.slice(valueStart)] : [run]
@@ -136,7 +146,10 @@ export interface Form {
 /** Shorter secrets occur in too many ordinary words to search for them. */
 const MIN_SECRET_LENGTH = 4
 
-/** Creates a Form that reads each input at most once, and keeps secrets out of the problems it records. */
+/**
+ * Creates a Form, which parses inputs and collects their problems. It reads each input at most once, and
+ * keeps secrets out of the problems it records.
+ */
 export const openForm = (
   read: ReadInput,
   secrets: SecretWords = BY_WORKFLOW,
@@ -203,7 +216,7 @@ export const openForm = (
       return askOr(input, parse, undefined)
     },
     askOr,
-    askList: (input, parse) => askOr(input, listOf(parse), []),
+    askList: (input, parse) => askOr(input, listParser(parse), []),
     fault,
     doubt: (input, found) => record(doubts, input, found),
     warn: (warning) => void warnings.push(warning),
@@ -276,7 +289,7 @@ const NO_UTF8 = 'contains characters that are not valid UTF-8; save the file tha
 const STRAYED = 'contains what looks like a key, a certificate or a password, which does not belong here'
 const EMPTY = 'is empty; omit the input to use its default'
 
-/** Checks whether a value is a longer piece of a secret, such as one pasted line. */
+/** Checks whether a value is a piece of a secret with at least 16 characters, such as one pasted line. */
 const isPartOfSecret = (value: string, secret: string): boolean =>
   value.length >= 16 && secret.includes(value)
 

@@ -107,7 +107,7 @@ export const readLayout = (form: Form, asked: Asked | undefined): Layout | undef
   checkNesting(directories, note)
   const serviceUser = form.ask('service-user', parseServiceUser)
   if (operationNeeds(asked)?.configuresMembers !== false && serviceUser !== 'root')
-    checkLogInData(directories, note)
+    reportWalInsideDataDir(directories, note)
   return ifComplete<Layout>({
     binDir: directories['bin-dir'],
     caDir: directories['ca-dir'],
@@ -121,8 +121,11 @@ export const readLayout = (form: Form, asked: Asked | undefined): Layout | undef
 /** Checks whether an input is `none`. An empty one would keep what the cluster has. */
 export const saysNone = (form: Form, input: KeptInput): boolean => form.text(input).toLowerCase() === 'none'
 
-/** Reads `layout`, and notes which inputs are left to the cluster. */
-export const readWhatStays = (
+/**
+ * Returns which inputs are not set, so that an existing cluster keeps its own values, and whether `layout:
+ * own` asks to move members to this action's layout. Warns of `layout` in an operation other than deploy.
+ */
+export const readInputsLeftToCluster = (
   form: Form,
   asked: Asked | undefined,
 ): Pick<Desired, 'leftOut' | 'ownLayout'> => {
@@ -182,7 +185,7 @@ const isInMemberDirectory = (wal: string, data: string): boolean => isWithin(wal
  * Reports a wal-dir inside data-dir. The service user could replace it with a link to any directory, which
  * root would then hand over to that user. Operations that write no units accept a cluster as it is.
  */
-const checkLogInData = (
+const reportWalInsideDataDir = (
   { 'data-dir': data, 'wal-dir': wal }: Directories,
   note: (input: DirectoryInput, value: string, rule: string) => void,
 ): void => {

@@ -5,6 +5,7 @@ import { type Fault, type Parser, bad, good, type Parsed } from './table.js'
 /** A comment runs to the end of the line, from a `#` at its start or after a blank or a separator. */
 const COMMENT = /(^|[\s,;，；、])#([^]*)/
 
+/** Returns a trimmed line without its `#` comment. A `#` inside a word does not begin one. */
 export const withoutComment = (line: string): string => line.replace(COMMENT, '$1').trim()
 
 /** The list that a comment belongs to. */
@@ -48,7 +49,7 @@ const HIDDEN =
   'write each item on its own line (in YAML with |, not with >), or remove the comments'
 
 /** Returns a fault for a line that starts with `//` or `;`. The user meant a comment, not an item. */
-export const findForeignComment = (line: string): Fault | undefined => {
+export const findWrongCommentSign = (line: string): Fault | undefined => {
   const [sign] = /^(?:\/\/|;(?=.*[^\s,;]))/.exec(line) ?? []
   return sign === undefined
     ? undefined
@@ -62,7 +63,10 @@ export const findForeignComment = (line: string): Fault | undefined => {
 /** Checks whether a text looks like an address, a flag, a URL or a key rather than a word of a sentence. */
 export const looksLikeItem = (text: string): boolean => /[.:=]|^--|^\S{30}|\s\S{30}/.test(text)
 
-/** Returns the items without their last character. This recognizes `etcd-b` as an item next to `etcd-a`. */
+/**
+ * Returns the items of more than three characters, each without its last one. This recognizes `etcd-b` in a
+ * comment as an item if `etcd-a` is one.
+ */
 export const itemPrefixes = (items: readonly string[]): ReadonlySet<string> =>
   new Set(items.filter((item) => item.length > 3).map((item) => item.slice(0, -1)))
 
@@ -76,7 +80,8 @@ export const MARK = /^\s*(?:`{3,}[\w-]*|~{3,}[\w-]*|---|\.{3}|sep=.?)\s*$/i
 
 /**
  * Converts a list that another program printed to plain items: JSON (`toJSON(...)`, `terraform output
- * -json`), Terraform's own form, or YAML on one line. Any other text only loses the lines that frame it.
+ * -json`), Terraform's own form, or YAML on one line. Other JSON and texts like `[object Object]` are faults,
+ * and any other text only loses the lines that frame it.
  */
 export const unpackList = (given: string): Parsed<string> => {
   const text = given
@@ -133,7 +138,8 @@ const TITLE =
 const ALSO_A_NAME = /^(?:host|node|server|machine)$/
 
 /**
- * Detects the title of a pasted list, which would count as an item. Returns a fault and its number of cells.
+ * Detects a column title or heading at the start of a pasted list, which would count as an item. Returns a
+ * fault and the number of cells in the title, or undefined if there is none.
  */
 export const findTitle = <T>(
   rows: readonly (readonly string[])[],
@@ -224,7 +230,7 @@ export const parseList = <T>(
     parse,
   }
   const hidden = lines.flatMap((line) => findItemInComment(line, context) ?? [])
-  const foreign = lines.flatMap((line) => findForeignComment(line) ?? [])
+  const foreign = lines.flatMap((line) => findWrongCommentSign(line) ?? [])
   if (foreign.length > 0) return { values: [], faults: foreign, count: 0 }
   const title = findTitle(rows, parse)
   const parsed = items.slice(title?.length ?? 0).map(parse)
@@ -235,8 +241,8 @@ export const parseList = <T>(
   }
 }
 
-/** Turns a parser of items into a parser of lists. */
-export const listOf =
+/** Turns a parser of items into a parser of lists, which fails if `parseList` finds any fault. */
+export const listParser =
   <T>(parse: Parser<T>): Parser<readonly T[]> =>
   (text) => {
     const { values, faults } = parseList(text, parse)
@@ -246,7 +252,7 @@ export const listOf =
 /** Returns the unquoted lines of a list whose items may contain separators. Comments are kept. */
 export const listLines = (text: string): readonly string[] => {
   const plain = unpackList(text)
-  return nonEmptyLines(plain.ok ? plain.value : text).map(unquote)
+  return nonEmptyLines(plain.ok ? plain.value : text).map(withoutPaddingAndQuotes)
 }
 
 /** Returns the unparsed items of a list, grouped by line, without comments. */
@@ -268,13 +274,13 @@ const nonEmptyLines = (text: string): readonly string[] =>
 
 /** Splits a line into its items, without quotes and padding. */
 const splitItems = (line: string, between: RegExp): readonly string[] =>
-  unquote(line)
+  withoutPaddingAndQuotes(line)
     .split(between)
-    .map(unquote)
+    .map(withoutPaddingAndQuotes)
     .filter((item) => item !== '')
 
-/** Removes the padding and quotes around a text, including a word processor's curly quotes. */
-const unquote = (text: string): string => {
+/** Removes the blanks, separators and quotes around a text, including a word processor's curly quotes. */
+const withoutPaddingAndQuotes = (text: string): string => {
   const bare = withoutEnds(text, PADDING)
   const inside = /^(["'`])([^"'`]*)\1$|^[“”„]([^“”]*)[“”]$|^[‘’]([^‘’]*)[‘’]$/.exec(bare)
   return inside === null ? bare : withoutEnds(inside[2] ?? inside[3] ?? inside[4] ?? '', PADDING)

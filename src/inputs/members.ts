@@ -4,7 +4,7 @@ import { type Asked, operationNeeds } from '../cluster/operations.js'
 import type { Form } from './form.js'
 import { parseList, listRows, findNameColumn } from './list.js'
 import { parseHostLine, type HostLine, type PartialTarget } from './parse-host.js'
-import { inUrl, parseBoolean } from './parse.js'
+import { hostForUrl, parseBoolean } from './parse.js'
 
 export interface SshDefaults {
   readonly user: string | undefined
@@ -40,7 +40,8 @@ export const readMembers = (
   const hasNoClash = checkClashes(form, lines, ssh)
   const changesMembers = operationNeeds(asked)?.configuresMembers !== false
   const staying = lines.filter(({ leaves }) => !leaves)
-  if (changesMembers && evenAllowed === false) checkEven(form, count - (lines.length - staying.length))
+  if (changesMembers && evenAllowed === false)
+    reportEvenMemberCount(form, count - (lines.length - staying.length))
   if (lines.length > 0 && staying.length + faults.length === 0) {
     const rule = 'has leave on every line, and the last member cannot be removed'
     form.fault('hosts', { value: '', rule, example: '' })
@@ -82,7 +83,7 @@ export const resolveTarget = (
 const toMember = (line: HostLine, defaults: SshDefaults, ports: Ports): Member | undefined => {
   const ssh = resolveTarget(sshTarget(line), defaults)
   if (ssh === undefined || ports.client === undefined || ports.peer === undefined) return undefined
-  const host = inUrl(line.address)
+  const host = hostForUrl(line.address)
   return {
     name: line.name,
     address: line.address,
@@ -98,7 +99,10 @@ const sshTarget = ({ ssh, address }: HostLine): PartialTarget =>
 
 const EXAMPLE = '192.168.1.1, 192.168.1.2, 192.168.1.3'
 
-/** Reports shared addresses, names and logins, and loopback among several hosts. True if there are none. */
+/**
+ * Reports addresses, names and SSH logins that lines of `hosts` share, and a loopback address among several
+ * hosts. Returns true if there is nothing to report.
+ */
 const checkClashes = (form: Form, lines: readonly HostLine[], defaults: SshDefaults): boolean => {
   const addresses = duplicates(lines.map(({ address }) => address))
   const names = duplicates(lines.map(({ name }) => name)).filter(
@@ -107,11 +111,11 @@ const checkClashes = (form: Form, lines: readonly HostLine[], defaults: SshDefau
   const logins = duplicates(
     lines.map((line) => {
       const { host, port } = sshTarget(line)
-      return `${inUrl(host)}:${port ?? defaults.port ?? 'ssh-port'}`
+      return `${hostForUrl(host)}:${port ?? defaults.port ?? 'ssh-port'}`
     }),
   )
   const loginsOnly = logins.filter(
-    (login) => !addresses.some((address) => login.startsWith(`${inUrl(address)}:`)),
+    (login) => !addresses.some((address) => login.startsWith(`${hostForUrl(address)}:`)),
   )
   const loopback = lines.length > 1 ? lines.filter((line) => line.loopback) : []
   const note = (values: readonly string[], rule: string): void =>
@@ -142,7 +146,7 @@ const duplicates = (texts: readonly string[]): readonly string[] => {
 }
 
 /** Reports an even number of members, which tolerates no more failures than one member fewer. */
-const checkEven = (form: Form, count: number): void => {
+const reportEvenMemberCount = (form: Form, count: number): void => {
   if (count === 0 || count % 2 === 1) return
   const fewer = count - 1
   form.fault('hosts', {
@@ -155,5 +159,6 @@ const checkEven = (form: Form, count: number): void => {
   })
 }
 
+/** Returns "no failure", "one failure" or "2 failures". */
 const formatFailureCount = (count: number): string =>
   count === 0 ? 'no failure' : count === 1 ? 'one failure' : `${count} failures`

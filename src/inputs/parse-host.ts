@@ -1,4 +1,4 @@
-import { defaultName } from '../cluster/member.js'
+import { defaultMemberName } from '../cluster/member.js'
 import { parseAddress, type Address, portParser, parseMemberName } from './parse.js'
 import { bad, type Parsed, good, type Fault } from './table.js'
 
@@ -28,19 +28,23 @@ export const parseMemberAddress = (text: string): Parsed<Address> => {
     : bad(text, rule, parsed.value.kind === 'ipv6' ? 'fd00::1' : MEMBER_EXAMPLE)
 }
 
-/** Checks whether an address or a name means loopback. */
-export const isLoopback = ({ address, kind }: Address): boolean =>
+/** Checks whether an address is in 127.0.0.0/8 or is ::1, or a name is `localhost` or below it. */
+export const isLoopbackAddressOrName = ({ address, kind }: Address): boolean =>
   kind === 'ipv4'
     ? address.startsWith('127.')
     : address === '::1' || address === 'localhost' || address.endsWith('.localhost')
 
-/** Returns a clause if no other host can connect to an IP address, otherwise undefined. */
+/**
+ * Returns why no other host can connect to an IP address, as a clause. Returns undefined for any other
+ * address, loopback included, and for a name.
+ */
 const whyUnreachable = ({ address, kind }: Address): string | undefined => {
   if (kind === 'ipv4') return whyUnreachableIpv4(address)
   if (kind === 'ipv6') return whyUnreachableIpv6(address)
   return undefined
 }
 
+/** Returns why an IPv4 address cannot be that of a single host, as a clause, or undefined if it can. */
 const whyUnreachableIpv4 = (address: string): string | undefined => {
   const first = Number(address.split('.')[0])
   if (address === '0.0.0.0') return 'means every address of a host, and no other host can connect to it'
@@ -50,6 +54,10 @@ const whyUnreachableIpv4 = (address: string): string | undefined => {
   return undefined
 }
 
+/**
+ * Returns why an IPv6 address is unusable for a member (unspecified, multicast, link-local or IPv4-mapped),
+ * as a clause, or undefined.
+ */
 const whyUnreachableIpv6 = (address: string): string | undefined => {
   if (address === '::') return 'means every address of a host, and no other host can connect to it'
   if (/^ff/.test(address)) return 'is a multicast address, which no single host can have'
@@ -69,7 +77,7 @@ export interface PartialTarget {
 const TARGET_EXAMPLE = 'admin@bastion.example.com:2222'
 
 /** Parses `[USER@]HOST[:PORT]`, with or without `ssh://`. An IPv6 address with a port needs brackets. */
-export const parseTarget = (given: string): Parsed<PartialTarget> => {
+export const parseSshTarget = (given: string): Parsed<PartialTarget> => {
   const text = given.replace(/^ssh:\/\/([^/]*)\/?$/, '$1')
   if (text.includes('://')) return bad(text, 'is a URL; write it as [USER@]HOST[:PORT]', TARGET_EXAMPLE)
   const at = text.lastIndexOf('@')
@@ -99,7 +107,7 @@ const splitPort = (place: string): { readonly host: string; readonly portText: s
  */
 export const isLogin = (text: string): boolean => /^[^\s:/,;|\p{C}-][^\s:/,;|\p{C}]*$/u.test(text)
 
-export const parseLogin = (text: string): Parsed<string> =>
+export const parseLoginName = (text: string): Parsed<string> =>
   isLogin(text)
     ? good(text)
     : bad(text, 'is not a login name: no blanks, none of : / , ; |, no dash in front', 'root')
@@ -144,16 +152,17 @@ export const parseHostLine = (text: string): Parsed<HostLine> => {
 
   const nameText = given.get('name')
   const sshText = given.get('ssh')
-  const ssh = valueOrRecordFaults(sshText === undefined ? undefined : parseTarget(sshText))
+  const ssh = valueOrRecordFaults(sshText === undefined ? undefined : parseSshTarget(sshText))
   const name = valueOrRecordFaults(nameText === undefined ? undefined : parseMemberName(nameText))
   if (!address.ok || faults.length > 0) return { ok: false, faults }
-  const fallback = nameText === undefined ? parseMemberName(defaultName(address.value.address)) : undefined
+  const fallback =
+    nameText === undefined ? parseMemberName(defaultMemberName(address.value.address)) : undefined
   if (fallback?.ok === false) {
     return bad(text, 'is too long to be the member name as well; set name=', `${EXAMPLE}`)
   }
   return good({
     address: address.value.address,
-    loopback: isLoopback(address.value),
+    loopback: isLoopbackAddressOrName(address.value),
     name: name ?? fallback?.value ?? '',
     ssh,
     leaves,

@@ -35,12 +35,12 @@ export const archiveDigestParser =
   (line) => {
     const summed = SUMS_LINE.exec(line)?.groups
     if (summed?.['version'] !== undefined)
-      return withSha256(summed['digest'] ?? '', {
+      return parseDigestOfBuild(summed['digest'] ?? '', {
         version: summed['version'],
         arch: (summed['arch'] ?? '').toLowerCase(),
       })
     const [build, digest, ...more] = line.split(/\s+/)
-    if (digest === undefined) return withSha256(line, { version, arch: '' })
+    if (digest === undefined) return parseDigestOfBuild(line, { version, arch: '' })
     if (build === undefined || more.length > 0)
       return bad(line, 'is not one release and its digest: X.Y.Z/ARCH DIGEST, one per line', DIGEST_EXAMPLE)
     const [release = '', given = '', ...rest] = build.split('/')
@@ -49,11 +49,11 @@ export const archiveDigestParser =
     if (!parsed.ok) return parsed
     if (rest.length > 0 || (build.includes('/') && !ARCHITECTURES.some((known) => known === arch)))
       return bad(build, `names no architecture after the /: ${ARCHITECTURES.join(', ')}`, DIGEST_EXAMPLE)
-    return withSha256(digest, { version: parsed.value, arch })
+    return parseDigestOfBuild(digest, { version: parsed.value, arch })
   }
 
 /** Parses a digest, and combines it with the release and architecture that it belongs to. */
-const withSha256 = (text: string, build: Omit<ArchiveDigest, 'sha256'>): Parsed<ArchiveDigest> => {
+const parseDigestOfBuild = (text: string, build: Omit<ArchiveDigest, 'sha256'>): Parsed<ArchiveDigest> => {
   const parsed = parseSha256(text)
   return parsed.ok ? good({ ...build, sha256: parsed.value }) : parsed
 }

@@ -37,8 +37,11 @@ export const parseAddress = (text: string): Parsed<Address> => {
       )
 }
 
-/** Formats an address or a name for a URL, which needs IPv6 in brackets. `isIPv6` is slow to start. */
-export const inUrl = (address: string): string =>
+/**
+ * Formats an address or a name for a URL, which needs IPv6 in brackets. The test for a colon avoids `isIPv6`,
+ * whose first call is slow.
+ */
+export const hostForUrl = (address: string): string =>
   address.includes(':') && isIPv6(address) ? `[${address}]` : address
 
 const compressIpv6 = (ipv6: string): string => new URL(`http://[${ipv6}]`).hostname.slice(1, -1)
@@ -106,6 +109,7 @@ const BOOLEANS: Readonly<Record<string, boolean>> = {
   FALSE: false,
 }
 
+/** Parses `true` or `false` in the spellings of YAML 1.2: in lower case, capitalized, or in upper case. */
 export const parseBoolean = (text: string): Parsed<boolean> => {
   const value = Object.hasOwn(BOOLEANS, text) ? BOOLEANS[text] : undefined
   return value === undefined ? bad(text, 'is neither true nor false', 'true') : good(value)
@@ -122,7 +126,7 @@ export const oneOf =
   }
 
 /** Returns a parser for a whole number from `min` to `max`, inclusive. */
-export const integer =
+export const integerParser =
   (min: number, max: number, example: string): Parser<number> =>
   (text) =>
     /^\d{1,15}$/.test(text) && Number(text) >= min && Number(text) <= max
@@ -167,7 +171,10 @@ export const parseClusterId = (text: string): Parsed<string> => {
 const HOUR_MS = 3_600_000
 const DAY_MS = 24 * HOUR_MS
 
-/** Returns a parser for a duration from `minMs` to `maxMs` (whole hours). The result is in milliseconds. */
+/**
+ * Returns a parser for a duration such as `90s`, from `minMs` to `maxMs`, whose result is in milliseconds.
+ * `maxMs` should be whole hours, because the fault shows it in hours or days.
+ */
 export const durationUpTo =
   (maxMs: number, example: string, minMs = 1): Parser<number> =>
   (text) => {
@@ -204,7 +211,10 @@ export const parseEtcdFlag = (text: string): Parsed<EtcdFlag> => {
 const SYSTEM_UNIT = /^(?:systemd-.*|dbus|ssh|sshd|cron|crond|rsyslog|networking|NetworkManager|getty|init)$/
 const OTHER_UNIT = /\.(?:socket|device|mount|automount|swap|target|path|timer|slice|scope)$/
 
-/** Parses the name of a systemd service, and removes a trailing `.service`. */
+/**
+ * Parses the name of a systemd service, and removes a trailing `.service`. Rejects other kinds of unit, and
+ * services that the host depends on, such as sshd.
+ */
 export const parseServiceName = (text: string): Parsed<string> => {
   const name = text.replace(/\.service$/, '')
   if (!/^[A-Za-z0-9][A-Za-z0-9_.-]{0,199}$/.test(name)) {
@@ -296,7 +306,10 @@ export const parseSan = (text: string): Parsed<string> => {
 
 const SUBJECT_EXAMPLE = 'C=CN,ST=HangZhou,L=XS,O=k8s,OU=System,CN=etcd'
 
-/** Parses a certificate subject, `KEY=VALUE,...`, to ordered pairs. `\,` is a comma and `\\` a backslash. */
+/**
+ * Parses a certificate subject, `KEY=VALUE,...`, to ordered pairs. It must have exactly one CN. `\,` is a
+ * comma and `\\` a backslash.
+ */
 export const parseSubject = (text: string): Parsed<readonly (readonly [string, string])[]> => {
   if (/\p{Cc}/u.test(text))
     return bad(text, 'contains a line break or another control character', SUBJECT_EXAMPLE)
@@ -342,8 +355,11 @@ const UNITS: Readonly<Record<string, number>> = { MiB: MIB, GiB: 1024 * MIB }
 /** Less unused space is not worth the pause in which a member does not serve. */
 const DEFAULT_UNUSED_BYTES = 100 * MIB
 
-/** Parses `40%` or `40% 100MiB`: the share and size of unused space from which a database is defragmented. */
-export const parseThreshold = (text: string): Parsed<DefragThreshold> => {
+/**
+ * Parses `40%` or `40% 100MiB`: the share and size of unused space from which a database is defragmented. The
+ * size is 100 MiB if it is left out.
+ */
+export const parseDefragThreshold = (text: string): Parsed<DefragThreshold> => {
   const [, percent, size, unit = ''] = /^(\d{1,3}) ?%(?: (\d{1,7}) ?([MG]iB))?$/.exec(text) ?? []
   return percent === undefined || Number(percent) > 100
     ? bad(
@@ -360,7 +376,10 @@ export const parseThreshold = (text: string): Parsed<DefragThreshold> => {
 const MIRROR = 'https://mirror.example.com/etcd'
 const ENDPOINT = 'https://192.168.1.1:2379'
 
-/** Parses an http or https URL that paths can be appended to, and removes trailing slashes. */
+/**
+ * Parses an http or https URL that paths can be appended to, and removes trailing slashes. Rejects a URL with
+ * credentials, which logs would show.
+ */
 export const parseBaseUrl = (text: string): Parsed<string> => {
   const url = parseHttpUrl(text)
   if (url === undefined) return bad(text, 'is not a URL that begins with https:// or http://', MIRROR)
@@ -388,6 +407,7 @@ export const parseEndpoint = (text: string): Parsed<string> => {
   return good(`${url.protocol}//${url.hostname}:${Number(port)}`)
 }
 
+/** Returns the URL, or undefined unless the text is an http or https URL with a host and without blanks. */
 const parseHttpUrl = (text: string): URL | undefined => {
   if (/\s/.test(text) || !URL.canParse(text)) return undefined
   const url = new URL(text)

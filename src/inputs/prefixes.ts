@@ -10,20 +10,25 @@ import { bad, good, type Parsed } from './table.js'
 export const PREFIX_EXAMPLE = '/registry/secrets/shop/'
 
 const BLANK = /[\s\p{Cf}]/u
-const trim = (text: string): string => withoutEnds(text, BLANK)
+const trimBlanksAndInvisibles = (text: string): string => withoutEnds(text, BLANK)
 
 const QUOTED = /"[^"]*"|'[^']*'|`[^`]*`|[“”„][^“”„]*[“”]|[‘’][^‘’]*[‘’]/.source
 const QUOTED_ITEMS = new RegExp(`(?<=^|[\\s[,;，；、])(?:${QUOTED})`, 'g')
 const ONLY_QUOTED = new RegExp(`^(?:${QUOTED})$`)
 
-/** Blots out quoted items, so that nothing is found in them. All else keeps its position. */
-const outsideQuotes = (text: string): string => text.replace(QUOTED_ITEMS, (item) => '"'.repeat(item.length))
+/**
+ * Overwrites each quoted item with as many `"`, so that a search matches nothing in it. All else keeps its
+ * position.
+ */
+const maskQuotedItems = (text: string): string =>
+  text.replace(QUOTED_ITEMS, (item) => '"'.repeat(item.length))
 
-const unquote = (text: string): string => (ONLY_QUOTED.test(text) ? text.slice(1, -1) : text)
+/** Returns the inside of a text that is exactly one quoted item, and any other text unchanged. */
+const withoutEnclosingQuotes = (text: string): string => (ONLY_QUOTED.test(text) ? text.slice(1, -1) : text)
 
 /** Returns the inside of YAML's `[a, b]`, or undefined for other text. */
 const inBrackets = (text: string): string | undefined =>
-  /^\[[^[\]]*\]$/.test(outsideQuotes(text)) ? text.slice(1, -1) : undefined
+  /^\[[^[\]]*\]$/.test(maskQuotedItems(text)) ? text.slice(1, -1) : undefined
 
 /** Returns the strings of a list in JSON or as Terraform prints it, or undefined for other text. */
 const jsonStrings = (text: string): readonly string[] | undefined => {
@@ -33,61 +38,84 @@ const jsonStrings = (text: string): readonly string[] | undefined => {
 }
 
 /** Splits a text at the separators outside of quotes. The pieces keep their blanks. */
-const piecesOf = (text: string): readonly string[] => {
+const splitOutsideQuotes = (text: string): readonly string[] => {
   let end = -1
-  return outsideQuotes(text)
+  return maskQuotedItems(text)
     .split(BETWEEN_ITEMS)
     .map(({ length }) => text.slice(end + 1, (end += length + 1)))
 }
 
-const isRooted = (prefix: string): boolean => prefix.startsWith('/')
-const isFolder = (prefix: string): boolean => prefix.endsWith('/')
+const startsWithSlash = (prefix: string): boolean => prefix.startsWith('/')
+const endsWithSlash = (prefix: string): boolean => prefix.endsWith('/')
 
-/** Judges whether pieces are a list, like `/a/, /b/`, or one prefix that was cut, like `/cn=a,ou=b/`. */
-const fitOfList = (pieces: readonly string[], prefixes: readonly string[]): LineReading['fit'] => {
+/**
+ * Rates how likely a line that was split at its separators is a list, like `/a/, /b/`, rather than one
+ * prefix, like `/cn=a,ou=b/`. `prefixes` are the non-empty `pieces` without blanks and quotes.
+ */
+const rateAsList = (pieces: readonly string[], prefixes: readonly string[]): LineReading['fit'] => {
   const [first = '', ...later] = prefixes
-  if (pieces.map(trim).every((piece) => piece === '' || ONLY_QUOTED.test(piece))) return 'plain'
+  if (pieces.map(trimBlanksAndInvisibles).every((piece) => piece === '' || ONLY_QUOTED.test(piece)))
+    return 'plain'
   if (pieces.length > 1 && prefixes.includes('/')) return 'unlikely'
   if (later.length === 0)
-    return isFolder(first) || (pieces.length === 1 && first.includes('/')) ? 'plain' : 'unlikely'
-  if (prefixes.every(isFolder) && prefixes.every((prefix) => isRooted(prefix) === isRooted(first)))
+    return endsWithSlash(first) || (pieces.length === 1 && first.includes('/')) ? 'plain' : 'unlikely'
+  if (
+    prefixes.every(endsWithSlash) &&
+    prefixes.every((prefix) => startsWithSlash(prefix) === startsWithSlash(first))
+  )
     return 'plain'
-  if (prefixes.slice(0, -1).every(isFolder) || pieces.slice(1).every((piece) => /^(?:\s|$)/.test(piece)))
-    return prefixes.every(isRooted) ? 'plain' : 'possible'
-  const isAlike = later.every((prefix) => isRooted(prefix) === isRooted(first) && !first.startsWith(prefix))
+  if (prefixes.slice(0, -1).every(endsWithSlash) || pieces.slice(1).every((piece) => /^(?:\s|$)/.test(piece)))
+    return prefixes.every(startsWithSlash) ? 'plain' : 'possible'
+  const isAlike = later.every(
+    (prefix) => startsWithSlash(prefix) === startsWithSlash(first) && !first.startsWith(prefix),
+  )
   return isAlike ? 'possible' : 'unlikely'
 }
 
-/** Reads a text without a comment as a list. */
-const asList = (text: string): LineReading => {
+/**
+ * Interprets a line without its comment as a list of key prefixes. Returns them, and how likely that is what
+ * was meant.
+ */
+const readAsPrefixList = (text: string): LineReading => {
   const strings = jsonStrings(text)
   if (strings) return { prefixes: strings.filter((prefix) => prefix !== ''), fit: 'plain' }
-  const pieces = piecesOf(inBrackets(text) ?? unquote(text))
-  const prefixes = pieces.map((piece) => unquote(trim(piece))).filter((prefix) => prefix !== '')
-  return { prefixes, fit: fitOfList(pieces, prefixes) }
+  const pieces = splitOutsideQuotes(inBrackets(text) ?? withoutEnclosingQuotes(text))
+  const prefixes = pieces
+    .map((piece) => withoutEnclosingQuotes(trimBlanksAndInvisibles(piece)))
+    .filter((prefix) => prefix !== '')
+  return { prefixes, fit: rateAsList(pieces, prefixes) }
 }
 
 /** Judges whether a `#` begins a comment, as in `/a/ # lost`, or is part of a key, as in `/team #1/`. */
-const isComment = (before: string, comment: string): boolean =>
+const looksLikeComment = (before: string, comment: string): boolean =>
   [/^#(?:\s|$)/.test(comment), /[/"'`”’\]]$/.test(before), !/^#\d|\//.test(comment)].filter(Boolean).length >
   1
 
-/** Returns a line without YAML's dash, and apart from its comment. */
-const apart = (line: string): { readonly body: string; readonly comment: string } => {
+/**
+ * Splits a line into its body, without YAML's dash or another bullet, and its `#` comment, which may be
+ * empty.
+ */
+const splitOffComment = (line: string): { readonly body: string; readonly comment: string } => {
   const item = line.replace(/^[-*•]\s+/, '')
-  const at = outsideQuotes(item).search(/(?<=^|[\s,;，；、])#/)
-  return at < 0 ? { body: item, comment: '' } : { body: trim(item.slice(0, at)), comment: item.slice(at) }
+  const at = maskQuotedItems(item).search(/(?<=^|[\s,;，；、])#/)
+  return at < 0
+    ? { body: item, comment: '' }
+    : { body: trimBlanksAndInvisibles(item.slice(0, at)), comment: item.slice(at) }
 }
 
-/** Returns the readings of a line other than the line itself; undefined if it has no prefix at all. */
-const readingsOf = (line: string): readonly LineReading[] | undefined => {
-  const { body, comment } = apart(line)
-  const list = asList(body)
+/**
+ * Returns what a line may mean other than one literal key prefix: a prefix without its bullet, quotes and
+ * comment, or a list of prefixes. Returns undefined if the line holds no prefix at all.
+ */
+const otherReadingsOf = (line: string): readonly LineReading[] | undefined => {
+  const { body, comment } = splitOffComment(line)
+  const list = readAsPrefixList(body)
   if (list.prefixes.length === 0) return undefined
-  const bare: LineReading = { prefixes: [unquote(body)], fit: 'plain' }
-  const isBare = list.prefixes.length === 1 && list.prefixes[0] === unquote(body)
-  return [...(unquote(body) === line ? [] : [bare]), ...(isBare ? [] : [list])].map((reading) =>
-    comment === '' || isComment(body, comment) ? reading : { ...reading, fit: 'unlikely' },
+  const bare: LineReading = { prefixes: [withoutEnclosingQuotes(body)], fit: 'plain' }
+  const isBare = list.prefixes.length === 1 && list.prefixes[0] === withoutEnclosingQuotes(body)
+  return [...(withoutEnclosingQuotes(body) === line ? [] : [bare]), ...(isBare ? [] : [list])].map(
+    (reading) =>
+      comment === '' || looksLikeComment(body, comment) ? reading : { ...reading, fit: 'unlikely' },
   )
 }
 
@@ -100,37 +128,46 @@ export interface PrefixList {
   readonly hidden: readonly string[]
 }
 
-const linesOf = (text: string): readonly string[] =>
+/**
+ * Returns the trimmed lines of a text, without empty ones and those that only frame a list, such as a
+ * Markdown fence.
+ */
+const contentLines = (text: string): readonly string[] =>
   text
     .split(/\r\n|\r|\n/)
-    .map(trim)
+    .map(trimBlanksAndInvisibles)
     .filter((line) => line !== '' && !MARK.test(line))
 
 const STAR = 'ends with a star; a prefix needs none, and one that has it goes into a JSON list'
 
-/** Parses `restore-keys`. The list may turn out empty. */
+/**
+ * Parses `restore-keys` to key prefixes as they are written, with the other possible meanings of ambiguous
+ * lines. Rejects a prefix that ends in `*` outside of JSON. The list may turn out empty.
+ */
 export const parsePrefixes = (text: string): Parsed<PrefixList> => {
-  const all = linesOf(text)
+  const all = contentLines(text)
   const given = all.filter((line) => !line.startsWith('#'))
   const whole = given.join('\n')
   const unpacked = unpackList(whole)
   if (!unpacked.ok)
     return { ok: false, faults: unpacked.faults.map((fault) => ({ ...fault, example: '["/a/", "/b/"]' })) }
-  const lines = given.length > 1 && !jsonStrings(whole) ? linesOf(inBrackets(whole) ?? whole) : [whole]
+  const lines = given.length > 1 && !jsonStrings(whole) ? contentLines(inBrackets(whole) ?? whole) : [whole]
   const read = [...new Set(lines)].flatMap((line): readonly UnclearLine[] => {
     const strings = jsonStrings(line)
     if (strings) return strings.filter((one) => one !== '').map((one) => ({ line: one, readings: [] }))
-    const readings = readingsOf(line)
+    const readings = otherReadingsOf(line)
     return readings ? [{ line, readings }] : []
   })
   const most = read.reduce((sum, { readings }) => sum + (readings.at(-1)?.prefixes.length ?? 1), 0)
   if (most > MAX_ITEMS) return bad('', `has ${most} items, and at most ${MAX_ITEMS} are allowed`, '')
-  const typed = lines.filter((line) => !jsonStrings(line)).map(apart)
-  const starred = typed.flatMap(({ body }) => asList(body).prefixes).find((prefix) => prefix.endsWith('*'))
+  const typed = lines.filter((line) => !jsonStrings(line)).map(splitOffComment)
+  const starred = typed
+    .flatMap(({ body }) => readAsPrefixList(body).prefixes)
+    .find((prefix) => prefix.endsWith('*'))
   if (starred !== undefined) return bad(starred, STAR, PREFIX_EXAMPLE)
   return good({
     keys: [...new Set(read.map(({ line }) => line))],
     unclear: read.filter(({ readings }) => readings.length > 0),
-    hidden: all.length === 1 ? (typed[0]?.comment.split(/\s+/).filter(isRooted) ?? []) : [],
+    hidden: all.length === 1 ? (typed[0]?.comment.split(/\s+/).filter(startsWithSlash) ?? []) : [],
   })
 }

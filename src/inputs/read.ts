@@ -5,9 +5,9 @@ import {
   type RollSettings,
   type SnapshotPolicy,
   type Desired,
-  everyoneIn,
+  stayingAndLeavingMembers,
 } from '../cluster/desired.js'
-import { defaultName, type Member } from '../cluster/member.js'
+import { defaultMemberName, type Member } from '../cluster/member.js'
 import {
   type Asked,
   operationNeeds,
@@ -18,18 +18,18 @@ import {
 import { withoutEndingSlashes, type GivenPlaces } from '../cluster/places.js'
 import type { Authority } from '../pki/authority.js'
 import type { Issuer } from '../pki/issuer.js'
-import { checkCaNames, readCertificates, type WorkspaceEnvironment } from './certificates.js'
-import { readEtcd, readPorts, readRelease } from './etcd.js'
+import { checkCaNames, readCertificateInputs, type WorkspaceEnvironment } from './certificates.js'
+import { readEtcdInputs, readPorts, readRelease } from './etcd.js'
 import { ifComplete, type Form, openForm, rejectInvalidUtf8, rejectMisplacedSecrets } from './form.js'
-import { placeProblem, readLayout, readWhatStays, givenPlaces } from './layout.js'
+import { placeProblem, readLayout, readInputsLeftToCluster, givenPlaces } from './layout.js'
 import { listRows } from './list.js'
 import { readMembers, type SshDefaults } from './members.js'
 import {
   parseBoolean,
-  parseThreshold,
+  parseDefragThreshold,
   parseMemberName,
   parseClusterId,
-  integer,
+  integerParser,
   durationUpTo,
   parseAgeRecipient,
   oneOf,
@@ -37,7 +37,7 @@ import {
   parseEndpoint,
   parseSha256,
 } from './parse.js'
-import { readGoneMembers, readRecovery } from './restore.js'
+import { readGoneMembers, readOperationSpecificInputs } from './restore.js'
 import { gatherSecrets, type Secrets } from './secrets.js'
 import type { ReadInput, Source } from './source.js'
 import { readProxyCommand, checkSshCertificate, readSsh, readSshDefaults, type SshNeeds } from './ssh.js'
@@ -51,18 +51,21 @@ import {
 } from './table.js'
 
 /** Reads which databases are defragmented, and whether a full one may be recovered. */
-export const readDefrag = (form: Form, asked: Asked | undefined): DefragPolicy | undefined => {
+export const readDefragPolicy = (form: Form, asked: Asked | undefined): DefragPolicy | undefined => {
   const recoverSpace = form.ask('recover-space', parseBoolean)
   if (recoverSpace === true && asked !== undefined && asked.operation !== 'defrag')
     form.warn('recover-space does nothing here: only operation defrag recovers a full database')
-  return ifComplete<DefragPolicy>({ threshold: form.ask('defrag-threshold', parseThreshold), recoverSpace })
+  return ifComplete<DefragPolicy>({
+    threshold: form.ask('defrag-threshold', parseDefragThreshold),
+    recoverSpace,
+  })
 }
 
 /**
- * Reads `force-new-cluster` and its companions, none of which has a default. Returns undefined if it is not
- * set, if the operation changes no members, or if a part is missing or malformed.
+ * Reads `force-new-cluster` with `confirm` and `gone-members`, none of which has a default. Returns undefined
+ * if it is not set, if the operation is not deploy, or if a part is missing or malformed.
  */
-export const readForce = (
+export const readForceNewCluster = (
   form: Form,
   asked: Asked | undefined,
   members: readonly Member[] | undefined,
@@ -77,7 +80,7 @@ export const readForce = (
   }
   const names = members.map(({ name }) => name)
   // A line without a name gets the one that its member has, which only its host can tell.
-  const areKnown = members.every(({ name, address }) => name !== defaultName(address))
+  const areKnown = members.every(({ name, address }) => name !== defaultMemberName(address))
   if (member !== undefined && areKnown && !names.includes(member)) {
     const rule = `is not the name of a member in hosts${didYouMean(member, names)}`
     form.fault('force-new-cluster', { value: member, rule, example: names[0] ?? '' })
@@ -101,20 +104,26 @@ export const deepFreeze = <T>(value: T): T => {
 
 const HOUR_MS = 3_600_000
 
-/** Reads what counts as healthy and how long it may take. */
-export const readHealth = (form: Form): HealthPolicy | undefined => {
+/**
+ * Reads the inputs of the health check: `health-timeout`, `max-latency`, `commit-probe` and
+ * `expect-cluster-id`. Returns undefined if one is invalid.
+ */
+export const readHealthPolicy = (form: Form): HealthPolicy | undefined => {
   const maxLatency = form.askOr('max-latency', durationUpTo(HOUR_MS, '100ms'), 'none' as const)
   const policy = ifComplete<Omit<HealthPolicy, 'maxLatencyMs'>>({
     timeoutMs: form.ask('health-timeout', durationUpTo(24 * HOUR_MS, '60s')),
-    commitProbe: form.ask('commit-probe', integer(0, 10_000, '100')),
+    commitProbe: form.ask('commit-probe', integerParser(0, 10_000, '100')),
     expectClusterId: form.askOr('expect-cluster-id', parseClusterId, ''),
   })
   if (policy === undefined || maxLatency === undefined) return undefined
   return { ...policy, maxLatencyMs: maxLatency === 'none' ? undefined : maxLatency }
 }
 
-/** Reads how the members of a running cluster are to be changed. */
-export const readRoll = (form: Form): RollSettings | undefined => {
+/**
+ * Reads the settings of a rolling restart: `allow-downtime`, `soak`, `canary`, `max-write-gap` and the hooks
+ * around each member. Returns undefined if one is malformed.
+ */
+export const readRollSettings = (form: Form): RollSettings | undefined => {
   const maxWriteGap = form.askOr('max-write-gap', durationUpTo(HOUR_MS, '2s'), 'none' as const)
   const canary = form.ask('canary', parseBoolean)
   if (canary === false && typeof maxWriteGap === 'number') {
@@ -135,8 +144,11 @@ export const readRoll = (form: Form): RollSettings | undefined => {
 /** action.yml has no default for `snapshot-keep`, because a runner would pass it as if it had been typed. */
 const DEFAULT_KEEP = 5
 
-/** Reads when snapshots are taken and where they go. */
-export const readSnapshot = (form: Form): SnapshotPolicy | undefined => {
+/**
+ * Reads when snapshots are taken, where they go, how they are checked and encrypted, and how many are kept.
+ * Returns undefined if an input is malformed.
+ */
+export const readSnapshotPolicy = (form: Form): SnapshotPolicy | undefined => {
   const dir = form.ask('snapshot-dir', parseDirectory)
   const problem = dir === undefined ? undefined : placeProblem('snapshot-dir', dir)
   if (problem !== undefined) {
@@ -161,7 +173,7 @@ export const readSnapshot = (form: Form): SnapshotPolicy | undefined => {
   return ifComplete<SnapshotPolicy>({
     when: form.ask('snapshot', oneOf(['auto', 'always', 'never'])),
     dir,
-    keep: form.askOr('snapshot-keep', integer(1, 1000, '5'), DEFAULT_KEEP),
+    keep: form.askOr('snapshot-keep', integerParser(1, 1000, '5'), DEFAULT_KEEP),
     ...(!form.isSet('snapshot-keep') && { isKeepOmitted: true }),
     download: form.askOr('snapshot-download', good, ''),
     encryptTo,
@@ -182,7 +194,9 @@ export const readEndpoints = (form: Form): readonly string[] | undefined => {
   return endpoints
 }
 
-/** Checks that exactly one of `hosts` and `endpoints` is set, and that the operation accepts it. */
+/**
+ * Reports a problem unless exactly one of `hosts` and `endpoints` is set, and the operation accepts that one.
+ */
 export const checkHostsOrEndpoints = (form: Form, asked: Asked | undefined): void => {
   const needs = operationNeeds(asked)
   if (asked === undefined || needs === undefined) return
@@ -258,7 +272,7 @@ export interface InputOrigins {
  * Reports flags that are given and empty where omitting them would do something more drastic. That is what
  * `--expect-plan "$DIGEST"` becomes if the variable is not set.
  */
-const rejectEmptyGuards = (form: Form, asked: Asked | undefined): void => {
+const reportEmptySafetyFlags = (form: Form, asked: Asked | undefined): void => {
   const guards = [
     ['restore-keys', asked?.operation === 'restore', 'the whole cluster would be replaced'],
     ['expect-plan', asked?.mode === 'do', 'any plan would be carried out'],
@@ -277,7 +291,7 @@ const readOptionalSettings = (
   members: readonly Member[] | undefined,
 ): Pick<Desired, 'prune' | 'force' | 'maxFsyncMs' | 'moveData'> => {
   const prune = form.ask('prune', parseBoolean)
-  const force = readForce(form, asked, members)
+  const force = readForceNewCluster(form, asked, members)
   const maxFsync = form.askOr('max-fsync', durationUpTo(HOUR_MS, '20ms'), 'none' as const)
   const moveData = form.ask('move-data', parseBoolean)
   return {
@@ -302,7 +316,7 @@ const readSshAccess = (form: Form, defaults: SshDefaults, needs: SshNeeds, now: 
 const readDesired = (form: Form, env: RunnerEnvironment, now: Date) => {
   const word = form.ask('operation', oneOf(OPERATION_WORDS))
   const asked = word && operationAndMode(word, form.isSet('restore-keys'))
-  rejectEmptyGuards(form, asked)
+  reportEmptySafetyFlags(form, asked)
   const sshDefaults = readSshDefaults(form)
   const ports = readPorts(form)
   const hosts = readMembers(form, asked, sshDefaults, ports)
@@ -311,12 +325,12 @@ const readDesired = (form: Form, env: RunnerEnvironment, now: Date) => {
   const endpoints = readEndpoints(form)
   checkHostsOrEndpoints(form, asked)
   const viaSsh = form.text('hosts') !== ''
-  const targets = (hosts ? everyoneIn(hosts) : []).map((member) => member.ssh)
+  const targets = (hosts ? stayingAndLeavingMembers(hosts) : []).map((member) => member.ssh)
   const sshNeeds = { needed: viaSsh, targets, agent: env.SSH_AUTH_SOCK }
   const { ssh, sshProxy } = readSshAccess(form, sshDefaults, sshNeeds, now)
   const hasHttps = (endpoints ?? []).some((url) => url.startsWith('https:'))
   const tlsEndpoints = operationNeeds(asked)?.endpoints === true && !viaSsh && hasHttps
-  const { certificates, ...credentials } = readCertificates(form, { asked, tlsEndpoints, env, now })
+  const { certificates, ...credentials } = readCertificateInputs(form, { asked, tlsEndpoints, env, now })
   checkCaNames(form, { asked, members, certificates, now })
   const layout = readLayout(form, asked)
   const release = readRelease(form, asked)
@@ -326,12 +340,12 @@ const readDesired = (form: Form, env: RunnerEnvironment, now: Date) => {
     members,
     ...(hosts?.leaving && { leaving: hosts.leaving }),
     ...optional,
-    ...readWhatStays(form, asked),
+    ...readInputsLeftToCluster(form, asked),
     endpoints,
     ssh,
     release,
     layout,
-    etcd: readEtcd(form, {
+    etcd: readEtcdInputs(form, {
       ports,
       user: layout?.serviceUser,
       members: members ?? [],
@@ -339,11 +353,11 @@ const readDesired = (form: Form, env: RunnerEnvironment, now: Date) => {
       writesUnits: operationNeeds(asked)?.configuresMembers ?? true,
     }),
     certificates,
-    health: readHealth(form),
-    roll: readRoll(form),
-    snapshot: readSnapshot(form),
-    defrag: readDefrag(form, asked),
-    ...readRecovery(form, asked, members),
+    health: readHealthPolicy(form),
+    roll: readRollSettings(form),
+    snapshot: readSnapshotPolicy(form),
+    defrag: readDefragPolicy(form, asked),
+    ...readOperationSpecificInputs(form, asked, members),
     expectPlan: form.askOr('expect-plan', parseSha256, ''),
   })
   return { desired, sshProxy, ...credentials }

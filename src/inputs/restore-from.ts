@@ -18,7 +18,10 @@ const WITH_MONTH_NAME = [
   /^(?<day>\d\d?) (?<month>[a-z]{3}) (?<year>\d{4}) (?<clock>\d.{3,22})$/i,
 ]
 
-/** Rewrites the times that date(1) and systemd print for `TIME`. Other texts only lose a weekday. */
+/**
+ * Rewrites a time with a month name, as date(1) prints it, to `YYYY-MM-DD` and the time of day. Other texts,
+ * such as systemd's times, only lose a leading weekday.
+ */
 const withNumericDate = (given: string): string => {
   const text = given.replace(WEEKDAY, '')
   const parts = WITH_MONTH_NAME.map((form) => form.exec(text)?.groups).find(Boolean)
@@ -31,8 +34,11 @@ const withNumericDate = (given: string): string => {
 const VAGUE_TIME =
   /^(?:now|(?:today|yesterday)(?: .{1,20})?|.{1,20} ago|\d\d?:\d\d(?::\d\d)?(?: ?[a-z]{1,5})?|\d\d?[./]\d\d?[./]\d{2,4}(?: .{1,20})?)$/i
 
-/** Parses a time to UTC. Returns undefined for a text that does not look like one. */
-const parseTime = (text: string): Parsed<RestoreFrom> | undefined => {
+/**
+ * Parses a time in `restore-from` to UTC, and rejects one that lacks its date, time of day or zone. Returns
+ * undefined for a text that does not look like a time.
+ */
+const parseRestoreTime = (text: string): Parsed<RestoreFrom> | undefined => {
   const [, year, month, day, hour, minute, second = '00', half, zone, zoneName] =
     TIME.exec(withNumericDate(text)) ?? []
   if (VAGUE_TIME.test(text))
@@ -64,8 +70,8 @@ const parseTime = (text: string): Parsed<RestoreFrom> | undefined => {
 const ON_HOST = /^(?:(?:[\w.-]{1,64}@)?([\w.:-]{1,253}):)?(\/.{1,4000})$/
 
 /**
- * Parses `restore-from`. A file on the runner wins over anything with the same name or path on the hosts. A
- * path in `snapshotDir`, as the output `snapshot` has it, counts as a name.
+ * Parses `restore-from`: `latest`, a file on the runner, a time, a snapshot's name or a path on a host, in
+ * this order of precedence. A path in `snapshotDir`, as the output `snapshot` has it, counts as a name.
  */
 export const parseRestoreFrom = (
   text: string,
@@ -79,7 +85,7 @@ export const parseRestoreFrom = (
   // A signed URL is a credential.
   if (text.includes('://'))
     return badSecret(text, 'is a URL; download the file in an earlier step, and give its path', 'etcd.db')
-  const time = parseTime(text)
+  const time = parseRestoreTime(text)
   if (time) return time
   const name = dirname(text) === snapshotDir ? basename(text) : text
   if (/^\w[\w.:+@=-]{0,199}$/.test(name)) return good({ kind: 'name', name })

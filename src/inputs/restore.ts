@@ -21,7 +21,11 @@ export const ageIdentitiesIn = (text: string): readonly string[] => {
   return (plain.match(IDENTITY) ?? []).map((identity) => identity.toUpperCase())
 }
 
-const parseIdentities = (text: string): Parsed<readonly string[]> => {
+/**
+ * Parses `snapshot-identity` to the secret age keys in it. There must be at least one, and each needs a valid
+ * checksum.
+ */
+const parseAgeIdentities = (text: string): Parsed<readonly string[]> => {
   const identities = ageIdentitiesIn(text)
   if (identities.length === 0) {
     const rule = text.startsWith('age1') ? 'is the public key, which cannot decrypt' : 'has no age identity'
@@ -42,8 +46,11 @@ export const readGoneMembers = (form: Form, members: readonly Member[]): readonl
   return gone
 }
 
-/** Reads `restore-keys`. A list that turns out empty must not lead to a restore of the whole cluster. */
-const readPrefixes = (form: Form, { operation }: Asked, overwrite: boolean | undefined) => {
+/**
+ * Reads the key prefixes in `restore-keys`, and the lines of it that are ambiguous. Reports an empty list if
+ * the run is to restore keys, because that must not lead to a restore of the whole cluster.
+ */
+const readKeyPrefixes = (form: Form, { operation }: Asked, overwrite: boolean | undefined) => {
   const list = form.askOr('restore-keys', parsePrefixes, { keys: [], unclear: [], hidden: [] })
   if (list === undefined) return { keys: undefined }
   const { keys, unclear, hidden } = list
@@ -61,6 +68,10 @@ const readPrefixes = (form: Form, { operation }: Asked, overwrite: boolean | und
   return { keys, ...(unclear.length > 0 && { unclear }) }
 }
 
+/**
+ * Reads the inputs of `restore` and `restore-keys`, and reports their problems to the form.
+ * `snapshot-identity` is only validated. Returns undefined if a needed value is missing or malformed.
+ */
 const readRestore = (form: Form, asked: Asked, members: readonly Member[]): RestoreAsked | undefined => {
   if (!form.isSet('restore-from')) {
     const rule = 'is empty: a restore needs a file on the runner, latest, a time or the name of a snapshot'
@@ -69,18 +80,22 @@ const readRestore = (form: Form, asked: Asked, members: readonly Member[]): Rest
   const dir = withoutEndingSlashes(form.text('snapshot-dir'))
   const overwrite = form.ask('restore-overwrite', parseBoolean)
   const leases = form.askOr('restore-leases', oneOf(['keep', 'revoke']), undefined)
-  form.askOr('snapshot-identity', parseIdentities, [])
+  form.askOr('snapshot-identity', parseAgeIdentities, [])
   return ifComplete<RestoreAsked>({
     from: form.askOr('restore-from', (text) => parseRestoreFrom(text, dir, existsSync), undefined),
     confirm: form.askOr('confirm', parseClusterId, ''),
     gone: readGoneMembers(form, members),
     allowUnhashed: form.ask('allow-unhashed-snapshot', parseBoolean),
-    ...readPrefixes(form, asked, overwrite),
+    ...readKeyPrefixes(form, asked, overwrite),
     overwrite,
     ...(leases && { leases }),
   })
 }
 
+/**
+ * Reads the inputs of `destroy`, and reports a missing `confirm` unless the run only plans. Returns undefined
+ * if one of them is malformed.
+ */
 const readDestroy = (form: Form, { mode }: Asked, members: readonly Member[]): DestroyAsked | undefined => {
   if (mode === 'do' && !form.isSet('confirm')) {
     const rule = 'is empty, and destroy needs the ID of the cluster; operation plan-destroy shows it'
@@ -95,7 +110,11 @@ const readDestroy = (form: Form, { mode }: Asked, members: readonly Member[]): D
 
 const YEAR_MS = 366 * 86_400_000
 
-const readMaxAge = (form: Form): number | undefined => {
+/**
+ * Reads `max-snapshot-age` in milliseconds, and reports it if `endpoints` is set too. Returns undefined if it
+ * is not set or malformed.
+ */
+const readMaxSnapshotAge = (form: Form): number | undefined => {
   if (form.isSet('max-snapshot-age') && form.isSet('endpoints')) {
     const rule = 'needs hosts instead of endpoints, because the snapshots are on the hosts'
     form.fault('max-snapshot-age', { value: '', rule, example: '' })
@@ -117,8 +136,11 @@ const USED_BY: readonly (readonly [InputName, Operation, 'switch'?])[] = [
   ['max-snapshot-age', 'health'],
 ]
 
-/** Reads the inputs that the operation uses, and warns of the others if they are set. */
-export const readRecovery = (
+/**
+ * Reads `allow-v2-loss`, and the inputs that belong to one operation only, such as `restore-from` or
+ * `remove-data`. Warns of those that are set for another operation.
+ */
+export const readOperationSpecificInputs = (
   form: Form,
   asked: Asked | undefined,
   members: readonly Member[] = [],
@@ -135,7 +157,7 @@ export const readRecovery = (
   }
   const restore = operation === 'restore' && readRestore(form, asked, members)
   const destroy = operation === 'destroy' && readDestroy(form, asked, members)
-  const maxSnapshotAgeMs = operation === 'health' && readMaxAge(form)
+  const maxSnapshotAgeMs = operation === 'health' && readMaxSnapshotAge(form)
   const allowV2Loss = form.ask('allow-v2-loss', parseBoolean)
   const cancelRestore = operation === 'deploy' && form.ask('cancel-restore', parseBoolean)
   const removeOldDataMs =

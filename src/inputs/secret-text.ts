@@ -18,7 +18,7 @@ const ASSIGNMENT = /^(?:[\w+-]{1,80}[:=]){1,4}(?=\w)/
 export const decodeLayers = (given: string, matches: (text: string) => boolean): readonly string[] => {
   const layers = [given]
   for (let text = given; layers.length <= MAX_LAYERS;) {
-    const plain = withoutEscapes(text)
+    const plain = decodeAllEscapes(text)
     if (plain !== text) layers.push(plain)
     if (matches(plain)) return layers
     const base64 = compactBase64(plain).replace(ASSIGNMENT, '')
@@ -29,13 +29,16 @@ export const decodeLayers = (given: string, matches: (text: string) => boolean):
   return layers.some(matches) ? layers : [given]
 }
 
-/** Joins lines of base64, without the wrapping around them. Decodes percent escapes that a line end split. */
+/**
+ * Joins lines of base64, without the blanks, quotes and punctuation that tools put around them. Also decodes
+ * percent escapes, even those that a line end split.
+ */
 const compactBase64 = (lines: string): string =>
-  repeatUntilStable(lines, (text) => withoutPercent(text.replace(WRAPPING, '')))
+  repeatUntilStable(lines, (text) => decodePercentEscapes(text.replace(WRAPPING, '')))
 
 /** Decodes all layers of backslash escapes and percent-encoding. */
-const withoutEscapes = (given: string): string =>
-  repeatUntilStable(given, (text) => withoutPercent(withoutBackslashes(text)))
+const decodeAllEscapes = (given: string): string =>
+  repeatUntilStable(given, (text) => decodePercentEscapes(decodeBackslashEscapes(text)))
 
 /** Applies `change` until the text stays the same, at most MAX_LAYERS times. */
 export const repeatUntilStable = (given: string, change: (text: string) => string): string => {
@@ -49,15 +52,18 @@ export const repeatUntilStable = (given: string, change: (text: string) => strin
 }
 
 /** Decodes `\n`, `\r`, `\t`, `\/` and `\uXXXX`, also if the backslash was escaped again. */
-const withoutBackslashes = (text: string): string =>
+const decodeBackslashEscapes = (text: string): string =>
   text.replace(/\\{1,16}(?:u([0-9a-fA-F]{4})|([nrt/]))/g, (_, code: string | undefined, letter: string) =>
     code === undefined ? (ESCAPED[letter] ?? '') : String.fromCharCode(parseInt(code, 16)),
   )
 
 const ESCAPED: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', '/': '/' }
 
-/** Decodes one layer of percent-encoding. That is safe, because PEM and base64 have no percent sign. */
-export const withoutPercent = (text: string): string => {
+/**
+ * Decodes one layer of percent-encoding, and `+` as a blank in form-encoded PEM. That is safe, because PEM
+ * and base64 have no percent sign.
+ */
+export const decodePercentEscapes = (text: string): string => {
   const isForm = /BEGIN\+[A-Z]/.test(text)
   return (isForm ? text.replaceAll('+', ' ') : text).replace(/(?:%[0-9A-F]{2})+/gi, (bytes) =>
     Buffer.from(bytes.replaceAll('%', ''), 'hex').toString('utf8'),
@@ -105,15 +111,18 @@ const COMMON_MISTAKES: readonly (readonly [matches: (text: string) => boolean, c
  */
 export const cleanPem = (given: string): string => {
   const text = pemLayers(given).at(-1) ?? given
-  const blocks = findBlocks(text)
-  if (blocks.length > 0) return blocks.map(formatBlock).filter(isNotRepeatedKey).join('')
+  const blocks = findPemBlocks(text)
+  if (blocks.length > 0) return blocks.map(formatPemBlock).filter(isNotRepeatedKey).join('')
   const putty = text.indexOf(PUTTY)
   return putty < 0 ? text.replaceAll('\ufeff', '').trim() : cleanPuttyLines(text.slice(putty))
 }
 
-/** Returns a text and its decoded layers, down to the one that contains PEM or a PuTTY key. */
+/**
+ * Returns a text and the result of each step of decoding it, down to the one that contains PEM or a PuTTY
+ * key. Returns only the text if no step does.
+ */
 export const pemLayers = (given: string): readonly string[] =>
-  decodeLayers(given, (text) => text.includes(PUTTY) || findBlocks(text).length > 0)
+  decodeLayers(given, (text) => text.includes(PUTTY) || findPemBlocks(text).length > 0)
 
 interface Block {
   readonly label: string
@@ -126,7 +135,7 @@ const PUTTY = 'PuTTY-User-Key-File-'
 const DASHES = '-----'
 
 /** Finds the PEM blocks in a text, including those with damaged dashes or without an END line. */
-const findBlocks = (given: string): readonly Block[] => {
+const findPemBlocks = (given: string): readonly Block[] => {
   const text = given.replaceAll('\ufeff', '')
   if (!text.includes('BEGIN')) return []
   const blocks: Block[] = []
@@ -155,7 +164,7 @@ const PROC_TYPE = /Proc-Type:\s*4,\s*ENCRYPTED/
 const DEK_INFO = /DEK-Info:\s*(DES[A-Z0-9-]*),\s*([0-9A-F]{16})|DEK-Info:\s*([A-Z0-9-]+),\s*([0-9A-F]{32})/i
 
 /** Writes a block as plain PEM with 64 columns. A missing END line stays missing. */
-const formatBlock = ({ label, body, ended }: Block): string => {
+const formatPemBlock = ({ label, body, ended }: Block): string => {
   const [, des, desIv, other, otherIv] = DEK_INFO.exec(body) ?? []
   const headers = PROC_TYPE.test(body)
     ? ['Proc-Type: 4,ENCRYPTED', `DEK-Info: ${des ?? other},${desIv ?? otherIv}`, '']

@@ -4,7 +4,7 @@ import { holdsPrivateKey } from './form.js'
 import { ageIdentitiesIn } from './restore.js'
 import { cleanPem, pemLayers } from './secret-text.js'
 import type { ReadInput } from './source.js'
-import { cleanCertificate } from './ssh.js'
+import { cleanSshCertificate } from './ssh.js'
 import { HIDDEN_INPUTS, INPUT_NAMES, type InputName } from './table.js'
 
 /**
@@ -32,7 +32,7 @@ export const gatherSecrets = (read: (input: InputName) => string, client: Client
   makeUnprintable({
     sshPrivateKey: cleanPem(read('ssh-private-key')),
     sshPassphrase: read('ssh-passphrase'),
-    sshCertificate: cleanCertificate(read('ssh-certificate')),
+    sshCertificate: cleanSshCertificate(read('ssh-certificate')),
     clientCert: client?.certificatePem ?? '',
     clientKey: client?.keyPem ?? '',
     snapshotIdentities: ageIdentitiesIn(read('snapshot-identity')),

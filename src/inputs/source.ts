@@ -35,7 +35,7 @@ export interface Source {
 }
 
 /** Returns a reader of inputs from a plain record. Values are trimmed, as CI systems do. */
-export const fromRecord =
+export const inputReaderFor =
   (texts: Readonly<Record<string, string>>): ReadInput =>
   (name) =>
     (Object.hasOwn(texts, name) ? (texts[name] ?? '') : '').trim()
@@ -57,9 +57,14 @@ export interface SourceOptions {
   readonly fallbacks?: Readonly<Partial<Record<InputName, () => FallbackFile | undefined>>>
 }
 
-/** Expands a leading `~/`. YAML never does that, and a shell not after `=` or `@`. */
-export const inHome = (path: string, env: { readonly HOME?: string | undefined } = process.env): string =>
-  path.replace(/^~(?=\/|$)/, () => env.HOME || homedir())
+/**
+ * Replaces a leading `~` with the user's home directory. YAML never does that, and a shell not after `=` or
+ * `@`.
+ */
+export const expandTilde = (
+  path: string,
+  env: { readonly HOME?: string | undefined } = process.env,
+): string => path.replace(/^~(?=\/|$)/, () => env.HOME || homedir())
 
 /** The inputs whose whole text may be a path on the runner. */
 const RUNNER_PATHS: ReadonlySet<InputName> = new Set([
@@ -77,13 +82,20 @@ const PLUGIN = 'PLUGIN_'
 const NO_INPUT = /^ETCD_DEPLOY_(?:RESULTS_DIR|DEBUG|MEMBER|ENDPOINT|STEP|OUTPUT_\w+)$/
 
 /**
- * Looks for each input on the command line, then in INPUT_NAME (GitHub, Gitea, Forgejo), PLUGIN_NAME
- * (Woodpecker, Drone) and ETCD_DEPLOY_NAME, then in its fallback and the default of action.yml. An empty
- * INPUT_NAME is a value, because the runner sets all of them. Other empty variables count as not set.
+ * Collects the text of each input, with the problems and warnings on the way: from the command line, else
+ * INPUT_NAME (GitHub, Gitea, Forgejo), PLUGIN_NAME (Woodpecker, Drone), ETCD_DEPLOY_NAME, its fallback file
+ * or the default of action.yml. An empty INPUT_NAME is a value, because the runner sets all of them; other
+ * empty variables count as not set.
  */
-export const openSource = ({ env, commandLine, plugin, readFile, fallbacks = {} }: SourceOptions): Source => {
+export const collectInputTexts = ({
+  env,
+  commandLine,
+  plugin,
+  readFile,
+  fallbacks = {},
+}: SourceOptions): Source => {
   const problems: InputProblem[] = commandLine.faults.map(({ word, rule }) =>
-    problem(word || 'the command line', rule),
+    problemWithoutValue(word || 'the command line', rule),
   )
   // What was to fill a file or a shell's variable may have failed, which would silently drop a setting.
   const blanks: { readonly name: InputName; readonly warning: string }[] = []
@@ -94,12 +106,12 @@ export const openSource = ({ env, commandLine, plugin, readFile, fallbacks = {} 
       return text
     } catch (error) {
       const { code = String(error) } = error as NodeJS.ErrnoException
-      problems.push(problem(input, `names a file that cannot be read: ${path}: ${code}`))
+      problems.push(problemWithoutValue(input, `names a file that cannot be read: ${path}: ${code}`))
       return ''
     }
   }
   const flagText = (name: InputName, value: string): string => {
-    if (value.startsWith('@')) return fileText(name, `--${name}`, inHome(value.slice(1), env))
+    if (value.startsWith('@')) return fileText(name, `--${name}`, expandTilde(value.slice(1), env))
     if (value.trim() === '') blanks.push({ name, warning: `--${name} is given, but empty` })
     if (HIDDEN_INPUTS.has(name) && value !== '') problems.push(secretOnCommandLine(name))
     return value
@@ -135,23 +147,26 @@ export const openSource = ({ env, commandLine, plugin, readFile, fallbacks = {} 
   const texts = Object.fromEntries(
     INPUT_NAMES.map((name) => {
       const text = given(name) ?? foundText(name) ?? DEFAULTS.get(name) ?? ''
-      return [name, RUNNER_PATHS.has(name) ? inHome(text.trim(), env) : text]
+      return [name, RUNNER_PATHS.has(name) ? expandTilde(text.trim(), env) : text]
     }),
   )
-  const read = fromRecord(texts)
+  const read = inputReaderFor(texts)
   const unknown = (prefix: string): string[] =>
     Object.keys(env).filter((name) => name.startsWith(prefix) && !isInputVariable(name, prefix))
   for (const name of commandLine.flags.keys()) {
-    if (isInput(name)) continue
+    if (isInputName(name)) continue
     const suggestion = didYouMean(name, INPUT_NAMES, '--')
     problems.push(
-      problem(`--${name}`, `is not an input${suggestion === '' ? '; --help lists all of them' : suggestion}`),
+      problemWithoutValue(
+        `--${name}`,
+        `is not an input${suggestion === '' ? '; --help lists all of them' : suggestion}`,
+      ),
     )
   }
   for (const name of plugin ? unknown(PLUGIN) : []) {
     const setting = pluginSettingName(name)
     const rule = `is not a setting of this plugin; its settings are the inputs${didYouMean(setting, INPUT_NAMES)}`
-    problems.push(problem(setting, rule))
+    problems.push(problemWithoutValue(setting, rule))
   }
   return {
     read,
@@ -168,7 +183,7 @@ export const openSource = ({ env, commandLine, plugin, readFile, fallbacks = {} 
   }
 }
 
-const isInput = (name: string): boolean => DEFAULTS.has(name)
+const isInputName = (name: string): boolean => DEFAULTS.has(name)
 
 /** Returns `: did you mean ETCD_DEPLOY_SSH_PORT?` for a misspelled variable, or an empty string. */
 const suggestVariable = (variable: string): string => {
@@ -185,7 +200,12 @@ const pluginSettingName = (variable: string): string =>
   variable.slice(PLUGIN.length).toLowerCase().replaceAll('_', '-')
 
 /** Returns a problem that shows neither a value nor an example. */
-const problem = (input: string, rule: string): InputProblem => ({ input, value: '', rule, example: '' })
+const problemWithoutValue = (input: string, rule: string): InputProblem => ({
+  input,
+  value: '',
+  rule,
+  example: '',
+})
 
 /** Returns the problem for a secret that was passed as an argument, where other users can read it. */
 const secretOnCommandLine = (name: InputName): InputProblem => ({
@@ -200,7 +220,10 @@ const secretOnCommandLine = (name: InputName): InputProblem => ({
 /** No input is this large. A device or a disk image that is named by mistake is rejected at once. */
 const MAX_BYTES = 4 * 1024 * 1024
 
-/** Reads an input's file in UTF-8, or in UTF-16 as PowerShell's `>` writes it. Throws if it is not text. */
+/**
+ * Reads an input's file in UTF-8, or in UTF-16 as PowerShell's `>` writes it. Throws if it cannot be read, is
+ * not text, or is larger than 4 MiB.
+ */
 export const readTextFile = (path: string): string => {
   const file = openSync(path, 'r')
   try {
@@ -210,7 +233,7 @@ export const readTextFile = (path: string): string => {
       read = readSync(file, bytes, length, bytes.length - length, null)
     if (length > MAX_BYTES)
       throw Object.assign(new Error('too large'), { code: 'larger than 4 MiB, the limit for an input' })
-    const text = textIn(bytes.subarray(0, length))
+    const text = decodeUtf8OrUtf16(bytes.subarray(0, length))
     if (text.includes('\0')) throw Object.assign(new Error('not text'), { code: NO_TEXT })
     return text
   } finally {
@@ -221,7 +244,7 @@ export const readTextFile = (path: string): string => {
 const NO_TEXT = 'not a text file, but a spreadsheet, an archive or the like; save it as text, in UTF-8'
 
 /** Decodes any bytes as text: as UTF-16 if they begin like it, otherwise as UTF-8. */
-export const textIn = (bytes: Buffer): string => {
+export const decodeUtf8OrUtf16 = (bytes: Buffer): string => {
   const [first, second] = bytes
   // Without a byte order mark, UTF-16 shows in the zero byte next to an ASCII letter.
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return bytes.toString('utf16le')
@@ -241,7 +264,7 @@ export const userKnownHosts = (
   env: NodeJS.ProcessEnv,
   readFile: (path: string) => string,
 ): FallbackFile | undefined => {
-  const path = inHome('~/.ssh/known_hosts', env)
+  const path = expandTilde('~/.ssh/known_hosts', env)
   try {
     const lines = readFile(path)
       .split('\n')

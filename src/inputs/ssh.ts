@@ -1,17 +1,22 @@
 import type { DesiredSsh } from '../cluster/desired.js'
 import type { SshTarget } from '../cluster/member.js'
-import { proxyCommandFor, unknownTokens, unsafeWords } from '../ssh/dial.js'
-import { parseKnownHosts, authorityLine, knownKeyTypes, lookupName } from '../ssh/known-hosts.js'
+import { proxyCommandFor, unknownTokens, unsafeTokenValues } from '../ssh/dial.js'
+import {
+  parseKnownHosts,
+  certAuthorityLineNumber,
+  knownKeyTypes,
+  knownHostsName,
+} from '../ssh/known-hosts.js'
 import { checkPrivateKey } from '../ssh/private-key.js'
-import { readCertificate, whyUnusable } from '../ssh/wire.js'
+import { readSshCertificate, whySshCertificateUnusable } from '../ssh/wire.js'
 import { withoutEnds } from '../text.js'
 import { ifComplete, type Form } from './form.js'
 import { listLines } from './list.js'
 import { resolveTarget, type SshDefaults } from './members.js'
-import { parseLogin, parseTarget } from './parse-host.js'
+import { parseLoginName, parseSshTarget } from './parse-host.js'
 import { oneOf, portParser } from './parse.js'
 import { decodeLayers, whyNoPem, cleanPem } from './secret-text.js'
-import { emptySecret } from './table.js'
+import { emptySecretFault } from './table.js'
 
 /**
  * Restores known_hosts lines that a tool escaped, quoted, encoded (see `decodeLayers`), joined or turned into
@@ -19,28 +24,36 @@ import { emptySecret } from './table.js'
  * be repaired.
  */
 export const cleanKnownHosts = (given: string): string => {
-  if (isValidKnownHosts(given) && !hasJoinedLines(given)) return given
+  if (isUsableKnownHosts(given) && !hasJoinedLines(given)) return given
   const inside = decodeLayers(given, hasHostKey).at(-1) ?? given
   const lines = splitJoinedLines(withoutEnds(inside, /[\s"'\ufeff]/))
-  if (isValidKnownHosts(lines)) return lines
+  if (isUsableKnownHosts(lines)) return lines
   const listed = splitJoinedLines(
     listLines(inside)
       .map((line) => line.replace(/\s+/g, ' '))
       .join('\n'),
   )
-  return isValidKnownHosts(listed) ? listed : given
+  return isUsableKnownHosts(listed) ? listed : given
 }
 
 const KEY = /(?:^|\s)(?:ssh-|ecdsa-sha2-|sk-)[\w@.-]{1,60}\s{1,8}AAAA/
 
+/** Checks whether a text contains a public key as known_hosts has it: a key type, then base64. */
 const hasHostKey = (text: string): boolean => KEY.test(text)
 
-const isValidKnownHosts = (text: string): boolean => {
+/**
+ * Checks whether a text can be used as known_hosts without repair: it has at least one entry and no invalid
+ * line, and does not begin with a quote.
+ */
+const isUsableKnownHosts = (text: string): boolean => {
   const { entries, problems } = parseKnownHosts(text)
   return entries.length > 0 && problems.length === 0 && !/^["']/.test(text.trim())
 }
 
-/** Checks whether a text is one line with several keys. Markers and comments make it unsafe to split. */
+/**
+ * Checks whether a known_hosts text is one line with several keys. Returns false if it has an `@` or a `#`,
+ * because markers and comments make it unsafe to split.
+ */
 const hasJoinedLines = (text: string): boolean =>
   !/[\n\r@#]/.test(text.trim()) && (text.match(new RegExp(KEY, 'g')) ?? []).length > 1
 
@@ -64,16 +77,19 @@ export interface SshNeeds {
 
 /** Reads `ssh-user` and `ssh-port`, which apply to every login that does not name its own. */
 export const readSshDefaults = (form: Form): SshDefaults => ({
-  user: form.ask('ssh-user', parseLogin),
+  user: form.ask('ssh-user', parseLoginName),
   port: form.ask('ssh-port', portParser('22')),
 })
 
-/** Reads the jump hosts, the host keys and how they are checked. The private key is only validated. */
+/**
+ * Reads the jump hosts, the host keys and how they are checked. Also reports problems of the private key, but
+ * does not return it.
+ */
 export const readSsh = (form: Form, defaults: SshDefaults, needs: SshNeeds): DesiredSsh | undefined => {
   const hostKeyChecking = form.ask('ssh-host-key-checking', oneOf(['strict', 'accept-new']))
-  const partial = form.askList('ssh-jump', parseTarget)
+  const partial = form.askList('ssh-jump', parseSshTarget)
   const jumps = partial?.map((jump) => resolveTarget(jump, defaults)).filter((jump) => jump !== undefined)
-  if (jumps !== undefined) checkJumps(form, jumps)
+  if (jumps !== undefined) reportRepeatedJumpHost(form, jumps)
   checkLoginKey(form, needs)
   if (hostKeyChecking === 'accept-new' && needs.needed) {
     form.warn(
@@ -87,9 +103,8 @@ export const readSsh = (form: Form, defaults: SshDefaults, needs: SshNeeds): Des
   return ifComplete<DesiredSsh>({ knownHosts, hostKeyChecking, jumps })
 }
 
-/** Reports a jump host that is listed twice. */
-const checkJumps = (form: Form, jumps: readonly SshTarget[]): void => {
-  const places = jumps.map(({ host, port }) => lookupName(host, port))
+const reportRepeatedJumpHost = (form: Form, jumps: readonly SshTarget[]): void => {
+  const places = jumps.map(({ host, port }) => knownHostsName(host, port))
   const twice = places.find((place, index) => places.indexOf(place) !== index)
   if (twice === undefined) return
   const rule = 'is listed twice; list each jump host once, in order'
@@ -104,7 +119,7 @@ const checkLoginKey = (form: Form, { needed, agent }: SshNeeds): void => {
     if (!needed || (agent !== undefined && agent !== '')) return
     form.fault(
       'ssh-private-key',
-      emptySecret(
+      emptySecretFault(
         form.secrets,
         'ssh-private-key',
         ', and there is no SSH agent either (SSH_AUTH_SOCK is not set)',
@@ -145,11 +160,11 @@ const checkKnownHosts = (
   if (problems.length > 0) return
   const unknown = targets.filter(({ host, port }) => knownKeyTypes(entries, host, port).length === 0)
   for (const { host, port } of distinctHosts(unknown)) {
-    const authority = authorityLine(authorities, host, port)
+    const authority = certAuthorityLineNumber(authorities, host, port)
     const scan = `ssh-keyscan ${port === 22 ? '' : `-p ${port} `}${host}`
     note(
       '',
-      `has no line for ${lookupName(host, port)}${authority === undefined ? '' : ` but the certificate authority in line ${authority} (certificates of hosts are not supported)`}` +
+      `has no line for ${knownHostsName(host, port)}${authority === undefined ? '' : ` but the certificate authority in line ${authority} (certificates of hosts are not supported)`}` +
         `, so that host would be refused: add what "${scan}" prints, ` +
         'after comparing the fingerprint on the host',
     )
@@ -158,15 +173,16 @@ const checkKnownHosts = (
 
 /** Keeps one target for each host and port. */
 const distinctHosts = (targets: readonly SshTarget[]): readonly SshTarget[] => [
-  ...new Map(targets.map((target) => [lookupName(target.host, target.port), target])).values(),
+  ...new Map(targets.map((target) => [knownHostsName(target.host, target.port), target])).values(),
 ]
 
 const INPUT = 'ssh-proxy-command'
 const EXAMPLE = 'ssh -W %h:%p gateway.example.com'
 
 /**
- * Reads `ssh-proxy-command`, which makes the first connection, or an empty string. Reports unknown tokens,
- * values that are unsafe in a shell, and a command that would reach the wrong host.
+ * Returns `ssh-proxy-command`, the command that makes the first connection, or an empty string if it is not
+ * set. Reports unknown tokens, values that are unsafe in a shell, and a command that would reach the wrong
+ * host.
  */
 export const readProxyCommand = (
   form: Form,
@@ -182,7 +198,7 @@ export const readProxyCommand = (
   if (command === '' || unknown.length > 0) return command
   // All hosts after the first jump host are reached through it.
   const reached = jumps.length > 0 ? jumps.slice(0, 1) : targets
-  const unsafe = [...new Set(reached.flatMap((target) => unsafeWords(command, target)))]
+  const unsafe = [...new Set(reached.flatMap((target) => unsafeTokenValues(command, target)))]
   for (const word of unsafe) fault(word, 'cannot be filled in: a shell could read it as more than one word')
   if (unsafe.length > 0) return command
   const places = new Set(reached.map(({ host, port }) => `${host} ${port}`)).size
@@ -195,10 +211,11 @@ export const readProxyCommand = (
   return command
 }
 
-const isCertificate = (text: string): boolean => readCertificate(text) !== undefined
+const isSshCertificate = (text: string): boolean => readSshCertificate(text) !== undefined
 
 /** Decodes an SSH certificate that a tool escaped or encoded. Returns any other text unchanged. */
-export const cleanCertificate = (given: string): string => decodeLayers(given, isCertificate).at(-1) ?? given
+export const cleanSshCertificate = (given: string): string =>
+  decodeLayers(given, isSshCertificate).at(-1) ?? given
 
 /**
  * Reports an `ssh-certificate` that no host would accept. Principals are not checked here: only the host
@@ -214,7 +231,7 @@ export const checkSshCertificate = (form: Form, now: Date): void => {
       example: 'ssh-ed25519-cert-v01@openssh.com AAAAIHNza...',
     })
   }
-  const certificate = readCertificate(cleanCertificate(given))
+  const certificate = readSshCertificate(cleanSshCertificate(given))
   if (certificate === undefined) {
     return fault(
       /(?:^|\s)(?:ssh-|ecdsa-sha2-)[\w-]+ AAAA/.test(given)
@@ -222,7 +239,7 @@ export const checkSshCertificate = (form: Form, now: Date): void => {
         : 'is not an OpenSSH certificate for an Ed25519, ECDSA or RSA key; give the text of the file that ends in "-cert.pub"',
     )
   }
-  const useless = whyUnusable(certificate, now)
+  const useless = whySshCertificateUnusable(certificate, now)
   if (useless !== undefined) fault(`${useless}; have a new one signed`)
   const key = checkPrivateKey(cleanPem(form.text('ssh-private-key')), form.text('ssh-passphrase'))
   if (key.ok && !key.key.key.getPublicSSH().equals(certificate.key)) {

@@ -131,7 +131,7 @@ export const BY_VARIABLE: SecretWords = {
 }
 
 /** Returns the fault for a required secret that is empty. `more` is inserted after "is empty". */
-export const emptySecret = (words: SecretWords, input: InputName, more = ''): Fault => ({
+export const emptySecretFault = (words: SecretWords, input: InputName, more = ''): Fault => ({
   value: '',
   rule: `is empty${more}: ${words.emptyBecause}`,
   example: words.example(input),

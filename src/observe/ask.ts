@@ -72,7 +72,7 @@ export const askTogether = <T>(
   question: Question<T>,
 ): readonly Promise<Answer<T>>[] => {
   const { command, read, isWhole = () => true, patienceMs } = question
-  const askSeparately = (route: EndpointRoute): Promise<Answer<T>> => ask(route, question)
+  const askSeparately = (route: EndpointRoute): Promise<Answer<T>> => askEndpoint(route, question)
   const [first] = routes
   // http and https endpoints need different flags, so they cannot share a command.
   const schemes = new Set(routes.map(({ access }) => access.endpoint.startsWith('http:')))
@@ -91,7 +91,10 @@ export const askTogether = <T>(
   })
 }
 
-/** Builds one command for several endpoints. */
+/**
+ * Builds one etcdctl command for several endpoints, with the settings of the first and the time limit
+ * multiplied by their number. Throws Error if there is none.
+ */
 export const joinEndpoints = (
   [first, ...others]: readonly EtcdctlAccess[],
   command: (access: EtcdctlAccess) => EtcdctlCommand,
@@ -104,9 +107,11 @@ export const joinEndpoints = (
   return { argv, timeoutMs: timeoutMs * (1 + others.length) }
 }
 
-/** Asks one endpoint. Never rejects. */
-export const ask = <T>({ run, access }: EndpointRoute, { command, read }: Question<T>): Promise<Answer<T>> =>
-  runAndParse(run, command(access), (result) => read(result, access.endpoint))
+/** Runs the etcdctl command of a question against one endpoint, and parses the answer. Never rejects. */
+export const askEndpoint = <T>(
+  { run, access }: EndpointRoute,
+  { command, read }: Question<T>,
+): Promise<Answer<T>> => runAndParse(run, command(access), (result) => read(result, access.endpoint))
 
 /** Runs an etcdctl command and parses its result. Never rejects: an error becomes a failed answer. */
 export const runAndParse = async <T>(

@@ -125,10 +125,10 @@ export const observeMembersOutsideHosts = async (
 }
 
 /**
- * Compares the data of the serving members.
- *
- * divergenceIn requires that they have applied their log. They have returned the member list, which is a
- * linearizable read since 3.5. Older releases serve nobody until the log is applied (server/embed/serve.go).
+ * Compares the data of the serving members, and also returns those whose certificate was allowed to request a
+ * hash. `divergenceIn` requires that they have applied their log, which holds because they returned the
+ * member list: that is a linearizable read since 3.5, and older releases serve nobody until the log is
+ * applied (server/embed/serve.go).
  */
 export const observeData = async (members: readonly Serving[]): Promise<DataSeen> => {
   const hostsByName = new Map(members.map(({ seen }) => [seen.member.name, seen]))

@@ -67,7 +67,7 @@ export interface CommitLatencies extends Percentiles {
  * Revoking the lease deletes the keys at the end. Throws Failure if the lease or a write fails. An abort
  * rejects with the signal's reason.
  */
-export const commitProbe = async (probe: CommitProbe): Promise<CommitLatencies> => {
+export const measureCommitLatency = async (probe: CommitProbe): Promise<CommitLatencies> => {
   const { endpoint, agent, fallback } = probe
   const viaEtcdctl = async (reason: string): Promise<CommitLatencies> => {
     const writer = etcdctlWriter(fallback)

@@ -1,12 +1,17 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type Answer, type HashKvEntry, type StatusEntry, adviceOnRefusal } from '../cluster/answers.js'
+import {
+  type Answer,
+  type HashKvEntry,
+  type StatusEntry,
+  adviceOnAuthenticationError,
+} from '../cluster/answers.js'
 import {
   divergenceIn,
-  isDoubtful,
+  suggestsDivergence,
   type DataSample,
   type Divergence,
   type Round,
-  hashPaced,
+  askAtHashPace,
   hashPaceFor,
   type HashPace,
   judgeHashes,
@@ -65,7 +70,7 @@ export const compareData = async (
 ): Promise<DataCompared> => {
   const voters = distinctMembers(members.filter(({ status }) => !status.isLearner))
   if (voters.length < 2 || new Set(voters.map(({ status }) => status.clusterId)).size > 1) return {}
-  const doubtful = isDoubtful(voters.map(toSample))
+  const doubtful = suggestsDivergence(voters.map(toSample))
   const recheck = doubtful ? await recheckStatuses(voters, queries, pauseMs) : NO_DOUBT
   const pace = hashPaceFor(voters.map(({ status }) => status))
   const isSmall = pace === 'together'
@@ -87,8 +92,9 @@ interface Recheck {
 const NO_DOUBT: Recheck = { divergence: undefined, doubtful: false }
 
 /**
- * Collects further rounds of statuses until one raises no doubt, and otherwise returns what they prove. The
- * round that raised the doubt does not count: members may not have served a read by then (see divergenceIn).
+ * Asks the voters for their statuses again, up to four times, after these suggested that their data differs.
+ * Returns whether every round suggests it too, and the divergence that they prove, if any. The statuses that
+ * raised the doubt do not count: members may not have served a read by then (see divergenceIn).
  */
 const recheckStatuses = async (
   voters: readonly DataMember[],
@@ -99,15 +105,18 @@ const recheckStatuses = async (
   for (let count = 0; count < ROUNDS; count++) {
     // The first round needs no pause: under write load, most doubts come only from the order of the answers.
     if (count > 0) await sleep(pauseMs)
-    const round = await askRound(voters, queries)
-    if (round.length < 2 || !isDoubtful(round)) return NO_DOUBT
+    const round = await askVoterStatuses(voters, queries)
+    if (round.length < 2 || !suggestsDivergence(round)) return NO_DOUBT
     rounds.push(round)
   }
   return { divergence: divergenceIn(rounds), doubtful: true }
 }
 
-/** Asks all voters for their status. The leader is asked last, so that it cannot seem to lag behind. */
-const askRound = async (voters: readonly DataMember[], queries: DataQueries): Promise<Round> => {
+/**
+ * Returns the status of each voter that answers under its known member ID. The leader is asked last, so that
+ * it cannot seem to lag behind.
+ */
+const askVoterStatuses = async (voters: readonly DataMember[], queries: DataQueries): Promise<Round> => {
   const isLeader = ({ status }: DataMember): boolean => status.leader === status.memberId
   const ask = async (asked: readonly DataMember[]): Promise<readonly DataSample[]> => {
     const answers = asked.length === 0 ? [] : await queries.statuses(asked)
@@ -138,7 +147,7 @@ const compareHashes = async (
   let proofs = 0
   for (let triesLeft = HASH_TRIES; triesLeft > 0; triesLeft--) {
     const at = revision
-    const answers = await hashPaced(voters, pace, (some) => queries.hashes(some, at))
+    const answers = await askAtHashPace(voters, pace, (some) => queries.hashes(some, at))
     const failed = answers.findIndex((answer) => !answer.ok)
     const newest = answers.flatMap((answer) => (answer.ok ? [answer.value.revision] : []))
     const common = at === NEWEST ? commonValue(newest) : at
@@ -158,7 +167,7 @@ const compareHashes = async (
     const allAnswered = newest.length === voters.length
     const known = allAnswered
       ? newest
-      : (await askRound(voters, queries)).map(({ status }) => status.revision)
+      : (await askVoterStatuses(voters, queries)).map(({ status }) => status.revision)
     const isUnclear = allAnswered && verdict.kind === 'unclear' && revision !== NEWEST
     revision = isUnclear ? NEWEST : (lowestRevision(known) ?? revision)
   }
@@ -244,7 +253,7 @@ export const queryKeyHashes = async (
 ): Promise<readonly KeysHash[]> => {
   for (let triesLeft = TRIES, at = revision; ; triesLeft--) {
     const now = at
-    const answers = await hashPaced(members, pace, (some) =>
+    const answers = await askAtHashPace(members, pace, (some) =>
       Promise.all(some.map((one) => askHash(one, now, pace))),
     )
     const found = answers.flatMap((answer) => (answer.ok ? [answer.value] : []))
@@ -288,6 +297,6 @@ const noHashFailure = (members: readonly HashSource[], answers: readonly Answer<
     what: 'cannot compare the data of the members',
     where: members[failed]?.name,
     why: reason,
-    next: adviceOnRefusal(reason ?? '') ?? 'look at the health of that member, then run again',
+    next: adviceOnAuthenticationError(reason ?? '') ?? 'look at the health of that member, then run again',
   })
 }

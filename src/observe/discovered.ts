@@ -4,11 +4,17 @@ import { dataDirOnHost, unitName } from '../cluster/places.js'
 import type { Site } from '../host/site.js'
 import { queryFreeSpace } from '../host/snapshot.js'
 
-/** Checks whether root may read the data of a host's member, which needs to know its whole layout. */
+/**
+ * Checks whether a member's whole layout is known: it is this action's own, or a search of the host has
+ * worked it out. Only then may root read the member's data.
+ */
 export const hasLayout = ({ discovery }: Site): boolean =>
   discovery === undefined || discovery.layout !== undefined
 
-/** Adds the unit, programs and TLS files of an adopted member. */
+/**
+ * Returns a host's facts with the unit, programs and TLS files of a member that another tool has set up. That
+ * member's unit no longer counts as another, stopped etcd.
+ */
 export const withAdoptedFacts = (
   { unitHolds, ...host }: HostObserved,
   { unitText, given, caChangedSince, ...facts }: AdoptedHost,
@@ -26,8 +32,12 @@ export const withAdoptedFacts = (
   }
 }
 
-/** Adds what the places of a member without a layout show. */
-export const withFoundFacts = async (site: Site, seen: HostObserved): Promise<HostObserved> => {
+/**
+ * Returns a host's facts with what a search has shown of a member whose layout is unknown: who runs it, its
+ * tools, certificates and quota. Also asks the host for the free space of its data directory, and throws
+ * Failure if that fails. Without a search the facts stay as they are.
+ */
+export const withDiscoveredFacts = async (site: Site, seen: HostObserved): Promise<HostObserved> => {
   const { discovery } = site
   const host =
     discovery?.owner && discovery.serviceName === undefined ? { ...seen, runBy: discovery.owner } : seen

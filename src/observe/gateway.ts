@@ -50,15 +50,19 @@ export const gatewayPost =
         response.once('end', () => {
           const { statusCode = 0 } = response
           if (statusCode === 404) reject(new Error('its JSON gateway is switched off'))
-          else if (statusCode !== 200) reject(new Error(errorMessage(answer) || `HTTP status ${statusCode}`))
+          else if (statusCode !== 200)
+            reject(new Error(gatewayErrorMessage(answer) || `HTTP status ${statusCode}`))
           else resolve(answer)
         })
       })
       call.end(text)
     })
 
-/** Extracts the message from an error answer: `error` in 3.4 and 3.5, only `message` from 3.6 on. */
-const errorMessage = (text: string): string => {
+/**
+ * Extracts the message from an error answer of etcd's JSON gateway: `error` in 3.4 and 3.5, only `message`
+ * from 3.6 on. Empty if it has none.
+ */
+const gatewayErrorMessage = (text: string): string => {
   const { error, message } = jsonFields(text)
   if (typeof error === 'string') return error
   return typeof message === 'string' ? message : ''

@@ -12,7 +12,7 @@ import { toAnswer, parseMemberList } from '../etcd/replies.js'
 import { undefinedIfLate, untilAborted } from '../time/abort.js'
 import { pollUntil } from '../time/poll.js'
 import {
-  ask,
+  askEndpoint,
   askTogether,
   runAndParse,
   type EndpointRoute,
@@ -45,8 +45,8 @@ export interface HealthProbe {
 export const probeHealth = async (probe: HealthProbe): Promise<ClusterAnswers> => {
   const [first, ...further] = probe.from
   if (!first) throw new Error('there is no place to ask from')
-  const asked = askFrom(probe.prefetch?.(commandsIfHealthy(probe)) ?? first, probe)
-  const others = further.map((run) => () => askFrom(run, probe))
+  const asked = startHealthQueries(probe.prefetch?.(commandsIfHealthy(probe)) ?? first, probe)
+  const others = further.map((run) => () => startHealthQueries(run, probe))
   if (others.length === 0 || (await undefinedIfLate(asked.healthy, SLOW_MS)) !== undefined)
     return asked.answers
   const views = await Promise.all([asked, ...others.map((ask) => ask())].map(({ answers }) => answers))
@@ -54,8 +54,9 @@ export const probeHealth = async (probe: HealthProbe): Promise<ClusterAnswers> =
 }
 
 /**
- * Starts the queries for status and member list now, and returns a probe for one check that uses their
- * answers. Health is left to that check: `endpoint health` lists the alarms, which adds an entry to the log.
+ * Starts the queries for status and member list now, and returns a copy of `probe` that uses their answers,
+ * for one health check. `endpoint health` is left to that check, because it lists the alarms, which adds an
+ * entry to the raft log.
  */
 export const withReadsAhead = ({ prefetch, ...probe }: HealthProbe): HealthProbe => {
   const [run, ...further] = probe.from
@@ -69,7 +70,10 @@ export const withReadsAhead = ({ prefetch, ...probe }: HealthProbe): HealthProbe
   return { ...probe, from: [first, ...further] }
 }
 
-/** Returns the commands that askFrom runs, in order, if every endpoint is healthy. */
+/**
+ * Returns the etcdctl commands of a health check in which every endpoint is healthy, in order: health, status
+ * and member list.
+ */
 const commandsIfHealthy = ({ endpoints, commandTimeoutMs }: HealthProbe): readonly EtcdctlCommand[] => {
   const accesses = endpoints.map(({ endpoint }) => ({ endpoint, commandTimeoutMs }))
   return [
@@ -140,10 +144,11 @@ interface PendingView {
 }
 
 /**
- * Asks all questions of a health check with one runner. Health comes first and by itself, so that the starts
- * of other etcdctl processes do not inflate its latency.
+ * Starts the queries of a health check with one etcdctl runner, and returns promises of the first healthy
+ * endpoint and of all answers. Health is asked first and by itself, so that the starts of other etcdctl
+ * processes do not inflate its latency.
  */
-const askFrom = (run: RunEtcdctl, { endpoints, commandTimeoutMs }: HealthProbe): PendingView => {
+const startHealthQueries = (run: RunEtcdctl, { endpoints, commandTimeoutMs }: HealthProbe): PendingView => {
   const routes = endpoints.map(({ endpoint }): EndpointRoute => ({
     run,
     access: { endpoint, commandTimeoutMs },
@@ -176,7 +181,7 @@ const askFrom = (run: RunEtcdctl, { endpoints, commandTimeoutMs }: HealthProbe):
       index: number,
     ): Promise<EndpointAnswers> => {
       const route = routes[index]!
-      const status = await (statuses[serving.indexOf(route)] ?? ask(route, STATUS))
+      const status = await (statuses[serving.indexOf(route)] ?? askEndpoint(route, STATUS))
       return { endpoint, name, health: await healths[index]!, status }
     }
     const [found, ...rows] = await Promise.all([members(), ...endpoints.map(row)])

@@ -1,6 +1,6 @@
 /** Reads and compares the keys of a snapshot and of a running cluster. Only one page of each is in memory. */
 import { createHash, type Hash } from 'node:crypto'
-import { adviceOnRefusal, type Answer, type StatusEntry } from '../cluster/answers.js'
+import { adviceOnAuthenticationError, type Answer, type StatusEntry } from '../cluster/answers.js'
 import type { ClientCounter } from '../cluster/clients.js'
 import {
   ALL_KEYS,
@@ -15,16 +15,16 @@ import {
   type PrefixSurvey,
   type SnapshotContents,
   type StoredKey,
-  withKey,
+  sampleWithKey,
 } from '../cluster/keys.js'
 import type { RestoreAsked } from '../cluster/snapshots.js'
 import { compareMinors } from '../cluster/version.js'
 import { parseSnapshotStatus } from '../etcd/data.js'
-import { accessIn, knownMembers, readDatabase } from '../etcd/database.js'
+import { authenticationInDatabase, knownMembers, readDatabase } from '../etcd/database.js'
 import { endpointStatus, type EtcdctlAccess, type EtcdctlResult } from '../etcd/etcdctl.js'
 import { etcdctlError, parseEndpointHashKv, parseEndpointStatus } from '../etcd/replies.js'
 import {
-  isTooLarge,
+  isTransactionTooLarge,
   MAX_OPERATIONS,
   type Page,
   type PageRequest,
@@ -60,7 +60,10 @@ export interface ScratchMember {
   readonly keys: KeyStore
 }
 
-/** Returns the keys of a running cluster, as the etcdctl of one host reaches them. */
+/**
+ * Returns a `KeyStore` that reaches the newest keys of a running cluster through the etcdctl of one host.
+ * Reads nothing yet.
+ */
 export const clusterKeys = (site: Site, access: EtcdctlAccess): KeyStore => ({
   name: 'the cluster',
   where: describeHost(site),
@@ -75,7 +78,12 @@ export const clusterKeys = (site: Site, access: EtcdctlAccess): KeyStore => ({
 const outputOf = ({ name, where }: KeyStore, result: EtcdctlResult): string => {
   if (result.code === 0) return result.stdout
   const why = visibleLine(etcdctlError(result))
-  throw new Failure({ what: `cannot read the keys of ${name}`, where, why, next: adviceOnRefusal(why) })
+  throw new Failure({
+    what: `cannot read the keys of ${name}`,
+    where,
+    why,
+    next: adviceOnAuthenticationError(why),
+  })
 }
 
 /** Runs a command of `etcdctl endpoint`, and returns its only row. Throws Failure. */
@@ -116,7 +124,7 @@ const readPages = async (
   const result = await store.etcdctl(['txn'], pageTransaction(requests))
   const { length: bytes } = result.stdout
   if (bytes >= MAX_ANSWER_BYTES) return undefined
-  if (ranges.length === 1 || !isTooLarge(result.stderr))
+  if (ranges.length === 1 || !isTransactionTooLarge(result.stderr))
     return { pages: parsePages(outputOf(store, result), ranges.length), bytes }
   const half = Math.ceil(ranges.length / 2)
   const first = await readPages(store, ranges.slice(0, half), how)
@@ -135,7 +143,7 @@ export const countKeysIn = async (
       limit: 1,
       withValues: false,
     })
-    if (read === undefined) throw tooLarge(store)
+    if (read === undefined) throw valueTooLargeFailure(store)
     totals.push(...read.pages.map(({ total }) => total))
   }
   return totals
@@ -146,8 +154,11 @@ const countKeys = async (store: KeyStore): Promise<number> => (await countKeysIn
 /** What scratch-member.sh lets a temporary etcd accept in a transaction. */
 const SCRATCH_OPERATIONS = 4096
 
-/** Reads the facts of the snapshot that a temporary etcd was started on. Throws Failure. */
-export const examineScratch = async (
+/**
+ * Reads revision, hash, size and other facts of the snapshot that a temporary etcd was started on. Returns
+ * them with a `KeyStore` for its keys. Throws Failure.
+ */
+export const examineSnapshotEtcd = async (
   session: HostSession,
   { etcdctl, status, pages, bump }: ScratchEtcd,
 ): Promise<ScratchMember> => {
@@ -184,7 +195,7 @@ export const examineScratch = async (
     sizeInUseBytes: dbSizeInUse,
     release: /^\d{1,3}\.\d{1,3}/.exec(bucket('cluster')?.get('clusterVersion')?.toString() ?? '')?.[0] ?? '',
     alarms: ['NOSPACE', 'CORRUPT'].filter((alarm) => errors.some((error) => error.includes(alarm))),
-    access: accessIn(pages) ?? { isOn: false, users: undefined, roles: undefined },
+    access: authenticationInDatabase(pages) ?? { isOn: false, users: undefined, roles: undefined },
     leases: leases.size,
     members: knownMembers(pages, '').rows,
   }
@@ -216,9 +227,9 @@ const fittingRanges = (ranges: readonly Counted[], limit: number): readonly Coun
 }
 
 /**
- * Yields the keys of ranges in order. Small ranges share a request, because each request starts etcdctl on a
- * host. Ranges of unknown size share the page evenly, and its answer tells their sizes. etcd limits only the
- * number of keys, so that follows the sizes of the values.
+ * Yields the keys of ranges in order, page by page. Small ranges share a request, because each request starts
+ * etcdctl on a host; ranges of unknown size share a page evenly. etcd limits a page only by its number of
+ * keys, so that number is adapted to the sizes of the values. Throws Failure, also if one value is too large.
  */
 export async function* keysIn(store: KeyStore, reading: Reading): AsyncGenerator<StoredKey, undefined> {
   const { ranges, withValues, maxKeys = MAX_PAGE_KEYS } = reading
@@ -230,7 +241,7 @@ export async function* keysIn(store: KeyStore, reading: Reading): AsyncGenerator
     const share = isCounted ? limit : Math.floor(limit / asked.length)
     const read = await readPages(store, asked, { limit: share, withValues })
     if (read === undefined) {
-      if (limit === 1) throw tooLarge(store)
+      if (limit === 1) throw valueTooLargeFailure(store)
       limit = Math.ceil(limit / 16)
       continue
     }
@@ -248,7 +259,7 @@ export async function* keysIn(store: KeyStore, reading: Reading): AsyncGenerator
   }
 }
 
-const tooLarge = ({ name, where }: KeyStore): Failure =>
+const valueTooLargeFailure = ({ name, where }: KeyStore): Failure =>
   new Failure({ what: `cannot read the keys of ${name}`, where, why: 'a value has 12 MiB or more' })
 
 /** One key in the snapshot and in the cluster. At least one of them has it. */
@@ -256,7 +267,10 @@ export type KeyPair =
   | { readonly saved: StoredKey; readonly live: StoredKey | undefined }
   | { readonly saved: undefined; readonly live: StoredKey }
 
-/** Merges two sorted sequences of keys. */
+/**
+ * Merges the sorted keys of a snapshot and of a cluster. Yields each key once, in order, with its entry on
+ * each side that has it.
+ */
 export async function* pairKeys(
   savedKeys: AsyncIterator<StoredKey, undefined>,
   liveKeys: AsyncIterator<StoredKey, undefined>,
@@ -291,8 +305,11 @@ const LOADED_BYTES = 32 * 1024 * 1024
 const keysPerPage = (number: number, bytes: number): number =>
   Math.min(MAX_PAGE_KEYS, Math.max(FIRST_PAGE_KEYS, Math.ceil((number * LOADED_BYTES) / (bytes + 1))))
 
-/** Gives all keys of a snapshot to a counter. `version` is that of the temporary etcd. Throws Failure. */
-export const countClients = async (
+/**
+ * Passes each key of a snapshot, and whether it has a lease, to `counter`, which tells from them which
+ * programs use the cluster. `version` is that of the temporary etcd. Throws Failure.
+ */
+export const countSnapshotClients = async (
   { contents, keys }: ScratchMember,
   version: string,
   counter: ClientCounter,
@@ -305,7 +322,7 @@ export const countClients = async (
     if (!hidesLeases || page.length === 0) return page
     const range = { from: page[0]!.key, to: `${page.at(-1)!.key}\0` }
     const read = await readPages(keys, [range], { limit: page.length, withValues: false, isByValue: true })
-    if (read === undefined) throw tooLarge(keys)
+    if (read === undefined) throw valueTooLargeFailure(keys)
     return read.pages[0]!.keys
   }
   const page: StoredKey[] = []
@@ -318,10 +335,10 @@ export const countClients = async (
 }
 
 /**
- * Counts the keys that a restore changes, against one member, which needs no quorum. `onGone` gets each key
- * that only the cluster has. Never rejects.
+ * Counts the keys that restoring a snapshot would delete, bring back or set to an older value, by comparing
+ * it with one member, which needs no quorum. `onGone` gets each key that only the cluster has. Never rejects.
  */
-export const lossAgainst = async (
+export const countRestoreLoss = async (
   { contents, keys }: ScratchMember,
   site: Site,
   access: EtcdctlAccess,
@@ -372,6 +389,10 @@ interface Tally extends Record<KeyState, KeySample> {
   readonly hash: Hash
 }
 
+/**
+ * Returns the empty counts in which `surveyPrefixes` collects how the keys below one prefix differ between
+ * snapshot and cluster.
+ */
 const newTally = (prefix: string): Tally => ({
   prefix,
   range: prefixRange(prefix),
@@ -387,8 +408,8 @@ const newTally = (prefix: string): Tally => ({
 })
 
 /**
- * Finds the keys that `restore-keys` must write below prefixes that do not overlap. The surveys are in the
- * order of etcd's keys, and keep no value. Throws Failure.
+ * Compares snapshot and cluster below prefixes that do not overlap. Returns for each prefix, in the order of
+ * etcd's keys, how its keys differ and which ones `restore-keys` must write, but no values. Throws Failure.
  */
 export const surveyPrefixes = async (
   { snapshot, cluster }: KeyStores,
@@ -415,7 +436,7 @@ export const surveyPrefixes = async (
       continue
     }
     const state = await stateOf(saved, live)
-    tally[state] = withKey(tally[state], saved.key)
+    tally[state] = sampleWithKey(tally[state], saved.key)
     if (state !== 'missing' && !(state === 'different' && overwrite)) continue
     const ifRevision = live?.modRevision ?? '0'
     tally.writes.set(saved.key, ifRevision)

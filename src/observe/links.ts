@@ -8,7 +8,7 @@ import type { PeerLink, ClusterObserved } from '../cluster/observed.js'
 import { deadLinks, type PeerReport } from '../cluster/verdict.js'
 import { Failure } from '../failure.js'
 import { reachFromHost, holdProbeListener } from '../host/network.js'
-import { ownStreams } from '../host/service.js'
+import { peersWithOpenStream } from '../host/service.js'
 import type { Site } from '../host/site.js'
 import { OpenFailure, type HeldCommand, type HostSession } from '../ssh/port.js'
 import { undefinedIfLate } from '../time/abort.js'
@@ -168,9 +168,10 @@ type Peers = readonly string[] | undefined
 export const readPeers = (site: Site): Promise<Peers> => readActivePeers(site, METRICS_MS)
 
 /**
- * Adds the links that the metrics miss. One failed message marks a peer as inactive until the next new
- * connection, although all streams stay open (etcd server/etcdserver/api/rafthttp/pipeline.go, handle). That
- * happens at a start, while a member replays earlier peer URLs from its log. Asks only if a link is missing.
+ * Returns the members' reports of connected peers, plus the missing peers to which a member's journal shows
+ * an open raft stream. The metrics can miss those: one failed message marks a peer as inactive until the next
+ * new connection (etcd server/etcdserver/api/rafthttp/pipeline.go, handle). That happens at a start, while a
+ * member replays earlier peer URLs from its log.
  */
 export const withOpenStreams = (
   reports: readonly PeerReport[],
@@ -184,7 +185,7 @@ export const withOpenStreams = (
       if (!site) return report
       const ids = reports.flatMap(({ name, memberId }) => (to.includes(name) ? memberId : []))
 
-      const open = (await undefinedIfLate(ownStreams(site, ids), METRICS_MS)) ?? []
+      const open = (await undefinedIfLate(peersWithOpenStream(site, ids), METRICS_MS)) ?? []
       return { ...report, peers: [...(report.peers ?? []), ...open] }
     }),
   )
@@ -228,8 +229,8 @@ export const mayBePartitioned = (
   (cluster === undefined || deadLinks(peerReports(hosts, cluster, peers)).length > 0)
 
 /**
- * Pairs each host's peers with its member ID, for deadLinks. An inactive member gets no ID, and so is not
- * missed.
+ * Returns the name, member ID and connected peers of each host's member, for `deadLinks`. A member whose
+ * service is not active gets no ID, so that a missing link to it does not count.
  */
 const peerReports = (
   hosts: readonly SeenHost[],

@@ -55,7 +55,7 @@ export const askLoopback =
   async (request) => {
     const agent = loopbackAgent(site)
     try {
-      return await askThrough(agent, request).reply
+      return await startMetricsRequest(agent, request).reply
     } finally {
       agent.destroy()
     }
@@ -68,10 +68,10 @@ export interface LoopbackCall {
 }
 
 /**
- * Sends a GET to the metrics port through `agent`. With `keep`, the rest of the answer is drained so that the
- * connection stays open.
+ * Sends a GET to a member's metrics port through `agent`; the reply never rejects. With `keep`, the rest of
+ * the answer is drained so that the connection stays open.
  */
-export const askThrough = (
+export const startMetricsRequest = (
   agent: Agent,
   { path, timeoutMs, enough }: LoopbackRequest,
   keep = false,
@@ -182,7 +182,7 @@ export const keptLoopback = (site: MetricsRoute): KeptLoopback => {
   return {
     ask: async (request) => {
       const began = performance.now()
-      const first = askThrough(agent, request, true)
+      const first = startMetricsRequest(agent, request, true)
       const early = await undefinedIfLate(first.reply, request.timeoutMs / 2)
       if (early?.kind === 'answered' || !first.reused()) return first.reply
       const timeoutMs = Math.max(1, request.timeoutMs - (performance.now() - began))

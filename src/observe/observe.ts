@@ -1,20 +1,26 @@
 import type { MemberListed } from '../cluster/answers.js'
-import { type Desired, everyoneIn } from '../cluster/desired.js'
+import { type Desired, stayingAndLeavingMembers } from '../cluster/desired.js'
 import { bareHost, hasPeerUrl, type Member, portOf, urlHostname } from '../cluster/member.js'
 import type { AdoptedHost, HostObserved, HandshakeFact } from '../cluster/observed-host.js'
 import type { ClusterObserved, UpgradeFacts, V2Fact, OfflineData, Observed } from '../cluster/observed.js'
 import { walFolder } from '../cluster/places.js'
 import type { V2Keys } from '../cluster/v2-keys.js'
 import { compareMinors, minorOf } from '../cluster/version.js'
-import { checkV2Store, parseV2Check, parseSnapshotStatus, snapshotStatus, isDamage } from '../etcd/data.js'
+import {
+  checkV2Store,
+  parseV2Check,
+  parseSnapshotStatus,
+  snapshotStatus,
+  showsDamagedData,
+} from '../etcd/data.js'
 import { knownMembers } from '../etcd/database.js'
 import { statusAsStranger } from '../etcd/etcdctl.js'
 import { metricsPorts } from '../etcd/flags.js'
-import { lastWords, pairRefusal } from '../etcd/last-words.js'
+import { exitReasonInJournal, whyKeyPairRejected } from '../etcd/last-words.js'
 import { parseAuthenticationStatus } from '../etcd/replies.js'
 import { atCurrentAddress } from '../etcd/settings.js'
 import { describeV2Keys, hasV2Content } from '../etcd/v2-keys.js'
-import { lastEntry, walIdentity } from '../etcd/wal.js'
+import { lastWalEntry, walIdentity } from '../etcd/wal.js'
 import { errorSentence, withoutStop } from '../failure.js'
 import { databasePath, readDataExcerpts } from '../host/data.js'
 import { etcdctlAtRest, runEtcdctl } from '../host/etcdctl.js'
@@ -32,7 +38,7 @@ import {
   observeMembersOutsideHosts,
   type ClusterSeen,
 } from './cluster.js'
-import { hasLayout, withAdoptedFacts, withFoundFacts } from './discovered.js'
+import { hasLayout, withAdoptedFacts, withDiscoveredFacts } from './discovered.js'
 import {
   type SeenHost,
   tryConnection,
@@ -77,8 +83,8 @@ export const observeUpgrade = async (
   ])
   const authentication = authentications.find((answer) => answer !== undefined)
   const v2 = [
-    ...(targetIsAbove('3.5') ? on34.flatMap((seen) => seenV2Data(seen, true, keys) ?? []) : []),
-    ...on35.map((seen, index) => seenV2Data(seen, false, keys) ?? checked[index]!),
+    ...(targetIsAbove('3.5') ? on34.flatMap((seen) => v2DataEvidence(seen, true, keys) ?? []) : []),
+    ...on35.map((seen, index) => v2DataEvidence(seen, false, keys) ?? checked[index]!),
   ]
   if (authentication === undefined && v2.length === 0) return undefined
   return {
@@ -106,10 +112,11 @@ const isAuthenticationOn = async ({ member, site, host }: SeenHost): Promise<boo
 }
 
 /**
- * Reports v2 data that a member has listed, or that is in the raft snapshot of a 3.4 member, which has no
- * tool to check it. Never reports its absence: the WAL may have more.
+ * Returns evidence that a member has v2 data: keys that the v2 API has listed, or keys in the raft snapshot
+ * of a 3.4 member, which has no tool to check it. Undefined does not prove that there is none: the WAL may
+ * have more.
  */
-const seenV2Data = (
+const v2DataEvidence = (
   { member: { name }, raftSnapshot }: HostWithRaftSnapshot,
   isOn34: boolean,
   { listed, areInDatabase }: Partial<V2Keys> = {},
@@ -165,7 +172,7 @@ const readOfflineData = async (
   ])
   const identity = excerpts && walIdentity(excerpts.head)
   if (identity === undefined) return []
-  const last = lastEntry(excerpts!.end) ?? host.raftSnapshot
+  const last = lastWalEntry(excerpts!.end) ?? host.raftSnapshot
   const { members, perhaps } = knownMembers(excerpts!.database, identity.memberId)
   // The ID identifies a member on one of our hosts even if its address or port is about to change.
   const elsewhere = [...members, ...perhaps].filter(
@@ -233,9 +240,9 @@ const revisionFromMetrics = async ({ site }: SeenHost): Promise<string | undefin
 }
 
 /**
- * Repeats failed questions at the client URL that the member was started with, if the inputs ask for another
- * one. Returns the fields to override, or none if there is nothing to retry. Without this, a cluster whose
- * members all change address would not be seen.
+ * Asks a member for member list and status again at the client URL that it was started with, if that failed
+ * at another URL from the inputs. Returns the fields to override, or none if there is nothing to retry.
+ * Without this, a cluster whose members all change address would not be seen.
  */
 export const retryAtCurrentAddress = async (
   member: Member,
@@ -260,15 +267,16 @@ export const observeExitReason = async (
 ): Promise<Pick<HostObserved, 'pairRefused' | 'damaged'>> => {
   const ended = service.activeState === 'failed' || service.subState.startsWith('auto-restart')
   if (process !== undefined || !ended) return {}
-  const { said } = lastWords(await lastStartJournal(site))
-  const pairRefused = pairRefusal(said)
+  const { said } = exitReasonInJournal(await lastStartJournal(site))
+  const pairRefused = whyKeyPairRejected(said)
   if (pairRefused !== '') return { pairRefused }
-  return isDamage(said) ? { damaged: said } : {}
+  return showsDamagedData(said) ? { damaged: said } : {}
 }
 
 /**
- * Reads which certificate a member serves at its client URL, connecting from its own host. Returns undefined
- * if nothing listens or SSH forwarding is off. Never throws.
+ * Reads the serial number of the certificate that a member serves at its client URL, connecting from its own
+ * host. Returns `broken` if etcd answers the handshake with an internal error, and undefined if nothing
+ * listens or SSH forwarding is off. Never throws.
  */
 export const observeServedCertificate = async (
   site: Pick<Site, 'openTcp'>,
@@ -291,8 +299,9 @@ export interface Glance {
 }
 
 /**
- * Reads all hosts in parallel, in one round trip each, and changes nothing. `sites` has one for each member
- * of `desired`, in any order. `adopted` is in the order of `hosts`. Throws Failure if a host cannot be read.
+ * Reads all hosts in parallel, in one round trip each, and returns that first result with a function that
+ * completes the look. `sites` has one for each member of `desired`, in any order; `adopted` is in the order
+ * of `hosts`. Changes nothing. Throws Failure if a host cannot be read.
  */
 export const glanceAt = async (
   desired: Desired,
@@ -300,12 +309,14 @@ export const glanceAt = async (
   adopted: readonly (AdoptedHost | undefined)[] = [],
 ): Promise<Glance> => {
   const hosts = await Promise.all(
-    everyoneIn(desired).map((member, index) => observeHost(desired, member, sites, adopted[index])),
+    stayingAndLeavingMembers(desired).map((member, index) =>
+      observeHost(desired, member, sites, adopted[index]),
+    ),
   )
   const seen = observeCluster(hosts)
   return {
     observed: { hosts: hosts.map(({ host }) => host), cluster: seen.cluster, links: [] },
-    complete: () => observeRest(desired, hosts, seen),
+    complete: () => completeLook(desired, hosts, seen),
   }
 }
 
@@ -314,10 +325,11 @@ export const observe = async (desired: Desired, sites: readonly Site[]): Promise
   (await glanceAt(desired, sites)).complete()
 
 /**
- * Asks the etcd of hosts whose facts are known. Links between hosts are tested only if one has no data yet,
- * because a bootstrap may follow. Facts for an upgrade are read only if it is requested.
+ * Completes a look after its first round trip: compares the members' data, and reads access, certificates,
+ * peer connections and exit reasons. Links between hosts are tested only if one has no data yet, because a
+ * bootstrap may follow. Facts for an upgrade are read only if it is requested.
  */
-const observeRest = async (
+const completeLook = async (
   desired: Desired,
   hosts: readonly Awaited<ReturnType<typeof observeHost>>[],
   { cluster: reported, silent, serving }: ClusterSeen,
@@ -399,7 +411,7 @@ const observeHost = async (
     handshake,
     peers,
     ...facts,
-    host: adopted ? withAdoptedFacts(facts.host, adopted) : await withFoundFacts(site, facts.host),
+    host: adopted ? withAdoptedFacts(facts.host, adopted) : await withDiscoveredFacts(site, facts.host),
     ...(await retryAtCurrentAddress(member, site, facts)),
   }
 }
@@ -412,9 +424,9 @@ interface HostWithTlsCheck extends SeenHost {
 const isActive = ({ host }: Pick<SeenHost, 'host'>): boolean => host.service.activeState === 'active'
 
 /**
- * Returns the certificate that a running member serves. The peer port is open from the start, and the client
- * port only once the member has joined (etcd server/embed/etcd.go). An active member is asked again if
- * needed, because it may have joined since the first try.
+ * Returns which certificate a running member serves. One that is still starting is asked at its peer port,
+ * because the client port opens only once it has joined (etcd server/embed/etcd.go). An active one is asked
+ * again if the first try gave nothing, because it may have joined since.
  */
 const servedCertificate = async (seen: HostWithTlsCheck): Promise<HandshakeFact | undefined> => {
   const { host, member, site } = seen

@@ -4,7 +4,10 @@ import { walIdentity } from '../etcd/wal.js'
 import { listOldFolders, type OldFolder } from '../host/old-data.js'
 import type { HostSession } from '../ssh/port.js'
 
-/** Returns the old data of a service on one host. It needs no program of etcd. Throws Failure. */
+/**
+ * Lists the data folders that a service has set aside on one host, each with its time, size, cluster ID and
+ * revision. It needs no program of etcd. Throws Failure.
+ */
 export const oldDataOn = async (
   session: HostSession,
   ...where: [Parameters<typeof listOldFolders>[1], stateDir?: string]
@@ -22,23 +25,30 @@ export const oldDataOn = async (
       time: timeSetAside(path),
       size,
       clusterId: logs.flatMap(({ logHead }) => walIdentity(logHead)?.clusterId ?? [])[0] ?? '',
-      ...progressOf(folder),
+      ...revisionAndIndexOf(folder),
       ...(isShared && { isShared }),
     }
   })
 }
 
-/** The key of a revision is its number in eight bytes, then `_` (etcd server/storage/mvcc/revision.go). */
-const revisionIn = (key: Buffer | undefined): bigint =>
+/**
+ * Decodes the revision from a key in etcd's database file: eight bytes, then `_` (etcd
+ * server/storage/mvcc/revision.go). Returns 1, the revision of an empty store, for any other key.
+ */
+const revisionOfDatabaseKey = (key: Buffer | undefined): bigint =>
   key?.[0] === 0 && key.toString('latin1', 8, 9) === '_' ? key.readBigUInt64BE(0) : 1n
 
-/** Reads how far a database had got. A compaction may have removed the rows of its last revisions. */
-const progressOf = ({ pages, lastKeys }: OldFolder): Pick<OldData, 'revision' | 'index'> => {
+/**
+ * Returns the last revision and the applied raft index of a database that was set aside; both are empty if it
+ * is unreadable. The revision of its last compaction counts too, because that may have removed the rows of
+ * the last revisions.
+ */
+const revisionAndIndexOf = ({ pages, lastKeys }: OldFolder): Pick<OldData, 'revision' | 'index'> => {
   const bucket = readDatabase(pages)
   const meta = bucket('meta')
   if (meta === undefined) return { revision: '', index: '' }
   const inline = [...(bucket('key')?.keys() ?? [])].map((key) => Buffer.from(key, 'latin1'))
-  const revisions = [...lastKeys, ...inline, meta.get('scheduledCompactRev')].map(revisionIn)
+  const revisions = [...lastKeys, ...inline, meta.get('scheduledCompactRev')].map(revisionOfDatabaseKey)
   const index = meta.get('consistent_index')
   return {
     revision: String(revisions.reduce((highest, one) => (one > highest ? one : highest))),

@@ -5,7 +5,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Answer, HashKvEntry, StatusEntry } from '../cluster/answers.js'
-import { type Divergence, hashPaceFor, hashSides, type MemberHash } from '../cluster/divergence.js'
+import { type Divergence, hashPaceFor, groupMembersByHash, type MemberHash } from '../cluster/divergence.js'
 import type { Member } from '../cluster/member.js'
 import type { ClusterObserved } from '../cluster/observed.js'
 import { timeForDatabase } from '../cluster/sizes.js'
@@ -26,8 +26,14 @@ export interface Witness {
 
 const STATUS_TIMEOUT_MS = 3000
 
-/** Returns a witness that is asked from the host of `site`, which may be that of another member. */
-export const witnessAt = ({ name, clientUrl }: Pick<Member, 'name' | 'clientUrl'>, site: Site): Witness => ({
+/**
+ * Returns the queries for one member's status and key hash, run on the host of `site`, which may be that of
+ * another member.
+ */
+export const memberQueriesAt = (
+  { name, clientUrl }: Pick<Member, 'name' | 'clientUrl'>,
+  site: Site,
+): Witness => ({
   name,
   status: async () =>
     STATUS.read(
@@ -59,16 +65,17 @@ const PROOFS = 2
 const PAUSE_MS = 500
 
 /**
- * Checks that another member has the keys of `source`. If one has others, further members are asked until
- * more than half of the cluster's `voters` agree, or none is left. Changes nothing.
+ * Compares the key hash of `source`, the member that gives a snapshot, with that of another member. If they
+ * differ, further members are asked until more than half of the cluster's `voters` agree, or none is left.
+ * Returns `same`, `differ` or `unknown`, after retries. Changes nothing.
  */
-export const compareSource = async (
+export const compareSnapshotSource = async (
   source: Witness,
   others: readonly Witness[],
   { voters, pauseMs = PAUSE_MS }: { readonly voters: number; readonly pauseMs?: number },
 ): Promise<Compared> => {
   if (others.length === 0)
-    return unknown(voters > 1 ? 'no other member can be asked' : 'there is no other member')
+    return unknownComparison(voters > 1 ? 'no other member can be asked' : 'there is no other member')
   let differed: Compared | undefined
   for (let tries = 1, proofs = 0; ; tries++) {
     const { compared, mayPass } = await compareOnce(source, others, voters, pauseMs)
@@ -81,12 +88,15 @@ export const compareSource = async (
   }
 }
 
-const unknown = (reason: string): SourceCompared => ({ kind: 'unknown', reason })
+const unknownComparison = (reason: string): SourceCompared => ({ kind: 'unknown', reason })
 
 /** Errors of a member that is behind or ahead for a moment (server/storage/mvcc/kvstore.go, hashByRev). */
 const [BEHIND, COMPACTED] = [/future revision/, /has been compacted/]
 
-/** Compares at the source's newest revision. `mayPass` is set if a later try may get further. */
+/**
+ * Compares the key hash of `source`, at its newest revision, with those of `others`, one at a time, until the
+ * result is clear. `mayPass` is set if an unknown result may be temporary, as during a compaction.
+ */
 const compareOnce = async (
   source: Witness,
   others: readonly Witness[],
@@ -94,9 +104,9 @@ const compareOnce = async (
   pauseMs: number,
 ): Promise<{ readonly compared: Compared; readonly mayPass?: boolean }> => {
   const own = await source.status()
-  if (!own.ok) return { compared: unknown(`${source.name}: ${own.reason}`) }
+  if (!own.ok) return { compared: unknownComparison(`${source.name}: ${own.reason}`) }
   const first = await source.hash(NEWEST, own.value)
-  if (!first.ok) return { compared: unknown(`${source.name}: ${first.reason}`) }
+  if (!first.ok) return { compared: unknownComparison(`${source.name}: ${first.reason}`) }
   const { revision, compactRevision, hash } = first.value
   const { version } = own.value
   // At its compact revision a member returns a hash that it has cached, which hides later damage.
@@ -104,7 +114,7 @@ const compareOnce = async (
   const hashes: MemberHash[] = [{ name: source.name, version, hash, compactRevision }]
   const reasons: string[] = []
   let mayPass = false
-  for await (const { witness, status } of leaderLast(others, own.value, reasons)) {
+  for await (const { witness, status } of otherVotersLeaderLast(others, own.value, reasons)) {
     const { name } = witness
     let answer = await witness.hash(at, status)
     for (let tries = 1; !answer.ok && BEHIND.test(answer.reason) && tries < TRIES; tries++) {
@@ -124,19 +134,25 @@ const compareOnce = async (
       reasons.push(`${name} runs etcd ${status.version}, which may hash differently than ${version}`)
     } else {
       hashes.push({ name, version: status.version, hash: theirs.hash, compactRevision })
-      const sides = hashSides(hashes, revision)
+      const sides = groupMembersByHash(hashes, revision)
       if (sides.length === 1) return { compared: { kind: 'same', members: [source.name, name] } }
       if (sides.some(({ members }) => 2 * members.length > voters)) break
     }
   }
-  if (hashes.length === 1) return { compared: unknown(reasons.join('; ')), mayPass }
+  if (hashes.length === 1) return { compared: unknownComparison(reasons.join('; ')), mayPass }
   return {
-    compared: { kind: 'differ', divergence: { shownBy: 'hashes', sides: hashSides(hashes, revision) } },
+    compared: {
+      kind: 'differ',
+      divergence: { shownBy: 'hashes', sides: groupMembersByHash(hashes, revision) },
+    },
   }
 }
 
-/** Yields the other members of the source's cluster that answer, and adds a reason for each of the rest. */
-async function* leaderLast(others: readonly Witness[], source: StatusEntry, reasons: string[]) {
+/**
+ * Yields the other voters of the source's cluster that answer, each with its status, the leader last. Appends
+ * to `reasons` why each of the rest is left out.
+ */
+async function* otherVotersLeaderLast(others: readonly Witness[], source: StatusEntry, reasons: string[]) {
   const seen = new Set([source.memberId])
   const leaders: { readonly witness: Witness; readonly status: StatusEntry }[] = []
   for (const witness of others) {

@@ -19,7 +19,10 @@ const CONCERNED: readonly Operation[] = ['backup', 'restore', 'deploy']
 /** What etcdctl says if a member has no v2 API, and so answers with a plain "404 page not found". */
 const NOT_SERVED = 'response is invalid json'
 
-/** Reads whether a member's settings enable the v2 API. That is open if its config file is unknown. */
+/**
+ * Returns whether a member's settings enable the v2 API, and whether they keep its keys in the v3 database.
+ * `isOpen` means that this is uncertain, because its config file was not read.
+ */
 const v2SettingsOf = ({ host, site }: SeenHost, version: string) => {
   const settings = serviceSettings(host.adopted?.config ? host : { ...host, config: site.discovery?.config })
   return {

@@ -49,34 +49,40 @@ export const isPrivateKeyLabel = (label: string): boolean => label.endsWith('PRI
 
 /** Reads `ca-key`: unencrypted PKCS#8, PKCS#1 or SEC1, with RSA, ECDSA on a NIST curve, or Ed25519. */
 export const readCaKey = (text: string): CaKeyRead => {
-  if (text.trim() === '') return rejectKey('is empty; the secret it comes from is probably not set')
+  if (text.trim() === '') return unusableCaKeyResult('is empty; the secret it comes from is probably not set')
   const blocks = readPem(text)
   const keys = blocks.filter(({ label }) => isPrivateKeyLabel(label))
   const [block] = keys
-  if (block === undefined) return rejectKey(describeMissingKey(blocks))
-  if (keys.length > 1) return rejectKey(`contains ${keys.length} private keys; keep only the CA's key`)
+  if (block === undefined) return unusableCaKeyResult(describeMissingKey(blocks))
+  if (keys.length > 1)
+    return unusableCaKeyResult(`contains ${keys.length} private keys; keep only the CA's key`)
   return readKeyBlock(block)
 }
 
 /** Decodes the PEM block of the CA's key, and checks its type and size. */
 const readKeyBlock = (block: PemBlock): CaKeyRead => {
   if (block.encrypted || block.label === 'ENCRYPTED PRIVATE KEY') {
-    return rejectKey(
+    return unusableCaKeyResult(
       'is encrypted with a passphrase, which is not supported; decrypt it with ' +
         '"openssl pkey -in ca-key.pem -out ca-key-plain.pem" and store the result as the secret',
     )
   }
-  if (block.damage !== undefined) return rejectKey(`is damaged: the ${block.label} block ${block.damage}`)
+  if (block.damage !== undefined)
+    return unusableCaKeyResult(`is damaged: the ${block.label} block ${block.damage}`)
   if (block.label === 'OPENSSH PRIVATE KEY') {
-    return rejectKey('is an SSH key in OpenSSH format; expected the private key of the CA certificate')
+    return unusableCaKeyResult(
+      'is an SSH key in OpenSSH format; expected the private key of the CA certificate',
+    )
   }
   const type = FORMATS[block.label]
   if (type === undefined)
-    return rejectKey(`is a "${block.label}"; expected an RSA, ECDSA or Ed25519 key in PEM`)
+    return unusableCaKeyResult(`is a "${block.label}"; expected an RSA, ECDSA or Ed25519 key in PEM`)
   try {
     return checkKeyType(createPrivateKey({ key: block.der, format: 'der', type }))
   } catch {
-    return rejectKey(`is damaged: the ${block.label} block does not contain such a key; copy all of it again`)
+    return unusableCaKeyResult(
+      `is damaged: the ${block.label} block does not contain such a key; copy all of it again`,
+    )
   }
 }
 
@@ -85,10 +91,14 @@ const checkKeyType = (key: KeyObject): CaKeyRead => {
   const kind = keyTypeName(key)
   const bits = key.asymmetricKeyDetails?.modulusLength ?? 0
   if (key.asymmetricKeyType === 'rsa' && bits < MIN_RSA_BITS) {
-    return rejectKey(`is an RSA key of ${bits} bits, which etcd rejects; use a CA with 2048 bits or more`)
+    return unusableCaKeyResult(
+      `is an RSA key of ${bits} bits, which etcd rejects; use a CA with 2048 bits or more`,
+    )
   }
   if (key.asymmetricKeyType !== 'rsa' && !EC_KINDS.includes(kind) && kind !== 'ed25519') {
-    return rejectKey(`is a key of type ${kind}; expected RSA, ECDSA (P-256, P-384, P-521) or Ed25519`)
+    return unusableCaKeyResult(
+      `is a key of type ${kind}; expected RSA, ECDSA (P-256, P-384, P-521) or Ed25519`,
+    )
   }
   const weak = key.asymmetricKeyType === 'rsa' && bits < 2048
   return {
@@ -109,7 +119,7 @@ const describeMissingKey = (blocks: readonly PemBlock[]): string => {
 }
 
 /** Returns the result for a `ca-key` that has this one problem. */
-const rejectKey = (rule: string): CaKeyRead => ({
+const unusableCaKeyResult = (rule: string): CaKeyRead => ({
   key: undefined,
   problems: [caKeyProblem(rule)],
   warnings: [],
@@ -131,7 +141,10 @@ export interface CaBundleCheck {
   readonly warnings: readonly string[]
 }
 
-/** Checks `ca-cert` for a run without `ca-key`. At least one of its certificates must be usable today. */
+/**
+ * Checks `ca-cert` for a run without `ca-key`, and returns the bundle for the hosts or the problems. At least
+ * one of its certificates must be usable today; the others then only cause warnings.
+ */
 export const checkCaBundle = (certPem: string, now: Date): CaBundleCheck => {
   const { certificates, problems } = readCaBundle(certPem)
   const problemsByCa = certificates.map((certificate) => problemsOfCa(certificate, now))
@@ -146,14 +159,18 @@ export const checkCaBundle = (certPem: string, now: Date): CaBundleCheck => {
 
 /** Reads all certificates of `ca-cert`, and reports those that are damaged or that etcd cannot parse. */
 export const readCaBundle = (text: string): CaBundleRead => {
-  if (text.trim() === '') return rejectBundle('is empty; the secret it comes from is probably not set')
+  if (text.trim() === '')
+    return unusableCaBundleResult('is empty; the secret it comes from is probably not set')
   const blocks = readPem(text)
   const candidates = blocks.filter(({ label }) => isCertificateLabel(label))
   const hasKey = blocks.some(({ label }) => isPrivateKeyLabel(label))
-  if (candidates.length === 0) return rejectBundle(hasKey ? SWAPPED : describeMissingCertificate(blocks))
+  if (candidates.length === 0)
+    return unusableCaBundleResult(hasKey ? SWAPPED : describeMissingCertificate(blocks))
   // ca-cert is written to every host and may be printed.
   if (hasKey)
-    return rejectBundle('also contains a private key; ca-cert is public, so keep the key only in ca-key')
+    return unusableCaBundleResult(
+      'also contains a private key; ca-cert is public, so keep the key only in ca-key',
+    )
   const damaged = candidates.flatMap(({ damage }, index) =>
     damage === undefined ? [] : [`is damaged: certificate ${index + 1} ${damage}`],
   )
@@ -261,7 +278,10 @@ const describeMissingCertificate = (blocks: readonly PemBlock[]): string => {
 }
 
 /** Returns the result for a `ca-cert` that has this one problem. */
-const rejectBundle = (rule: string): CaBundleRead => ({ certificates: [], problems: [caCertProblem(rule)] })
+const unusableCaBundleResult = (rule: string): CaBundleRead => ({
+  certificates: [],
+  problems: [caCertProblem(rule)],
+})
 
 /** The common names that kubeadm and kubeasz give the Kubernetes CA. kubeadm's CA for etcd is `etcd-ca`. */
 const KUBERNETES = new Set(['kubernetes', 'kubernetes-ca'])

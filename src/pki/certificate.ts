@@ -2,10 +2,10 @@ import { type KeyObject, X509Certificate, createHash } from 'node:crypto'
 import {
   childrenOf,
   contentOf,
-  decode,
-  encode,
+  decodeDer,
+  encodeDer,
   isTrue,
-  isContext,
+  hasContextTag,
   oidOf,
   type DistinguishedName,
   decodeName,
@@ -45,7 +45,7 @@ export const readPem = (text: string): readonly PemBlock[] => {
     const label = labelEnd < 0 ? '' : piece.slice(0, labelEnd)
     const end = labelEnd < 0 ? -1 : piece.indexOf(`${DASHES}END ${label}${DASHES}`, labelEnd)
     if (end < 0) blocks.push(damagedBlock(label, 'has no END line, so it was probably cut off'))
-    else blocks.push(readBody(label, piece.slice(labelEnd + DASHES.length, end)))
+    else blocks.push(readPemBody(label, piece.slice(labelEnd + DASHES.length, end)))
   }
   return blocks
 }
@@ -59,8 +59,11 @@ export const writePem = (label: string, der: Uint8Array): string => {
   return [`${BEGIN}${label}${DASHES}`, ...lines, `${DASHES}END ${label}${DASHES}`, ''].join('\n')
 }
 
-/** Decodes the text between a BEGIN line and its END line. */
-const readBody = (label: string, body: string): PemBlock => {
+/**
+ * Decodes the base64 between a BEGIN line and its END line into a PEM block. If the text is encrypted or
+ * invalid, the block says so and has no content.
+ */
+const readPemBody = (label: string, body: string): PemBlock => {
   if (/Proc-Type:\s*4,\s*ENCRYPTED/.test(body)) {
     return { label, der: Buffer.alloc(0), encrypted: true, damage: undefined }
   }
@@ -147,12 +150,12 @@ export const extensionValue = (extensions: readonly Extension[], oid: string): B
 export const isCertificateLabel = (label: string): boolean =>
   label === 'CERTIFICATE' || label === 'X509 CERTIFICATE'
 
-/** Parses one certificate, with a cache. Returns undefined for other bytes, and never throws. */
+/** Parses one X.509 certificate in DER, with a cache. Returns undefined for other bytes, and never throws. */
 export const parseCertificate = (der: Buffer): CertificateFacts | undefined => {
   const key = der.toString('latin1')
   if (!CACHE.has(key)) {
     if (CACHE.size >= MAX_CACHED) CACHE.clear()
-    CACHE.set(key, tryParse(der))
+    CACHE.set(key, parseCertificateUncached(der))
   }
   return CACHE.get(key)
 }
@@ -161,10 +164,10 @@ export const parseCertificate = (der: Buffer): CertificateFacts | undefined => {
 const CACHE = new Map<string, CertificateFacts | undefined>()
 const MAX_CACHED = 128
 
-/** Parses a certificate without the cache. Returns undefined if it is malformed. */
-const tryParse = (der: Buffer): CertificateFacts | undefined => {
+/** Parses one X.509 certificate in DER. Returns undefined if it is malformed. */
+const parseCertificateUncached = (der: Buffer): CertificateFacts | undefined => {
   try {
-    return extractFacts(new X509Certificate(der))
+    return extractCertificateFacts(new X509Certificate(der))
   } catch {
     return undefined
   }
@@ -172,7 +175,7 @@ const tryParse = (der: Buffer): CertificateFacts | undefined => {
 
 /** Computes a key identifier: the SHA-1 of the public key's bits (RFC 5280 4.2.1.2, method 1). */
 export const keyIdentifierOf = (publicKey: KeyObject): Buffer => {
-  const [, subjectPublicKey] = childrenOf(decode(publicKey.export({ type: 'spki', format: 'der' })))
+  const [, subjectPublicKey] = childrenOf(decodeDer(publicKey.export({ type: 'spki', format: 'der' })))
   return createHash('sha1').update(contentOf(subjectPublicKey).subarray(1)).digest()
 }
 
@@ -190,13 +193,16 @@ export const keyTypeName = (key: KeyObject): string => {
   return key.asymmetricKeyType ?? 'unknown'
 }
 
-/** Extracts the facts of a certificate. Throws if a date or an extension that it reads is malformed. */
-const extractFacts = (x509: X509Certificate): CertificateFacts => {
-  const [tbs] = childrenOf(decode(x509.raw))
+/**
+ * Extracts a certificate's names, validity, usages, key type and extensions. Throws if a date or an extension
+ * that it reads is malformed.
+ */
+const extractCertificateFacts = (x509: X509Certificate): CertificateFacts => {
+  const [tbs] = childrenOf(decodeDer(x509.raw))
   const fields = childrenOf(tbs)
   // A certificate of version 1 has no version field.
-  const [, , issuer, , subject] = fields[0] && isContext(fields[0], 0) ? fields.slice(1) : fields
-  const extensions = listExtensions(fields.find((field) => isContext(field, 3)))
+  const [, , issuer, , subject] = fields[0] && hasContextTag(fields[0], 0) ? fields.slice(1) : fields
+  const extensions = listExtensions(fields.find((field) => hasContextTag(field, 3)))
   const sans = extensionValue(extensions, EXTENSION.subjectAltName)
   const usages = extensionValue(extensions, EXTENSION.extendedKeyUsage)
   const constraints = extensionValue(extensions, EXTENSION.basicConstraints)
@@ -206,20 +212,20 @@ const extractFacts = (x509: X509Certificate): CertificateFacts => {
     pem: writePem('CERTIFICATE', x509.raw),
     x509,
     subject: decodeName(subject),
-    subjectDer: subject === undefined ? Buffer.alloc(0) : encode(subject),
+    subjectDer: subject === undefined ? Buffer.alloc(0) : encodeDer(subject),
     issuer: decodeName(issuer),
-    issuerDer: issuer === undefined ? Buffer.alloc(0) : encode(issuer),
+    issuerDer: issuer === undefined ? Buffer.alloc(0) : encodeDer(issuer),
     extensions,
     serial: x509.serialNumber.toLowerCase(),
-    sans: sans === undefined ? { dns: [], ips: [] } : decodeSans(decode(sans)),
+    sans: sans === undefined ? { dns: [], ips: [] } : decodeSans(decodeDer(sans)),
     notBefore: parseDate(x509.validFrom),
     notAfter: parseDate(x509.validTo),
-    extendedUsages: usages === undefined ? undefined : childrenOf(decode(usages)).map(oidOf),
+    extendedUsages: usages === undefined ? undefined : childrenOf(decodeDer(usages)).map(oidOf),
     isCa: constraints === undefined ? undefined : hasCaFlag(constraints),
     maySignCertificates: keyUsage === undefined ? undefined : hasKeyCertSign(keyUsage),
     key: keyTypeName(x509.publicKey),
     keyIdentifier:
-      keyIdentifier === undefined ? keyIdentifierOf(x509.publicKey) : contentOf(decode(keyIdentifier)),
+      keyIdentifier === undefined ? keyIdentifierOf(x509.publicKey) : contentOf(decodeDer(keyIdentifier)),
     selfSigned: x509.checkIssued(x509) && x509.verify(x509.publicKey),
   }
 }
@@ -240,10 +246,10 @@ const listExtensions = (field: Parameters<typeof childrenOf>[0]): readonly Exten
 
 /** Checks a basicConstraints value for CA:TRUE. */
 const hasCaFlag = (basicConstraints: Buffer): boolean => {
-  const [first] = childrenOf(decode(basicConstraints))
+  const [first] = childrenOf(decodeDer(basicConstraints))
   return isTrue(first)
 }
 
 /** Checks a keyUsage value for keyCertSign: bit 5, counted from the highest bit of the first octet. */
 const hasKeyCertSign = (keyUsage: Buffer): boolean =>
-  ((contentOf(decode(keyUsage))[1] ?? 0) & 0b0000_0100) !== 0
+  ((contentOf(decodeDer(keyUsage))[1] ?? 0) & 0b0000_0100) !== 0

@@ -12,39 +12,39 @@ const { Type } = asn1
 export type Der = forge.asn1.Asn1
 
 /** Converts bytes to node-forge's "binary string", which has one character for each octet. */
-const binary = (bytes: Uint8Array): string => Buffer.from(bytes).toString('latin1')
+const toBinaryString = (bytes: Uint8Array): string => Buffer.from(bytes).toString('latin1')
 /** Creates a primitive value of a universal ASN.1 type. */
 const universal = (type: forge.asn1.Type, value: string): Der => asn1.create(UNIVERSAL, type, false, value)
 
-/** Creates a SEQUENCE. */
+/** Creates an ASN.1 SEQUENCE. */
 export const sequence = (...items: readonly Der[]): Der =>
   asn1.create(UNIVERSAL, Type.SEQUENCE, true, [...items])
-/** Creates a SET, in the given order. */
+/** Creates an ASN.1 SET, in the given order. */
 export const set = (...items: readonly Der[]): Der => asn1.create(UNIVERSAL, Type.SET, true, [...items])
 /** Creates an OBJECT IDENTIFIER from its dotted form. */
 export const oid = (dotted: string): Der => universal(Type.OID, asn1.oidToDer(dotted).getBytes())
 /** Creates an INTEGER from big-endian two's complement: a first octet from 0x80 makes it negative. */
-export const integer = (bytes: Uint8Array): Der => universal(Type.INTEGER, binary(bytes))
-/** Creates a BOOLEAN. */
+export const derInteger = (bytes: Uint8Array): Der => universal(Type.INTEGER, toBinaryString(bytes))
+/** Creates an ASN.1 BOOLEAN. */
 export const boolean = (value: boolean): Der => universal(Type.BOOLEAN, value ? '\xff' : '\x00')
-/** Creates a NULL. */
+/** Creates an ASN.1 NULL. */
 export const nullValue = (): Der => universal(Type.NULL, '')
-/** Creates an OCTET STRING. */
-export const octets = (bytes: Uint8Array): Der => universal(Type.OCTETSTRING, binary(bytes))
+/** Creates an ASN.1 OCTET STRING. */
+export const octets = (bytes: Uint8Array): Der => universal(Type.OCTETSTRING, toBinaryString(bytes))
 /** Creates a BIT STRING. `unused` is the number of padding bits in the last octet, 0 to 7. */
 export const bits = (bytes: Uint8Array, unused = 0): Der =>
-  universal(Type.BITSTRING, String.fromCharCode(unused) + binary(bytes))
-/** Creates a UTF8String. */
-export const utf8 = (text: string): Der => universal(Type.UTF8, binary(Buffer.from(text, 'utf8')))
+  universal(Type.BITSTRING, String.fromCharCode(unused) + toBinaryString(bytes))
+/** Creates an ASN.1 UTF8String. */
+export const utf8 = (text: string): Der => universal(Type.UTF8, toBinaryString(Buffer.from(text, 'utf8')))
 /** Creates a PrintableString. The caller checks its characters. */
 export const printable = (text: string): Der => universal(Type.PRINTABLESTRING, text)
 /** Creates an IA5String from ASCII text. */
 export const ia5 = (text: string): Der => universal(Type.IA5STRING, text)
-/** Creates `[tag] EXPLICIT inner`. */
+/** Wraps an ASN.1 value in a context-specific tag: `[tag] EXPLICIT inner`. */
 export const explicit = (tag: number, inner: Der): Der => asn1.create(CONTEXT_SPECIFIC, tag, true, [inner])
-/** Creates `[tag] IMPLICIT` over a primitive type. */
+/** Creates a primitive ASN.1 value with a context-specific tag in place of its own: `[tag] IMPLICIT`. */
 export const implicit = (tag: number, bytes: Uint8Array): Der =>
-  asn1.create(CONTEXT_SPECIFIC, tag, false, binary(bytes))
+  asn1.create(CONTEXT_SPECIFIC, tag, false, toBinaryString(bytes))
 
 /** Creates a time in whole seconds: UTCTime through 2049, then GeneralizedTime (RFC 5280 4.1.2.5). */
 export const time = (date: Date): Der =>
@@ -52,8 +52,7 @@ export const time = (date: Date): Der =>
     ? universal(Type.UTCTIME, asn1.dateToUtcTime(date))
     : universal(Type.GENERALIZEDTIME, asn1.dateToGeneralizedTime(date))
 
-/** Serialises a value as DER. */
-export const encode = (node: Der): Buffer => Buffer.from(asn1.toDer(node).getBytes(), 'latin1')
+export const encodeDer = (node: Der): Buffer => Buffer.from(asn1.toDer(node).getBytes(), 'latin1')
 
 // The published types know only `strict`; without the other two, forge guesses that some BIT STRINGs hold
 // more ASN.1.
@@ -63,8 +62,8 @@ const fromDer = asn1.fromDer as unknown as (
 ) => Der
 
 /** Decodes exactly one DER value. Throws Error for anything else. */
-export const decode = (bytes: Uint8Array): Der =>
-  fromDer(binary(bytes), { strict: true, parseAllBytes: true, decodeBitStrings: false })
+export const decodeDer = (bytes: Uint8Array): Der =>
+  fromDer(toBinaryString(bytes), { strict: true, parseAllBytes: true, decodeBitStrings: false })
 
 /** Returns the items of a constructed value, or none for a primitive one. */
 export const childrenOf = (node: Der | undefined): readonly Der[] =>
@@ -74,7 +73,10 @@ export const childrenOf = (node: Der | undefined): readonly Der[] =>
 export const contentOf = (node: Der | undefined): Buffer =>
   node !== undefined && typeof node.value === 'string' ? Buffer.from(node.value, 'latin1') : Buffer.alloc(0)
 
-/** Returns the text of a value of any string type that names use. */
+/**
+ * Returns the text of an ASN.1 string of any type that X.509 names use. Empty for a missing or constructed
+ * value.
+ */
 export const textOf = (node: Der | undefined): string => {
   if (node === undefined || typeof node.value !== 'string') return ''
   if (node.type === Type.BMPSTRING) return node.value
@@ -85,11 +87,11 @@ export const textOf = (node: Der | undefined): string => {
 export const oidOf = (node: Der | undefined): string =>
   node !== undefined && typeof node.value === 'string' ? asn1.derToOid(node.value) : ''
 
-/** Checks whether a value has the context-specific tag `[tag]`. */
-export const isContext = (node: Der, tag: number): boolean =>
+/** Checks whether an ASN.1 value has the context-specific tag `[tag]`. */
+export const hasContextTag = (node: Der, tag: number): boolean =>
   node.tagClass === CONTEXT_SPECIFIC && (node.type as number) === tag
 
-/** Checks whether a value is the BOOLEAN true. */
+/** Checks whether an ASN.1 value is the BOOLEAN true. */
 export const isTrue = (node: Der | undefined): boolean =>
   node?.tagClass === UNIVERSAL && node.type === Type.BOOLEAN && contentOf(node)[0] !== 0
 
@@ -105,8 +107,11 @@ interface Attribute {
   readonly rule: string
 }
 
-/** Defines a subject attribute. The default is UTF-8 text without control characters. */
-const attribute = (
+/**
+ * Defines an attribute of a certificate's subject by its OID, maximum length, encoding, allowed form, and
+ * that form in words. The default is UTF-8 text without control characters.
+ */
+const defineSubjectAttribute = (
   dotted: string,
   max: number,
   encode = utf8,
@@ -118,21 +123,21 @@ const PRINTABLE = /^[A-Za-z0-9 '()+,\-./:=?]+$/
 const ASCII = /^[\x20-\x7e]+$/
 
 const ATTRIBUTES: Readonly<Record<string, Attribute>> = {
-  C: attribute('2.5.4.6', 2, printable, /^[A-Za-z]{2}$/, 'a country code of two letters'),
-  ST: attribute('2.5.4.8', 128),
-  L: attribute('2.5.4.7', 128),
-  O: attribute('2.5.4.10', 64),
-  OU: attribute('2.5.4.11', 64),
-  CN: attribute('2.5.4.3', 64),
-  serialNumber: attribute(
+  C: defineSubjectAttribute('2.5.4.6', 2, printable, /^[A-Za-z]{2}$/, 'a country code of two letters'),
+  ST: defineSubjectAttribute('2.5.4.8', 128),
+  L: defineSubjectAttribute('2.5.4.7', 128),
+  O: defineSubjectAttribute('2.5.4.10', 64),
+  OU: defineSubjectAttribute('2.5.4.11', 64),
+  CN: defineSubjectAttribute('2.5.4.3', 64),
+  serialNumber: defineSubjectAttribute(
     '2.5.4.5',
     64,
     printable,
     PRINTABLE,
     "letters, digits and any of ' ( ) + , - . / : = ?",
   ),
-  emailAddress: attribute('1.2.840.113549.1.9.1', 255, ia5, ASCII, 'ASCII'),
-  DC: attribute('0.9.2342.19200300.100.1.25', 63, ia5, ASCII, 'ASCII'),
+  emailAddress: defineSubjectAttribute('1.2.840.113549.1.9.1', 255, ia5, ASCII, 'ASCII'),
+  DC: defineSubjectAttribute('0.9.2342.19200300.100.1.25', 63, ia5, ASCII, 'ASCII'),
 }
 
 /** Attribute names that `certificate-subject` may use. */
@@ -188,8 +193,8 @@ export const formatName = (name: DistinguishedName): string =>
   name.map(([key, value]) => `${key}=${value}`).join(',')
 
 /**
- * Checks whether two names have the same attributes in any order. etcd reads only CN, and tools differ in how
- * they order the rest.
+ * Checks whether two distinguished names have the same attributes in any order. etcd reads only CN, and tools
+ * differ in how they order the rest.
  */
 export const sameName = (a: DistinguishedName, b: DistinguishedName): boolean =>
   JSON.stringify(a.map(formatPair).sort()) === JSON.stringify(b.map(formatPair).sort())
@@ -260,7 +265,7 @@ export const ipText = (octets: Uint8Array): string => {
 }
 
 /** Splits names into DNS names (lower case, no final dot) and IP addresses, and removes duplicates. */
-export const sortSans = (names: readonly string[]): SubjectAltNames => {
+export const splitSansByKind = (names: readonly string[]): SubjectAltNames => {
   const dns = new Set<string>()
   const ips = new Set<string>()
   for (const name of names) {
@@ -290,8 +295,10 @@ export const encodeSans = ({ dns, ips }: SubjectAltNames): Der =>
 export const decodeSans = (node: Der): SubjectAltNames => {
   const names = childrenOf(node)
   return {
-    dns: names.filter((name) => isContext(name, TAG_DNS)).map((name) => contentOf(name).toString('latin1')),
-    ips: names.filter((name) => isContext(name, TAG_IP)).map((name) => ipText(contentOf(name))),
+    dns: names
+      .filter((name) => hasContextTag(name, TAG_DNS))
+      .map((name) => contentOf(name).toString('latin1')),
+    ips: names.filter((name) => hasContextTag(name, TAG_IP)).map((name) => ipText(contentOf(name))),
   }
 }
 

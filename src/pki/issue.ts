@@ -10,11 +10,11 @@ import {
   type Der,
   bits,
   boolean,
-  decode,
-  encode,
+  decodeDer,
+  encodeDer,
   explicit,
   implicit,
-  integer,
+  derInteger,
   octets,
   oid,
   sequence,
@@ -26,7 +26,7 @@ import {
   type ExtendedUsage,
   type SubjectAltNames,
   encodeSans,
-  sortSans,
+  splitSansByKind,
   set,
 } from './der.js'
 import { type ChainToVerify, verifyChain } from './verify.js'
@@ -51,28 +51,32 @@ export interface CertificateTemplate {
 export const issueCertificate = (authority: Authority, template: CertificateTemplate): string => {
   checkValidity(authority, template)
   const toBeSigned = sequence(
-    explicit(0, integer(Buffer.from([2]))),
-    integer(randomSerial()),
+    explicit(0, derInteger(Buffer.from([2]))),
+    derInteger(randomSerial()),
     authority.signatureAlgorithm(),
     // Go matches issuer and subject octet by octet, so the CA's own encoding is kept.
-    decode(authority.issuer.subjectDer),
+    decodeDer(authority.issuer.subjectDer),
     sequence(time(template.notBefore), time(template.notAfter)),
     encodeName(template.subject),
-    decode(template.publicKey.export({ type: 'spki', format: 'der' })),
+    decodeDer(template.publicKey.export({ type: 'spki', format: 'der' })),
     explicit(3, sequence(...allExtensions(authority, template))),
   )
-  const signature = authority.sign(encode(toBeSigned))
+  const signature = authority.sign(encodeDer(toBeSigned))
   return writePem(
     'CERTIFICATE',
-    encode(sequence(toBeSigned, authority.signatureAlgorithm(), bits(signature))),
+    encodeDer(sequence(toBeSigned, authority.signatureAlgorithm(), bits(signature))),
   )
 }
 
 /** Returns all extensions of a new certificate: the requested ones and both key identifiers. */
 const allExtensions = (authority: Authority, template: CertificateTemplate): readonly Der[] => [
   ...requestedExtensions(template),
-  extension(EXTENSION.subjectKeyIdentifier, false, octets(keyIdentifierOf(template.publicKey))),
-  extension(EXTENSION.authorityKeyIdentifier, false, sequence(implicit(0, authority.issuer.keyIdentifier))),
+  encodeExtension(EXTENSION.subjectKeyIdentifier, false, octets(keyIdentifierOf(template.publicKey))),
+  encodeExtension(
+    EXTENSION.authorityKeyIdentifier,
+    false,
+    sequence(implicit(0, authority.issuer.keyIdentifier)),
+  ),
 ]
 
 /** Returns the extensions that do not depend on the signer, for certificates and signing requests. */
@@ -82,21 +86,21 @@ export const requestedExtensions = ({
   publicKey,
   usages = ['serverAuth', 'clientAuth'],
 }: Omit<CertificateTemplate, 'notBefore' | 'notAfter'>): readonly Der[] => [
-  extension(EXTENSION.basicConstraints, true, sequence()),
-  extension(EXTENSION.keyUsage, true, keyUsageFor(publicKey)),
-  extension(
+  encodeExtension(EXTENSION.basicConstraints, true, sequence()),
+  encodeExtension(EXTENSION.keyUsage, true, keyUsageFor(publicKey)),
+  encodeExtension(
     EXTENSION.extendedKeyUsage,
     false,
     sequence(...usages.map((usage) => oid(EXTENDED_USAGE[usage]))),
   ),
   ...(sans.dns.length + sans.ips.length > 0
-    ? [extension(EXTENSION.subjectAltName, subject.length === 0, encodeSans(sans))]
+    ? [encodeExtension(EXTENSION.subjectAltName, subject.length === 0, encodeSans(sans))]
     : []),
 ]
 
-/** Encodes one extension. DER omits default values, so `critical` is written only if it is true. */
-const extension = (id: string, critical: boolean, value: Der): Der =>
-  sequence(oid(id), ...(critical ? [boolean(true)] : []), octets(encode(value)))
+/** Encodes one X.509 extension. DER omits default values, so `critical` is written only if it is true. */
+const encodeExtension = (id: string, critical: boolean, value: Der): Der =>
+  sequence(oid(id), ...(critical ? [boolean(true)] : []), octets(encodeDer(value)))
 
 /** Encodes keyUsage: digitalSignature (bit 0), and for RSA keys also keyEncipherment (bit 2). */
 const keyUsageFor = (publicKey: KeyObject): Der =>
@@ -232,16 +236,21 @@ export interface MemberRequestOptions {
 }
 
 /**
- * Returns the required content of a member's certificate. Clients and peers dial the member's address. A peer
- * also compares it with the source of a connection (etcd client/pkg/transport/listener_tls.go checkCertSAN).
- * 127.0.0.1 and localhost are for tools on the host.
+ * Returns the required subject, key type and names of a member's certificate: its address (all members' if it
+ * is shared), the extra names, and 127.0.0.1 and localhost for tools on the host. Clients and peers dial that
+ * address, and a peer also compares it with the source of a connection (etcd
+ * client/pkg/transport/listener_tls.go checkCertSAN).
  */
-export const requestFor = ({ member, members, certificates }: MemberRequestOptions): CertificateRequest => {
+export const memberCertificateRequest = ({
+  member,
+  members,
+  certificates,
+}: MemberRequestOptions): CertificateRequest => {
   const holders = certificates.mode === 'shared' ? members : [member]
   const addresses = holders.map(({ address }) => address)
   return {
     subject: certificates.subject,
-    sans: sortSans([...addresses, '127.0.0.1', 'localhost', ...certificates.sans]),
+    sans: splitSansByKind([...addresses, '127.0.0.1', 'localhost', ...certificates.sans]),
     key: certificates.key,
   }
 }
@@ -309,11 +318,11 @@ export const signingRequest = (
   const { digest, algorithm } = signatureScheme(key)
   const asked = sequence(...requestedExtensions({ subject, sans, publicKey, usages }))
   const info = sequence(
-    integer(Buffer.from([0])),
+    derInteger(Buffer.from([0])),
     encodeName(subject),
-    decode(publicKey.export({ type: 'spki', format: 'der' })),
+    decodeDer(publicKey.export({ type: 'spki', format: 'der' })),
     explicit(0, sequence(oid(EXTENSION_REQUEST), set(asked))),
   )
-  const signature = sign(digest, encode(info), key)
-  return writePem('CERTIFICATE REQUEST', encode(sequence(info, algorithm(), bits(signature))))
+  const signature = sign(digest, encodeDer(info), key)
+  return writePem('CERTIFICATE REQUEST', encodeDer(sequence(info, algorithm(), bits(signature))))
 }

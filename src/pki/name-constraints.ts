@@ -6,12 +6,12 @@ import { type CertificateFacts, extensionValue } from './certificate.js'
 import {
   childrenOf,
   contentOf,
-  decode,
+  decodeDer,
   type Der,
   EXTENSION,
   ipOctets,
   ipText,
-  isContext,
+  hasContextTag,
   type SubjectAltNames,
   TAG_DNS,
   TAG_IP,
@@ -45,13 +45,21 @@ export const forbiddenNames = (
   const lists = constraintLists(ca)
   const bases = (list: number, tag: number): readonly Buffer[] =>
     lists
-      .filter((node) => isContext(node, list))
-      .flatMap(baseNames)
-      .filter((base) => isContext(base, tag))
+      .filter((node) => hasContextTag(node, list))
+      .flatMap(subtreeBaseNames)
+      .filter((base) => hasContextTag(base, tag))
       .map(contentOf)
   return [
-    ...violations(ips, bases(PERMITTED, TAG_IP).flatMap(network), bases(EXCLUDED, TAG_IP).flatMap(network)),
-    ...violations(dns, bases(PERMITTED, TAG_DNS).map(domain), bases(EXCLUDED, TAG_DNS).map(excludedDomain)),
+    ...nameConstraintViolations(
+      ips,
+      bases(PERMITTED, TAG_IP).flatMap(parseIpConstraint),
+      bases(EXCLUDED, TAG_IP).flatMap(parseIpConstraint),
+    ),
+    ...nameConstraintViolations(
+      dns,
+      bases(PERMITTED, TAG_DNS).map(parseDnsConstraint),
+      bases(EXCLUDED, TAG_DNS).map(parseExcludedDnsConstraint),
+    ),
   ]
 }
 
@@ -61,25 +69,32 @@ const TAG_URI = 6
 /** Checks for a constraint on a kind of name that Go cannot compare, such as a directory name. */
 export const constrainsUnknownNames = (ca: CertificateFacts): boolean =>
   constraintLists(ca)
-    .flatMap(baseNames)
-    .some((base) => ![TAG_DNS, TAG_IP, TAG_EMAIL, TAG_URI].some((tag) => isContext(base, tag)))
+    .flatMap(subtreeBaseNames)
+    .some((base) => ![TAG_DNS, TAG_IP, TAG_EMAIL, TAG_URI].some((tag) => hasContextTag(base, tag)))
 
-/** Returns the GeneralName of each subtree in a list. */
-const baseNames = (list: Der): readonly Der[] =>
+/** Returns the base, a GeneralName, of each subtree in a list of permitted or excluded name constraints. */
+const subtreeBaseNames = (list: Der): readonly Der[] =>
   childrenOf(list).flatMap((subtree) => childrenOf(subtree).slice(0, 1))
 
-/** Returns the lists of permitted and excluded subtrees, or none if the extension is missing or malformed. */
+/**
+ * Returns a CA's lists of permitted and excluded subtrees, or none if its nameConstraints extension is
+ * missing or malformed.
+ */
 const constraintLists = ({ extensions }: CertificateFacts): readonly Der[] => {
   const value = extensionValue(extensions, EXTENSION.nameConstraints)
   try {
-    return value === undefined ? [] : childrenOf(decode(value))
+    return value === undefined ? [] : childrenOf(decodeDer(value))
   } catch {
     return []
   }
 }
 
-/** Returns the names of one kind that are outside all permitted subtrees, or inside an excluded one. */
-const violations = (
+/**
+ * Returns the names of one kind (DNS or IP) that are outside all permitted subtrees, and those inside an
+ * excluded one, each group with the rule that it breaks. Without a permitted subtree, every name is
+ * permitted.
+ */
+const nameConstraintViolations = (
   names: readonly string[],
   permitted: readonly Subtree[],
   excluded: readonly Subtree[],
@@ -95,8 +110,11 @@ const violations = (
   ].filter((violation) => violation.names.length > 0)
 }
 
-/** Reads an IP constraint, which is an address followed by its mask. Returns none for any other length. */
-const network = (octets: Buffer): readonly Subtree[] => {
+/**
+ * Parses a CA's name constraint for IP addresses, an address followed by its mask, into a list of one
+ * network. The list is empty unless there are 8 or 32 octets.
+ */
+const parseIpConstraint = (octets: Buffer): readonly Subtree[] => {
   if (octets.length !== 8 && octets.length !== 32) return []
   const address = octets.subarray(0, octets.length / 2)
   const mask = octets.subarray(octets.length / 2)
@@ -115,7 +133,7 @@ const network = (octets: Buffer): readonly Subtree[] => {
  * Reads a DNS constraint. `example.com` contains itself and its subdomains, `.example.com` only the
  * subdomains, and the empty constraint every name.
  */
-const domain = (octets: Buffer): Subtree => {
+const parseDnsConstraint = (octets: Buffer): Subtree => {
   const text = octets.toString('latin1')
   const base = text.toLowerCase()
   const suffix = base === '' || base.startsWith('.') ? base : `.${base}`
@@ -125,8 +143,8 @@ const domain = (octets: Buffer): Subtree => {
 }
 
 /** Reads an excluded DNS constraint. Excluding `etcd.example.com` also excludes `*.example.com` (Go 1.26). */
-const excludedDomain = (octets: Buffer): Subtree => {
-  const { text, contains } = domain(octets)
+const parseExcludedDnsConstraint = (octets: Buffer): Subtree => {
+  const { text, contains } = parseDnsConstraint(octets)
   const wildcard = text.includes('.') ? `*${text.slice(text.indexOf('.')).toLowerCase()}` : undefined
   return { text, contains: (name) => contains(name) || name.toLowerCase() === wildcard }
 }

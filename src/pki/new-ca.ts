@@ -5,12 +5,12 @@ import { keyIdentifierOf, writePem } from './certificate.js'
 import {
   bits,
   boolean,
-  decode,
-  encode,
+  decodeDer,
+  encodeDer,
   encodeName,
   explicit,
   EXTENSION,
-  integer,
+  derInteger,
   octets,
   oid,
   sequence,
@@ -24,8 +24,9 @@ const VALID_DAYS = 3650
 const CA_KEY_USAGE = 0b0000_0110
 
 /**
- * Creates a self-signed CA like the one that docs/secrets.md creates with openssl.
- * Its validity begins a day early, because the clocks of runners and hosts may be behind this machine's.
+ * Creates a key and a self-signed CA certificate for 3650 days, like those that docs/secrets.md creates with
+ * openssl. Its validity begins a day early, because the clocks of runners and hosts may be behind this
+ * machine's.
  */
 export const createCa = async (
   now: Date,
@@ -38,21 +39,21 @@ export const createCa = async (
   const name = encodeName([['CN', commonName]])
   const inDays = (days: number) => time(new Date(now.getTime() + days * DAY_MS))
   const extensions = sequence(
-    sequence(oid(EXTENSION.basicConstraints), boolean(true), octets(encode(sequence(boolean(true))))),
-    sequence(oid(EXTENSION.keyUsage), boolean(true), octets(encode(bits(Buffer.from([CA_KEY_USAGE]), 1)))),
-    sequence(oid(EXTENSION.subjectKeyIdentifier), octets(encode(octets(keyIdentifierOf(publicKey))))),
+    sequence(oid(EXTENSION.basicConstraints), boolean(true), octets(encodeDer(sequence(boolean(true))))),
+    sequence(oid(EXTENSION.keyUsage), boolean(true), octets(encodeDer(bits(Buffer.from([CA_KEY_USAGE]), 1)))),
+    sequence(oid(EXTENSION.subjectKeyIdentifier), octets(encodeDer(octets(keyIdentifierOf(publicKey))))),
   )
   const toBeSigned = sequence(
-    explicit(0, integer(Buffer.from([2]))),
+    explicit(0, derInteger(Buffer.from([2]))),
     // The fixed first octet keeps the serial number positive.
-    integer(Buffer.concat([Buffer.from([1]), randomBytes(15)])),
+    derInteger(Buffer.concat([Buffer.from([1]), randomBytes(15)])),
     algorithm(),
     name,
     sequence(inDays(-1), inDays(VALID_DAYS)),
     name,
-    decode(publicKey.export({ type: 'spki', format: 'der' })),
+    decodeDer(publicKey.export({ type: 'spki', format: 'der' })),
     explicit(3, extensions),
   )
-  const signed = sequence(toBeSigned, algorithm(), bits(sign(digest, encode(toBeSigned), key)))
-  return { certificatePem: writePem('CERTIFICATE', encode(signed)), privateKeyPem }
+  const signed = sequence(toBeSigned, algorithm(), bits(sign(digest, encodeDer(toBeSigned), key)))
+  return { certificatePem: writePem('CERTIFICATE', encodeDer(signed)), privateKeyPem }
 }

@@ -1,7 +1,7 @@
 /** Requests for certificates that are like those which another tool issued. */
 import type { CertificateKey } from '../cluster/desired.js'
 import { allowsUsage, type CertificateFacts, extensionValue } from './certificate.js'
-import { checkSubject, childrenOf, decode, EXTENSION, sortSans } from './der.js'
+import { checkSubject, childrenOf, decodeDer, EXTENSION, splitSansByKind } from './der.js'
 import { type CertificateRequest, MEMBER_USAGES } from './issue.js'
 
 const KEYS: readonly CertificateKey[] = ['rsa-2048', 'rsa-3072', 'rsa-4096', 'ecdsa-p256', 'ecdsa-p384']
@@ -15,8 +15,9 @@ export interface Renaming {
 }
 
 /**
- * Returns the request for a certificate with the subject, names, usages and key type of `model`. A key type
- * that this action cannot generate becomes the strongest one of its family.
+ * Returns the request for a certificate with the subject, names, usages and key type of `model`, after
+ * replacing and adding the given names. A key type that this action cannot generate becomes rsa-4096 if it is
+ * RSA, and otherwise ecdsa-p384.
  */
 export const requestLike = (
   model: CertificateFacts,
@@ -26,13 +27,16 @@ export const requestLike = (
   const names = [...model.sans.dns, ...model.sans.ips].map(renamed).filter((name) => name !== '')
   return {
     subject: model.subject.map(([key, value]) => [key, key === 'CN' ? renamed(value) || value : value]),
-    sans: sortSans([...names, ...add]),
+    sans: splitSansByKind([...names, ...add]),
     key: KEYS.find((key) => key === model.key) ?? (model.key.startsWith('rsa') ? 'rsa-4096' : 'ecdsa-p384'),
     usages: MEMBER_USAGES.filter((usage) => allowsUsage(model, usage)),
   }
 }
 
-/** Returns a clause if `requestLike` would lose something of a certificate that others may rely on. */
+/**
+ * Returns why this action cannot issue an equivalent of a certificate: it is a CA, or has a subject or
+ * alternative names that the action cannot write. Returns undefined otherwise.
+ */
 export const whyNotReissuable = ({
   subject,
   sans,
@@ -43,7 +47,7 @@ export const whyNotReissuable = ({
   const [problem] = checkSubject(subject)
   if (problem !== undefined) return `has a subject that this action cannot write (${problem})`
   const names = extensionValue(extensions, EXTENSION.subjectAltName)
-  return names !== undefined && childrenOf(decode(names)).length > sans.dns.length + sans.ips.length
+  return names !== undefined && childrenOf(decodeDer(names)).length > sans.dns.length + sans.ips.length
     ? 'has alternative names other than DNS names and addresses'
     : undefined
 }

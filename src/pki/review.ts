@@ -10,7 +10,7 @@ import {
   readCertificate,
   readPem,
 } from './certificate.js'
-import { formatName, sameName, type ExtendedUsage, type SubjectAltNames, sortSans } from './der.js'
+import { formatName, sameName, type ExtendedUsage, type SubjectAltNames, splitSansByKind } from './der.js'
 import { type CertificateRequest, MEMBER_USAGES, DAY_MS } from './issue.js'
 import type { Issuer } from './issuer.js'
 import { hasIssued } from './trust.js'
@@ -47,21 +47,22 @@ export const reviewCertificate = ({
   const { usages = MEMBER_USAGES } = wanted
   return [
     ...(issuer === undefined ? [`was issued by another CA (${formatName(found.issuer)})`] : []),
-    ...reviewTime(found, issuer, now, renewBeforeMs),
+    ...reviewValidity(found, issuer, now, renewBeforeMs),
     ...(found.isCa === true ? ['is a CA certificate, which no member may use'] : []),
     ...reviewSans(found.sans, wanted),
     ...reviewUsages(found, usages),
-    ...otherRejections(found, { certificatePem: pem, caPem: trustedPem, at: now, usages }),
+    ...encodingOrConstraintProblems(found, { certificatePem: pem, caPem: trustedPem, at: now, usages }),
     ...reviewSubjectAndKey(found, wanted),
   ]
 }
 
 /** Returns clauses for the names, subject and key type in which a certificate differs from a request. */
-export const reviewContent = (found: CertificateFacts, wanted: CertificateRequest): readonly string[] => [
-  ...reviewSans(found.sans, wanted),
-  ...reviewSubjectAndKey(found, wanted),
-]
+export const differencesFromRequest = (
+  found: CertificateFacts,
+  wanted: CertificateRequest,
+): readonly string[] => [...reviewSans(found.sans, wanted), ...reviewSubjectAndKey(found, wanted)]
 
+/** Returns a clause for each of subject and key type in which a certificate differs from a request. */
 const reviewSubjectAndKey = (found: CertificateFacts, wanted: CertificateRequest): readonly string[] => [
   ...(sameName(found.subject, wanted.subject)
     ? []
@@ -69,8 +70,11 @@ const reviewSubjectAndKey = (found: CertificateFacts, wanted: CertificateRequest
   ...(found.key === wanted.key ? [] : [`has a key of type ${found.key}, expected ${wanted.key}`]),
 ]
 
-/** Returns the reasons for etcd to reject a certificate that no other rule covers: encoding, constraints. */
-const otherRejections = (leaf: CertificateFacts, chain: ChainToVerify): readonly string[] => {
+/**
+ * Returns the clauses that etcd would reject a certificate, if Go cannot parse it or its names violate a CA's
+ * name constraints.
+ */
+const encodingOrConstraintProblems = (leaf: CertificateFacts, chain: ChainToVerify): readonly string[] => {
   const unreadable = whyGoCannotParse(leaf)
   const rules =
     unreadable === undefined
@@ -83,8 +87,11 @@ const otherRejections = (leaf: CertificateFacts, chain: ChainToVerify): readonly
 const findIssuer = (certificate: CertificateFacts, caPem: string): CertificateFacts | undefined =>
   certificatesIn(caPem).find((ca) => hasIssued(ca, certificate))
 
-/** Returns a clause if a certificate is not valid now, or if it is due for renewal. */
-export const reviewTime = (
+/**
+ * Returns a clause if a certificate is not valid now, or expires within `renewBeforeMs`. Near expiry does not
+ * count if `issuer` expires no later, because a new certificate would not last longer.
+ */
+export const reviewValidity = (
   { notBefore, notAfter }: CertificateFacts,
   issuer: CertificateFacts | undefined,
   now: Date,
@@ -116,7 +123,7 @@ const reviewSans = (found: SubjectAltNames, { sans, subject }: CertificateReques
 
 /** Returns DNS names and addresses as one list, in canonical form. */
 const canonicalNames = ({ dns, ips }: SubjectAltNames): readonly string[] => {
-  const sorted = sortSans([...dns, ...ips])
+  const sorted = splitSansByKind([...dns, ...ips])
   return [...sorted.dns, ...sorted.ips]
 }
 
@@ -138,7 +145,7 @@ export interface SignedFor {
  * Returns clauses instead if anything is wrong. The rules are those for a certificate on a host, so the next
  * run leaves an accepted one alone.
  */
-export const readSigned = (
+export const readSignedCertificate = (
   printed: string,
   { issuer, request, publicKey, now, renewBeforeMs }: SignedFor,
 ): { readonly certificatePem: string } | { readonly wrong: readonly string[] } => {

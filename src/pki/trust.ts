@@ -37,8 +37,9 @@ export const issuerIn = (leafPem: string, caPem: string): CertificateFacts | und
 }
 
 /**
- * Checks whether the run's CA signed a leaf, or is below the same CA of `trustedPem` as its signer. Only such
- * a leaf may be the model of a new one, because a host can write anything into a certificate of its own.
+ * Checks whether the run's signing CA issued a certificate, or both chain up to the same CA in `trustedPem`.
+ * Only such a certificate may be copied into a request for a new one, because a host can write anything into
+ * a certificate that it signs itself.
  */
 export const isFromSameAuthority = (
   leafPem: string,
@@ -95,7 +96,10 @@ export const daysLeft = (pem: string, now: Date): number | undefined => {
   return Math.floor((certificate.notAfter.getTime() - now.getTime()) / DAY_MS)
 }
 
-/** Checks whether the first certificate of a PEM text has less than `ms` left of a longer lifetime. */
+/**
+ * Checks whether the first certificate of a PEM text has less than `ms` left, or has expired. Returns false
+ * if it is unreadable, or if its whole lifetime is no longer than `ms`.
+ */
 export const expiresSoon = (pem: string, now: Date, ms: number): boolean => {
   const { notBefore, notAfter } = readCertificate(pem) ?? {}
   if (notBefore === undefined || notAfter === undefined) return false

@@ -17,7 +17,7 @@ import {
 import {
   childrenOf,
   contentOf,
-  decode,
+  decodeDer,
   type ExtendedUsage,
   EXTENSION,
   formatName,
@@ -62,7 +62,9 @@ export const verifyChain = ({
   const outOfDate = timeProblems(leaf, at, '')
   if (outOfDate.length > 0) return outOfDate
   const chains = buildChains(leaf, intermediates, certificatesIn(caPem))
-  return chains.length > 0 ? problemsOfBestChain(leaf, chains, at, usages) : [untrusted(leaf.issuer)]
+  return chains.length > 0
+    ? problemsOfBestChain(leaf, chains, at, usages)
+    : [untrustedIssuerProblem(leaf.issuer)]
 }
 
 export interface UnsignedCertificate {
@@ -81,12 +83,12 @@ export const verifyBeforeSigning = ({
   at,
 }: UnsignedCertificate): readonly ChainProblem[] => {
   const chains = bundle.filter((ca) => isSameCa(ca, issuer) && maySign(ca)).map((ca) => [ca])
-  if (chains.length === 0) return [untrusted(issuer.subject)]
+  if (chains.length === 0) return [untrustedIssuerProblem(issuer.subject)]
   return problemsOfBestChain({ sans, extendedUsages: undefined }, chains, at, ['serverAuth', 'clientAuth'])
 }
 
 /** Returns the problem of a certificate that has no chain to a trusted CA. */
-const untrusted = (issuer: CertificateFacts['issuer']): ChainProblem => ({
+const untrustedIssuerProblem = (issuer: CertificateFacts['issuer']): ChainProblem => ({
   kind: 'authority',
   rule: `was issued by ${formatName(issuer)}, which is not among the trusted CA certificates`,
 })
@@ -122,11 +124,15 @@ const buildChains = (
 /** Checks that no extension forbids signing certificates. Go treats a keyUsage without any bit as missing. */
 const maySign = ({ isCa, maySignCertificates, extensions }: CertificateFacts): boolean => {
   const keyUsage = extensionValue(extensions, EXTENSION.keyUsage)
-  const isRestricted = keyUsage !== undefined && contentOf(decode(keyUsage)).subarray(1).some(Boolean)
+  const isRestricted = keyUsage !== undefined && contentOf(decodeDer(keyUsage)).subarray(1).some(Boolean)
   return isCa !== false && (maySignCertificates === true || !isRestricted)
 }
 
-/** Returns, for each usage, the problems of the chain that has the fewest: one good chain is enough. */
+/**
+ * Returns, for each usage, the problems of the certificate chain that has the fewest: one good chain is
+ * enough. Only chains whose CAs are valid at `at` count; if there is none, returns the problems with their
+ * dates.
+ */
 const problemsOfBestChain = (
   leaf: Leaf,
   chains: readonly Chain[],
@@ -198,7 +204,7 @@ export const whyGoCannotParse = ({ serial, extensions, x509 }: CertificateFacts)
   }
   const { publicKey } = x509
   if (publicKey.asymmetricKeyType !== 'ec') return undefined
-  const [algorithm] = childrenOf(decode(publicKey.export({ type: 'spki', format: 'der' })))
+  const [algorithm] = childrenOf(decodeDer(publicKey.export({ type: 'spki', format: 'der' })))
   const [, parameters] = childrenOf(algorithm)
   if (childrenOf(parameters).length > 0) {
     return 'has an EC key that spells out its curve instead of naming it (explicit EC parameters), which Go does not read'

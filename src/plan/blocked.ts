@@ -1,9 +1,9 @@
 import type { CaStep, Desired } from '../cluster/desired.js'
 import { describeDivergence, DIVERGED, DIVERGED_NEXT } from '../cluster/divergence.js'
-import { destroyedOn, isRestoredFrom } from '../cluster/history.js'
+import { firstDestroyedMember, isRestoredFrom } from '../cluster/history.js'
 import type { Observed } from '../cluster/observed.js'
 import { type Operation, operationWord } from '../cluster/operations.js'
-import { causedBy, Failure } from '../failure.js'
+import { kindsAndAdviceOf, Failure } from '../failure.js'
 import { visibleLine } from '../text.js'
 import type { Evidence } from './bootstrap/evidence.js'
 import {
@@ -20,7 +20,7 @@ import {
 } from './plan.js'
 
 /** Describes the state of the hosts before a step begins. `done` is the step before it, if any. */
-export const stateBefore = (done?: ReadyPlan): string => {
+export const describeStateBeforeStep = (done?: ReadyPlan): string => {
   if (done === undefined) return 'nothing was changed on any host'
   const { upgrade, caStep } = done
   const now = [
@@ -36,11 +36,11 @@ const STATE_AFTER_CA_STEP: Readonly<Record<CaStep, string>> = {
   drop: 'every member trusts only the new CA',
 }
 
-const planAgain = (operation: Operation): string =>
+const adviceToPlanAgain = (operation: Operation): string =>
   `run operation ${operationWord({ operation, mode: 'plan' })} again, review it, and give its plan-digest`
 
 /** Throws Failure if `expect-plan` is set and names another digest. */
-export const checkExpected = (
+export const requireExpectedDigest = (
   digest: string,
   { operation, expectPlan: expected }: Pick<Desired, 'operation' | 'expectPlan'>,
 ): void => {
@@ -50,8 +50,8 @@ export const checkExpected = (
     why:
       `this plan has the digest ${digest}, expect-plan is ${expected}: the hosts, the cluster or the inputs have changed since, or a ` +
       'run that stopped half-way has done a part of it',
-    state: stateBefore(),
-    next: planAgain(operation),
+    state: describeStateBeforeStep(),
+    next: adviceToPlanAgain(operation),
   })
 }
 
@@ -59,18 +59,18 @@ export const checkExpected = (
 export const unapprovedStepFailure = (differences: readonly string[], done: ReadyPlan): Failure =>
   new Failure({
     what: 'the next step has changes that are not in the plan that expect-plan names',
-    state: stateBefore(done),
-    next: planAgain('deploy'),
+    state: describeStateBeforeStep(done),
+    next: adviceToPlanAgain('deploy'),
     each: differences,
   })
 
-/** Returns a plan that refuses the run for these reasons. */
+/** Returns a plan that refuses the run, with the differences and findings that say why. */
 export const blocked = (
   summary: string,
   { differences = [], findings = [] }: Partial<Pick<BlockedPlan, 'differences' | 'findings'>>,
 ): BlockedPlan => ({ kind: 'blocked', differences, findings, summary })
 
-/** Refuses the run if there are findings, and returns undefined otherwise. */
+/** Returns a plan that refuses the run if there are findings, and undefined otherwise. */
 export const blockedIfAny = (summary: string, findings: readonly Finding[]): BlockedPlan | undefined =>
   findings.length === 0 ? undefined : blocked(summary, { findings })
 
@@ -78,16 +78,19 @@ export const blockedIfAny = (summary: string, findings: readonly Finding[]): Blo
 const FINISH_FIRST = 'finish the bootstrap with its original inputs, then deploy the changes'
 
 /** Returns the failure for a blocked plan, which lists every obstacle. `state` describes the hosts. */
-export const blockedFailure = (plan: BlockedPlan, state = stateBefore()): Failure =>
+export const blockedFailure = (plan: BlockedPlan, state = describeStateBeforeStep()): Failure =>
   new Failure({
     what: plan.summary,
     state,
     next: plan.differences.length > 0 ? FINISH_FIRST : 'fix the problems listed here, then run again',
     each: [...plan.differences.map(describeDifference), ...plan.findings.map(describeFinding)],
-    ...causedBy(plan.findings),
+    ...kindsAndAdviceOf(plan.findings),
     member: firstMemberName(plan.findings.find(({ down }) => down === true)?.about),
   })
 
+/**
+ * Returns the first member that a finding is about; undefined unless its subject is of the kind `members`.
+ */
 const firstMemberName = (about: About | undefined): string | undefined =>
   about?.kind === 'members' ? about.names[0] : undefined
 
@@ -100,6 +103,9 @@ const TITLES: Partial<Record<Aspect, string>> = {
   directories: 'file modes',
 }
 
+/**
+ * Returns the word that messages use for the part of a member that differs, such as "version" for `release`.
+ */
 export const aspectTitle = (aspect: Aspect): string => TITLES[aspect] ?? aspect
 
 /** Formats a difference: `etcd-1: version: ...`. */
@@ -182,7 +188,7 @@ export const refusalOfClusterState = (
     )
   }
   if (health.expectClusterId === '' || observed.cluster !== undefined) return undefined
-  const destroyed = destroyedOn(observed.hosts)
+  const destroyed = firstDestroyedMember(observed.hosts)
   return destroyed?.clusterId === health.expectClusterId
     ? refuse(
         `expect-cluster-id names cluster ${destroyed.clusterId}, which was destroyed`,

@@ -1,12 +1,12 @@
 import type { Desired, Target } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
 import type { Operation } from '../cluster/operations.js'
-import { planContainers, refusalOfIncomplete } from './adopted/not-ours.js'
+import { planContainers, refusalOfIncompleteAdopted } from './adopted/not-ours.js'
 import { blocked, refusalOfDivergence, refusalOfClusterState, refusalOfOtherCluster } from './blocked.js'
 import { planBootstrap } from './bootstrap/bootstrap.js'
 import { evidenceOf } from './bootstrap/evidence.js'
 import { judgeSituation } from './bootstrap/situation.js'
-import { planChange, planCutOffFirst } from './change/change.js'
+import { planChange, planRejectedCertificatesFirst } from './change/change.js'
 import { snapshotsMustWait } from './change/raft-snapshots.js'
 import { planBackup } from './data/backup.js'
 import { planDefrag } from './data/defrag.js'
@@ -21,16 +21,21 @@ import {
 } from './members/move-data.js'
 import {
   hasOldAddress,
-  refusalOfCopies,
+  refusalOfClonedData,
   withNewAddresses,
   withOldAddresses,
   type Moved,
   findMovedMembers,
   refusalOfMoving,
 } from './members/new-address.js'
-import { planRepair } from './members/outdated-list.js'
+import { planOutdatedListRepair } from './members/outdated-list.js'
 import { planMembers } from './members/plan-members.js'
-import { distrustsCa, learnerOf, planUnfinishedMoves, planWholeCluster } from './members/unfinished.js'
+import {
+  distrustsCa,
+  learnerOf,
+  planUnfinishedMoves,
+  planLearnersAndLostMembers,
+} from './members/unfinished.js'
 import {
   refusalOfBootstrap,
   membershipChange,
@@ -39,7 +44,7 @@ import {
 import { planNewLayout } from './new-layout/new-layout.js'
 import { bringsMembersBack, type Plan, type PlanOptions } from './plan.js'
 import { refusalIfCannotStart } from './recovery/cannot-start.js'
-import { planForce } from './recovery/force.js'
+import { planForceNewCluster } from './recovery/force.js'
 import { planStartElsewhere } from './recovery/start-elsewhere.js'
 import { planStart, withAdviceToDeploy } from './recovery/stopped.js'
 import { membersIn } from './stage.js'
@@ -84,30 +89,30 @@ export const planNextStep = (asked: Desired, observed: Observed, options: Option
   const answer = (plan: Plan | undefined) => plan && interimStep({ plan, desired })
   return (
     // 1. The operation is backup or defrag: plan that, and leave the members as they are.
-    planOtherOperation(question) ??
+    planBackupOrDefrag(question) ??
     //    A host has a move of data on record: finish or undo it. Until then its member may look lost.
     answer(planUnfinishedMoves(desired, observed)) ??
     // 2. Members run in containers, or cannot start for a reason that only a person can fix: leave them.
-    leaveContainers(question) ??
+    stepForContainers(question) ??
     //    Members must get our layout, or other places in it: that comes before all other changes.
     interimStep(planNewLayout(withKeptFlags(desired, asked, observed), observed, now)) ??
-    answer(refusalOfIncomplete(asked, observed)) ??
+    answer(refusalOfIncompleteAdopted(asked, observed)) ??
     answer(refusalIfCannotStart(asked, observed)) ??
     answer(refusalInOtherLayout(asked, observed)) ??
     // 3. The quorum is lost and force-new-cluster is set: rebuild the cluster from one member.
-    interimStep(planForce(asked, observed)) ??
+    interimStep(planForceNewCluster(asked, observed)) ??
     // 4. The cluster is not the expected one, its data has diverged, or a disk was cloned: refuse.
     answer(refusalOfOtherCluster(desired, observed)) ??
     answer(refusalOfDivergence(observed)) ??
-    answer(refusalOfCopies(desired, observed)) ??
+    answer(refusalOfClonedData(desired, observed)) ??
     // 5. The quorum needs a stopped member that has a new address: start it there. The old one may be gone.
     answer(planStartElsewhere(withKeptFlags(desired, asked, observed), observed, now)) ??
     // 6. The quorum, or a replacement, needs members that are stopped: start them as they are.
     answer(planStart(desired, observed, now)) ??
     // 7. The members must change while the certificates of some are rejected: renew those.
-    answer(planCutOffFirst(desired, observed, now)) ??
+    answer(planRejectedCertificatesFirst(desired, observed, now)) ??
     // 8. A member's raft works with old members: replace that member.
-    interimStep(planRepair(desired, observed, now)) ??
+    interimStep(planOutdatedListRepair(desired, observed, now)) ??
     //    In 9 to 11, a learner or a lost member is dealt with first if it is in the way of the rest.
     // 9. Members have new addresses: move their data first (10), then restart them there (12).
     planNewAddresses(question) ??
@@ -115,13 +120,16 @@ export const planNextStep = (asked: Desired, observed: Observed, options: Option
     planNewDirectories(question) ??
     answer(refusalWithoutMoveData(desired, observed)) ??
     // 11. The member list differs from hosts: add, replace and remove members.
-    planNewMembers(question) ??
+    planMembershipStep(question) ??
     // 12. Otherwise: bootstrap a cluster, or change release, CA and settings of the one that exists.
     planCluster(question)
   )
 }
 
-/** Wraps the plan of a step that only prepares for the rest, so that the hosts are looked at again. */
+/**
+ * Wraps a plan as a step after which the run looks at the hosts again and goes on. Returns undefined for
+ * undefined.
+ */
 const interimStep = (
   planned: { readonly plan: Plan; readonly desired: Desired } | undefined,
 ): PlanFor | undefined => planned && asInterim(finalStep(planned.plan, planned.desired))
@@ -150,16 +158,25 @@ const OPERATION_PLANNERS: Readonly<
   destroy: undefined,
 }
 
-const planOtherOperation = ({ asked, observed, now }: Question): PlanFor | undefined => {
+/** Plans `backup` or `defrag` as the only step of a run; undefined for any other operation. */
+const planBackupOrDefrag = ({ asked, observed, now }: Question): PlanFor | undefined => {
   const plan = OPERATION_PLANNERS[asked.operation]?.(asked, observed)
   return plan && finalStep(withAdviceToDeploy(plan, asked, observed, now), asked)
 }
 
-const leaveContainers = ({ asked, observed }: Question): PlanFor | undefined => {
+/**
+ * Returns the only step of a run whose members are in containers: it changes nothing, or is a refusal.
+ * Returns undefined if no member is in one.
+ */
+const stepForContainers = ({ asked, observed }: Question): PlanFor | undefined => {
   const planned = planContainers(asked, observed)
   return planned && finalStep(planned.plan, planned.desired)
 }
 
+/**
+ * Plans the next step toward members' new addresses, or refuses them; undefined if no member has one. Data
+ * moves and joins come first, at the old addresses.
+ */
 const planNewAddresses = ({ asked, desired, observed, ...options }: Question): PlanFor | undefined => {
   const moved = findMovedMembers(desired, observed)
   const refusal = refusalOfMoving(desired, observed, moved)
@@ -168,7 +185,8 @@ const planNewAddresses = ({ asked, desired, observed, ...options }: Question): P
   const plan = planAddressCorrection(desired, observed, moved)
   if (plan) return interimStep({ plan, desired })
   const whole =
-    moved.every(({ up }) => up) && planWholeCluster(withOldAddresses(desired, moved), observed, options.now)
+    moved.every(({ up }) => up) &&
+    planLearnersAndLostMembers(withOldAddresses(desired, moved), observed, options.now)
   if (whole) return interimStep(whole)
   const readdressed = withNewAddresses(observed, moved)
   const atOldAddresses = () => asInterim(planNextStep(withOldAddresses(asked, moved), observed, options))
@@ -181,10 +199,14 @@ const planNewAddresses = ({ asked, desired, observed, ...options }: Question): P
   return joins ? atOldAddresses() : next
 }
 
+/**
+ * Plans the next step toward moving members' data or WAL to other directories; undefined if none is to be
+ * moved. A learner or a lost member is dealt with first.
+ */
 const planNewDirectories = ({ asked, desired, observed, now }: Question): PlanFor | undefined => {
   const relocated = findDataMoves(desired, observed)
   if (relocated.length === 0) return undefined
-  const whole = planWholeCluster(desired, observed, now)
+  const whole = planLearnersAndLostMembers(desired, observed, now)
   if (whole) return interimStep(whole)
   const kept = withKeptFlags(desired, asked, observed)
   return interimStep({
@@ -193,7 +215,11 @@ const planNewDirectories = ({ asked, desired, observed, now }: Question): PlanFo
   })
 }
 
-const planNewMembers = ({ asked, desired, observed, ...options }: Question): PlanFor | undefined => {
+/**
+ * Plans the next step toward adding, replacing or removing members; undefined if the member list needs no
+ * such change. Restarts that must come first are planned first.
+ */
+const planMembershipStep = ({ asked, desired, observed, ...options }: Question): PlanFor | undefined => {
   const change = membershipChange(desired, observed)
   if (change === undefined) return undefined
   const evidence = desired.members.map((member) => evidenceOf(desired, observed, member))
@@ -206,7 +232,9 @@ const planNewMembers = ({ asked, desired, observed, ...options }: Question): Pla
   const planned = planMembers(desired, observed, change, options.now)
   // A learner has its certificate already, and no member can be restarted with a new CA until it votes.
   const whole =
-    distrustsCa(planned) && learnerOf(desired, observed) && planWholeCluster(desired, observed, options.now)
+    distrustsCa(planned) &&
+    learnerOf(desired, observed) &&
+    planLearnersAndLostMembers(desired, observed, options.now)
   return interimStep(whole || planned)
 }
 
@@ -244,7 +272,10 @@ const withoutLeavingHosts = ({ members }: Desired, observed: Observed): Observed
   hosts: observed.hosts.filter((host) => members.some(({ name }) => name === host.member)),
 })
 
-/** Plans the change to the first waypoint that is not reached yet, or to the last one if all are. */
+/**
+ * Plans the change to the first waypoint (a release or a CA step on the way to the inputs) that is not
+ * reached yet, or to the last one if all are.
+ */
 const planNextWaypoint = (
   [desired, ...waypoints]: Waypoints,
   observed: Observed,

@@ -2,13 +2,13 @@
  * Plans a whole run: plan a step (decisions.ts), forecast the world after it (steps/forecast.ts), and plan
  * again until nothing is left. A forecast never stands in the way of a repair.
  */
-import { type Desired, everyoneIn, type Target } from '../cluster/desired.js'
+import { type Desired, stayingAndLeavingMembers, type Target } from '../cluster/desired.js'
 import { clusterNamed, type ClusterObserved, type Observed } from '../cluster/observed.js'
 import { describeFinding } from './blocked.js'
 import { withoutOurDowngrade } from './change/raft-snapshots.js'
 import { describeWaypoint } from './change/upgrade.js'
 import { type PlanFor, planNextStep } from './decisions.js'
-import { oldMembersIn } from './members/outdated-list.js'
+import { membersWithOutdatedList } from './members/outdated-list.js'
 import {
   type BlockedPlan,
   bringsMembersBack,
@@ -22,9 +22,9 @@ import { withRecoveryOptions } from './recovery/lost-quorum.js'
 import { planUnfinishedRestore, withUnfinishedRestore } from './restore/cancel.js'
 import { membersIn } from './stage.js'
 import { workFingerprint } from './steps/digest.js'
-import { after } from './steps/forecast.js'
+import { observedAfter } from './steps/forecast.js'
 import { blockNewRisks } from './unset-inputs/release-and-token.js'
-import { withV2Keys } from './warnings/v2-keys.js'
+import { withV2KeyChecks } from './warnings/v2-keys.js'
 import { withWeaknesses } from './warnings/weaknesses.js'
 
 export type { PlanFor }
@@ -40,7 +40,7 @@ export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): P
     asked.operation === 'deploy' &&
     (refusalOfUnknownSurvivor(asked) ?? planUnfinishedRestore(asked, observed))
   if (early) return { plan: early, target: { ...asked, waypoints: [], isFinal: false }, logLines: [] }
-  const first = withV2Keys(planNextStep(asked, observed, options), observed)
+  const first = withV2KeyChecks(planNextStep(asked, observed, options), observed)
   const checked = blockNewRisks(withRecoveryOptions(first.plan, asked, observed), asked, observed)
   const plan = withUnfinishedRestore(checked, observed)
   if (plan.kind === 'blocked') return { ...first, plan }
@@ -52,6 +52,7 @@ export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): P
   return { ...first, plan: planToTheEnd(asked, [step], options) }
 }
 
+/** Adds a note to the plan for each client certificate that the run issues at its end. */
 const withClientNotes = (plan: ReadyPlan, { certificates: { clients = [] } }: Desired): ReadyPlan => {
   const notes = clients.map(
     ({ name, folder }) => `${name} gets a client certificate at the end, in ${folder}`,
@@ -79,9 +80,10 @@ const planToTheEnd = (asked: Desired, steps: Steps, options: PlanOptions): Plan 
   if (cluster === undefined || bringsMembersBack(plan) || membersIn(plan.stages, 'force').length > 0)
     return endOpen('the state of the members is known only once they serve again')
   if (observed.hosts.some(({ moving }) => moving)) return endOpen('the data of a member is being moved')
-  if (oldMembersIn(observed).length > 0) return endOpen('the members must agree on the member list first')
-  const forecast = sortObserved(asked, after({ ...observed, cluster }, { ...plan, target }))
-  const next = withV2Keys(planNextStep(asked, forecast, options), forecast)
+  if (membersWithOutdatedList(observed).length > 0)
+    return endOpen('the members must agree on the member list first')
+  const forecast = sortObserved(asked, observedAfter({ ...observed, cluster }, { ...plan, target }))
+  const next = withV2KeyChecks(planNextStep(asked, forecast, options), forecast)
   if (next.plan.kind === 'blocked') {
     return steps.some(isRepair)
       ? withExpectedRefusal(joinSteps(steps), next.plan)
@@ -123,6 +125,10 @@ const withExpectedRefusal = (plan: ReadyPlan, { summary, findings }: BlockedPlan
   ],
 })
 
+/**
+ * Turns the refusal of the step that follows `before` into that of the whole run, with the step's number in
+ * its summary.
+ */
 const refusalOfLaterStep = (refusal: BlockedPlan, before: Steps): BlockedPlan => ({
   ...refusal,
   summary: `step ${before.length + 1} of this run would be refused: ${refusal.summary}`,
@@ -136,7 +142,7 @@ const joinSteps = ([first, ...following]: Steps): ReadyPlan => {
     const previous = (following[index - 1] ?? first).target
     // The summary of a step names the waypoints that follow it.
     const isNamed = previous.waypoints.some((waypoint) => isSameWaypoint(waypoint, target))
-    const summary = isNamed ? describeWaypoint(previous, target) : withoutClusterId(plan)
+    const summary = isNamed ? describeWaypoint(previous, target) : summaryWithoutClusterId(plan)
     if (!isNamed) summaries.push(summary)
     return { ...firstStep(plan, target), summary }
   })
@@ -147,16 +153,20 @@ const joinSteps = ([first, ...following]: Steps): ReadyPlan => {
   }
 }
 
+/** Checks whether two targets have the same release and the same step in a change of the CA. */
 const isSameWaypoint = (a: Desired, b: Desired): boolean =>
   a.release.version === b.release.version && a.certificates.caChange?.step === b.certificates.caChange?.step
 
 /** Returns the summary of a later step, which need not name the cluster again. */
-const withoutClusterId = ({ summary, clusterId }: ReadyPlan): string => {
+const summaryWithoutClusterId = ({ summary, clusterId }: ReadyPlan): string => {
   const cluster = clusterNamed(clusterId)
   return summary.replace(`change ${cluster}: `, '').replace(`${cluster}: `, '').replace(` ${cluster}`, '')
 }
 
-/** Returns the first step of a plan as it is shown and compared. */
+/**
+ * Returns the first step of a plan in the form in which it is shown and compared with a later plan: without
+ * unit texts, and with the release and members of `target`.
+ */
 export const firstStep = ({ kind, units, steps, openEnd, ...step }: ReadyPlan, target: Target): RunStep =>
   steps?.[0] ?? {
     ...step,
@@ -168,7 +178,7 @@ export const firstStep = ({ kind, units, steps, openEnd, ...step }: ReadyPlan, t
  * Sorts what was observed, so that the order of answers does not matter: members as in `hosts`, else by id.
  */
 export const sortObserved = (desired: Pick<Desired, 'members' | 'leaving'>, observed: Observed): Observed => {
-  const members = everyoneIn(desired)
+  const members = stayingAndLeavingMembers(desired)
   const places = new Map(members.map(({ name }, place) => [name, place]))
   const placeOf = (name: string): number => places.get(name) ?? members.length
   const byMember = <T extends { readonly member: string }>(rows: readonly T[]): readonly T[] =>
@@ -203,5 +213,6 @@ export const sortObserved = (desired: Pick<Desired, 'members' | 'leaving'>, obse
   }
 }
 
+/** Returns a copy sorted by a text key, in an order that does not depend on the locale. */
 const sortedBy = <T>(rows: readonly T[], keyOf: (row: T) => string): readonly T[] =>
   [...rows].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : keyOf(a) > keyOf(b) ? 1 : 0))

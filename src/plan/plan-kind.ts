@@ -14,10 +14,13 @@ const startsBootstrap = (stages: readonly Stage[]): boolean => stages.some(({ ki
 
 /** Checks whether the stages only remove the markers of a bootstrap whose members all run. */
 const finishesBootstrap = (stages: readonly Stage[]): boolean =>
-  changesNothing(stages) && stages.some(({ kind }) => kind === 'confirm')
+  onlyFinishesEarlierWork(stages) && stages.some(({ kind }) => kind === 'confirm')
 
-/** Checks whether the stages only finish what earlier runs have left behind. */
-export const changesNothing = (stages: readonly Stage[]): boolean =>
+/**
+ * Checks whether no stage is a change of its own: each only finishes what earlier runs have left behind. True
+ * if there are no stages.
+ */
+export const onlyFinishesEarlierWork = (stages: readonly Stage[]): boolean =>
   stages.every(({ kind }) => STAGES[kind].closes)
 
 /** Checks whether a member is started, restarted or given a new certificate. */

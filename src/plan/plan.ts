@@ -3,7 +3,7 @@ import { type CaStep, type EtcdFlag } from '../cluster/desired.js'
 import { type Member, nameWithAddress } from '../cluster/member.js'
 import type { AdvisedRun } from '../failure.js'
 import type { MemberSetup } from './members/setup.js'
-import { type Stage, membersIn, handedOver } from './stage.js'
+import { type Stage, membersIn, membersInNewLayout } from './stage.js'
 
 /** The subject of a finding. */
 export type About =
@@ -216,6 +216,10 @@ export const subjectName = (about: About): string => {
   }
 }
 
+/**
+ * Names an entry of the member list for messages: "NAME (ID)", or its ID and peer URLs if it has never
+ * started.
+ */
 const nameOfRow = ({ id, name, peerUrls }: Extract<About, { kind: 'listed' }>['row']): string =>
   name === '' ? `${id} (${peerUrls.join(', ')}, never started)` : `${name} (${id})`
 
@@ -226,10 +230,13 @@ const nameOfRow = ({ id, name, peerUrls }: Extract<About, { kind: 'listed' }>['r
 export const PLAN_KINDS = ['none', 'bootstrap', 'change', 'blocked'] as const
 export type PlanKind = (typeof PLAN_KINDS)[number]
 
-/** Checks whether a step only brings members back that are stopped or rejected. It may have no quorum. */
+/**
+ * Checks whether a step only brings back members that are stopped, or whose certificates are rejected. The
+ * cluster may have no quorum then, so the step has no `verify` stage.
+ */
 export const bringsMembersBack = ({ stages }: Pick<StepPlan, 'stages'>): boolean =>
   membersIn(stages, 'verify').length === 0 &&
-  handedOver(stages).length === 0 &&
+  membersInNewLayout(stages).length === 0 &&
   membersIn(stages, 'start', 'certificates', 'tools', 'roll').length > 0
 
 /** Returns the steps of a run, also if there is only one. */

@@ -1,5 +1,4 @@
 import type { Desired } from '../cluster/desired.js'
-import type { HostHistory } from '../cluster/history.js'
 import type { HostObserved, HandshakeFact } from '../cluster/observed-host.js'
 import type { Observed, OfflineData } from '../cluster/observed.js'
 import { operationAndMode, type OperationWord, operationWord } from '../cluster/operations.js'
@@ -8,9 +7,11 @@ import { NOT_SHOWN, redactConfigLines, redactUnitLines, redactValue, redactWords
 /** The inputs, with operation and mode in one word. */
 type RecordedDesired = Omit<Desired, 'operation' | 'mode'> & { readonly operation: OperationWord }
 
-// The generator of the report's schema loses inherited fields in an `Omit`.
-type RecordedHost = Omit<HostObserved, 'handshake' | keyof HostHistory> &
-  HostHistory & { readonly wire?: HandshakeFact }
+interface RecordedHost extends HostObserved {
+  readonly handshake?: never
+  /** The result of a TLS handshake with the member. */
+  readonly wire?: HandshakeFact
+}
 
 /** A look at the hosts and the cluster. Two fields have the names that reports were released with. */
 type RecordedWorld = Omit<Observed, 'hosts' | 'offlineData'> & {
@@ -49,6 +50,7 @@ export const recordFacts = (desired: Desired, observed: Observed, now: Date): Re
   return { now: now.toISOString(), ...shown, observed: toRecordedWorld(shown.observed), hides }
 }
 
+/** Turns the inputs in a report's record back into a `Desired`, so that its plan can be made again. */
 export const recordedInputs = ({ desired }: Pick<Recorded, 'desired'>): Desired => ({
   ...desired,
   ...operationAndMode(desired.operation, Boolean(desired.restore?.keys.length)),
@@ -66,11 +68,16 @@ export const fromRecordedWorld = ({ hosts, remains, ...others }: RecordedWorld):
   ...(remains && { offlineData: remains }),
 })
 
+/** Replaces a hook's command with a placeholder, because it may hold secrets. An empty one stays empty. */
 const hideHook = (command: string): string => (command === '' ? '' : NOT_SHOWN)
 
 /** Returns a copy in which possible secrets are hidden in every text. */
 const withoutSecrets = <T>(value: T): T => hideSecretsIn(value, []) as T
 
+/**
+ * Returns a deep copy of a value with possible secrets hidden. `path` holds the keys that lead to it, which
+ * tell what kind of text it is.
+ */
 const hideSecretsIn = (value: unknown, path: readonly string[]): unknown => {
   if (typeof value === 'string') return hideSecretsInText(value, path)
   if (Array.isArray(value)) {
@@ -85,6 +92,10 @@ const hideSecretsIn = (value: unknown, path: readonly string[]): unknown => {
   )
 }
 
+/**
+ * Hides possible secrets in a config file, a unit or any other text; the keys in `path` tell which it is. A
+ * certificate stays as it is.
+ */
 const hideSecretsInText = (text: string, path: readonly string[]): string => {
   if (text.startsWith('-----BEGIN CERTIFICATE-----')) return text
   if (path.at(-1) === 'lines' && path.at(-2) === 'config') return redactConfigLines(text)
@@ -92,7 +103,10 @@ const hideSecretsInText = (text: string, path: readonly string[]): string => {
   return isUnit ? redactUnitLines(text.split('\n')).join('\n') : redactWords(text)
 }
 
-/** Hides possible secrets in a command line. A word that is neither a flag nor its value is always hidden. */
+/**
+ * Hides possible secrets in a command line. After the program, a word that is neither a flag nor its value is
+ * always hidden.
+ */
 const hideSecretsInArguments = (words: readonly string[]): readonly string[] =>
   words.map((word, at) => {
     if (at === 0 || word.startsWith('-')) return redactWords(word)

@@ -71,7 +71,7 @@ export const membersIn = <K extends string>(
   stages.flatMap(({ kind, items }) => (kinds.includes(kind) ? items.map(({ member }) => member) : []))
 
 /** Returns the names of the members that these stages restart in a new layout. */
-export const handedOver = (stages: readonly Stage[]): readonly string[] =>
+export const membersInNewLayout = (stages: readonly Stage[]): readonly string[] =>
   stages.flatMap((stage) =>
     stage.kind === 'roll'
       ? stage.items.filter(({ parts }) => parts.includes('layout')).map(({ member }) => member)
@@ -79,8 +79,8 @@ export const handedOver = (stages: readonly Stage[]): readonly string[] =>
   )
 
 /**
- * Returns the stages to run before the next look. What an earlier run has left is finished by itself, because
- * no stage may build on files that may be reverted.
+ * Returns the stages to run before the hosts are read again: all of them, or only the first if it finishes
+ * what an earlier run has left. No stage may build on files that may be reverted.
  */
 export const stagesBeforeNextLook = (stages: readonly Stage[]): readonly Stage[] =>
   stages[0]?.kind === 'revert-leftovers' || stages[0]?.kind === 'resume' ? stages.slice(0, 1) : stages

@@ -13,7 +13,10 @@ export interface Annotations {
   readonly all: readonly string[]
 }
 
-/** Returns a collector that shows at most `limit` annotations, the last of which combines the rest. */
+/**
+ * Returns a collector of messages that shows at most `limit` of them as CI annotations. The last one combines
+ * all the rest, and is only shown by `end`.
+ */
 export const limitedAnnotations = (
   show: (message: string) => void,
   limit: number = MAX_SHOWN,

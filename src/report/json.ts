@@ -72,6 +72,7 @@ export type FindingDocument = Omit<Finding, 'about' | 'kind'> & {
   readonly member: string
 }
 
+/** Converts a finding to its form in the JSON report, where `member` names what it is about. */
 const findingJson = ({ about, ...finding }: Finding): FindingDocument => ({
   member: subjectName(about),
   ...finding,
@@ -85,6 +86,7 @@ const KIND_IN_REPORT: Readonly<Record<PlanKind, PlanDocument['kind']>> = {
   blocked: 'blocked',
 }
 
+/** Converts a plan to its form in the JSON report and the output `plan`. */
 export const planJson = (plan: ShownPlan): PlanDocument =>
   plan.kind === 'blocked'
     ? {
@@ -113,7 +115,10 @@ const withReportedStages = ({ steps, ...plan }: Omit<ReadyPlan, 'units'>) => ({
   ...(steps && { steps: steps.map((step) => ({ ...step, stages: step.stages.map(asReported) })) }),
 })
 
-/** Derives the fields with which schema 3 says that a run goes on after its first step. */
+/**
+ * Returns `later`, `first` and `anew`, the fields of the JSON report (schema 3) that say how a run goes on
+ * after its first step.
+ */
 const continuationFields = (
   plan: Omit<ReadyPlan, 'units'>,
 ): Pick<PlanDocument, 'later' | 'first' | 'anew'> => {
@@ -184,6 +189,7 @@ export interface ReportDocument {
 
 type VerdictDocument = Omit<HealthVerdict, 'problems'> & { readonly problems: readonly string[] }
 
+/** Converts the outcome of a run to the object that is written as the JSON report. */
 export const reportDocument = (outcome: Outcome): ReportDocument => ({
   schema: REPORT_SCHEMA,
   operation: outcome.operation,
@@ -242,12 +248,16 @@ export const replay = (text: string): Replayed => {
   }
 }
 
+/**
+ * Makes a plan from the facts recorded in a report. Returns it as lines with its differences from the
+ * reported plan, and whether the two are the same.
+ */
 const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Replayed => {
   const { now, hides } = recorded
   const [asked, observed] = [recordedInputs(recorded), fromRecordedWorld(recorded.observed)]
   const made = planRun(asked, observed, { now: new Date(now) })
   const shown = shownPlan(withDependentEffects(made.plan, observed.hosts))
-  const [was, is] = [plan, comparableTo(plan, planJson(shown))].map(throughJson)
+  const [was, is] = [plan, withOnlyReportedFindingFields(plan, planJson(shown))].map(throughJson)
   const again = planDigest(made.plan, { ...made.target, etcd: asked.etcd })
   const differences = jsonDifferences(was, is, 'plan')
   const same = differences.length === 0
@@ -264,8 +274,11 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
   }
 }
 
-/** Leaves out the fields of findings that reports of earlier versions do not have. */
-const comparableTo = (reported: PlanDocument | null, made: PlanDocument): PlanDocument => {
+/**
+ * Returns `made` without `kind` and `advice` in its findings, each if no reported finding has it, as in
+ * reports of earlier versions.
+ */
+const withOnlyReportedFindingFields = (reported: PlanDocument | null, made: PlanDocument): PlanDocument => {
   const has = (field: string): boolean => reported?.findings.some((finding) => field in finding) ?? true
   const findings = made.findings.map(({ kind, advice, ...finding }) => ({
     ...finding,
@@ -277,6 +290,10 @@ const comparableTo = (reported: PlanDocument | null, made: PlanDocument): PlanDo
 
 type Report = ReportDocument & { readonly recorded: Recorded }
 
+/**
+ * Parses a JSON report for a replay. Throws Failure if it is not JSON, has another schema, or lacks a plan or
+ * its recorded facts.
+ */
 const parseReport = (text: string): Report => {
   let report: Partial<Report>
   try {
@@ -307,7 +324,7 @@ const throughJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value
 const jsonDifferences = (was: unknown, is: unknown, path: string): readonly string[] => {
   if (JSON.stringify(was) === JSON.stringify(is)) return []
   if (!isObjectOrArray(was) || !isObjectOrArray(is) || Array.isArray(was) !== Array.isArray(is))
-    return [`  ${path}: was ${shownOrMissing(was)}, is ${shownOrMissing(is)}`]
+    return [`  ${path}: was ${jsonOrMissing(was)}, is ${jsonOrMissing(is)}`]
   const names = [...new Set([...Object.keys(was), ...Object.keys(is)])]
   return names.flatMap((name) => jsonDifferences(was[name], is[name], `${path}.${name}`))
 }
@@ -315,4 +332,5 @@ const jsonDifferences = (was: unknown, is: unknown, path: string): readonly stri
 const isObjectOrArray = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null
 
-const shownOrMissing = (value: unknown): string => (value === undefined ? 'missing' : JSON.stringify(value))
+/** Returns a value as JSON, or "missing" if it is undefined. */
+const jsonOrMissing = (value: unknown): string => (value === undefined ? 'missing' : JSON.stringify(value))

@@ -28,7 +28,7 @@ export const renderJunit = (outcome: Outcome): string => {
         `  <testsuite${xmlAttributes({
           name: suite,
           tests: String(checks.length),
-          failures: String(checks.filter(hasFailed).length),
+          failures: String(checks.filter(isFailedCheck).length),
           timestamp: outcome.startedAt,
         })}>`,
         ...checks.flatMap(renderTestcase),
@@ -64,13 +64,13 @@ const listChecks = ({ operation, verdict, failure, timings }: Outcome): readonly
   },
 ]
 
-const hasFailed = ({ faults }: Check): boolean => faults.length > 0
+const isFailedCheck = ({ faults }: Check): boolean => faults.length > 0
 
 const renderTestcase = (check: Check): readonly string[] => {
   const { suite, name, ms, faults } = check
   const time = ms === undefined ? {} : { time: (ms / 1000).toFixed(3) }
   const start = `    <testcase${xmlAttributes({ classname: `etcd-deploy.${suite}`, name, ...time })}`
-  return hasFailed(check)
+  return isFailedCheck(check)
     ? [
         `${start}>`,
         `      <failure${xmlAttributes({ message: faults[0] ?? '' })}>${escapeXml(faults.join('\n'))}</failure>`,
@@ -79,6 +79,7 @@ const renderTestcase = (check: Check): readonly string[] => {
     : [`${start}/>`]
 }
 
+/** Formats values as escaped XML attributes, each with a blank in front. */
 const xmlAttributes = (values: Readonly<Record<string, string>>): string =>
   Object.entries(values)
     .map(([name, value]) => ` ${name}="${escapeXml(value).replaceAll('\n', '&#10;')}"`)
@@ -87,5 +88,6 @@ const xmlAttributes = (values: Readonly<Record<string, string>>): string =>
 /** XML 1.0 forbids lone surrogates and all control characters but these three, even as references. */
 const FORBIDDEN = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu
 
+/** Escapes a text for XML, and replaces the characters that XML 1.0 forbids with `?`. */
 const escapeXml = (text: string): string =>
   text.replace(FORBIDDEN, '?').replace(/[&<>"'\r]/g, (sign) => `&#${sign.charCodeAt(0)};`)

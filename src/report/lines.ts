@@ -1,17 +1,17 @@
 import { groupBy } from '../cluster/group-by.js'
 import type { HealthVerdict } from '../cluster/health.js'
-import { operationAndMode, isPlanned, OPERATIONS } from '../cluster/operations.js'
+import { operationAndMode, isPlanOnly, OPERATIONS } from '../cluster/operations.js'
 import { healthLines } from '../cluster/verdict.js'
 import { failureText } from '../failure.js'
 import { allStages, type BlockedPlan, type ShownPlan, stepsIn } from '../plan/plan.js'
 import { membersIn } from '../plan/stage.js'
 import { formatDuration } from '../time/format.js'
 import type { CommitLatency, Outcome } from './outcome.js'
-import { aboutOldData, listingLine, restoredLine } from './snapshots.js'
+import { undoOrDeleteSentence, snapshotListingLine, restoredLine } from './snapshots.js'
 import {
   allMemberNames,
   describeImpact,
-  fileChanges,
+  mergeFileChanges,
   mergeSentences,
   obstaclesOf,
   type ReadyShown,
@@ -23,14 +23,18 @@ import {
  * obstacle. A line that is the same for several members is printed once.
  */
 export const planLines = (plan: ShownPlan): readonly string[] =>
-  plan.kind === 'blocked' ? blockedLines(plan) : readyLines(plan)
+  plan.kind === 'blocked' ? blockedPlanLines(plan) : readyPlanLines(plan)
 
-const blockedLines = (plan: BlockedPlan): readonly string[] => [
+/** Renders a blocked plan for the log: its summary, then each obstacle with its advice. */
+const blockedPlanLines = (plan: BlockedPlan): readonly string[] => [
   plan.summary,
   ...obstaclesOf(plan).map(({ who, problem, next }) => `  - ${who}: ${problem}${next ? `; ${next}` : ''}`),
 ]
 
-const readyLines = (plan: ReadyShown): readonly string[] => [
+/**
+ * Renders a plan that is not blocked for the log: its summary, then its steps, numbered if there are several.
+ */
+const readyPlanLines = (plan: ReadyShown): readonly string[] => [
   plan.summary,
   ...(plan.steps === undefined
     ? stepLines(plan)
@@ -60,16 +64,23 @@ export const describeAllRestarts = (plan: ReadyShown): string =>
     .map((turns) => (turns.length === 1 ? turns[0] : `${turns[0]} (${turns.length} times)`))
     .join(', ') || 'none'
 
-/** Says that a plan does not show the whole run, why, and what that means for an approval. */
+/**
+ * Returns the clause for a plan that does not show the whole run: that more is planned later because of
+ * `reason`, and that `expect-plan` stops the run before that.
+ */
 export const describeOpenEnd = (reason: string): string =>
   `other changes are planned after that, because ${reason}; with expect-plan, the run stops before them`
 
+/**
+ * Renders one step of a plan for the log: restarts and quorum, its changes, effects on clients, notes, and
+ * diffs of files.
+ */
 const stepLines = (plan: ReadyShown): readonly string[] => [
   ...describeImpact(plan).map(({ about, text }) => `  ${about}: ${text}`),
   ...stageLines(plan.stages).map(({ mark, title, reason }) => `  ${mark} ${title}: ${reason}`),
   ...mergeSentences(plan.clientEffects ?? []).map((effect) => `  clients will notice: ${effect}`),
   ...mergeSentences(plan.notes ?? []).map((note) => `  note: ${note}`),
-  ...fileChanges(plan.files ?? [], allMemberNames(plan.stages)).flatMap(({ title, diff }) => [
+  ...mergeFileChanges(plan.files ?? [], allMemberNames(plan.stages)).flatMap(({ title, diff }) => [
     `  ${title}`,
     ...diff.map((line) => `    ${line}`),
   ]),
@@ -86,16 +97,16 @@ export const verdictLines = (verdict: HealthVerdict): readonly string[] => [
 export const finalSentence = (outcome: Outcome): string => {
   if (outcome.failure !== undefined) return failureText(outcome.failure)
   const total = outcome.timings.reduce((sum, { ms }) => sum + ms, 0)
-  return `${headline(outcome)} (${formatDuration(total)}).${uncheckedSnapshot(outcome)}${howToApply(outcome)}${aboutOldData(outcome)}`
+  return `${headline(outcome)} (${formatDuration(total)}).${uncheckedSnapshotSentence(outcome)}${howToApplySentence(outcome)}${undoOrDeleteSentence(outcome)}`
 }
 
 /** Returns the sentence on what could not be checked about the snapshot; empty if there is nothing. */
-const uncheckedSnapshot = ({ snapshot }: Outcome): string =>
+const uncheckedSnapshotSentence = ({ snapshot }: Outcome): string =>
   snapshot?.unchecked?.length ? ` The snapshot is not fully checked: ${snapshot.unchecked.join('; ')}.` : ''
 
 /** Returns the sentence that says how to carry out a plan; empty if there is nothing to do. */
-const howToApply = ({ operation, plan }: Outcome): string =>
-  isPlanned(operation) && plan?.kind === 'ready' && plan.stages.length > 0
+const howToApplySentence = ({ operation, plan }: Outcome): string =>
+  isPlanOnly(operation) && plan?.kind === 'ready' && plan.stages.length > 0
     ? ` Nothing was changed. Run ${operationAndMode(operation).operation}${plan.needsConfirm ? ` with confirm: ${plan.needsConfirm}` : ''} to do this.`
     : ''
 
@@ -104,16 +115,21 @@ export const headline = (outcome: Outcome): string => {
   const { operation, mode } = operationAndMode(outcome.operation)
   if (mode === 'plan') return outcome.plan?.summary ?? 'there is no plan'
   if (operation === 'backup') return snapshotLine(outcome)
-  if (operation === 'snapshots') return listingLine(outcome)
+  if (operation === 'snapshots') return snapshotListingLine(outcome)
   if (operation === 'destroy') return destroyedLine(outcome)
   if (outcome.restored && outcome.changed && !outcome.failure)
     return `${restoredLine(outcome.restored)}${outcome.verdict ? `, ${healthLine(outcome)}` : ''}`
   // The snapshots are listed only after a healthy verdict.
-  if (outcome.snapshots) return `${healthLine({ ...outcome, healthy: true })}; ${listingLine(outcome)}`
+  if (outcome.snapshots)
+    return `${healthLine({ ...outcome, healthy: true })}; ${snapshotListingLine(outcome)}`
   const change = outcome.changed ? ', hosts were changed' : ', nothing was changed'
   return `${healthLine(outcome)}${OPERATIONS[operation].reportsChange ? change : ''}`
 }
 
+/**
+ * Sums up a destroy: which cluster was destroyed and what became of its data, or that there was nothing to
+ * destroy.
+ */
 const destroyedLine = ({ destroy, changed, oldData = [] }: Outcome): string =>
   destroy && changed
     ? `cluster ${destroy.confirm} was destroyed, ${destroy.removeData && oldData.length > 0 ? 'but older copies of its data stay' : `and its data was ${destroy.removeData ? 'deleted' : 'set aside'}`}`
@@ -134,7 +150,7 @@ export const healthLine = ({ healthy, verdict }: Pick<Outcome, 'healthy' | 'verd
 }
 
 /** Renders the commit latencies, one line for each endpoint. */
-export const commitLines = (latencies: readonly CommitLatency[]): readonly string[] =>
+export const commitLatencyLines = (latencies: readonly CommitLatency[]): readonly string[] =>
   latencies.map(
     ({ endpoint, p50, p99, max }) =>
       `${endpoint} commits in ${p50.toFixed(1)} ms (p50), ${p99.toFixed(1)} ms (p99), ${max.toFixed(1)} ms (slowest)`,

@@ -20,8 +20,8 @@ export const block = (...lines: readonly string[]): Block => ({ before: lines, r
 const LEFT_OUT = '*Some of this was left out to keep the page small; the report holds all of it.*'
 
 /**
- * Joins the pieces into a page of at most `maxBytes` of UTF-8, with a note if anything was left out.
- * Everything that is opened is also closed.
+ * Joins the pieces into a markdown page of at most `maxBytes` of UTF-8, with a note if anything was left out.
+ * Code blocks and folds are always closed.
  */
 export const layOut = (pieces: readonly Piece[], maxBytes: number): string => {
   const { lines, isWhole } = fitPieces(pieces, maxBytes - byteSize(['', LEFT_OUT]))
@@ -88,7 +88,7 @@ const MAX_LENGTH = 2000
 export const escapeMarkdown = (text: string): string =>
   // A table row is split at pipes before anything else is read, even inside code: references are safe
   // everywhere.
-  truncate(text, MAX_LENGTH)
+  truncateWithEllipsis(text, MAX_LENGTH)
     .replace(/\s+/gu, ' ')
     .trim()
     // `$` begins a formula, `:` an emoji or, before `//`, the rest of an address.
@@ -97,7 +97,7 @@ export const escapeMarkdown = (text: string): string =>
     )
 
 /** Shortens a text with an ellipsis, without splitting a surrogate pair. */
-const truncate = (text: string, max: number): string =>
+const truncateWithEllipsis = (text: string, max: number): string =>
   text.length <= max ? text : `${text.slice(0, max).replace(/[\ud800-\udbff]$/, '')}…`
 
 /** Returns a table with escaped cells, which can be shortened between rows. */
@@ -107,6 +107,7 @@ export const table = (head: readonly string[], body: readonly (readonly string[]
   after: [],
 })
 
+/** Formats cells as one escaped row of a markdown table. */
 const tableRow = (cells: readonly string[]): string => `| ${cells.map(escapeMarkdown).join(' | ')} |`
 
 /** Returns a bullet list with escaped items. */
@@ -116,9 +117,14 @@ export const list = (items: readonly string[]): Block => ({
   after: [],
 })
 
-/** Returns a code block whose fence is longer than any run of backticks in the lines. */
+/**
+ * Returns a code block whose fence is longer than any run of backticks in the lines. Very long lines are
+ * truncated, and line ends within a line become spaces.
+ */
 export const codeBlock = (language: string, lines: readonly string[]): Block => {
-  const rows = lines.map((line) => truncate(line, MAX_LENGTH).replace(/[\r\n\u2028\u2029]+/g, ' '))
+  const rows = lines.map((line) =>
+    truncateWithEllipsis(line, MAX_LENGTH).replace(/[\r\n\u2028\u2029]+/g, ' '),
+  )
   const longest = rows
     .flatMap((row) => row.match(/`+/g) ?? [])
     .reduce((max, { length }) => Math.max(max, length), 2)
@@ -146,7 +152,7 @@ export const mermaidLabel = (text: string): string => {
 }
 
 /** Returns a mermaid diagram for GitHub to draw. `config` is mermaid's YAML settings, indented by two. */
-export const diagram = (config: readonly string[], lines: readonly string[]): Block => {
+export const mermaidDiagram = (config: readonly string[], lines: readonly string[]): Block => {
   const { before, rows, after } = codeBlock('mermaid', ['---', 'config:', ...config, '---', ...lines])
   // A diagram has no `rows`, because a shortened one would be invalid.
   return { before: [...before, ...rows, ...after], rows: [], after: [] }

@@ -1,5 +1,5 @@
 import type { HealthVerdict } from '../cluster/health.js'
-import { isPlanned, judgesHealth } from '../cluster/operations.js'
+import { isPlanOnly, judgesHealth } from '../cluster/operations.js'
 import { ageAt } from '../cluster/snapshots.js'
 import { failureText } from '../failure.js'
 import { planKind } from '../plan/plan-kind.js'
@@ -71,7 +71,7 @@ export const renderOutputs = (outcome: Outcome): Readonly<Record<OutputName, str
   'plan-kind': outcome.plan ? planKind(outcome.plan) : '',
   'plan-digest': outcome.planDigest ?? '',
   'plan-summary': outcome.plan?.summary ?? '',
-  'plan-markdown': isPlanned(outcome.operation) ? renderSummary(outcome, COMMENT_BYTES) : '',
+  'plan-markdown': isPlanOnly(outcome.operation) ? renderSummary(outcome, COMMENT_BYTES) : '',
   'max-write-gap-ms': numberText(outcome.writeGap && Math.ceil(outcome.writeGap.longestMs)),
   'failed-writes': numberText(outcome.writeGap?.failed),
   snapshot: outcome.snapshot?.path ?? '',
@@ -85,6 +85,10 @@ export const renderOutputs = (outcome: Outcome): Readonly<Record<OutputName, str
   failure: outcome.failure ? failureText(outcome.failure) : '',
 })
 
+/**
+ * Returns the outputs that describe a restore: revision, age of the data, lost revisions, duration and
+ * downtime. Those that do not apply are empty.
+ */
 const restoreOutputs = (outcome: Outcome) => {
   const { restored, startedAt, changed, failure } = outcome
   const seconds = (ms: number): string => String(Math.ceil(ms / 1000))
@@ -97,6 +101,7 @@ const restoreOutputs = (outcome: Outcome) => {
   }
 }
 
+/** Returns the cluster ID in a plan; empty if the plan is missing, is blocked or has none. */
 const plannedClusterId = (plan: Outcome['plan']): string => (plan?.kind === 'ready' && plan.clusterId) || ''
 
 /** Returns each measured endpoint with its read latency in milliseconds. */

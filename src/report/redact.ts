@@ -12,7 +12,7 @@ const MASK = '***'
  * remains.
  */
 export const makeRedactor = (secrets: readonly string[]): ((text: string) => string) => {
-  const needles = [...new Set(secrets.flatMap(searchStrings))]
+  const needles = [...new Set(secrets.flatMap(secretPartsToHide))]
   if (needles.length === 0) return (text) => text
   return (text) =>
     maskSpans(
@@ -23,8 +23,11 @@ export const makeRedactor = (secrets: readonly string[]): ((text: string) => str
 
 type Span = readonly [start: number, end: number]
 
-/** Returns the strings to hide for a secret: the whole of it, and its lines. */
-const searchStrings = (secret: string): readonly string[] => {
+/**
+ * Returns the strings to hide for a secret: the whole of it, and each of its lines of 8 or more characters
+ * except PEM headers.
+ */
+const secretPartsToHide = (secret: string): readonly string[] => {
   const whole = secret.trim()
   if (whole === '') return []
   // Output usually shows a key line by line. Some secrets have their line ends written as `\n`, which may
@@ -62,7 +65,7 @@ const maskSpans = (text: string, spans: readonly Span[]): string => {
 
 /** Returns the single-line parts of a secret, for a CI system that masks line by line. */
 export const maskableLines = (secret: string): readonly string[] =>
-  [...new Set(searchStrings(secret))].filter((part) => !/[\r\n]/.test(part))
+  [...new Set(secretPartsToHide(secret))].filter((part) => !/[\r\n]/.test(part))
 
 /** Functions that hide secrets in prose and in identifiers. */
 export interface Redaction {
@@ -94,8 +97,9 @@ const IDENTIFIER_FIELDS: ReadonlySet<string> = new Set(
 )
 
 /**
- * Returns a copy of the data with secrets hidden in every string. This precedes rendering, because in a
- * finished document a secret could match a key, a number or markup.
+ * Returns a copy of the data with secrets hidden in its strings. Fields with fixed values stay, and in
+ * identifiers only long secrets are hidden. This precedes rendering, because in a finished document a secret
+ * could match a key, a number or markup.
  */
 export const redactAll = <T>(data: T, redaction: Redaction): T => redactField('', data, redaction) as T
 
@@ -119,7 +123,10 @@ export interface SecretRegistry extends Redaction {
   keep(secret: string): void
 }
 
-/** Creates an empty registry of secrets. */
+/**
+ * Returns a registry that collects the secrets of a run as they come up, and hides all that it knows in
+ * texts.
+ */
 export const makeSecretRegistry = (): SecretRegistry => {
   const secrets: string[] = []
   let text = makeRedactor(secrets)

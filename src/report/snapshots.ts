@@ -12,6 +12,7 @@ const MAX_PATH = 4096
 
 const COLUMNS = ['Name', 'Host', 'Cluster', 'Revision', 'Time', 'Size', 'Release', 'Proven']
 
+/** Returns the table cells of a stored snapshot, in the order of `COLUMNS`. */
 const snapshotRow = (snapshot: StoredSnapshot): readonly string[] => [
   snapshot.name,
   snapshot.member,
@@ -22,11 +23,16 @@ const snapshotRow = (snapshot: StoredSnapshot): readonly string[] => [
   ...(snapshot.release === '' ? ['unknown', 'unknown'] : [snapshot.release, describeProof(snapshot)]),
 ]
 
+/**
+ * Returns whether a test restore has proven a snapshot, as a table cell: "no", "yes", or "only against its
+ * source" if no other member was seen to have the same data.
+ */
 const describeProof = ({ proven, compared }: StoredSnapshot): string =>
   !proven ? 'no' : compared === false ? 'only against its source' : 'yes'
 
 const OLD_DATA_COLUMNS = ['Old data', 'Host', 'Cluster', 'Revision', 'Set aside', 'Size']
 
+/** Returns the table cells of a folder of data that was set aside, in the order of `OLD_DATA_COLUMNS`. */
 const oldDataRow = ({ path, member, clusterId, revision, time, size }: OldData): readonly string[] => [
   visibleLine(path, MAX_PATH),
   member,
@@ -38,14 +44,17 @@ const oldDataRow = ({ path, member, clusterId, revision, time, size }: OldData):
 
 /** Renders snapshots as aligned columns. */
 export const snapshotLines = (snapshots: readonly StoredSnapshot[]): readonly string[] =>
-  aligned(COLUMNS, snapshots.map(snapshotRow))
+  alignedColumns(COLUMNS, snapshots.map(snapshotRow))
 
 /** Renders the data that was set aside as aligned columns. */
 export const oldDataLines = (oldData: readonly OldData[]): readonly string[] =>
-  aligned(OLD_DATA_COLUMNS, oldData.map(oldDataRow))
+  alignedColumns(OLD_DATA_COLUMNS, oldData.map(oldDataRow))
 
-/** Returns the closing sentence on how to undo a run, or on the data that a destroy has left; or nothing. */
-export const aboutOldData = ({ wayBack, destroy, oldData = [] }: Outcome): string => {
+/**
+ * Returns a sentence, with a leading blank, on how to undo a restore or destroy, or on how to delete the old
+ * data that a destroy has left. Empty if neither applies.
+ */
+export const undoOrDeleteSentence = ({ wayBack, destroy, oldData = [] }: Outcome): string => {
   if (wayBack)
     return ` To undo this, run restore with restore-from: ${wayBack.name}${wayBack.confirm ? ` and confirm: ${wayBack.confirm}` : ''}.`
   if (destroy === undefined || oldData.length === 0) return ''
@@ -58,7 +67,11 @@ export const aboutOldData = ({ wayBack, destroy, oldData = [] }: Outcome): strin
   return ` To delete the data that earlier runs set aside, run as root ${commands.join('; ')}`
 }
 
-const aligned = (columns: readonly string[], cells: readonly (readonly string[])[]): readonly string[] => {
+/** Renders a heading and rows as lines of padded columns. Returns no line if there are no rows. */
+const alignedColumns = (
+  columns: readonly string[],
+  cells: readonly (readonly string[])[],
+): readonly string[] => {
   if (cells.length === 0) return []
   const rows = [columns, ...cells]
   const widths = columns.map((_, at) => rows.reduce((width, row) => Math.max(width, row[at]!.length), 0))
@@ -70,8 +83,8 @@ const aligned = (columns: readonly string[], cells: readonly (readonly string[])
   )
 }
 
-/** Sums up a listing: "5 snapshots on 2 of 3 hosts, the newest is 3 h 2 min old". */
-export const listingLine = ({ snapshots, startedAt, oldData = [] }: Outcome): string => {
+/** Sums up the snapshots on the hosts: "3 hosts read, 5 snapshots found, the newest is 3 h 2 min old". */
+export const snapshotListingLine = ({ snapshots, startedAt, oldData = [] }: Outcome): string => {
   if (snapshots === undefined) return 'no host was read'
   const { found, hostsRead, hosts } = snapshots
   const read = `${hostsRead < hosts ? `only ${hostsRead} of ` : ''}${count(hosts, 'host')} read`
@@ -79,8 +92,11 @@ export const listingLine = ({ snapshots, startedAt, oldData = [] }: Outcome): st
   return `${read}, ${count(found.length, 'snapshot')} found${age}${oldData.length > 0 ? `; ${count(oldData.length, 'folder')} of old data` : ''}`
 }
 
-/** Describes the snapshot of a restore. `now` is ISO 8601. */
-export const describeChosen = (snapshot: ChosenSnapshot, now: string): readonly string[] => {
+/**
+ * Returns two lines on the snapshot that a restore uses: its file, and its cluster and age. `now` is ISO
+ * 8601.
+ */
+export const describeChosenSnapshot = (snapshot: ChosenSnapshot, now: string): readonly string[] => {
   const { path, member, size, sha256, time, clusterId } = snapshot
   const version = snapshot.release || snapshot.minor
   return [
@@ -104,7 +120,7 @@ export const restoredLine = ({
 }
 
 /** Renders the snapshots on the hosts: folded, unless they are the result of the run. */
-export const listingSection = ({ operation, snapshots }: Outcome): readonly Piece[] => {
+export const snapshotListingSection = ({ operation, snapshots }: Outcome): readonly Piece[] => {
   if (!snapshots?.found.length) return []
   const pieces = [table(COLUMNS, snapshots.found.map(snapshotRow))]
   return operation === 'snapshots' ? pieces : [{ title: '<b>Snapshots</b>', pieces }]
@@ -112,7 +128,7 @@ export const listingSection = ({ operation, snapshots }: Outcome): readonly Piec
 
 /** Renders the data that was set aside, and how to undo the run or to delete that data. */
 export const oldDataSection = (outcome: Outcome): readonly Piece[] => {
-  const advice = aboutOldData(outcome).trim()
+  const advice = undoOrDeleteSentence(outcome).trim()
   return [
     ...(outcome.oldData?.length ? [table(OLD_DATA_COLUMNS, outcome.oldData.map(oldDataRow))] : []),
     ...(advice === '' || outcome.failure ? [] : [list([advice])]),
@@ -134,7 +150,7 @@ export const restoreSection = ({ restored, startedAt }: Outcome): readonly Piece
   return [
     block('### Source of the restore'),
     list([
-      ...describeChosen(snapshot, startedAt),
+      ...describeChosenSnapshot(snapshot, startedAt),
       ...(revision === undefined ? [] : [`Revision ${revision}`]),
       ...(lostRevisions === undefined ? [] : [`Later revisions that it lacks: ${lostRevisions}`]),
       ...(differences.length > rows.length

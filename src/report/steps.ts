@@ -19,7 +19,10 @@ const splitName = (sentence: string): { readonly name?: string; readonly text: s
   return /^\S+$/.test(name) ? { name, text: sentence.slice(end) } : { text: sentence }
 }
 
-/** Returns "all 3 members" if these are all of the members, and otherwise their names. */
+/**
+ * Returns "all 3 members", with `noun` for "member", if these are all of several members, and otherwise their
+ * names.
+ */
 export const nameMembers = (
   members: readonly string[],
   allMembers: readonly string[],
@@ -50,7 +53,10 @@ export const allMemberNames = (stages: readonly Stage[]): readonly string[] => [
   ...new Set(membersIn(stages, 'guard', 'verify')),
 ]
 
-/** Returns the lines of one stage. Members with the same words and reason share a line. */
+/**
+ * Returns the lines of one stage, then one for each path that it deletes. Members with the same action and
+ * reason share a line.
+ */
 const linesOfStage = <K extends StageKind>(
   { kind, items }: StageOf<K>,
   allMembers: readonly string[],
@@ -88,7 +94,7 @@ export interface ShownFile {
 }
 
 /** Merges file changes that are the same on several members. `allMembers` are the names in the cluster. */
-export const fileChanges = (
+export const mergeFileChanges = (
   files: readonly FileChange[],
   allMembers: readonly string[],
 ): readonly ShownFile[] =>
@@ -142,8 +148,8 @@ export interface Answer {
 }
 
 /**
- * Returns which members are restarted or defragmented in which order, and whether the quorum holds. Returns
- * nothing for a bootstrap or an empty plan.
+ * Returns which members are stopped, restarted or defragmented in which order, and whether the quorum holds.
+ * Returns nothing for a bootstrap or an empty plan.
  */
 export const describeImpact = (plan: ReadyShown): readonly Answer[] => {
   if (planKind(plan) !== 'change') return []

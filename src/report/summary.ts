@@ -1,16 +1,16 @@
 import { problemTexts } from '../cluster/health.js'
-import { isPlanned } from '../cluster/operations.js'
+import { isPlanOnly } from '../cluster/operations.js'
 import { failureHead, failureItems, type ReportedFailure } from '../failure.js'
 import { formatDuration } from '../time/format.js'
 import { codeBlock, escapeMarkdown, list, block, layOut, type Piece, table } from './markdown.js'
 import type { Outcome } from './outcome.js'
-import { listingSection, oldDataSection, restoreSection } from './snapshots.js'
+import { snapshotListingSection, oldDataSection, restoreSection } from './snapshots.js'
 import { mergeSentences } from './steps.js'
 import { checksSection } from './summary/checks.js'
-import { heading, totalMs } from './summary/heading.js'
+import { summaryHeading, totalMs } from './summary/heading.js'
 import { memberDetails, membersTable } from './summary/members.js'
 import { obstacleTable, planSection, refusedPlan } from './summary/plan.js'
-import { timeline } from './summary/timeline.js'
+import { timelineSection } from './summary/timeline.js'
 
 /** GitHub rejects a step summary above 1 MiB. The rest is left for other text of the same step. */
 const MAX_BYTES = 900 * 1024
@@ -19,24 +19,24 @@ const MAX_BYTES = 900 * 1024
 export const renderSummary = (outcome: Outcome, maxBytes = MAX_BYTES): string =>
   layOut(
     [
-      ...heading(outcome),
+      ...summaryHeading(outcome),
       ...failureSection(outcome),
       ...serviceLog(outcome),
       ...restoreSection(outcome),
       // A plan describes the members itself, as far as they matter to it.
-      ...(isPlanned(outcome.operation) ? planSection(outcome) : membersTable(outcome)),
+      ...(isPlanOnly(outcome.operation) ? planSection(outcome) : membersTable(outcome)),
       ...listSection('Problems', furtherProblems(outcome)),
       ...listSection('Warnings', mergeSentences(outcome.warnings)),
       ...listSection('Notes', outcome.verdict?.notes),
-      ...listingSection(outcome),
+      ...snapshotListingSection(outcome),
       ...oldDataSection(outcome),
       ...exposureSection(outcome),
       ...commitLatencySection(outcome),
       ...checksSection(outcome),
-      ...(isPlanned(outcome.operation) ? [] : [...planSection(outcome), memberDetails(outcome)]),
-      ...timeline(outcome),
+      ...(isPlanOnly(outcome.operation) ? [] : [...planSection(outcome), memberDetails(outcome)]),
+      ...timelineSection(outcome),
       ...snapshotSection(outcome),
-      footer(outcome),
+      summaryFooter(outcome),
     ],
     maxBytes,
   )
@@ -118,7 +118,7 @@ const snapshotSection = ({ snapshot }: Outcome): readonly Piece[] =>
   )
 
 /** Renders the last line: start, duration, cluster ID, certificate expiry and a link to the run. */
-const footer = (outcome: Outcome): Piece => {
+const summaryFooter = (outcome: Outcome): Piece => {
   const { startedAt, verdict, certificateDaysLeft, runUrl, writeGap } = outcome
   const ms = totalMs(outcome)
   const facts = [

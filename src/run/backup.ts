@@ -1,21 +1,25 @@
 import { carryOut } from '../apply/carry-out.js'
 import type { Observed } from '../cluster/observed.js'
 import type { Site } from '../host/site.js'
-import { answeringFirst, compareSource, witnessAt } from '../observe/snapshot-source.js'
-import { stateBefore } from '../plan/blocked.js'
+import { answeringFirst, compareSnapshotSource, memberQueriesAt } from '../observe/snapshot-source.js'
+import { describeStateBeforeStep } from '../plan/blocked.js'
 import { agreeingMajority, countVoters } from '../plan/data/backup.js'
 import { makePlan } from '../plan/make-plan.js'
 import { listedAt } from '../plan/members/member-list.js'
 import { membersIn } from '../plan/stage.js'
 import { createApplyContext } from './context.js'
-import { decide } from './deploy.js'
+import { decideNextStep } from './deploy.js'
 import { findOldData, withGivenDirectories } from './locate/old-data.js'
 import { lookAtHosts } from './look.js'
 import { type Run, runFor } from './run.js'
-import { withHosts } from './sessions.js'
+import { withLocatedMembers } from './sessions.js'
 import { snapshotsForPlan } from './snapshots.js'
 
-/** Looks at the reachable members and plans which one provides the snapshot. Throws Failure if none can. */
+/**
+ * Looks at the reachable members, and plans and prints the backup: which member provides the snapshot, and
+ * which snapshots and old data are deleted. Throws Failure if no member can provide it, or if `expect-plan`
+ * names another plan.
+ */
 const decideBackup = async (asked: Run, run: Run, sites: readonly Site[]) => {
   const { members, snapshot, ...desired } = run.inputs.desired
   const reached = members.filter(({ name }) => sites.some(({ member }) => member === name))
@@ -31,13 +35,13 @@ const decideBackup = async (asked: Run, run: Run, sites: readonly Site[]) => {
         : findOldData(runFor(run, withGivenDirectories(run.inputs.desired, asked.inputs.desired)), sites),
     ])
     const observed = { ...compared, snapshots: listing, ...(oldData && { oldData }) }
-    return { observed, ...decide(run, observed) }
+    return { observed, ...decideNextStep(run, observed) }
   })
 }
 
 /**
- * Compares the member that would give the backup with others, and adds the result to `observed`. Members on
- * hosts without a session are asked from the host of that member.
+ * Compares the data of the member that would give the backup with that of others, and returns `observed` with
+ * the result. Members on hosts without a session are asked from the host of that member.
  */
 const withSourceCompared = async (
   run: Run,
@@ -63,9 +67,9 @@ const withSourceCompared = async (
     )
   const others = [...reached.filter((one) => one !== source), ...beyond]
     .filter(({ member }) => agreeing?.includes(member.name) ?? true)
-    .map(({ member, site }) => witnessAt(member, site))
-  const compared = await compareSource(
-    witnessAt(source.member, source.site),
+    .map(({ member, site }) => memberQueriesAt(member, site))
+  const compared = await compareSnapshotSource(
+    memberQueriesAt(source.member, source.site),
     answeringFirst(others, cluster),
     { voters: countVoters(cluster) },
   )
@@ -77,12 +81,12 @@ const withSourceCompared = async (
 
 /** Shows where `backup` would take its snapshot, and changes nothing. Throws Failure if it could not. */
 export const showBackupPlan = (asked: Run): Promise<void> =>
-  withHosts(asked, async (run, sites) => void (await decideBackup(asked, run, sites)))
+  withLocatedMembers(asked, async (run, sites) => void (await decideBackup(asked, run, sites)))
 
 /** Takes a snapshot of a healthy member, verifies it and keeps it on that host. Throws Failure. */
 export const backup = (asked: Run): Promise<void> =>
-  withHosts(asked, async (run, sites, cleanupSites) => {
+  withLocatedMembers(asked, async (run, sites, cleanupSites) => {
     const { observed, plan } = await decideBackup(asked, run, sites)
-    const hosts = { observed, sites, cleanupSites, undone: [], untouched: stateBefore() }
+    const hosts = { observed, sites, cleanupSites, undone: [], untouched: describeStateBeforeStep() }
     await carryOut('backup', plan.stages, createApplyContext(run, plan, hosts))
   })

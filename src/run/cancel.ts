@@ -81,7 +81,7 @@ export const watchSignals = (
         'are released. A second signal stops it now.',
     )
     clearTimeout(timer)
-    timer = setTimeout(() => rejectOverdue(shutdownTimeout(windUpMs, doing())), windUpMs)
+    timer = setTimeout(() => rejectOverdue(shutdownTimeoutFailure(windUpMs, doing())), windUpMs)
     controller.abort(new Cancelled(`by ${name}`))
   }
   const names = ['SIGINT', 'SIGTERM'] as const
@@ -93,7 +93,7 @@ export const watchSignals = (
       if (controller.signal.aborted) return
       say(`${reason.message} Work in progress is finished or reverted, and nothing new is started.`)
       timer = setTimeout(
-        () => rejectOverdue(shutdownTimeout(WIND_UP_UNHURRIED_MS, doing())),
+        () => rejectOverdue(shutdownTimeoutFailure(WIND_UP_UNHURRIED_MS, doing())),
         WIND_UP_UNHURRIED_MS,
       )
       controller.abort(reason)
@@ -106,7 +106,7 @@ export const watchSignals = (
 }
 
 /** Returns the failure of a run that did not finish cleaning up in time. */
-const shutdownTimeout = (windUpMs: number, doing: string): Failure =>
+const shutdownTimeoutFailure = (windUpMs: number, doing: string): Failure =>
   new Failure({
     what: `not everything could be stopped and released within ${windUpMs / 1000} s`,
     why: doing === '' ? undefined : `still in progress: ${doing}`,
@@ -119,7 +119,7 @@ const shutdownTimeout = (windUpMs: number, doing: string): Failure =>
  * Builds the final failure of an aborted run from the error that its work ended with: where it stopped, the
  * known state of the hosts, and how to continue.
  */
-export const cancelledFailure = (
+export const abortedRunFailure = (
   signal: AbortSignal,
   error: unknown,
   progress: Pick<Progress, 'changed' | 'at'> | undefined,

@@ -2,7 +2,7 @@
 import { readdir, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Ci } from '../ci/port.js'
-import { PARTIALS, removePartials } from '../runner/archive.js'
+import { PARTIALS, removeUnfinishedCacheFiles } from '../runner/archive.js'
 import type { RunPlace } from './run.js'
 
 /** The name prefix of temporary folders for certificates. They hold no secrets. */
@@ -34,7 +34,10 @@ export const cleanUpAfterMainStep = async (
         'own host, which also finishes or undoes a move of data. Run it again: it looks at the hosts first and continues from there.',
     )
   }
-  const removed = [...(await removePartials(cacheDir, partial)), ...(await removePublicFolders(tempDir))]
+  const removed = [
+    ...(await removeUnfinishedCacheFiles(cacheDir, partial)),
+    ...(await removePublicFolders(tempDir)),
+  ]
   ci.info(removed.length === 0 ? 'Nothing was left on the runner.' : `Removed ${removed.join(', ')}.`)
 }
 
@@ -48,8 +51,11 @@ const removePublicFolders = async (tempDir: string): Promise<readonly string[]> 
 /** No run takes this long, so older files belong to no active run. */
 const STALE_MS = 24 * 3_600_000
 
-/** Removes old temporary files of killed runs, for systems without a post step. Ignores all errors. */
-export const removeStale = async (
+/**
+ * Removes the temporary files that killed runs left on the runner more than a day ago, for systems without a
+ * post step. Ignores all errors.
+ */
+export const removeStaleRunnerFiles = async (
   { cacheDir, tempDir }: Pick<RunPlace, 'cacheDir' | 'tempDir'>,
   now: Date,
 ): Promise<void> => {

@@ -1,4 +1,4 @@
-import { filePaths } from '../cluster/places.js'
+import { tlsFilePaths } from '../cluster/places.js'
 import { readPublicFile } from '../host/files.js'
 import type { Site } from '../host/site.js'
 import { issueClientCertificate } from '../pki/issue.js'
@@ -11,8 +11,9 @@ const CERTIFICATE_HOURS = 1
 
 /**
  * Returns TLS credentials that every member accepts: newly issued from the CA, else `client-cert`, else
- * undefined. During a CA change, members may not trust the new CA yet, or may still serve certificates from
- * the old one. `memberCas` has each member's CA file as PEM, empty if unknown.
+ * undefined, as also if a member serves plain HTTP. During a CA change, members may not trust the new CA yet,
+ * or may still serve certificates from the old one. `memberCas` has each member's CA file as PEM, empty if
+ * unknown.
  */
 export const clientTls = async (
   { inputs, startedAt, keepSecret }: Pick<Run, 'inputs' | 'startedAt' | 'keepSecret'>,
@@ -40,5 +41,5 @@ export const clientTls = async (
 /** Reads each member's CA file as PEM; empty if it has none. */
 export const readMemberCas = (sites: readonly Site[]): Promise<readonly string[]> =>
   Promise.all(
-    sites.map(async (site) => site.discovery?.pems.ca ?? readPublicFile(site, filePaths(site.layout).ca)),
+    sites.map(async (site) => site.discovery?.pems.ca ?? readPublicFile(site, tlsFilePaths(site.layout).ca)),
   )

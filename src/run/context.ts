@@ -1,7 +1,7 @@
 import type { Canary } from '../apply/canary.js'
 import type { ApplyContext, StageContext } from '../apply/context.js'
 import { sshWorld } from '../apply/world.js'
-import { everyoneIn } from '../cluster/desired.js'
+import { stayingAndLeavingMembers } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import type { Observed } from '../cluster/observed.js'
 import type { RollPhase } from '../cluster/roll-phase.js'
@@ -11,7 +11,7 @@ import { RollFailure } from '../engine/stop.js'
 import { requestTimeoutMs } from '../etcd/etcdctl.js'
 import { atCurrentAddress } from '../etcd/settings.js'
 import { errorSentence } from '../failure.js'
-import { audit } from '../host/service.js'
+import { writeAuditEntry } from '../host/service.js'
 import type { Site } from '../host/site.js'
 import { openGateways } from '../observe/gateway.js'
 import { keptLoopback } from '../observe/loopback.js'
@@ -214,7 +214,7 @@ export const runEngine = async <T>(
   }
 }
 
-/** Stops the canary, logs its figures and adds them to those of the run. */
+/** Stops the canary, logs its longest write gap and its failed writes, and adds them to the run's report. */
 const stopCanary = async (
   run: Run,
   canary: Canary | undefined,
@@ -245,7 +245,10 @@ const rollPolicy = ({ inputs: { desired } }: Run): RollPolicy => ({
   allowDowntime: desired.roll.allowDowntime,
 })
 
-/** Runs `before-member` or `after-member`, and returns whether that input is set. */
+/**
+ * Runs the user's command `before-member` or `after-member` on the runner, and returns whether that input is
+ * set. Throws Failure if the command fails or runs for more than ten minutes.
+ */
 const runMemberHook = async (
   run: Run,
   when: 'before' | 'after',
@@ -300,7 +303,7 @@ export const createStageContext = (
   notice: (text) => ci.notice(text),
   warn: (text) => ci.warning(text),
   audit: ({ member, site }, what) =>
-    audit(site, { what, run: place.runUrl, actor: place.actor }).catch((error: unknown) =>
+    writeAuditEntry(site, { what, run: place.runUrl, actor: place.actor }).catch((error: unknown) =>
       ci.info(`${member.name}: could not write the audit line to its journal: ${errorSentence(error)}`),
     ),
   markChanged: () => {
@@ -322,7 +325,7 @@ export const createApplyContext = (
   }
   const memberCas = observed.hosts.map(({ files }) => files.ca?.text ?? '')
   const requestMs = requestTimeoutMs(inputs.desired, observed.hosts)
-  const hosts = everyoneIn(inputs.desired).flatMap((member) => {
+  const hosts = stayingAndLeavingMembers(inputs.desired).flatMap((member) => {
     const site = sites.find((candidate) => candidate.member === member.name)
     const host = observed.hosts.find((candidate) => candidate.member === member.name)
     const unit = (): PlannedUnit => plannedUnit(plan, member)

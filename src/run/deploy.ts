@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import { carryOut, clearAbandoned } from '../apply/carry-out.js'
+import { carryOut, removeAbandonedFiles } from '../apply/carry-out.js'
 import { withState } from '../apply/context.js'
 import type { Target } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
@@ -9,8 +9,8 @@ import { releaseWarning } from '../inputs/etcd.js'
 import {
   describeFinding,
   blockedFailure,
-  checkExpected,
-  stateBefore,
+  requireExpectedDigest,
+  describeStateBeforeStep,
   unapprovedStepFailure,
 } from '../plan/blocked.js'
 import { hostOf } from '../plan/bootstrap/evidence.js'
@@ -66,10 +66,10 @@ export interface Decision {
 }
 
 /**
- * Plans the next step from the real hosts, and prints it. `done` is the step before it, if there was one.
- * Throws Failure if the plan is blocked, or if `expect-plan` does not cover it.
+ * Plans the next step from what the hosts have shown, and prints it. `done` is the step before it, if there
+ * was one. Throws Failure if the plan is blocked, or if `expect-plan` does not cover it.
  */
-export const decide = (run: Run, observed: Observed, done?: Decision): Decision => {
+export const decideNextStep = (run: Run, observed: Observed, done?: Decision): Decision => {
   const asked = run.inputs.desired
   // A new cluster gets its own token, so that it is never mistaken for an earlier one at these addresses.
   const newToken = randomBytes(16).toString('hex')
@@ -77,7 +77,7 @@ export const decide = (run: Run, observed: Observed, done?: Decision): Decision 
   const { plan, target } = planned
   if (plan.kind === 'blocked') {
     publishPlan(run, observed, planned)
-    throw blockedFailure(plan, stateBefore(done?.plan))
+    throw blockedFailure(plan, describeStateBeforeStep(done?.plan))
   }
   const decision = { plan, target, remaining: plan.steps?.slice(1) ?? [] }
   const leftovers = stagesBeforeNextLook(plan.stages)
@@ -90,7 +90,7 @@ export const decide = (run: Run, observed: Observed, done?: Decision): Decision 
   if (done === undefined) {
     const digest = publishPlan(run, observed, planned)
     const isApproved = () => isApprovedBy(asked.expectPlan, plan, { ...target, etcd: asked.etcd }, observed)
-    if (asked.mode === 'do' && asked.expectPlan !== '' && !isApproved()) checkExpected(digest, asked)
+    if (asked.mode === 'do' && asked.expectPlan !== '' && !isApproved()) requireExpectedDigest(digest, asked)
     return { ...decision, isPublished: true }
   }
   const step = firstStep(plan, target)
@@ -175,11 +175,14 @@ const checkReleases = async (
 const MAX_LOOKS = 4
 const LOOK_AGAIN_MS = 2000
 
-/** Looks at all hosts, and again if an obstacle may be temporary (see patientLook). */
-const lookPatiently = async (look: () => Promise<Look>): Promise<Look> => {
+/**
+ * Looks at all hosts, and again a few times while the plan is blocked and an earlier run's change is
+ * unconfirmed. Returns the last look.
+ */
+const lookUntilSettled = async (look: () => Promise<Look>): Promise<Look> => {
   let last = await look()
   const { ci, signal, startedAt: now } = last.run
-  await patientLook(
+  await repeatLookWhileBlocked(
     last.observed,
     (seen) => planRun(last.run.inputs.desired, seen, { now }).plan.kind === 'blocked',
     async () => {
@@ -196,25 +199,33 @@ const lookPatiently = async (look: () => Promise<Look>): Promise<Look> => {
  * Repeats a look a few times while it is blocked and an earlier run's change is unconfirmed. A member that is
  * restarting, or being reverted, looks broken for a moment. Returns the last look.
  */
-export const patientLook = async (
+export const repeatLookWhileBlocked = async (
   seen: Observed,
   isBlocked: (observed: Observed) => boolean,
   again: () => Promise<Observed>,
 ): Promise<Observed> => {
   let observed = seen
-  for (let looks = 1; looks < MAX_LOOKS && isUnconfirmed(observed) && isBlocked(observed); looks++) {
+  for (
+    let looks = 1;
+    looks < MAX_LOOKS && anyHostHasUnconfirmedChange(observed) && isBlocked(observed);
+    looks++
+  ) {
     observed = await again()
   }
   return observed
 }
 
 /** Checks whether an earlier run has left a change neither confirmed nor reverted. */
-const isUnconfirmed = ({ hosts }: Observed): boolean => hosts.some(({ unconfirmed }) => unconfirmed)
+const anyHostHasUnconfirmedChange = ({ hosts }: Observed): boolean =>
+  hosts.some(({ unconfirmed }) => unconfirmed)
 
 /** The same work may be tried this often. A cluster without a quorum can be slow to show its effect. */
 const MAX_ATTEMPTS = 3
 
-/** Returns a check that throws Failure once the same stages keep coming back in one run. */
+/**
+ * Returns a check that is called with the stages of each step, and throws Failure when it gets the same ones
+ * for the fourth time.
+ */
 export const progressGuard = (): ((stages: readonly Stage[]) => void) => {
   const done = new Map<string, number>()
   return (stages) => {
@@ -231,28 +242,29 @@ export const progressGuard = (): ((stages: readonly Stage[]) => void) => {
 }
 
 /**
- * Shows what `deploy` would do, with the digest for `expect-plan`. Changes no host and holds no lock: changes
- * of another run show in the digest. Throws Failure if `deploy` would refuse, or end with an unhealthy
- * cluster.
+ * Shows what `deploy` or `defrag` would do, with the digest for `expect-plan`, and fetches the releases that
+ * it needs. Changes no host and holds no lock: changes of another run show in the digest. Throws Failure if
+ * the operation would refuse, or end with an unhealthy cluster.
  */
-export const plan = (asked: Run): Promise<void> =>
+export const showDeployPlan = (asked: Run): Promise<void> =>
   withCluster(asked, async (look) => {
     const { run, sites, observed } = await look()
     const decided = await run.part('Plan', () => decideAndLogClients(run, sites, observed))
     mustBeWithoutAlarms(observed, decided.plan)
-    await checkReleases(run, decided.plan, { observed, next: [], state: stateBefore() })
+    await checkReleases(run, decided.plan, { observed, next: [], state: describeStateBeforeStep() })
   })
 
 /**
- * Brings the hosts to what the inputs say, and ends with the health verdict. Each round looks at the hosts,
- * plans the next step, compares it with the plan that was shown, and carries it out. Throws Failure.
+ * Brings the hosts to what the inputs say, for `deploy` and `defrag`, and ends with the health verdict and
+ * any client certificates. Each round looks at the hosts, plans the next step, compares it with the plan that
+ * was shown, and carries it out. Throws Failure.
  */
 export const deploy = (asked: Run): Promise<void> =>
   withCluster(asked, async (look) => {
     const mustProgress = progressGuard()
     const undone: string[] = []
     for (let done: Decision | undefined; ;) {
-      const { run, observed, ...seen } = await lookPatiently(look)
+      const { run, observed, ...seen } = await lookUntilSettled(look)
       requireSigner(run, observed)
       const earlyProbe = await readWhilePlanning(run, seen.sites, observed)
       const title = done === undefined ? 'Plan' : 'Plan the rest'
@@ -262,7 +274,7 @@ export const deploy = (asked: Run): Promise<void> =>
       const [sites, cleanupSites] = [sitesForStep(seen.sites, step), sitesForStep(seen.cleanupSites, step)]
       const onlyLeftovers = stages.length < decided.plan.stages.length
       mustProgress(stages)
-      const untouched = stateBefore(done?.plan)
+      const untouched = describeStateBeforeStep(done?.plan)
       requireSigner(run, observed, allStages(decided.plan))
       if (decided.isPublished)
         await checkReleases(run, decided.plan, { observed, next: stages, state: untouched })
@@ -270,7 +282,7 @@ export const deploy = (asked: Run): Promise<void> =>
       const end = finalChecks(stepRun, { plan: decided.plan, observed, sites, earlyProbe })
       const hosts = { observed, sites, cleanupSites, undone, untouched }
       const context = { ...createApplyContext(stepRun, decided.plan, hosts), verify: end.verify }
-      await clearAbandoned(context)
+      await removeAbandonedFiles(context)
       await signAhead(stepRun, stages, context)
       await rateSandboxes(stepRun, stages, { before: seen.sites, after: sites }, () =>
         carryOut(decided.target.operation === 'defrag' ? 'defrag' : 'deploy', stages, context),
@@ -285,8 +297,9 @@ export const deploy = (asked: Run): Promise<void> =>
   })
 
 /**
- * Throws Failure if a deploy has nothing to sign with. Our own clusters always need it, so that a lost secret
- * shows long before a certificate is due. Those of other tools need it only for a new certificate.
+ * Throws Failure if a deploy has nothing to sign certificates with. This action's own clusters always need
+ * that, so that a lost secret shows long before a certificate is due. Those of other tools need it only if
+ * `stages` issue a certificate.
  */
 const requireSigner = (
   { inputs, progress }: Run,
@@ -301,23 +314,31 @@ const requireSigner = (
 }
 
 /**
- * Adds the stored snapshots if the first step takes one. Later steps delete none: the host of their snapshot
- * depends on who leads by then, so the plan could not list them.
+ * Returns `observed` with the list of stored snapshots if the plan's first step takes one, and so may delete
+ * older ones. Later steps delete none: the host of their snapshot depends on who leads by then, so the plan
+ * could not list them.
  */
-const withSnapshots = async (run: Run, sites: readonly Site[], observed: Observed): Promise<Observed> => {
+const withStoredSnapshots = async (
+  run: Run,
+  sites: readonly Site[],
+  observed: Observed,
+): Promise<Observed> => {
   const { plan } = planRun(run.inputs.desired, observed, { now: run.startedAt })
   if (plan.kind === 'blocked' || membersIn(plan.stages, 'snapshot').length === 0) return observed
   return { ...observed, snapshots: await snapshotsForPlan(run, sites) }
 }
 
-/** Decides on the next step. Before a change of the CA it also logs the connected clients. */
+/**
+ * Plans and prints the next step, and throws Failure if it is blocked or not approved. If the run's first
+ * plan changes the CA, also logs the connected clients.
+ */
 const decideAndLogClients = async (
   run: Run,
   sites: readonly Site[],
   observed: Observed,
   done?: Decision,
 ): Promise<Decision> => {
-  const decided = decide(run, done ? observed : await withSnapshots(run, sites, observed), done)
+  const decided = decideNextStep(run, done ? observed : await withStoredSnapshots(run, sites, observed), done)
   if (done === undefined && stepsIn(decided.plan).some(({ caStep }) => caStep !== undefined))
     await logConnectedClients(run, sites)
   return decided

@@ -5,14 +5,14 @@ import { knownMembers } from '../etcd/database.js'
 import { startSettings } from '../etcd/found-start.js'
 import { isOurUnit } from '../etcd/unit.js'
 import { walIdentity } from '../etcd/wal.js'
-import { inspectHome } from '../host/destroy.js'
+import { inspectServiceAndData } from '../host/destroy.js'
 import { blocked } from '../plan/blocked.js'
 import {
   CANNOT_DESTROY,
-  homeOf,
+  serviceAndDirectoriesOf,
   NOTHING_OBSERVED,
   planDestroy,
-  sharersOf,
+  etcdsSharingDataDir,
   withDestroyed,
 } from '../plan/data/destroy.js'
 import { chooseCluster } from '../plan/locate/places.js'
@@ -21,8 +21,8 @@ import { fileTimestamp } from '../time/format.js'
 import { createStageContext } from './context.js'
 import { findOldData } from './locate/old-data.js'
 
-import { searchHost, refusal } from './locate/search.js'
-import { asDescribed, overSessions } from './locate/sites.js'
+import { searchHost, failureBeforeAnyChange } from './locate/search.js'
+import { locatedByInputs, overSessions } from './locate/sites.js'
 import { type Run, runFor } from './run.js'
 import { withLocks, withSessions } from './sessions.js'
 import { showPlan } from './show-plan.js'
@@ -36,15 +36,22 @@ export const destroy = (asked: Run): Promise<void> => {
   const { leaving = [], ...given } = asked.inputs.desired
   const run = runFor(asked, { ...given, members: [...given.members, ...leaving] })
   return withSessions(run, async (sessions, cleanupSessions) => {
-    const homes = await findHomes(run, sessions)
+    const homes = await findMembersToDestroy(run, sessions)
     const work = (): Promise<void> => planAndDestroy(run, homes, { sessions, cleanupSessions })
     const locks = homes.map(({ session, home: { serviceName } }) => ({ session, serviceName }))
     return given.mode === 'plan' ? work() : withLocks(run, locks, work)
   })
 }
 
-/** Finds the cluster that is meant. A destroyed one still counts, so that no other one takes its place. */
-const findHomes = async (run: Run, sessions: readonly HostSession[]): Promise<readonly LocatedHome[]> => {
+/**
+ * Searches the hosts for the cluster that the inputs mean, and returns each member's service and directories;
+ * none if the hosts have no etcd. A destroyed cluster still counts, so that no other one takes its place.
+ * Throws Failure if the cluster or its directories cannot be determined.
+ */
+const findMembersToDestroy = async (
+  run: Run,
+  sessions: readonly HostSession[],
+): Promise<readonly LocatedHome[]> => {
   const { desired, givenPlaces } = run.inputs
   const hosts = await run.part('Find the members', () =>
     Promise.all(
@@ -58,15 +65,17 @@ const findHomes = async (run: Run, sessions: readonly HostSession[]): Promise<re
   )
   if (hosts.every(({ etcds }) => etcds.every((etcd) => startSettings(etcd) === undefined))) return []
   const choice = chooseCluster(hosts, givenPlaces, 'running or stopped')
-  if (choice.kind !== 'found') throw refusal(choice.facts)
+  if (choice.kind !== 'found') throw failureBeforeAnyChange(choice.facts)
   const found = sessions.flatMap((session, index) => {
     const etcd = choice.etcds[index]
-    return etcd ? { session, home: homeOf(session.member, etcd), etcds: hosts[index]!.etcds } : []
+    return etcd
+      ? { session, home: serviceAndDirectoriesOf(session.member, etcd), etcds: hosts[index]!.etcds }
+      : []
   })
   const findings = found.flatMap(({ home }) => ('problem' in home ? home : []))
   if (findings.length > 0) await showPlan(run, NOTHING_OBSERVED, blocked(CANNOT_DESTROY, { findings }))
   const homes = found.flatMap(({ session, home, etcds }) =>
-    'problem' in home ? [] : { session, home, sharers: sharersOf(home, etcds) },
+    'problem' in home ? [] : { session, home, sharers: etcdsSharingDataDir(home, etcds) },
   )
   for (const { session, home } of homes)
     if ((givenPlaces.dataDir ?? home.dataDir) !== home.dataDir)
@@ -74,8 +83,12 @@ const findHomes = async (run: Run, sessions: readonly HostSession[]): Promise<re
   return homes
 }
 
-const lookAtHome = async ({ session, home, sharers }: LocatedHome): Promise<MemberToDestroy> => {
-  const { unitText, logHead, pages, ...state } = await inspectHome(session, home)
+/**
+ * Reads the state of a member's service and directories, and the IDs and member list in its data. Changes
+ * nothing. Throws Failure.
+ */
+const inspectMemberToDestroy = async ({ session, home, sharers }: LocatedHome): Promise<MemberToDestroy> => {
+  const { unitText, logHead, pages, ...state } = await inspectServiceAndData(session, home)
   const { clusterId = '', memberId = '' } = walIdentity(logHead) ?? {}
   const { members } = knownMembers(pages, memberId)
   return {
@@ -90,16 +103,20 @@ const lookAtHome = async ({ session, home, sharers }: LocatedHome): Promise<Memb
   }
 }
 
+/**
+ * Inspects the members, shows the plan and, unless only that was asked for, destroys the cluster. Records for
+ * the report which data is still on the hosts. Throws Failure.
+ */
 const planAndDestroy = async (
   run: Run,
   homes: readonly LocatedHome[],
   opened: Record<'sessions' | 'cleanupSessions', readonly HostSession[]>,
 ): Promise<void> => {
   const { desired } = run.inputs
-  const found = await run.part('Look at the hosts', () => Promise.all(homes.map(lookAtHome)))
+  const found = await run.part('Look at the hosts', () => Promise.all(homes.map(inspectMemberToDestroy)))
   const plan = await showPlan(run, NOTHING_OBSERVED, planDestroy(desired, found))
   if (desired.mode === 'plan') return
-  const { sites } = asDescribed(desired, opened.sessions)
+  const { sites } = locatedByInputs(desired, opened.sessions)
   const cleanupSites = overSessions(sites, opened.cleanupSessions)
   const hosts = desired.members.map((member, index) => ({ member, site: sites[index]! }))
   await carryOut(

@@ -8,7 +8,7 @@ import { hasPeerUrl, quorumOf } from '../cluster/member.js'
 import { logDirectory } from '../cluster/places.js'
 import { unitName } from '../cluster/places.js'
 import { redactWords } from '../etcd/hidden.js'
-import { lastWords, type LastWords } from '../etcd/last-words.js'
+import { exitReasonInJournal, type LastWords } from '../etcd/last-words.js'
 import { Failure, type FailureFacts } from '../failure.js'
 import {
   walDirectoryExists,
@@ -68,7 +68,7 @@ const diagnoseService = async (site: Site): Promise<DownMember | undefined> => {
   }
   if (isStopped(state)) return { member, site, kind: 'stopped', why: `${unit} is stopped${since}` }
   const journal = await lastStartJournal(site)
-  const { ended, said } = lastWords(journal)
+  const { ended, said } = exitReasonInJournal(journal)
   const because = said === '' ? '' : ` (${said})`
   if (ended !== '') {
     return { member, site, kind: 'other', why: `etcd on ${member} ${ended}${because}${since}`, journal }
@@ -90,10 +90,10 @@ const isStopped = ({ activeState, result }: ServiceState): boolean =>
   activeState === 'inactive' && (result === 'success' || result === '')
 
 /**
- * Checks whether a deploy would start these members, given a quorum. It does not under an alarm, or if the
- * members' data differs.
+ * Checks whether a deploy would start these members, given a quorum. It does only if all were stopped and
+ * none has crashed, no alarm is raised, and the members' data does not differ.
  */
-export const deployStarts = (down: readonly DownMember[], verdict: HealthVerdict): boolean =>
+export const wouldDeployStart = (down: readonly DownMember[], verdict: HealthVerdict): boolean =>
   down.length > 0 &&
   down.every(({ kind }) => kind === 'stopped') &&
   verdict.divergence === undefined &&
@@ -136,8 +136,9 @@ export const withDiagnosis = async <T>(
 }
 
 /**
- * Returns the first unhealthy member whose service is down, else `member`. The journal of a member that only
- * waits for another one explains less.
+ * Returns the member whose journal explains a failure best: `member` if its service is down, else the first
+ * unhealthy one that is down, else `member`. The journal of a member that only waits for another one explains
+ * less.
  */
 const memberToShow = (run: Run, member: string, down: readonly DownMember[]): string => {
   const isDown = (name: string): boolean => down.some((one) => one.member === name)
@@ -166,7 +167,10 @@ const withCauses = (
   }
 }
 
-/** Returns a clause about members with one service and log directory that systemd will not start. */
+/**
+ * Returns a clause which says that systemd will not start these members because their WAL directory is
+ * missing. They must have the same service name and directory.
+ */
 const describeRefusedStart = (sites: readonly Site[]): string =>
   `systemd refuses to start ${unitName(sites[0]!.layout)} on ${sites.map(({ member }) => member).join(', ')} without ${logDirectory(sites[0]!.layout)}, the member's write-ahead log: ${sites.length === 1 ? 'its disk is' : 'their disks are'} lost, or not mounted`
 
@@ -186,13 +190,13 @@ const adviceForDown = (
     return verdict.members.some((row) => !row.isLearner && (row.name === member || hasPeerUrl(row, peerUrl)))
   }
   // Started by hand, the etcd of a host that has not joined would only exit.
-  if (verdict.members.length > 0 && !down.every(isListed) && deployStarts(down, verdict))
+  if (verdict.members.length > 0 && !down.every(isListed) && wouldDeployStart(down, verdict))
     return 'operation deploy adds the hosts that are no voters yet, and starts the members that are stopped'
   const start = systemctlOn(
     'start',
     down.map(({ site }) => site),
   )
-  return deployStarts(down, verdict)
+  return wouldDeployStart(down, verdict)
     ? `operation deploy starts ${down.length === 1 ? 'it' : 'them'} (or ${start})`
     : `run ${start}: deploy starts no member while an alarm is raised or the members' data differs`
 }
@@ -213,7 +217,7 @@ const showService = async (run: Run, site: Site, lastStart = ''): Promise<void> 
 export const showLastStart = async (run: Run, site: Site): Promise<LastWords> => {
   const [status, journal] = await Promise.all([serviceStatus(site), lastStartJournal(site)])
   logService(run, site, [status, journal])
-  return lastWords(journal)
+  return exitReasonInJournal(journal)
 }
 
 /** Writes a service status and journal to the log, and keeps them for the summary page. */

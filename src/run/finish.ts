@@ -25,7 +25,11 @@ export interface Results {
  * `outcome` must be redacted already. In rendered documents, a secret that is a common word would also match
  * keys and markup.
  */
-export const finish = async (ci: Ci, outcome: Outcome, { folder, withSummary }: Results): Promise<void> => {
+export const publishOutcome = async (
+  ci: Ci,
+  outcome: Outcome,
+  { folder, withSummary }: Results,
+): Promise<void> => {
   const reportPath = await writeOrWarn(ci, 'the JSON report', async () => {
     if (folder === undefined) return undefined
     await mkdir(folder, { recursive: true })

@@ -16,7 +16,7 @@ import { withSecretFile } from '../runner/files.js'
 import { PUBLIC_FOLDER } from './clean-up.js'
 import { issueClientCertificates } from './materials.js'
 import type { Run } from './run.js'
-import { withHosts } from './sessions.js'
+import { withLocatedMembers } from './sessions.js'
 import { checkSnapshotAge } from './snapshots.js'
 import { isClusterStopped } from './stopped.js'
 import { unfinishedRestoreWarning } from './unfinished-restore.js'
@@ -33,10 +33,13 @@ import {
   noteCertificateDays,
   withLostQuorumAdvice,
   probeFromHosts,
-  lookAtRunning,
+  inspectRunningMembers,
 } from './verdict.js'
 
-/** Checks `endpoints` from the runner itself, with etcdctl there; no host is logged in to. */
+/**
+ * Checks the health of `endpoints` with etcdctl on the runner, and logs in to no host. Measures writes if
+ * `commit-probe` is set. Throws Failure if the cluster is not healthy.
+ */
 export const healthFromRunner = async (run: Run): Promise<void> => {
   const { desired, secrets } = run.inputs
   const etcdctl = await run.part('Find etcdctl', () => findEtcdctl(run))
@@ -95,12 +98,16 @@ const MACHINES: Readonly<Record<string, string>> = {
   s390x: 's390x',
 }
 
-/** Checks every endpoint and changes nothing; throws Failure unless the whole cluster is healthy. */
+/**
+ * Runs the operation `health`: checks every endpoint, and throws Failure unless the whole cluster is healthy.
+ * It changes no host, but if the inputs ask for that, it measures writes, checks the age of snapshots and
+ * issues client certificates.
+ */
 export const health = (asked: Run): Promise<void> =>
   asked.inputs.desired.endpoints.length > 0
     ? healthFromRunner(asked).then(() => issueClientCertificates(asked, []))
-    : withHosts(asked, async (run, sites) => {
-        const running = lookAtRunning(run, sites)
+    : withLocatedMembers(asked, async (run, sites) => {
+        const running = inspectRunningMembers(run, sites)
         const unfinished = unfinishedRestoreWarning(sites)
         let first: ReturnType<typeof readPeerLinks> | undefined
         const whileComparing = ({ endpoints }: HealthVerdict): void => {

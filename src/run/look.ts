@@ -11,10 +11,10 @@ import { formatDuration } from '../time/format.js'
 
 import { withDiagnosis } from './diagnose.js'
 
-import { finder } from './locate/for-changes.js'
-import { overSessions, asDescribed, locksOf } from './locate/sites.js'
+import { newMemberFinder } from './locate/for-changes.js'
+import { overSessions, locatedByInputs, locksOf } from './locate/sites.js'
 import { type Run, runFor } from './run.js'
-import { withHosts, withLocks, withSessions } from './sessions.js'
+import { withLocatedMembers, withLocks, withSessions } from './sessions.js'
 
 /** The cluster as it was a moment ago, with the inputs and sites that match it. */
 export interface Look {
@@ -28,16 +28,19 @@ export interface Look {
 /** Work on a cluster. Each call of `look` finds its members again. */
 type ClusterWork = (look: () => Promise<Look>) => Promise<void>
 
-/** Connects to the hosts, locks the cluster unless this is a plan, and runs `work`. Throws Failure. */
+/**
+ * Connects to the hosts, locks the cluster unless this is a plan, and runs `work` with a function that takes
+ * a new look at it. Throws Failure.
+ */
 export const withCluster = (asked: Run, work: ClusterWork): Promise<void> => {
   const { operation, mode } = asked.inputs.desired
   if (!OPERATIONS[operation].configuresMembers) {
-    return withHosts(asked, (run, sites, cleanupSites) =>
+    return withLocatedMembers(asked, (run, sites, cleanupSites) =>
       work(async () => ({ run, sites, cleanupSites, observed: await lookAtHosts(run, sites) })),
     )
   }
   return withSessions(asked, (sessions, cleanupSessions) => {
-    const find = finder(asked, sessions)
+    const find = newMemberFinder(asked, sessions)
     const look = (): Promise<Look> =>
       asked.part(TITLE, async () => {
         const { desired, sites, observed } = await find()
@@ -50,7 +53,7 @@ export const withCluster = (asked: Run, work: ClusterWork): Promise<void> => {
           observed,
         }
       })
-    const guess = { run: asked, sites: asDescribed(asked.inputs.desired, sessions).sites }
+    const guess = { run: asked, sites: locatedByInputs(asked.inputs.desired, sessions).sites }
     return mode === 'plan' ? work(look) : workLocked(guess, look, work)
   })
 }
@@ -59,10 +62,12 @@ const TITLE = 'Look at the hosts'
 
 type Lockable = Pick<Look, 'run' | 'sites'>
 
-const locksFor = ({ run, sites }: Lockable) => locksOf({ desired: run.inputs.desired, sites })
+/** Returns the host locks that a run needs for the services of these sites. */
+const locksOfLook = ({ run, sites }: Lockable) => locksOf({ desired: run.inputs.desired, sites })
 
+/** Joins the service names of the locks that these sites need, so that two sets of locks can be compared. */
 const lockNames = (lockable: Lockable): string =>
-  locksFor(lockable)
+  locksOfLook(lockable)
     .map(({ serviceName }) => serviceName)
     .join()
 
@@ -77,7 +82,7 @@ const workLocked = async (
   isFirstGuess = true,
 ): Promise<void> => {
   const state = { wasLocked: false }
-  const better = await withLocks(guess.run, locksFor(guess), async () => {
+  const better = await withLocks(guess.run, locksOfLook(guess), async () => {
     state.wasLocked = true
     const first = await look()
     if (lockNames(first) !== lockNames(guess)) return first
@@ -101,7 +106,7 @@ const workLocked = async (
   })
 }
 
-/** Looks at hosts whose members were found before, and logs what it shows. */
+/** Takes a look at hosts whose members are already located, logs a summary of it, and returns it. */
 export const lookAtHosts = (run: Run, sites: readonly Site[]): Promise<Observed> =>
   run.part(TITLE, async () => {
     const observed = await observe(run.inputs.desired, sites)
@@ -112,13 +117,20 @@ export const lookAtHosts = (run: Run, sites: readonly Site[]): Promise<Observed>
     return observed
   })
 
+/**
+ * Logs whether a cluster answers, and which members do not. Keeps the first statuses of the run for the
+ * report, as the state before any change.
+ */
 const logCluster = ({ ci, progress }: Run, { cluster, silent = [] }: Observed): void => {
   for (const { member, reason } of silent) ci.info(`${member}: its etcd does not answer: ${reason}`)
   progress.before ??= cluster?.statuses
   ci.info(cluster ? `${clusterNamed(cluster.clusterId)} answers` : 'no cluster answers')
 }
 
-/** A look reads only the directories of the inputs, and the data may be in others. */
+/**
+ * Returns a clause for a host on which the look saw no data. A look reads only the directories of the inputs,
+ * so the data may be in others, or be on its way there.
+ */
 const describeMissingData = (host: HostObserved): string =>
   host.moving
     ? 'its data is being moved'
@@ -126,6 +138,10 @@ const describeMissingData = (host: HostObserved): string =>
       ? `its unit has the data in ${ownPlaces(host)?.dataDir}`
       : 'no data'
 
+/**
+ * Returns a log line with a host's architecture, etcd version, service state, data and clock offset. For a
+ * member in a container or static pod, it has only the architecture, that container, and whether it runs.
+ */
 const summarizeHost = (host: HostObserved): string => {
   const { machine, service, binaries, hasMemberData, adopted, runBy } = host
   if (runBy !== undefined) return `${machine}, ${runBy}, ${host.process ? 'running' : 'stopped'}`

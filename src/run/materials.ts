@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises'
 import { type Issuing, newPairsOf } from '../apply/adopted-pairs.js'
 import type { ApplyContext, CertificatePair, Materials, ReleaseArchive } from '../apply/context.js'
-import { issuePairs } from '../apply/member-setup.js'
+import { issuePairFiles } from '../apply/member-setup.js'
 import type { ClientAsked } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import { archOfMachine } from '../etcd/release.js'
@@ -12,11 +12,11 @@ import {
   type CertificateRequest,
   signingRequest,
   issueForRequest,
-  requestFor,
+  memberCertificateRequest,
 } from '../pki/issue.js'
 import type { Issuer } from '../pki/issuer.js'
 import { createCa } from '../pki/new-ca.js'
-import { readSigned } from '../pki/review.js'
+import { readSignedCertificate } from '../pki/review.js'
 import { otherCasInAll, isTrustedBy } from '../pki/trust.js'
 import { membersIn, type Stage } from '../plan/stage.js'
 import { certifiedIn } from '../plan/stages/planners.js'
@@ -57,7 +57,13 @@ export const signWithCommand = async (
   })
   const { publicKey, privateKeyPem } = key
   const { renewBeforeMs } = certificates
-  const signed = readSigned(printed, { issuer, request, publicKey, renewBeforeMs, now: new Date() })
+  const signed = readSignedCertificate(printed, {
+    issuer,
+    request,
+    publicKey,
+    renewBeforeMs,
+    now: new Date(),
+  })
   if ('certificatePem' in signed) return { certificatePem: signed.certificatePem, privateKeyPem }
   const next =
     'make it sign the request unchanged, or adjust certificate-subject, certificate-sans and renew-before; ' +
@@ -66,8 +72,8 @@ export const signWithCommand = async (
 }
 
 /**
- * Has an external signer sign all certificates for these stages before any host is changed, because it can
- * fail unpredictably. With `ca-key`, each is signed when it is needed. Throws Failure.
+ * Has `ca-sign-command` sign all certificates for these stages before any host is changed, because it can
+ * fail unpredictably. Does nothing with `ca-key`, which signs each when it is needed. Throws Failure.
  */
 export const signAhead = async (
   run: Run,
@@ -81,7 +87,7 @@ export const signAhead = async (
     const outcomes = await Promise.allSettled(
       waiting.map((host) => {
         const copy = membersIn(stages, 'join').includes(host.member.name) && host.unit().setup?.copy
-        return copy ? issuePairs(context, host, copy) : newPairsOf(context, host)
+        return copy ? issuePairFiles(context, host, copy) : newPairsOf(context, host)
       }),
     )
     const failed = outcomes.find((outcome) => outcome.status === 'rejected')
@@ -138,7 +144,7 @@ const memoize = <K extends readonly unknown[], T>(
 /** Issues a member's key and certificate. */
 const certificateFor = (run: Run, member: Member): Promise<CertificatePair> => {
   const { members, certificates } = run.inputs.desired
-  const request = requestFor({ member, members, certificates })
+  const request = memberCertificateRequest({ member, members, certificates })
   return issuePair(run, { holder: { member: member.name }, request })
 }
 

@@ -1,30 +1,30 @@
 import type { Asked, Mode, Modes, Operation } from '../cluster/operations.js'
 import { backup, showBackupPlan } from './backup.js'
-import { deploy, plan } from './deploy.js'
+import { deploy, showDeployPlan } from './deploy.js'
 import { destroy } from './destroy.js'
 import { health } from './health.js'
 import { restore } from './restore.js'
 import { restoreKeys } from './restore-keys.js'
 import type { Run } from './run.js'
-import { snapshots } from './snapshots.js'
+import { listSnapshotsAndOldData } from './snapshots.js'
 
 type Work = (run: Run) => Promise<void>
 
 /** The function for each operation and mode. Their requirements are in cluster/operations.ts. */
 const WORK: { readonly [O in Operation]: Readonly<Record<Modes[O], Work>> } = {
-  deploy: { plan, do: deploy },
+  deploy: { plan: showDeployPlan, do: deploy },
   health: { do: health },
   backup: { plan: showBackupPlan, do: backup },
   // Defragmentation uses the loop of a deploy, with another plan.
-  defrag: { plan, do: deploy },
+  defrag: { plan: showDeployPlan, do: deploy },
   restore: { plan: restore, do: restore },
-  snapshots: { do: snapshots },
+  snapshots: { do: listSnapshotsAndOldData },
   'restore-keys': { plan: restoreKeys, do: restoreKeys },
   destroy: { plan: destroy, do: destroy },
 }
 
 /** Runs the requested operation. Throws Failure unless all of it succeeded. */
-export const perform = (run: Run, { operation, mode }: Asked): Promise<void> => {
+export const performOperation = (run: Run, { operation, mode }: Asked): Promise<void> => {
   const modes: Readonly<Partial<Record<Mode, Work>>> = WORK[operation]
   const work = modes[mode]
   if (work === undefined) throw new Error(`${operation} has no mode ${mode}`)

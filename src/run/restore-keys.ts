@@ -1,7 +1,7 @@
 /** `restore-keys` and `plan-restore-keys`. The cluster keeps running. */
 import { carryOut } from '../apply/carry-out.js'
 import { withState } from '../apply/context.js'
-import { describeContents, prefixRange, widestPrefixes } from '../cluster/keys.js'
+import { describeSnapshotContents, prefixRange, widestPrefixes } from '../cluster/keys.js'
 import type { Member } from '../cluster/member.js'
 import { prefixesInQuestion, settlePrefixes } from '../cluster/prefixes.js'
 import type { ChosenSnapshot, RestoreAsked } from '../cluster/snapshots.js'
@@ -9,13 +9,13 @@ import { canQuery } from '../host/as-member.js'
 import { withScratchFolder } from '../host/scratch-member.js'
 import type { Site } from '../host/site.js'
 import { clusterKeys, countKeysIn, type KeyStores, surveyPrefixes } from '../observe/keys.js'
-import { stateBefore } from '../plan/blocked.js'
-import { isWhole, planKeys, refusalOfWrites, writableMembers } from '../plan/restore/keys.js'
+import { describeStateBeforeStep } from '../plan/blocked.js'
+import { doAllMembersServe, planRestoreKeys, refusalOfWrites, writableMembers } from '../plan/restore/keys.js'
 import { createApplyContext } from './context.js'
 import { type Look, lookAtHosts } from './look.js'
 import { type Run, runFor } from './run.js'
 import { type ScratchMember, withScratchMember } from './scratch.js'
-import { withHosts } from './sessions.js'
+import { withLocatedMembers } from './sessions.js'
 import { showPlan } from './show-plan.js'
 import { prepareSource, type SnapshotSource } from './snapshot-source.js'
 import { finalChecks } from './verdict-end.js'
@@ -26,10 +26,13 @@ interface Workplace {
   readonly site: Site
 }
 
-/** Shows the keys that the cluster lacks and, unless this is a plan, writes them. Throws Failure. */
+/**
+ * Shows the keys of a snapshot that would be written into the running cluster and, unless this is a plan,
+ * writes them. Throws Failure.
+ */
 export const restoreKeys = async (asked: Run): Promise<void> => {
   const choose = await prepareSource(asked)
-  return withHosts(asked, async (run, sites, cleanupSites) => {
+  return withLocatedMembers(asked, async (run, sites, cleanupSites) => {
     const { desired } = run.inputs
     const members = desired.members.filter(({ name }) => sites.some(({ member }) => member === name))
     const observed = await lookAtHosts(runFor(run, { ...desired, members }), sites)
@@ -37,19 +40,21 @@ export const restoreKeys = async (asked: Run): Promise<void> => {
     if (refusal) await showPlan(run, observed, refusal)
     const source = await choose(sites, { placed: run, clusterId: observed.cluster?.clusterId ?? '' })
     const look = { run, sites, cleanupSites, observed }
-    const place = chooseWorkplace(look, source.snapshot)
+    const place = chooseHostForKeyRestore(look, source.snapshot)
     await withOpenSnapshot(run, place, source, (scratch) =>
-      planAndWrite(look, place, source.snapshot, scratch),
+      planAndWriteKeys(look, place, source.snapshot, scratch),
     ).catch((error: unknown) => {
-      throw run.progress.plan === undefined ? withState(error, stateBefore()) : error
+      throw run.progress.plan === undefined ? withState(error, describeStateBeforeStep()) : error
     })
   })
 }
 
 /**
- * Prefers the host that has the snapshot. The leader plays no part, because the digest must not follow it.
+ * Chooses the member that gets the writes of `restore-keys`, and whose host opens the snapshot. Prefers a
+ * host that can query the cluster, and among those the one with the snapshot. The leader plays no part,
+ * because the plan's digest must not follow it.
  */
-const chooseWorkplace = ({ run, sites, observed }: Look, snapshot: ChosenSnapshot): Workplace => {
+const chooseHostForKeyRestore = ({ run, sites, observed }: Look, snapshot: ChosenSnapshot): Workplace => {
   const places = writableMembers(run.inputs.desired, observed).map((member) => ({
     member,
     site: sites.find((site) => site.member === member.name)!,
@@ -58,6 +63,10 @@ const chooseWorkplace = ({ run, sites, observed }: Look, snapshot: ChosenSnapsho
   return equipped.find(({ member }) => member.name === snapshot.member) ?? equipped[0] ?? places[0]!
 }
 
+/**
+ * Runs `work` with a temporary etcd that has the snapshot's data on the chosen host. First copies the file to
+ * a temporary folder there if it is elsewhere, or is data that was set aside.
+ */
 const withOpenSnapshot = (
   run: Run,
   { site }: Workplace,
@@ -78,8 +87,11 @@ const withOpenSnapshot = (
   })
 }
 
-/** Finds out which prefixes are meant, and compares their keys unless the user has to be asked. */
-const surveyAll = async (stores: KeyStores, asked: RestoreAsked) => {
+/**
+ * Compares the snapshot's keys with the cluster's under the requested prefixes. If the snapshot does not
+ * settle which prefixes are meant, it compares nothing and returns questions for the user.
+ */
+const compareRequestedKeys = async (stores: KeyStores, asked: RestoreAsked) => {
   const { keys, unclear = [] } = asked
   const candidates = prefixesInQuestion(unclear)
   const totals = await countKeysIn(stores.snapshot, candidates.map(prefixRange))
@@ -89,7 +101,11 @@ const surveyAll = async (stores: KeyStores, asked: RestoreAsked) => {
   return { questions, surveys }
 }
 
-const planAndWrite = async (
+/**
+ * Compares the keys of an open snapshot with the cluster's, shows the plan and, unless only that was asked
+ * for, writes them. Ends with the final checks if every member serves. Throws Failure.
+ */
+const planAndWriteKeys = async (
   { run, ...hosts }: Look,
   { member, site }: Workplace,
   snapshot: ChosenSnapshot,
@@ -97,9 +113,11 @@ const planAndWrite = async (
 ): Promise<void> => {
   const { desired } = run.inputs
   const { observed } = hosts
-  run.ci.info(`${snapshot.name}: ${describeContents(contents)}`)
+  run.ci.info(`${snapshot.name}: ${describeSnapshotContents(contents)}`)
   const stores = { snapshot: keys, cluster: clusterKeys(site, { endpoint: member.clientUrl }) }
-  const { questions, surveys } = await run.part('Compare the keys', () => surveyAll(stores, desired.restore!))
+  const { questions, surveys } = await run.part('Compare the keys', () =>
+    compareRequestedKeys(stores, desired.restore!),
+  )
   const differences = surveys.map(({ prefix, added, missing, different }) => ({
     prefix,
     onlyInCluster: added,
@@ -111,10 +129,14 @@ const planAndWrite = async (
   }
   onWritten(0)
   const surveyed = { member: member.name, snapshot, contents, questions, surveys }
-  const plan = await showPlan(run, observed, planKeys(desired, observed, surveyed))
+  const plan = await showPlan(run, observed, planRestoreKeys(desired, observed, surveyed))
   if (desired.mode === 'plan') return
   const { verify, close } = finalChecks(run, { ...hosts, plan })
-  const context = createApplyContext(run, plan, { ...hosts, undone: [], untouched: stateBefore() })
+  const context = createApplyContext(run, plan, {
+    ...hosts,
+    undone: [],
+    untouched: describeStateBeforeStep(),
+  })
   await carryOut('restore-keys', plan.stages, { ...context, verify, stores, surveys, onWritten })
-  if (isWhole(desired, observed)) await close()
+  if (doAllMembersServe(desired, observed)) await close()
 }

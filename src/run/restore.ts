@@ -2,86 +2,64 @@
 import { randomBytes } from 'node:crypto'
 import { carryOut } from '../apply/carry-out.js'
 import { withState } from '../apply/context.js'
-import { type RestoreSource, type RestoreWork, withinAll } from '../apply/restore-work.js'
-import { putBack } from '../apply/stages/restore.js'
-import { type ClientCounter, clientCounter } from '../cluster/clients.js'
-import type { Desired } from '../cluster/desired.js'
-import { destroyedOn } from '../cluster/history.js'
-import { lossLines } from '../cluster/keys.js'
+import { type RestoreWork, withAllScopes } from '../apply/restore-work.js'
+import { undoRestore } from '../apply/stages/restore.js'
+import { firstDestroyedMember } from '../cluster/history.js'
 import {
   FINISH_RESTORE,
-  isUnfinished,
+  isRestoreUnfinished,
   lostRevisions,
   type RestoreRecord,
   type RestoreTraces,
-  revisionBump,
 } from '../cluster/restore-record.js'
-import { accessIn } from '../etcd/database.js'
-import { atCurrentAddress } from '../etcd/settings.js'
-import { errorClause, Failure } from '../failure.js'
+import { authenticationInDatabase } from '../etcd/database.js'
+import { Failure } from '../failure.js'
 import { readMemberRows } from '../host/data.js'
 import { sinceRestore } from '../host/history.js'
 import { readRestoreTraces } from '../host/restore.js'
 import { withScratchFolder } from '../host/scratch-member.js'
 import type { Site } from '../host/site.js'
-import { countClients, lossAgainst } from '../observe/keys.js'
-import { idIfReachable } from '../observe/observe.js'
 import { pastRevision } from '../observe/past-revision.js'
-import { checkAuthority } from '../pki/authority.js'
-import { issueForRequest, requestFor } from '../pki/issue.js'
-import { createCa } from '../pki/new-ca.js'
-import { blockedFailure, checkExpected, stateBefore } from '../plan/blocked.js'
+import { blockedFailure, requireExpectedDigest, describeStateBeforeStep } from '../plan/blocked.js'
 import { hostOf } from '../plan/bootstrap/evidence.js'
 import { etcdsOn } from '../plan/other-etcds/neighbours.js'
 import type { Finding, Plan, ReadyPlan } from '../plan/plan.js'
 import { ownershipFindings, restoreVersion, unchangeableFindings } from '../plan/restore/hosts.js'
 import {
-  asksFor,
+  asksForSameRestore,
   begunRestore,
   committedRestore,
   identityFindings,
   oldClusterId,
-  outsiders,
   repeatedRestore,
-  type RestoreSituation,
 } from '../plan/restore/old-cluster.js'
 import {
-  formerState,
-  newRecord,
+  newRestoreRecord,
   planRestOfRestore,
   planRestore,
   preflightFindings,
-  type ProvenSnapshot,
   refusalOfRestore,
-  restoredHosts,
   type SharedRecord,
+  stateBeforeRestore,
   withRestoreTarget,
 } from '../plan/restore/restore.js'
 import { membersIn } from '../plan/stage.js'
-import { needsRelease } from '../plan/stages/bootstrap.js'
 import { REVERSIBLE_STAGES } from '../plan/stages/restore.js'
 import type { HostSession } from '../ssh/port.js'
 import { createApplyContext } from './context.js'
 import { publishPlan } from './deploy.js'
 import { type Look, withCluster } from './look.js'
 import { issueClientCertificates, signAhead } from './materials.js'
+import { type LookForRestore, makeRestoreSource, testSnapshotBeforeRestore } from './restore-snapshot.js'
 import { type Run, runFor } from './run.js'
-import { type ScratchMember, withScratchMember } from './scratch.js'
-import {
-  type ChooseSource,
-  prepareSource,
-  type SnapshotSource,
-  type SourceContext,
-} from './snapshot-source.js'
+import { type ChooseSource, prepareSource, type SourceContext } from './snapshot-source.js'
 import { finalChecks } from './verdict-end.js'
-
-type Situation = Look & RestoreSituation
 
 /** Makes `hosts` a cluster with the data of a snapshot, or only shows the plan. Throws Failure. */
 export const restore = async (asked: Run): Promise<void> => {
   const choose = await prepareSource(asked)
   await withCluster(asked, async (look) => {
-    const situation = await readScene(await look())
+    const situation = await readRestoreSituation(await look())
     const earlier = committedRestore(situation) ?? repeatedRestore(situation)
     return earlier
       ? continueRestore(withRestoreTarget(situation, earlier), earlier)
@@ -89,8 +67,11 @@ export const restore = async (asked: Run): Promise<void> => {
   })
 }
 
-/** Adds the records of earlier restores to a look. Throws Failure if the members cannot be changed. */
-const readScene = async (look: Look): Promise<Situation> => {
+/**
+ * Returns a look with the inputs of the restore, and with what each host has of earlier restores and old
+ * data. Throws Failure if the members cannot be changed.
+ */
+const readRestoreSituation = async (look: Look): Promise<LookForRestore> => {
   const {
     inputs: { desired },
     progress,
@@ -99,11 +80,21 @@ const readScene = async (look: Look): Promise<Situation> => {
   // A file on the runner may have another path in the next run, or other content at the same path.
   const from = progress.restored?.snapshot.sha256 ?? JSON.stringify(asked.from)
   const situation = { ...look, desired, asked, from, traces: [] }
-  mustHaveNone(situation, unchangeableFindings(situation))
-  return { ...situation, traces: await Promise.all(look.sites.map((site) => readTraces(situation, site))) }
+  refuseRestoreOnFindings(situation, unchangeableFindings(situation))
+  return {
+    ...situation,
+    traces: await Promise.all(look.sites.map((site) => readRestoreFactsOfHost(situation, site))),
+  }
 }
 
-const readTraces = async ({ desired, observed }: Situation, site: Site): Promise<RestoreTraces> => {
+/**
+ * Reads what a restore must know of a host: the record of its last restore and the time since, obstacles in
+ * its directories, the revision of a destroyed cluster, and the authentication in its old data.
+ */
+const readRestoreFactsOfHost = async (
+  { desired, observed }: LookForRestore,
+  site: Site,
+): Promise<RestoreTraces> => {
   const { destroyed, restored, hasMemberData } = hostOf(observed, { name: site.member })
   const [traces, since, destroyedRevision, access] = await Promise.all([
     readRestoreTraces(site),
@@ -115,7 +106,7 @@ const readTraces = async ({ desired, observed }: Situation, site: Site): Promise
       }),
     destroyed && pastRevision(site, destroyed),
     // A restore is the remedy for a damaged database, so it must do without this.
-    hasMemberData ? readMemberRows(site).then(accessIn, () => undefined) : undefined,
+    hasMemberData ? readMemberRows(site).then(authenticationInDatabase, () => undefined) : undefined,
   ])
   return {
     ...traces,
@@ -125,8 +116,12 @@ const readTraces = async ({ desired, observed }: Situation, site: Site): Promise
   }
 }
 
-const unchangedState = ({ traces }: Situation): string => {
-  if (!traces.some(({ record }) => isUnfinished(record))) return stateBefore()
+/**
+ * Returns the clause for a failure before a restore has changed anything. It says so if an earlier restore is
+ * still unfinished.
+ */
+const unchangedStateOfRestore = ({ traces }: LookForRestore): string => {
+  if (!traces.some(({ record }) => isRestoreUnfinished(record))) return describeStateBeforeStep()
   const state = 'this run changed nothing, and the earlier restore is still unfinished'
   return traces.some(({ record }) => record?.phase === 'committed')
     ? state
@@ -134,66 +129,85 @@ const unchangedState = ({ traces }: Situation): string => {
 }
 
 /** Prints a plan, and returns it with its digest. Throws Failure if it is blocked. */
-const publish = (situation: Situation, plan: Plan): { readonly plan: ReadyPlan; readonly digest: string } => {
+const publishRestorePlan = (
+  situation: LookForRestore,
+  plan: Plan,
+): { readonly plan: ReadyPlan; readonly digest: string } => {
   const target = { ...situation.desired, waypoints: [], isFinal: true }
   const digest = publishPlan(situation.run, situation.observed, { plan, target, logLines: [] })
   // The plan depends on the snapshot too, so the facts of the hosts could not replay it.
   situation.run.progress.recorded = undefined
-  if (plan.kind === 'blocked') throw blockedFailure(plan, unchangedState(situation))
+  if (plan.kind === 'blocked') throw blockedFailure(plan, unchangedStateOfRestore(situation))
   return { plan, digest }
 }
 
-const mustHaveNone = (situation: Situation, findings: readonly Finding[]): void => {
+/** Prints the blocked plan of a restore and throws its Failure, if there are findings. */
+const refuseRestoreOnFindings = (situation: LookForRestore, findings: readonly Finding[]): void => {
   const refusal = refusalOfRestore(findings)
-  if (refusal) publish(situation, refusal)
+  if (refusal) publishRestorePlan(situation, refusal)
 }
 
-/** Publishes a plan and checks `expect-plan`. The approval of the restore that it continues still counts. */
-const approve = (situation: Situation, plan: Plan, continued?: SharedRecord) =>
+/**
+ * Prints the plan of a restore, and returns it with the digest to record. Throws Failure if it is blocked, or
+ * if it is to be carried out and `expect-plan` names neither it nor the restore that it continues.
+ */
+const publishAndCheckApproval = (situation: LookForRestore, plan: Plan, continued?: SharedRecord) =>
   situation.run.part('Plan', () => {
     const { mode, expectPlan } = situation.desired
-    const published = publish(situation, plan)
-    if (mode === 'do' && expectPlan !== continued?.digest) checkExpected(published.digest, situation.desired)
+    const published = publishRestorePlan(situation, plan)
+    if (mode === 'do' && expectPlan !== continued?.digest)
+      requireExpectedDigest(published.digest, situation.desired)
     return Promise.resolve({ ...published, digest: expectPlan || published.digest })
   })
 
-const keepResult = ({ progress }: Run, record: SharedRecord): void => {
+/** Keeps a restore's snapshot, revision and lost revisions for the report. */
+const keepRestoreForReport = ({ progress }: Run, record: SharedRecord): void => {
   const { snapshot, revision } = record
   progress.restored = { ...progress.restored, snapshot, revision, lostRevisions: lostRevisions(record) }
 }
 
-/** Finishes a committed restore. If nothing is left of it, only checks the cluster's health. */
-const continueRestore = async (situation: Situation, record: RestoreRecord): Promise<void> => {
+/**
+ * Plans the rest of a committed restore and, unless this is a plan, carries it out. If nothing is left of it,
+ * only checks the cluster's health.
+ */
+const continueRestore = async (situation: LookForRestore, record: RestoreRecord): Promise<void> => {
   const { run, desired } = situation
-  const { plan } = await approve(situation, planRestOfRestore(situation, record, run.startedAt), record)
-  keepResult(run, record)
+  const { plan } = await publishAndCheckApproval(
+    situation,
+    planRestOfRestore(situation, record, run.startedAt),
+    record,
+  )
+  keepRestoreForReport(run, record)
   if (desired.mode === 'do') await carryOutRestore(situation, plan, { record })
 }
 
-/** Plans and carries out a restore from its start, also after one that was interrupted before its commit. */
-const beginRestore = async (seen: Situation, choose: ChooseSource): Promise<void> => {
+/**
+ * Chooses and tests the snapshot, shows the plan and, unless only that was asked for, carries out the restore
+ * from its start. It also takes over from one that was interrupted before its commit. Throws Failure.
+ */
+const beginRestore = async (seen: LookForRestore, choose: ChooseSource): Promise<void> => {
   const { run, sites } = seen
-  mustHaveNone(seen, ownershipFindings(seen))
-  mustHaveNone(seen, identityFindings(seen))
+  refuseRestoreOnFindings(seen, ownershipFindings(seen))
+  refuseRestoreOnFindings(seen, identityFindings(seen))
   const begun = begunRestore(seen)
-  const pinned = begun && asksFor(seen, begun) ? begun.snapshot : undefined
-  const source = await choose(sites, { ...sourceContext(seen), pinned })
+  const pinned = begun && asksForSameRestore(seen, begun) ? begun.snapshot : undefined
+  const source = await choose(sites, { ...factsForSnapshotChoice(seen), pinned })
   const token = randomBytes(16).toString('hex')
   const situation = withRestoreTarget(seen, { version: restoreVersion(seen, source.snapshot), token })
-  mustHaveNone(situation, preflightFindings(situation, source.snapshot, run.startedAt))
+  refuseRestoreOnFindings(situation, preflightFindings(situation, source.snapshot, run.startedAt))
   const { members, mode } = situation.desired
   const receivers = sites.slice(0, mode === 'plan' ? 1 : members.length)
-  await withinAll<HostSession, string, void>(receivers, withScratchFolder, async (folders) => {
+  await withAllScopes<HostSession, string, void>(receivers, withScratchFolder, async (folders) => {
     const copies = receivers.map((session, index) => ({ session, path: `${folders[index]}/snapshot.db` }))
     const proven = await run.part('Test the snapshot in a temporary etcd', () =>
-      proveSnapshot(situation, source, copies[0]!).catch((error: unknown) => {
-        throw withState(error, unchangedState(situation))
+      testSnapshotBeforeRestore(situation, source, copies[0]!).catch((error: unknown) => {
+        throw withState(error, unchangedStateOfRestore(situation))
       }),
     )
-    const record = newRecord(situation, proven, token)
-    keepResult(run, record)
+    const record = newRestoreRecord(situation, proven, token)
+    keepRestoreForReport(run, record)
     const continued = begun && isSameRestore(begun, record) ? begun : undefined
-    const { plan, digest } = await approve(
+    const { plan, digest } = await publishAndCheckApproval(
       situation,
       planRestore(situation, proven, run.startedAt),
       continued,
@@ -201,12 +215,16 @@ const beginRestore = async (seen: Situation, choose: ChooseSource): Promise<void
     if (mode === 'plan') return
     await carryOutRestore(situation, plan, {
       record: { ...record, digest },
-      source: await sourceForStages(situation, { ...source, ...proven }, copies),
+      source: await makeRestoreSource(situation, { ...source, ...proven }, copies),
     })
   })
 }
 
-const sourceContext = (situation: Situation): SourceContext => {
+/**
+ * Returns the facts that decide which snapshot a restore means: the IDs of the present and of a destroyed
+ * cluster, and the members' peer URLs and addresses.
+ */
+const factsForSnapshotChoice = (situation: LookForRestore): SourceContext => {
   const [{ members }, { hosts }] = [situation.desired, situation.observed]
   const addresses = [
     ...members.map(({ address }) => address),
@@ -215,11 +233,15 @@ const sourceContext = (situation: Situation): SourceContext => {
   return {
     placed: runFor(situation.run, situation.desired),
     clusterId: oldClusterId(situation),
-    destroyedId: destroyedOn(hosts)?.clusterId,
+    destroyedId: firstDestroyedMember(hosts)?.clusterId,
     own: { peerUrls: members.map(({ peerUrl }) => peerUrl), addresses },
   }
 }
 
+/**
+ * Checks whether these records agree on the snapshot, the members, the release and whether leases are
+ * revoked.
+ */
 const isSameRestore = (...records: readonly SharedRecord[]): boolean =>
   new Set(
     records.map(({ snapshot, members, version, revokesLeases }) =>
@@ -227,146 +249,18 @@ const isSameRestore = (...records: readonly SharedRecord[]): boolean =>
     ),
   ).size === 1
 
-/** A temporary copy of the snapshot on a host. */
-interface Copy {
-  readonly session: Site
-  readonly path: string
-}
+/**
+ * Checks whether the suffix for a host's old data has a member ID. A host without data has none, and nothing
+ * to set aside.
+ */
+const suffixHasMemberId = (suffix: string): boolean => !suffix.startsWith('removed-unknown-')
 
 /**
- * Opens the snapshot on the first host with the release that will run it, and compares it with the cluster.
+ * Carries out the stages of a restore, then the final checks, and issues any client certificates. A failure
+ * before the commit puts the old cluster back. Throws Failure.
  */
-const proveSnapshot = async (
-  situation: Situation,
-  { snapshot, deliver }: SnapshotSource,
-  copy: Copy,
-): Promise<ProvenSnapshot> => {
-  const { run, desired } = situation
-  await deliver([copy])
-  const first = restoredHosts(situation, run.startedAt)[0]!
-  const programs = needsRelease(first)
-    ? { machine: first.host.machine, version: desired.release.version }
-    : 'installed'
-  // etcdutl opens some files whose revision it cannot raise.
-  const bump = revisionBump({ revision: '0', oldRevision: '' })
-  return withScratchMember(
-    run,
-    copy.session,
-    { path: copy.path, programs, bump, skipHash: !snapshot.hasHash },
-    async (scratch) => {
-      const { contents } = scratch
-      const probes = outsiders(situation, contents.members).map(async (row) => ({
-        name: row.name || row.id,
-        answers: (await idIfReachable(copy.session, row)).length > 0,
-      }))
-      return {
-        snapshot,
-        contents,
-        outsiders: await Promise.all(probes),
-        ...(await readKeys(situation, scratch)),
-      }
-    },
-  )
-}
-
-/** Finds the clients and the loss. A restore can do without both, so this never rejects. */
-const readKeys = async (
-  situation: Situation,
-  scratch: ScratchMember,
-): Promise<Pick<ProvenSnapshot, 'clients' | 'loss' | 'goneKeys'>> => {
-  const counter = clientCounter()
-  const [fault, compared] = await Promise.all([
-    countClients(scratch, situation.desired.release.version, counter).then(
-      () => ({}),
-      (error: unknown) => ({ unread: errorClause(error) }),
-    ),
-    compareKeys(situation, scratch, counter),
-  ])
-  return { ...compared, clients: { ...counter.result(), ...fault } }
-}
-
-/** Returns lines on the keys that the restore changes, if an old member answers, and reports their counts. */
-const compareKeys = async (
-  { run, desired, observed, sites }: Situation,
-  scratch: ScratchMember,
-  counter: ClientCounter,
-): Promise<Pick<ProvenSnapshot, 'loss' | 'goneKeys'>> => {
-  const member = desired.members.find((one) => hostOf(observed, one).service.activeState === 'active')
-  if (member === undefined) return { loss: [] }
-  const { clientUrl } = atCurrentAddress(member, hostOf(observed, member))
-  const loss = await lossAgainst(
-    scratch,
-    sites[desired.members.indexOf(member)]!,
-    { endpoint: clientUrl },
-    counter.add,
-  )
-  if (!loss.ok) return { loss: [`its keys could not be compared with those of the cluster: ${loss.reason}`] }
-  const differences = loss.value.prefixes.map(({ prefix, gone, older, back }) => ({
-    prefix,
-    onlyInCluster: gone,
-    changed: older,
-    onlyInSnapshot: back,
-  }))
-  run.progress.restored &&= { ...run.progress.restored, differences }
-  return { loss: lossLines(loss.value), goneKeys: loss.value.gone }
-}
-
-const sourceForStages = async (
-  situation: Situation,
-  { snapshot, contents, deliver, protect }: SnapshotSource & ProvenSnapshot,
-  copies: readonly Copy[],
-): Promise<RestoreSource> => {
-  const { run, desired } = situation
-  const { session, path } = copies[0]!
-  return {
-    contents,
-    protect,
-    quota: Math.min(...restoredHosts(situation, run.startedAt).map(({ quota }) => quota)),
-    pems: await closedCredentials(run, desired),
-    deliver: async () => {
-      if (copies.length > 1) await deliver(copies.slice(1))
-      return copies.map((copy) => copy.path)
-    },
-    examine: (bump, folder) =>
-      withScratchMember(
-        run,
-        session,
-        { path, bump, programs: session.discovery ? 'installed' : { folder }, skipHash: !snapshot.hasHash },
-        (scratch) => Promise.resolve(scratch.contents),
-      ),
-  }
-}
-
-/**
- * Creates the CA and the pair for the closed start. With etcd's authentication on, root may do everything.
- */
-const closedCredentials = async (
-  run: Run,
-  { members, certificates }: Desired,
-): Promise<RestoreSource['pems']> => {
-  const [now, key] = [new Date(), 'ecdsa-p256'] as const
-  const ca = await createCa(now, 'etcd-deploy restore', key)
-  const { authority } = checkAuthority(ca.certificatePem, ca.privateKeyPem(), now)
-  const request = requestFor({
-    member: members[0]!,
-    members,
-    certificates: { ...certificates, mode: 'shared', sans: ['127.0.0.1'] },
-  })
-  const pair = await issueForRequest(
-    authority!,
-    { ...request, key, subject: [['CN', 'root']] },
-    { days: 1, now },
-  )
-  run.keepSecret(pair.privateKeyPem())
-  return () => [ca.certificatePem, pair.certificatePem, pair.privateKeyPem()]
-}
-
-/** A host without data has no member ID for its suffix, and nothing to set aside. */
-const isOfMember = (suffix: string): boolean => !suffix.startsWith('removed-unknown-')
-
-/** Carries out the stages. A failure before the commit puts the old cluster back. Throws Failure. */
 const carryOutRestore = async (
-  situation: Situation,
+  situation: LookForRestore,
   plan: ReadyPlan,
   given: Pick<RestoreWork, 'record' | 'source'>,
 ): Promise<void> => {
@@ -376,13 +270,13 @@ const carryOutRestore = async (
   const work: RestoreWork = {
     ...given,
     hasBegun: begunRestore(situation) !== undefined,
-    formerState: (name) => formerState(situation, name, { token, now: run.startedAt }),
+    formerState: (name) => stateBeforeRestore(situation, name, { token, now: run.startedAt }),
   }
   const end = finalChecks(run, { plan, observed, sites })
   const usual = createApplyContext(run, plan, {
     ...situation,
     undone: [],
-    untouched: unchangedState(situation),
+    untouched: unchangedStateOfRestore(situation),
   })
   // The restored members have the addresses in `hosts`, whatever the old ones had.
   const context = {
@@ -394,21 +288,25 @@ const carryOutRestore = async (
   await signAhead(run, plan.stages, context)
   const reversible = plan.stages.filter(({ kind }) => given.source && REVERSIBLE_STAGES.includes(kind))
   await carryOut('restore', reversible, context).catch(async (error: unknown) => {
-    throw await putBack(context, error)
+    throw await undoRestore(context, error)
   })
-  keepResult(run, work.record)
-  const suffix = observed.hosts.map(({ member }) => work.formerState(member).suffix).find(isOfMember)
+  keepRestoreForReport(run, work.record)
+  const suffix = observed.hosts.map(({ member }) => work.formerState(member).suffix).find(suffixHasMemberId)
   if (suffix) run.progress.wayBack = { name: `member.${suffix}`, confirm: expectClusterId }
   await carryOut('restore', plan.stages.slice(reversible.length), context).catch((error: unknown) => {
-    throw withProgress(error, run)
+    throw withStateAfterCommit(error, run)
   })
   if (plan.stages.length > 0 && membersIn(plan.stages, 'verify').length === 0) return
   await end.close()
   await issueClientCertificates(run, sites)
 }
 
-/** Replaces the state in a failure after the commit, which a stage of other operations may have worded. */
-const withProgress = (error: unknown, { progress }: Run): unknown =>
+/**
+ * Returns a Failure that came after the commit of a restore with the state of that restore, and with advice
+ * to finish it if it has no other. A stage shared with other operations may have worded the state for those.
+ * Returns any other error unchanged.
+ */
+const withStateAfterCommit = (error: unknown, { progress }: Run): unknown =>
   error instanceof Failure
     ? error.withFacts({
         state: progress.verdict?.healthy

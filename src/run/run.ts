@@ -5,7 +5,7 @@ import { type Failure, failureFacts } from '../failure.js'
 import type { Inputs } from '../inputs/read.js'
 import type { Outcome, RunResults } from '../report/outcome.js'
 import { formatDuration } from '../time/format.js'
-import { type Live, liveLines, Phases } from '../time/live.js'
+import { type Live, makeActivityReporter, Phases } from '../time/live.js'
 
 /** The surroundings of a run, from the CI system's environment. */
 export interface RunPlace {
@@ -66,7 +66,7 @@ const NO_RESULTS: RunResults = { changed: false, commitLatencies: [] }
 export const newRun = ({ ci, inputs, place, startedAt, signal, abort, keepSecret }: NewRun): Run => {
   const phases = new Phases()
   const progress: Progress = { ...NO_RESULTS, at: 'before its first part' }
-  const live = liveLines((text, ms) => ci.progress(`${text} (${formatDuration(ms)} so far)`))
+  const live = makeActivityReporter((text, ms) => ci.progress(`${text} (${formatDuration(ms)} so far)`))
   const reach = (at: string): void => {
     progress.at = at
     ci.state(STATE.at, at)
@@ -98,7 +98,10 @@ export const newRun = ({ ci, inputs, place, startedAt, signal, abort, keepSecret
   }
 }
 
-/** Returns the same run with the target of a step in place of its inputs. */
+/**
+ * Returns the same run with another `Desired` in its inputs, such as the target of a step. Both share their
+ * progress.
+ */
 export const runFor = <R extends Looking>(run: R, desired: Desired): R => ({
   ...run,
   inputs: { ...run.inputs, desired },

@@ -1,16 +1,19 @@
 import { rateSandbox } from '../host/hand-over.js'
 import type { Site } from '../host/site.js'
-import { handedOver, type Stage } from '../plan/stage.js'
+import { membersInNewLayout, type Stage } from '../plan/stage.js'
 import type { Run } from './run.js'
 
-/** Runs `work`, and reports how systemd rates the sandbox of each member before and after its hand-over. */
+/**
+ * Runs `work`, and reports the rating of `systemd-analyze security` before and after it, for each member that
+ * these stages hand over to a new layout.
+ */
 export const rateSandboxes = async (
   { ci, progress }: Run,
   stages: readonly Stage[],
   sites: Readonly<Record<'before' | 'after', readonly Site[]>>,
   work: () => Promise<void>,
 ): Promise<void> => {
-  const isRated = ({ member }: Site): boolean => handedOver(stages).includes(member)
+  const isRated = ({ member }: Site): boolean => membersInNewLayout(stages).includes(member)
   const rated = sites.before.filter(isRated)
   if (rated.length === 0) return work()
   const before = await Promise.all(rated.map(rateSandbox))

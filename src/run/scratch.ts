@@ -9,7 +9,7 @@ import {
   withScratchRelease,
 } from '../host/scratch-member.js'
 import type { Site } from '../host/site.js'
-import { examineScratch, type ScratchMember } from '../observe/keys.js'
+import { examineSnapshotEtcd, type ScratchMember } from '../observe/keys.js'
 import { makeMaterials } from './materials.js'
 import type { Run } from './run.js'
 
@@ -40,7 +40,7 @@ export const withScratchMember = async <T>(
   const pair = await materials.scratchPair()
   const open = (toolkit: Toolkit): Promise<T> =>
     withScratchEtcd(site, { ...snapshot, toolkit, pair }, async (etcd) =>
-      work(await examineScratch(site, etcd)),
+      work(await examineSnapshotEtcd(site, etcd)),
     )
   const { binDir } = site.layout
   if (programs === 'installed') return open(installedToolkit(site))

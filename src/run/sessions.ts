@@ -1,13 +1,13 @@
-import { everyoneIn } from '../cluster/desired.js'
+import { stayingAndLeavingMembers } from '../cluster/desired.js'
 import { type Operation, OPERATIONS } from '../cluster/operations.js'
 import { Failure, errorSentence } from '../failure.js'
-import { isHarmless } from '../host/harmless.js'
+import { isOutputSafeToLog } from '../host/harmless.js'
 import { holdLock } from '../host/lock.js'
 import type { Site } from '../host/site.js'
-import { environmentWithCredentials, startCommand } from '../runner/shell.js'
+import { environmentWithCredentials, startLocalCommand } from '../runner/shell.js'
 import { isUnreachable } from '../ssh/connect-failure.js'
 import type { HostSession } from '../ssh/port.js'
-import { oneFailure, type OpenOptions, openReachable } from '../ssh/session.js'
+import { combineHostFailures, type OpenOptions, openReachable } from '../ssh/session.js'
 import { withCancellation, withTranscript } from '../ssh/wrappers.js'
 import { count } from '../text.js'
 import { untilAborted } from '../time/abort.js'
@@ -25,15 +25,18 @@ import { explainUnfinishedRestore } from './unfinished-restore.js'
  */
 type Work<T> = (sessions: readonly HostSession[], cleanupSessions: readonly HostSession[]) => Promise<T>
 
-/** Opens a session to every host, does `work` with them and closes them whatever happens. */
+/**
+ * Opens a session to every host, does `work` with them and closes them whatever happens. Throws Failure if a
+ * host cannot be reached.
+ */
 export const withSessions = async <T>(run: Run, work: Work<T>): Promise<T> => {
-  const members = everyoneIn(run.inputs.desired)
+  const members = stayingAndLeavingMembers(run.inputs.desired)
   const sessions = await connectToHosts(run, async (options) => {
     const opened = await openReachable(members, options)
     if (opened.failures.length === 0) return opened.sessions
-    await closeAll(opened.sessions)
+    await closeSessions(opened.sessions)
     const advice = opened.sessions.length > 0 ? IF_HOST_IS_LOST[run.inputs.desired.operation] : undefined
-    throw oneFailure(
+    throw combineHostFailures(
       opened.failures.map((failure) => withAdviceOnLoss(failure, advice)),
       members.length,
     )
@@ -63,7 +66,7 @@ export const withReachable = async <T>(run: Run, work: Work<T>): Promise<T> => {
   const { members, operation } = run.inputs.desired
   const sessions = await connectToHosts(run, async (options) => {
     const opened = await openReachable(members, options)
-    if (opened.sessions.length === 0) throw oneFailure(opened.failures, members.length)
+    if (opened.sessions.length === 0) throw combineHostFailures(opened.failures, members.length)
     for (const failure of opened.failures) {
       const more = OPERATIONS[operation].judgesHealth ? ' Its endpoint is checked from the other hosts.' : ''
       run.ci.warning(`${errorSentence(failure)}${more}`)
@@ -78,26 +81,30 @@ const connectToHosts = (
   run: Run,
   open: (options: OpenOptions) => Promise<HostSession[]>,
 ): Promise<HostSession[]> =>
-  run.part(`Connect to ${count(everyoneIn(run.inputs.desired).length, 'host')} over SSH`, async () => {
-    const opening = logIn(run, open)
-    try {
-      const opened = await untilAborted(opening, run.signal)
-      const { debugging, debug } = run.ci
-      const sessions = debugging
-        ? opened.map((session) => withTranscript(session, debug, isHarmless))
-        : opened
-      for (const { member, target } of sessions) run.ci.info(`${member}: logged in as ${target}`)
-      return sessions
-    } catch (error) {
-      if (run.signal.aborted) void opening.then(closeAll).catch(() => {})
-      throw error instanceof Failure ? error.withState('nothing was changed on any host') : error
-    }
-  })
+  run.part(
+    `Connect to ${count(stayingAndLeavingMembers(run.inputs.desired).length, 'host')} over SSH`,
+    async () => {
+      const opening = openSessionsWithDebugLog(run, open)
+      try {
+        const opened = await untilAborted(opening, run.signal)
+        const { debugging, debug } = run.ci
+        const sessions = debugging
+          ? opened.map((session) => withTranscript(session, debug, isOutputSafeToLog))
+          : opened
+        for (const { member, target } of sessions) run.ci.info(`${member}: logged in as ${target}`)
+        return sessions
+      } catch (error) {
+        if (run.signal.aborted) void opening.then(closeSessions).catch(() => {})
+        throw error instanceof Failure ? error.withState('nothing was changed on any host') : error
+      }
+    },
+  )
 
 /**
- * Opens the sessions. In debug mode it logs every SSH packet until the login is over and transcripts begin.
+ * Calls `open` with the run's SSH options, and returns its sessions. In debug mode it logs every SSH packet
+ * until the login is over and transcripts begin.
  */
-const logIn = async (
+const openSessionsWithDebugLog = async (
   run: Run,
   open: (options: OpenOptions) => Promise<HostSession[]>,
 ): Promise<HostSession[]> => {
@@ -120,14 +127,14 @@ const useAndClose = async <T>(run: Run, sessions: readonly HostSession[], work: 
     )
   } finally {
     run.live.set('closing the connections')
-    const closing = closeAll(sessions)
+    const closing = closeSessions(sessions)
     // Reporting need not wait for connections to close. Only the user's proxy command must end before the
     // run.
     if (run.inputs.commands.sshProxy !== '') await closing
   }
 }
 
-const closeAll = async (sessions: readonly HostSession[]): Promise<void> => {
+const closeSessions = async (sessions: readonly HostSession[]): Promise<void> => {
   await Promise.all(sessions.map((session) => session.close()))
 }
 
@@ -146,7 +153,7 @@ const sshOptions = ({ ci, inputs: { desired, secrets, commands }, place }: Run):
   ...(commands.sshProxy !== '' && {
     proxy: {
       command: commands.sshProxy,
-      start: (line: string) => startCommand(line, { env: environmentWithCredentials(process.env) }),
+      start: (line: string) => startLocalCommand(line, { env: environmentWithCredentials(process.env) }),
     },
   }),
   onAcceptedKey: (line, fingerprint, host) =>
@@ -211,10 +218,10 @@ const lostLockFailure = ({ session: { member, target }, serviceName }: ServiceLo
 type HostWork = (run: Run, sites: readonly Site[], cleanupSites: readonly Site[]) => Promise<void>
 
 /**
- * Connects to the hosts that the operation needs, locks them if it changes them, and runs `work`. Except in a
- * plan, a failure that a member caused gets a diagnosis.
+ * Connects to the hosts that the operation needs, finds their members, locks them if it changes them, and
+ * runs `work` with their sites. Except in a plan, a failure that a member caused gets a diagnosis.
  */
-export const withHosts = (asked: Run, work: HostWork): Promise<void> => {
+export const withLocatedMembers = (asked: Run, work: HostWork): Promise<void> => {
   const { operation, mode } = asked.inputs.desired
   const { hosts, locks } = OPERATIONS[operation]
   const open = hosts === 'all' ? withSessions : withReachable

@@ -1,12 +1,12 @@
 import type { Observed } from '../cluster/observed.js'
-import { blockedFailure, checkExpected } from '../plan/blocked.js'
+import { blockedFailure, requireExpectedDigest } from '../plan/blocked.js'
 import type { Plan, ReadyPlan } from '../plan/plan.js'
 import { publishPlan } from './deploy.js'
 import type { Run } from './run.js'
 
 /**
- * Shows a plan of one step that depends on more than `observed`, so the report gets no record to replay.
- * Throws Failure if the plan is blocked, or if `expect-plan` names another.
+ * Prints a plan of one step and returns it. Such a plan depends on more than `observed`, so the report gets
+ * no record to replay it. Throws Failure if the plan is blocked, or if `expect-plan` names another.
  */
 export const showPlan = (run: Run, observed: Observed, plan: Plan): Promise<ReadyPlan> =>
   run.part('Plan', () => {
@@ -15,6 +15,6 @@ export const showPlan = (run: Run, observed: Observed, plan: Plan): Promise<Read
     const digest = publishPlan(run, observed, { plan, target, logLines: [] })
     run.progress.recorded = undefined
     if (plan.kind === 'blocked') throw blockedFailure(plan)
-    if (desired.mode === 'do') checkExpected(digest, desired)
+    if (desired.mode === 'do') requireExpectedDigest(digest, desired)
     return Promise.resolve(plan)
   })

@@ -1,7 +1,7 @@
 /** Turns `restore-from` into one verified snapshot that can be copied to any host. */
 import { withState } from '../apply/context.js'
-import { snapshotSource } from '../apply/snapshot-source.js'
-import { oldFolderIn } from '../cluster/old-data.js'
+import { makeSnapshotSource } from '../apply/snapshot-source.js'
+import { setAsideFolderIn } from '../cluster/old-data.js'
 import { folderOf } from '../cluster/places.js'
 import {
   ageAt,
@@ -11,23 +11,23 @@ import {
   type StoredSnapshot,
 } from '../cluster/snapshots.js'
 import { knownMembers } from '../etcd/database.js'
-import { ANOTHER_COPY, fileProblem, minorOfDatabase } from '../etcd/snapshot-file.js'
+import { ANOTHER_COPY, snapshotFileProblem, minorOfDatabase } from '../etcd/snapshot-file.js'
 import { inspectSnapshot, readStoredSnapshot, type SnapshotSource } from '../host/stored-snapshots.js'
 import {
   chooseSnapshot,
   factsInName,
-  laterClusters,
+  newestSnapshotsOfLaterClusters,
   type OwnPeers,
-  refuseNeighbour,
-  refuseSuccessor,
+  refuseSnapshotOfNeighbour,
+  refuseSnapshotOfSuccessor,
   type SnapshotWanted,
 } from '../plan/restore/choose-snapshot.js'
-import { describeChosen } from '../report/snapshots.js'
-import { findSnapshotFile, openSnapshotFile, unusableFile } from '../runner/snapshot-file.js'
+import { describeChosenSnapshot } from '../report/snapshots.js'
+import { findSnapshotFile, openSnapshotFile, unusableSnapshotFailure } from '../runner/snapshot-file.js'
 import type { HostSession } from '../ssh/port.js'
 import { formatAge } from '../time/format.js'
 import type { Run } from './run.js'
-import { filesOn } from './snapshots.js'
+import { storedSnapshotsOn } from './snapshots.js'
 import { findByPath, findInOldData, namedHost } from './source-on-host.js'
 
 export type { SnapshotSource }
@@ -54,8 +54,11 @@ export type ChooseSource = (
 
 type FoundFile = Pick<ChosenSnapshot, 'name' | 'member' | 'path' | 'release' | 'sha256'>
 
-/** Describes a whole snapshot, or throws Failure. `found.sha256` is its recorded digest, if it has one. */
-const accept = (
+/**
+ * Returns the description of a snapshot file that was read. Throws Failure if the file is unusable, or
+ * differs from the SHA-256 that was recorded for it, if there is one.
+ */
+const requireIntactSnapshot = (
   found: FoundFile,
   facts: SnapshotFileFacts,
   { allowUnhashed }: RestoreAsked,
@@ -64,83 +67,113 @@ const accept = (
   const { sha256, size, digestMatches: hasHash } = facts
   const isReplaced = found.sha256 !== '' && found.sha256 !== sha256
   const problem =
-    fileProblem(facts, allowUnhashed) ??
+    snapshotFileProblem(facts, allowUnhashed) ??
     (isReplaced && { why: 'it is not the file that was saved under this name', next: ANOTHER_COPY })
-  if (problem) throw unusableFile(path, problem).withFacts({ where: member || undefined })
+  if (problem) throw unusableSnapshotFailure(path, problem).withFacts({ where: member || undefined })
   const minor = minorOfDatabase(facts.pages)
   return { name, member, path, sha256, size, hasHash, minor, release, ...factsInName(name) }
 }
 
+/**
+ * Finds and verifies the snapshot file at `given` on the runner, and returns it as the source of a restore.
+ * Throws Failure.
+ */
 const sourceOnRunner = async (run: Run, asked: RestoreAsked, given: string): Promise<SnapshotSource> => {
   const path = await findSnapshotFile(given)
   const file = { path, identities: run.inputs.secrets.snapshotIdentities, signal: run.signal }
   const { name, facts, read } = await openSnapshotFile(file)
-  const snapshot = accept({ name, member: '', path, release: '', sha256: '' }, facts, asked)
-  return snapshotSource(snapshot, read, run.live)
+  const snapshot = requireIntactSnapshot({ name, member: '', path, release: '', sha256: '' }, facts, asked)
+  return makeSnapshotSource(snapshot, read, run.live)
 }
 
-const peersIn = ({ pages }: SnapshotFileFacts): readonly string[] =>
+const peerUrlsInSnapshot = ({ pages }: SnapshotFileFacts): readonly string[] =>
   knownMembers(pages, '').rows.flatMap(({ peerUrls }) => peerUrls)
 
-const sourceOnHosts = async (
+/**
+ * Chooses the wanted snapshot among those in `snapshot-dir` on all hosts, verifies it, and returns it as the
+ * source of a restore. Throws Failure, also if a whole restore does not name it and it may be another
+ * cluster's.
+ */
+const sourceInSnapshotDir = async (
   run: Run,
   asked: RestoreAsked,
   sessions: readonly HostSession[],
   wanted: SnapshotWanted,
   { clusterId, destroyedId, own }: SourceContext,
 ): Promise<SnapshotSource> => {
-  const files = (await Promise.all(sessions.map((session) => filesOn(session, wanted.dir)))).flat()
+  const files = (await Promise.all(sessions.map((session) => storedSnapshotsOn(session, wanted.dir)))).flat()
   const holderOf = (file: StoredSnapshot) => sessions.find(({ member }) => member === file.member)!
   const stored = chooseSnapshot(files, wanted)
   const holder = holderOf(stored)
   const facts = await inspectSnapshot(holder, stored)
   if (own && wanted.from.kind !== 'name') {
-    if (![clusterId, destroyedId].includes(stored.clusterId)) refuseNeighbour(stored, peersIn(facts), own)
+    if (![clusterId, destroyedId].includes(stored.clusterId))
+      refuseSnapshotOfNeighbour(stored, peerUrlsInSnapshot(facts), own)
     // The hosts remember a destroy also after another cluster has run there, and lost its data.
-    for (const later of wanted.clusterId === '' ? laterClusters(files, stored.clusterId) : [])
-      refuseSuccessor(later, peersIn(await inspectSnapshot(holderOf(later), later)), own)
+    for (const later of wanted.clusterId === ''
+      ? newestSnapshotsOfLaterClusters(files, stored.clusterId)
+      : [])
+      refuseSnapshotOfSuccessor(later, peerUrlsInSnapshot(await inspectSnapshot(holderOf(later), later)), own)
   }
-  const snapshot = accept(stored, facts, asked)
-  return snapshotSource(snapshot, () => readStoredSnapshot(holder, snapshot), run.live, holder)
+  const snapshot = requireIntactSnapshot(stored, facts, asked)
+  return makeSnapshotSource(snapshot, () => readStoredSnapshot(holder, snapshot), run.live, holder)
 }
 
-/** Opens old data, or a file by its path. `member` is the only host to look at, if it is given. */
-const sourceElsewhere = async (
+/**
+ * Finds and verifies data that was set aside, or a snapshot file at a path on a host, and returns it as the
+ * source of a restore. `member` is the only host to look at, if it is given. Throws Failure.
+ */
+const sourceAtHostPath = async (
   run: Run,
   asked: RestoreAsked,
   sessions: readonly HostSession[],
   { path, member }: { readonly path: string; readonly member?: string | undefined },
 ): Promise<SnapshotSource> => {
   const only = member === undefined ? undefined : namedHost(run, sessions, member)
-  const folder = oldFolderIn(path)
+  const folder = setAsideFolderIn(path)
   const { holder, facts, found } = await (folder === ''
     ? findByPath(run, only ? [only] : sessions, path)
     : findInOldData(run, sessions, { folder, member: only?.member }))
   // Old data never had a digest, and never left its disk. Its member would have started from this very file.
   const allowUnhashed = asked.allowUnhashed || folder !== ''
   const snapshot = {
-    ...accept({ ...found, release: '', sha256: '' }, facts, { ...asked, allowUnhashed }),
+    ...requireIntactSnapshot({ ...found, release: '', sha256: '' }, facts, { ...asked, allowUnhashed }),
     ...found,
   }
   const isPruned = folderOf(snapshot.path) === run.inputs.desired.snapshot.dir
   const read = () => readStoredSnapshot(holder, snapshot)
-  return snapshotSource(snapshot, read, run.live, isPruned ? holder : undefined)
+  return makeSnapshotSource(snapshot, read, run.live, isPruned ? holder : undefined)
 }
 
-/** Opens a source as a part of the run, and reports its snapshot. `state` completes a failure. */
-const openSource = (run: Run, state: string, open: () => Promise<SnapshotSource>): Promise<SnapshotSource> =>
+/**
+ * Runs `open` in a log group of its own, then logs the snapshot that it returns and keeps it for the report.
+ * A Failure gets `state` as the state of the hosts.
+ */
+const openAndLogSnapshotSource = (
+  run: Run,
+  state: string,
+  open: () => Promise<SnapshotSource>,
+): Promise<SnapshotSource> =>
   run.part('Check the snapshot', async () => {
     const source = await open().catch((error: unknown) => {
       throw withState(error, state)
     })
     const { snapshot } = source
     run.progress.restored = { snapshot }
-    for (const line of describeChosen(snapshot, run.startedAt.toISOString())) run.ci.info(line)
+    for (const line of describeChosenSnapshot(snapshot, run.startedAt.toISOString())) run.ci.info(line)
     return source
   })
 
-/** Warns of facts about the chosen snapshot that the user may not expect. */
-const pointOut = ({ ci }: Run, { from }: RestoreAsked, snapshot: ChosenSnapshot, clusterId: string): void => {
+/**
+ * Warns if the chosen snapshot is data that was set aside, has no digest, or is from another cluster. If it
+ * was chosen by a time, notes how much older it is.
+ */
+const warnAboutChosenSnapshot = (
+  { ci }: Run,
+  { from }: RestoreAsked,
+  snapshot: ChosenSnapshot,
+  clusterId: string,
+): void => {
   const { name } = snapshot
   if (from.kind === 'time')
     ci.notice(`${name} was taken ${formatAge(ageAt(snapshot, from.time))} before ${from.time}`)
@@ -153,8 +186,15 @@ const pointOut = ({ ci }: Run, { from }: RestoreAsked, snapshot: ChosenSnapshot,
     ci.warning(`${name} is from cluster ${snapshot.clusterId}, not from cluster ${clusterId}`)
 }
 
-/** Warns if `latest` or a time is settled without some hosts, because a snapshot stays on one host. */
-const warnOfUnread = (run: Run, { from, gone }: RestoreAsked, sessions: readonly HostSession[]): void => {
+/**
+ * Warns if `restore-from` is `latest` or a time and some hosts cannot be read. A snapshot stays on one host,
+ * so a newer one may be there.
+ */
+const warnOfUnreadHosts = (
+  run: Run,
+  { from, gone }: RestoreAsked,
+  sessions: readonly HostSession[],
+): void => {
   const names = run.inputs.desired.members.map(({ name }) => name)
   const unread = [...names.filter((name) => !sessions.some(({ member }) => member === name)), ...gone]
   if (['latest', 'time'].includes(from.kind) && unread.length > 0)
@@ -162,8 +202,8 @@ const warnOfUnread = (run: Run, { from, gone }: RestoreAsked, sessions: readonly
 }
 
 /**
- * Verifies a file on the runner, which is to be done before any connection. Returns the function that
- * completes the choice once the hosts are known. Throws Failure.
+ * Returns the function that chooses and verifies the snapshot in `restore-from` once the hosts are known. A
+ * file on the runner is verified at once, so call this before any connection. Throws Failure.
  */
 export const prepareSource = async (run: Run): Promise<ChooseSource> => {
   const { restore: asked, health, snapshot: policy } = run.inputs.desired
@@ -173,22 +213,22 @@ export const prepareSource = async (run: Run): Promise<ChooseSource> => {
   const clusterMeant = ({ clusterId }: SourceContext) => asked.confirm || health.expectClusterId || clusterId
   if (from.kind === 'file') {
     const state = 'no host was contacted and nothing was changed'
-    const source = await openSource(run, state, () => sourceOnRunner(run, asked, from.path))
+    const source = await openAndLogSnapshotSource(run, state, () => sourceOnRunner(run, asked, from.path))
     return (_, context) => {
-      pointOut(run, asked, source.snapshot, clusterMeant(context))
+      warnAboutChosenSnapshot(run, asked, source.snapshot, clusterMeant(context))
       return Promise.resolve(source)
     }
   }
   return (sessions, context) =>
-    openSource(run, 'nothing was changed on any host', async () => {
+    openAndLogSnapshotSource(run, 'nothing was changed on any host', async () => {
       const { placed = run, pinned, destroyedId } = context
       const clusterId = clusterMeant(context)
       const open = (): Promise<SnapshotSource> => {
-        if (from.kind === 'path') return sourceElsewhere(placed, asked, sessions, pinned ?? from)
-        if (from.kind === 'name' && oldFolderIn(from.name) !== '')
-          return sourceElsewhere(placed, asked, sessions, pinned ?? { path: from.name })
+        if (from.kind === 'path') return sourceAtHostPath(placed, asked, sessions, pinned ?? from)
+        if (from.kind === 'name' && setAsideFolderIn(from.name) !== '')
+          return sourceAtHostPath(placed, asked, sessions, pinned ?? { path: from.name })
         const wanted = pinned ? ({ kind: 'name', name: pinned.name } as const) : from
-        return sourceOnHosts(
+        return sourceInSnapshotDir(
           run,
           asked,
           sessions,
@@ -196,13 +236,13 @@ export const prepareSource = async (run: Run): Promise<ChooseSource> => {
           context,
         )
       }
-      if (!pinned) warnOfUnread(placed, asked, sessions)
+      if (!pinned) warnOfUnreadHosts(placed, asked, sessions)
       const source = await open()
       if (pinned && pinned.sha256 !== source.snapshot.sha256) {
         const why = 'it has changed since an earlier run of this restore used it'
-        throw unusableFile(source.snapshot.path, { why, next: ANOTHER_COPY })
+        throw unusableSnapshotFailure(source.snapshot.path, { why, next: ANOTHER_COPY })
       }
-      pointOut(run, asked, source.snapshot, pinned ? '' : clusterId)
+      warnAboutChosenSnapshot(run, asked, source.snapshot, pinned ? '' : clusterId)
       return source
     })
 }

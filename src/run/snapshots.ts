@@ -1,9 +1,13 @@
 /** The operation `snapshots`, and the check of `max-snapshot-age`. Neither needs a running etcd. */
-import { everyoneIn } from '../cluster/desired.js'
+import { stayingAndLeavingMembers } from '../cluster/desired.js'
 import { ageAt, type SnapshotListing, type StoredSnapshot } from '../cluster/snapshots.js'
 import { errorSentence } from '../failure.js'
 import { listSnapshots } from '../host/stored-snapshots.js'
-import { newestFirst, requireRecentSnapshot, storedSnapshot } from '../plan/restore/choose-snapshot.js'
+import {
+  ownSnapshotsNewestFirst,
+  requireRecentSnapshot,
+  storedSnapshot,
+} from '../plan/restore/choose-snapshot.js'
 import { oldDataLines, snapshotLines } from '../report/snapshots.js'
 import type { HostSession } from '../ssh/port.js'
 import { formatAge } from '../time/format.js'
@@ -11,8 +15,11 @@ import { findOldData } from './locate/old-data.js'
 import type { Run } from './run.js'
 import { withReachable } from './sessions.js'
 
-/** Returns the files in `dir` on one host. Throws Failure. */
-export const filesOn = async (session: HostSession, dir: string): Promise<readonly StoredSnapshot[]> =>
+/** Returns the snapshots in `dir` on one host. Throws Failure. */
+export const storedSnapshotsOn = async (
+  session: HostSession,
+  dir: string,
+): Promise<readonly StoredSnapshot[]> =>
   (await listSnapshots(session, dir)).map((file) => storedSnapshot(session.member, dir, file))
 
 /** Lists the snapshots for a plan that may delete some. A host that cannot be read is only logged. */
@@ -20,11 +27,17 @@ export const snapshotsForPlan = async (
   { ci, inputs: { desired }, signal }: Run,
   sessions: readonly HostSession[],
 ): Promise<SnapshotListing> => {
-  const answers = await Promise.allSettled(sessions.map((session) => filesOn(session, desired.snapshot.dir)))
+  const answers = await Promise.allSettled(
+    sessions.map((session) => storedSnapshotsOn(session, desired.snapshot.dir)),
+  )
   signal.throwIfAborted()
   for (const answer of answers) if (answer.status === 'rejected') ci.info(errorSentence(answer.reason))
   const lists = answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []))
-  return { found: newestFirst(lists.flat()), hostsRead: lists.length, hosts: everyoneIn(desired).length }
+  return {
+    found: ownSnapshotsNewestFirst(lists.flat()),
+    hostsRead: lists.length,
+    hosts: stayingAndLeavingMembers(desired).length,
+  }
 }
 
 /** Lists the snapshots for the report. Warns of hosts that cannot be read, and throws Failure if none can. */
@@ -32,7 +45,9 @@ const collectSnapshots = async (
   { ci, inputs: { desired }, progress, signal }: Run,
   sessions: readonly HostSession[],
 ): Promise<readonly StoredSnapshot[]> => {
-  const answers = await Promise.allSettled(sessions.map((session) => filesOn(session, desired.snapshot.dir)))
+  const answers = await Promise.allSettled(
+    sessions.map((session) => storedSnapshotsOn(session, desired.snapshot.dir)),
+  )
   signal.throwIfAborted()
   const lists = answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []))
   for (const answer of answers) {
@@ -40,13 +55,16 @@ const collectSnapshots = async (
     if (lists.length === 0) throw answer.reason
     ci.warning(errorSentence(answer.reason))
   }
-  const found = newestFirst(lists.flat())
+  const found = ownSnapshotsNewestFirst(lists.flat())
   progress.snapshots = { found, hostsRead: lists.length, hosts: desired.members.length }
   return found
 }
 
-/** Lists the snapshots and the old data on all hosts that can be reached, and changes nothing. */
-export const snapshots = (run: Run): Promise<void> =>
+/**
+ * Runs the operation `snapshots`: logs and reports the snapshots and the data that was set aside, on all
+ * hosts that can be reached. Changes nothing.
+ */
+export const listSnapshotsAndOldData = (run: Run): Promise<void> =>
   withReachable(run, async (sessions) => {
     const found = await run.part('List the snapshots', () => collectSnapshots(run, sessions))
     for (const line of snapshotLines(found)) run.ci.info(line)

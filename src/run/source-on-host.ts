@@ -1,12 +1,12 @@
 /** Finds the sources of a restore that are on a host, but not in `snapshot-dir`: old data, and any file. */
 import { basename } from 'node:path'
-import { everyoneIn } from '../cluster/desired.js'
+import { stayingAndLeavingMembers } from '../cluster/desired.js'
 import { databaseIn, formerPath } from '../cluster/old-data.js'
 import type { ChosenSnapshot, SnapshotFileFacts } from '../cluster/snapshots.js'
 import { Failure } from '../failure.js'
-import { findFile, inspectSnapshot } from '../host/stored-snapshots.js'
+import { findSnapshotOnHost, inspectSnapshot } from '../host/stored-snapshots.js'
 import { chooseOldData } from '../plan/data/old-data.js'
-import { unusableFile } from '../runner/snapshot-file.js'
+import { unusableSnapshotFailure } from '../runner/snapshot-file.js'
 import type { HostSession } from '../ssh/port.js'
 import { findOldData } from './locate/old-data.js'
 import type { Run } from './run.js'
@@ -21,7 +21,8 @@ export interface FileOnHost {
 
 /** Returns the session of the host that `MEMBER:/path` names, by its member or address. Throws Failure. */
 export const namedHost = ({ inputs }: Run, sessions: readonly HostSession[], given: string): HostSession => {
-  const name = everyoneIn(inputs.desired).find(({ address }) => address === given)?.name ?? given
+  const name =
+    stayingAndLeavingMembers(inputs.desired).find(({ address }) => address === given)?.name ?? given
   const session = sessions.find(({ member }) => member === name)
   if (session) return session
   throw new Failure({
@@ -31,7 +32,10 @@ export const namedHost = ({ inputs }: Run, sessions: readonly HostSession[], giv
   })
 }
 
-/** Finds data that was set aside by its name or path, and says which copy it takes. Throws Failure. */
+/**
+ * Finds data that was set aside by its name or path, and reads its database as a snapshot. Logs the copies on
+ * other hosts that it passes over. Throws Failure.
+ */
 export const findInOldData = async (
   run: Run,
   sessions: readonly HostSession[],
@@ -48,14 +52,17 @@ export const findInOldData = async (
   return { holder, facts: await inspectSnapshot(holder, { path, size }), found }
 }
 
-/** Finds a file by its absolute path. If several hosts have one, they must be equal. Throws Failure. */
+/**
+ * Finds a snapshot file by its absolute path on the hosts, and reads it. Throws Failure if no host has it, or
+ * if several have one and they differ.
+ */
 export const findByPath = async (
   { progress }: Run,
   sessions: readonly HostSession[],
   path: string,
 ): Promise<FileOnHost> => {
   const reads = sessions.map(async (holder) => {
-    const file = await findFile(holder, path)
+    const file = await findSnapshotOnHost(holder, path)
     if (file === undefined) return []
     const found = { name: basename(path), member: holder.member, path: file.path }
     return { holder, facts: await inspectSnapshot(holder, file), found }
@@ -65,10 +72,13 @@ export const findByPath = async (
   if (first === undefined) {
     progress.hasInvalidInput = true
     const why = `there is no such file on the runner, nor on ${sessions.map(({ member }) => member).join(', ')}`
-    throw unusableFile(path, { why, next: 'check the path, and the step that should have written the file' })
+    throw unusableSnapshotFailure(path, {
+      why,
+      next: 'check the path, and the step that should have written the file',
+    })
   }
   if (copies.every(({ facts }) => facts.sha256 === first.facts.sha256)) return first
-  throw unusableFile(path, {
+  throw unusableSnapshotFailure(path, {
     why: `${copies.length} hosts have a file there, and these differ`,
     next: `say which one is meant, as in restore-from: ${first.holder.member}:${path}`,
   }).withFacts({

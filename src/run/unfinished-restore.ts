@@ -9,21 +9,29 @@ import { readUnfinishedRestores } from '../host/restore.js'
 import type { HostSession } from '../ssh/port.js'
 import type { Run } from './run.js'
 
-const recordsOn = async (sessions: readonly HostSession[]): Promise<readonly RestoreRecord[]> =>
+/** Reads the records of unfinished restores from all hosts. A host that cannot be read is left out. */
+const readUnfinishedRecordsOfHosts = async (
+  sessions: readonly HostSession[],
+): Promise<readonly RestoreRecord[]> =>
   (await Promise.all(sessions.map((session) => readUnfinishedRestores(session).catch(() => [])))).flat()
 
-const peerUrlsIn = (records: readonly RestoreRecord[]): readonly string[] => [
+const peerUrlsInRestoreRecords = (records: readonly RestoreRecord[]): readonly string[] => [
   ...new Set(records.flatMap(({ members }) => Object.values(members))),
 ]
 
-const describe = (records: readonly RestoreRecord[]) => ({
-  why: `a restore is unfinished, so the members at ${peerUrlsIn(records).join(', ')} may be unable to start`,
+/**
+ * Returns the reason and advice for a failure that an unfinished restore causes. It offers to cancel the
+ * restore only if no host has committed it.
+ */
+const unfinishedRestoreAdvice = (records: readonly RestoreRecord[]) => ({
+  why: `a restore is unfinished, so the members at ${peerUrlsInRestoreRecords(records).join(', ')} may be unable to start`,
   ...(records.every(({ phase }) => phase === 'begun') ? CANCEL_OR_FINISH_RESTORE : FINISH_COMMITTED_RESTORE),
 })
 
 /**
- * Returns the failure for an unfinished restore if the hosts have one, and otherwise `error`. The usual
- * advice for stopped members without data would be wrong then.
+ * Returns the failure for an unfinished restore if the hosts have one, because the usual advice for stopped
+ * members without data would be wrong then; otherwise returns `error`. A restore at other peer URLs than the
+ * inputs' is only added to `error` as a note.
  */
 export const explainUnfinishedRestore = async (
   { inputs, signal }: Run,
@@ -31,12 +39,12 @@ export const explainUnfinishedRestore = async (
   error: unknown,
 ): Promise<unknown> => {
   if (signal.aborted || !(error instanceof Failure)) return error
-  const records = await recordsOn(sessions)
+  const records = await readUnfinishedRecordsOfHosts(sessions)
   if (records.length === 0) return error
-  const { why, next, advice } = describe(records)
+  const { why, next, advice } = unfinishedRestoreAdvice(records)
   const { what, each = [], kinds = [] } = error.facts
   // At other ports than those of the inputs, the restore may be that of a second cluster on these hosts.
-  return inputs.desired.members.some(({ peerUrl }) => peerUrlsIn(records).includes(peerUrl))
+  return inputs.desired.members.some(({ peerUrl }) => peerUrlsInRestoreRecords(records).includes(peerUrl))
     ? new Failure({ what, why, next, kinds: [...kinds, 'restore-unfinished'], advice: [advice] })
     : error.withFacts({ each: [...each, `${why} (${next})`] })
 }
@@ -45,8 +53,8 @@ export const explainUnfinishedRestore = async (
 export const unfinishedRestoreWarning = async (
   sessions: readonly HostSession[],
 ): Promise<string | undefined> => {
-  const records = await recordsOn(sessions)
+  const records = await readUnfinishedRecordsOfHosts(sessions)
   if (records.length === 0) return undefined
-  const { why, next } = describe(records)
+  const { why, next } = unfinishedRestoreAdvice(records)
   return `${why}: ${next}`
 }

@@ -6,7 +6,7 @@ import { overridePaths } from '../cluster/places.js'
 import { type InForce, judgeInForce } from '../etcd/in-force.js'
 import { knownSettings } from '../etcd/settings.js'
 import { Failure, kindsOf } from '../failure.js'
-import { readRunning } from '../host/network.js'
+import { readRunningFacts } from '../host/network.js'
 import type { Site } from '../host/site.js'
 import { readQuota } from '../observe/loopback.js'
 import type { ReadyPlan } from '../plan/plan.js'
@@ -29,8 +29,11 @@ interface Step {
   readonly sites: readonly Site[]
 }
 
-/** Returns the files of an adopted member after the step; undefined if its process may have read others. */
-const filesAfter = ({ plan, observed }: Step, name: string): HostObserved['adopted'] => {
+/**
+ * Returns the configuration of an adopted member after a step, with the config file that its restart has
+ * brought. Returns undefined if the member is not adopted, or if its process may have read other files.
+ */
+const adoptedFilesAfterStep = ({ plan, observed }: Step, name: string): HostObserved['adopted'] => {
   const adopted = observed.hosts.find(({ member }) => member === name)?.adopted
   const lines = plan.units.find(({ member }) => member === name)?.config
   if (adopted === undefined || lines === undefined || !membersIn(plan.stages, 'roll').includes(name))
@@ -38,8 +41,11 @@ const filesAfter = ({ plan, observed }: Step, name: string): HostObserved['adopt
   return { ...adopted, override: { config: { path: overridePaths(adopted.layout).config, lines } } }
 }
 
-/** Compares each member's settings with its sockets and its quota, asking all at once. Never rejects. */
-export const lookAtEffects = (
+/**
+ * Compares each member's settings with the sockets and the quota that it really has, asking all at once.
+ * Returns each member's faults, warnings and what could not be checked. Never rejects.
+ */
+export const checkSettingsInForce = (
   { inputs: { desired } }: Run,
   step: Step,
   endpoints: readonly EndpointHealth[],
@@ -48,11 +54,11 @@ export const lookAtEffects = (
     step.sites.map(async (site) => {
       const { member } = site
       const [running, quotaBytes] = await Promise.all([
-        readRunning(site).catch(() => undefined),
+        readRunningFacts(site).catch(() => undefined),
         // Before 3.6, only the metrics have it.
         endpoints.find(({ name }) => name === member)?.dbSizeQuota || readQuota(site, METRICS_MS),
       ])
-      const adopted = filesAfter(step, member)
+      const adopted = adoptedFilesAfterStep(step, member)
       // Without its variables, a setting that one of them makes would seem to be ignored.
       const settings =
         running?.environment?.process && knownSettings({ ...running, ...(adopted && { adopted }) })
@@ -62,8 +68,11 @@ export const lookAtEffects = (
     }),
   )
 
-/** Adds to the verdict what could not be checked. Throws Failure if a setting is not in force. */
-export const requireEffects = ({ ci, progress }: Run, effects: readonly MemberEffects[]): void => {
+/**
+ * Throws Failure if a member's setting is not in force. Logs the warnings, and adds to the verdict what could
+ * not be checked.
+ */
+export const requireSettingsInForce = ({ ci, progress }: Run, effects: readonly MemberEffects[]): void => {
   const sentences = (pick: (one: MemberEffects) => readonly string[]) =>
     mergeSentences(effects.flatMap((one) => pick(one).map((text) => `${one.member}: ${text}`)))
   const notes = sentences(({ unchecked }) => unchecked.map((what) => `could not check ${what}`))

@@ -10,7 +10,7 @@ import { metricsPorts } from '../etcd/flags.js'
 import { Failure } from '../failure.js'
 import { etcdctlOn } from '../host/etcdctl.js'
 import type { Site } from '../host/site.js'
-import { commitProbe, type CommitProbe } from '../observe/commit-probe.js'
+import { measureCommitLatency, type CommitProbe } from '../observe/commit-probe.js'
 import { type DataCompared, observedComparison } from '../observe/data.js'
 import { memberAgent, memberSites } from '../observe/gateway.js'
 import type { HealthProbe } from '../observe/health.js'
@@ -20,13 +20,19 @@ import { askRaftMembers } from '../observe/raft-members.js'
 import { touchesMembers } from '../plan/plan-kind.js'
 import { type ReadyPlan } from '../plan/plan.js'
 import { certifiedIn } from '../plan/stages/planners.js'
-import { commitLines } from '../report/lines.js'
+import { commitLatencyLines } from '../report/lines.js'
 import { formatDuration } from '../time/format.js'
 import { pollUntil } from '../time/poll.js'
 import { clientTls, readMemberCas } from './client-tls.js'
 import type { Run } from './run.js'
-import { lookAtEffects, requireEffects } from './verdict-effects.js'
-import { noteCertificateDays, readAhead, readCertificates, gateOnHealth, probeFromHosts } from './verdict.js'
+import { checkSettingsInForce, requireSettingsInForce } from './verdict-effects.js'
+import {
+  noteCertificateDays,
+  startHealthReads,
+  readMemberPems,
+  gateOnHealth,
+  probeFromHosts,
+} from './verdict.js'
 
 /**
  * Returns a check that finds the members whose raft disagrees with the member list. It never rejects: a
@@ -94,7 +100,7 @@ const measureCommits = (run: Run, targets: readonly ProbeTarget[]): Promise<void
     const latencies = []
     // Members are measured in turn, because parallel probes would slow each other down.
     for (const target of targets) {
-      const latency = await commitProbe({ ...target, count, signal: run.signal })
+      const latency = await measureCommitLatency({ ...target, count, signal: run.signal })
       if (latency.method === 'etcdctl') {
         run.ci.info(
           `${target.name || target.endpoint}: measured with etcdctl, including its startup time: ${latency.reason}`,
@@ -103,7 +109,7 @@ const measureCommits = (run: Run, targets: readonly ProbeTarget[]): Promise<void
       latencies.push(latency)
     }
     run.progress.commitLatencies = latencies
-    for (const line of commitLines(latencies)) run.ci.info(line)
+    for (const line of commitLatencyLines(latencies)) run.ci.info(line)
   })
 
 const METRICS_MS = 3000
@@ -178,7 +184,10 @@ const reportLinks = (run: Run, replies: readonly PeerReport[], strict: boolean):
   })
 }
 
-/** Returns the result of the comparison that ended this step's rolling restart; undefined if none did. */
+/**
+ * Returns a comparison without differences if this step's rolling restart ended by comparing the members'
+ * data successfully, so that this need not be repeated; otherwise undefined.
+ */
 const rollComparison = ({ progress }: Run, { stages }: ReadyPlan): DataCompared | undefined => {
   const last = progress.phases?.at(-1)
   return stages.some(({ kind }) => kind === 'roll') && last?.phase === 'compare data' && last.ok
@@ -199,7 +208,7 @@ export const readWhilePlanning = async (
   const serving = cluster?.statuses?.filter(({ version }) => ['', version].includes(release.version)) ?? []
   const isComplete = [serving, hosts, cluster?.members].every((list) => list?.length === members.length)
   if (operation !== 'deploy' || !isComplete) return undefined
-  const probe = readAhead(run, sites)
+  const probe = startHealthReads(run, sites)
   // Planning blocks the event loop, so the commands must be sent first.
   await setImmediate()
   return probe
@@ -223,8 +232,8 @@ export const finalChecks = (run: Run, { plan, observed, sites: all, earlyProbe }
   const sites = all.filter(isMember)
   // These are slow and independent of the verdict, so they are read while the data is compared.
   let replies: ReturnType<typeof readPeerLinks> | undefined
-  let certificates: ReturnType<typeof readCertificates> | undefined
-  let effects: ReturnType<typeof lookAtEffects> | undefined
+  let certificates: ReturnType<typeof readMemberPems> | undefined
+  let effects: ReturnType<typeof checkSettingsInForce> | undefined
   /** Throws Failure if the cluster is unhealthy, members cannot reach each other, or a setting is ignored. */
   const verify = async (): Promise<void> => {
     await gateOnHealth(run, probeFromHosts(run, sites), {
@@ -235,18 +244,18 @@ export const finalChecks = (run: Run, { plan, observed, sites: all, earlyProbe }
       whileComparing: ({ endpoints }) => {
         // An empty plan may end a run whose earlier steps have started members.
         if (touchesMembers(plan) || (plan.stages.length === 0 && run.progress.changed))
-          effects = lookAtEffects(run, { plan, observed, sites }, endpoints)
+          effects = checkSettingsInForce(run, { plan, observed, sites }, endpoints)
         if (plan.stages.length === 0) return
         replies = readPeerLinks(endpoints, sites)
         if (certifiedIn(plan.stages).length === 0) return
-        certificates = readCertificates(sites)
+        certificates = readMemberPems(sites)
         // `close` gets the error. If the verdict fails, nothing awaits this promise.
         certificates.catch(() => undefined)
       },
     })
     // If no member was started or got a new certificate, the plan has already warned about missing links.
     if (touchesMembers(plan)) await checkLinks(run, sites, { strict: true, first: replies })
-    requireEffects(run, (await effects) ?? [])
+    requireSettingsInForce(run, (await effects) ?? [])
   }
   const close = async (): Promise<void> => {
     if (plan.stages.length === 0) await verify()

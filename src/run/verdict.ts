@@ -1,12 +1,12 @@
 import type { ClusterAnswers } from '../cluster/answers.js'
-import { type Desired, type DesiredCertificates, everyoneIn } from '../cluster/desired.js'
+import { type Desired, type DesiredCertificates, stayingAndLeavingMembers } from '../cluster/desired.js'
 import { healthAdvice, memberToBlame, worksWithOldMembers, healthWarnings } from '../cluster/health-advice.js'
 import { type HealthVerdict, problemTexts } from '../cluster/health.js'
 import { type Member, portOf } from '../cluster/member.js'
 import { OPERATIONS } from '../cluster/operations.js'
-import { type Discovery, filePaths } from '../cluster/places.js'
+import { type Discovery, tlsFilePaths } from '../cluster/places.js'
 import type { AtOdds } from '../cluster/raft-members.js'
-import { judge, withDataComparison, withRaftMismatches } from '../cluster/verdict.js'
+import { judgeClusterHealth, withDataComparison, withRaftMismatches } from '../cluster/verdict.js'
 import { requestTimeoutMs } from '../etcd/etcdctl.js'
 import { databaseQuota } from '../etcd/flags.js'
 import { judgeInForce } from '../etcd/in-force.js'
@@ -17,7 +17,12 @@ import { canQuery } from '../host/as-member.js'
 import { prefetchingEtcdctl, etcdctlOn } from '../host/etcdctl.js'
 import { readPublicFile } from '../host/files.js'
 import { checkMemberFiles } from '../host/find-etcds.js'
-import { type ClientsSeen, readClients, readRunning, type RunningFacts } from '../host/network.js'
+import {
+  type ClientsSeen,
+  readConnectedClients,
+  readRunningFacts,
+  type RunningFacts,
+} from '../host/network.js'
 import type { Site } from '../host/site.js'
 import { releaseWarning } from '../inputs/etcd.js'
 import { compareData, type DataCompared } from '../observe/data.js'
@@ -52,11 +57,11 @@ export interface MemberPems {
 }
 
 /** Reads each member's certificate and CA file from its host. */
-export const readCertificates = (sites: readonly Site[]): Promise<readonly MemberPems[]> =>
+export const readMemberPems = (sites: readonly Site[]): Promise<readonly MemberPems[]> =>
   Promise.all(
     sites.map(async (site) => {
       if (site.discovery) return currentPems(site, site.discovery)
-      const paths = filePaths(site.layout)
+      const paths = tlsFilePaths(site.layout)
       const [certificate, ca] = await Promise.all(
         [paths.serverCertificate, paths.ca].map((path) => readPublicFile(site, path)),
       )
@@ -64,9 +69,12 @@ export const readCertificates = (sites: readonly Site[]): Promise<readonly Membe
     }),
   )
 
-/** Returns the certificate and CA of a found member. A deploy may have renewed it since the look. */
+/**
+ * Returns the certificate and CA file of a member that a search has found, as PEM. It reads the certificate
+ * again where it can, because a deploy may have renewed it since the look.
+ */
 const currentPems = async (site: Site, { pems, layout, toolkit }: Discovery): Promise<MemberPems> => {
-  const path = layout && filePaths(layout).serverCertificate
+  const path = layout && tlsFilePaths(layout).serverCertificate
   if (!path || typeof toolkit === 'string') return pems
   const [file] = await checkMemberFiles(site, toolkit.process, [{ kind: 'certificate', path }])
   return { ...pems, certificate: file?.pem ?? '' }
@@ -138,8 +146,8 @@ export const logConnectedClients = async (run: Run, sites: readonly Site[]): Pro
   const { desired } = run.inputs
   const { members } = desired
   const replies = await Promise.all(
-    memberSites({ members: everyoneIn(desired) }, sites).map(({ member, site }) =>
-      readClients(site, portOf(member.clientUrl)).then(
+    memberSites({ members: stayingAndLeavingMembers(desired) }, sites).map(({ member, site }) =>
+      readConnectedClients(site, portOf(member.clientUrl)).then(
         (seen) => ({ member: site.member, seen, why: 'ss is not installed' }),
         (error: unknown) => ({ member: site.member, seen: undefined, why: errorClause(error) }),
       ),
@@ -167,15 +175,20 @@ const LOOK_EVERY_MS = 250
  */
 const commandTimeoutMs = (timeoutMs: number): number => Math.min(5000, Math.max(2000, timeoutMs))
 
-/** Returns the probe with the time limit of one query. */
-const withTimeLimit = ({ inputs: { desired } }: Run, probe: HealthProbe): HealthProbe => ({
+/**
+ * Returns a health probe with the time limit for each of its queries, which follows from `health-timeout`.
+ */
+const withQueryTimeout = ({ inputs: { desired } }: Run, probe: HealthProbe): HealthProbe => ({
   ...probe,
   commandTimeoutMs: commandTimeoutMs(desired.health.timeoutMs),
 })
 
-/** Starts the reads of a health check from the hosts, and returns the probe for `GateOptions.first`. */
-export const readAhead = (run: Run, sites: readonly Site[]): HealthProbe =>
-  withReadsAhead(withTimeLimit(run, probeFromHosts(run, sites)))
+/**
+ * Starts the reads of a health check on the hosts without waiting for them, and returns a probe that uses
+ * their replies, for `GateOptions.first`.
+ */
+export const startHealthReads = (run: Run, sites: readonly Site[]): HealthProbe =>
+  withReadsAhead(withQueryTimeout(run, probeFromHosts(run, sites)))
 
 export interface GateOptions {
   /** The probe for the first check, if its reads began a moment ago and nothing has changed since. */
@@ -194,8 +207,8 @@ export interface GateOptions {
 }
 
 /**
- * Waits until the whole cluster is healthy, prints the verdict and records it for the report. Throws Failure
- * with every problem if it is not healthy within `health-timeout`.
+ * Waits until the whole cluster is healthy, compares the members' data, prints the verdict and records it for
+ * the report. Throws Failure with every problem if it is not healthy within `health-timeout`.
  */
 export const gateOnHealth = (
   run: Run,
@@ -204,7 +217,7 @@ export const gateOnHealth = (
 ): Promise<void> =>
   run.part('Health of every endpoint', async () => {
     const { health, members } = run.inputs.desired
-    const limited = withTimeLimit(run, probe)
+    const limited = withQueryTimeout(run, probe)
     const expectations = {
       members: members.length > 0 ? members : undefined,
       maxLatencyMs: health.maxLatencyMs,
@@ -219,7 +232,7 @@ export const gateOnHealth = (
       },
       look: async () => {
         answers = await probeHealth(first && !answers ? first : limited)
-        return judge(answers, expectations)
+        return judgeClusterHealth(answers, expectations)
       },
       timeoutMs: health.timeoutMs,
       everyMs: LOOK_EVERY_MS,
@@ -302,7 +315,8 @@ export const withLostQuorumAdvice = async (
 }
 
 /**
- * Looks at the hosts, and returns either that a deploy would start the members or the options for recovery.
+ * Looks at the hosts, and returns the facts to add to the failure of a cluster without a quorum: that a
+ * deploy would start the members, or else the options for recovery, if any.
  */
 const lostQuorumAdvice = async (
   { inputs: { desired }, startedAt }: Run,
@@ -364,13 +378,13 @@ const runningWarnings = (
  * Warns about settings that expose running members or risk their data, and returns their certificates and
  * request timeout. A host that does not respond is only logged. Never rejects.
  */
-export const lookAtRunning = async (
+export const inspectRunningMembers = async (
   { ci, inputs: { desired } }: Run,
   sites: readonly Site[],
 ): Promise<Running> => {
   const replies = await Promise.all(
     sites.map((site) =>
-      readRunning(site).then(
+      readRunningFacts(site).then(
         (host) => ({
           ...host,
           pems: site.discovery?.pems ?? host.pems,

@@ -6,7 +6,7 @@ import { pipeline } from 'node:stream/promises'
 import type { DesiredRelease } from '../cluster/desired.js'
 import { digestInSums, newestPinned, pinnedDigest, releaseArchive, type Arch } from '../etcd/release.js'
 import { Failure, errorClause } from '../failure.js'
-import { progressLines } from '../time/live.js'
+import { makeDownloadLogger } from '../time/live.js'
 import { downloadFile, downloadText, type DownloadLimits, publicUrl } from './download.js'
 
 /** Computes the SHA-256 of a file, in lower-case hex. */
@@ -58,8 +58,14 @@ export const PARTIALS = '.partial-'
 /** The prefix of this process's unfinished files in the cache. No other process ever uses it. */
 export const PARTIAL = `${PARTIALS}${randomUUID()}-`
 
-/** Removes the unfinished files of an ended process, whose `PARTIAL` was `partial`. Returns their names. */
-export const removePartials = async (cacheDir: string, partial: string): Promise<readonly string[]> => {
+/**
+ * Removes the unfinished files that an ended process left in the cache, and returns their names. `partial` is
+ * the prefix of their names, that process's `PARTIAL`; any other form of prefix removes nothing.
+ */
+export const removeUnfinishedCacheFiles = async (
+  cacheDir: string,
+  partial: string,
+): Promise<readonly string[]> => {
   // An empty or shorter prefix would match the files of other processes.
   if (!/^\.partial-[0-9a-f-]{36}-$/.test(partial)) return []
   const left = (await readdir(cacheDir).catch(() => [])).filter((name) => name.startsWith(partial))
@@ -77,12 +83,12 @@ export const withPartialFile = async <T>(
   cacheDir: string,
   work: (path: string, keep: Keep) => Promise<T>,
 ): Promise<T> => {
-  await makeFolder(cacheDir)
+  await makeCacheFolder(cacheDir)
   const path = join(cacheDir, `${PARTIAL}${randomUUID()}`)
   try {
     return await work(path, async (sha256, fileName, inside = '') => {
       const folder = archiveFolder(cacheDir, sha256)
-      await makeFolder(folder)
+      await makeCacheFolder(folder)
       const kept = join(folder, fileName)
       await rename(join(path, inside), kept)
       return kept
@@ -93,7 +99,7 @@ export const withPartialFile = async <T>(
 }
 
 /** Creates a private cache folder if it is missing. Throws Failure if that fails. */
-const makeFolder = async (folder: string): Promise<void> => {
+const makeCacheFolder = async (folder: string): Promise<void> => {
   try {
     await mkdir(folder, { recursive: true, mode: 0o700 })
   } catch (cause) {
@@ -140,10 +146,18 @@ interface ExpectedDigest {
  * SHA256SUMS (with a warning). Throws Failure, and keeps nothing of a bad download.
  */
 export const obtainArchive = async (options: ObtainOptions): Promise<ObtainedArchive> =>
-  options.release.archive === '' ? obtainFromMirror(options) : obtainFromRunner(options)
+  options.release.archive === '' ? obtainFromMirror(options) : verifyLocalArchive(options)
 
-/** Verifies the file that `archive` names. Only warns if no digest is known for it. */
-const obtainFromRunner = async ({ release, arch, warn, signal }: ObtainOptions): Promise<ObtainedArchive> => {
+/**
+ * Returns the path and digest of the release archive that the input `archive` names. Throws Failure if it is
+ * missing, is no archive or has the wrong digest, and only warns if no digest is known.
+ */
+const verifyLocalArchive = async ({
+  release,
+  arch,
+  warn,
+  signal,
+}: ObtainOptions): Promise<ObtainedArchive> => {
   const path = release.archive.replaceAll('{version}', release.version).replaceAll('{arch}', arch)
   const file = await stat(path).catch(() => undefined)
   if (!file?.isFile()) {
@@ -185,7 +199,7 @@ const obtainFromMirror = async (options: ObtainOptions): Promise<ObtainedArchive
     const { sha256 } = await downloadFile(url, partial, {
       limits,
       signal,
-      onProgress: onProgress && progressLines(fileName, onProgress),
+      onProgress: onProgress && makeDownloadLogger(fileName, onProgress),
       onRetry: onProgress,
       ifMissing: `check that etcd ${release.version} exists for ${arch}, and download-base-url`,
     })
@@ -210,7 +224,10 @@ const knownDigest = ({ version, archiveSha256 }: DesiredRelease, arch: Arch): Ex
     : { sha256: pinned, source: `the digest pinned for etcd ${version} on ${arch}` }
 }
 
-/** Fetches an archive's digest from the mirror's SHA256SUMS, and warns that it cannot detect a forgery. */
+/**
+ * Fetches an archive's digest from the mirror's SHA256SUMS, and warns that it cannot detect a forgery. Throws
+ * Failure if that file cannot be downloaded or does not list the archive.
+ */
 const fetchMirrorDigest = async ({
   release,
   arch,

@@ -15,9 +15,9 @@ const MAX_REDIRECTS = 5
 export const publicUrl = (url: string): string => url.replace(/^([a-z]+:\/\/)[^/@]*@/i, '$1')
 
 /**
- * Sends a GET and follows redirects, which http-client itself gets wrong for relative ones. The URL's user
- * and password go only to its own host and port. An abort rejects with the signal's reason, and the client's
- * socket timeout then ends the request.
+ * Sends a GET and follows redirects, which http-client itself gets wrong for relative ones; throws for more
+ * than five, or one that leaves https. The URL's user and password go only to its own host and port. An abort
+ * rejects with the signal's reason, and the client's socket timeout then ends the request.
  */
 export const httpGet = async (
   client: HttpClient,
@@ -162,7 +162,10 @@ export const downloadText = async (url: string, path: string, options: DownloadO
   return readFile(path, 'utf8')
 }
 
-/** Makes one attempt at a download, within the limits for stalls, speed and size. */
+/**
+ * Makes one attempt to download a URL into a file, and returns its size and SHA-256. Throws if that fails,
+ * stalls, or is too slow or too large; a Failure means that a retry cannot help.
+ */
 const tryDownload = async (
   url: string,
   path: string,
@@ -181,7 +184,7 @@ const tryDownload = async (
   let bytes = 0
   let before = 0
   const speedCheck = setInterval(() => {
-    if (bytes - before < limits.minBytes) stall.abort(tooSlowError(bytes - before, limits))
+    if (bytes - before < limits.minBytes) stall.abort(slowDownloadError(bytes - before, limits))
     before = bytes
   }, limits.windowMs)
   const stop = signal ? AbortSignal.any([signal, stall.signal]) : stall.signal
@@ -191,13 +194,13 @@ const tryDownload = async (
     speedCheck.refresh()
     checkStatus(response, url, ifMissing)
     const total = contentLength(response)
-    if (total !== undefined && total > limits.maxBytes) throw tooLargeFailure(url, total)
+    if (total !== undefined && total > limits.maxBytes) throw oversizedDownloadFailure(url, total)
     const hash = createHash('sha256')
     const meter = new Transform({
       transform(chunk: Buffer, _encoding, done) {
         timer.refresh()
         bytes += chunk.length
-        if (bytes > limits.maxBytes) return done(tooLargeFailure(url, bytes))
+        if (bytes > limits.maxBytes) return done(oversizedDownloadFailure(url, bytes))
         hash.update(chunk)
         onProgress?.(bytes, total)
         done(null, chunk)
@@ -221,7 +224,7 @@ const tryDownload = async (
   }
 }
 
-const tooSlowError = (bytes: number, { windowMs, minBytes }: DownloadLimits): Error =>
+const slowDownloadError = (bytes: number, { windowMs, minBytes }: DownloadLimits): Error =>
   new Error(`the download is too slow: ${bytes} bytes in ${windowMs} ms, and at least ${minBytes} are needed`)
 
 /** Throws unless the status is 200: a plain Error if a retry may help, otherwise Failure. */
@@ -263,7 +266,7 @@ const diskFailure = (url: string, path: string, cause: NodeJS.ErrnoException): F
     cause,
   })
 
-const tooLargeFailure = (url: string, bytes: number): Failure =>
+const oversizedDownloadFailure = (url: string, bytes: number): Failure =>
   new Failure({
     what: `cannot download ${publicUrl(url)}`,
     why: `it is too large for an etcd release (${bytes} bytes or more)`,

@@ -7,7 +7,9 @@ import { Failure } from '../failure.js'
 import { visibleLine } from '../text.js'
 import { withPartialFile } from './archive.js'
 
-/** Runs a program with GitHub's toolkit, which is loaded at its first use. */
+/**
+ * Runs a program with @actions/exec, which is loaded at its first use, and returns its exit code and output.
+ */
 const getExecOutput: typeof Exec.getExecOutput = async (...args) =>
   (await import(/* webpackMode: "eager" */ '@actions/exec')).getExecOutput(...args)
 
@@ -31,7 +33,10 @@ export const childEnvironment = (env: NodeJS.ProcessEnv): Record<string, string>
     }),
   )
 
-/** Runs etcdctl on the runner without logging. Throws Failure if it times out or is killed. */
+/**
+ * Runs etcdctl on the runner without logging, and returns its output and exit status, zero or not. Throws
+ * Failure if it cannot be started, times out or is killed.
+ */
 export const runEtcdctlHere: RunEtcdctl = async (argv, timeoutMs) => {
   const program = argv[0] ?? ''
   // @actions/exec cannot end a process that hangs; coreutils' timeout does it from inside.
@@ -42,7 +47,7 @@ export const runEtcdctlHere: RunEtcdctl = async (argv, timeoutMs) => {
     ignoreReturnCode: true,
     env: childEnvironment(process.env),
   }).catch((cause: unknown) => {
-    throw new Failure({ what: `cannot run ${program} on the runner`, why: errorMessage(cause), cause })
+    throw new Failure({ what: `cannot run ${program} on the runner`, why: messageOfThrown(cause), cause })
   })
   // A killed timeout (it may kill itself together with the command) has no exit code, whatever the types say.
   const killed = typeof exitCode !== 'number'
@@ -65,7 +70,7 @@ const unfinishedFailure = (argv: readonly string[], why: string): Failure =>
     next: 'check that the runner reaches the endpoint, and has processor time and memory to spare',
   })
 
-const errorMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error))
+const messageOfThrown = (error: unknown): string => (error instanceof Error ? error.message : String(error))
 
 /** Returns the absolute path of a program in a search path, or undefined if it is not found. */
 export const programOnPath = async (
@@ -134,7 +139,7 @@ export const etcdctlFromArchive = async (
   cacheDir: string,
 ): Promise<string> => {
   await requireTools(['tar', 'gzip'], process.env['PATH'])
-  const listing = await tar(archive.path, ['-tzf', archive.path])
+  const listing = await runTar(archive.path, ['-tzf', archive.path])
   const member = listing.split('\n').find((name) => /(?:^|\/)etcdctl$/.test(name))
   if (member === undefined) {
     throw new Failure({
@@ -144,13 +149,13 @@ export const etcdctlFromArchive = async (
   }
   return withPartialFile(cacheDir, async (folder, keep) => {
     await mkdir(folder, { mode: 0o700 })
-    await tar(archive.path, ['-xzf', archive.path, '-C', folder, '--no-same-owner', '--', member])
+    await runTar(archive.path, ['-xzf', archive.path, '-C', folder, '--no-same-owner', '--', member])
     return keep(archive.sha256, 'etcdctl', member)
   })
 }
 
 /** Runs tar on the runner and returns its stdout. Throws a Failure that names `archive` if it fails. */
-const tar = async (archive: string, args: readonly string[]): Promise<string> => {
+const runTar = async (archive: string, args: readonly string[]): Promise<string> => {
   const { exitCode, stdout, stderr } = await getExecOutput('tar', [...args], {
     silent: true,
     ignoreReturnCode: true,

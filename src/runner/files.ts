@@ -25,7 +25,7 @@ export const writePrivately = async (
     for (const [name, text] of Object.entries(files)) {
       const partial = `${inside}/.${name}.${randomUUID()}`
       made.push(partial)
-      await writeNew(partial, text)
+      await writeNewPrivateFile(partial, text)
       placed.push([partial, `${inside}/${name}`])
     }
     // A rename replaces an existing file or link, and does not follow the link.
@@ -59,12 +59,15 @@ const requirePrivateFolder = async (path: string, folder: FileHandle): Promise<v
 
 const STICKY = 0o1000
 
-/** Checks whether other users may write to a file. Root's group and this user's own group do not count. */
+/**
+ * Checks whether a file's mode lets everyone or its group write to it. Root's group and this user's own group
+ * do not count.
+ */
 const isWritableByOthers = ({ mode, gid }: { readonly mode: number; readonly gid: number }): boolean =>
   (mode & 0o002) !== 0 || ((mode & 0o020) !== 0 && gid !== process.getgid?.() && gid !== 0)
 
 /** Creates a file with mode 0600, writes it and syncs it. Fails if the file exists. */
-const writeNew = async (path: string, text: string): Promise<void> => {
+const writeNewPrivateFile = async (path: string, text: string): Promise<void> => {
   const file = await open(path, 'wx', 0o600)
   try {
     await file.writeFile(text)
@@ -106,7 +109,7 @@ export const withSecretFile = async <T>(
       next: 'use a Linux runner',
     })
   }
-  const handle = await openNameless(['/dev/shm', fallbackFolder])
+  const handle = await openUnlinkedFile(['/dev/shm', fallbackFolder])
   try {
     await handle.writeFile(text)
     return await work(`/proc/${process.pid}/fd/${handle.fd}`)
@@ -117,8 +120,11 @@ export const withSecretFile = async <T>(
   }
 }
 
-/** Creates and unlinks a private file in the first folder that allows it. Returns the open handle. */
-const openNameless = async (folders: readonly string[]): Promise<FileHandle> => {
+/**
+ * Creates and unlinks a private file in the first folder that allows it, and returns the open handle. Throws
+ * Failure if none does.
+ */
+const openUnlinkedFile = async (folders: readonly string[]): Promise<FileHandle> => {
   const reasons: string[] = []
   for (const folder of folders) {
     const path = join(folder, `.etcd-deploy-${randomUUID()}`)

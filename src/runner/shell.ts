@@ -30,7 +30,7 @@ process.on('exit', () => running.forEach((group) => signalGroup(group, 'SIGKILL'
  * stops at the first error, like a `run` step, or in `sh -e` if bash is missing. Rejects with an Error if no
  * shell starts.
  */
-export const startCommand = async (
+export const startLocalCommand = async (
   command: string,
   { env, cwd = env['GITHUB_WORKSPACE'] || process.cwd() }: { env: Record<string, string>; cwd?: string },
 ): Promise<ShellCommand> => {
@@ -243,11 +243,11 @@ export interface Hook {
  */
 export const runHook = async (command: string, hook: Hook): Promise<void> => {
   hook.signal?.throwIfAborted()
-  const shell = await startCommand(command, { env: hookEnvironment(hook.env ?? process.env, hook) }).catch(
-    (error: Error) => {
-      throw hookFailure(hook, error.message)
-    },
-  )
+  const shell = await startLocalCommand(command, {
+    env: hookEnvironment(hook.env ?? process.env, hook),
+  }).catch((error: Error) => {
+    throw hookFailure(hook, error.message)
+  })
   shell.stdin.end()
   const last = logLines(shell, hook)
   const failure = await waitForCommand(shell, hook)
@@ -289,7 +289,9 @@ const hookFailure = ({ name, member }: Hook, why: string): Failure =>
     next: `see its lines in the log, fix what it found, or change ${name}`,
   })
 
-/** Returns ": LINE", shortened, for the end of a message. Empty for an empty line. */
+/**
+ * Returns a colon and the first 300 characters of `line`, to append to a message. Empty for an empty line.
+ */
 const reasonSuffix = (line: string): string => (line === '' ? '' : `: ${line.slice(0, MAX_REASON_LENGTH)}`)
 
 export interface Signing {
@@ -321,11 +323,11 @@ export const runSigner = async (command: string, signing: Signing): Promise<stri
     'member' in of ? [of.member, 'ETCD_DEPLOY_MEMBER'] : [of.client, 'ETCD_DEPLOY_CLIENT']
   signing.signal.throwIfAborted()
   const about = { [variable]: name, ETCD_DEPLOY_CERTIFICATE_DAYS: String(days) }
-  const shell = await startCommand(command, { env: { ...environmentWithCredentials(env), ...about } }).catch(
-    (error: Error) => {
-      throw signerFailure(name, error.message)
-    },
-  )
+  const shell = await startLocalCommand(command, {
+    env: { ...environmentWithCredentials(env), ...about },
+  }).catch((error: Error) => {
+    throw signerFailure(name, error.message)
+  })
   let [printed, stderr] = ['', '']
   shell.stdout.setEncoding('utf8').on('data', (text: string) => {
     printed += text

@@ -20,7 +20,7 @@ import {
   CHUNK_BYTES,
   type Chunks,
   type Content,
-  decoded,
+  decodedContent,
   UNPACKERS,
   Unsupported,
 } from './unpack.js'
@@ -35,47 +35,62 @@ export interface RunnerFile {
 /** An artifact is a zip, which may hold a tar archive that was compressed and then encrypted. */
 const MAX_LAYERS = 4
 
-/** Returns the failure for a file that cannot be used. */
-export const unusableFile = (path: string, problem: FileProblem): Failure =>
+/** Returns the failure for a snapshot file on the runner that cannot be restored from. */
+export const unusableSnapshotFailure = (path: string, problem: FileProblem): Failure =>
   new Failure({ what: `cannot restore from ${path}`, ...problem })
 
-const unreadableFile = (path: string, error: unknown): Failure =>
-  unusableFile(path, { why: errorClause(error), next: 'make it readable for the user of the job' })
+const unreadableSnapshotFailure = (path: string, error: unknown): Failure =>
+  unusableSnapshotFailure(path, { why: errorClause(error), next: 'make it readable for the user of the job' })
 
-/** Returns the path of a file, or that of the only file in a folder. Throws Failure. */
+/**
+ * Returns `path` if it is a file, or else the only file in that folder or its only subfolder, ignoring hidden
+ * entries. Throws Failure if there is not exactly one, or the path cannot be read.
+ */
 export const findSnapshotFile = async (path: string): Promise<string> => {
-  const fail = (error: unknown): Promise<never> => Promise.reject(unreadableFile(path, error))
+  const fail = (error: unknown): Promise<never> => Promise.reject(unreadableSnapshotFailure(path, error))
   const found = await stat(path).catch(fail)
   if (found.isFile()) return path
   if (!found.isDirectory())
-    throw unusableFile(path, { why: 'it is a pipe or a device', next: 'save the snapshot in a file' })
+    throw unusableSnapshotFailure(path, {
+      why: 'it is a pipe or a device',
+      next: 'save the snapshot in a file',
+    })
   const names = (await readdir(path).catch(fail)).filter((name) => !name.startsWith('.'))
   if (names.length === 1) return findSnapshotFile(join(path, names[0]!))
-  throw unusableFile(path, {
+  throw unusableSnapshotFailure(path, {
     why: `it is a folder with ${count(names.length, 'entry', 'entries')}`,
     next: 'give the path of one snapshot',
   })
 }
 
+/**
+ * Yields the bytes of a file on the runner. Throws Failure if it cannot be read, and the signal's reason
+ * after an abort.
+ */
 async function* readChunks({ path, signal }: RunnerFile): Chunks {
   try {
     yield* createReadStream(path, { highWaterMark: CHUNK_BYTES, signal })
   } catch (error) {
     signal.throwIfAborted()
-    throw unreadableFile(path, error)
+    throw unreadableSnapshotFailure(path, error)
   }
 }
 
-const headOf = async ({ read }: Content): Promise<Buffer> => {
+/** Reads the first `HEAD_BYTES` bytes of the content, by which its format is recognised. */
+const readLeadingBytes = async ({ read }: Content): Promise<Buffer> => {
   let head = Buffer.alloc(0)
   for await (const chunk of read()) if ((head = Buffer.concat([head, chunk])).length >= HEAD_BYTES) break
   return head.subarray(0, HEAD_BYTES)
 }
 
-const decrypt = (content: Content, identities: readonly string[]): Content => {
+/**
+ * Returns content that is decrypted while it is read. Throws Unsupported at once if there is no identity, and
+ * on reading if none of them matches.
+ */
+const decryptWithAge = (content: Content, identities: readonly string[]): Content => {
   const next = 'set snapshot-identity to the identity of a recipient in snapshot-encrypt-to'
   if (identities.length === 0) throw new Unsupported({ why: 'it is encrypted with age', next })
-  return decoded(content, async function* (source) {
+  return decodedContent(content, async function* (source) {
     const { Decrypter } = await import(/* webpackMode: "eager" */ 'age-encryption')
     const decrypter = new Decrypter()
     for (const identity of identities) decrypter.addIdentity(identity)
@@ -86,8 +101,11 @@ const decrypt = (content: Content, identities: readonly string[]): Content => {
   })
 }
 
-/** Takes one layer off. Whatever goes wrong with it, then or while it is read, becomes a Failure. */
-const unwrap = async (
+/**
+ * Returns what is inside one layer of encryption, compression or archive around a snapshot. Every error
+ * except an abort becomes a Failure, also while the result is read.
+ */
+const decryptOrUnpackOnce = async (
   content: Content,
   head: Buffer,
   packing: Packing,
@@ -95,14 +113,14 @@ const unwrap = async (
 ): Promise<Content> => {
   const explain = (error: unknown): unknown => {
     if (error instanceof Failure || file.signal.aborted) return error
-    if (error instanceof Unsupported) return unusableFile(file.path, error.problem)
+    if (error instanceof Unsupported) return unusableSnapshotFailure(file.path, error.problem)
     const why = `it cannot be ${packing === 'age' ? 'decrypted' : `unpacked as ${packing}`}, because it is cut off or altered`
-    return unusableFile(file.path, { why, next: ANOTHER_COPY })
+    return unusableSnapshotFailure(file.path, { why, next: ANOTHER_COPY })
   }
   try {
     const inner =
-      packing === 'age' ? decrypt(content, file.identities) : await UNPACKERS[packing](content, head)
-    return decoded(inner, async function* (source) {
+      packing === 'age' ? decryptWithAge(content, file.identities) : await UNPACKERS[packing](content, head)
+    return decodedContent(inner, async function* (source) {
       try {
         yield* source
       } catch (error) {
@@ -119,20 +137,24 @@ export interface OpenedSnapshot extends Content {
   readonly facts: SnapshotFileFacts
 }
 
-/** Takes all layers off a file, recognizing each by its content, and reads it to its end. Throws Failure. */
+/**
+ * Decrypts and unpacks a snapshot file, recognising each format by its content, and scans it to its end.
+ * Returns the plain content and what the scan has shown; throws Failure if the file cannot be read, decrypted
+ * or unpacked.
+ */
 export const openSnapshotFile = async (file: RunnerFile): Promise<OpenedSnapshot> => {
   let content: Content = { name: file.path, read: () => readChunks(file) }
   for (const layers: Packing[] = []; ;) {
-    const head = await headOf(content)
+    const head = await readLeadingBytes(content)
     const packing = packingOf(head)
     if (packing === undefined)
       return { ...content, name: basename(content.name), facts: await scanSnapshot(head, content.read()) }
     // The library for xz decodes one stream at a time, so it would wait for itself.
     if (layers.length === MAX_LAYERS || (packing === 'xz' && layers.includes('xz'))) {
       const why = `it is still ${describePacking(packing)} after ${layers.join(', ')} were taken off`
-      throw unusableFile(file.path, { why, next: UNPACK })
+      throw unusableSnapshotFailure(file.path, { why, next: UNPACK })
     }
-    content = await unwrap(content, head, packing, file)
+    content = await decryptOrUnpackOnce(content, head, packing, file)
     layers.push(packing)
   }
 }

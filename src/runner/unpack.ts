@@ -28,8 +28,15 @@ export class Unsupported extends Error {
 export const CHUNK_BYTES = 256 * 1024
 const MIB = 1024 * 1024
 
-/** Returns content that is decoded from another. The other is closed however the reading ends. */
-export const decoded = (outer: Content, decode: (source: Chunks) => Chunks, name = outer.name): Content => ({
+/**
+ * Returns content that passes the bytes of `outer` through `decode` each time it is read. The stream of
+ * `outer` is closed however the reading ends.
+ */
+export const decodedContent = (
+  outer: Content,
+  decode: (source: Chunks) => Chunks,
+  name = outer.name,
+): Content => ({
   name,
   async *read() {
     const source = outer.read()
@@ -50,14 +57,18 @@ export const asWebStream = (source: Chunks): ReadableStream<Uint8Array> =>
     },
   })
 
-const throughZlib = (create: typeof createGunzip | typeof createInflate) =>
+/**
+ * Returns a function that decompresses a stream of chunks with the gunzip or inflate stream that `create`
+ * makes.
+ */
+const zlibDecompressor = (create: typeof createGunzip | typeof createInflate) =>
   async function* (source: Chunks): Chunks {
     const transform: Transform = create({ chunkSize: CHUNK_BYTES })
     // The reader gets every error, so the callback has nothing to do.
     yield* pipeline(source, transform, () => undefined)
   }
 
-async function* fromXz(source: Chunks): Chunks {
+async function* decompressXz(source: Chunks): Chunks {
   const { default: xz } = await import(/* webpackMode: "eager" */ 'xz-decompress')
   yield* new xz.XzReadableStream(asWebStream(source))
 }
@@ -74,7 +85,7 @@ const zstdWindow = (head: Buffer): number => {
   return head.readUIntLE(5 + [0, 1, 2, 4][flags & 3]!, Math.min(6, 2 ** (flags >> 6)))
 }
 
-async function* fromZstd(source: Chunks): Chunks {
+async function* decompressZstd(source: Chunks): Chunks {
   const { Decompress } = await import(/* webpackMode: "eager" */ 'fzstd')
   const blocks: Uint8Array[] = []
   const decoder = new Decompress((block) => void blocks.push(block))
@@ -97,15 +108,16 @@ interface ArchivedFile {
 const MAX_ENTRIES = 1000
 const SHOWN_NAMES = 5
 
-const tooManyEntries = (): Unsupported =>
+/** Returns the error for an archive with too many entries to be a backup of etcd. */
+const tooManyEntriesError = (): Unsupported =>
   new Unsupported({ why: `it is an archive with more than ${MAX_ENTRIES} entries`, next: UNPACK })
 
 /** Hidden files, and those that a data directory has beside its database. */
 const NEVER_A_SNAPSHOT = /^(?:\.|[\da-f]{16}-[\da-f]{16}\.(?:snap|wal)$|[01]\.tmp$)/
 
 /**
- * Returns the snapshot among the files of an archive. Other tools put more beside it: kubespray a copy of the
- * data directory, RKE its state. Throws Unsupported rather than guess between two.
+ * Picks the snapshot among the files of an archive, by name and size: kubespray puts a copy of the data
+ * directory beside it, and RKE its state. Throws Unsupported unless exactly one file can be it.
  */
 const snapshotAmong = <File extends ArchivedFile>(all: readonly File[]): File => {
   const files = all.filter(({ name }) => !NEVER_A_SNAPSHOT.test(posix.basename(name)))
@@ -130,7 +142,11 @@ async function* tarEntries(source: Chunks) {
   yield* entries
 }
 
-const fromTar = async (archive: Content): Promise<Content> => {
+/**
+ * Reads a tar archive once to list its files, and returns the content of the one that is the snapshot. Throws
+ * Unsupported if there is not exactly one, or the archive has too many entries.
+ */
+const snapshotInTar = async (archive: Content): Promise<Content> => {
   const files: (ArchivedFile & { readonly index: number })[] = []
   const listing = archive.read()
   let entries = 0
@@ -138,7 +154,7 @@ const fromTar = async (archive: Content): Promise<Content> => {
     for await (const entry of tarEntries(listing)) {
       const { type, name, size = 0 } = entry.header
       if (type === 'file') files.push({ name, size, index: entries })
-      if (++entries > MAX_ENTRIES) throw tooManyEntries()
+      if (++entries > MAX_ENTRIES) throw tooManyEntriesError()
       entry.resume()
     }
   } finally {
@@ -152,11 +168,11 @@ const fromTar = async (archive: Content): Promise<Content> => {
       entry.resume()
     }
   }
-  return decoded(archive, readEntry, name)
+  return decodedContent(archive, readEntry, name)
 }
 
 /** Yields the bytes from `start` up to `end`, which is not included. */
-async function* range(source: Chunks, start: number, end: number): Chunks {
+async function* byteRange(source: Chunks, start: number, end: number): Chunks {
   let at = 0
   for await (const chunk of source) {
     if (at + chunk.length > start) yield chunk.subarray(Math.max(0, start - at), end - at)
@@ -164,8 +180,12 @@ async function* range(source: Chunks, start: number, end: number): Chunks {
   }
 }
 
-/** A zip lists its files at its end, and may itself be a stream. So it is read once to keep that end. */
-const fromZip = async (archive: Content): Promise<Content> => {
+/**
+ * Returns the content of the snapshot in a zip archive, which is first read through because it lists its
+ * files at its end. Throws Unsupported unless there is exactly one, and for too many entries, a password or
+ * an unusual compression.
+ */
+const snapshotInZip = async (archive: Content): Promise<Content> => {
   const { default: yauzl } = await import(/* webpackMode: "eager" */ 'yauzl')
   let [size, tail] = [0, Buffer.alloc(0)]
   for await (const chunk of archive.read()) {
@@ -178,12 +198,12 @@ const fromZip = async (archive: Content): Promise<Content> => {
       Readable.from(
         start >= tailStart
           ? [tail.subarray(start - tailStart, end - tailStart)]
-          : range(archive.read(), start, end),
+          : byteRange(archive.read(), start, end),
         { objectMode: false },
       ),
   })
   const zip = await yauzl.fromRandomAccessReaderPromise(reader, size, { autoClose: false })
-  if (zip.entryCount > MAX_ENTRIES) throw tooManyEntries()
+  if (zip.entryCount > MAX_ENTRIES) throw tooManyEntriesError()
   const files = []
   for await (const entry of zip.eachEntry())
     if (!entry.fileName.endsWith('/'))
@@ -206,13 +226,13 @@ const fromZip = async (archive: Content): Promise<Content> => {
 type Unpack = (content: Content, head: Buffer) => Content | Promise<Content>
 
 export const UNPACKERS: Readonly<Record<Exclude<Packing, 'age'>, Unpack>> = {
-  gzip: (content) => decoded(content, throughZlib(createGunzip)),
-  zlib: (content) => decoded(content, throughZlib(createInflate)),
-  xz: (content) => decoded(content, fromXz),
+  gzip: (content) => decodedContent(content, zlibDecompressor(createGunzip)),
+  zlib: (content) => decodedContent(content, zlibDecompressor(createInflate)),
+  xz: (content) => decodedContent(content, decompressXz),
   zstd: (content, head) => {
-    if (zstdWindow(head) <= MAX_ZSTD_WINDOW) return decoded(content, fromZstd)
+    if (zstdWindow(head) <= MAX_ZSTD_WINDOW) return decodedContent(content, decompressZstd)
     throw new Unsupported({ why: 'it is compressed with zstd and a window above 32 MiB', next: UNPACK })
   },
-  tar: fromTar,
-  zip: fromZip,
+  tar: snapshotInTar,
+  zip: snapshotInZip,
 }

@@ -2,7 +2,14 @@ import { connect } from 'node:net'
 import type { ParsedKey, BaseAgent, Client } from 'ssh2'
 import { keyParser, protocolUtils, ssh2 } from './library.js'
 import type { UsableKey } from './private-key.js'
-import { fieldReader, keyTypeOf, type SshCertificate, parseCertificate, whyUnusable, field } from './wire.js'
+import {
+  fieldReader,
+  keyTypeOf,
+  type SshCertificate,
+  parseSshCertificate,
+  whySshCertificateUnusable,
+  encodeSshString,
+} from './wire.js'
 
 /** The time limit for listing keys. An agent may prompt its user before it signs, but not for this. */
 const LIST_TIMEOUT_MS = 5000
@@ -12,8 +19,8 @@ const REQUEST = Buffer.from([0, 0, 0, 1, 11])
 const ANSWER = 12
 
 /**
- * Lists the public keys and certificates of an ssh-agent in wire form. ssh2's own client skips certificates.
- * Rejects with an Error.
+ * Lists the public keys and certificates of an ssh-agent in SSH's wire format, because ssh2's own client
+ * skips certificates. Rejects with an Error if the agent is unreachable, refuses, or is silent for 5 s.
  */
 export const agentIdentities = (socketPath: string): Promise<readonly Buffer[]> =>
   new Promise((resolve, reject) => {
@@ -37,7 +44,10 @@ export const agentIdentities = (socketPath: string): Promise<readonly Buffer[]> 
     })
   })
 
-/** Parses a public key for ssh2, and overrides the type or the wire bytes that it reports. */
+/**
+ * Parses a public key for ssh2, but makes it report the given `type` and `blob` (its bytes in SSH's wire
+ * format), so that it can stand for a certificate. Throws if ssh2 cannot parse the key.
+ */
 export const keyWithOverrides = (key: Buffer, { type = keyTypeOf(key), blob = key }): ParsedKey => {
   const parsed = keyParser().parseKey(`${keyTypeOf(key)} ${key.toString('base64')}`)
   if (parsed instanceof Error) throw parsed
@@ -75,8 +85,9 @@ export interface CertifiedKey {
 }
 
 /**
- * Returns the certificates to log in with: the given one if its key is available, or else all valid ones in
- * the agent. Rejects with an Error if the agent does not answer.
+ * Returns the certificates to log in with, each with a function that signs with its key: the given one if its
+ * key is available or, if neither a certificate nor a private key is given, all valid ones in the agent.
+ * Rejects with an Error if the agent does not answer.
  */
 export const certifiedKeys = async ({
   key,
@@ -87,8 +98,10 @@ export const certifiedKeys = async ({
   if (agentSocket === undefined) return []
   const identities = await agentIdentities(agentSocket)
   const now = new Date()
-  const held = identities.flatMap((blob) => parseCertificate(blob) ?? [])
-  const candidates = certificate ? [certificate] : held.filter((one) => whyUnusable(one, now) === undefined)
+  const held = identities.flatMap((blob) => parseSshCertificate(blob) ?? [])
+  const candidates = certificate
+    ? [certificate]
+    : held.filter((one) => whySshCertificateUnusable(one, now) === undefined)
   return candidates.flatMap((one) => {
     const blob = [one.blob, one.key].find((bytes) => identities.some((identity) => identity.equals(bytes)))
     return blob ? [{ certificate: one, sign: (data) => signByAgent(agentSocket, one.key, blob, data) }] : []
@@ -105,7 +118,9 @@ const signWithKey = (key: ParsedKey, data: Buffer): Promise<Buffer> => {
  * Returns the algorithm names of a certificate and of its signatures. For a plain key both would be the same
  * (RFC 8332; PROTOCOL.certkeys).
  */
-const algorithmNames = (key: Buffer): { readonly algorithm: string; readonly signature: string } => {
+const certificateAlgorithmNames = (
+  key: Buffer,
+): { readonly algorithm: string; readonly signature: string } => {
   const type = keyTypeOf(key)
   const signature = type === 'ssh-rsa' ? 'rsa-sha2-512' : type
   return { algorithm: `${signature}-cert-v01@openssh.com`, signature }
@@ -128,7 +143,7 @@ export const certificateAgent = (
         done(
           null,
           found.map(({ certificate: { key, blob } }) =>
-            keyWithOverrides(key, { type: algorithmNames(key).algorithm, blob }),
+            keyWithOverrides(key, { type: certificateAlgorithmNames(key).algorithm, blob }),
           ),
         )
       },
@@ -139,7 +154,9 @@ export const certificateAgent = (
     const used = keys.find(({ certificate }) => certificate.blob.equals(shown.getPublicSSH()))
     const connected = client()
     if (!used || !connected) return done(new Error('there is no such certificate'))
-    used.sign(data).then((signature) => sendSigned(connected, used.certificate.key, data, signature), done)
+    used
+      .sign(data)
+      .then((signature) => sendSignedLoginRequest(connected, used.certificate.key, data, signature), done)
   }
   return Object.assign(new (ssh2().BaseAgent as unknown as new () => BaseAgent)(), { getIdentities, sign })
 }
@@ -159,13 +176,15 @@ interface Ssh2Internals {
 }
 
 /** Sends the login request: the signed data without the session ID, then the signature (RFC 4252, 7). */
-const sendSigned = (client: Client, key: Buffer, data: Buffer, signature: Buffer): void => {
+const sendSignedLoginRequest = (client: Client, key: Buffer, data: Buffer, signature: Buffer): void => {
   const { _protocol: protocol } = client as unknown as Ssh2Internals
   const { write } = protocol._packetRW
   const converted = protocolUtils().convertSignature(signature, keyTypeOf(key)) || signature
   const request = Buffer.concat([
     data.subarray(4 + fieldReader(data).string().length),
-    field(Buffer.concat([field(algorithmNames(key).signature), field(converted)])),
+    encodeSshString(
+      Buffer.concat([encodeSshString(certificateAlgorithmNames(key).signature), encodeSshString(converted)]),
+    ),
   ])
   const packet = write.alloc(request.length)
   packet.set(request, write.allocStart)

@@ -23,7 +23,7 @@ export const connectFailure = (error: unknown, place: ConnectPlace): Failure => 
   if (error instanceof Failure) return error
   const words =
     error instanceof TroubleError
-      ? explainTrouble(error.trouble, place.target)
+      ? explainFailedConnection(error.trouble, place.target)
       : {
           why: error instanceof Error ? error.message : String(error),
           next: 'see the debug log of this step',
@@ -31,7 +31,11 @@ export const connectFailure = (error: unknown, place: ConnectPlace): Failure => 
   return new Failure({ what: place.what, where: place.where, ...words, cause: error })
 }
 
-/** Checks whether a connection failed because the host, or its SSH port, does not answer at all. */
+/**
+ * Checks whether a connection failed because no TCP connection to the host's SSH port came about: it was
+ * refused, timed out, or found no route to the host. Through a jump host, every failure counts except
+ * forbidden forwarding.
+ */
 export const isUnreachable = (error: unknown): boolean => {
   const trouble =
     error instanceof Failure && error.facts.cause instanceof TroubleError
@@ -43,7 +47,10 @@ export const isUnreachable = (error: unknown): boolean => {
 }
 
 /** Returns the reason and the advice for any kind of failed connection. */
-const explainTrouble = (trouble: ConnectTrouble, target: SshTarget): { why: string; next: string } => {
+const explainFailedConnection = (
+  trouble: ConnectTrouble,
+  target: SshTarget,
+): { why: string; next: string } => {
   const address = formatAddress(target.host, target.port)
   switch (trouble.kind) {
     case 'socket':
@@ -132,7 +139,10 @@ const explainForwardFailure = (
   }
 }
 
-/** Returns the reason and the advice for a TCP connection that got no answer. */
+/**
+ * Returns the reason and the advice for a TCP connection that got no answer. `after` ends the reason, such as
+ * " within 15.0 s", and may be empty.
+ */
 const explainNoAnswer = (address: string, after: string) => ({
   why: `${address} did not answer${after}`,
   next: 'check that the host is up, that the address is right, and that its SSH port is open for the runner (firewall, security group), or set ssh-jump',
@@ -228,7 +238,10 @@ export interface Greeting {
 const MAX_GREETING_BYTES = 16 * 1024
 const MAX_LINE_LENGTH = 200
 
-/** Records the first bytes of a connection, alongside ssh2, until `stop` is called. */
+/**
+ * Records the first bytes that a server sends, alongside ssh2, until `stop` is called or 16 KiB have arrived.
+ * `words` parses them, to explain a failed handshake.
+ */
 export const recordGreeting = (
   sock: Duplex,
 ): { readonly words: () => Greeting; readonly stop: () => void } => {
@@ -239,17 +252,20 @@ export const recordGreeting = (
     if (received.length > MAX_GREETING_BYTES) stop()
   }
   sock.on('data', record)
-  return { words: () => firstWordsIn(received), stop }
+  return { words: () => parseServerGreeting(received), stop }
 }
 
-/** Extracts the first line and the key exchanges from the first bytes of a server. */
-export const firstWordsIn = (received: Buffer): Greeting => {
+/**
+ * Extracts from the first bytes of a server the key exchanges that it allows, and its first line unless that
+ * is the SSH version.
+ */
+export const parseServerGreeting = (received: Buffer): Greeting => {
   const text = received.toString('latin1')
   const version = /^SSH-[^\n]*\n/m.exec(text)
   const [line = ''] = text.slice(0, version?.index).trim().split('\n')
   return {
     said: visibleLine(line, MAX_LINE_LENGTH),
-    exchanges: version ? exchangesIn(received.subarray(version.index + version[0].length)) : [],
+    exchanges: version ? keyExchangesIn(received.subarray(version.index + version[0].length)) : [],
   }
 }
 
@@ -260,7 +276,7 @@ const NAME = /^[!-~]{1,64}$/
  * Returns the key exchanges in SSH_MSG_KEXINIT (RFC 4253, 7.1). The list follows a header of 6 bytes, which
  * ends with the type, and a cookie of 16.
  */
-const exchangesIn = (packet: Buffer): readonly string[] => {
+const keyExchangesIn = (packet: Buffer): readonly string[] => {
   const [type, list] = [5, 22]
   if (packet.length < list + 4 || packet[type] !== 20) return []
   const length = packet.readUInt32BE(list)

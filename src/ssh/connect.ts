@@ -8,9 +8,9 @@ import type { Dial } from './dial.js'
 import type { HostKeyPolicy } from './host-key.js'
 import { knownHostsLine } from './known-hosts.js'
 import { nodeSsh } from './library.js'
-import { recordLogin } from './login.js'
+import { createLoginRecorder } from './login.js'
 import type { UsableKey } from './private-key.js'
-import { commandStarter, type StartedCommand, offerOnlyKey, signAtOnce } from './session-channel.js'
+import { commandStarter, type StartedCommand, offerOnlyKey, sendSignatureWithKey } from './session-channel.js'
 import { TroubleError, type ConnectTrouble, type LoginEnding, type Stage } from './trouble.js'
 import { nameOfKey } from './wire.js'
 
@@ -21,7 +21,7 @@ export interface Slots {
 }
 
 /** Creates a semaphore with `count` slots, which serves callers in order. */
-export const slots = (count: number): Slots => {
+export const createSemaphore = (count: number): Slots => {
   let free = count
   const queue: (() => void)[] = []
 
@@ -98,7 +98,7 @@ export const watchClient = (client: Client, sock: Duplex): Connection => {
 
   return {
     client,
-    sessions: slots(MAX_SESSIONS),
+    sessions: createSemaphore(MAX_SESSIONS),
     lost: () => endReason,
     onLost: (listener) => {
       if (endReason !== undefined) listener(endReason)
@@ -192,7 +192,7 @@ const handshake = async (
   }
 
   const ssh = new (nodeSsh().NodeSSH)()
-  const login = recordLogin(user, request.credentials, () => ssh.connection)
+  const login = createLoginRecorder(user, request.credentials, () => ssh.connection)
   const ready = ssh.connect({
     sock,
     username: user,
@@ -204,7 +204,7 @@ const handshake = async (
     ...(request.debug ? { debug: request.debug } : {}),
   })
   const client = ssh.connection
-  if (client && onlyKey) signAtOnce(client, onlyKey)
+  if (client && onlyKey) sendSignatureWithKey(client, onlyKey)
   // node-ssh removes its error listener on success, and an unhandled error event ends the process.
   const connection = client ? watchClient(client, sock) : undefined
   const greeting = recordGreeting(sock)
@@ -225,7 +225,7 @@ const handshake = async (
     const refused = (ending: LoginEnding): Promise<ConnectTrouble> =>
       login.attempt().then((attempt) => ({ kind: 'login', attempt, ending, said: visibleLine(banner) }))
     throw new TroubleError(
-      await classifyError(
+      await classifyHandshakeError(
         error,
         { stage, first: greeting.words() },
         request.timeoutMs,
@@ -245,10 +245,11 @@ const handshake = async (
 const MAX_BANNER_LENGTH = 4096
 
 /**
- * Classifies an error of ssh2 by its `level`, its `code` and its message. `answered` is true if the server
- * sent a banner in response to our key.
+ * Returns why a handshake or login failed, from the `level`, `code` and message of ssh2's error. `refused`
+ * builds the result for a rejected login, and `answered` is true if the server sent a banner in response to
+ * our key.
  */
-const classifyError = async (
+const classifyHandshakeError = async (
   error: unknown,
   { stage, first }: { readonly stage: Stage; readonly first: Greeting },
   timeoutMs: number,

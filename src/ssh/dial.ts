@@ -87,8 +87,11 @@ export const unknownTokens = (command: string): readonly string[] => [
   ...new Set((command.match(/%[^]?/g) ?? []).filter((token) => !Object.hasOwn(TOKENS, token))),
 ]
 
-/** Returns the token values for this host that a shell might not take literally. */
-export const unsafeWords = (command: string, target: SshTarget): readonly string[] =>
+/**
+ * Returns the values that a proxy command's tokens, such as `%h`, have for `target` and that a shell might
+ * not take literally.
+ */
+export const unsafeTokenValues = (command: string, target: SshTarget): readonly string[] =>
   (command.match(/%[^]?/g) ?? []).flatMap((token) => {
     const word = TOKENS[token]?.(target)
     return word === undefined || word === '%' || PLAIN.test(word) ? [] : [word]
@@ -99,7 +102,7 @@ export const unsafeWords = (command: string, target: SshTarget): readonly string
  * rejected earlier.
  */
 export const proxyCommandFor = (command: string, target: SshTarget): string => {
-  const [unsafe] = unsafeWords(command, target)
+  const [unsafe] = unsafeTokenValues(command, target)
   if (unsafe !== undefined) throw new Error(`not a word for a command line: ${unsafe}`)
   return command.replace(/%[^]?/g, (token) => TOKENS[token]?.(target) ?? token)
 }

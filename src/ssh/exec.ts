@@ -7,7 +7,7 @@ import { rejectIfLate } from '../time/abort.js'
 import { formatDuration } from '../time/format.js'
 import type { Connection } from './connect.js'
 import {
-  newMark,
+  newOutputDelimiter,
   type Mark,
   frameReader,
   type FrameReader,
@@ -15,7 +15,7 @@ import {
   STATUS_BYTES,
   streamReader,
 } from './frame.js'
-import type { Command, CommandResult, HeldCommand } from './port.js'
+import type { Command, CommandResult } from './port.js'
 import { REFUSED_COMMAND, type Ending, type StartedCommand } from './session-channel.js'
 import { type FrameKind, commandLine } from './shell.js'
 
@@ -44,7 +44,12 @@ const NOT_STARTED_STATE = 'it was not started'
 const NEXT = 'check the host and its network, then run the job again: it looks at the host first'
 
 /** Returns the failure of a command that was started and whose outcome is unknown. */
-export const unknownOutcome = (context: ExecContext, label: string, why: string, cause?: unknown): Failure =>
+export const unknownOutcomeFailure = (
+  context: ExecContext,
+  label: string,
+  why: string,
+  cause?: unknown,
+): Failure =>
   new Failure({
     what: `could not ${label}`,
     where: context.where,
@@ -55,17 +60,17 @@ export const unknownOutcome = (context: ExecContext, label: string, why: string,
   })
 
 /**
- * Starts a command, after waiting for a free session if necessary. The host ends it soon after `timeoutMs`,
- * unless it is a held command (`lines`). Rejects with Failure, whose state is "not started" only if that is
- * certain.
+ * Starts a command on a host, after waiting for a free session if necessary. The host ends it soon after
+ * `timeoutMs`, unless `kind` is `lines`, which is for commands that run until released. Rejects with Failure,
+ * whose state is "not started" only if that is certain.
  */
-export const startCommand = async (
+export const startRemoteCommand = async (
   context: ExecContext,
   command: Command,
   kind: FrameKind,
 ): Promise<Execution> => {
   const { connection, sudo } = context
-  const mark = newMark()
+  const mark = newOutputDelimiter()
   // A held command has no limit.
   const limit = kind === 'lines' ? {} : { limitMs: command.timeoutMs }
   const line = commandLine(command, { sudo, mark, kind, ...limit })
@@ -104,7 +109,7 @@ export const startCommand = async (
       )
     }
     const why = connection.lost() ?? (error instanceof Error ? error.message : String(error))
-    throw unknownOutcome(
+    throw unknownOutcomeFailure(
       context,
       command.label,
       `the SSH connection broke while the command was starting (${why})`,
@@ -159,7 +164,7 @@ const trackExecution = (
   const ended = new Promise<Ending>((resolve, reject) => {
     const stopListening = context.connection.onLost((reason) => {
       releaseSlot()
-      reject(unknownOutcome(context, label, `the SSH connection was lost while it ran (${reason})`))
+      reject(unknownOutcomeFailure(context, label, `the SSH connection was lost while it ran (${reason})`))
     })
     channel.on('close', () => {
       stopListening()
@@ -172,7 +177,7 @@ const trackExecution = (
     if (stdin instanceof Readable) {
       stdin.once('error', (error) => {
         abandon()
-        reject(unknownOutcome(context, label, `reading its input failed (${error.message})`, error))
+        reject(unknownOutcomeFailure(context, label, `reading its input failed (${error.message})`, error))
       })
       channel.once('close', () => stdin.unpipe(channel))
     }
@@ -204,12 +209,13 @@ export type Exchange =
   | { readonly kind: 'none'; readonly why: string; readonly said: string; readonly began: boolean }
 
 /**
- * Runs a command and extracts its answer from the frames. Rejects with Failure if it could not be started or
- * the connection is lost.
+ * Runs a command on a host, and returns its exit status and output, or else why there are none: a timeout, a
+ * fatal signal, too much or garbled output. Rejects with Failure if it could not be started, its input fails
+ * or the connection is lost.
  */
-export const exchange = async (context: ExecContext, command: Command): Promise<Exchange> => {
+export const tryRemoteCommand = async (context: ExecContext, command: Command): Promise<Exchange> => {
   const { mostBytes = MAX_BYTES, stdout: sink, timeoutMs } = command
-  const execution = await startCommand(context, command, sink ? 'stream' : 'answer')
+  const execution = await startRemoteCommand(context, command, sink ? 'stream' : 'answer')
   const { channel } = execution
   const texts: Partial<Record<'stdout' | 'stderr', Buffer>> = {}
   // The text of stdout ends with the status, and that of stderr with a dot (see shell.ts).
@@ -223,7 +229,7 @@ export const exchange = async (context: ExecContext, command: Command): Promise<
     deadline = setTimeout(() => resolve({ kind: 'late' }), timeoutMs)
     const checkFrames = (): void => {
       if (texts.stdout && texts.stderr) resolve({ kind: 'whole' })
-      else if (isBroken(stdout) || isBroken(stderr)) resolve({ kind: 'broken' })
+      else if (hasReaderGivenUp(stdout) || hasReaderGivenUp(stderr)) resolve({ kind: 'broken' })
     }
     channel.on('data', (chunk: Buffer) => {
       stdout.take(chunk)
@@ -251,7 +257,10 @@ export const exchange = async (context: ExecContext, command: Command): Promise<
   }
 }
 
-/** Returns a function that writes output to `sink`, and pauses the channel while the sink is full. */
+/**
+ * Returns a function that writes a command's output to `sink`, and pauses the channel while the sink is full.
+ * Closing the sink closes the command's channel.
+ */
 const writerTo = ({ channel, abandon }: Execution, sink: Writable): ((bytes: Buffer) => void) => {
   if (sink.destroyed) abandon()
   else sink.once('close', abandon)
@@ -276,8 +285,11 @@ const KILLED: Readonly<Record<number, string>> = {
   139: 'SIGSEGV',
 }
 
-/** Checks whether a frame reader has given up. */
-const isBroken = (reader: FrameReader): boolean => BROKEN.includes(reader.state())
+/**
+ * Checks whether the reader of a command's output has stopped, because there was too much of it or other
+ * output was mixed in.
+ */
+const hasReaderGivenUp = (reader: FrameReader): boolean => BROKEN.includes(reader.state())
 const BROKEN: readonly FrameState[] = ['mangled', 'too-much']
 
 /**
@@ -293,7 +305,10 @@ const closeSession = (execution: Execution, { kind }: WaitOutcome): void => {
   void execution.ended.catch(() => {}).finally(() => clearTimeout(lingered))
 }
 
-/** Builds a result from the framed stdout and stderr. Returns undefined if the exit status is missing. */
+/**
+ * Builds a command's result from its stdout, which ends with `:STATUS`, and its stderr, which ends with an
+ * added dot. Returns undefined if the exit status is missing.
+ */
 const parseResult = (answer: Buffer, stderr: Buffer): CommandResult | undefined => {
   const colon = answer.lastIndexOf(':')
   const status = answer.toString('latin1', colon + 1)
@@ -335,96 +350,16 @@ const OUT_OF_MEMORY: readonly string[] = ['SIGSEGV', 'SIGABRT', 'SEGV', 'ABRT']
 const formatBytes = (bytes: number): string =>
   bytes % MAX_BYTES === 0 ? `${bytes / MAX_BYTES} MiB` : `${bytes} bytes`
 
-/** The time a held command has to end after its stdin was closed. Then its channel is closed. */
-const RELEASE_MS = 5000
-
-/** The limit for one line of a held command, and for all output that is kept before it is ready. */
-const MAX_KEPT_BYTES = 64 * 1024
-
-/** Starts a command that runs until it is released, and waits until it is ready (`HostSession.hold`). */
-export const holdCommand = async (context: ExecContext, command: Command): Promise<HeldCommand> => {
-  const execution = await startCommand(context, command, 'lines')
-  const ended = execution.ended.then(
-    () => {},
-    () => {},
-  )
-  try {
-    await waitUntilReady(context, command, execution)
-  } catch (error) {
-    execution.abandon()
-    throw error
-  }
-  return {
-    ended,
-    release: async () => {
-      execution.channel.end()
-      const timer = setTimeout(execution.abandon, RELEASE_MS)
-      await ended
-      clearTimeout(timer)
-    },
-  }
-}
-
 /**
- * Waits until a held command prints the line `ready`, and rejects with Failure if it ends or times out first.
- * Each line of stdout and stderr has its own frame (see shell.ts).
+ * Runs a command on a host to its end, and returns its output and exit status, zero or not
+ * (`HostSession.run`). Throws Failure if there is no complete result, as after a timeout or a lost
+ * connection.
  */
-const waitUntilReady = (context: ExecContext, command: Command, execution: Execution): Promise<void> =>
-  new Promise((resolve, reject) => {
-    const { label, timeoutMs } = command
-    const printed: string[] = []
-    let kept = 0
-    let status: string | undefined
-    let unframedStderr = ''
-    const settle = (action: () => void): void => {
-      clearTimeout(timer)
-      action()
-    }
-    const refuse = (why: string): void => settle(() => reject(unknownOutcome(context, label, why + noise())))
-    const timer = setTimeout(() => refuse(`it was not ready within ${formatDuration(timeoutMs)}`), timeoutMs)
-    const end = `${execution.mark.text}=`
-    const lines = frameReader(execution.mark, MAX_KEPT_BYTES, (bytes) => {
-      const [line = '', ending] = bytes.toString('utf8').split(end)
-      status ??= ending
-      if (line === 'ready') return settle(resolve)
-      kept += bytes.length
-      if (line.trim() !== '' && kept < MAX_KEPT_BYTES) printed.push(line.trim())
-    })
-    const noise = (): string => {
-      const text = visibleLine(`${unframedStderr}\n${lines.noise()}`)
-      return text === '' ? '' : `; the host said: ${text}`
-    }
-    // Both are read to the end, ready or not: a full pipe would block the command.
-    execution.channel.on('data', (chunk: Buffer) => {
-      lines.take(chunk)
-      if (lines.state() === 'mangled') refuse('its answer was mixed up with other output')
-      if (lines.state() === 'too-much') refuse(`it printed more than ${MAX_KEPT_BYTES} bytes`)
-    })
-    execution.channel.stderr.on('data', (chunk: Buffer) => {
-      if (unframedStderr.length < MAX_KEPT_BYTES) unframedStderr += chunk.toString('utf8')
-    })
-    sendInput(execution, command.stdin, true)
-    execution.ended.then(
-      ({ code, signal }) =>
-        settle(() => {
-          const how =
-            status === undefined && code === undefined
-              ? `by ${signal ?? 'a lost session'}`
-              : `with exit code ${status ?? code}`
-          const why =
-            printed.length > 0 ? printed.join('; ') : `it ended ${how} and printed nothing${noise()}`
-          reject(new Failure({ what: `could not ${label}`, where: context.where, why }))
-        }),
-      (error: unknown) => settle(() => reject(error as Error)),
-    )
-  })
-
-/** Runs a command to its end, and throws Failure if it gives no answer (`HostSession.run`). */
-export const runCommand = async (context: ExecContext, command: Command): Promise<CommandResult> => {
-  const outcome = await exchange(context, command)
+export const runRemoteCommand = async (context: ExecContext, command: Command): Promise<CommandResult> => {
+  const outcome = await tryRemoteCommand(context, command)
   if (outcome.kind === 'answer') return outcome.result
   const printed = visibleLine(outcome.said)
-  throw unknownOutcome(
+  throw unknownOutcomeFailure(
     context,
     command.label,
     printed === '' ? outcome.why : `${outcome.why}; the host said: ${printed}`,

@@ -14,8 +14,11 @@ export interface Mark {
   readonly halves: readonly [string, string]
 }
 
-/** Creates the random mark for one command. */
-export const newMark = (): Mark => {
+/**
+ * Returns the random text that a host prints around one command's output, to set it apart from anything that
+ * the login prints. Its two halves are for the command line, which must not contain it whole.
+ */
+export const newOutputDelimiter = (): Mark => {
   const text = randomBytes(16).toString('hex')
   return { text, halves: [text.slice(0, 16), text.slice(16)] }
 }
@@ -42,9 +45,9 @@ const HEAD = /^ (\d{1,12}) $/
 const MAX_HEAD_LENGTH = 14
 
 /**
- * Creates a reader that calls `onFrame` with the text of each frame, of at most `maxBytes`. Its state is
- * `whole` after a frame, and `within` again when the next begins. After `mangled` or `too-much` it ignores
- * all input.
+ * Creates a reader that finds a command's output in a stream, as frames `MARK LENGTH MARK TEXT MARK`, and
+ * calls `onFrame` with each text of at most `maxBytes`. Its state is `whole` after a frame and `within` when
+ * the next begins; after `mangled` or `too-much` it ignores all input.
  */
 export const frameReader = (mark: Mark, maxBytes: number, onFrame: (text: Buffer) => void): FrameReader => {
   const markBytes = Buffer.from(mark.text)

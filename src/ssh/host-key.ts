@@ -1,11 +1,11 @@
 import type { ServerHostKeyAlgorithm } from 'ssh2'
 import type { SshTarget } from '../cluster/member.js'
 import {
-  authorityLine,
+  certAuthorityLineNumber,
   checkHostKey,
   knownHostsLine,
   knownKeyTypes,
-  lookupName,
+  knownHostsName,
   parseKnownHosts,
   type HostKeyVerdict,
 } from './known-hosts.js'
@@ -24,7 +24,10 @@ export interface HostKeyPolicy {
   check(host: string, port: number, blob: Buffer): { verdict: HostKeyVerdict; accepted?: () => void }
 }
 
-/** Creates the host key checks of a run from the text of known_hosts. */
+/**
+ * Creates the host key checks of a run from the text of known_hosts. With `accept-new`, the first key of an
+ * unlisted host is accepted, required for the rest of the run, and reported to `onAccepted`.
+ */
 export const hostKeyPolicy = (
   knownHosts: string,
   checking: HostKeyChecking,
@@ -37,11 +40,11 @@ export const hostKeyPolicy = (
       const verdict = checkHostKey(entries, host, port, blob)
       if (verdict.kind !== 'unknown') return { verdict }
       if (checking !== 'accept-new') {
-        const authority = authorityLine(authorities, host, port)
+        const authority = certAuthorityLineNumber(authorities, host, port)
         return { verdict: authority === undefined ? verdict : { ...verdict, authority } }
       }
       // The host is kept as an exact name and not as a pattern, because it could contain a `*`.
-      const ours = lookupName(host, port)
+      const ours = knownHostsName(host, port)
       const key = Buffer.from(blob)
       entries.push({ revoked: false, matches: (name) => name === ours, type: keyTypeOf(key), blob: key })
       return {
@@ -83,7 +86,7 @@ export const explainHostKey = (trouble: HostKeyTrouble, target: SshTarget): { wh
 /** Returns the reason and the advice for a host that showed none of its listed keys. */
 const explainMismatch = (expected: readonly KeyName[], key: KeyName, target: SshTarget) => {
   const listed = expected.map(formatKey).join(' and the ')
-  const name = lookupName(target.host, target.port)
+  const name = knownHostsName(target.host, target.port)
   if (!expected.some(({ type }) => type === key.type)) {
     return {
       why: `it showed the ${formatKey(key)}, while ssh-known-hosts lists only the ${listed} for it`,

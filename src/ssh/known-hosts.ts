@@ -28,7 +28,7 @@ export const globMatches = (pattern: string, name: string): boolean => {
 /** One usable line of known_hosts. */
 export interface KnownHost {
   readonly revoked: boolean
-  /** Checks whether the line applies to a name (see `lookupName`). */
+  /** Checks whether the line applies to a name (see `knownHostsName`). */
   readonly matches: (name: string) => boolean
   readonly type: string
   /** The public key in SSH's wire form. */
@@ -58,12 +58,12 @@ export type HostKeyVerdict =
   | { readonly kind: 'mismatch'; readonly expected: readonly KeyName[] }
 
 /** Returns a host's name in known_hosts, in lower case: plain for port 22, otherwise `[host]:port`. */
-export const lookupName = (host: string, port: number): string =>
+export const knownHostsName = (host: string, port: number): string =>
   (port === 22 ? host : `[${host}]:${port}`).toLowerCase()
 
 /** Returns the known_hosts line for a host's key. */
 export const knownHostsLine = (host: string, port: number, blob: Buffer): string =>
-  `${lookupName(host, port)} ${keyTypeOf(blob)} ${blob.toString('base64')}`
+  `${knownHostsName(host, port)} ${keyTypeOf(blob)} ${blob.toString('base64')}`
 
 /** Reads known_hosts text; lines that cannot be understood come back as problems, the others still count. */
 export const parseKnownHosts = (
@@ -73,7 +73,7 @@ export const parseKnownHosts = (
   const authorities: HostAuthority[] = []
   const problems: KnownHostsProblem[] = []
   for (const [index, line] of text.split(/\r\n|\n|\r/).entries()) {
-    const parsed = parseLine(line.trim())
+    const parsed = parseKnownHostsLine(line.trim())
     if (typeof parsed === 'string') problems.push({ line: index + 1, problem: parsed })
     else if (parsed?.marker === '@cert-authority')
       authorities.push({ line: index + 1, matches: parsed.host.matches })
@@ -94,16 +94,16 @@ export const checkHostKey = (
   if (same.some(({ revoked }) => revoked)) return { kind: 'revoked' }
   if (same.length > 0) return { kind: 'known' }
   const expected = ours.filter(({ revoked }) => !revoked).map((entry) => nameOfKey(entry.blob))
-  const isListed = expected.length > 0 && ours.some((entry) => entry.matches(lookupName(host, port)))
+  const isListed = expected.length > 0 && ours.some((entry) => entry.matches(knownHostsName(host, port)))
   return isListed ? { kind: 'mismatch', expected } : { kind: 'unknown' }
 }
 
 /** Returns the number of the first `@cert-authority` line that applies to a host. */
-export const authorityLine = (
+export const certAuthorityLineNumber = (
   authorities: readonly HostAuthority[],
   host: string,
   port: number,
-): number | undefined => authorities.find(({ matches }) => matches(lookupName(host, port)))?.line
+): number | undefined => authorities.find(({ matches }) => matches(knownHostsName(host, port)))?.line
 
 /** Returns the types of the keys listed for a host. The handshake asks for these first. */
 export const knownKeyTypes = (entries: readonly KnownHost[], host: string, port: number): string[] =>
@@ -117,12 +117,15 @@ export const knownKeyTypes = (entries: readonly KnownHost[], host: string, port:
  */
 const entriesForHost = (entries: readonly KnownHost[], host: string, port: number): KnownHost[] => {
   const listed = (name: string): KnownHost[] => entries.filter((entry) => entry.matches(name))
-  const ours = listed(lookupName(host, port))
-  return ours.length > 0 ? ours : listed(lookupName(host, 22))
+  const ours = listed(knownHostsName(host, port))
+  return ours.length > 0 ? ours : listed(knownHostsName(host, 22))
 }
 
-/** Parses one line of known_hosts. Returns a clause if it is invalid, and undefined if it has no content. */
-const parseLine = (
+/**
+ * Parses one line of known_hosts. Returns the reason as text if it is invalid, and undefined if it is empty
+ * or a comment.
+ */
+const parseKnownHostsLine = (
   line: string,
 ): { readonly host: KnownHost; readonly marker?: string | undefined } | string | undefined => {
   if (line === '' || line.startsWith('#')) return undefined

@@ -4,10 +4,10 @@ import type * as NodeSsh from 'node-ssh'
 import type Ssh2 from 'ssh2'
 import type Utils from 'ssh2/lib/protocol/utils.js'
 
-/** Returns node-ssh. */
+/** Returns the library node-ssh, which is loaded at the first call. */
 export const nodeSsh = () => require('node-ssh') as typeof NodeSsh
 
-/** Returns ssh2. */
+/** Returns the library ssh2, which is loaded at the first call. */
 export const ssh2 = () => require('ssh2') as typeof Ssh2
 
 /** Returns ssh2's helpers for packets and signatures. */

@@ -48,10 +48,10 @@ export interface LoginRecorder {
 }
 
 /**
- * Creates a handler that tries "none", certificates and keys in turn, and records the attempt for a failure
- * message. `client` returns the client that logs in, once it exists.
+ * Creates ssh2's login handler, which tries the method "none", certificates and keys in turn, and records the
+ * attempt for a failure message. `client` returns the client that logs in, once it exists.
  */
-export const recordLogin = (
+export const createLoginRecorder = (
   user: string,
   credentials: Credentials,
   client: () => Client | null,
@@ -98,7 +98,7 @@ export const recordLogin = (
       partial,
       offered,
       source: key ? 'key' : agentSocket ? 'agent' : 'nothing',
-      keys: key ? [nameOnly(key)] : agentSocket ? await agentKeys(agentSocket) : [],
+      keys: key ? [typeAndFingerprint(key)] : agentSocket ? await agentKeys(agentSocket) : [],
       certificates,
       keyless: certificates.length === 0 ? certificate : undefined,
     }),
@@ -106,7 +106,7 @@ export const recordLogin = (
 }
 
 /** Returns only the type and fingerprint of a key, because the key itself must not reach an error. */
-const nameOnly = ({ type, fingerprint }: KeyName): KeyName => ({ type, fingerprint })
+const typeAndFingerprint = ({ type, fingerprint }: KeyName): KeyName => ({ type, fingerprint })
 
 /** Lists the keys of an agent for a message. Returns none if the agent does not answer. */
 const agentKeys = (socket: string): Promise<KeyName[]> =>
@@ -118,7 +118,10 @@ const agentKeys = (socket: string): Promise<KeyName[]> =>
       })
   })
 
-/** Returns the type and fingerprint of an agent's identity, in any form that ssh2 delivers. */
+/**
+ * Returns the type and fingerprint of an ssh-agent's key, in any form that ssh2 delivers, as a list of one.
+ * The list is empty for an unknown form.
+ */
 const nameOfIdentity = (identity: unknown): KeyName[] => {
   const blob = (identity as { pubKey?: unknown }).pubKey ?? identity
   if (Buffer.isBuffer(blob)) return [nameOfKey(blob)]

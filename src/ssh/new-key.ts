@@ -1,6 +1,6 @@
 import { generateKeyPairSync } from 'node:crypto'
 import { fromPkcs8 } from './private-key.js'
-import { field } from './wire.js'
+import { encodeSshString } from './wire.js'
 
 const TYPE = 'ssh-ed25519'
 
@@ -15,7 +15,7 @@ export const createSshKey = (
   const privateKey = fromPkcs8(pair.privateKey, '')
   if (privateKey === undefined) throw new Error('unreachable: every Ed25519 key has an OpenSSH form')
   // The raw key is the last 32 octets of its SubjectPublicKeyInfo (RFC 8410).
-  const blob = Buffer.concat([field(TYPE), field(pair.publicKey.subarray(-32))])
+  const blob = Buffer.concat([encodeSshString(TYPE), encodeSshString(pair.publicKey.subarray(-32))])
   return {
     privateKey: `${privateKey.trimEnd()}\n`,
     publicKey: `${TYPE} ${blob.toString('base64')} ${comment}\n`,

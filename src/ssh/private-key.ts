@@ -1,7 +1,7 @@
 import { createPrivateKey, randomBytes, type KeyObject } from 'node:crypto'
 import type { ParsedKey } from 'ssh2'
 import { keyParser } from './library.js'
-import { field, nameOfKey, type KeyName } from './wire.js'
+import { encodeSshString, nameOfKey, type KeyName } from './wire.js'
 
 /**
  * Converts a PKCS#8 key, as OpenSSL 3 writes it, to a format that ssh2 reads. Returns undefined for key types
@@ -19,24 +19,24 @@ export const fromPkcs8 = (pem: string, passphrase: string): string | undefined =
 const openSshEd25519 = (key: KeyObject): string => {
   const { d = '', x = '' } = key.export({ format: 'jwk' })
   const publicKey = Buffer.from(x, 'base64url')
-  const publicBlob = Buffer.concat([field('ssh-ed25519'), field(publicKey)])
+  const publicBlob = Buffer.concat([encodeSshString('ssh-ed25519'), encodeSshString(publicKey)])
   const check = randomBytes(4)
   const secret = Buffer.concat([
     check,
     check,
     publicBlob,
-    field(Buffer.concat([Buffer.from(d, 'base64url'), publicKey])),
-    field(''),
+    encodeSshString(Buffer.concat([Buffer.from(d, 'base64url'), publicKey])),
+    encodeSshString(''),
   ])
   const padding = Buffer.from([1, 2, 3, 4, 5, 6, 7].slice(0, (8 - (secret.length % 8)) % 8))
   const container = Buffer.concat([
     Buffer.from('openssh-key-v1\0'),
-    field('none'),
-    field('none'),
-    field(''),
+    encodeSshString('none'),
+    encodeSshString('none'),
+    encodeSshString(''),
     Buffer.from([0, 0, 0, 1]),
-    field(publicBlob),
-    field(Buffer.concat([secret, padding])),
+    encodeSshString(publicBlob),
+    encodeSshString(Buffer.concat([secret, padding])),
   ])
   const lines = container.toString('base64').match(/.{1,70}/g) ?? []
   return ['-----BEGIN OPENSSH PRIVATE KEY-----', ...lines, '-----END OPENSSH PRIVATE KEY-----', ''].join('\n')
@@ -61,10 +61,11 @@ export type PrivateKeyProblem =
  */
 export const checkPrivateKey = (given: string, passphrase = ''): PrivateKeyCheck => {
   const text = given.trim()
-  if (text === '') return refuse('empty', 'it is empty', 'check that the secret it comes from is set')
+  if (text === '')
+    return unusableKeyResult('empty', 'it is empty', 'check that the secret it comes from is set')
   const keys = privateKeysIn(text)
   if (keys.length > 1) {
-    return refuse(
+    return unusableKeyResult(
       'several',
       `it contains ${keys.length} private keys`,
       'keep the one that the hosts know and remove the others',
@@ -77,9 +78,10 @@ export const checkPrivateKey = (given: string, passphrase = ''): PrivateKeyCheck
 /** Parses and decrypts one private key, or returns why that failed. */
 const decryptKey = (key: string, passphrase: string): PrivateKeyCheck => {
   try {
-    const parsed = parse(`${key}\n`, passphrase)
+    const parsed = parseKeyWithSsh2(`${key}\n`, passphrase)
     if (parsed instanceof Error) return classifyKeyError(parsed.message, key, passphrase)
-    if (!parsed.isPrivateKey()) return refuse('public', 'it is a public key', 'give the private half')
+    if (!parsed.isPrivateKey())
+      return unusableKeyResult('public', 'it is a public key', 'give the private half')
     return { ok: true, key: { key: parsed, ...nameOfKey(parsed.getPublicSSH()) } }
   } catch (error) {
     return classifyKeyError(error instanceof Error ? error.message : '', key, passphrase)
@@ -96,19 +98,19 @@ const privateKeysIn = (text: string): readonly string[] =>
 /** Rejects a certificate, a public key or an unsupported PuTTY file. Returns undefined for other text. */
 const rejectOtherFormats = (text: string): PrivateKeyCheck | undefined => {
   if (/^\S+-cert-v01@openssh\.com AAAA/.test(text)) {
-    return refuse(
+    return unusableKeyResult(
       'unsupported',
       'it is an SSH certificate',
       'give the private key here, and the certificate in ssh-certificate',
     )
   }
-  if (isPublic(text)) {
-    return refuse('public', 'it is a public key', 'give the private half, the file without ".pub"')
+  if (isPublicKeyText(text)) {
+    return unusableKeyResult('public', 'it is a public key', 'give the private half, the file without ".pub"')
   }
   const [, version] = /^PuTTY-User-Key-File-(\d+)/.exec(text) ?? []
   if (version === undefined) return undefined
   if (version === '2' && /\nPrivate-MAC: \S+$/.test(text)) return undefined
-  return refuse(
+  return unusableKeyResult(
     'unsupported',
     version === '2'
       ? 'it is a PuTTY key (.ppk) that lost its line ends or its end'
@@ -118,20 +120,23 @@ const rejectOtherFormats = (text: string): PrivateKeyCheck | undefined => {
 }
 
 /** Checks whether a text is a public key in OpenSSH, PEM or RFC 4716 format. */
-const isPublic = (text: string): boolean =>
+const isPublicKeyText = (text: string): boolean =>
   /^(ssh-|ecdsa-sha2-|sk-)\S+ AAAA/.test(text) ||
   /-----BEGIN (RSA |EC )?PUBLIC KEY-----|---- ?BEGIN SSH2 PUBLIC KEY/.test(text)
 
-/** Parses a key with ssh2, after converting it if it is PKCS#8. */
-const parse = (text: string, passphrase: string): ParsedKey | Error => {
+/**
+ * Parses a key with ssh2, after converting it if it is PKCS#8. ssh2's errors are returned, but those of the
+ * conversion are thrown.
+ */
+const parseKeyWithSsh2 = (text: string, passphrase: string): ParsedKey | Error => {
   const pkcs8 = /-----BEGIN (ENCRYPTED )?PRIVATE KEY-----/.test(text)
   if (!pkcs8) return keyParser().parseKey(text, passphrase === '' ? undefined : passphrase)
   const converted = fromPkcs8(text, passphrase)
   return converted === undefined ? new Error('Unsupported key type') : keyParser().parseKey(converted)
 }
 
-/** Returns the result for a key that cannot be used. */
-const refuse = (kind: PrivateKeyProblem, problem: string, next: string): PrivateKeyCheck => ({
+/** Returns the result of `checkPrivateKey` for a key that cannot be used, with the reason and the advice. */
+const unusableKeyResult = (kind: PrivateKeyProblem, problem: string, next: string): PrivateKeyCheck => ({
   ok: false,
   kind,
   problem,
@@ -141,19 +146,27 @@ const refuse = (kind: PrivateKeyProblem, problem: string, next: string): Private
 /** Classifies a parse error of ssh2 or node:crypto. Its message is never passed on. */
 const classifyKeyError = (message: string, text: string, passphrase: string): PrivateKeyCheck => {
   if (/passphrase given|passphrase required|interrupted or cancelled/i.test(message)) {
-    return refuse('needs-passphrase', 'it is encrypted and no passphrase is given', 'set ssh-passphrase')
+    return unusableKeyResult(
+      'needs-passphrase',
+      'it is encrypted and no passphrase is given',
+      'set ssh-passphrase',
+    )
   }
   if (passphrase !== '' && /bad passphrase|bad decrypt|wrong final block/i.test(message)) {
-    return refuse('wrong-passphrase', 'the passphrase does not decrypt it', 'check ssh-passphrase')
+    return unusableKeyResult('wrong-passphrase', 'the passphrase does not decrypt it', 'check ssh-passphrase')
   }
   if (/^unsupported (?!key format)/i.test(message)) {
-    return refuse(
+    return unusableKeyResult(
       'unsupported',
       'it is of a kind that is not supported (a hardware token, DSA, or a rare cipher)',
       'use an Ed25519, ECDSA or RSA key in OpenSSH or PEM format',
     )
   }
-  return refuse('no-key', describeDamage(text), 'give the whole file, from the BEGIN line to the END line')
+  return unusableKeyResult(
+    'no-key',
+    describeDamage(text),
+    'give the whole file, from the BEGIN line to the END line',
+  )
 }
 
 /** Returns a clause on why a text is not a readable key, judging by its BEGIN and END lines. */

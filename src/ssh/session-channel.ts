@@ -108,10 +108,11 @@ export const offerOnlyKey = (user: string, { key }: UsableKey): AuthHandlerMiddl
 }
 
 /**
- * Makes `client` offer the key together with its signature (RFC 4252, 7). Asking first only helps keys whose
- * signature needs a touch or a passphrase, and this one is in memory.
+ * Makes `client` offer the key together with its signature (RFC 4252, 7), instead of first asking whether the
+ * server would accept it. Asking only helps keys whose signature needs a touch or a passphrase, and this one
+ * is in memory.
  */
-export const signAtOnce = (client: Client, { key }: UsableKey): void => {
+export const sendSignatureWithKey = (client: Client, { key }: UsableKey): void => {
   const protocol = (client as unknown as LoginInternals)._protocol
   const show = protocol.authPK.bind(protocol)
   protocol.authPK = (user, shown, algorithm, sign) =>
@@ -128,8 +129,11 @@ export interface Spares {
   fill(count: number): void
 }
 
-/** Creates a pool of spare sessions. It shrinks each time the server refuses one (sshd's MaxSessions). */
-export const sparePool = (open: () => Promise<ClientChannel>): Spares => {
+/**
+ * Creates a pool of SSH sessions that are opened in advance, which saves each command a round trip. It
+ * shrinks each time the server refuses one (sshd's MaxSessions).
+ */
+export const spareSessionPool = (open: () => Promise<ClientChannel>): Spares => {
   let limit = Infinity
   let waiting: Promise<ClientChannel | undefined>[] = []
   const openSpare = (): Promise<ClientChannel | undefined> => {
@@ -171,7 +175,7 @@ const MAX_OPEN = 9
  * with ssh2's error, or with the reason from `lost` if the connection is gone.
  */
 export const commandStarter = (client: Client, lost: () => string | undefined) => {
-  const pool = sparePool(() => openSessionChannel(client))
+  const pool = spareSessionPool(() => openSessionChannel(client))
   let running = 0
   const startIn = async (channel: ClientChannel, line: string): Promise<StartedCommand> => {
     try {
@@ -210,8 +214,9 @@ export const commandStarter = (client: Client, lost: () => string | undefined) =
 }
 
 /**
- * Records a command's exit status from the start. A quick command's status arrives together with the
- * confirmation of its start, before code that awaits the confirmation can run.
+ * Records a command's exit status from the start, and disables the channel's `destroy`, which would lose that
+ * status. A quick command's status arrives together with the confirmation of its start, before code that
+ * awaits the confirmation can run.
  */
 const recordExit = (channel: ClientChannel): StartedCommand => {
   let ending: Ending = { code: undefined, signal: undefined }

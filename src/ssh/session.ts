@@ -6,14 +6,15 @@ import type { Credentials } from './agent.js'
 import { connectFailure } from './connect-failure.js'
 import { connect, type ConnectRequest, type Connection } from './connect.js'
 import { type Dial, dialDirect, dialByCommand, type Proxy } from './dial.js'
-import { exchange, type Exchange, type ExecContext, holdCommand, runCommand } from './exec.js'
+import { type Exchange, type ExecContext, runRemoteCommand, tryRemoteCommand } from './exec.js'
 import { openTcpOver } from './forward.js'
+import { holdCommand } from './hold.js'
 import { hostKeyPolicy, type HostKeyChecking, type OnAcceptedKey } from './host-key.js'
 import { formatTarget } from './known-hosts.js'
 import { OpenFailure, type Command, type CommandResult, type HostSession } from './port.js'
 import { checkPrivateKey } from './private-key.js'
 import { TroubleError } from './trouble.js'
-import { readCertificate } from './wire.js'
+import { readSshCertificate } from './wire.js'
 
 /** The jump hosts of a run, connected once and shared by all hosts. */
 export interface JumpChain {
@@ -76,7 +77,7 @@ export const explainSudo = (output: string, user: string): { why: string; next: 
   const text = output.slice(0, MAX_SUDO_OUTPUT)
   const quoted = visibleLine(sudoLines(text)) || 'no message'
   const line = `put "${user} ALL=(root) NOPASSWD: ALL" in /etc/sudoers.d/${user.replace(/[^\w-]/g, '_')} there`
-  if (/sudo:? (command )?not found|no such file/i.test(text) || isNotFound(text)) {
+  if (/sudo:? (command )?not found|no such file/i.test(text) || zshSaysSudoNotFound(text)) {
     return {
       why: `sudo is not installed there (${quoted})`,
       next: `install sudo and ${line}, or log in as root`,
@@ -96,7 +97,7 @@ export const explainSudo = (output: string, user: string): { why: string; next: 
 }
 
 /** Checks for zsh's wording, "command not found: sudo". */
-const isNotFound = (output: string): boolean =>
+const zshSaysSudoNotFound = (output: string): boolean =>
   output
     .toLowerCase()
     .split('\n')
@@ -119,10 +120,11 @@ const ROOT_LINE = '0\n'
 export type FirstCommand = Omit<Command, 'stdin' | 'stdout' | 'mostBytes'>
 
 /**
- * Checks that a login runs our commands as root, before it is used. Throws Failure that quotes what the host
- * printed instead. Returns the result of `first`, if that has succeeded in the same round trip.
+ * Checks that a login runs our commands as root, directly or through sudo, and otherwise throws Failure that
+ * quotes the host's output. Runs the command `first` in the same round trip, and returns its result if it
+ * succeeded.
  */
-export const proveLogin = async (
+export const requireRootLogin = async (
   context: ExecContext,
   user: string,
   first?: FirstCommand,
@@ -144,9 +146,12 @@ export const proveLogin = async (
   })
 }
 
-/** Runs `id -u` on the host and, only as root, `first`. If that hangs, it is ended before the test is. */
+/**
+ * Runs `id -u` on the host and, if that prints 0, the command `first`, whose output follows the ID. `first`
+ * is ended after 2 s, so that it cannot make the check of the login time out.
+ */
 const askUserId = (context: ExecContext, first?: FirstCommand): Promise<Exchange> =>
-  exchange(context, {
+  tryRemoteCommand(context, {
     label: LABEL,
     script: 'id -u',
     timeoutMs: PROOF_MS,
@@ -219,7 +224,10 @@ const noCommandsAdvice = (said: string, user: string): string => {
 export type SessionRequest = Omit<ConnectRequest, 'target' | 'dial'> &
   Pick<OpenOptions, 'firstCommand'> & { readonly jumps: JumpChain }
 
-/** Connects to one member's host through the jump hosts, and tests the login. Throws Failure. */
+/**
+ * Connects to one member's host, through the jump hosts if there are any, and checks that the login runs
+ * commands as root. Throws Failure if either fails.
+ */
 export const openSessionOver = async (
   member: string,
   target: SshTarget,
@@ -232,10 +240,12 @@ export const openSessionOver = async (
     throw connectFailure(error, { what: 'cannot connect over SSH', where, target })
   })
   const context: ExecContext = { connection, where: `${member} (${name})`, sudo: target.user !== 'root' }
-  let prefetched = await proveLogin(context, target.user, firstCommand).catch(async (error: unknown) => {
-    await connection.close()
-    throw error
-  })
+  let prefetched = await requireRootLogin(context, target.user, firstCommand).catch(
+    async (error: unknown) => {
+      await connection.close()
+      throw error
+    },
+  )
   return {
     member,
     target: name,
@@ -243,7 +253,7 @@ export const openSessionOver = async (
       const result = prefetched
       // After the first call, that result could be stale.
       prefetched = undefined
-      return result && isDeepStrictEqual(command, firstCommand) ? result : runCommand(context, command)
+      return result && isDeepStrictEqual(command, firstCommand) ? result : runRemoteCommand(context, command)
     },
     hold: (command) => holdCommand(context, command),
     openTcp: (address, port, timeoutMs) => openTcpOver(connection, address, port, timeoutMs),
@@ -330,7 +340,7 @@ export const openAll = async (
   const { sessions, failures } = await openReachable(members, options)
   if (failures.length === 0) return sessions
   await Promise.all(sessions.map((session) => session.close()))
-  throw oneFailure(failures, members.length)
+  throw combineHostFailures(failures, members.length)
 }
 
 /** Opens the session of a single member, with its own jump hosts. Throws Failure. */
@@ -349,15 +359,18 @@ const parseCredentials = ({
   certificate: text = '',
   agentSocket = '',
 }: SshAuth): Credentials => {
-  const certificate = text === '' ? undefined : readCertificate(text)
+  const certificate = text === '' ? undefined : readSshCertificate(text)
   if (privateKey === '') return { certificate, agentSocket: agentSocket === '' ? undefined : agentSocket }
   const check = checkPrivateKey(privateKey, passphrase)
   if (check.ok) return { key: check.key, certificate }
   throw new Failure({ what: 'cannot use ssh-private-key', why: check.problem, next: check.next })
 }
 
-/** Combines the failures of several hosts into one. */
-export const oneFailure = (failures: readonly unknown[], hosts: number): unknown => {
+/**
+ * Combines the failures of several hosts into one Failure, and returns a single one as it is. `hosts` is the
+ * number of all hosts, for the message.
+ */
+export const combineHostFailures = (failures: readonly unknown[], hosts: number): unknown => {
   if (failures.length === 1) return failures[0]
   return new Failure({
     what: `${failures.length} of ${hosts} hosts are unusable`,

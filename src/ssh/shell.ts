@@ -64,17 +64,17 @@ export const BOOT: Readonly<Record<FrameKind, string>> = { answer: ANSWER, strea
 const MAX_PIECE_LENGTH = 900
 
 /** Escapes, for printf's %b, every byte that some shell could interpret inside single quotes. */
-const encode = (words: string): string =>
+const escapeForPrintf = (words: string): string =>
   Buffer.from(words)
     .toString('latin1')
     .replace(/[^\x20-\x7e]|['\\!]/g, (byte) => `\\0${byte.charCodeAt(0).toString(8).padStart(3, '0')}`)
 
 /**
- * Encodes words and splits them into pieces that are safe in single quotes in any shell. No piece ends with a
- * backslash, which in fish would escape the quote.
+ * Escapes a text of shell words for printf's %b, and splits it into pieces that are safe in single quotes in
+ * any login shell. No piece ends with a backslash, which in fish would escape the quote.
  */
-export const pack = (words: string): readonly string[] => {
-  const text = encode(words)
+export const packShellWords = (words: string): readonly string[] => {
+  const text = escapeForPrintf(words)
   const pieces: string[] = []
   for (let at = 0; at < text.length;) {
     const slice = text.slice(at, at + MAX_PIECE_LENGTH)
@@ -85,8 +85,8 @@ export const pack = (words: string): readonly string[] => {
   return pieces
 }
 
-/** Reverses `pack`, for tools and tests that read command lines. */
-export const unpack = (pieces: readonly string[]): string =>
+/** Joins and unescapes the pieces that `packShellWords` made, for tools and tests that read command lines. */
+export const unpackShellWords = (pieces: readonly string[]): string =>
   Buffer.from(
     pieces.join('').replace(/\\0([0-7]{3})/g, (_, octal: string) => String.fromCharCode(parseInt(octal, 8))),
     'latin1',
@@ -155,7 +155,7 @@ export const commandLine = (
   command: Pick<Command, 'label' | 'script' | 'args'>,
   { sudo, mark, kind, limitMs }: LineOptions,
 ): string => {
-  const packed = pack([command.script, ...(command.args ?? [])].map(quote).join(' '))
+  const packed = packShellWords([command.script, ...(command.args ?? [])].map(quote).join(' '))
   const words = [BOOT[kind], processName(command.label), ...mark.halves, ...packed]
   const environment = Object.entries(ENVIRONMENT).map(([name, value]) => `${name}=${value}`)
   const limit =

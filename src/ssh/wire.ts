@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto'
 import type { ServerHostKeyAlgorithm } from 'ssh2'
 import { formatTimestamp } from '../time/format.js'
 
-/** Encodes a string in SSH's wire form: its length, then its bytes. */
-export const field = (data: string | Uint8Array): Buffer => {
+/** Encodes a string in SSH's wire format: its length in four bytes, then its bytes. */
+export const encodeSshString = (data: string | Uint8Array): Buffer => {
   const bytes = Buffer.from(data)
   const length = Buffer.alloc(4)
   length.writeUInt32BE(bytes.length)
@@ -49,7 +49,10 @@ const ALGORITHMS_OF_TYPE: Readonly<Record<string, readonly ServerHostKeyAlgorith
   'ssh-rsa': ['rsa-sha2-512', 'rsa-sha2-256'],
 }
 
-/** Returns the type of a public key in wire form, or an empty text if the bytes are not a key. */
+/**
+ * Returns the type of a public key in SSH's wire format, such as `ssh-ed25519`, or an empty text if the bytes
+ * are not a key.
+ */
 export const keyTypeOf = (blob: Buffer): string => {
   if (blob.length < 4) return ''
   const length = blob.readUInt32BE(0)
@@ -65,7 +68,7 @@ const FIELD_BYTES: Readonly<Record<string, readonly (number | undefined)[]>> = {
   'ecdsa-sha2-nistp521': [8, 133],
 }
 
-/** Checks that a public key in wire form has all its fields and was not truncated. */
+/** Checks that a public key in SSH's wire format has all its fields and was not truncated. */
 export const isCompleteKey = (blob: Buffer): boolean => {
   const lengths: number[] = []
   let at = 0
@@ -89,7 +92,7 @@ export const isCompleteKey = (blob: Buffer): boolean => {
 export const fingerprintOf = (blob: Uint8Array): string =>
   `SHA256:${createHash('sha256').update(blob).digest('base64').replaceAll('=', '')}`
 
-/** Returns the type and fingerprint of a public key in wire form. */
+/** Returns the type and fingerprint of a public key in SSH's wire format. */
 export const nameOfKey = (blob: Buffer): KeyName => ({
   type: keyTypeOf(blob),
   fingerprint: fingerprintOf(blob),
@@ -137,24 +140,27 @@ const SUFFIX = '-cert-v01@openssh.com'
 /** The last second that a Date can represent. A certificate that never expires has a later one. */
 const LAST_SECOND = 8_640_000_000_000n
 
-/** Parses a certificate in wire form. Returns undefined if it is malformed or of an unknown type. */
-export const parseCertificate = (blob: Buffer): SshCertificate | undefined => {
+/**
+ * Parses an OpenSSH certificate in SSH's wire format. Returns undefined if it is malformed or of an unknown
+ * type.
+ */
+export const parseSshCertificate = (blob: Buffer): SshCertificate | undefined => {
   try {
-    return decodeCertificate(blob)
+    return decodeSshCertificate(blob)
   } catch {
     return undefined
   }
 }
 
 /** Decodes a certificate. Returns undefined for an unknown type, and throws if it is truncated. */
-const decodeCertificate = (blob: Buffer): SshCertificate | undefined => {
+const decodeSshCertificate = (blob: Buffer): SshCertificate | undefined => {
   const reader = fieldReader(blob)
   const type = reader.string().toString('latin1')
   const plain = type.endsWith(SUFFIX) ? type.slice(0, -SUFFIX.length) : ''
   const count = Object.hasOwn(KEY_FIELDS, plain) ? KEY_FIELDS[plain] : undefined
   if (count === undefined) return undefined
   reader.string() // nonce
-  const key = Buffer.concat([plain, ...Array.from({ length: count }, reader.string)].map(field))
+  const key = Buffer.concat([plain, ...Array.from({ length: count }, reader.string)].map(encodeSshString))
   reader.uint64() // serial
   const kind = reader.uint32()
   const id = reader.string().toString('utf8')
@@ -181,19 +187,22 @@ const decodeCertificate = (blob: Buffer): SshCertificate | undefined => {
   }
 }
 
-/** Converts Unix seconds to a Date. */
 const fromUnixSeconds = (seconds: bigint): Date => new Date(Number(seconds) * 1000)
 
-/** Parses the first certificate in the text of a `*-cert.pub` file. Returns undefined if there is none. */
-export const readCertificate = (text: string): SshCertificate | undefined => {
+/**
+ * Parses the first certificate in the text of a `*-cert.pub` file. Returns undefined if there is none, or if
+ * it is malformed.
+ */
+export const readSshCertificate = (text: string): SshCertificate | undefined => {
   const [, code] = /(?:^|[\s"'])[a-z0-9-]+-cert-v01@openssh\.com\s+([A-Za-z0-9+/]+={0,2})/.exec(text) ?? []
-  return code === undefined ? undefined : parseCertificate(Buffer.from(code, 'base64'))
+  return code === undefined ? undefined : parseSshCertificate(Buffer.from(code, 'base64'))
 }
 
 /**
- * Returns a clause if no server can accept a certificate for a login now, because of its kind or validity.
+ * Returns why no server can accept a certificate for a login at `now`: it is a host's, has expired, or is not
+ * valid yet. Returns undefined otherwise.
  */
-export const whyUnusable = (
+export const whySshCertificateUnusable = (
   { kind, validAfter, validBefore }: SshCertificate,
   now: Date,
 ): string | undefined => {

@@ -19,7 +19,7 @@ export const withCancellation = (
       if (signal.aborted) return reject(signal.reason as Error)
       let timer: NodeJS.Timeout | undefined
       const abort = (): void => {
-        timer = setTimeout(() => reject(cancelledFailure(session, label)), graceMs)
+        timer = setTimeout(() => reject(cancelledCommandFailure(session, label)), graceMs)
       }
       signal.addEventListener('abort', abort, { once: true })
       start()
@@ -39,7 +39,7 @@ export const withCancellation = (
 }
 
 /** Returns the failure for a command that was given up because the run was cancelled. */
-const cancelledFailure = ({ member, target }: HostSession, label: string): Failure =>
+const cancelledCommandFailure = ({ member, target }: HostSession, label: string): Failure =>
   new Failure({
     what: `could not ${label}`,
     where: `${member} (${target})`,
@@ -100,7 +100,7 @@ const describeCommand = ({ label, args = [], stdin }: Command): string =>
 
 /** Shortens an argument, and quotes it for display if necessary. The result is not safe for a shell. */
 const formatArgument = (text: string): string =>
-  /^[\w./:=@%+,-]+$/.test(text) ? truncate(text) : `'${truncate(text)}'`
+  /^[\w./:=@%+,-]+$/.test(text) ? truncateTranscriptLine(text) : `'${truncateTranscriptLine(text)}'`
 
 /** Returns the transcript lines for a command's stdout and stderr, or only for their lengths. */
 const outputLines = ({ stdout, stderr }: CommandResult, isShown: boolean): readonly string[] =>
@@ -108,18 +108,21 @@ const outputLines = ({ stdout, stderr }: CommandResult, isShown: boolean): reado
     isShown || text === '' ? firstLines(text, mark) : [`${mark}${text.length} characters that are not shown`],
   )
 
-/** Returns the first non-empty lines of a text, each after `mark`, and the number of omitted ones. */
+/**
+ * Returns the first 30 non-blank lines of a text, each shortened and prefixed with `mark`, and a line that
+ * counts any omitted ones.
+ */
 const firstLines = (text: string, mark: string): readonly string[] => {
   const lines = text.split('\n').filter((line) => line.trim() !== '')
   const left = lines.length - MAX_LINES
   return [
-    ...lines.slice(0, MAX_LINES).map((line) => `${mark}${truncate(line)}`),
+    ...lines.slice(0, MAX_LINES).map((line) => `${mark}${truncateTranscriptLine(line)}`),
     ...(left > 0 ? [`${mark}(${left} more lines)`] : []),
   ]
 }
 
-/** Truncates a long line, and appends its full length. */
-const truncate = (text: string): string =>
+/** Cuts a text of more than 300 characters to that length, and appends its full length. */
+const truncateTranscriptLine = (text: string): string =>
   text.length <= MAX_LINE_LENGTH ? text : `${text.slice(0, MAX_LINE_LENGTH)}… (${text.length} characters)`
 
 /** Replaces control characters, which could end the workflow command that carries the line. */

@@ -10,8 +10,8 @@ const formatMegabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} 
 export const fileTimestamp = (at: Date): string => at.toISOString().replace(/[-:]|\.\d+/g, '')
 
 /**
- * Adds up numbers with units, such as `1h2.5s`, using the value of each unit in `worth`. Returns undefined
- * for any other text.
+ * Adds up a sequence of numbers with units, such as `1h2.5s`, each multiplied by its unit's factor in
+ * `worth`. Returns undefined for any other text.
  */
 export const sumOfUnits = (text: string, worth: Readonly<Record<string, number>>): number | undefined => {
   if (text === '') return undefined

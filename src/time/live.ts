@@ -20,10 +20,10 @@ interface Entry {
 }
 
 /**
- * Creates a `Live` that passes the activities and their duration to `report`. It does not keep the process
- * alive.
+ * Returns a tracker of what a run is doing. While its `during` runs, it calls `report` every `everyMs` with
+ * the current activities and their duration. Its timer does not keep the process alive.
  */
-export const liveLines = (
+export const makeActivityReporter = (
   report: (text: string, ms: number) => void,
   { now = () => performance.now(), everyMs = EVERY_MS } = {},
 ): Live => {
@@ -93,7 +93,7 @@ export class Phases {
 const PROGRESS_EVERY_MS = 5000
 
 /** Returns a callback that logs the progress of a download every few seconds. */
-export const progressLines = (
+export const makeDownloadLogger = (
   fileName: string,
   write: (line: string) => void,
   now: () => number = Date.now,

@@ -12,8 +12,8 @@ export interface Patience<T> {
 }
 
 /**
- * Repeats `look` until its result is the one that is waited for, or the time is up, and returns the last
- * result. Looks at least once. An abort during a pause rejects with the signal's reason.
+ * Calls `look` until `isDone` accepts its result or the time is up, and returns the last result either way.
+ * Calls it at least once. An abort during a pause rejects with the signal's reason.
  */
 export const pollUntil = async <T>(
   look: () => Promise<T>,

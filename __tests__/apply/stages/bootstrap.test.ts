@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { found, guard, prepare } from '../../../src/apply/stages/bootstrap.js'
+import { startNewCluster, requireWalOnceActive, prepareHosts } from '../../../src/apply/stages/bootstrap.js'
 import { names } from '../../plan/world.js'
 import { hostsThat } from '../context.fixture.js'
 
@@ -12,7 +12,7 @@ it('waits for no journal: a host that is slow to take a line holds up nobody', a
     lines.push(member.name)
     return new Promise(() => undefined)
   }
-  await found(items, { ...context, audit })
+  await startNewCluster(items, { ...context, audit })
   expect(ran).toHaveLength(names.length)
   expect(lines.sort()).toEqual([...names])
 })
@@ -28,7 +28,7 @@ it('starts the member that all others ask first ahead of them, until it listens'
   const hosts = context.hosts.map((host) =>
     host.member === first ? { ...host, member: { ...first, peerUrl: 'https://0.example:2380' } } : host,
   )
-  await found(items, { ...context, hosts })
+  await startNewCluster(items, { ...context, hosts })
   expect(waits).toEqual([`${first.name} ${context.desired.etcd.peerPort}`])
   expect(ran.filter((line) => !line.includes('audit'))[0]).toContain(first.name)
   expect(ran.filter((line) => !line.includes('audit'))).toHaveLength(names.length)
@@ -36,7 +36,7 @@ it('starts the member that all others ask first ahead of them, until it listens'
 
 it('starts the others where the first one cannot be started, and fails', async () => {
   const { context, ran } = hostsThat((member) => ({ code: member === names[0] ? 1 : 0 }))
-  await expect(found(items, context)).rejects.toThrow(names[0])
+  await expect(startNewCluster(items, context)).rejects.toThrow(names[0])
   expect(ran.filter((line) => !line.includes('audit'))).toHaveLength(names.length)
 })
 
@@ -56,7 +56,9 @@ const hosts = () => {
 it('tells of a unit that could not be guarded, also where the run fails with another member', async () => {
   const { said, context } = hosts()
   const items = names.map((member) => ({ member, reason: '' }))
-  await expect(guard(items, context)).rejects.toThrow(`${last} (root@host:22): etcd did not start`)
+  await expect(requireWalOnceActive(items, context)).rejects.toThrow(
+    `${last} (root@host:22): etcd did not start`,
+  )
   expect(said.join('\n')).toContain(`${first}: its unit does not yet check that the data exists: `)
 })
 
@@ -70,7 +72,7 @@ describe('the host of a new member', () => {
       )
       const [{ member }] = context.hosts as [(typeof context.hosts)[0]]
       const items = (['make-directories', 'write-unit'] as const).map((act) => ({ member: member.name, act }))
-      const failure = await prepare(items, {
+      const failure = await prepareHosts(items, {
         ...context,
         desired: { ...context.desired, maxFsyncMs: 5 },
       }).then(

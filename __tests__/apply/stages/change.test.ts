@@ -5,7 +5,13 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { TLSSocket } from 'node:tls'
 import { afterEach, beforeAll, describe, expect, it } from 'vitest'
 import type { CertificatePair } from '../../../src/apply/context.js'
-import { caInForce, correct, provePair, prune, staging } from '../../../src/apply/stages/change.js'
+import {
+  caInForce,
+  correctHosts,
+  newCertificateCheck,
+  pruneOldReleases,
+  stageRestarts,
+} from '../../../src/apply/stages/change.js'
 import { desiredOf } from '../../etcd/desired.fixture.js'
 import { localSession } from '../../host/local-session.js'
 import { siteOf } from '../../host/site.js'
@@ -58,7 +64,7 @@ const prove = async ({
   const { members } = desiredOf()
   const names = ['first', 'second'] as const
   const pairs = { first: certificates.server, second }
-  const proof = provePair({
+  const proof = newCertificateCheck({
     desired: {
       members: names.map((name, index) => ({
         ...members[0]!,
@@ -118,7 +124,7 @@ const reason = 'the unit is not enabled'
 
 it('tells the journal of a host what was changed there, once it is done', async () => {
   const { ran, context } = hostsThat()
-  await correct([{ member, reason }], context)
+  await correctHosts([{ member, reason }], context)
   expect(ran.at(-1)).toBe(`${member}: audit: correct host: ${reason}`)
   expect(ran.length).toBeGreaterThan(1)
 })
@@ -128,7 +134,7 @@ it.each([
   ['leaves the unit alone where its restart brings it', false],
 ])('%s', async (_, unit) => {
   const { ran, context } = hostsThat()
-  await correct([{ member, reason, unit }], context)
+  await correctHosts([{ member, reason, unit }], context)
   expect(ran.some((line) => line.includes('have systemd read it'))).toBe(unit)
 })
 
@@ -148,7 +154,7 @@ it('asks all hosts at once, and tells what went in the order of the hosts', asyn
       return { code: 0, stdout: `v3.5.16-${site.member}\n`, stderr: '' }
     },
   }))
-  await prune(items, { ...context, cleanupSites })
+  await pruneOldReleases(items, { ...context, cleanupSites })
   expect(said).toEqual(members.map(({ name }) => `${name}: deleted older releases: v3.5.16-${name}`))
 })
 
@@ -156,7 +162,7 @@ it('goes on where a host cannot do it, and leaves alone whose releases are not p
   const { ran, said, context } = hostsThat((member) =>
     member === FIRST ? { code: 1, stderr: 'read-only' } : { stdout: '' },
   )
-  await prune(items.slice(0, 2), context)
+  await pruneOldReleases(items.slice(0, 2), context)
   expect(ran).toEqual([`${FIRST}: delete older releases`, `${SECOND}: delete older releases`])
   expect(said).toEqual([expect.stringContaining('read-only')])
   expect(ran.join()).not.toContain(THIRD)
@@ -164,7 +170,7 @@ it('goes on where a host cannot do it, and leaves alone whose releases are not p
 
 it('begins nothing once the run is cancelled', async () => {
   const { ran, context } = hostsThat()
-  await prune(items, { ...context, signal: AbortSignal.abort() })
+  await pruneOldReleases(items, { ...context, signal: AbortSignal.abort() })
   expect(ran).toEqual([])
 })
 
@@ -173,7 +179,7 @@ describe('a change that is prepared', () => {
 
   it('asks every binary for its flags before anything is prepared on its host', async () => {
     const { ran, context } = hostsThat()
-    await staging(items, context)
+    await stageRestarts(items, context)
     for (const name of names) {
       const own = ran.filter((line) => line.startsWith(`${name}:`))
       const at = (label: string) => own.indexOf(`${name}: ${label}`)
@@ -188,7 +194,7 @@ describe('a change that is prepared', () => {
         ? { code: 2, stderr: 'flag provided but not defined: -x\n' }
         : {},
     )
-    await expect(staging(items, context)).rejects.toThrow(
+    await expect(stageRestarts(items, context)).rejects.toThrow(
       /rejects the flags .*: flag provided but not defined: --x; no member was restarted/,
     )
     expect(ran).not.toContain(`${names[1]}: prepare the change of the member`)

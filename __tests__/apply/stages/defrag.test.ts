@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { compact } from '../../../src/apply/stages/defrag.js'
+import { compactHistory } from '../../../src/apply/stages/defrag.js'
 import { convergedWorld, names } from '../../plan/world.js'
 import { type Answer, hostsThat } from '../context.fixture.js'
 
@@ -18,7 +18,7 @@ const compactAt = async (revision: string, answer: Answer = {}): Promise<readonl
     storageVersion: '',
     isLeader: false,
   }))
-  await compact(
+  await compactHistory(
     names.map((member) => ({ member, reason: '' })),
     { ...context, observed: { ...convergedWorld, cluster: { ...cluster, statuses } } },
   )

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { start } from '../../../src/apply/stages/start.js'
+import { startStoppedMembers } from '../../../src/apply/stages/start.js'
 import type { Observed, OfflineData } from '../../../src/cluster/observed.js'
 import type { Command } from '../../../src/ssh/port.js'
 import * as w from '../../plan/world.js'
@@ -48,7 +48,7 @@ const started = async (
   const items = observed.hosts
     .filter(({ process }) => process === undefined)
     .map(({ member }) => ({ member, reason: 'stopped' }))
-  const error = await start(items, { ...context, desired, observed }).then(
+  const error = await startStoppedMembers(items, { ...context, desired, observed }).then(
     () => undefined,
     (thrown: Error) => thrown.message,
   )

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { readWords } from '../../../src/command-line/words.js'
-import { openSource } from '../../../src/inputs/source.js'
+import { parseProgramArguments } from '../../../src/command-line/words.js'
+import { collectInputTexts } from '../../../src/inputs/source.js'
 import { olderAction, RELEASED } from '../support/older-action.js'
 
 /** Returns the help of a released commit, which lists its operations and flags. */
@@ -36,9 +36,14 @@ test.each(RELEASED)('every flag of %s is still read, in each of its spellings', 
   expect(all.length).toBeGreaterThan(100)
   const problems = all.flatMap(
     (words) =>
-      openSource({ env: {}, commandLine: readWords(words), plugin: false, readFile: () => 'text' }).problems,
+      collectInputTexts({
+        env: {},
+        commandLine: parseProgramArguments(words),
+        plugin: false,
+        readFile: () => 'text',
+      }).problems,
   )
   expect(problems).toEqual([])
   for (const [, word] of help.matchAll(/^ {2}etcd-deploy ([a-z][a-z-]*) /gm))
-    expect(readWords([word!]).asksFor, word).not.toBe('unknown')
+    expect(parseProgramArguments([word!]).asksFor, word).not.toBe('unknown')
 })

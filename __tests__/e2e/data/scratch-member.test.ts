@@ -11,9 +11,9 @@ import {
 } from '../../../src/host/scratch-member.js'
 import {
   clusterKeys,
-  examineScratch,
+  examineSnapshotEtcd,
   keysIn,
-  lossAgainst,
+  countRestoreLoss,
   type ScratchMember,
 } from '../../../src/observe/keys.js'
 import { createCa } from '../../../src/pki/new-ca.js'
@@ -52,7 +52,7 @@ const open = async <T>(
   const { certificatePem, privateKeyPem } = await createCa(new Date(), 'root', 'ecdsa-p256')
   const pair = () => certificatePem + privateKeyPem()
   const request = { path: '/root/good.db', toolkit: toolkitIn('/srv/bin'), pair, ...more }
-  return withScratchEtcd(session, request, async (etcd) => work(await examineScratch(session, etcd)))
+  return withScratchEtcd(session, request, async (etcd) => work(await examineSnapshotEtcd(session, etcd)))
 }
 
 for (const version of [VERSION, OLD, '3.5.16', LATEST[1], LATEST[2]]) {
@@ -117,7 +117,7 @@ etcdctl del --prefix /registry/pods/19; etcdctl put /registry/pods/100 new; etcd
         for await (const { key, value } of keysIn(member.keys, { ranges: [ALL_KEYS], withValues: true }))
           found.push([key, value])
         expect(found).toEqual(saved)
-        const loss = await lossAgainst(member, siteOf(session, { binDir: '/srv/bin' }), ACCESS)
+        const loss = await countRestoreLoss(member, siteOf(session, { binDir: '/srv/bin' }), ACCESS)
         expect(loss.ok ? [loss.value.liveRevision, ...lossLines(loss.value)] : loss).toEqual([
           '5',
           '/registry/pods: the restore sets 1 key back to an older value, brings back 10 deleted keys',

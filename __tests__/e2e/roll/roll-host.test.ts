@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import type { RollWorld } from '../../../src/engine/port.js'
-import { lastWords } from '../../../src/etcd/last-words.js'
+import { exitReasonInJournal } from '../../../src/etcd/last-words.js'
 import { stageNext } from '../../../src/host/roll.js'
 import { lastStartJournal } from '../../../src/host/service.js'
 import type { HostSession } from '../../../src/ssh/port.js'
@@ -63,7 +63,7 @@ describe('a member in the middle of a change', () => {
     for (let start = 1; start <= 20; start++) {
       await lab.on(1, 'systemctl reset-failed lab-short 2>/dev/null; systemctl start lab-short || true')
       const journal = await lastStartJournal(siteOf(session(1), { serviceName: 'lab-short' }))
-      expect(lastWords(journal), `${start}: ${journal}`).toEqual({
+      expect(exitReasonInJournal(journal), `${start}: ${journal}`).toEqual({
         ended: 'exited with status 3',
         said: expect.stringMatching(/^\d+ is not what I want$/) as string,
       })

@@ -1,9 +1,9 @@
-import { adviceOnRefusal } from '../../../src/cluster/answers.js'
+import { adviceOnAuthenticationError } from '../../../src/cluster/answers.js'
 import { parseAlarms } from '../../../src/cluster/health.js'
 import { lowestVersion, minorOf, parseVersion } from '../../../src/cluster/version.js'
-import { isDamage, parseSnapshotStatus, parseV2Check } from '../../../src/etcd/data.js'
+import { showsDamagedData, parseSnapshotStatus, parseV2Check } from '../../../src/etcd/data.js'
 import { whyVariableIgnored } from '../../../src/etcd/judge-flag.js'
-import { lastWords, pairRefusal } from '../../../src/etcd/last-words.js'
+import { exitReasonInJournal, whyKeyPairRejected } from '../../../src/etcd/last-words.js'
 import { digestInSums } from '../../../src/etcd/release.js'
 import {
   hashKvAnswer,
@@ -117,9 +117,9 @@ export const ETCD: readonly Parser[] = [
     share: 0.7,
   },
   {
-    name: 'lastWords',
+    name: 'exitReasonInJournal',
     files: ['etcd/last-words.ts'],
-    read: lastWords,
+    read: exitReasonInJournal,
     samples: [
       ...JOURNAL,
       '2026-11-24T21:15:57+0000 n etcd[1]: {"level":"fatal","msg":{"toString":1},"error":[1]}',
@@ -129,12 +129,13 @@ export const ETCD: readonly Parser[] = [
       ['2026-1 h etcd[1]: ', ' ', 'x'],
       ['2026-', 'x ', ''],
     ],
-    law: (text) => isClause(lastWords(text).said) ?? isClause(lastWords(text).ended.slice(0, 300)),
+    law: (text) =>
+      isClause(exitReasonInJournal(text).said) ?? isClause(exitReasonInJournal(text).ended.slice(0, 300)),
   },
   {
-    name: 'isDamage',
+    name: 'showsDamagedData',
     files: ['etcd/data.ts'],
-    read: isDamage,
+    read: showsDamagedData,
     samples: ['panic: page 12 already freed', 'panic: tocommit(18) is out of range [lastIndex(0)]'],
     attacks: [
       ['page ', '1', 'x'],
@@ -142,12 +143,12 @@ export const ETCD: readonly Parser[] = [
     ],
   },
   {
-    name: 'pairRefusal',
+    name: 'whyKeyPairRejected',
     files: ['etcd/last-words.ts'],
-    read: pairRefusal,
+    read: whyKeyPairRejected,
     samples: [X509, X509.replaceAll('\\"', '\\\\\\"'), 'remote error: tls: bad certificate'],
     attacks: [['x509: ', '\\"', '']],
-    law: (text) => isClause(pairRefusal(text)),
+    law: (text) => isClause(whyKeyPairRejected(text)),
   },
   {
     name: 'parseGoDuration, parseDuration',
@@ -169,9 +170,9 @@ export const ETCD: readonly Parser[] = [
     samples: ['No custom content found in both v2store and WAL\n', 'Error: detected custom v2 content'],
   },
   {
-    name: 'parseAlarms, adviceOnRefusal',
+    name: 'parseAlarms, adviceOnAuthenticationError',
     files: ['cluster/health.ts', 'cluster/answers.ts'],
-    read: (text) => [parseAlarms([text]), adviceOnRefusal(text)],
+    read: (text) => [parseAlarms([text]), adviceOnAuthenticationError(text)],
     samples: ['memberID:11417610130673999598 alarm:NOSPACE ', 'etcdserver: permission denied', X509],
     attacks: [
       ['', ' ', 'x'],

@@ -1,6 +1,6 @@
 import { etcdCommand, findPlaces } from '../../../src/etcd/found-start.js'
 import { redactUnitLines, redactValue, redactWords } from '../../../src/etcd/hidden.js'
-import { inheritedIn, readUnit } from '../../../src/etcd/read-unit.js'
+import { inheritedIn, inputsFromUnit } from '../../../src/etcd/read-unit.js'
 import { INHERITED } from '../../../src/etcd/unit.js'
 import { parseCandidates, parseService } from '../../../src/host/find-etcds.js'
 import { parseEtcdVariables } from '../../../src/host/parse-etcds.js'
@@ -148,9 +148,9 @@ export const FACTS_OF_HOSTS: readonly Parser[] = [
     share: 0.3,
   },
   {
-    name: 'readUnit, inheritedIn',
+    name: 'inputsFromUnit, inheritedIn',
     files: ['etcd/read-unit.ts'],
-    read: (text) => [readUnit(text), inheritedIn(text)],
+    read: (text) => [inputsFromUnit(text), inheritedIn(text)],
     samples: [
       `[Service]\nNice=1\n${INHERITED} a\nExecStart=/b/etcd --a=1 --advertise-client-urls=https://[::2]:1 --listen-metrics-urls=http://0.0.0.0:2`,
     ],

@@ -1,7 +1,8 @@
 import { configFile } from '../../../src/etcd/config-file.js'
-import { canonicalValue, flagsInConfig, withSettings } from '../../../src/etcd/config-keys.js'
+import { canonicalValue, flagsInConfig, editConfigText } from '../../../src/etcd/config-keys.js'
 import { knownMembers } from '../../../src/etcd/database.js'
-import { planDropIn, readDropIn } from '../../../src/etcd/drop-in.js'
+import { readDropIn } from '../../../src/etcd/drop-in-text.js'
+import { planDropIn } from '../../../src/etcd/drop-in.js'
 import { environmentFile } from '../../../src/etcd/environment.js'
 import { redactConfigLines } from '../../../src/etcd/hidden.js'
 import { rejectedPeers } from '../../../src/etcd/last-words.js'
@@ -12,9 +13,9 @@ import {
   quoteProgram,
   splitWords,
 } from '../../../src/etcd/parse-unit.js'
-import { renderFirstStart, withValues } from '../../../src/etcd/rewrite-start.js'
+import { renderFirstStart, replaceFlagValues } from '../../../src/etcd/rewrite-start.js'
 import { renderUnit } from '../../../src/etcd/unit.js'
-import { lastEntry, membersInSnapshot, membersSwitchedTo, walIdentity } from '../../../src/etcd/wal.js'
+import { lastWalEntry, membersInSnapshot, membersSwitchedTo, walIdentity } from '../../../src/etcd/wal.js'
 import { extractRaftSnapshot } from '../../../src/host/raft-members.js'
 import { pagesIn } from '../../etcd/database-pages.js'
 import { GROWN } from '../../etcd/database.fixture.js'
@@ -82,11 +83,11 @@ export const FILES: readonly Parser[] = [
     ],
   },
   {
-    name: 'withValues, renderFirstStart',
+    name: 'replaceFlagValues, renderFirstStart',
     files: ['etcd/rewrite-start.ts'],
     read: (text) => {
       const flags = [{ name: 'name', value: 'b' }]
-      return [withValues(text, flags), renderFirstStart({ unitText: text }, flags, '/settings')]
+      return [replaceFlagValues(text, flags), renderFirstStart({ unitText: text }, flags, '/settings')]
     },
     samples: ['[Service]\nEnvironment="ETCD_NAME=a"\nExecStart=/bin/etcd --name \\\n "a" --name=a'],
     attacks: [
@@ -96,11 +97,11 @@ export const FILES: readonly Parser[] = [
     ],
   },
   {
-    name: 'flagsInConfig, withSettings, canonicalValue',
+    name: 'flagsInConfig, editConfigText, canonicalValue',
     files: ['etcd/config-keys.ts'],
     read: (text) => [
       flagsInConfig(text),
-      withSettings(text, [{ name: 'max-wals', value: '3' }]),
+      editConfigText(text, [{ name: 'max-wals', value: '3' }]),
       canonicalValue({ name: 'corrupt-check-time', value: text }),
     ],
     samples: ['max-wals: &n 2\ncorrupt-check-time: *n\nlog-outputs: [a, b] # c\npre-vote: yes', '1h2.5m'],
@@ -166,12 +167,12 @@ export const FILES: readonly Parser[] = [
     },
   },
   {
-    name: 'lastEntry, walIdentity, knownMembers, membersInSnapshot',
+    name: 'lastWalEntry, walIdentity, knownMembers, membersInSnapshot',
     files: ['etcd/wal.ts', 'etcd/database.ts', 'host/raft-members.ts'],
     read: (text) => {
       const octets = Buffer.from(text, 'latin1')
       return [
-        lastEntry(octets),
+        lastWalEntry(octets),
         walIdentity(octets),
         knownMembers(text.split('\n'), '12'),
         membersInSnapshot(octets),

@@ -1,6 +1,6 @@
 import {
   flagForVariable,
-  givenVariables,
+  nextStartVariables,
   processVariables,
   proxyFor,
   formatVariable,
@@ -16,7 +16,7 @@ import { parseServiceState } from '../../../src/host/service.js'
 import { parseActivePeers, parseClusterVersion } from '../../../src/observe/loopback.js'
 import {
   begunToken,
-  begunVersion,
+  versionInMarker,
   bootstrapMarker,
   describeMarker,
   sameMarker,
@@ -69,14 +69,14 @@ export const HOST: readonly Parser[] = [
     ],
   },
   {
-    name: 'parseEnvironment, givenVariables, processVariables, proxyFor',
+    name: 'parseEnvironment, nextStartVariables, processVariables, proxyFor',
     files: ['host/parse-facts.ts', 'etcd/environment.ts'],
     read: (text) => {
       const words = [text, `HTTPS_PROXY=${text}`, `NO_PROXY=${text}`, `ETCD_A="${text}"`]
       const fact = parseEnvironment(
         ENV.flatMap((kind) => words.map((word) => [kind, '/f', '7', '/u', ...word.split('\t')])),
       )
-      const given = [...givenVariables(fact), ...(processVariables(fact) ?? [])]
+      const given = [...nextStartVariables(fact), ...(processVariables(fact) ?? [])]
       const hosts = ['10.0.0.1', 'fd00::1', 'etcd.example.com'].map((address) =>
         proxyFor(given, { address, port: 2380 }),
       )
@@ -167,12 +167,12 @@ export const HOST: readonly Parser[] = [
     share: 0.5,
   },
   {
-    name: 'describeMarker, sameMarker, begunVersion, begunToken',
+    name: 'describeMarker, sameMarker, versionInMarker, begunToken',
     files: ['plan/bootstrap/marker.ts'],
     read: (text) => [
       describeMarker(text),
       sameMarker(text, MARKER),
-      begunVersion(text),
+      versionInMarker(text),
       begunToken(desired, [{ bootstrapMarker: text, hasMemberData: false }]),
     ],
     samples: [MARKER],

@@ -1,11 +1,16 @@
-import { readWords } from '../../../src/command-line/words.js'
+import { parseProgramArguments } from '../../../src/command-line/words.js'
 import { openForm } from '../../../src/inputs/form.js'
-import { listOf, parseList, listRows } from '../../../src/inputs/list.js'
+import { listParser, parseList, listRows } from '../../../src/inputs/list.js'
 import { readMembers } from '../../../src/inputs/members.js'
-import { parseHostLine, parseLogin, parseMemberAddress, parseTarget } from '../../../src/inputs/parse-host.js'
+import {
+  parseHostLine,
+  parseLoginName,
+  parseMemberAddress,
+  parseSshTarget,
+} from '../../../src/inputs/parse-host.js'
 import {
   durationUpTo,
-  integer,
+  integerParser,
   parseAddress,
   parseAgeRecipient,
   parseBaseUrl,
@@ -21,7 +26,7 @@ import {
   parseServiceUser,
   parseSha256,
   parseSubject,
-  parseThreshold,
+  parseDefragThreshold,
   portParser,
 } from '../../../src/inputs/parse.js'
 import { parseVersionInput } from '../../../src/inputs/parse-release.js'
@@ -62,18 +67,18 @@ export const INPUTS: readonly Parser[] = [
   input('parse', { parseBoolean }, ['true', 'False', 'constructor']),
   input('parse', { parseClusterId }, ['0xcdf818194e3a8c32', '00ab'], { law: again(parseClusterId) }),
   input('parse', { parseSha256 }, [`sha256:${'aB'.repeat(32)}`], { law: again(parseSha256) }),
-  input('parse', { parseThreshold }, ['40%', '40% 100MiB', '7 % 1 GiB']),
+  input('parse', { parseDefragThreshold }, ['40%', '40% 100MiB', '7 % 1 GiB']),
   input('parse', { durationUpTo: durationUpTo(3_600_000, '60s') }, ['1h30m', '250ms', '1.5s', '99d']),
   input('parse', { parseEtcdFlag }, ['--heartbeat-interval=200', '--a b', '-x --y']),
   input('parse-host', { parseHostLine }, ['192.168.1.1 name=etcd-1 ssh=admin@10.0.0.1:22'], {
     attacks: [['a ', 'name=b ', '']],
   }),
-  input('parse', { integer: integer(1, 99, '5'), portLike: portParser('22') }, ['42', '0', '65536']),
+  input('parse', { integer: integerParser(1, 99, '5'), portLike: portParser('22') }, ['42', '0', '65536']),
   input(
     'list',
     {
       rowsOf: (text) => ({ ok: true, value: listRows(text) }),
-      listOf: listOf(parseAddress),
+      listOf: listParser(parseAddress),
       parseList: (text) => ({ ok: true, value: parseList(text, parseSan) }),
     },
     [
@@ -117,7 +122,7 @@ export const INPUTS: readonly Parser[] = [
   }),
   input(
     'parse-host',
-    { parseTarget, parseLogin },
+    { parseSshTarget, parseLoginName },
     ['admin@bastion.example.com:2222', '[fd00::1]:22', 'a@b@c'],
     {
       attacks: [['[', ']:', '']],
@@ -172,9 +177,9 @@ export const INPUTS: readonly Parser[] = [
     share: 0.3,
   },
   {
-    name: 'readWords',
+    name: 'parseProgramArguments',
     files: ['command-line/words.ts'],
-    read: (text) => readWords(text.split('\n')),
+    read: (text) => parseProgramArguments(text.split('\n')),
     samples: ['deploy\n--hosts=a,b\n--version\n3.6.14', '--help'],
     share: 0.5,
   },

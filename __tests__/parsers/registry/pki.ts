@@ -6,7 +6,7 @@ import { commonNameOf } from '../../../src/observe/cluster.js'
 import { checkAuthority } from '../../../src/pki/authority.js'
 import { checkCaBundle, readCaBundle, readCaKey } from '../../../src/pki/ca-bundle.js'
 import { parseCertificate, readCertificate, readPem, writePem } from '../../../src/pki/certificate.js'
-import { checkSubject, ipOctets, sortSans } from '../../../src/pki/der.js'
+import { checkSubject, ipOctets, splitSansByKind } from '../../../src/pki/der.js'
 import { forbiddenNames } from '../../../src/pki/name-constraints.js'
 import { unknownCriticalExtensions, verifyChain, whyGoCannotParse } from '../../../src/pki/verify.js'
 import { craft, EXT, ext, hex, NAME, octets, oid, seq, utc } from '../../pki/craft.js'
@@ -102,7 +102,7 @@ export const PKI: readonly Parser[] = [
     share: 0.04,
   },
   {
-    name: 'checkSubject, ipOctets, sortSans',
+    name: 'checkSubject, ipOctets, splitSansByKind',
     files: ['pki/der.ts'],
     read: (text) => [
       checkSubject([
@@ -110,7 +110,7 @@ export const PKI: readonly Parser[] = [
         [text, text],
       ]),
       ipOctets(text),
-      sortSans(text.split(',')),
+      splitSansByKind(text.split(',')),
     ],
     samples: ['etcd', '10.0.0.1,fd00::1,a.b.', '::ffff:1.2.3.4'],
   },

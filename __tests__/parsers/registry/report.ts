@@ -1,4 +1,4 @@
-import { dotenv, GITLAB, SHELL } from '../../../src/ci/files.js'
+import { formatDotenv, GITLAB, SHELL } from '../../../src/ci/files.js'
 import { failureDetails } from '../../../src/report/annotations.js'
 import { renderJunit } from '../../../src/report/junit.js'
 import {
@@ -134,10 +134,10 @@ export const REPORT: readonly Parser[] = [
   {
     name: 'dotenv',
     files: ['ci/files.ts'],
-    read: (text) => [SHELL, GITLAB].map((form) => dotenv(new Map([['plan', text]]), form)),
+    read: (text) => [SHELL, GITLAB].map((form) => formatDotenv(new Map([['plan', text]]), form)),
     samples: ["it's $(x)\n=\u0000", '{"a":1}'],
     law: (text) =>
-      dotenv(new Map([['plan', text]]), SHELL).text.split('\n').length === 2
+      formatDotenv(new Map([['plan', text]]), SHELL).text.split('\n').length === 2
         ? undefined
         : 'more than one line',
   },

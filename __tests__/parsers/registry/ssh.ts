@@ -1,9 +1,9 @@
 import { generateKeyPairSync } from 'node:crypto'
-import { firstWordsIn } from '../../../src/ssh/connect-failure.js'
+import { parseServerGreeting } from '../../../src/ssh/connect-failure.js'
 import { proxyCommandFor, unknownTokens } from '../../../src/ssh/dial.js'
-import { frameReader, newMark } from '../../../src/ssh/frame.js'
+import { frameReader, newOutputDelimiter } from '../../../src/ssh/frame.js'
 import {
-  authorityLine,
+  certAuthorityLineNumber,
   checkHostKey,
   globMatches,
   knownHostsLine,
@@ -13,15 +13,15 @@ import {
 import { explainLogin } from '../../../src/ssh/login.js'
 import { checkPrivateKey } from '../../../src/ssh/private-key.js'
 import { explainSudo } from '../../../src/ssh/session.js'
-import { commandLine, pack, quote, unpack } from '../../../src/ssh/shell.js'
+import { commandLine, packShellWords, quote, unpackShellWords } from '../../../src/ssh/shell.js'
 import {
   describeCertificate,
   isCompleteKey,
   keyTypeOf,
   nameOfKey,
-  parseCertificate,
-  readCertificate,
-  whyUnusable,
+  parseSshCertificate,
+  readSshCertificate,
+  whySshCertificateUnusable,
 } from '../../../src/ssh/wire.js'
 import { differs, type Parser } from '../parser.js'
 
@@ -44,7 +44,7 @@ const ATTEMPT = {
   certificates: [],
   partial: false,
 } as const
-const mark = newMark()
+const mark = newOutputDelimiter()
 const framed = (text: string): string =>
   `${mark.text} ${Buffer.byteLength(text)} ${mark.text}${text}${mark.text}`
 
@@ -75,9 +75,9 @@ const CERTIFICATE = Buffer.concat([
 
 export const SSH: readonly Parser[] = [
   {
-    name: 'firstWordsIn',
+    name: 'parseServerGreeting',
     files: ['ssh/connect-failure.ts'],
-    read: (text) => firstWordsIn(Buffer.from(text, 'latin1')),
+    read: (text) => parseServerGreeting(Buffer.from(text, 'latin1')),
     samples: [
       'Not allowed at this time\r\n',
       `Hello\r\nSSH-2.0-OpenSSH_10.3\r\n\0\0\0\x2c\x04\x14${'c'.repeat(16)}\0\0\0\x11curve25519-sha256`,
@@ -89,11 +89,13 @@ export const SSH: readonly Parser[] = [
     most: 80 * 1024,
   },
   {
-    name: 'parseCertificate, readCertificate',
+    name: 'parseSshCertificate, readSshCertificate',
     files: ['ssh/wire.ts', 'ssh/agent.ts', 'inputs/ssh.ts'],
     read: (text) => {
-      const found = [parseCertificate(Buffer.from(text, 'latin1')), readCertificate(text)]
-      return found.map((one) => one && [describeCertificate(one), whyUnusable(one, new Date(0))])
+      const found = [parseSshCertificate(Buffer.from(text, 'latin1')), readSshCertificate(text)]
+      return found.map(
+        (one) => one && [describeCertificate(one), whySshCertificateUnusable(one, new Date(0))],
+      )
     },
     samples: [
       CERTIFICATE.toString('latin1'),
@@ -119,7 +121,7 @@ export const SSH: readonly Parser[] = [
       return [
         checkHostKey(entries, 'a.example.com', 22, BLOB),
         knownKeyTypes(entries, '10.0.0.1', 2222),
-        authorityLine(authorities, 'a', 22),
+        certAuthorityLineNumber(authorities, 'a', 22),
         problems,
       ]
     },
@@ -225,13 +227,14 @@ export const SSH: readonly Parser[] = [
     refuses: true,
     samples: ["it's; $(x) `y` \\ !", '--', '\n'],
     law: (text) =>
-      differs('unpacked', unpack(pack(text)), Buffer.from(text).toString('utf8')) ?? badPiece(text),
+      differs('unpacked', unpackShellWords(packShellWords(text)), Buffer.from(text).toString('utf8')) ??
+      badPiece(text),
     share: 0.6,
   },
 ]
 
 /** A shell would end its word, or read something into it. */
 const badPiece = (text: string): string | undefined =>
-  pack(text).some((piece) => /['!\n]|[^\x20-\x7e]|\\$/.test(piece))
+  packShellWords(text).some((piece) => /['!\n]|[^\x20-\x7e]|\\$/.test(piece))
     ? 'a piece that a shell would read otherwise'
     : undefined

@@ -1,10 +1,10 @@
-import { readClients } from '../../../src/inputs/certificates.js'
-import { readEtcd } from '../../../src/inputs/etcd.js'
+import { readClientCertificateRequests } from '../../../src/inputs/certificates.js'
+import { readEtcdInputs } from '../../../src/inputs/etcd.js'
 import { openForm, rejectInvalidUtf8, rejectMisplacedSecrets } from '../../../src/inputs/form.js'
-import { listOf, parseList } from '../../../src/inputs/list.js'
+import { listParser, parseList } from '../../../src/inputs/list.js'
 import { archiveDigestParser } from '../../../src/inputs/parse-release.js'
 import { parseSan } from '../../../src/inputs/parse.js'
-import { textIn, userKnownHosts } from '../../../src/inputs/source.js'
+import { decodeUtf8OrUtf16, userKnownHosts } from '../../../src/inputs/source.js'
 import { readProxyCommand, readSsh } from '../../../src/inputs/ssh.js'
 import type { InputName } from '../../../src/inputs/table.js'
 import { differs, type Parser } from '../parser.js'
@@ -42,7 +42,7 @@ export const WHOLE_INPUTS: readonly Parser[] = [
   {
     name: 'archiveDigestParser',
     files: ['inputs/parse-release.ts'],
-    read: listOf(archiveDigestParser('3.6.14')),
+    read: listParser(archiveDigestParser('3.6.14')),
     samples: [
       `${'0a'.repeat(32)}  etcd-v3.6.14-linux-arm64.tar.gz`,
       `3.6.14/AMD64 ${'0a'.repeat(32)}`,
@@ -52,12 +52,12 @@ export const WHOLE_INPUTS: readonly Parser[] = [
     share: 0.5,
   },
   {
-    name: 'readEtcd, with etcd-args and metrics-urls',
+    name: 'readEtcdInputs, with etcd-args and metrics-urls',
     files: ['inputs/etcd.ts'],
     read: (text) => {
       const opened = form(text)
       const needs = { ports: PORTS, user: 'etcd', members: [], version: '3.6.14', writesUnits: true }
-      return [readEtcd(opened, needs), opened.problems]
+      return [readEtcdInputs(opened, needs), opened.problems]
     },
     samples: ['--heartbeat-interval=200,--pre-vote\n--a=b', 'http://{address}:2381\nhttp://0.0.0.0:9979/'],
     attacks: [
@@ -68,14 +68,14 @@ export const WHOLE_INPUTS: readonly Parser[] = [
     share: 0.2,
   },
   {
-    name: 'readClients, readProxyCommand, readSsh, rejectInvalidUtf8, rejectMisplacedSecrets',
+    name: 'readClientCertificateRequests, readProxyCommand, readSsh, rejectInvalidUtf8, rejectMisplacedSecrets',
     files: ['inputs/certificates.ts', 'inputs/ssh.ts'],
     read: (text) => {
       const opened = form(text)
       rejectMisplacedSecrets(opened)
       rejectInvalidUtf8(opened)
       return [
-        readClients(opened, { asked: undefined, env: {} }),
+        readClientCertificateRequests(opened, { asked: undefined, env: {} }),
         readProxyCommand(opened, [], [LOGIN]),
         readSsh(opened, { user: 'root', port: 22 }, { needed: true, targets: [LOGIN], agent: undefined }),
         opened.problems,
@@ -91,11 +91,11 @@ export const WHOLE_INPUTS: readonly Parser[] = [
     share: 0.05,
   },
   {
-    name: 'textIn, userKnownHosts',
+    name: 'decodeUtf8OrUtf16, userKnownHosts',
     files: ['inputs/source.ts'],
     read: (text) => [
-      textIn(Buffer.from(text, 'latin1')),
-      textIn(Buffer.from(text, 'utf16le')),
+      decodeUtf8OrUtf16(Buffer.from(text, 'latin1')),
+      decodeUtf8OrUtf16(Buffer.from(text, 'utf16le')),
       userKnownHosts({ HOME: '/root' }, () => text),
     ],
     samples: [`10.0.0.1 ssh-ed25519 ${KEY}\n# a`, '\xff\xfea\0b\0', '\xfe\xff\0a\0b\0'],

@@ -9,8 +9,12 @@ import type {
 } from '../../../src/cluster/observed-host.js'
 import { parseExecStart } from '../../../src/etcd/parse-unit.js'
 import { withAdoptedFacts } from '../../../src/observe/discovered.js'
-import { describeAdopted, wantedByAdopted, wantedConfigs } from '../../../src/plan/locate/adopted-layout.js'
-import { searchAfter } from '../../../src/plan/locate/search.js'
+import {
+  describeAdopted,
+  filesToCheckForAdopted,
+  wantedConfigs,
+} from '../../../src/plan/locate/adopted-layout.js'
+import { placesToSearchFor } from '../../../src/plan/locate/search.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { shownPlan } from '../../../src/plan/plan.js'
 import { recordFacts } from '../../../src/plan/record.js'
@@ -83,7 +87,7 @@ const adoptedHost = (member: Member, made: Service): HostObserved => {
     files: [],
   }
   const configs = wantedConfigs(unread).map(read)
-  const all = [...configs, ...wantedByAdopted({ ...unread, files: configs }, {}).map(read)]
+  const all = [...configs, ...filesToCheckForAdopted({ ...unread, files: configs }, {}).map(read)]
   const { facts } = describeAdopted(member, { ...unread, files: all }, {})
   return withAdoptedFacts(
     { ...host, environment, process: { pid: 7, exeSha256: '', argv }, ...made.host },
@@ -267,7 +271,7 @@ describe('after the first look, the hosts are searched', () => {
     ['a member of ours beside one at other places', [runningHost, elsewhere], {}, true],
   ])('or not: %s', (_, hosts, inputs, isSearched) => {
     expect(
-      searchAfter({ ...desired, ...giving(), ...inputs }, world(hostsOf(...hosts)), {}) !== undefined,
+      placesToSearchFor({ ...desired, ...giving(), ...inputs }, world(hostsOf(...hosts)), {}) !== undefined,
     ).toBe(isSearched)
   })
 })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { DirectoryFact, HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { preflight } from '../../../src/plan/bootstrap/bootstrap.js'
+import { bootstrapFindings } from '../../../src/plan/bootstrap/bootstrap.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { actsOf, blockedOf, findingsOf, shortly, told } from '../acts.js'
@@ -204,7 +204,9 @@ describe('preflight', () => {
     ],
   ]
   it.each(cases)('finds %s, and that alone', (_, change, kind, ...facts) => {
-    const found = preflight(w.desired, w.world(w.hostsOf(w.bareHost, w.but(w.bareHost, change)))).map(told)
+    const found = bootstrapFindings(w.desired, w.world(w.hostsOf(w.bareHost, w.but(w.bareHost, change)))).map(
+      told,
+    )
     expect(found).toEqual([finding(kind, second, ...facts)])
     expect(found[0]!.next).not.toBe('')
   })
@@ -214,7 +216,7 @@ describe('preflight', () => {
       'bootstrap',
       cases
         .filter(([, , kind]) => kind === 'port-in-use' || kind === 'directory-not-empty')
-        .flatMap(([, change]) => preflight(w.desired, w.world(w.hostsOf(w.but(w.bareHost, change))))),
+        .flatMap(([, change]) => bootstrapFindings(w.desired, w.world(w.hostsOf(w.but(w.bareHost, change))))),
     ))
 
   const fine: readonly [name: string, change: Partial<HostObserved>][] = [
@@ -228,13 +230,13 @@ describe('preflight', () => {
     ],
   ]
   it.each(fine)('finds nothing on %s', (_, change) => {
-    expect(preflight(w.desired, w.world(w.hostsOf(w.but(w.bareHost, change))))).toEqual([])
+    expect(bootstrapFindings(w.desired, w.world(w.hostsOf(w.but(w.bareHost, change))))).toEqual([])
   })
 
   it('looks at wal-dir where there is one', () => {
     const desired = { ...w.desired, layout: { ...w.desired.layout, walDir: '/wal' } }
     const full = w.but(w.bareHost, { walDir: place(bare.dataDir, { empty: false, availableBytes: MIB }) })
-    expect(preflight(desired, w.world(w.hostsOf(full))).map(told)).toEqual([
+    expect(bootstrapFindings(desired, w.world(w.hostsOf(full))).map(told)).toEqual([
       finding('directory-not-empty', first, '/wal'),
       finding('no-space', first, '/wal', ' 1 MiB', '320 MiB'),
     ])
@@ -242,11 +244,11 @@ describe('preflight', () => {
 
   it('asks for no room for binaries that are there', () => {
     const full = w.but(w.readyHost, { binDir: place(bare.binDir, { availableBytes: 0 }) })
-    expect(preflight(w.desired, w.world(w.hostsOf(full)))).toEqual([])
+    expect(bootstrapFindings(w.desired, w.world(w.hostsOf(full)))).toEqual([])
   })
 
   it('lets a member that runs keep its ports and data', () => {
-    expect(preflight(w.desired, w.world(w.hostsOf(w.waitingHost)))).toEqual([])
+    expect(bootstrapFindings(w.desired, w.world(w.hostsOf(w.waitingHost)))).toEqual([])
   })
 
   it('names both ends of a link that fails, and no others', async () => {
@@ -256,7 +258,7 @@ describe('preflight', () => {
       outcome,
       reason: 'no route to host',
     })
-    const found = preflight(w.desired, {
+    const found = bootstrapFindings(w.desired, {
       ...w.freshWorld,
       links: [link('failed'), link('refused'), link('not-checked')],
     })

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Member } from '../../../src/cluster/member.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { blockedFailure, stateBefore } from '../../../src/plan/blocked.js'
+import { blockedFailure, describeStateBeforeStep } from '../../../src/plan/blocked.js'
 import { judgeSituation } from '../../../src/plan/bootstrap/situation.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
@@ -93,7 +93,7 @@ describe('hosts that have lost the data of their members', () => {
     const text = sentence(observed)
     expect(text.startsWith(summary)).toBe(true)
     expect(findingsIn(observed)).toEqual(kinds.map((kind, at) => finding(kind, w.names[at]!)))
-    expect(text).toContain(stateBefore())
+    expect(text).toContain(describeStateBeforeStep())
   })
 
   it('get advice that fits what is left', () =>

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import {
   begunToken,
-  begunVersion,
+  versionInMarker,
   bootstrapMarker,
   describeMarker,
   sameMarker,
@@ -38,7 +38,7 @@ describe('a marker', () => {
     ['version=', undefined],
     [`initial-cluster-token=version=3.5.33\n${CLUSTER}`, undefined],
     ['', undefined],
-  ])('of %j was begun with %s', (text, version) => expect(begunVersion(text)).toBe(version))
+  ])('of %j was begun with %s', (text, version) => expect(versionInMarker(text)).toBe(version))
 })
 
 describe('the token of a bootstrap that was begun', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { blockedFailure, stateBefore } from '../../../src/plan/blocked.js'
+import { blockedFailure, describeStateBeforeStep } from '../../../src/plan/blocked.js'
 import { judgeSituation } from '../../../src/plan/bootstrap/situation.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
@@ -137,7 +137,7 @@ describe('what a mixed situation says', () => {
       finding('no-data', two, '/var/lib/etcd'),
       finding('other-etcd', three, 'pid 99', 'etcd3.service', '/data/etcd3'),
     ])
-    expect(sentence(observed)).toContain(stateBefore())
+    expect(sentence(observed)).toContain(describeStateBeforeStep())
   })
 
   it('names hosts that were only prepared', () => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { MemberListed } from '../../../src/cluster/answers.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { blockedFailure, stateBefore } from '../../../src/plan/blocked.js'
+import { blockedFailure, describeStateBeforeStep } from '../../../src/plan/blocked.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { actsOf, blockedOf, findingsOf } from '../acts.js'
@@ -123,7 +123,7 @@ describe('data that the running cluster does not contain', () => {
       problem: mentioning(...facts),
       next: mentioning('/var/lib/etcd'),
     })
-    expect(blockedFailure(blockedOf(plan)).facts.state).toBe(stateBefore())
+    expect(blockedFailure(blockedOf(plan)).facts.state).toBe(describeStateBeforeStep())
   })
 
   it('is worded', () =>

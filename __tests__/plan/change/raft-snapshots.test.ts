@@ -5,7 +5,7 @@ import type { MemberStatus, Observed } from '../../../src/cluster/observed.js'
 import { raftMembersOf } from '../../../src/cluster/raft-members.js'
 import { computeClusterId } from '../../../src/etcd/data.js'
 import { memberChange } from '../../../src/plan/change/member.js'
-import { snapshotObstacle, whileSnapshotsWait } from '../../../src/plan/change/raft-snapshots.js'
+import { snapshotObstacle, limitChangesUntilRaftSnapshots } from '../../../src/plan/change/raft-snapshots.js'
 import { judgeTrust } from '../../../src/plan/change/trust.js'
 import { planRun } from '../../../src/plan/make-plan.js'
 import type { Plan } from '../../../src/plan/plan.js'
@@ -110,10 +110,10 @@ describe('members of etcd 3.6 save raft snapshots', () => {
     const desired = { ...w.desired, ...RESTARTS }
     const context = { trust: judgeTrust(desired, world.hosts), now: w.now }
     const changes = w.members.map((member) => memberChange(desired, world, member, context))
-    expect(whileSnapshotsWait(desired, world, changes).findings).toMatchObject([
+    expect(limitChangesUntilRaftSnapshots(desired, world, changes).findings).toMatchObject([
       { kind: 'raft-snapshots-needed' },
     ])
-    await expectWording('raft-snapshots', whileSnapshotsWait(desired, world, changes).findings)
+    await expectWording('raft-snapshots', limitChangesUntilRaftSnapshots(desired, world, changes).findings)
   })
 
   it('later, which is said, while a member is down: that one is started first', () => {

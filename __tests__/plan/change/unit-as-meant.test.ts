@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { founderId } from '../../../src/etcd/data.js'
+import { bootstrapMemberId } from '../../../src/etcd/data.js'
 import { parseExecStart } from '../../../src/etcd/parse-unit.js'
 import { flagsIn } from '../../../src/etcd/settings.js'
 import { unitForExistingMember, wantedUnit } from '../../../src/plan/differences/unit.js'
@@ -21,7 +21,7 @@ const withId = (id: string): Observed['cluster'] => ({
   ...w.cluster,
   members: w.cluster.members.map((row, index) => (index === 1 ? { ...row, id } : row)),
 })
-const FOUNDER = withId(founderId([member.peerUrl], 'etcd-cluster-0'))
+const FOUNDER = withId(bootstrapMemberId([member.peerUrl], 'etcd-cluster-0'))
 const JOINED = withId('abc')
 const old = (text: string): string =>
   text

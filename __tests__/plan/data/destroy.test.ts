@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { MemberHome, MemberToDestroy } from '../../../src/cluster/destroy.js'
 import type { DestroyAsked } from '../../../src/cluster/snapshots.js'
-import { homeOf, planDestroy, sharersOf } from '../../../src/plan/data/destroy.js'
+import { serviceAndDirectoriesOf, planDestroy, etcdsSharingDataDir } from '../../../src/plan/data/destroy.js'
 import type { Finding, Plan } from '../../../src/plan/plan.js'
 import { planLines } from '../../../src/report/lines.js'
 import { expectWording } from '../findings.js'
@@ -58,7 +58,12 @@ const plan = (all: Change = {}, first: Change = {}, asked: Partial<DestroyAsked>
   )
 const findingsIn = (made: Plan): readonly Finding[] => (made.kind === 'blocked' ? made.findings : [])
 const service = (...flags: string[]) =>
-  homeOf('one', { owner: 'etcd.service', serviceName: 'etcd', argv: ['etcd', ...flags], folder: '/srv' })
+  serviceAndDirectoriesOf('one', {
+    owner: 'etcd.service',
+    serviceName: 'etcd',
+    argv: ['etcd', ...flags],
+    folder: '/srv',
+  })
 
 describe('the plan of destroy', () => {
   it.each([
@@ -115,7 +120,9 @@ describe('the plan of destroy', () => {
     })
     const on = { enabled: true }
     const etcds = [etcd('etcd', '/d', on), etcd('a', '/d/', on), etcd('b', '/e', on), etcd('c', '/d')]
-    expect(sharersOf(service('--data-dir=/d') as MemberHome, etcds)).toEqual([{ owner: 'a', isInUse: true }])
+    expect(etcdsSharingDataDir(service('--data-dir=/d') as MemberHome, etcds)).toEqual([
+      { owner: 'a', isInUse: true },
+    ])
   })
 
   it('names the confirm that it needs, and the units that want or require a member', () =>
@@ -129,7 +136,7 @@ describe('the plan of destroy', () => {
     expectWording('destroy', [
       ...REFUSED.slice(2).flatMap(([, made]) => findingsIn(made)),
       service('--data-dir=/') as Finding,
-      homeOf('one', { owner: 'the container etcd', argv: ['etcd'] }) as Finding,
+      serviceAndDirectoriesOf('one', { owner: 'the container etcd', argv: ['etcd'] }) as Finding,
     ]))
 
   it('names what is deleted and what stays', () =>

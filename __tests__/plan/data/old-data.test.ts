@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { EtcdCandidate } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { type OldData, oldFolderIn, timeSetAside } from '../../../src/cluster/old-data.js'
+import { type OldData, setAsideFolderIn, timeSetAside } from '../../../src/cluster/old-data.js'
 import { oldDataAdvice } from '../../../src/plan/checks/old-data-advice.js'
 import { oldDataPlaces } from '../../../src/plan/data/old-data-places.js'
 import { chooseOldData, planOldDataRemoval } from '../../../src/plan/data/old-data.js'
@@ -24,7 +24,9 @@ it.each([
   ['member.kept-a1-20261201T030000Z.part', false],
   ['member.moved-20261301T030000Z', false],
   ['member', false],
-])('%s was set aside by this action: %s', (text, isOurs) => expect(oldFolderIn(text) !== '').toBe(isOurs))
+])('%s was set aside by this action: %s', (text, isOurs) =>
+  expect(setAsideFolderIn(text) !== '').toBe(isOurs),
+)
 
 describe('the copy that a restore takes', () => {
   const [a, b] = [copy('a', 1), copy('b', 1, { index: '10' })]

@@ -4,7 +4,7 @@ import type { Observed } from '../../../src/cluster/observed.js'
 import type { StoredSnapshot } from '../../../src/cluster/snapshots.js'
 import { otherClustersNotes, planRetention } from '../../../src/plan/data/retention.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
-import { newestFirst } from '../../../src/plan/restore/choose-snapshot.js'
+import { ownSnapshotsNewestFirst } from '../../../src/plan/restore/choose-snapshot.js'
 import { isApprovedBy, planDigest } from '../../../src/plan/steps/digest.js'
 import { planLines } from '../../../src/report/lines.js'
 import { readyOf } from '../acts.js'
@@ -36,7 +36,7 @@ const days = (from: number, to: number, more: Partial<StoredSnapshot> = {}): Sto
 const given = (count: number, day = 1) => ({ keep: { count, time: dayOf(day) } })
 const holding = (files: readonly StoredSnapshot[], hostsRead = 3): Observed => ({
   ...seen,
-  snapshots: { found: newestFirst(files), hosts: 3, hostsRead },
+  snapshots: { found: ownSnapshotsNewestFirst(files), hosts: 3, hostsRead },
 })
 const asking = (operation: Desired['operation'], count?: number): Desired => ({
   ...w.desired,

@@ -8,7 +8,7 @@ import {
   layoutInUnits,
   listMismatches,
   metricsUrlOf,
-  withFoundUrls,
+  withAdvertisedUrls,
   withListedNames,
 } from '../../../src/plan/locate/places.js'
 import { decideDiscovery, wantedFiles } from '../../../src/plan/locate/toolkit.js'
@@ -64,12 +64,12 @@ describe('the cluster that is meant', () => {
     expect(chooseCluster([{ member, etcds: [main, usual] }], { clientPort: 443 })).toMatchObject({
       model: usual,
     })
-    expect(withFoundUrls(member, usual, usual).clientUrl).toBe('https://10.0.0.1:443')
-    expect(withFoundUrls(second, undefined, usual).clientUrl).toBe('https://10.0.0.2:443')
+    expect(withAdvertisedUrls(member, usual, usual).clientUrl).toBe('https://10.0.0.1:443')
+    expect(withAdvertisedUrls(second, undefined, usual).clientUrl).toBe('https://10.0.0.2:443')
   })
 
   it('lends its ports to a member whose host is unreachable', () => {
-    expect(withFoundUrls(second, undefined, events)).toMatchObject({
+    expect(withAdvertisedUrls(second, undefined, events)).toMatchObject({
       clientUrl: 'https://10.0.0.2:2383',
       peerUrl: 'https://10.0.0.2:2384',
     })

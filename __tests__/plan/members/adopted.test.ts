@@ -4,8 +4,8 @@ import type { Member } from '../../../src/cluster/member.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { parseExecStart } from '../../../src/etcd/parse-unit.js'
-import { issueForRequest, requestFor } from '../../../src/pki/issue.js'
-import { renamed } from '../../../src/plan/members/model.js'
+import { issueForRequest, memberCertificateRequest } from '../../../src/pki/issue.js'
+import { renamedForMember } from '../../../src/plan/members/model.js'
 import type { Plan } from '../../../src/plan/plan.js'
 import { authorityOf } from '../../pki/members.js'
 import { expectWording, mentioning } from '../findings.js'
@@ -16,7 +16,7 @@ import { CLUSTER, planOf, rowOf, rows, toldBy, worldOf } from './worlds.js'
 const [first, , third] = w.members as [Member, Member, Member]
 const forged = await issueForRequest(
   authorityOf(w.otherCa, w.now),
-  requestFor({ ...w.desired, member: first }),
+  memberCertificateRequest({ ...w.desired, member: first }),
   { days: 9, now: w.now },
 )
 const file = (path: string, mode = '644') => ({ path, mode, owner: 'root', group: 'etcd' })
@@ -97,7 +97,7 @@ it.each([
   ['10.0.0.1.pem', '10.0.0.2.pem', '10.0.0.3.pem'],
   [first.name, 'other', third.name],
 ])('beside %s and %s, a new member has %s', (text, second, expected) =>
-  expect(renamed(text, second, first, third)).toBe(expected),
+  expect(renamedForMember(text, second, first, third)).toBe(expected),
 )
 
 describe('a blank host', () => {

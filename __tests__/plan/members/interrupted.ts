@@ -1,6 +1,6 @@
 /* The states in which interrupted runs leave a cluster of three, and what may be asked for next. */
 import type { MemberListed } from '../../../src/cluster/answers.js'
-import { type Desired, everyoneIn } from '../../../src/cluster/desired.js'
+import { type Desired, stayingAndLeavingMembers } from '../../../src/cluster/desired.js'
 import type { Member } from '../../../src/cluster/member.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
@@ -100,7 +100,8 @@ export const following = (asked: Desired, { set = {}, asBefore = [], onlyHosts }
     'ca-cert,ca-key': { certificates: base.certificates },
   }
   const names = [...Object.entries(set).map((entry) => entry.join('=')), asBefore.join()].filter(Boolean)
-  const members = onlyHosts && everyoneIn(asked).filter(({ address }) => onlyHosts.includes(address))
+  const members =
+    onlyHosts && stayingAndLeavingMembers(asked).filter(({ address }) => onlyHosts.includes(address))
   return names.reduce<Desired>(
     (desired, name) => {
       if (!edits[name]) throw new Error(`cannot follow ${name}`)

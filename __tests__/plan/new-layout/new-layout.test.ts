@@ -8,7 +8,7 @@ import { blockedFailure } from '../../../src/plan/blocked.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planNewLayout } from '../../../src/plan/new-layout/new-layout.js'
-import { keepLeftOut } from '../../../src/plan/unset-inputs/kept-inputs.js'
+import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { expectWording } from '../findings.js'
 import { deployedWith } from '../members/interrupted.js'
@@ -85,7 +85,7 @@ const planFor = (made: Case = {}) => {
     row.name === w.names.at(-1) ? { ...row, clientUrls: [`https://10.0.0.3:${port}`] } : row,
   )
   const observed = w.world(theirs(made), { cluster: { ...w.cluster, members, statuses } })
-  return makePlan(keepLeftOut({ ...asked, ...made.inputs }, observed), observed, { now: w.now })
+  return makePlan(fillUnsetInputs({ ...asked, ...made.inputs }, observed), observed, { now: w.now })
 }
 
 it('fills the new places, restarts each member once, and leaves nothing to do', () => {
@@ -114,7 +114,7 @@ it('keeps flags, listeners and priority, adds no tuning, and reads all that back
     service: { ...host.service, unit: w.publicFile(units[index]!.settled) },
   }))
   const later = (inputs: Partial<Desired>) => {
-    const desired = keepLeftOut({ ...asked, ...inputs }, w.world(hosts))
+    const desired = fillUnsetInputs({ ...asked, ...inputs }, w.world(hosts))
     return wantedUnit(desired, desired.members[0]!)
   }
   expect(later({})).toBe(unit.replace('state=existing', 'state=new'))

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import {
   chooseSnapshot,
-  laterClusters,
-  refuseNeighbour,
-  refuseSuccessor,
+  newestSnapshotsOfLaterClusters,
+  refuseSnapshotOfNeighbour,
+  refuseSnapshotOfSuccessor,
   requireRecentSnapshot,
   type SnapshotWanted,
   storedSnapshot,
@@ -80,17 +80,21 @@ describe('the snapshots of a cluster without data', () => {
   const own = { peerUrls: ['https://10.0.0.1:2382'], addresses: ['10.0.0.1', '10.0.1.1'] }
   it.each([[['https://10.0.0.1:2380']], [['https://10.0.0.9:2380', 'https://10.0.1.1:2382']]])(
     'are not those with members at %j',
-    (urls) => expect(() => refuseNeighbour(OTHER, urls, own)).toThrow('another one on these hosts'),
+    (urls) => expect(() => refuseSnapshotOfNeighbour(OTHER, urls, own)).toThrow('another one on these hosts'),
   )
   it.each([[['http://10.0.0.1:2382']], [['https://10.0.0.9:2380']], [[]]])('may have members at %j', (urls) =>
-    expect(() => refuseNeighbour(OTHER, urls, own)).not.toThrow(),
+    expect(() => refuseSnapshotOfNeighbour(OTHER, urls, own)).not.toThrow(),
   )
 
   it('are in doubt if a later cluster has some, unless that is a neighbour', () => {
-    expect(['c1', 'c2', 'c3'].map((id) => laterClusters(FILES, id))).toEqual([[OTHER], [], []])
+    expect(['c1', 'c2', 'c3'].map((id) => newestSnapshotsOfLaterClusters(FILES, id))).toEqual([
+      [OTHER],
+      [],
+      [],
+    ])
     for (const urls of [own.peerUrls, ['https://10.0.0.9:2380'], []])
-      expect(() => refuseSuccessor(OTHER, urls, own)).toThrow(`restore-from to ${OTHER.name}`)
-    expect(() => refuseSuccessor(OTHER, ['https://10.0.0.1:2380'], own)).not.toThrow()
+      expect(() => refuseSnapshotOfSuccessor(OTHER, urls, own)).toThrow(`restore-from to ${OTHER.name}`)
+    expect(() => refuseSnapshotOfSuccessor(OTHER, ['https://10.0.0.1:2380'], own)).not.toThrow()
   })
 })
 

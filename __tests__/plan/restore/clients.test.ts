@@ -3,7 +3,7 @@ import { clientCounter, type Clients } from '../../../src/cluster/clients.js'
 import type { RestoreAsked } from '../../../src/cluster/snapshots.js'
 import type { ReadyPlan } from '../../../src/plan/plan.js'
 import type { RestoreSituation } from '../../../src/plan/restore/old-cluster.js'
-import { newRecord, planRestOfRestore, planRestore } from '../../../src/plan/restore/restore.js'
+import { newRestoreRecord, planRestOfRestore, planRestore } from '../../../src/plan/restore/restore.js'
 import { planDigest } from '../../../src/plan/steps/digest.js'
 import * as w from '../world.js'
 import { findingsIn, interrupted, proven, record, situation } from './scenes.js'
@@ -105,7 +105,7 @@ describe('the plan of a restore', () => {
     [undefined, 'revoke', ['restore-has-other-inputs']],
     ['revoke', 'keep', ['restore-has-other-inputs']],
   ])('that was committed with restore-leases %s is finished with %s, unless %j', (first, second, kinds) => {
-    const committed = { ...record('committed'), ...newRecord(asking(first), proven, 'token') }
+    const committed = { ...record('committed'), ...newRestoreRecord(asking(first), proven, 'token') }
     const plan = planRestOfRestore(
       asking(second, interrupted(['committed', 'begun', 'begun'])),
       committed,

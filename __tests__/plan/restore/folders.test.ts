@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
-import { restoredHost, siteFindings } from '../../../src/plan/restore/hosts.js'
+import { planRestoredHost, restoreHostFindings } from '../../../src/plan/restore/hosts.js'
 import { mentioning } from '../findings.js'
 import * as w from '../world.js'
 import { situation, snapshot } from './scenes.js'
@@ -12,7 +12,7 @@ describe('a restore while one unit has another data-dir', () => {
   const service = { ...w.runningHost(member).service, unit }
 
   it('names the ways to make them equal', () =>
-    expect(siteFindings(situation({ first: { service } }), snapshot, w.now)).toMatchObject([
+    expect(restoreHostFindings(situation({ first: { service } }), snapshot, w.now)).toMatchObject([
       { kind: 'restore-keeps-places', next: mentioning('move-data', 'gone-members') },
     ]))
 
@@ -21,7 +21,7 @@ describe('a restore while one unit has another data-dir', () => {
     const left = situation({
       first: { service: spent, process: undefined, listeners: [], hasMemberData: false },
     })
-    expect(siteFindings(left, snapshot, w.now)).toEqual([])
-    expect(restoredHost(left, member, w.now).unit).toContain('--data-dir=/var/lib/etcd')
+    expect(restoreHostFindings(left, snapshot, w.now)).toEqual([])
+    expect(planRestoredHost(left, member, w.now).unit).toContain('--data-dir=/var/lib/etcd')
   })
 })

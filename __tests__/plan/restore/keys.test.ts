@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
-import { NO_KEYS, type PrefixSurvey, withKey } from '../../../src/cluster/keys.js'
+import { NO_KEYS, type PrefixSurvey, sampleWithKey } from '../../../src/cluster/keys.js'
 import type { ClusterObserved } from '../../../src/cluster/observed.js'
 import { planBackup } from '../../../src/plan/data/backup.js'
 import { planDefrag } from '../../../src/plan/data/defrag.js'
 import type { Plan } from '../../../src/plan/plan.js'
-import { type KeysSurveyed, planKeys, refusalOfWrites } from '../../../src/plan/restore/keys.js'
+import { type KeysSurveyed, planRestoreKeys, refusalOfWrites } from '../../../src/plan/restore/keys.js'
 import { planDigest } from '../../../src/plan/steps/digest.js'
 import { planLines } from '../../../src/report/lines.js'
 import { findingsOf, readyOf } from '../acts.js'
@@ -37,7 +37,7 @@ const asked = (confirm = ''): Desired => ({
 const SURVEY: PrefixSurvey = {
   prefix: '/a/',
   same: NO_KEYS,
-  missing: withKey(NO_KEYS, '/a/1'),
+  missing: sampleWithKey(NO_KEYS, '/a/1'),
   different: NO_KEYS,
   leased: NO_KEYS,
   expired: NO_KEYS,
@@ -62,10 +62,10 @@ const plan = (
     questions: [],
     surveys: [{ ...SURVEY, ...survey }],
   }
-  return refusalOfWrites(asked(confirm), observed) ?? planKeys(asked(), observed, surveyed)
+  return refusalOfWrites(asked(confirm), observed) ?? planRestoreKeys(asked(), observed, surveyed)
 }
 const planFor = (surveyed: Partial<KeysSurveyed>, desired = asked()): Plan =>
-  planKeys(
+  planRestoreKeys(
     desired,
     { ...seen, cluster: { ...seen.cluster!, statuses } },
     {
@@ -139,7 +139,7 @@ describe('the plan of restore-keys', () => {
     ))
 
   it('names the keys', () =>
-    expect(planLines(plan({ different: withKey(NO_KEYS, '/a/2') }))).toMatchInlineSnapshot(`
+    expect(planLines(plan({ different: sampleWithKey(NO_KEYS, '/a/2') }))).toMatchInlineSnapshot(`
     [
       "restore 1 key from etcd.db into cluster cdf818194e3a8c32, without a restart",
       "  Restarts: none",
@@ -155,7 +155,7 @@ describe('the plan of restore-keys', () => {
     ['revoke', 'notes'],
   ] as const)('with restore-leases %s lists the keys with a lease in its %s', (leases, place) => {
     const desired = { ...asked(), restore: { ...asked().restore!, ...(leases && { leases }) } }
-    const made = planFor({ surveys: [{ ...SURVEY, leased: withKey(NO_KEYS, '/a/lock') }] }, desired)
+    const made = planFor({ surveys: [{ ...SURVEY, leased: sampleWithKey(NO_KEYS, '/a/lock') }] }, desired)
     expect(made).toMatchObject({
       [place]: expect.arrayContaining([mentioning('lease', '/a/lock')]) as unknown,
     })

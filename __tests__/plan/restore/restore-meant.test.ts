@@ -11,7 +11,7 @@ import { startFindings } from '../../../src/plan/recovery/stopped.js'
 import { ownershipFindings, releaseFindings } from '../../../src/plan/restore/hosts.js'
 import { identityFindings, oldRevision, repeatedRestore } from '../../../src/plan/restore/old-cluster.js'
 import { planRestOfRestore, planRestore, preflightFindings } from '../../../src/plan/restore/restore.js'
-import { keepLeftOut } from '../../../src/plan/unset-inputs/kept-inputs.js'
+import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import * as w from '../world.js'
 import {
   type Changes,
@@ -121,7 +121,7 @@ describe('a destroyed cluster', () => {
     ['restore', { ...layout, serviceName: 'etcd' }],
     ['deploy', w.desired.layout],
   ] as const)('decides the places of a %s or not', (operation, expected) =>
-    expect(keepLeftOut(asking(operation), situation({ all }).observed).layout).toEqual(expected),
+    expect(fillUnsetInputs(asking(operation), situation({ all }).observed).layout).toEqual(expected),
   )
 
   it('gives a restore the name of its service', () => {

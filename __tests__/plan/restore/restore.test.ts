@@ -8,12 +8,12 @@ import {
   identityFindings,
   oldRevision,
   outsiderFindings,
-  outsiders,
+  oldMembersNotInHosts,
   repeatedRestore,
   type RestoreSituation,
 } from '../../../src/plan/restore/old-cluster.js'
 import {
-  formerState,
+  stateBeforeRestore,
   planRestOfRestore,
   planRestore,
   preflightFindings,
@@ -144,8 +144,8 @@ describe('the plan of a restore', () => {
 
   it("minds the snapshot's members only if a blank host was one of them", () => {
     const blank = situation({ all: w.bareHost, desired: { members: w.members.slice(0, 1) } })
-    expect(outsiders(blank, w.cluster.members).map(({ name }) => name)).toEqual(w.names.slice(1))
-    expect(outsiders(blank, w.cluster.members.slice(1))).toEqual([])
+    expect(oldMembersNotInHosts(blank, w.cluster.members).map(({ name }) => name)).toEqual(w.names.slice(1))
+    expect(oldMembersNotInHosts(blank, w.cluster.members.slice(1))).toEqual([])
   })
 
   it('knows a member that the snapshot lists elsewhere by its unit, unless something answers there', () => {
@@ -181,7 +181,7 @@ describe('a restore that ran before', () => {
   )
 
   it('remembers where the old data is, and that its member ran', () =>
-    expect(formerState(interrupted(['begun']), w.names[0]!, { token: 'new', now: w.now })).toEqual({
+    expect(stateBeforeRestore(interrupted(['begun']), w.names[0]!, { token: 'new', now: w.now })).toEqual({
       suffix: 'removed-1',
       wasRunning: true,
     }))

@@ -7,7 +7,7 @@ import type { RestorePhase, RestoreRecord, RestoreTraces } from '../../../src/cl
 import type { ChosenSnapshot } from '../../../src/cluster/snapshots.js'
 import type { Finding, Plan } from '../../../src/plan/plan.js'
 import type { RestoreSituation } from '../../../src/plan/restore/old-cluster.js'
-import { newRecord } from '../../../src/plan/restore/restore.js'
+import { newRestoreRecord } from '../../../src/plan/restore/restore.js'
 import * as w from '../world.js'
 
 export const OLD_ID = w.cluster.clusterId
@@ -77,7 +77,7 @@ export const situation = ({
   })),
 })
 
-export const shared = newRecord(situation(), proven, 'token')
+export const shared = newRestoreRecord(situation(), proven, 'token')
 export const record = (phase: RestorePhase): RestoreRecord => ({
   ...shared,
   phase,

@@ -7,7 +7,7 @@ import { type Plan, shownPlan, stepsIn } from '../../../src/plan/plan.js'
 import { actionsIn } from '../../../src/plan/steps/compare.js'
 import { planJson } from '../../../src/report/json.js'
 import { planLines } from '../../../src/report/lines.js'
-import { decide, type Decision } from '../../../src/run/deploy.js'
+import { decideNextStep, type Decision } from '../../../src/run/deploy.js'
 import type { Run } from '../../../src/run/run.js'
 import { IS_LONG_RUN } from '../../long.js'
 import { blockedOf, findingsOf, readyOf } from '../acts.js'
@@ -25,7 +25,7 @@ const runWith = (desired: Desired) => {
 
 const digestOf = (asked: Desired, observed: Observed): string => {
   const { run } = runWith({ ...asked, mode: 'plan' })
-  decide(run, observed)
+  decideNextStep(run, observed)
   return run.progress.planDigest!
 }
 
@@ -195,7 +195,7 @@ describe('law 15', () => {
         const done: Decision[] = []
         while (done.at(-1)?.target.isFinal !== true) {
           expect(done.length).toBeLessThan(10)
-          done.push(decide(run, look(model, asked, leader + done.length), done.at(-1)))
+          done.push(decideNextStep(run, look(model, asked, leader + done.length), done.at(-1)))
           model = await carryOut(model, done.at(-1)!)
         }
         const real = done.map(({ plan, target }) => firstStep(plan, target))
@@ -225,11 +225,11 @@ describe('law 15', () => {
       ...asked,
       expectPlan: approved ? digestOf(asked, look(before, asked)) : '',
     })
-    const done = decide(run, look(before, asked))
+    const done = decideNextStep(run, look(before, asked))
     const [host, ...others] = await carryOut(before, done)
     return {
       lines,
-      next: () => decide(run, look([{ ...host!, ...change(host!.unit) }, ...others], asked), done),
+      next: () => decideNextStep(run, look([{ ...host!, ...change(host!.unit) }, ...others], asked), done),
     }
   }
   const editUnit = (unit: string) => ({ unit: unit.replace('snapshot-count=50000', 'snapshot-count=7') })

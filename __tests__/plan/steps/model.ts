@@ -6,7 +6,7 @@ import type { Desired } from '../../../src/cluster/desired.js'
 import type { Member } from '../../../src/cluster/member.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { founderId } from '../../../src/etcd/data.js'
+import { bootstrapMemberId } from '../../../src/etcd/data.js'
 import { parseExecStart } from '../../../src/etcd/parse-unit.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import type { Decision } from '../../../src/run/deploy.js'
@@ -100,7 +100,7 @@ export const clusterBefore = ({
       install(
         target,
         member,
-        founderId([member.peerUrl], target.etcd.clusterToken),
+        bootstrapMemberId([member.peerUrl], target.etcd.clusterToken),
         wantedUnit(target, member),
       ),
     ),

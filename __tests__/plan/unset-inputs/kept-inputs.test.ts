@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { parseExecStart } from '../../../src/etcd/parse-unit.js'
-import { issueForRequest, requestFor } from '../../../src/pki/issue.js'
+import { issueForRequest, memberCertificateRequest } from '../../../src/pki/issue.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
-import { withFoundUrls } from '../../../src/plan/locate/places.js'
+import { withAdvertisedUrls } from '../../../src/plan/locate/places.js'
 import {
   otherServiceMeant,
-  portOfRenamed,
+  peerPortOfServiceToRename,
   sharedPlaceFindings,
 } from '../../../src/plan/other-etcds/neighbours.js'
 import {
-  keepLeftOut,
+  fillUnsetInputs,
   needsAnotherLook,
   withSettledInputs,
-  guessLeftOut,
+  guessUnsetInputs,
 } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { deploy, readWith, type Texts } from '../../inputs/setting.js'
 import { authorityOf } from '../../pki/members.js'
@@ -28,7 +28,7 @@ const deployed = async (texts: Texts): Promise<HostObserved[]> => {
   const desired = asked({ ...QUICK, ...texts })
   const pairs = await Promise.all(
     desired.members.map((member) =>
-      issueForRequest(authorityOf(w.testCa, w.now), requestFor({ ...desired, member }), {
+      issueForRequest(authorityOf(w.testCa, w.now), memberCertificateRequest({ ...desired, member }), {
         days: 9,
         now: w.now,
       }),
@@ -44,7 +44,7 @@ const deployed = async (texts: Texts): Promise<HostObserved[]> => {
 }
 
 const expectKept = (hosts: readonly HostObserved[], given: Texts, expected: Texts): void =>
-  expect({ ...keepLeftOut(asked(given), w.world(hosts)), leftOut: [] }).toEqual({
+  expect({ ...fillUnsetInputs(asked(given), w.world(hosts)), leftOut: [] }).toEqual({
     ...asked({ ...QUICK, ...expected }),
     leftOut: [],
   })
@@ -67,12 +67,12 @@ describe('inputs that are left out', () => {
     expectKept(hosts, {}, texts)
     expectKept(hosts.with(2, w.bareHost(w.members[2]!)), {}, texts)
     const given = asked(texts)
-    expect(needsAnotherLook(given, keepLeftOut(given, w.world(hosts)))).toBe(false)
-    const guess = guessLeftOut(
+    expect(needsAnotherLook(given, fillUnsetInputs(given, w.world(hosts)))).toBe(false)
+    const guess = guessUnsetInputs(
       asked(),
       hosts.map(({ service }) => service.unit!.text),
     )
-    expect(needsAnotherLook(guess, keepLeftOut(asked(), w.world(hosts)))).toBe(false)
+    expect(needsAnotherLook(guess, fillUnsetInputs(asked(), w.world(hosts)))).toBe(false)
   })
 
   it.each([
@@ -85,7 +85,7 @@ describe('inputs that are left out', () => {
     expectKept(await deployed({ [input]: before }), { [input]: word }, {})
   })
 
-  it('give a new cluster the defaults', () => expect(keepLeftOut(asked(), w.freshWorld)).toEqual(asked()))
+  it('give a new cluster the defaults', () => expect(fillUnsetInputs(asked(), w.freshWorld)).toEqual(asked()))
 
   it('do not take a copied certificate or disk for a shared certificate', async () => {
     const hosts = await deployed({})
@@ -107,16 +107,16 @@ describe('inputs that are left out', () => {
 
   it('keep the name of a member that is being replaced for the rest of the run', async () => {
     const hosts = await deployed({ hosts: '10.0.0.1 name=a\n10.0.0.2\n10.0.0.3' })
-    const settled = withSettledInputs(asked(), keepLeftOut(asked(), w.world(hosts)))
+    const settled = withSettledInputs(asked(), fillUnsetInputs(asked(), w.world(hosts)))
     const later = w.world(hosts.with(0, w.bareHost(w.members[0]!)))
-    expect(keepLeftOut(settled, later).members[0]?.name).toBe('a')
+    expect(fillUnsetInputs(settled, later).members[0]?.name).toBe('a')
   })
 
   it('keep inherited flags with a member whose name is found later', async () => {
     const hosts = await deployed({ hosts: '10.0.0.1 name=a\n10.0.0.2\n10.0.0.3' })
     const inherited = [{ member: w.names[0]!, flags: [], urls: [], lines: [] }]
     const settled = { ...asked(), etcd: { ...asked().etcd, inherited } }
-    expect(keepLeftOut(settled, w.world(hosts)).etcd.inherited).toMatchObject([{ member: 'a' }])
+    expect(fillUnsetInputs(settled, w.world(hosts)).etcd.inherited).toMatchObject([{ member: 'a' }])
   })
 
   it('follow most members, and not the units of removed ones', async () => {
@@ -138,7 +138,7 @@ describe('a line with leave and another address', () => {
   const STAYING = '10.0.0.1\n10.0.0.2\n'
   const LINE = '10.9.9.9 name=etcd-10.0.0.3 leave'
   const leavingAt = (hosts: string, third: HostObserved) =>
-    keepLeftOut(asked({ hosts, 'allow-even-members': 'true' }), {
+    fillUnsetInputs(asked({ hosts, 'allow-even-members': 'true' }), {
       ...w.convergedWorld,
       hosts: w.convergedWorld.hosts.with(2, third),
     }).leaving?.[0]
@@ -182,14 +182,16 @@ describe('other clusters of ours on the hosts', () => {
   })
 
   it('are renamed only at their own ports', () => {
-    expect(portOfRenamed(asked({ 'service-name': 'c', 'client-port': '12379' }), running(SECOND))).toBe(12380)
+    expect(
+      peerPortOfServiceToRename(asked({ 'service-name': 'c', 'client-port': '12379' }), running(SECOND)),
+    ).toBe(12380)
     for (const given of [THIRD, { 'service-name': 'c' }])
-      expect(portOfRenamed(asked(given), running(SECOND))).toBeUndefined()
+      expect(peerPortOfServiceToRename(asked(given), running(SECOND))).toBeUndefined()
   })
 
   it('go on being renamed at the port of the first, whatever ports are asked for', () => {
     const hosts = running({ 'service-name': 'old' }).with(0, w.convergedWorld.hosts[0]!)
-    expect(portOfRenamed(asked({ ...THIRD, 'service-name': 'etcd' }), hosts)).toBe(2380)
+    expect(peerPortOfServiceToRename(asked({ ...THIRD, 'service-name': 'etcd' }), hosts)).toBe(2380)
   })
 
   it.each(['https://10.0.0.1:7001', 'https://10.0.0.9:12380'])(
@@ -197,15 +199,15 @@ describe('other clusters of ours on the hosts', () => {
     (first) => {
       const argv = [...running(SECOND)[0]!.foreignEtcd[0]!.argv, `--initial-advertise-peer-urls=${first}`]
       const etcd = { owner: 'b.service', serviceName: 'b', argv }
-      expect(withFoundUrls(w.members[0]!, etcd, etcd).peerUrl).toBe('https://10.0.0.1:12380')
+      expect(withAdvertisedUrls(w.members[0]!, etcd, etcd).peerUrl).toBe('https://10.0.0.1:12380')
       const unit = { ...etcd, argv: [], unitText: `[Service]\nExecStart=${argv.join(' ')}\n` }
-      expect(withFoundUrls(w.members[0]!, unit, unit).peerUrl).toBe('https://10.0.0.1:12380')
+      expect(withAdvertisedUrls(w.members[0]!, unit, unit).peerUrl).toBe('https://10.0.0.1:12380')
     },
   )
 
   it('keep their places for themselves', () => {
     const hosts = running({})
-    expect(keepLeftOut(asked(SECOND), w.world(hosts))).toMatchObject({
+    expect(fillUnsetInputs(asked(SECOND), w.world(hosts))).toMatchObject({
       layout: { binDir: '/opt/etcd-deploy/b/bin', caDir: '/etc/etcd-deploy/b', dataDir: '/var/lib/etcd-b' },
       etcd: { metricsPort: 12381 },
     })
@@ -226,13 +228,13 @@ describe('a certificate that a host has made for itself', () => {
     const desired = asked(WANTED)
     const { certificatePem } = await issueForRequest(
       authorityOf(w.otherCa, w.now),
-      requestFor({ ...desired, member: desired.members[0]! }),
+      memberCertificateRequest({ ...desired, member: desired.members[0]! }),
       { days: 9, now: w.now },
     )
     const hosts = (await deployed({})).map((host, index) => ({
       ...host,
       ...(index < 2 && w.files({ certificate: w.publicFile(certificatePem) })(host)),
     }))
-    expect(keepLeftOut(asked(), w.world(hosts)).certificates).toEqual(asked(QUICK).certificates)
+    expect(fillUnsetInputs(asked(), w.world(hosts)).certificates).toEqual(asked(QUICK).certificates)
   })
 })

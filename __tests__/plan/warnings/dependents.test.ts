@@ -5,7 +5,7 @@ import { type Stage, stagesBeforeNextLook } from '../../../src/plan/stage.js'
 import { planDigest } from '../../../src/plan/steps/digest.js'
 import {
   dependentEffects,
-  idleWarnings,
+  idleDependentWarnings,
   withDependentEffects,
 } from '../../../src/plan/warnings/dependents.js'
 import { planLines } from '../../../src/report/lines.js'
@@ -68,7 +68,7 @@ describe('units that depend on etcd', () => {
     ['start:b', [], 0],
   ])('that stay down after %s are warned of, unless noted in %j', (stages, notedDependents, warnings) => {
     const service = { idleDependents: ['patroni.service'], notedDependents }
-    expect(idleWarnings(stagesOf(stages), [{ member: 'a', service }])).toEqual(
+    expect(idleDependentWarnings(stagesOf(stages), [{ member: 'a', service }])).toEqual(
       Array(warnings).fill(expect.stringMatching(/^a: .*systemctl start: patroni.service$/)),
     )
   })

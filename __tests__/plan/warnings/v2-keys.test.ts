@@ -7,7 +7,7 @@ import { parseExecStart } from '../../../src/etcd/parse-unit.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planRestore, preflightFindings } from '../../../src/plan/restore/restore.js'
-import { keepLeftOut } from '../../../src/plan/unset-inputs/kept-inputs.js'
+import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { running } from '../change/worlds.js'
 import { expectWording, finding, mentioning } from '../findings.js'
@@ -152,7 +152,7 @@ describe('a deploy that switches the API off', () => {
     })
     const theirs = { ...observed, hosts }
     const plan = (args: readonly EtcdFlag[]) =>
-      planOf(keepLeftOut(asking(args, { ownLayout: true, leftOut: KEPT_INPUTS }), theirs), theirs)
+      planOf(fillUnsetInputs(asking(args, { ownLayout: true, leftOut: KEPT_INPUTS }), theirs), theirs)
     expect(findingsOf(plan([v2Flag('false')]))).toEqual(refused(KEYS))
     expect(findingsOf(plan([]))).toEqual([])
   })

@@ -3,7 +3,7 @@ import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
 import { parseExecStart } from '../../../src/etcd/parse-unit.js'
 import { renderUnit } from '../../../src/etcd/unit.js'
 import type { ReadyPlan } from '../../../src/plan/plan.js'
-import { keepLeftOut } from '../../../src/plan/unset-inputs/kept-inputs.js'
+import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { withWeaknesses } from '../../../src/plan/warnings/weaknesses.js'
 import { mergeSentences } from '../../../src/report/steps.js'
 import { mentioning } from '../findings.js'
@@ -25,7 +25,7 @@ const warnings = (before: Desired, asked: Desired): readonly string[] => {
       return { ...host, process: { pid: 7, exeSha256: '', argv: parseExecStart(text)! } }
     }),
   )
-  return mergeSentences(withWeaknesses(PLAN, keepLeftOut(asked, observed), observed).warnings ?? [])
+  return mergeSentences(withWeaknesses(PLAN, fillUnsetInputs(asked, observed), observed).warnings ?? [])
 }
 
 it.each<[string, Desired]>([

@@ -1,7 +1,7 @@
-import { filePaths, unitPath } from '../../cluster/places.js'
+import { tlsFilePaths, unitPath } from '../../cluster/places.js'
 import { thenRunAgain } from '../../engine/stop.js'
 import { Failure, errorSentence } from '../../failure.js'
-import { setAside } from '../../host/data.js'
+import { retireRemovedMember } from '../../host/data.js'
 import {
   removeBootstrapMarker,
   putUnit,
@@ -21,11 +21,11 @@ import {
   hostsOfItems,
   logDuration,
   onAllHosts,
-  withHosts,
+  itemsWithHosts,
   withState,
 } from '../context.js'
 import { startDiskCheck } from '../disk.js'
-import { judgeNewPair } from '../judge-pair.js'
+import { requireEtcdAcceptsNewPair } from '../judge-pair.js'
 import { installRelease } from '../release.js'
 import { waitUntilActive } from '../serving.js'
 
@@ -37,7 +37,7 @@ import { waitUntilActive } from '../serving.js'
  * server/etcdserver/cluster_util.go, isMemberBootstrapped). While it asks, it listens but does not answer. So
  * members that start at the same instant wait for each other, a second for each peer.
  */
-export const found = async (
+export const startNewCluster = async (
   items: readonly StageItems['bootstrap'][],
   context: ApplyContext,
 ): Promise<void> => {
@@ -65,7 +65,10 @@ export const found = async (
 const byPeerUrl = (a: HostContext, b: HostContext): number => (a.member.peerUrl < b.member.peerUrl ? -1 : 1)
 
 /** Finishes a bootstrap by removing its markers from the hosts. Throws Failure. */
-export const confirm = (items: readonly StageItems['confirm'][], context: ApplyContext): Promise<void> =>
+export const removeBootstrapMarkers = (
+  items: readonly StageItems['confirm'][],
+  context: ApplyContext,
+): Promise<void> =>
   onAllHosts(
     hostsOfItems(context, items),
     'the cluster is healthy; the next run removes the bootstrap markers',
@@ -74,10 +77,13 @@ export const confirm = (items: readonly StageItems['confirm'][], context: ApplyC
   )
 
 /** Downloads and checks every archive of the plan on the runner, and changes no host. Throws Failure. */
-export const fetch = async (items: readonly StageItems['fetch'][], context: ApplyContext): Promise<void> => {
+export const fetchReleases = async (
+  items: readonly StageItems['fetch'][],
+  context: ApplyContext,
+): Promise<void> => {
   try {
     await Promise.all(
-      withHosts(context, items).map(({ item, host }) =>
+      itemsWithHosts(context, items).map(({ item, host }) =>
         context.materials.archiveFor(host.machine, item.version),
       ),
     )
@@ -89,11 +95,14 @@ export const fetch = async (items: readonly StageItems['fetch'][], context: Appl
 const STARTED = 'members were started and are left as they are'
 
 /**
- * Waits for the members, and makes each unit require the WAL directory as soon as its member is active. An
- * active member has had a quorum (Type=notify, etcd server/etcdmain/etcd.go), so clients may have written to
- * it. A member that was never active can be bootstrapped again. Throws Failure.
+ * Waits for the members of a new cluster, and makes each unit require the WAL directory as soon as its member
+ * is active. An active member has had a quorum (Type=notify, etcd server/etcdmain/etcd.go), so clients may
+ * have written to it. A member that was never active can be bootstrapped again. Throws Failure.
  */
-export const guard = async (items: readonly StageItems['guard'][], context: ApplyContext): Promise<void> => {
+export const requireWalOnceActive = async (
+  items: readonly StageItems['guard'][],
+  context: ApplyContext,
+): Promise<void> => {
   const { say, signal } = context
   const guarding: Promise<void>[] = []
   const guardOne = ({ member, site, unit }: HostContext): void => {
@@ -123,10 +132,11 @@ export const guard = async (items: readonly StageItems['guard'][], context: Appl
 const NOTHING_STARTED = 'no member was started by this run'
 
 /**
- * Prepares all hosts at once: first the user and directories, then the rest in parallel. Certificates are
- * installed last, and only if no host's etcd rejects its own. Throws Failure.
+ * Gives all hosts at once what their items name: first the user and directories, then the bootstrap marker,
+ * release and unit. Certificates are installed last, and only if no host's etcd rejects its own. Throws
+ * Failure.
  */
-export const prepare = async (
+export const prepareHosts = async (
   items: readonly Pick<StageItems['prepare'], 'member' | 'act'>[],
   context: ApplyContext,
 ): Promise<void> => {
@@ -156,7 +166,7 @@ export const prepare = async (
       await diskIsFast?.()
       await perform(host, 'write-unit')
     }
-    await awaitAll([unit(), ...(places ? [judgeFirstPair(context, host)] : [])], {
+    await awaitAll([unit(), ...(places ? [requireEtcdAcceptsFirstPair(context, host)] : [])], {
       where: host.member.name,
       signal,
     })
@@ -165,9 +175,12 @@ export const prepare = async (
   await onAllHosts(hosts, NOTHING_STARTED, (host) => perform(host, 'place-certificates'), signal)
 }
 
-/** Has etcd on the host try the certificate of a new member. Throws Failure if etcd rejects it. */
-const judgeFirstPair = async (context: ApplyContext, host: HostContext): Promise<void> =>
-  judgeNewPair(context, host, await context.materials.certificateFor(host.member), {
+/**
+ * Issues the certificate of a new member, and has a temporary etcd on its host try it. Throws Failure if etcd
+ * rejects it.
+ */
+const requireEtcdAcceptsFirstPair = async (context: ApplyContext, host: HostContext): Promise<void> =>
+  requireEtcdAcceptsNewPair(context, host, await context.materials.certificateFor(host.member), {
     caPem: context.desired.certificates.caPem,
   }).catch((error: unknown) => {
     throw withState(error, 'no certificate was sent')
@@ -175,15 +188,15 @@ const judgeFirstPair = async (context: ApplyContext, host: HostContext): Promise
 
 type Act = (context: ApplyContext, host: HostContext) => Promise<void>
 
-/** Wraps a preparation so that it logs how long it took. */
-const withLog =
+/** Wraps work on a host so that it logs `what` with the time that it took. */
+const withDurationLogged =
   (what: string, act: Act): Act =>
   (context, host) =>
     logDuration(context, host, `${what}: done`, () => act(context, host))
 
 /** The work of each preparation on one host. */
 const PREPARATIONS: Readonly<Record<Preparation, Act>> = {
-  'create-user': withLog('create user', async (_, { site }) => {
+  'create-user': withDurationLogged('create user', async (_, { site }) => {
     await ensureUser(site, site.layout.serviceUser)
   }),
 
@@ -194,25 +207,28 @@ const PREPARATIONS: Readonly<Record<Preparation, Act>> = {
   'note-bootstrap': ({ desired }, { site }) => writeBootstrapMarker(site, bootstrapMarker(desired)),
 
   'clear-failed-start': async ({ startedAt, say }, { member, site }) => {
-    const paths = await setAside(site, { id: UNKNOWN_MEMBER_ID, at: startedAt })
+    const paths = await retireRemovedMember(site, { id: UNKNOWN_MEMBER_ID, at: startedAt })
     for (const path of paths) say(`${member.name}: the files of its failed start are kept in ${path}`)
   },
 
-  'install-release': withLog('install release', installRelease),
+  'install-release': withDurationLogged('install release', installRelease),
 
-  'place-certificates': withLog('place certificates', async ({ desired, materials }, { member, site }) => {
-    const { serviceUser } = site.layout
-    const paths = filePaths(site.layout)
-    const { certificatePem, privateKeyPem } = await materials.certificateFor(member)
-    // Key and certificate go in one call: etcd reads both at each handshake, and they must match.
-    await putFiles(site, [
-      { path: paths.ca, mode: '644', owner: 'root', group: 'root', content: desired.certificates.caPem },
-      { path: paths.serverKey, mode: '600', owner: serviceUser, group: '', content: privateKeyPem() },
-      { path: paths.serverCertificate, mode: '644', owner: 'root', group: 'root', content: certificatePem },
-    ])
-  }),
+  'place-certificates': withDurationLogged(
+    'place certificates',
+    async ({ desired, materials }, { member, site }) => {
+      const { serviceUser } = site.layout
+      const paths = tlsFilePaths(site.layout)
+      const { certificatePem, privateKeyPem } = await materials.certificateFor(member)
+      // Key and certificate go in one call: etcd reads both at each handshake, and they must match.
+      await putFiles(site, [
+        { path: paths.ca, mode: '644', owner: 'root', group: 'root', content: desired.certificates.caPem },
+        { path: paths.serverKey, mode: '600', owner: serviceUser, group: '', content: privateKeyPem() },
+        { path: paths.serverCertificate, mode: '644', owner: 'root', group: 'root', content: certificatePem },
+      ])
+    },
+  ),
 
-  'write-unit': withLog('write unit', async (_, { site, unit }) => {
+  'write-unit': withDurationLogged('write unit', async (_, { site, unit }) => {
     const path = unitPath(site.layout)
     const content = unit().firstStart ?? unit().settled
     await putFiles(site, [{ path, mode: '644', owner: 'root', group: 'root', content }])

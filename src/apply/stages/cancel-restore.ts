@@ -4,8 +4,8 @@
  */
 import type { Layout } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { FINISH_COMMITTED_RESTORE, isUnfinished } from '../../cluster/restore-record.js'
-import { readUnit } from '../../etcd/read-unit.js'
+import { FINISH_COMMITTED_RESTORE, isRestoreUnfinished } from '../../cluster/restore-record.js'
+import { inputsFromUnit } from '../../etcd/read-unit.js'
 import { errorSentence, Failure } from '../../failure.js'
 import { putOldDataBack, readRestoreTraces } from '../../host/restore.js'
 import { serviceState } from '../../host/service.js'
@@ -13,8 +13,8 @@ import { unprotectSnapshots } from '../../host/stored-snapshots.js'
 import { hostOf, layoutInUnit } from '../../plan/bootstrap/evidence.js'
 import type { StageItems } from '../../plan/stage.js'
 import { pollEach } from '../../time/poll.js'
-import { type ApplyContext, awaitAll, type HostContext, withHosts, namesOfHosts } from '../context.js'
-import { startsInTurn, timeToJoin } from '../start-in-turn.js'
+import { type ApplyContext, awaitAll, type HostContext, itemsWithHosts, namesOfHosts } from '../context.js'
+import { newStartQueue, timeToJoin } from '../start-in-turn.js'
 import { servingHosts } from './start.js'
 
 /** A host whose site has the places of its old data, with what its record says about that. */
@@ -22,12 +22,15 @@ interface Host extends HostContext {
   readonly former: { readonly suffix: string; readonly wasRunning: boolean }
 }
 
-/** Puts the old cluster back, and runs `after-member` for all. Throws Failure. */
+/**
+ * Cancels a restore that an earlier run has left uncommitted: puts the old cluster back, and runs
+ * `after-member` for all members. Throws Failure, also if a host has committed the restore since the plan.
+ */
 export const cancelRestore = async (
   items: readonly StageItems['restore-cancel'][],
   context: ApplyContext,
 ): Promise<void> => {
-  const hosts = withHosts(context, items).map(({ host }): Host => {
+  const hosts = itemsWithHosts(context, items).map(({ host }): Host => {
     const observed = hostOf(context.observed, host.member)
     const former = observed.unfinishedRestore ?? { suffix: '', wasRunning: false }
     return {
@@ -37,7 +40,7 @@ export const cancelRestore = async (
     }
   })
   await Promise.all(hosts.map((host) => mustNotBeCommitted(context, host)))
-  await putBackAll(context, hosts).catch((error: unknown) => {
+  await putOldClusterBack(context, hosts).catch((error: unknown) => {
     if (!(error instanceof Failure)) throw error
     throw error.withFacts({
       state: 'the restore is not cancelled on all hosts yet, and nothing of it is committed',
@@ -46,19 +49,25 @@ export const cancelRestore = async (
   })
 }
 
-/** Returns the places that the restore has used: those of the units, if any. A deploy may ask for others. */
+/**
+ * Returns the layout that an unfinished restore has used, since a deploy may ask for another: that of this
+ * host's unit, or else of any host's. Returns undefined if no host has a unit.
+ */
 const layoutOfRestore = ({ desired, observed }: ApplyContext, host: HostObserved): Layout | undefined => {
   const model = [host, ...observed.hosts].find(({ service }) => service.unit)
   if (model === undefined) return undefined
   if (model.adopted) return model.adopted.layout
-  const { serviceUser } = readUnit(model.service.unit?.text ?? '')
+  const { serviceUser } = inputsFromUnit(model.service.unit?.text ?? '')
   return { ...layoutInUnit(desired, model), serviceUser }
 }
 
-/** Reads the record again. Unlike the look, this waits for a script that a dead run has left running. */
+/**
+ * Throws Failure if a host has committed the restore by now. It reads the host's record again and, unlike the
+ * look, waits for a script that a dead run has left running.
+ */
 const mustNotBeCommitted = async ({ unchangedState }: ApplyContext, host: Host): Promise<void> => {
   const { record } = await readRestoreTraces(host.site)
-  if (!isUnfinished(record) || record?.phase === 'begun') return
+  if (!isRestoreUnfinished(record) || record?.phase === 'begun') return
   throw new Failure({
     what: 'the restore cannot be cancelled',
     where: host.member.name,
@@ -70,9 +79,14 @@ const mustNotBeCommitted = async ({ unchangedState }: ApplyContext, host: Host):
   })
 }
 
-const putBackAll = async (context: ApplyContext, hosts: readonly Host[]): Promise<void> => {
+/**
+ * Puts the old data back on these hosts, starts the members that were running, lets backups delete the
+ * snapshot again, and runs `after-member`, whose failure is only a warning. Removes the records of the
+ * restore last. Throws Failure.
+ */
+const putOldClusterBack = async (context: ApplyContext, hosts: readonly Host[]): Promise<void> => {
   const { desired, signal, warn } = context
-  const inTurn = startsInTurn(context)
+  const inTurn = newStartQueue(context)
   await awaitAll(
     hosts.map(async (host) => {
       await inTurn(host.site, () => putOldDataBack(host.site, host.former, { keepsRecord: true }))

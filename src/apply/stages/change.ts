@@ -1,11 +1,11 @@
 import { X509Certificate } from 'node:crypto'
 import type { Desired } from '../../cluster/desired.js'
 import { type Member, portOf } from '../../cluster/member.js'
-import { type Prove, RENEW_RULES, renewWith } from '../../engine/renew.js'
+import { type Prove, RENEW_RULES, createRenewalEngine } from '../../engine/renew.js'
 import { finishEarlier, rollEngine } from '../../engine/roll.js'
 import { parseExecStart } from '../../etcd/parse-unit.js'
 import { errorClause, Failure, errorSentence } from '../../failure.js'
-import { correctHost, ensureDirectories, putUnit } from '../../host/files.js'
+import { correctKeyAndEnableService, ensureDirectories, putUnit } from '../../host/files.js'
 import { pruneReleases, tryFlags } from '../../host/release.js'
 import { stageNext, type NextFiles } from '../../host/roll.js'
 import type { Site } from '../../host/site.js'
@@ -19,16 +19,16 @@ import {
   type HostContext,
   hostsOfItems,
   logDuration,
-  withHosts,
+  itemsWithHosts,
 } from '../context.js'
-import { mindingDependents } from '../dependents.js'
-import { judgeKeptPair, judgeNewPair } from '../judge-pair.js'
+import { waitingForDependentUnits } from '../dependents.js'
+import { requireEtcdAcceptsKeptPair, requireEtcdAcceptsNewPair } from '../judge-pair.js'
 import { etcdBinary, sendRelease, installRelease, type StoredRelease } from '../release.js'
 import { correctAndCheckServing } from '../serving.js'
 import { leftoversTask, renewalTask, rollTask } from '../tasks.js'
 import { stageNewLayout } from './new-layout.js'
 
-export { snapshot } from './snapshot.js'
+export { takePlannedSnapshots } from './snapshot.js'
 
 export interface ProofOverSsh {
   readonly desired: Pick<Desired, 'members'>
@@ -44,15 +44,14 @@ export interface ProofOverSsh {
 const PATH = '/version'
 
 /**
- * Returns the check of a member's new pair. The check opens new connections from the hosts, because open ones
- * keep the old pair. The member must serve the new serial, and accept itself and the others as peers. The
- * others must accept it from its own address, which etcd looks for in a peer's certificate
- * (client/pkg/transport/listener_tls.go).
- *
- * Only members' pairs can act as peers, because of `peer-cert-allowed-cn`. A member that keeps its pair also
- * keeps its key on its host, so for that member the check only shows that it trusts the new certificate.
+ * Returns a check that throws unless a member serves its new certificate, accepts itself and the others as
+ * peers, and is accepted by them from its own address, which etcd looks for in a peer's certificate
+ * (client/pkg/transport/listener_tls.go). It opens new connections from the hosts, because open ones keep the
+ * old certificate, and only logs if SSH forbids forwarding. Only members' certificates can act as peers
+ * (`peer-cert-allowed-cn`), and a key that is not renewed stays on its host, so for such a member the check
+ * only shows that it trusts the new certificate.
  */
-export const provePair =
+export const newCertificateCheck =
   (proof: ProofOverSsh): Prove =>
   async (name, { beside, serves }) => {
     const { sites, pairsOf } = proof
@@ -84,7 +83,8 @@ export const provePair =
         if (given) {
           const theirs = { cert: given.certificatePem, key: given.privateKeyPem(), ca }
           await expectHttpOk(from, at(member), theirs, `${other} as its peer`)
-        } else await explainFailure(verifyServer(from, at(member), ca), `${other}, which must trust it,`)
+        } else
+          await explainConnectionError(verifyServer(from, at(member), ca), `${other}, which must trust it,`)
         await expectHttpOk(site, at(memberNamed(proof, other)), own, `it as a peer of ${other}`)
       }
     } catch (error) {
@@ -113,7 +113,7 @@ const expectHttpOk = async (
   as: TlsClient,
   who: string,
 ): Promise<void> => {
-  const status = await explainFailure(httpsStatus(from, at, as), who)
+  const status = await explainConnectionError(httpsStatus(from, at, as), who)
   if (status !== 200) throw connectionFailure(who, `GET ${at.path} at port ${at.port} answers ${status}`)
 }
 
@@ -124,7 +124,7 @@ const connectionFailure = (who: string, why: string): Failure =>
 /**
  * Turns a failed connection into a Failure that names `who`. Rethrows unchanged if SSH forbids forwarding.
  */
-const explainFailure = <T>(made: Promise<T>, who: string): Promise<T> =>
+const explainConnectionError = <T>(made: Promise<T>, who: string): Promise<T> =>
   made.catch((error: unknown) => {
     throw error instanceof OpenFailure && error.kind === 'prohibited'
       ? error
@@ -132,16 +132,19 @@ const explainFailure = <T>(made: Promise<T>, who: string): Promise<T> =>
   })
 
 /** Renews certificates before any member is restarted. Throws Failure. */
-export const certificates = (items: readonly Renewal[], context: ApplyContext): Promise<void> =>
-  renewPairs(items, context, [])
+export const renewCertificatesBeforeRoll = (
+  items: readonly Renewal[],
+  context: ApplyContext,
+): Promise<void> => renewPairs(items, context, [])
 
-/** Renews certificates after the roll. Throws Failure. */
-export const lateCertificates = (items: readonly Renewal[], context: ApplyContext): Promise<void> =>
+/** Renews the certificates that had to wait for the rolling restart. Throws Failure. */
+export const renewCertificatesAfterRoll = (items: readonly Renewal[], context: ApplyContext): Promise<void> =>
   renewPairs(items, context, membersIn(context.plan.stages, 'roll'))
 
 /**
- * Stages the new pairs on all hosts at once, then swaps them in one at a time between health checks. If etcd
- * on any host rejects its pair, none is swapped. `rolled` names the members that were already restarted.
+ * Stages new keys and certificates on all hosts at once, then swaps them in one member at a time between
+ * health checks. If etcd on any host rejects its own, none is swapped. `rolled` names the members that were
+ * already restarted.
  */
 const renewPairs = async (
   items: readonly Renewal[],
@@ -154,13 +157,13 @@ const renewPairs = async (
   const stageOne = async (host: HostContext): Promise<void> => {
     if (host.site.layout.adopted) return stageNext(host.site, {}).then(() => stageAdoptedPairs(context, host))
     const pair = await materials.certificateFor(host.member)
-    await judgeNewPair(context, host, pair, { caPem: caOf(host.member.name) })
+    await requireEtcdAcceptsNewPair(context, host, pair, { caPem: caOf(host.member.name) })
     await stageNext(host.site, { pair })
   }
   await awaitAllThenThrowFirst(
     renewing.map((host) => logDuration(context, host, 'new certificate staged', () => stageOne(host))),
   )
-  const prove = provePair({
+  const prove = newCertificateCheck({
     desired,
     sites: cleanupSites,
     caOf,
@@ -170,11 +173,14 @@ const renewPairs = async (
       return host && newPairsOf(context, host)
     },
   })
-  const result = await context.runEngine(renewalTask(context, items), renewWith(prove), RENEW_RULES)
+  const result = await context.runEngine(renewalTask(context, items), createRenewalEngine(prove), RENEW_RULES)
   say(`renewed: ${result.rolled.join(', ')}`)
 }
 
-/** Returns a lookup of each member's CA file: the desired one if it was rolled, else the observed one. */
+/**
+ * Returns a lookup from a member's name to the CA file that it checks peers with, as PEM. That is an adopted
+ * member's own peer CA, else the desired one if the member is in `rolled` or has none, else the observed one.
+ */
 export const caInForce =
   (
     {
@@ -194,17 +200,20 @@ export const caInForce =
     )
   }
 
-/** Makes the corrections that need no restart, host by host. Throws Failure if a member stops serving. */
-export const correct = async (
+/**
+ * Corrects directories, file modes, owners, the start at boot and, where planned, the unit's text, host by
+ * host and without a restart. Throws Failure if a member stops serving.
+ */
+export const correctHosts = async (
   items: readonly StageItems['correct'][],
   context: ApplyContext,
 ): Promise<void> => {
-  for (const { item, host } of withHosts(context, items)) {
+  for (const { item, host } of itemsWithHosts(context, items)) {
     const { site, unit } = host
     const work = async (): Promise<void> => {
       await ensureDirectories(site)
       if (item.unit === true) await putUnit(site, unit().settled)
-      await correctHost(site)
+      await correctKeyAndEnableService(site)
     }
     await logDuration(context, host, 'correct host: done', () => correctAndCheckServing(host, work))
     await context.audit(host, `correct host: ${item.reason}`)
@@ -212,7 +221,7 @@ export const correct = async (
 }
 
 /** Deletes old releases on all hosts at once. A failure is logged and does not fail the run. */
-export const prune = async (
+export const pruneOldReleases = async (
   items: readonly StageItems['prune'][],
   { cleanupSites, say, signal }: ApplyContext,
 ): Promise<void> => {
@@ -238,8 +247,8 @@ export const revertLeftovers = async (_: unknown, context: ApplyContext): Promis
   context.keep.putBack(await context.runEngine(leftoversTask(context), finishEarlier))
 
 /** Restarts members with their staged files, one at a time between health checks. Throws Failure. */
-export const roll = async (_: unknown, context: ApplyContext): Promise<void> => {
-  const result = await context.runEngine(rollTask(context), mindingDependents(context, rollEngine))
+export const rollMembers = async (_: unknown, context: ApplyContext): Promise<void> => {
+  const result = await context.runEngine(rollTask(context), waitingForDependentUnits(context, rollEngine))
   context.keep.rolled(result)
   const { rolled } = result
   context.say(rolled.length > 0 ? `rolled: ${rolled.join(', ')}` : 'no member needed a restart')
@@ -247,15 +256,21 @@ export const roll = async (_: unknown, context: ApplyContext): Promise<void> => 
 
 type Staged = StageItems['staging']
 
-/** Prepares all restarts at once, and waits for every host even if one fails. Throws Failure. */
-export const staging = (items: readonly Staged[], context: ApplyContext): Promise<void> =>
+/**
+ * Puts the files that the restarts need on all hosts at once, and waits for every host even if one fails.
+ * Throws Failure.
+ */
+export const stageRestarts = (items: readonly Staged[], context: ApplyContext): Promise<void> =>
   awaitAllThenThrowFirst(
-    withHosts(context, items).map(({ item, host }) =>
+    itemsWithHosts(context, items).map(({ item, host }) =>
       logDuration(context, host, 'stage: done', () => stageMember(item, context, host)),
     ),
   )
 
-/** Prepares the restart of one member, and has the etcd that will run judge its flags and certificate. */
+/**
+ * Stages the release and files for the restart of one member, and has the etcd that will run try its flags
+ * and certificate. Throws Failure.
+ */
 const stageMember = async ({ parts }: Staged, context: ApplyContext, host: HostContext): Promise<void> => {
   if (parts.includes('layout')) return stageNewLayout(context, host)
   await ensureDirectories(host.site)
@@ -264,7 +279,7 @@ const stageMember = async ({ parts }: Staged, context: ApplyContext, host: HostC
   const work = [stageFiles(context, host, parts, release)]
   // The files need not wait for this verdict: a failure removes everything that was staged.
   if ((release || caChanges) && !parts.includes('certificate') && !host.site.layout.adopted)
-    work.push(judgeKeptPair(context, host, { release, caChanges }))
+    work.push(requireEtcdAcceptsKeptPair(context, host, { release, caChanges }))
   await awaitAllThenThrowFirst(work)
 }
 
@@ -285,7 +300,8 @@ const stageFiles = async (
   })
   const inPlace = parts.includes('certificate') && site.layout.adopted !== undefined
   const pair = parts.includes('certificate') && !inPlace ? await materials.certificateFor(member) : undefined
-  if (pair) await judgeNewPair(context, host, pair, { release, caPem: desired.certificates.caPem })
+  if (pair)
+    await requireEtcdAcceptsNewPair(context, host, pair, { release, caPem: desired.certificates.caPem })
   const next: NextFiles = {
     ...(release ? { release } : {}),
     ...(parts.includes('unit') ? { unit, config } : {}),
@@ -296,9 +312,12 @@ const stageFiles = async (
   if (inPlace) await stageAdoptedPairs(context, host)
 }
 
-/** Installs the release for its tools, host by host, without a restart. Throws Failure. */
-export const tools = async (items: readonly StageItems['tools'][], context: ApplyContext): Promise<void> => {
-  for (const { item, host } of withHosts(context, items)) {
+/** Installs the release to get etcdctl and etcdutl, host by host, without a restart. Throws Failure. */
+export const installTools = async (
+  items: readonly StageItems['tools'][],
+  context: ApplyContext,
+): Promise<void> => {
+  for (const { item, host } of itemsWithHosts(context, items)) {
     await logDuration(context, host, 'install release: done', () => installRelease(context, host))
     await context.audit(host, `install release: ${item.reason}`)
   }

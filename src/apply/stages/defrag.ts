@@ -1,9 +1,9 @@
-import { adviceOnRefusal, type StatusEntry } from '../../cluster/answers.js'
+import { adviceOnAuthenticationError, type StatusEntry } from '../../cluster/answers.js'
 import { parseAlarms } from '../../cluster/health.js'
 import { timeForDatabase, inMebibytes } from '../../cluster/sizes.js'
 import { DEFRAGMENT_RULES, defragmentEngine } from '../../engine/defragment.js'
 import {
-  compact as compactTo,
+  compactCommand as compactTo,
   alarmDisarm,
   consensusTimeoutMs,
   requestTimeoutMs,
@@ -12,11 +12,11 @@ import { quotaFor } from '../../etcd/quota.js'
 import { toAnswer } from '../../etcd/replies.js'
 import { Failure, type FailureFacts } from '../../failure.js'
 import { etcdctlOn, runEtcdctl } from '../../host/etcdctl.js'
-import { commitProbe } from '../../observe/commit-probe.js'
+import { measureCommitLatency } from '../../observe/commit-probe.js'
 import type { StageItems } from '../../plan/stage.js'
 import { newestReportedRevision } from '../../plan/stages/defrag.js'
 import { quotaOfMember } from '../../plan/warnings/risks.js'
-import { type ApplyContext, type HostContext, hostsOfItems, withHosts } from '../context.js'
+import { type ApplyContext, type HostContext, hostsOfItems, itemsWithHosts } from '../context.js'
 import { readStatusOn } from '../snapshot.js'
 import { defragmentTask } from '../tasks.js'
 
@@ -29,12 +29,12 @@ const ALREADY_COMPACTED = /required revision has been compacted/
  * because none can be compacted twice. A member finishes earlier compactions first
  * (server/storage/mvcc/kvstore.go, a FIFO). Throws Failure.
  */
-export const compact = async (
+export const compactHistory = async (
   items: readonly StageItems['compact'][],
   context: ApplyContext,
 ): Promise<void> => {
   const newest = newestReportedRevision(context.observed)
-  for (const [index, { host }] of withHosts(context, items).entries()) {
+  for (const [index, { host }] of itemsWithHosts(context, items).entries()) {
     context.signal.throwIfAborted()
     const revision = newest - BigInt(items.length - 1 - index)
     if (revision > 0n) await compactThrough(context, host, String(revision))
@@ -56,7 +56,7 @@ const compactThrough = async (context: ApplyContext, host: HostContext, revision
       why: answer.reason,
       state:
         'no member was defragmented, and the alarm NOSPACE is still raised; if the compaction has begun, etcd finishes it',
-      next: adviceOnRefusal(answer.reason) ?? 'run again: the next run continues from here',
+      next: adviceOnAuthenticationError(answer.reason) ?? 'run again: the next run continues from here',
       member: member.name,
     })
   }
@@ -75,7 +75,7 @@ export const defragment = async (
  * Disarms the alarm NOSPACE if every database is below its quota, then writes a key as proof. etcdctl disarms
  * all alarms at once, so nothing is disarmed if another one is raised. Throws Failure.
  */
-export const disarm = async (
+export const disarmNoSpaceAlarm = async (
   items: readonly StageItems['disarm'][],
   context: ApplyContext,
 ): Promise<void> => {
@@ -83,7 +83,7 @@ export const disarm = async (
   const hosts = hostsOfItems(context, items)
   const [host] = hosts
   if (host === undefined) return
-  const statuses = await Promise.all(context.hosts.map(requireStatus))
+  const statuses = await Promise.all(context.hosts.map(requireStatusBeforeDisarm))
   for (const [index, { dbSize, dbSizeInUse, dbSizeQuota }] of statuses.entries()) {
     const { name } = context.hosts[index]!.member
     const quota = dbSizeQuota ? quotaFor(dbSizeQuota) : quotaOfMember(context.observed, name)
@@ -97,7 +97,7 @@ export const disarm = async (
   const answer = toAnswer(await runEtcdctl(host.site, alarmDisarm(access)), () => undefined)
   if (!answer.ok) throw disarmFailure({ where: host.member.name, why: answer.reason, next: RUN_AGAIN })
   await Promise.all(hosts.map((each) => context.audit(each, 'alarm NOSPACE disarmed')))
-  await commitProbe({
+  await measureCommitLatency({
     endpoint: host.member.clientUrl,
     name: host.member.name,
     count: 1,
@@ -139,8 +139,11 @@ const stillFullFailure = (name: string, { dbSize, dbSizeInUse, quota }: Fullness
           'deploy with a larger --quota-backend-bytes in etcd-args',
   })
 
-/** Reads a member's status before the alarm is disarmed. Throws Failure if the member does not answer. */
-const requireStatus = async ({ member, site }: HostContext): Promise<StatusEntry> => {
+/**
+ * Returns a member's status. Throws Failure, saying that the alarm NOSPACE was not disarmed, if the member
+ * does not answer.
+ */
+const requireStatusBeforeDisarm = async ({ member, site }: HostContext): Promise<StatusEntry> => {
   const answer = await readStatusOn(site, { endpoint: member.clientUrl })
   if (!answer.ok) throw disarmFailure({ where: member.name, why: answer.reason, next: RUN_AGAIN })
   return answer.value

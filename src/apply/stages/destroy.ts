@@ -5,8 +5,11 @@ import type { Destruction } from '../../plan/stages/destroy.js'
 import { fileTimestamp } from '../../time/format.js'
 import { hostsOfItems, type MemberAtSite, onAllHosts, type StageContext } from '../context.js'
 
-/** Works on all hosts at once, and writes the clause that `work` returns to the log and the journal. */
-const onEach = <I extends Item>(
+/**
+ * Runs one step of `destroy` on the hosts of all items at once, and writes the clause that `work` returns to
+ * the log and the host's journal. Throws Failure with `state`, or Error if the destroy was not confirmed.
+ */
+const runDestroyStepOnHosts = <I extends Item>(
   items: readonly I[],
   context: StageContext,
   state: string,
@@ -24,8 +27,11 @@ const onEach = <I extends Item>(
 }
 
 /** Stops and disables all members. Throws Failure. */
-export const shutDown = (items: readonly StageItems['shut-down'][], context: StageContext): Promise<void> =>
-  onEach(
+export const shutDownMembers = (
+  items: readonly StageItems['shut-down'][],
+  context: StageContext,
+): Promise<void> =>
+  runDestroyStepOnHosts(
     items,
     context,
     'some members may be stopped, this run has not touched any data',
@@ -35,9 +41,12 @@ export const shutDown = (items: readonly StageItems['shut-down'][], context: Sta
     },
   )
 
-/** Sets the data of all members aside, or deletes it. Throws Failure. */
-export const dispose = (items: readonly Destruction[], context: StageContext): Promise<void> =>
-  onEach(items, context, 'all members were stopped', async (item, { site }, clusterId) => {
+/**
+ * Sets the data of all members aside, or deletes it, and removes this action's unit and drop-ins. Throws
+ * Failure.
+ */
+export const disposeOfAllData = (items: readonly Destruction[], context: StageContext): Promise<void> =>
+  runDestroyStepOnHosts(items, context, 'all members were stopped', async (item, { site }, clusterId) => {
     const at = context.startedAt
     await disposeOfData(site, { ...item, clusterId, at })
     return item.act === 'delete'

@@ -1,12 +1,12 @@
 /**
  * Writes keys of a snapshot. Each write is conditional, so it is safe to repeat and never hides a newer one.
  */
-import { adviceOnRefusal } from '../../cluster/answers.js'
-import { type KeySample, listSample, NO_KEYS, type PrefixSurvey, withKey } from '../../cluster/keys.js'
+import { adviceOnAuthenticationError } from '../../cluster/answers.js'
+import { type KeySample, listSample, NO_KEYS, type PrefixSurvey, sampleWithKey } from '../../cluster/keys.js'
 import { etcdctlError } from '../../etcd/replies.js'
 import {
   type GuardedPut,
-  isTooLarge,
+  isTransactionTooLarge,
   MAX_OPERATIONS,
   parseWritten,
   putTransaction,
@@ -31,10 +31,17 @@ const MAX_BYTES = 512 * 1024
 /** etcdctl sends no more than this, unless it has the flag that raises the limit (client/v3/options.go). */
 const CLIENT_BYTES = 2 * 1024 * 1024
 
-const sizeOf = ({ key, value }: GuardedPut): number => 2 * key.length + value.length + 32
+/**
+ * Estimates the bytes that a put adds to a transaction. The key counts twice, because the condition names it
+ * too.
+ */
+const estimatePutBytes = ({ key, value }: GuardedPut): number => 2 * key.length + value.length + 32
 
-/** Reads the values of the planned keys, and yields them in groups that fit into one transaction. */
-async function* batchesOf(
+/**
+ * Reads the values of the planned keys from the snapshot, and yields them in groups that fit into one
+ * transaction.
+ */
+async function* readPutBatches(
   snapshot: KeyStore,
   surveys: readonly PrefixSurvey[],
 ): AsyncGenerator<readonly GuardedPut[]> {
@@ -47,46 +54,59 @@ async function* batchesOf(
     const ifRevision = writes.get(saved.key)
     if (ifRevision === undefined) continue
     const put = { ...saved, ifRevision }
-    if (batch.length === MAX_OPERATIONS || (batch.length > 0 && bytes + sizeOf(put) > MAX_BYTES)) {
+    if (batch.length === MAX_OPERATIONS || (batch.length > 0 && bytes + estimatePutBytes(put) > MAX_BYTES)) {
       yield batch
       ;[batch, bytes] = [[], 0]
     }
     batch.push(put)
-    bytes += sizeOf(put)
+    bytes += estimatePutBytes(put)
   }
   yield batch
 }
 
 type Fate = 'written' | 'changed' | 'expired' | 'tooLarge'
 
-/** Tries one transaction. Unless the result is `written`, it wrote nothing. Throws Failure. */
-const attempt = async ({ etcdctl, where }: KeyStore, puts: readonly GuardedPut[]): Promise<Fate> => {
-  const bytes = puts.reduce((sum, put) => sum + sizeOf(put), 0)
+/**
+ * Puts keys in one conditional transaction, and returns `written`, or why it wrote nothing: a key has
+ * changed, a lease has expired, or the request is too large. Throws Failure for any other error.
+ */
+const tryPutTransaction = async (
+  { etcdctl, where }: KeyStore,
+  puts: readonly GuardedPut[],
+): Promise<Fate> => {
+  const bytes = puts.reduce((sum, put) => sum + estimatePutBytes(put), 0)
   const flags = bytes > CLIENT_BYTES ? [`--max-request-bytes=${2 * bytes}`] : []
   const result = await etcdctl(['txn', ...flags], putTransaction(puts))
   if (result.code === 0) return parseWritten(result.stdout) ? 'written' : 'changed'
   if (result.stderr.includes('requested lease not found')) return 'expired'
-  if (isTooLarge(result.stderr) || result.stderr.includes('unknown flag')) return 'tooLarge'
+  if (isTransactionTooLarge(result.stderr) || result.stderr.includes('unknown flag')) return 'tooLarge'
   const why = visibleLine(etcdctlError(result))
   const next =
-    adviceOnRefusal(why) ?? 'check the cluster with operation: health, then run again to write the rest'
+    adviceOnAuthenticationError(why) ??
+    'check the cluster with operation: health, then run again to write the rest'
   throw new Failure({ what: 'cannot write the keys', where, why, next })
 }
 
-/** Writes a batch. A rejected one is halved until the keys that cause it are found. Throws Failure. */
-const write = async (
+/**
+ * Writes a batch of keys, and halves a rejected one until the keys that cause it are isolated. Calls `record`
+ * with the result of each part. Throws Failure.
+ */
+const writeKeyBatch = async (
   cluster: KeyStore,
   puts: readonly GuardedPut[],
   record: (fate: Fate, puts: readonly GuardedPut[]) => void,
 ): Promise<void> => {
-  const fate = await attempt(cluster, puts)
+  const fate = await tryPutTransaction(cluster, puts)
   if (fate === 'written' || puts.length <= 1) return record(fate, puts)
   const half = Math.ceil(puts.length / 2)
-  await write(cluster, puts.slice(0, half), record)
-  await write(cluster, puts.slice(half), record)
+  await writeKeyBatch(cluster, puts.slice(0, half), record)
+  await writeKeyBatch(cluster, puts.slice(half), record)
 }
 
-/** Writes the planned keys, and warns of those that have changed since the plan. Throws Failure. */
+/**
+ * Writes the planned keys of a snapshot into the cluster, and warns of those that it leaves out because they
+ * have changed or lost their lease since the plan. Throws Failure, also if a key is too large.
+ */
 export const writeKeys = async (items: readonly KeysToWrite[], context: KeysContext): Promise<void> => {
   const { stores, surveys, onWritten } = context
   const prefixes = new Set(items.map(({ prefix }) => prefix))
@@ -100,12 +120,13 @@ export const writeKeys = async (items: readonly KeysToWrite[], context: KeysCont
   }
   const progress = (): string => `${fates.written.count} of ${count(total, 'key')} restored`
   const record = (fate: Fate, puts: readonly GuardedPut[]): void => {
-    for (const { key } of puts) fates[fate] = withKey(fates[fate], key)
+    for (const { key } of puts) fates[fate] = sampleWithKey(fates[fate], key)
     onWritten(fates.written.count)
     context.live.set(progress())
   }
   try {
-    for await (const batch of batchesOf(stores.snapshot, planned)) await write(stores.cluster, batch, record)
+    for await (const batch of readPutBatches(stores.snapshot, planned))
+      await writeKeyBatch(stores.cluster, batch, record)
   } catch (error) {
     throw withState(error, `at least ${progress()}`)
   }

@@ -17,7 +17,7 @@ const POLL_MS = 300
  * every member store all that it knows about that one (etcd server/etcdserver/api/membership/cluster.go,
  * UpdateRaftAttributes, since 3.5.20). Throws Failure.
  */
-export const memberRows = async (
+export const completeStoredMemberLists = async (
   items: readonly StageItems['member-rows'][],
   context: ApplyContext,
 ): Promise<void> => {

@@ -1,11 +1,11 @@
-import { everyoneIn } from '../../cluster/desired.js'
+import { stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { firstStartPaths } from '../../cluster/member-setup.js'
 import { hasPeerUrl, type Member } from '../../cluster/member.js'
 import { sameRaftMembers, canLoseMembers } from '../../cluster/raft-members.js'
-import { joinWith, removeEngine, MEMBER_RULES } from '../../engine/members.js'
+import { createJoinEngine, removeEngine, MEMBER_RULES } from '../../engine/members.js'
 import { requestTimeoutMs } from '../../etcd/etcdctl.js'
-import { setAside, forceNewCluster } from '../../host/data.js'
-import { endFirstStart } from '../../host/entries.js'
+import { retireRemovedMember, forceNewCluster } from '../../host/data.js'
+import { removeJoinDropIn } from '../../host/entries.js'
 import { putUnit } from '../../host/files.js'
 import { restartService } from '../../host/service.js'
 import { holdsDataOfUnit, hostOf, layoutInUnit } from '../../plan/bootstrap/evidence.js'
@@ -19,24 +19,27 @@ import {
   hostsOfItems,
   logDuration,
   onAllHosts,
-  withHosts,
+  itemsWithHosts,
 } from '../context.js'
 import { setUpMember } from '../member-setup.js'
 import { waitUntilActive } from '../serving.js'
 import { memberTask } from '../tasks.js'
 import { memberListEditor } from '../world.js'
-import { prepare } from './bootstrap.js'
-import { saveSnapshots } from './save-snapshots.js'
+import { prepareHosts } from './bootstrap.js'
+import { saveRaftSnapshots } from './save-snapshots.js'
 
 type Removal = StageItems['remove']
 
 /** Removes members that are down or need repair from the member list, one at a time. Throws Failure. */
-export const takeOut = async (items: readonly Removal[], context: ApplyContext): Promise<void> => {
+export const removeFaultyMembers = async (
+  items: readonly Removal[],
+  context: ApplyContext,
+): Promise<void> => {
   const staying = membersBeforeJoin(context)
   const statuses = context.observed.cluster?.statuses ?? []
   const answers = ({ name }: Member): boolean => statuses.some(({ member }) => member === name)
   const leaving = leavingMembers(context, items)
-  await removeAll(items, context, {
+  await removeFromMemberList(items, context, {
     staying,
     bystanders: {
       asked: [...staying, ...leaving.filter(answers)],
@@ -46,9 +49,12 @@ export const takeOut = async (items: readonly Removal[], context: ApplyContext):
 }
 
 /** Removes running members one at a time, after all new ones have joined. Throws Failure. */
-export const remove = async (items: readonly Removal[], context: ApplyContext): Promise<void> => {
+export const removeRunningMembers = async (
+  items: readonly Removal[],
+  context: ApplyContext,
+): Promise<void> => {
   const { members } = context.desired
-  await removeAll(items, context, {
+  await removeFromMemberList(items, context, {
     staying: members,
     bystanders: { asked: [...members, ...leavingMembers(context, items)] },
   })
@@ -60,7 +66,7 @@ interface RemovalScope {
 }
 
 /** Has the engine remove the members of these items from the member list, and logs each. */
-const removeAll = async (
+const removeFromMemberList = async (
   items: readonly Removal[],
   context: ApplyContext,
   { staying, bystanders }: RemovalScope,
@@ -75,8 +81,14 @@ const removeAll = async (
   for (const { member, id } of items) context.say(`${member} (${id}) is not a member any more`)
 }
 
-/** Adds new members one at a time. Throws Failure. */
-export const join = async (items: readonly StageItems['join'][], context: ApplyContext): Promise<void> => {
+/**
+ * Adds new members one at a time: each starts as a learner, and is promoted once it has caught up. Throws
+ * Failure.
+ */
+export const joinMembers = async (
+  items: readonly StageItems['join'][],
+  context: ApplyContext,
+): Promise<void> => {
   const { runEngine, say } = context
   const joining = hostsOfItems(context, items)
   const staying = membersBeforeJoin(context)
@@ -90,11 +102,11 @@ export const join = async (items: readonly StageItems['join'][], context: ApplyC
   const beforePromotion = async (name: string): Promise<void> => {
     const { site, unit } = joining.find(({ member }) => member.name === name)!
     const { setup } = unit()
-    if (setup?.firstStart) await endFirstStart(site, firstStartPaths(setup.layout))
+    if (setup?.firstStart) await removeJoinDropIn(site, firstStartPaths(setup.layout))
   }
   await runEngine(
     memberTask(context, 'join', { staying, moving }),
-    joinWith(settle, beforePromotion),
+    createJoinEngine(settle, beforePromotion),
     MEMBER_RULES,
     {
       asked: [...staying, ...joining.map(({ member }) => member)],
@@ -103,25 +115,25 @@ export const join = async (items: readonly StageItems['join'][], context: ApplyC
 }
 
 /** Stops and disables the services of removed members, and sets their data aside. Throws Failure. */
-export const retire = async (
+export const retireRemovedMembers = async (
   items: readonly StageItems['retire'][],
   context: ApplyContext,
 ): Promise<void> => {
   const clear = (host: HostContext): Promise<void> => {
     const { id } = items.find(({ member }) => member === host.member.name)!
-    return logDuration(context, host, 'stopped and disabled', () => clearHost(context, host, id))
+    return logDuration(context, host, 'stopped and disabled', () => retireMemberOnHost(context, host, id))
   }
   const hosts = hostsOfItems(context, items)
   await onAllHosts(hosts, 'the removed members are no longer in the member list', clear, context.signal)
 }
 
 /** Stops and disables the service of a removed member, sets its data aside, and logs where the data is. */
-const clearHost = async (context: ApplyContext, host: HostContext, id: string): Promise<void> => {
+const retireMemberOnHost = async (context: ApplyContext, host: HostContext, id: string): Promise<void> => {
   const { desired, observed, startedAt, say } = context
   const seen = hostOf(observed, host.member)
   // A member that leaves is not moved with the others.
   const layout = !seen.adopted && holdsDataOfUnit(seen) ? layoutInUnit(desired, seen) : host.site.layout
-  const paths = await setAside({ ...host.site, layout }, { id, at: startedAt })
+  const paths = await retireRemovedMember({ ...host.site, layout }, { id, at: startedAt })
   for (const path of paths) say(`${host.member.name}: the data of member ${id} is kept in ${path}`)
   await context.audit(host, `member ${id}, which was removed: service stopped and disabled, data set aside`)
 }
@@ -134,17 +146,20 @@ const membersBeforeJoin = (context: ApplyContext): readonly Member[] => {
   return [...desired.members.filter(({ name }) => !joining.includes(name)), ...leavingMembers(context, later)]
 }
 
-/** Returns the desired members that are already in the member list and have none of these items. */
+/** Returns the members in `hosts`, staying or leaving, that are in the member list and that no item names. */
 export const otherListedMembers = (
   { desired, observed: { cluster } }: ApplyContext,
   items: readonly Item[],
 ): readonly Member[] =>
-  everyoneIn(desired).filter(
+  stayingAndLeavingMembers(desired).filter(
     ({ name, peerUrl }) =>
       !items.some(({ member }) => member === name) && cluster !== undefined && listedAt(cluster, peerUrl),
   )
 
-/** Returns the members that these items remove, as `hosts` describes them or else as the member list does. */
+/**
+ * Returns the members that these items remove, as `hosts` describes them or else as the member list does.
+ * Throws Error if one is not in the member list.
+ */
 export const leavingMembers = (
   { desired, observed }: ApplyContext,
   items: readonly Removal[],
@@ -152,19 +167,21 @@ export const leavingMembers = (
   items.map(({ member, id }) => {
     const row = observed.cluster?.members.find((each) => each.id === id)
     if (!row) throw new Error(`${member} (${id}) is in no member list`)
-    return everyoneIn(desired).find(({ peerUrl }) => hasPeerUrl(row, peerUrl)) ?? memberOfRow(row)
+    return (
+      stayingAndLeavingMembers(desired).find(({ peerUrl }) => hasPeerUrl(row, peerUrl)) ?? memberOfRow(row)
+    )
   })
 
 /**
  * Stops and disables the other members of a cluster that is being rebuilt, and sets their data aside, so that
  * they cannot come back. Throws Failure, and undoes nothing.
  */
-export const disband = async (
+export const disbandOtherMembers = async (
   items: readonly StageItems['disband'][],
   context: ApplyContext,
 ): Promise<void> => {
   const { startedAt, say, signal } = context
-  const disbanding = withHosts(context, items)
+  const disbanding = itemsWithHosts(context, items)
   const state = 'the cluster was not rebuilt yet; the other hosts still have their data, possibly set aside'
   await onAllHosts(
     disbanding.map(({ host }) => host),
@@ -172,7 +189,7 @@ export const disband = async (
     (host) =>
       logDuration(context, host, 'stopped and disabled', async () => {
         const { id } = disbanding.find((each) => each.host === host)!.item
-        const paths = await setAside(host.site, {
+        const paths = await retireRemovedMember(host.site, {
           id,
           at: startedAt,
         })
@@ -186,11 +203,17 @@ export const disband = async (
   )
 }
 
-/** Rebuilds the cluster from one member with `--force-new-cluster`. Throws Failure. */
-export const force = async (items: readonly StageItems['force'][], context: ApplyContext): Promise<void> => {
+/**
+ * Copies one member's data, then makes it the only member of its cluster with `--force-new-cluster`. With
+ * etcd 3.6, the member also saves a raft snapshot and is restarted. Throws Failure.
+ */
+export const rebuildFromOneMember = async (
+  items: readonly StageItems['force'][],
+  context: ApplyContext,
+): Promise<void> => {
   const { desired, startedAt, say, notice } = context
-  for (const { item, host } of withHosts(context, items)) {
-    const members = judgeSnapshotMembers(context, item)
+  for (const { item, host } of itemsWithHosts(context, items)) {
+    const members = judgeRaftSnapshotMembers(context, item)
     const kept = await forceNewCluster(host.site, {
       id: item.id,
       at: startedAt,
@@ -200,7 +223,7 @@ export const force = async (items: readonly StageItems['force'][], context: Appl
     for (const path of kept) say(`${host.member.name}: a copy of its original data is in ${path}`)
     if (members !== undefined) {
       // Without a new raft snapshot, the next start would bring back the old members and wait for them.
-      await saveSnapshots([item], context)
+      await saveRaftSnapshots([item], context)
       await restartService(host.site)
       await waitUntilActive({ ...context, hosts: [host] }, () => undefined)
     }
@@ -213,10 +236,14 @@ export const force = async (items: readonly StageItems['force'][], context: Appl
 }
 
 /**
- * Checks whether a member's raft snapshot has the right members or old ones. Returns undefined for releases
- * other than 3.6, which lose no change of members when they start.
+ * Returns `old` if raft's members in a member's raft snapshot differ from the member list stored in it, and
+ * otherwise `right`. Returns undefined for releases other than 3.6, which lose no change of members when they
+ * start.
  */
-const judgeSnapshotMembers = ({ observed }: ApplyContext, { member }: Item): 'right' | 'old' | undefined => {
+const judgeRaftSnapshotMembers = (
+  { observed }: ApplyContext,
+  { member }: Item,
+): 'right' | 'old' | undefined => {
   const { binaries, raftMembers } = observed.hosts.find((host) => host.member === member)!
   if (!canLoseMembers(binaries.etcd?.version ?? '')) return undefined
   const { snapshot } = raftMembers ?? {}
@@ -224,16 +251,16 @@ const judgeSnapshotMembers = ({ observed }: ApplyContext, { member }: Item): 'ri
 }
 
 /** Prepares the hosts of new members, after setting aside any data of removed ones. Throws Failure. */
-export const makeReady = async (
+export const prepareJoiningHosts = async (
   items: readonly StageItems['make-ready'][],
   context: ApplyContext,
 ): Promise<void> => {
-  await retire(
+  await retireRemovedMembers(
     items.flatMap((item) => (item.act === 'clear' ? [item] : [])),
     context,
   )
-  const work = withHosts(context, items)
-  await prepare(
+  const work = itemsWithHosts(context, items)
+  await prepareHosts(
     work.flatMap(({ item, host }) => (item.act === 'clear' || host.unit().setup ? [] : [item])),
     context,
   )
@@ -249,13 +276,13 @@ export const makeReady = async (
 }
 
 /** Updates the member list with the peer URLs that these members already serve at. Throws Failure. */
-export const readdress = async (
+export const updatePeerUrls = async (
   items: readonly StageItems['readdress'][],
   context: ApplyContext,
 ): Promise<void> => {
   const { desired, observed, say } = context
   const requestMs = requestTimeoutMs(desired, observed.hosts)
-  for (const { item, host } of withHosts(context, items)) {
+  for (const { item, host } of itemsWithHosts(context, items)) {
     const { member, site } = host
     await memberListEditor({ requestMs, site, member }).readdress(item.id, member.peerUrl)
     say(`${member.name} is listed at ${member.peerUrl}`)

@@ -7,12 +7,15 @@ import { obsoleteFiles } from '../../plan/new-layout/old-unit.js'
 import type { StageItems } from '../../plan/stage.js'
 import { type ApplyContext, type HostContext, onAllHosts } from '../context.js'
 import { etcdBinary } from '../release.js'
-import { prepare } from './bootstrap.js'
+import { prepareHosts } from './bootstrap.js'
 
 const UNTOUCHED = 'the members run as before'
 
-/** Fills the places of a new layout on all hosts at once. Throws Failure. */
-export const newPlaces = async (
+/**
+ * Creates the user, directories, release and certificates of a new layout on all hosts at once, beside those
+ * in use. It touches no data. Throws Failure.
+ */
+export const prepareNewLayout = async (
   items: readonly StageItems['new-places'][],
   context: ApplyContext,
 ): Promise<void> => {
@@ -23,7 +26,7 @@ export const newPlaces = async (
     await ensureDirectories({ ...site, layout: { ...site.layout, dataDir: '', walDir: '' } })
   }
   await onAllHosts(hosts, UNTOUCHED, makeDirectories, context.signal)
-  await prepare(
+  await prepareHosts(
     items.filter(({ act }) => act === 'install-release' || act === 'place-certificates'),
     context,
   )

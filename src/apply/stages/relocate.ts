@@ -1,13 +1,13 @@
 import { type FolderMove, logDirectory } from '../../cluster/places.js'
 import { timeForDatabase } from '../../cluster/sizes.js'
-import { MEMBER_RULES, moveWith } from '../../engine/members.js'
+import { MEMBER_RULES, createMoveEngine } from '../../engine/members.js'
 import { Failure, errorSentence } from '../../failure.js'
 import { ensureDirectories } from '../../host/files.js'
 import { moveData, type MoveLimits, settleMove } from '../../host/move.js'
 import { hostOf } from '../../plan/bootstrap/evidence.js'
 import type { StageItems } from '../../plan/stage.js'
-import { type ApplyContext, type HostContext, withHosts, withState } from '../context.js'
-import { mindingDependents } from '../dependents.js'
+import { type ApplyContext, type HostContext, itemsWithHosts, withState } from '../context.js'
+import { waitingForDependentUnits } from '../dependents.js'
 import { startDiskCheck } from '../disk.js'
 import { waitUntilActive } from '../serving.js'
 import { memberTask } from '../tasks.js'
@@ -20,16 +20,16 @@ export const relocate = async (
   context: ApplyContext,
 ): Promise<void> => {
   const { cleanupSites, runEngine } = context
-  const relocating = withHosts(context, items)
+  const relocating = itemsWithHosts(context, items)
   const staying = otherListedMembers(context, items)
   const moving = relocating.map(({ host: { member } }) => ({ member }))
   const move = (name: string): Promise<void> => {
     const { item, host } = relocating.find(({ host }) => host.member.name === name)!
     // A cancelled run still waits for the move that has begun, as long as it can.
     const site = cleanupSites.find(({ member }) => member === name) ?? host.site
-    return relocateOne(context, { ...host, site }, item.moves)
+    return relocateMemberData(context, { ...host, site }, item.moves)
   }
-  const engine = mindingDependents(context, moveWith(move))
+  const engine = waitingForDependentUnits(context, createMoveEngine(move))
   await runEngine(memberTask(context, 'move', { staying, moving }), engine, MEMBER_RULES, {
     asked: [...staying, ...moving.map(({ member }) => member)],
   })
@@ -37,8 +37,11 @@ export const relocate = async (
 
 const HOST_GOES_ON = 'its host keeps trying to finish or undo the move, and the next run waits for that'
 
-/** Moves one member's data and starts it. If that fails, its host undoes the move. Throws Failure then. */
-const relocateOne = async (
+/**
+ * Moves one member's data to other directories and starts it there. If that fails, its host undoes the move,
+ * and this throws Failure.
+ */
+const relocateMemberData = async (
   context: ApplyContext,
   host: HostContext,
   moves: readonly FolderMove[],
@@ -51,18 +54,18 @@ const relocateOne = async (
     await startDiskCheck(context, host)()
   }
   let failure: unknown = new Failure({ what: 'etcd exited right after its start in the new directories' })
-  const move = { ...limitsOf(context), moves, at, unit: host.unit().settled }
+  const move = { ...dataMoveTimeLimits(context), moves, at, unit: host.unit().settled }
   const originals = await moveData(site, move).catch((error: unknown) => {
     failure = error
     return undefined
   })
-  const isKept = await settle(context, host).catch((error: unknown) => {
+  const isKept = await finishOrUndoDataMove(context, host).catch((error: unknown) => {
     if (originals === undefined) say(`${member.name}: ${errorSentence(failure)}`)
     throw error
   })
   if (!isKept) {
     const place = moves.length === 0 ? 'its data was not moved' : 'its data is in the old directory'
-    const serves = await comesBack(context, host)
+    const serves = await waitForMemberAfterUndo(context, host)
     throw withState(failure, `${place}, ${serves ? 'and it serves from there' : 'but it does not serve'}`)
   }
   for (const path of originals ?? [])
@@ -72,25 +75,25 @@ const relocateOne = async (
 }
 
 /**
- * Ends what an earlier run has left unconfirmed. Moves of data come first and alone, because nothing is known
- * of their members until then. Throws Failure.
+ * Confirms or reverts the changes that an earlier run has left unconfirmed. If moves of data are among them,
+ * it finishes or undoes only those, because nothing is known of their members until then. Throws Failure.
  */
 export const settleLeftovers = async (
   items: readonly StageItems['revert-leftovers'][],
   context: ApplyContext,
 ): Promise<void> => {
   const { observed, say, live } = context
-  const moving = withHosts(context, items).filter(({ host }) => hostOf(observed, host.member).moving)
+  const moving = itemsWithHosts(context, items).filter(({ host }) => hostOf(observed, host.member).moving)
   if (moving.length === 0) return revertLeftovers(items, context)
   for (const { host } of moving) {
     const { name } = host.member
     live.set(`waiting for the host of ${name} to finish or undo the move of its data`)
-    if (await settle(context, host)) {
+    if (await finishOrUndoDataMove(context, host)) {
       say(`${name}: the move of an earlier run is finished, and it serves from the new directory`)
       continue
     }
     context.keep.putBack([name])
-    const serves = await comesBack(context, host)
+    const serves = await waitForMemberAfterUndo(context, host)
     say(
       `${name}: the move of an earlier run is undone, ${serves ? 'and it serves' : 'but it does not serve'}`,
     )
@@ -98,21 +101,31 @@ export const settleLeftovers = async (
   live.clear()
 }
 
-const limitsOf = ({ desired, observed }: ApplyContext): MoveLimits => ({
+/**
+ * Returns the time limits of a move of data: for the copy, by the largest database, and for the start,
+ * `health-timeout`.
+ */
+const dataMoveTimeLimits = ({ desired, observed }: ApplyContext): MoveLimits => ({
   copyMs: timeForDatabase(
     Math.max(0, ...(observed.cluster?.statuses ?? []).map(({ dbSize }) => dbSize ?? 0)),
   ),
   startMs: desired.health.timeoutMs,
 })
 
-/** Has a host end its move, and returns whether the move was kept. Throws Failure. */
-const settle = (context: ApplyContext, { site }: HostContext): Promise<boolean> =>
-  settleMove(site, limitsOf(context)).catch((error: unknown) => {
+/**
+ * Waits until a host has finished or undone the move of its member's data, and returns true if it was
+ * finished. Throws Failure.
+ */
+const finishOrUndoDataMove = (context: ApplyContext, { site }: HostContext): Promise<boolean> =>
+  settleMove(site, dataMoveTimeLimits(context)).catch((error: unknown) => {
     throw withState(error, HOST_GOES_ON)
   })
 
-/** Waits for a member whose move was undone, even after a cancel. Returns whether it serves. */
-const comesBack = (context: ApplyContext, host: HostContext): Promise<boolean> => {
+/**
+ * Waits for a member whose move of data was undone, even after a cancel. Returns whether its service became
+ * active in time.
+ */
+const waitForMemberAfterUndo = (context: ApplyContext, host: HostContext): Promise<boolean> => {
   const waiting = { ...context, hosts: [host], signal: new AbortController().signal }
   return waitUntilActive(waiting, () => undefined).then(
     () => true,

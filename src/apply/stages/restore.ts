@@ -4,7 +4,7 @@
  */
 import {
   CANCEL_OR_FINISH_RESTORE,
-  highestKnown,
+  highestKnownRevision,
   type RestorePhase,
   type RestoreRecord,
   revisionBump,
@@ -32,7 +32,7 @@ import { settingOn } from '../../plan/restore/hosts.js'
 import { type Item, membersIn, type Preparation } from '../../plan/stage.js'
 import { formatDuration } from '../../time/format.js'
 import { pollUntil } from '../../time/poll.js'
-import { proveClosed } from '../closed-start.js'
+import { verifyRestoredMembers } from '../closed-start.js'
 import {
   type ApplyContext,
   awaitAll,
@@ -43,25 +43,33 @@ import {
   withState,
 } from '../context.js'
 import { startDiskCheck } from '../disk.js'
-import { judgeNewPair } from '../judge-pair.js'
+import { requireEtcdAcceptsNewPair } from '../judge-pair.js'
 import { etcdBinary, sendRelease } from '../release.js'
 import type { RestoreSource, RestoreContext } from '../restore-work.js'
 import { waitUntilActive } from '../serving.js'
-import { startsInTurn } from '../start-in-turn.js'
+import { newStartQueue } from '../start-in-turn.js'
 import { servingHosts } from './start.js'
 
 type Executor = (items: readonly Item[], context: RestoreContext) => Promise<void>
 
-const sourceOf = (context: RestoreContext): RestoreSource => {
+/**
+ * Returns the snapshot of a restore, with the means to copy and examine it. Throws Error if there is none, as
+ * in a run that continues a committed restore.
+ */
+const restoreSourceOf = (context: RestoreContext): RestoreSource => {
   const { source } = context.restore
   if (source === undefined) throw new Error('this restore has no snapshot')
   return source
 }
 
-const stays = ({ desired }: ApplyContext, { member }: HostContext): boolean =>
+/** Checks whether a host has a member of the restored cluster, as opposed to one that leaves. */
+const staysInCluster = ({ desired }: ApplyContext, { member }: HostContext): boolean =>
   desired.members.some(({ name }) => name === member.name)
 
-const onEach = (
+/**
+ * Runs `work` on all these hosts at once and waits for all, then throws one error that names every failure.
+ */
+const awaitOnEachHost = (
   { signal }: ApplyContext,
   hosts: readonly HostContext[],
   work: (host: HostContext, index: number) => Promise<unknown>,
@@ -71,35 +79,47 @@ const onEach = (
     { signal },
   )
 
-const recordFor = (context: RestoreContext, name: string, phase: RestorePhase): RestoreRecord => {
+/**
+ * Returns the record of the restore that a member's host keeps in `phase`, with that member's state before
+ * the restore.
+ */
+const restoreRecordFor = (context: RestoreContext, name: string, phase: RestorePhase): RestoreRecord => {
   const { record, formerState } = context.restore
   return { ...record, ...formerState(name), phase }
 }
 
-/** Checks whether a host gets something once the restore is committed. */
-const gets = ({ plan }: ApplyContext, { member }: HostContext, act: Preparation): boolean =>
+/**
+ * Checks whether the stage `restore-install`, which follows the commit of a restore, does `act` on a host.
+ */
+const isPlannedAfterCommit = ({ plan }: ApplyContext, { member }: HostContext, act: Preparation): boolean =>
   plan.stages.some(
     (stage) =>
       stage.kind === 'restore-install' &&
       stage.items.some((item) => item.member === member.name && item.act === act),
   )
 
-/** Returns the folder with our programs for the restored member. A new release is still only in the store. */
-const binDirOn = async (context: RestoreContext, host: HostContext): Promise<string> => {
+/**
+ * Returns the folder with etcd's programs for a restored member: `bin-dir`, or the unpacked release if that
+ * is activated only after the commit.
+ */
+const restoreBinDirOn = async (context: RestoreContext, host: HostContext): Promise<string> => {
   const [{ binDir }, { version }] = [host.site.layout, context.desired.release]
-  if (!gets(context, host, 'install-release')) return binDir
+  if (!isPlannedAfterCommit(context, host, 'install-release')) return binDir
   const { sha256 } = await context.materials.archiveFor(host.machine, version)
   return releasePath({ binDir, version, sha256 })
 }
 
-/** Returns the programs of the restored member. `tool` works on snapshot files. */
-const programsOn = async (context: RestoreContext, host: HostContext) => {
+/**
+ * Returns the paths of etcd and etcdctl for a restored member, and as `tool` that of the program that works
+ * on snapshot files.
+ */
+const restoreProgramsOn = async (context: RestoreContext, host: HostContext) => {
   const toolkit = toolkitOf(host.site)
   if (toolkit) {
     const { etcd, etcdctl, etcdutl } = toolkit.programs
     return { etcd, etcdctl, tool: etcdutl || etcdctl }
   }
-  const folder = await binDirOn(context, host)
+  const folder = await restoreBinDirOn(context, host)
   return {
     etcd: `${folder}/etcd`,
     etcdctl: `${folder}/etcdctl`,
@@ -107,36 +127,50 @@ const programsOn = async (context: RestoreContext, host: HostContext) => {
   }
 }
 
-/** Gives hosts what does not affect their old members, and has etcd try the rest. Throws Failure. */
-export const prepare: Executor = (items, context) =>
-  onEach(context, hostsOfItems(context, items), async (host) => {
+/**
+ * Gives hosts what a restore needs and what does not affect their old members: the user, directories and an
+ * inactive release. Checks the disk if `max-fsync` is set, and has etcd try the flags and any new
+ * certificate. Throws Failure.
+ */
+export const prepareRestoreHosts: Executor = (items, context) =>
+  awaitOnEachHost(context, hostsOfItems(context, items), async (host) => {
     const { desired, materials } = context
     const { site, member } = host
     const { layout } = site
     if (!hostOf(context.observed, member).userExists) await ensureUser(site, layout.serviceUser)
     await ensureDirectories(site)
     if (desired.maxFsyncMs !== undefined) await startDiskCheck(context, host)()
-    const release = gets(context, host, 'install-release') ? await sendRelease(context, host) : undefined
+    const release = isPlannedAfterCommit(context, host, 'install-release')
+      ? await sendRelease(context, host)
+      : undefined
     const flags = (parseExecStart(host.unit().settled) ?? []).slice(1)
     await tryFlags(site, { binary: etcdBinary(layout, release), version: desired.release.version, flags })
-    if (gets(context, host, 'place-certificates'))
-      await judgeNewPair(context, host, await materials.certificateFor(member), {
+    if (isPlannedAfterCommit(context, host, 'place-certificates'))
+      await requireEtcdAcceptsNewPair(context, host, await materials.certificateFor(member), {
         release,
         caPem: desired.certificates.caPem,
       })
   })
 
-/** Builds the new data on all hosts, and the scratch member that it is compared with. Throws Failure. */
-export const build: Executor = (items, context) => buildOn(context, hostsOfItems(context, items))
+/**
+ * Builds each member's new data from the snapshot, beside the old data. Also opens the snapshot in a
+ * temporary etcd, as the reference for the later check. Throws Failure.
+ */
+export const buildRestoreData: Executor = (items, context) =>
+  buildRestoreDataOn(context, hostsOfItems(context, items))
 
-const buildOn = async (context: RestoreContext, hosts: readonly HostContext[]): Promise<void> => {
-  const [work, { deliver, examine, pems }] = [context.restore, sourceOf(context)]
+/**
+ * Copies the snapshot to these hosts, and builds each member's new data from it with a raised revision.
+ * Stores what a temporary etcd makes of the same snapshot as the restore's `reference`. Throws Failure.
+ */
+const buildRestoreDataOn = async (context: RestoreContext, hosts: readonly HostContext[]): Promise<void> => {
+  const [work, { deliver, examine, pems }] = [context.restore, restoreSourceOf(context)]
   const { token, snapshot, members } = work.record
   const bump = revisionBump(work.record)
   const files = await deliver()
   const buildOne = async (host: HostContext, file: string): Promise<void> => {
     const command = [
-      (await programsOn(context, host)).tool,
+      (await restoreProgramsOn(context, host)).tool,
       `--name=${host.member.name}`,
       `--initial-advertise-peer-urls=${host.member.peerUrl}`,
       `--initial-cluster=${Object.entries(members)
@@ -149,10 +183,10 @@ const buildOn = async (context: RestoreContext, hosts: readonly HostContext[]): 
     await buildRestoredData(host.site, { file, token, command, pems, workMs: timeForDatabase(snapshot.size) })
   }
   const readReference = async (): Promise<void> => {
-    work.reference = await examine(bump, await binDirOn(context, hosts[0]!))
+    work.reference = await examine(bump, await restoreBinDirOn(context, hosts[0]!))
   }
   await awaitAllThenThrowFirst([
-    onEach(context, hosts, (host, index) =>
+    awaitOnEachHost(context, hosts, (host, index) =>
       logDuration(context, host, `build the new data, with the revision raised by ${bump}: done`, () =>
         buildOne(host, files[index]!),
       ),
@@ -161,10 +195,13 @@ const buildOn = async (context: RestoreContext, hosts: readonly HostContext[]): 
   ])
 }
 
-/** Runs `before-member` for all, then stops them. Throws Failure. */
-export const stop: Executor = async (items, context) => {
+/**
+ * Protects the snapshot from deletion, runs `before-member` for all, and records the restore on each host,
+ * which keeps etcd from starting. Then stops the members, the leader last. Throws Failure.
+ */
+export const stopOldMembers: Executor = async (items, context) => {
   const [work, hosts] = [context.restore, hostsOfItems(context, items)]
-  await sourceOf(context).protect()
+  await restoreSourceOf(context).protect()
   work.hooked = []
   for (const { member } of hosts) {
     await context.restoreHook('before', member)
@@ -172,15 +209,15 @@ export const stop: Executor = async (items, context) => {
   }
   work.hasBegun = true
   // This takes a reload of systemd, so it is done on all hosts while the members still serve.
-  await onEach(context, hosts, (host) =>
-    fenceForRestore(host.site, recordFor(context, host.member.name, 'begun')),
+  await awaitOnEachHost(context, hosts, (host) =>
+    fenceForRestore(host.site, restoreRecordFor(context, host.member.name, 'begun')),
   )
   const leader = context.observed.cluster?.statuses?.find(({ isLeader }) => isLeader)?.member
   const leads = ({ member }: HostContext): boolean => member.name === leader
   if (leader !== undefined) work.stoppedAt = performance.now()
   // A stopping leader would wait for a follower that is stopping too (server/etcdserver/server.go, Stop).
   for (const group of [hosts.filter((host) => !leads(host)), hosts.filter(leads)])
-    await onEach(context, group, (host) => {
+    await awaitOnEachHost(context, group, (host) => {
       // An undo reads only the database. With this setting, that can be seconds behind until etcd has ended.
       const isBehind = settingOn(hostOf(context.observed, host.member), 'backend-batch-interval')
       return stopForRestore(host.site, isBehind ? 'wait' : 'kill')
@@ -190,36 +227,42 @@ export const stop: Executor = async (items, context) => {
 /** etcd's largest recommended database. The size of a stopped member's is not known. */
 const LARGEST_DATABASE = 8 * 1024 ** 3
 
-/** Renames the old data, and makes sure that the new revision is above all of it. Throws Failure. */
-export const setAside: Executor = async (items, context) => {
+/**
+ * Renames the old data on all hosts and reads its revision. Builds the new data again if the revision must be
+ * raised further to stay above that. Throws Failure.
+ */
+export const setAllOldDataAside: Executor = async (items, context) => {
   const [work, hosts] = [context.restore, hostsOfItems(context, items)]
   const built = revisionBump(work.record)
-  await onEach(context, hosts, async (host) => {
+  await awaitOnEachHost(context, hosts, async (host) => {
     const { member, site } = host
-    const record = recordFor(context, member.name, 'begun')
+    const record = restoreRecordFor(context, member.name, 'begun')
     const stdout = await setOldDataAside(
       site,
       record,
-      (await programsOn(context, host)).tool,
+      (await restoreProgramsOn(context, host)).tool,
       timeForDatabase(LARGEST_DATABASE),
     )
     const status = toAnswer({ code: 0, stdout, stderr: '' }, parseSnapshotStatus)
     const revision = status.ok ? status.value.revision : undefined
-    work.record = { ...work.record, oldRevision: highestKnown([work.record.oldRevision, revision]) }
+    work.record = { ...work.record, oldRevision: highestKnownRevision([work.record.oldRevision, revision]) }
     if (status.ok || hostOf(context.observed, member).hasMemberData)
       context.say(
         `${member.name}: its old data (revision ${revision ?? 'unreadable'}) is kept as ${site.layout.dataDir}/member.${record.suffix}`,
       )
   })
   if (revisionBump(work.record) !== built)
-    await buildOn(
+    await buildRestoreDataOn(
       context,
-      hosts.filter((host) => stays(context, host)),
+      hosts.filter((host) => staysInCluster(context, host)),
     )
 }
 
-/** Verifies the new members while no client can reach them. Throws Failure. */
-export const prove: Executor = async (items, context) => {
+/**
+ * Runs the restored members while no client can reach them, to check their data, clear their alarms and write
+ * a key. Throws Failure.
+ */
+export const runRestoreTrial: Executor = async (items, context) => {
   const { say, signal, desired, observed } = context
   const { record, reference } = context.restore
   if (reference === undefined) throw new Error('the new data was not built')
@@ -227,11 +270,11 @@ export const prove: Executor = async (items, context) => {
     hostsOfItems(context, items).map(async (host) => ({
       ...host,
       observed: hostOf(observed, host.member),
-      programs: await programsOn(context, host),
+      programs: await restoreProgramsOn(context, host),
     })),
   )
-  await proveClosed({
-    ...sourceOf(context),
+  await verifyRestoredMembers({
+    ...restoreSourceOf(context),
     members,
     record,
     reference,
@@ -241,26 +284,32 @@ export const prove: Executor = async (items, context) => {
   })
 }
 
-/** Records on all hosts that the new data counts. Throws Failure. */
-export const commit: Executor = async (items, context) => {
+/**
+ * Records on all hosts that the restore is committed, after which it can only be finished and not undone.
+ * Throws Failure.
+ */
+export const commitRestore: Executor = async (items, context) => {
   const hosts = hostsOfItems(context, items)
   // The record names only the hosts that stay. A cancel could miss a commit that only another host has.
   for (const isStaying of [true, false]) {
-    const group = hosts.filter((host) => stays(context, host) === isStaying)
-    await onEach(context, group, (host) =>
-      writeRestoreRecord(host.site, recordFor(context, host.member.name, 'committed')),
+    const group = hosts.filter((host) => staysInCluster(context, host) === isStaying)
+    await awaitOnEachHost(context, group, (host) =>
+      writeRestoreRecord(host.site, restoreRecordFor(context, host.member.name, 'committed')),
     )
   }
 }
 
-/** Starts the members on the new data, and runs `after-member` for all. Throws Failure. */
-export const open: Executor = async (items, context) => {
+/**
+ * Moves the restored data into place, starts the members, and disables etcd on hosts that leave. Waits for
+ * the members if the plan checks their health, then runs `after-member` for all. Throws Failure.
+ */
+export const startRestoredMembers: Executor = async (items, context) => {
   const [{ record }, hosts] = [context.restore, hostsOfItems(context, items)]
-  const inTurn = startsInTurn(context)
-  await onEach(context, hosts, async (host) => {
-    const opened = recordFor(context, host.member.name, 'open')
+  const inTurn = newStartQueue(context)
+  await awaitOnEachHost(context, hosts, async (host) => {
+    const opened = restoreRecordFor(context, host.member.name, 'open')
     // Another tool's service that was running may be disabled on purpose.
-    const how = !stays(context, host)
+    const how = !staysInCluster(context, host)
       ? 'disable'
       : host.site.layout.adopted && opened.wasRunning
         ? 'start'
@@ -270,15 +319,21 @@ export const open: Executor = async (items, context) => {
   })
   // There is no verdict if members are missing, and the others may then lack a quorum.
   if (membersIn(context.plan.stages, 'verify').length > 0)
-    await awaitService(
+    await waitAndReportDowntime(
       context,
-      hosts.filter((host) => stays(context, host)),
+      hosts.filter((host) => staysInCluster(context, host)),
     )
   for (const { member } of hosts) await context.restoreHook('after', member)
 }
 
-/** Waits until the restored members are active, and reports how long none served. Throws Failure. */
-const awaitService = async (context: RestoreContext, hosts: readonly HostContext[]): Promise<void> => {
+/**
+ * Waits until the restored members are active and, if this run stopped a cluster that served, reports how
+ * long no member served. Throws Failure.
+ */
+const waitAndReportDowntime = async (
+  context: RestoreContext,
+  hosts: readonly HostContext[],
+): Promise<void> => {
   const { stoppedAt } = context.restore
   let firstActiveAt: number | undefined
   await waitUntilActive({ ...context, hosts }, () => (firstActiveAt ??= performance.now()))
@@ -298,25 +353,31 @@ const awaitService = async (context: RestoreContext, hosts: readonly HostContext
   context.keep.downtime(ms)
 }
 
-/** Lets the snapshot be deleted in its turn again, and records the restore as done. Throws Failure. */
-export const finish: Executor = async (items, context) => {
+/**
+ * Lets backups delete the restored snapshot again, and records the restore as done on all hosts. Throws
+ * Failure.
+ */
+export const finishRestore: Executor = async (items, context) => {
   const hosts = hostsOfItems(context, items)
-  await onEach(context, hosts, ({ site }) => unprotectSnapshots(site, context.desired.snapshot.dir))
-  await onEach(context, hosts, (host) =>
-    writeRestoreRecord(host.site, recordFor(context, host.member.name, 'done')),
+  await awaitOnEachHost(context, hosts, ({ site }) => unprotectSnapshots(site, context.desired.snapshot.dir))
+  await awaitOnEachHost(context, hosts, (host) =>
+    writeRestoreRecord(host.site, restoreRecordFor(context, host.member.name, 'done')),
   )
 }
 
-/** Undoes the stages before the commit, also after a cancel. Returns `error` with the state of the hosts. */
-export const putBack = async (context: RestoreContext, error: unknown): Promise<unknown> => {
+/**
+ * Undoes a restore that failed or was cancelled before its commit: puts the old data back, starts the members
+ * that ran, and runs `after-member`. Returns `error` with the state of the hosts, for the caller to throw.
+ */
+export const undoRestore = async (context: RestoreContext, error: unknown): Promise<unknown> => {
   const { desired, cleanupSites, warn } = context
   const { hasBegun, hooked } = context.restore
   const stuck: string[] = []
-  const inTurn = startsInTurn(context)
+  const inTurn = newStartQueue(context)
   await Promise.all(
     cleanupSites.map((site) => {
       const { member: name } = site
-      const work = () => putOldDataBack(site, recordFor(context, name, 'begun'))
+      const work = () => putOldDataBack(site, restoreRecordFor(context, name, 'begun'))
       return (hasBegun ? inTurn(site, work) : work()).catch((reason: unknown) => {
         stuck.push(name)
         warn(errorSentence(reason))

@@ -1,4 +1,4 @@
-import { type Answer, type StatusEntry, adviceOnRefusal } from '../../cluster/answers.js'
+import { type Answer, type StatusEntry, adviceOnAuthenticationError } from '../../cluster/answers.js'
 import { sameRaftMembers } from '../../cluster/raft-members.js'
 import { formatVersion, minorOf, parseVersion } from '../../cluster/version.js'
 import {
@@ -22,7 +22,7 @@ import { type Item, membersIn } from '../../plan/stage.js'
 import { waitAtMost } from '../../time/abort.js'
 import { formatDuration } from '../../time/format.js'
 import { pollEach, pollUntil } from '../../time/poll.js'
-import { type ApplyContext, type HostContext, withHosts, withState } from '../context.js'
+import { type ApplyContext, type HostContext, itemsWithHosts, withState } from '../context.js'
 import { readStatusOn } from '../snapshot.js'
 
 /*
@@ -58,14 +58,14 @@ export const minorBefore = (statuses: readonly StatusEntry[]): string => {
 }
 
 /** Returns the Failure for raft snapshots that were not saved. */
-export const saveFailure = (facts: Omit<FailureFacts, 'what'>): Failure =>
+export const raftSnapshotFailure = (facts: Omit<FailureFacts, 'what'>): Failure =>
   new Failure({ what: 'not every member has saved a raft snapshot', ...facts })
 
 /**
  * Runs etcdctl against a member, and tries the other hosts if the command is unknown. An upgrade by hand may
  * have left an older etcdctl.
  */
-const tellMember = async ({ site, others }: SavingMember, command: EtcdctlCommand) => {
+const runEtcdctlAgainstMember = async ({ site, others }: SavingMember, command: EtcdctlCommand) => {
   const ask = async (through: Site) => toAnswer(await runEtcdctl(through, command), () => undefined)
   let answer = await ask(site)
   for (const other of others) {
@@ -81,12 +81,12 @@ export const readStatuses = (savers: readonly SavingMember[]): Promise<readonly 
 
 /** Enables a downgrade of the cluster to the version `before`. Throws Failure if etcd rejects it. */
 export const enableDowngrade = async (saver: SavingMember, before: string): Promise<void> => {
-  const answer = await tellMember(saver, downgradeEnable(saver.access, before))
+  const answer = await runEtcdctlAgainstMember(saver, downgradeEnable(saver.access, before))
   if (answer.ok) return
-  throw saveFailure({
+  throw raftSnapshotFailure({
     where: saver.name,
     why: `the temporary downgrade to ${minorOf(before)} that triggers them could not be enabled: ${answer.reason}`,
-    next: adviceOnRefusal(answer.reason) ?? 'run again',
+    next: adviceOnAuthenticationError(answer.reason) ?? 'run again',
   })
 }
 
@@ -96,10 +96,10 @@ export const waitForClusterVersion = (
   savers: readonly SavingMember[],
   before: string,
 ): Promise<void> =>
-  waitForAll(context, savers, {
+  waitForEachMember(context, savers, {
     doing: 'waiting for the cluster version to be updated on',
     check: async (saver) => {
-      const answer = await tellMember(saver, downgradeValidate(saver.access, before))
+      const answer = await runEtcdctlAgainstMember(saver, downgradeValidate(saver.access, before))
       return answer.ok ? undefined : `its cluster version does not match its release yet: ${answer.reason}`
     },
   })
@@ -111,7 +111,7 @@ interface WaitCondition {
 }
 
 /** Polls the members until each passes the check. Throws Failure on timeout, or the reason of a cancel. */
-export const waitForAll = async (
+export const waitForEachMember = async (
   { desired: { health }, live, signal }: ApplyContext,
   savers: readonly SavingMember[],
   { doing, check }: WaitCondition,
@@ -129,10 +129,10 @@ export const waitForAll = async (
   live.clear(PROGRESS_KEY)
   const why = late[0] && reasons.get(late[0])
   if (why === undefined) return
-  throw saveFailure({
+  throw raftSnapshotFailure({
     where: namesOf(late),
     why: `${why}, after ${formatDuration(timeoutMs)}`,
-    next: adviceOnRefusal(why) ?? 'look at the journals of all members, then run again',
+    next: adviceOnAuthenticationError(why) ?? 'look at the journals of all members, then run again',
     member: late[0]?.name,
   })
 }
@@ -151,7 +151,7 @@ export const cancelDowngrade = async (
   /** Returns why the downgrade may still be enabled, or undefined once it is not. */
   const cancel = async (): Promise<string | undefined> => {
     const saver = savers[turn++ % savers.length]!
-    await tellMember(saver, downgradeCancel(saver.access))
+    await runEtcdctlAgainstMember(saver, downgradeCancel(saver.access))
     const answers = await readStatuses(savers)
     const statuses = answers.flatMap((answer) => (answer.ok ? [answer.value] : []))
     const isQuorum = statuses.length > savers.length / 2
@@ -181,14 +181,14 @@ const NOTES_AFTER_CANCEL_MS = 1200
 const ALREADY_ENABLED = /downgrade job in progress/
 
 /**
- * Makes every member save a raft snapshot, without a restart. A snapshot counts if it is newer than all that
- * was committed before, and has the members of the member list. Throws Failure. No downgrade stays enabled,
- * unless the Failure says so.
+ * Makes every member save a raft snapshot without a restart, by enabling a downgrade and cancelling it. A
+ * snapshot counts if it is newer than all that was committed before, and has the members of the member list.
+ * Throws Failure. No downgrade stays enabled, unless the Failure says so.
  */
-export const saveSnapshots = async (items: readonly Item[], context: ApplyContext): Promise<void> => {
-  const savers = savingMembers(context, items)
+export const saveRaftSnapshots = async (items: readonly Item[], context: ApplyContext): Promise<void> => {
+  const savers = membersForRaftSnapshots(context, items)
   const began = performance.now()
-  const statuses = await Promise.all(savers.map(requireStatus))
+  const statuses = await Promise.all(savers.map(requireStatusBeforeSave))
   const committed = statuses.map(({ raftIndex }) => BigInt(raftIndex)).reduce((a, b) => (a > b ? a : b), 0n)
   const before = minorBefore(statuses)
   // After an upgrade it takes some seconds until the cluster has the new version.
@@ -198,7 +198,7 @@ export const saveSnapshots = async (items: readonly Item[], context: ApplyContex
     await Promise.all(savers.map(({ site }) => writeDowngradeNote(site)))
     enabling = true
     await enableDowngrade(savers[0]!, before)
-    await waitForAll(context, savers, {
+    await waitForEachMember(context, savers, {
       doing: 'waiting for the raft snapshot of',
       check: (saver) => whyNotSaved(saver, committed),
     })
@@ -206,21 +206,24 @@ export const saveSnapshots = async (items: readonly Item[], context: ApplyContex
     const enabledByOthers = error instanceof Failure && ALREADY_ENABLED.test(error.facts.why ?? '')
     if (enabling && !enabledByOthers) await cancelDowngrade(context, savers)
     // The note stays on a host that cannot be reached, and the next run removes it.
-    await removeNotes(context, savers).catch(() => undefined)
+    await removeDowngradeNotes(context, savers).catch(() => undefined)
     throw withState(error, 'no member was restarted, and this run left no downgrade enabled')
   }
   await cancelDowngrade(context, savers)
-  await removeNotes(context, savers)
+  await removeDowngradeNotes(context, savers)
   // New members are rejected until then.
   await waitForClusterVersion(context, savers, before)
-  for (const { host } of withHosts(context, items)) void context.audit(host, 'raft snapshot saved')
+  for (const { host } of itemsWithHosts(context, items)) void context.audit(host, 'raft snapshot saved')
   context.say(`every member has saved a raft snapshot, in ${formatDuration(performance.now() - began)}`)
 }
 
-/** Cancels a downgrade that an earlier run has left enabled, if it is still there. Throws Failure. */
+/**
+ * Cancels a downgrade that an earlier run has left enabled, if it is still there, and removes the notes of it
+ * from the hosts. Throws Failure.
+ */
 export const cancelLeftDowngrade = async (_: readonly Item[], context: ApplyContext): Promise<void> => {
   const { desired, observed, hosts } = context
-  const savers = savingMembers(
+  const savers = membersForRaftSnapshots(
     context,
     (observed.cluster?.statuses ?? []).filter((status) =>
       hosts.some(({ member }) => member.name === status.member),
@@ -236,32 +239,34 @@ export const cancelLeftDowngrade = async (_: readonly Item[], context: ApplyCont
       await waitForClusterVersion(context, savers, minorBefore(statuses))
     }
   }
-  await removeNotes(context, hosts)
+  await removeDowngradeNotes(context, hosts)
 }
 
-/** Returns the sites and the endpoint of each item's member. */
-const savingMembers = (
+/**
+ * Returns each item's member with its current endpoint, and with its own and the others' sites over sessions
+ * that survive a cancel.
+ */
+const membersForRaftSnapshots = (
   context: ApplyContext,
   items: readonly Pick<Item, 'member'>[],
 ): readonly SavingMember[] =>
   items.map(({ member: name }) => {
-    const { member, currentMember } = hostNamed(context, name)
+    const { member, currentMember } = hostOfMemberNamed(context, name)
     const { clientUrl } = membersIn(context.plan.stages, 'join').includes(name) ? member : currentMember
     return {
       name,
-      site: withDataInUse(context, steadySite(context, name)),
-      others: items.flatMap((other) => (other.member === name ? [] : [steadySite(context, other.member)])),
+      site: withDataInUse(context, cleanupSiteOf(context, name)),
+      others: items.flatMap((other) => (other.member === name ? [] : [cleanupSiteOf(context, other.member)])),
       access: { endpoint: clientUrl },
     }
   })
 
-/** Returns the host of the member with this name. */
-const hostNamed = ({ hosts }: ApplyContext, name: string): HostContext =>
+const hostOfMemberNamed = ({ hosts }: ApplyContext, name: string): HostContext =>
   hosts.find(({ member }) => member.name === name)!
 
 /** Returns a member's site with the session that keeps working after a cancel of the run. */
-const steadySite = (context: ApplyContext, name: string): Site =>
-  context.cleanupSites.find(({ member }) => member === name) ?? hostNamed(context, name).site
+const cleanupSiteOf = (context: ApplyContext, name: string): Site =>
+  context.cleanupSites.find(({ member }) => member === name) ?? hostOfMemberNamed(context, name).site
 
 /** Returns a site with the data directory that is in use. That of a planned move is still empty. */
 const withDataInUse = ({ observed }: ApplyContext, site: Site): Site => {
@@ -269,8 +274,11 @@ const withDataInUse = ({ observed }: ApplyContext, site: Site): Site => {
   return dataDir?.startsWith('/') ? { ...site, layout: { ...site.layout, dataDir } } : site
 }
 
-/** Removes the notes of the downgrade from the hosts. After a cancel, one may stay until the next run. */
-const removeNotes = async (
+/**
+ * Removes from the hosts the files which note that this action has enabled a downgrade. After a cancel, one
+ * may stay until the next run.
+ */
+const removeDowngradeNotes = async (
   { signal }: ApplyContext,
   on: readonly Pick<SavingMember, 'site'>[],
 ): Promise<void> => {
@@ -278,19 +286,25 @@ const removeNotes = async (
   await (signal.aborted ? waitAtMost(done, NOTES_AFTER_CANCEL_MS) : done)
 }
 
-/** Reads a member's status. Throws Failure if the member does not answer. */
-const requireStatus = async (saver: SavingMember): Promise<StatusEntry> => {
+/**
+ * Returns a member's status. Throws Failure, saying that raft snapshots were not saved, if the member does
+ * not answer.
+ */
+const requireStatusBeforeSave = async (saver: SavingMember): Promise<StatusEntry> => {
   const answer = await readStatusOn(saver.site, saver.access)
   if (answer.ok) return answer.value
-  throw saveFailure({
+  throw raftSnapshotFailure({
     where: saver.name,
     why: `it does not return its status (${answer.reason}), and members can save one only while all of them are up`,
-    next: adviceOnRefusal(answer.reason) ?? 'bring it back, then run again',
+    next: adviceOnAuthenticationError(answer.reason) ?? 'bring it back, then run again',
     member: saver.name,
   })
 }
 
-/** Returns why a member's newest raft snapshot does not count yet, or undefined if it does. */
+/**
+ * Returns why a member must still save a raft snapshot, or undefined if its newest one is past the entry
+ * `committed` and agrees with the member list.
+ */
 const whyNotSaved = async ({ site }: SavingMember, committed: bigint): Promise<string | undefined> => {
   const file = await readRaftSnapshot(site)
   const last = (file && snapshotIndex(file)) ?? 0n

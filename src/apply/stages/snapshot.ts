@@ -4,20 +4,23 @@ import { describeDivergence, DIVERGED, DIVERGED_NEXT } from '../../cluster/diver
 import type { SourceCompared } from '../../cluster/snapshots.js'
 import { Failure } from '../../failure.js'
 import { fetchFile } from '../../host/snapshot.js'
-import { answeringFirst, compareSource, witnessAt } from '../../observe/snapshot-source.js'
+import { answeringFirst, compareSnapshotSource, memberQueriesAt } from '../../observe/snapshot-source.js'
 import { membersIn, type StageItems } from '../../plan/stage.js'
 import { v2KeysNotInSnapshot } from '../../plan/warnings/v2-keys.js'
 import { formatByteProgress } from '../../time/format.js'
-import { progressLines } from '../../time/live.js'
-import { type ApplyContext, type HostContext, withHosts } from '../context.js'
+import { makeDownloadLogger } from '../../time/live.js'
+import { type ApplyContext, type HostContext, itemsWithHosts } from '../context.js'
 import { readStatusOn, type Snapshot, takeSnapshot } from '../snapshot.js'
 
-/** Takes a snapshot on a member's host, and copies it to the runner if requested. Throws Failure. */
-export const snapshot = async (
+/**
+ * Takes and checks a snapshot on the host of each item's member, deletes the older ones that the plan lists,
+ * and copies it to the runner if requested. Throws Failure.
+ */
+export const takePlannedSnapshots = async (
   items: readonly StageItems['snapshot'][],
   context: ApplyContext,
 ): Promise<void> => {
-  for (const { item, host } of withHosts(context, items)) {
+  for (const { item, host } of itemsWithHosts(context, items)) {
     const taken = await takeAndLogSnapshot(context, host, item)
     context.keep.snapshot(taken)
     const copy = await downloadSnapshot(context, host, taken)
@@ -26,17 +29,21 @@ export const snapshot = async (
 }
 
 /**
- * Compares the member that gives the snapshot with others, unless the plan of a backup has done so. Throws
- * Failure if they differ, whoever has the majority: such a cluster is not changed.
+ * Compares the data of the member that gives the snapshot with that of others, and returns the result; that
+ * of the plan if a backup has compared already. Throws Failure if they differ, whoever has the majority: such
+ * a cluster is not changed.
  */
-const mustAgree = async ({ observed, hosts, plan }: ApplyContext, name: string): Promise<SourceCompared> => {
+const requireSameDataAsOthers = async (
+  { observed, hosts, plan }: ApplyContext,
+  name: string,
+): Promise<SourceCompared> => {
   if (observed.source) return observed.source
   const joining = membersIn(plan.stages, 'join')
   const witnesses = hosts
     .filter(({ member }) => !joining.includes(member.name))
-    .map(({ currentMember, site }) => witnessAt(currentMember, site))
+    .map(({ currentMember, site }) => memberQueriesAt(currentMember, site))
   const others = witnesses.filter((witness) => witness.name !== name)
-  const compared = await compareSource(
+  const compared = await compareSnapshotSource(
     witnesses.find((witness) => witness.name === name)!,
     answeringFirst(others, observed.cluster),
     { voters: witnesses.length },
@@ -51,14 +58,17 @@ const mustAgree = async ({ observed, hosts, plan }: ApplyContext, name: string):
   })
 }
 
-/** Takes and checks a snapshot of one member, and logs the result. Throws Failure. */
+/**
+ * Compares one member's data with the others', takes and checks its snapshot, deletes the older ones that the
+ * plan lists, and logs the result. Throws Failure.
+ */
 const takeAndLogSnapshot = async (
   context: ApplyContext,
   { member, currentMember, site }: HostContext,
   { deletes = [], keeps }: StageItems['snapshot'],
 ): Promise<Snapshot> => {
   const { desired, say, live, startedAt } = context
-  const compared = await mustAgree(context, member.name)
+  const compared = await requireSameDataAsOthers(context, member.name)
   const access = { endpoint: currentMember.clientUrl }
   const answer = await readStatusOn(site, access)
   if (!answer.ok) {
@@ -120,7 +130,7 @@ const downloadSnapshot = async (
   await mkdir(policy.download, { recursive: true })
   const sealed = policy.encryptTo.length > 0
   const to = join(policy.download, `${basename(path)}${sealed ? '.age' : ''}`)
-  const line = progressLines(basename(to), say)
+  const line = makeDownloadLogger(basename(to), say)
   const onProgress = (bytes: number): void => {
     live.set(`copying ${basename(to)}: ${formatByteProgress(bytes, size)}`, PROGRESS_KEY)
     line(bytes, size)

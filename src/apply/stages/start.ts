@@ -3,14 +3,14 @@ import { atAddressIn, unitSettings } from '../../etcd/settings.js'
 import { Failure, errorSentence } from '../../failure.js'
 import { etcdctlOn } from '../../host/etcdctl.js'
 import { serviceState, type ServiceState, startStopped } from '../../host/service.js'
-import { ask, HEALTH } from '../../observe/ask.js'
+import { askEndpoint, HEALTH } from '../../observe/ask.js'
 import { hostOf } from '../../plan/bootstrap/evidence.js'
 import { quorumShortfall } from '../../plan/recovery/stopped.js'
 import type { StageItems } from '../../plan/stage.js'
 import { formatDuration } from '../../time/format.js'
 import { pollUntil } from '../../time/poll.js'
-import { type ApplyContext, type HostContext, withHosts, namesOfHosts } from '../context.js'
-import { startsInTurn, timeToJoin } from '../start-in-turn.js'
+import { type ApplyContext, type HostContext, itemsWithHosts, namesOfHosts } from '../context.js'
+import { newStartQueue, timeToJoin } from '../start-in-turn.js'
 
 const LOOK_EVERY_MS = 200
 const ANSWER_MS = 3000
@@ -31,16 +31,19 @@ interface Started {
  * until they serve. If one ends and the others are enough for a quorum, the run continues with these: the
  * next plan repairs that one. Throws Failure if there is no quorum in the end. Nothing is stopped again.
  */
-export const start = async (items: readonly StageItems['start'][], context: ApplyContext): Promise<void> => {
+export const startStoppedMembers = async (
+  items: readonly StageItems['start'][],
+  context: ApplyContext,
+): Promise<void> => {
   const { observed, say, signal } = context
   // They start with the units that they have, whatever ports the inputs ask for.
-  const starting = withHosts(context, items).map(({ host }) => ({
+  const starting = itemsWithHosts(context, items).map(({ host }) => ({
     ...host,
     member: atAddressIn(unitSettings(hostOf(observed, host.member)), host.member),
   }))
   say(`starting ${namesOfHosts(starting)}`)
   const refused = new Map<HostContext, string>()
-  const inTurn = startsInTurn(context)
+  const inTurn = newStartQueue(context)
   await Promise.all(
     starting.map(async (host) => {
       try {
@@ -116,7 +119,11 @@ const readStartState = async (host: HostContext, refused: string | undefined): P
 const hasEnded = ({ activeState, subState }: ServiceState): boolean =>
   activeState === 'failed' || activeState === 'inactive' || subState.startsWith('auto-restart')
 
-/** Returns the hosts whose member serves a read, which proves a quorum. Not every unit reports readiness. */
+/**
+ * Returns the hosts whose member serves a read, which proves a quorum; not every unit reports readiness. A
+ * host with this action's unit and no etcdctl counts without being asked, because that unit is active only
+ * with a quorum.
+ */
 export const servingHosts = async (
   { observed, hosts: all }: ApplyContext,
   hosts: readonly HostContext[],
@@ -130,7 +137,7 @@ export const servingHosts = async (
         ? site
         : (all.find((host) => hostOf(observed, host.member).binaries.etcdctl)?.site ?? site)
       const access = { endpoint: member.clientUrl, commandTimeoutMs: ANSWER_MS }
-      const answer = await ask({ run: etcdctlOn(asker), access }, HEALTH)
+      const answer = await askEndpoint({ run: etcdctlOn(asker), access }, HEALTH)
       return answer.ok && answer.value.healthy
     }),
   )

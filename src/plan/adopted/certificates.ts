@@ -8,7 +8,7 @@ import { type CertificateFacts, certificatesIn, isSameCa, readCertificate } from
 import { formatName } from '../../pki/der.js'
 import type { CertificateRequest } from '../../pki/issue.js'
 import { requestLike, whyNotReissuable } from '../../pki/reissue.js'
-import { reviewContent, reviewTime } from '../../pki/review.js'
+import { differencesFromRequest, reviewValidity } from '../../pki/review.js'
 import { isFromSameAuthority, issuerIn, isTrustedBy } from '../../pki/trust.js'
 import { type HostFinding, when } from '../findings.js'
 
@@ -45,8 +45,11 @@ export const withRenewedInPlace = (files: HostObserved['files']): HostObserved['
   }
 }
 
-/** Returns the pairs of a member, except those that an earlier step of the run will have issued. */
-const pairsOf = ({ files, adopted }: HostObserved): readonly FoundPair[] =>
+/**
+ * Returns the key and certificate of an adopted member's client port and of its peer port. It leaves out a
+ * pair that is missing or unreadable, or that an earlier step of the run will have issued.
+ */
+const keyPairsOf = ({ files, adopted }: HostObserved): readonly FoundPair[] =>
   (['server', 'peer'] as const).flatMap((role) => {
     const [certificate, key] = [files[`${role}Certificate`], files[`${role}Key`]]
     const leaf = readCertificate(certificate?.text ?? '')
@@ -56,8 +59,11 @@ const pairsOf = ({ files, adopted }: HostObserved): readonly FoundPair[] =>
       : []
   })
 
-/** Returns the request for a pair's successor. Only inputs that are set make it differ. */
-const requestAfter = (desired: Desired, { leaf }: FoundPair): CertificateRequest => {
+/**
+ * Returns the request for the certificate that replaces a pair's. It copies the present one, except where an
+ * input that is set says otherwise.
+ */
+const renewalRequestFor = (desired: Desired, { leaf }: FoundPair): CertificateRequest => {
   const { sans, subject, key } = desired.certificates
   return {
     ...requestLike(leaf, { add: isGiven(desired, 'certificate-sans') ? sans : [] }),
@@ -66,23 +72,29 @@ const requestAfter = (desired: Desired, { leaf }: FoundPair): CertificateRequest
   }
 }
 
-/** Checks whether another member has the same key. */
-const isShared = ({ leaf }: FoundPair, others: readonly HostObserved[]): boolean =>
-  others.flatMap(pairsOf).some((other) => other.leaf.x509.publicKey.equals(leaf.x509.publicKey))
+/** Checks whether one of the `others` has a certificate for the same key as this pair. */
+const sharesKeyWithOthers = ({ leaf }: FoundPair, others: readonly HostObserved[]): boolean =>
+  others.flatMap(keyPairsOf).some((other) => other.leaf.x509.publicKey.equals(leaf.x509.publicKey))
 
-/** Returns the differences between a pair and the inputs that are set, as clauses. */
+/** Returns one clause for each way in which a key and its certificate differ from the inputs that are set. */
 const requestedChanges = (desired: Desired, pair: FoundPair, others: readonly HostObserved[]) => {
-  const request = requestAfter(desired, pair)
+  const request = renewalRequestFor(desired, pair)
   const key = isGiven(desired, 'certificate-key') ? pair.leaf.key : request.key
   const wantsOwn = isGiven(desired, 'certificate-mode') && desired.certificates.mode === 'per-member'
   return [
-    ...reviewContent({ ...pair.leaf, key }, request),
-    ...when(wantsOwn && isShared(pair, others), 'has the same key as another member'),
+    ...differencesFromRequest({ ...pair.leaf, key }, request),
+    ...when(wantsOwn && sharesKeyWithOthers(pair, others), 'has the same key as another member'),
   ]
 }
 
-/** Returns a clause if a pair's files cannot be replaced, or have uses that a renewal would break. */
-const whyEntangled = ({ certificate, key, leaf }: FoundPair, host: HostObserved): string | undefined => {
+/**
+ * Returns why the files of a key and its certificate cannot be replaced safely, or have other uses that a
+ * renewal would break, as a clause; undefined if neither is so.
+ */
+const whyPairNotReplaceable = (
+  { certificate, key, leaf }: FoundPair,
+  host: HostObserved,
+): string | undefined => {
   const { ca, peerCa } = host.adopted?.layout.adopted?.files ?? {}
   if (/\p{Cc}/u.test(certificate.path + key.path)) return 'has a control character in its path'
   if ([key.path, ca?.path, peerCa?.path].includes(certificate.path)) return 'is also its key file or CA file'
@@ -90,15 +102,18 @@ const whyEntangled = ({ certificate, key, leaf }: FoundPair, host: HostObserved)
   if (key.obstacle === 'content') return `has no PEM key in ${key.path}`
   const linked = [certificate, key].find(({ obstacle }) => obstacle === 'link')
   if (linked) return `depends on a link at ${linked.path} that others than root can change`
-  const sharesKey = pairsOf(host).some(
+  const sharesKey = keyPairsOf(host).some(
     (other) => other.leaf.pem !== leaf.pem && other.leaf.x509.publicKey.equals(leaf.x509.publicKey),
   )
   return sharesKey ? 'shares its key with the certificate of the other port' : undefined
 }
 
-/** Returns why this run cannot renew a pair, and what to do; undefined if it can. */
-const obstacleTo = (desired: Desired, pair: FoundPair, host: HostObserved, isAsked: boolean) => {
-  const why = whyNotReissuable(pair.leaf) ?? whyEntangled(pair, host)
+/**
+ * Returns why this run cannot renew a key and its certificate, and what to do; undefined if it can. `isAsked`
+ * means that an input asks for the renewal, which a mere plan may show without the CA's key.
+ */
+const renewalObstacle = (desired: Desired, pair: FoundPair, host: HostObserved, isAsked: boolean) => {
+  const why = whyNotReissuable(pair.leaf) ?? whyPairNotReplaceable(pair, host)
   if (why !== undefined) return { why: `it ${why}`, next: 'renew it with the tool that issued it' }
   const blocked = [pair.certificate, pair.key].find(({ obstacle }) => obstacle === 'name-taken')
   if (blocked) {
@@ -119,10 +134,13 @@ const obstacleTo = (desired: Desired, pair: FoundPair, host: HostObserved, isAsk
 }
 
 /** Reports CAs in `ca-cert` that have nothing to do with the member's CA files and certificates. */
-const caFindings = ({ certificates: { caPem } }: Desired, host: HostObserved): readonly HostFinding[] => {
+const unrelatedCaFindings = (
+  { certificates: { caPem } }: Desired,
+  host: HostObserved,
+): readonly HostFinding[] => {
   const trusted = [host.files.ca?.text, host.adopted?.peerCaPem].join('\n')
   const present = certificatesIn(
-    [trusted, ...pairsOf(host).map(({ certificate }) => certificate.text)].join('\n'),
+    [trusted, ...keyPairsOf(host).map(({ certificate }) => certificate.text)].join('\n'),
   )
   const unknown = certificatesIn(caPem).filter(
     (ca) =>
@@ -136,7 +154,10 @@ const caFindings = ({ certificates: { caPem } }: Desired, host: HostObserved): r
   }))
 }
 
-/** Returns warnings about a key that others have or can read. */
+/**
+ * Warns of a private key that every user can read or that other members have too, and of a `certificate-mode:
+ * shared` that has no effect. `isSharedAfter` is whether the key is shared after this run.
+ */
 const keyWarnings = (desired: Desired, pair: FoundPair, isSharedAfter: boolean): readonly string[] => {
   const { path, mode } = pair.key
   const wantsShared = isGiven(desired, 'certificate-mode') && desired.certificates.mode === 'shared'
@@ -156,21 +177,25 @@ const keyWarnings = (desired: Desired, pair: FoundPair, isSharedAfter: boolean):
   ]
 }
 
-/** Decides on one pair. A change that was asked for and cannot be made blocks the plan. */
-const decidePair = (
+/**
+ * Decides whether one key and its certificate are renewed. If they cannot be, a change that an input asks for
+ * blocks the plan; a renewal that is only due, or needs another CA, gives a warning.
+ */
+const decidePairRenewal = (
   desired: Desired,
   pair: FoundPair,
   { host, others, now }: { host: HostObserved; others: readonly HostObserved[]; now: Date },
 ): Omit<AdoptedRenewal, 'notes'> => {
   const { issuerPem = '', renewBeforeMs } = desired.certificates
   const asked = requestedChanges(desired, pair, others)
-  const due = reviewTime(pair.leaf, issuerIn(pair.leaf.pem, issuerPem), now, renewBeforeMs)
+  const due = reviewValidity(pair.leaf, issuerIn(pair.leaf.pem, issuerPem), now, renewBeforeMs)
   const reasons = [...due, ...asked].map((clause) => `${pair.certificate.path} ${clause}`)
-  const obstacle = reasons.length === 0 ? undefined : obstacleTo(desired, pair, host, asked.length > 0)
+  const obstacle = reasons.length === 0 ? undefined : renewalObstacle(desired, pair, host, asked.length > 0)
   const renews = reasons.length > 0 && obstacle === undefined
-  const warnings = keyWarnings(desired, pair, !renews && isShared(pair, others))
+  const warnings = keyWarnings(desired, pair, !renews && sharesKeyWithOthers(pair, others))
   const kept = { pairs: [], renew: [], findings: [], warnings }
-  if (renews) return { ...kept, pairs: [{ ...pair, request: requestAfter(desired, pair) }], renew: reasons }
+  if (renews)
+    return { ...kept, pairs: [{ ...pair, request: renewalRequestFor(desired, pair) }], renew: reasons }
   if (obstacle === undefined) return kept
   const problem = `${reasons.join('; ')}, and is not renewed, because ${obstacle.why}`
   return asked.length === 0 || obstacle.needsOtherRun
@@ -178,7 +203,10 @@ const decidePair = (
     : { ...kept, findings: [{ kind: 'adopted-pair-not-renewable', problem, next: obstacle.next }] }
 }
 
-/** Decides which pairs of an adopted member are renewed. `hosts` are those of the whole cluster. */
+/**
+ * Decides which keys and certificates of an adopted member are renewed, and returns them with reasons,
+ * findings, notes and warnings. `hosts` are those of the whole cluster.
+ */
 export const adoptedRenewal = (
   desired: Desired,
   host: HostObserved,
@@ -186,13 +214,13 @@ export const adoptedRenewal = (
   now: Date,
 ): AdoptedRenewal => {
   const others = hosts.filter(({ member, hasMemberData }) => member !== host.member && hasMemberData)
-  const decided = pairsOf(host).map((pair) => decidePair(desired, pair, { host, others, now }))
+  const decided = keyPairsOf(host).map((pair) => decidePairRenewal(desired, pair, { host, others, now }))
   const pairs = decided.flatMap((one) => one.pairs)
   const findings = new Map(decided.flatMap((one) => one.findings).map((one) => [one.problem, one]))
   return {
     pairs,
     renew: [...new Set(decided.flatMap((one) => one.renew))],
-    findings: [...caFindings(desired, host), ...findings.values()],
+    findings: [...unrelatedCaFindings(desired, host), ...findings.values()],
     notes: when(
       pairs.length > 0 && host.foreignEtcd.length > 0,
       'another etcd on its host that reads the same files gets the new certificate too, without a restart',

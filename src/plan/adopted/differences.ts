@@ -7,7 +7,7 @@ import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { folderOf, overridePaths, unitName } from '../../cluster/places.js'
 import { snapshotTool } from '../../etcd/data.js'
-import { type DropInPlan, planDropIn, startAfter } from '../../etcd/drop-in.js'
+import { type DropInPlan, planDropIn, startAfterDropIn } from '../../etcd/drop-in.js'
 import { memberFlags } from '../../etcd/flags.js'
 import { foreignSettings } from '../../etcd/foreign-start.js'
 import { runningSettings } from '../../etcd/settings.js'
@@ -20,11 +20,14 @@ import type { FileChange } from '../plan.js'
 import type { Restarted } from '../stage.js'
 import { servedVersion } from '../unset-inputs/release-and-token.js'
 import { adoptedRenewal } from './certificates.js'
-import { layoutFindings, overrideRemarks, weaknessWarnings } from './remarks.js'
+import { layoutFindings, overrideRemarks, adoptedUnitWarnings } from './remarks.js'
 import { type AdoptedMember, pendingEditFindings, startOf } from './start.js'
 
-/** Plans a member's drop-in for the inputs, and for no input at all. */
-const planOverride = (desired: Desired, member: Member, host: AdoptedMember, runs: string) => {
+/**
+ * Plans our drop-in for an adopted member twice: as the inputs ask for it (`asked`), and as if no input were
+ * set (`unasked`). `runs` is the version that the member runs.
+ */
+const planAskedAndUnaskedDropIns = (desired: Desired, member: Member, host: AdoptedMember, runs: string) => {
   const { layout, release, etcd } = desired
   const start = startOf(host)
   const present = { folder: folderOf(overridePaths(layout).dropIn), runs }
@@ -41,38 +44,47 @@ const planOverride = (desired: Desired, member: Member, host: AdoptedMember, run
   return { asked, unasked: planDropIn(start, { ...present, version: runs }) }
 }
 
-const effectOf = ({ changes, findings, program }: DropInPlan): string =>
+/**
+ * Returns a text that is equal for two planned drop-ins if they have the same changes, findings and program.
+ */
+const dropInFingerprint = ({ changes, findings, program }: DropInPlan): string =>
   JSON.stringify([changes, findings, program])
 
 /**
- * Checks whether the inputs ask for a new drop-in. Edits below ours are no reason for a restart: they come
- * with the next one that an input asks for.
+ * Checks whether the inputs ask for a new drop-in. Edits to the other tool's files that our drop-in hides are
+ * no reason for a restart: they come with the next one that an input asks for.
  */
-const isAskedFor = (desired: Desired, { asked, unasked }: ReturnType<typeof planOverride>): boolean =>
-  effectOf(asked) !== effectOf(unasked) ||
+const inputsAskForNewDropIn = (
+  desired: Desired,
+  { asked, unasked }: ReturnType<typeof planAskedAndUnaskedDropIns>,
+): boolean =>
+  dropInFingerprint(asked) !== dropInFingerprint(unasked) ||
   asked.unmet.some((input) =>
     input === 'etcd-args' ? desired.etcd.args.length > 0 : isGiven(desired, input),
   )
 
-/** Returns the settings that a member has once the inputs are applied, as the release `runs` names them. */
+/**
+ * Returns the etcd settings that an adopted member has once the inputs are applied, under the names that they
+ * have in version `runs`.
+ */
 export const settingsAfterRun = (
   desired: Desired,
   member: Member,
   host: AdoptedMember,
   runs: string,
 ): readonly EtcdFlag[] => {
-  const plans = planOverride(
+  const plans = planAskedAndUnaskedDropIns(
     { ...desired, release: { ...desired.release, version: runs } },
     member,
     host,
     runs,
   )
-  const files = isAskedFor(desired, plans) ? plans.asked.files : undefined
+  const files = inputsAskForNewDropIn(desired, plans) ? plans.asked.files : undefined
   const running = runningSettings(host)
   if (files === undefined && running !== undefined) return running.known
   const start = startOf(host)
   const folder = folderOf(overridePaths(desired.layout).dropIn)
-  return foreignSettings(files ? startAfter(start, folder, files) : start).all.map(
+  return foreignSettings(files ? startAfterDropIn(start, folder, files) : start).all.map(
     ({ name, value = '' }) => ({
       name,
       value,
@@ -80,7 +92,10 @@ export const settingsAfterRun = (
   )
 }
 
-/** Returns the reasons for a restart, by the part that it changes. `dropIn` is absent if ours stays. */
+/**
+ * Returns the reasons to restart an adopted member, keyed by what the restart changes: release, unit or
+ * process. `runs` is the version that it runs, and `dropIn` is undefined if our drop-in stays as it is.
+ */
 const restartParts = (
   { layout, release: { version } }: Desired,
   host: AdoptedMember,
@@ -101,6 +116,7 @@ const restartParts = (
   return parts
 }
 
+/** Reports an adopted member whose data directory holds no member data. */
 const adoptedDataFindings = ({ layout }: Desired, { hasMemberData }: AdoptedMember): readonly HostFinding[] =>
   when(!hasMemberData, {
     kind: 'data-missing',
@@ -121,9 +137,9 @@ export const adoptedChange = (
   const { release } = desired
   const status = cluster?.statuses?.find((one) => one.member === member.name)
   const version = servedVersion(host, cluster)
-  const { asked, unasked } = planOverride(desired, member, host, version || release.version)
+  const { asked, unasked } = planAskedAndUnaskedDropIns(desired, member, host, version || release.version)
   const keepsRelease = version === release.version && host.binaries.etcd?.version === version
-  const dropIn = keepsRelease && !isAskedFor(desired, { asked, unasked }) ? undefined : asked
+  const dropIn = keepsRelease && !inputsAskForNewDropIn(desired, { asked, unasked }) ? undefined : asked
   const parts = restartParts(desired, host, version, dropIn)
   const pending = [...pendingEditFindings(host), ...forceFlagFindings(desired, host)]
   const remarks = overrideRemarks(host, version, dropIn ? undefined : unasked)
@@ -165,14 +181,15 @@ export const adoptedChange = (
       ...pending.map(({ problem, next }) => `${problem}; ${next}`),
       ...remarks.warnings,
       ...renewal.warnings,
-      ...weaknessWarnings(desired, host),
+      ...adoptedUnitWarnings(desired, host),
     ].map(about),
     notes: [...remarks.notes, ...renewal.notes].map(about),
   }
 }
 
 /**
- * Describes how our files beside an adopted unit change. A config file may hold secrets, and is not shown.
+ * Returns the file changes that give an adopted member this drop-in and, if given, this copy of its config
+ * file. The copy may hold secrets, so it gets no diff.
  */
 export const overrideChanges = (
   { member, adopted }: AdoptedMember,

@@ -1,7 +1,13 @@
 /**
  * Plans for clusters that a deploy must not change: those in containers, and those that were not found whole.
  */
-import { type Desired, everyoneIn, isGiven, KEPT_INPUTS, layoutOf } from '../../cluster/desired.js'
+import {
+  type Desired,
+  stayingAndLeavingMembers,
+  isGiven,
+  KEPT_INPUTS,
+  layoutOf,
+} from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { lowestVersion } from '../../cluster/version.js'
@@ -14,7 +20,8 @@ import { aboutInput, aboutMembers, type Finding, type Plan, OWN_LAYOUT_FIRST } f
 
 const STILL_WORKS = 'health, backup and defrag work all the same'
 
-const managerOf = (runBy: string): string =>
+/** Says for a message whether `runBy` names a static pod or a plain container, and what starts it. */
+const describeContainerKind = (runBy: string): string =>
   /^the (?:static pod |container kubepods)/.test(runBy)
     ? 'a static pod, which the kubelet starts from its manifest'
     : 'a container, which its engine starts from an image'
@@ -27,7 +34,7 @@ export const containerFindings = ({ hosts }: Pick<Observed, 'hosts'>): readonly 
       : {
           kind: process ? 'runs-in-container' : 'container-stopped',
           about: aboutMembers(member),
-          problem: process ? `runs in ${managerOf(runBy)}` : `${runBy} is stopped`,
+          problem: process ? `runs in ${describeContainerKind(runBy)}` : `${runBy} is stopped`,
           next: process
             ? `change it with the tool that set it up; ${STILL_WORKS}`
             : 'keep its data, and start it with the tool that set it up',
@@ -37,8 +44,8 @@ export const containerFindings = ({ hosts }: Pick<Observed, 'hosts'>): readonly 
 /** These inputs only help to find and to query a cluster. */
 const LOCATING: readonly string[] = ['bin-dir', 'ca-dir', 'data-dir', 'client-port', 'peer-port']
 
-/** Returns the inputs that ask for a change of a cluster in containers. */
-const inputsThatAsk = (desired: Desired, { hosts, cluster }: Observed): readonly string[] => {
+/** Returns the names of the inputs that ask for a change of a cluster in containers. */
+const inputsAskingForChange = (desired: Desired, { hosts, cluster }: Observed): readonly string[] => {
   const {
     release,
     certificates: { caPem },
@@ -69,7 +76,7 @@ export const planContainers = (
   const members = containerFindings(observed)
   if (members.length === 0) return undefined
   const versions = cluster?.statuses?.map(({ version }) => version) ?? []
-  const inputs = inputsThatAsk(asked, observed).map((input) => ({
+  const inputs = inputsAskingForChange(asked, observed).map((input) => ({
     kind: 'changes-container',
     about: aboutInput(input),
     problem: 'asks for a change of the members',
@@ -85,7 +92,7 @@ export const planContainers = (
   const summary = `nothing to change: ${clusterNamed(clusterId)} has ${count(hosts.length, 'member')} with etcd ${[...new Set(versions)].join(' and ')}`
   const warnings = hosts.flatMap(({ member, runBy }) =>
     runBy
-      ? `${member}: etcd runs in ${managerOf(runBy)}, so deploy changes and renews nothing; ${STILL_WORKS}`
+      ? `${member}: etcd runs in ${describeContainerKind(runBy)}, so deploy changes and renews nothing; ${STILL_WORKS}`
       : [],
   )
   return {
@@ -94,10 +101,13 @@ export const planContainers = (
   }
 }
 
-/** Refuses to bootstrap in another tool's layout, or to treat data as a member's whose unit was not found. */
-export const refusalOfIncomplete = (desired: Desired, observed: Observed): Plan | undefined => {
+/**
+ * Refuses another tool's cluster if it has units but no host has data, or if a host has data but no unit for
+ * its member. Returns undefined otherwise.
+ */
+export const refusalOfIncompleteAdopted = (desired: Desired, observed: Observed): Plan | undefined => {
   const hasData = observed.hosts.some(({ hasMemberData }) => hasMemberData)
-  const findings = everyoneIn(desired).flatMap((member) => {
+  const findings = stayingAndLeavingMembers(desired).flatMap((member) => {
     const { adopted, hasMemberData } = hostOf(observed, member)
     const layout = adopted?.layout ?? layoutOf(desired, member)
     const about = aboutMembers(member.name)

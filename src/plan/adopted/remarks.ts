@@ -5,13 +5,17 @@ import { isDowngrade } from '../../cluster/version.js'
 import type { DropInPlan } from '../../etcd/drop-in.js'
 import { foreignSettings } from '../../etcd/foreign-start.js'
 import { parseUnit } from '../../etcd/parse-unit.js'
-import { isGuarded } from '../../etcd/unit.js'
+import { unitRequiresWal } from '../../etcd/unit.js'
 import { type HostFinding, when } from '../findings.js'
 import { type AdoptedMember, startOf } from './start.js'
 
+/**
+ * Returns the last value that a member's unit and drop-ins give a key, in any section; empty if none does.
+ */
 const unitValue = ({ service }: AdoptedMember, name: string): string =>
   parseUnit(service.unit?.text ?? '').findLast(({ key }) => key === name)?.value ?? ''
 
+/** Checks whether a member's unit sets `ProtectSystem=` to `strict` or `full`. */
 const hasSandbox = (host: AdoptedMember): boolean =>
   ['strict', 'full'].includes(unitValue(host, 'ProtectSystem'))
 
@@ -42,8 +46,11 @@ export const layoutFindings = (desired: Desired, host: AdoptedMember): readonly 
     }))
 }
 
-/** Warns of what a member of ours would have in its unit, and this one lacks. */
-export const weaknessWarnings = (desired: Desired, host: AdoptedMember): readonly string[] => {
+/**
+ * Warns of what an adopted member's unit lacks that ours has: a sandbox, protection against an empty
+ * bootstrap, the start at boot. Also warns if `bin-dir` or `ca-dir` is not where its files are.
+ */
+export const adoptedUnitWarnings = (desired: Desired, host: AdoptedMember): readonly string[] => {
   const { layout } = host.adopted
   const theirBinDir = folderOf(host.adopted.program.path)
   const { binDir = theirBinDir, caDir = layout.caDir } = desired.givenLayout ?? {}
@@ -54,7 +61,7 @@ export const weaknessWarnings = (desired: Desired, host: AdoptedMember): readonl
       `etcd runs as ${layout.serviceUser} without a sandbox; layout: own gives it one`,
     ),
     ...when(
-      !isGuarded(host.service.unit?.text ?? '', layout) &&
+      !unitRequiresWal(host.service.unit?.text ?? '', layout) &&
         settings.value('initial-cluster-state') !== 'existing',
       'etcd would bootstrap an empty cluster if most members lost their disks; layout: own prevents that',
     ),
@@ -79,7 +86,10 @@ const TOOLS: readonly (readonly [tool: string, trace: RegExp])[] = [
   ['Salt', /^#.*\bsalt\b/im],
 ]
 
-/** Names the tool that may rewrite the member's files, and says what then happens. */
+/**
+ * Returns a note that names the tool that seems to have written an adopted member's unit, and says that our
+ * drop-in outlasts a rewrite of that unit.
+ */
 const ownerNote = ({ adopted: { units, config } }: AdoptedMember): string => {
   const path = units[0]?.path ?? ''
   const text = [...units.map(({ unitText }) => unitText), config?.lines ?? ''].join('\n')
@@ -88,7 +98,11 @@ const ownerNote = ({ adopted: { units, config } }: AdoptedMember): string => {
   return `${path} looks like the work of ${tool}, and stays as it is; version and etcd-args go into a drop-in, which outlasts a rewrite of that unit`
 }
 
-/** Reports what our drop-in hides. `unasked` is the drop-in as it would be written now, if it stays. */
+/**
+ * Returns notes and warnings on who wrote an adopted member's unit, and on the program and settings that our
+ * drop-in hides. `runs` is the member's version; `unasked` is the drop-in planned without inputs, or
+ * undefined if ours is being replaced.
+ */
 export const overrideRemarks = (host: AdoptedMember, runs: string, unasked: DropInPlan | undefined) => {
   const { program, layout } = host.adopted
   const { dropIn } = overridePaths(layout)

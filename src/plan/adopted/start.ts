@@ -1,8 +1,13 @@
 /** Compares how an adopted member runs with how it would start again. */
 import type { AdoptedFact, HostObserved } from '../../cluster/observed-host.js'
 import { folderOf, overridePaths } from '../../cluster/places.js'
-import { startAfter } from '../../etcd/drop-in.js'
-import { flagForVariable, givenVariables, processVariables, type Variable } from '../../etcd/environment.js'
+import { startAfterDropIn } from '../../etcd/drop-in.js'
+import {
+  flagForVariable,
+  nextStartVariables,
+  processVariables,
+  type Variable,
+} from '../../etcd/environment.js'
 import { type ForeignStart, startLine } from '../../etcd/foreign-start.js'
 import { flagsIn, isStray } from '../../etcd/settings.js'
 import { ONLY_AT_BOOTSTRAP } from '../differences/unit.js'
@@ -21,7 +26,7 @@ export const startOf = ({ adopted, environment, process }: AdoptedMember): Forei
   const units = [...adopted.units, ...(unitText === undefined ? [] : [{ path: dropIn, unitText }])]
   return {
     units: units.map(({ path, unitText: text }) => ({ path, text })),
-    variables: environment ? givenVariables(environment, { without: dropIn }) : [],
+    variables: environment ? nextStartVariables(environment, { without: dropIn }) : [],
     argv: process?.argv,
     configs: [adopted.config, copy].flatMap((file) => (file ? { path: file.path, text: file.lines } : [])),
   }
@@ -32,7 +37,7 @@ export const withDropIn = (host: AdoptedMember, { settled: unitText, config }: P
   const { adopted, service } = host
   const paths = overridePaths(adopted.layout)
   const files = { dropIn: unitText, ...(config !== undefined && { config }) }
-  const { argv = [] } = startAfter(startOf(host), folderOf(paths.dropIn), files)
+  const { argv = [] } = startAfterDropIn(startOf(host), folderOf(paths.dropIn), files)
   const override = {
     unitText,
     ...(config !== undefined && { config: { path: paths.config, lines: config } }),
@@ -46,11 +51,14 @@ export const withDropIn = (host: AdoptedMember, { settled: unitText, config }: P
   }
 }
 
-/** Returns the variables whose value in the files differs from that in the process, each with its source. */
+/**
+ * Returns "NAME (source)" for each of etcd's variables whose value in the files differs from that in the
+ * process. Those that matter only at the bootstrap are left out.
+ */
 const editedVariables = ({ environment }: HostObserved): readonly string[] => {
   const now = environment && processVariables(environment)
   if (environment === undefined || now === undefined) return []
-  const next = givenVariables(environment)
+  const next = nextStartVariables(environment)
   const named = (all: readonly Variable[], name: string) => all.find((variable) => variable.name === name)
   return [...new Set([...now, ...next].map(({ name }) => name))].flatMap((name) => {
     const flag = flagForVariable(name)
@@ -63,7 +71,10 @@ const editedVariables = ({ environment }: HostObserved): readonly string[] => {
   })
 }
 
-/** Returns the flags whose value in ExecStart= differs from that in the process, each with its file. */
+/**
+ * Returns "--flag (file)" for each flag whose value in ExecStart= differs from that in the process. Those
+ * that matter only at the bootstrap are left out.
+ */
 const editedFlags = (host: AdoptedMember): readonly string[] => {
   const { path, program, args } = startLine(startOf(host).units)
   if (host.process === undefined || program === '') return []
@@ -81,7 +92,10 @@ const editedFlags = (host: AdoptedMember): readonly string[] => {
   ].flatMap((flag) => (ONLY_AT_BOOTSTRAP.includes(flag) ? [] : `${flag} (${path})`))
 }
 
-/** Reports what a restart would bring in although nobody asked for it here. No revert could take it back. */
+/**
+ * Reports settings of an adopted member that were edited since it started, and environment files that are
+ * missing. A restart would run into them unasked, and no revert could take that back.
+ */
 export const pendingEditFindings = (host: AdoptedMember): readonly HostFinding[] => {
   // The files of an unconfirmed change are ours, and are reverted or confirmed first.
   if (host.unconfirmed) return []

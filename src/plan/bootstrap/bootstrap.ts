@@ -1,5 +1,5 @@
 import { type Desired, describeCluster } from '../../cluster/desired.js'
-import { destroyedOn } from '../../cluster/history.js'
+import { firstDestroyedMember } from '../../cluster/history.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -10,10 +10,10 @@ import { checkHost } from '../checks/checks.js'
 import { environmentFindings, environmentRemarks } from '../checks/environment.js'
 import { type Work, storageNotes } from '../checks/space.js'
 import { releaseDifferences, differencesOf } from '../differences/differences.js'
-import { foundingUnit, unitForExistingMember } from '../differences/unit.js'
+import { unitForFirstStart, unitForExistingMember } from '../differences/unit.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { sharedPlaceFindings } from '../other-etcds/neighbours.js'
-import { conflictsWithMember, runningOthers } from '../other-etcds/other-etcds.js'
+import { conflictsWithMember, runningOtherEtcds } from '../other-etcds/other-etcds.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { type FirstStartHost, NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
@@ -25,7 +25,7 @@ import { bootstrapMarker, sameMarker } from './marker.js'
  * Reports everything that would make a bootstrap fail half-way. Besides the checks of checks.ts, it requires
  * free ports, empty directories, and that the hosts reach each other.
  */
-export const preflight = (desired: Desired, observed: Observed): readonly Finding[] => [
+export const bootstrapFindings = (desired: Desired, observed: Observed): readonly Finding[] => [
   ...desired.members.flatMap((member) => newMemberFindings(desired, observed, member)),
   ...reachabilityFindings(desired.members, observed),
 ]
@@ -43,7 +43,7 @@ export const newMemberFindings = (
   const host = hostOf(observed, member)
   return withSubject(aboutMembers(member.name), [
     ...portFindings(desired, host),
-    ...foreignFindings(desired, member, host),
+    ...conflictingEtcdFindings(desired, member, host),
     ...sharedPlaceFindings(desired, host, 'ours'),
     ...(expectsFiles ? [] : contentFindings(desired, host)),
     ...checkHost({ desired, observed, host, works: bootstrapWork(desired, host) }),
@@ -55,9 +55,12 @@ export const newMemberFindings = (
 const bootstrapWork = (desired: Desired, host: HostObserved): ReadonlySet<Work> =>
   new Set<Work>(['bootstrap', ...when(releaseDifferences(desired, host).length > 0, 'install')])
 
-/** Reports other running etcds that conflict with the member. */
-const foreignFindings = (desired: Desired, member: Member, host: HostObserved): readonly HostFinding[] =>
-  runningOthers(desired, member, host)
+const conflictingEtcdFindings = (
+  desired: Desired,
+  member: Member,
+  host: HostObserved,
+): readonly HostFinding[] =>
+  runningOtherEtcds(desired, member, host)
     .filter(conflictsWithMember)
     .map(({ clause, next }) => ({ kind: 'other-etcd', problem: clause, next }))
 
@@ -137,7 +140,7 @@ export const planBootstrap = (
   const begun = hasFormedCluster(desired, observed)
   const hosts = desired.members.map((member): FirstStartHost => {
     const host = hostOf(observed, member)
-    const unit = foundingUnit(desired, member, host)
+    const unit = unitForFirstStart(desired, member, host)
     const phase = begun && host.process !== undefined ? 'formed' : 'starting'
     return { member, host, differences: differencesOf(desired, member, host, { phase, unit, now }) }
   })
@@ -152,7 +155,7 @@ export const planBootstrap = (
       },
     )
   }
-  const findings = preflight(desired, observed)
+  const findings = bootstrapFindings(desired, observed)
   if (findings.length > 0) {
     return blocked('the hosts are not ready for a bootstrap', { findings })
   }
@@ -177,7 +180,7 @@ export const planBootstrap = (
     summary: `${verb} ${describeCluster(desired)}`,
     units: hosts.map(({ member, host }) => ({
       member: member.name,
-      firstStart: foundingUnit(withRealToken, member, host),
+      firstStart: unitForFirstStart(withRealToken, member, host),
       settled: unitForExistingMember(withRealToken, member, host, observed.cluster),
     })),
     ...(notes.length > 0 && { notes }),
@@ -186,7 +189,7 @@ export const planBootstrap = (
 }
 
 const destroyedNotes = ({ hosts }: Observed): readonly string[] => {
-  const destroyed = destroyedOn(hosts)
+  const destroyed = firstDestroyedMember(hosts)
   return destroyed
     ? [
         `cluster ${destroyed.clusterId}, with its data in ${visibleLine(destroyed.dataDir)}, was destroyed on these hosts: the new one is empty and has none of its settings, whereas operation restore brings it back`,

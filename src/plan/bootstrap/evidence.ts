@@ -5,18 +5,18 @@ import type { Observed } from '../../cluster/observed.js'
 import { logDirectory, unitName } from '../../cluster/places.js'
 import { memberFlags } from '../../etcd/flags.js'
 import { runningSettings, type Settings, unitSettings } from '../../etcd/settings.js'
-import { isGuarded, isOurUnit } from '../../etcd/unit.js'
+import { unitRequiresWal, isOurUnit } from '../../etcd/unit.js'
 import { listedAt } from '../members/member-list.js'
 import {
   dormantOthers,
   conflictsWithMember,
   type othersBeforeBootstrap,
-  runningOthers,
-  adviceOnOwn,
+  runningOtherEtcds,
+  adviceOnSameServiceName,
   ownPlaces,
 } from '../other-etcds/other-etcds.js'
 import { keptDirectories } from '../unset-inputs/kept-inputs.js'
-import { presentOn } from '../unset-inputs/present.js'
+import { presentMemberOn } from '../unset-inputs/present.js'
 import { bootstrapMarker, describeMarker, sameMarker } from './marker.js'
 
 /**
@@ -61,19 +61,22 @@ export const hostOf = ({ hosts }: Observed, { name }: Pick<Member, 'name'>): Hos
   return host
 }
 
-/** Checks whether our service runs, or has data in the directories of its unit, whatever the inputs name. */
+/**
+ * Checks whether a host has our unit, and its service runs or has data in that unit's directories, whichever
+ * directories the inputs name.
+ */
 export const holdsDataOfUnit = ({ service, process, unitHolds = [] }: HostObserved): boolean =>
   isOurUnit(service.unit?.text ?? '') && (process !== undefined || unitHolds.length > 0)
 
 /** Checks whether a host has a unit of ours that is disabled and has no data, as a removal leaves it. */
-export const hasSpentUnit = (host: HostObserved): boolean =>
+export const hasRetiredUnit = (host: HostObserved): boolean =>
   isOurUnit(host.service.unit?.text ?? '') &&
   host.service.unitFileState === 'disabled' &&
   !holdsDataOfUnit(host)
 
 /** Returns the layout with the directories of data and log that a host's unit has, if that unit is ours. */
 export const layoutInUnit = (desired: Desired, host: HostObserved): Layout => {
-  const present = presentOn({}, host)
+  const present = presentMemberOn({}, host)
   if (present === undefined) return desired.layout
   const { isLogInWalDir, ...layout } = desired.layout
   return { ...layout, ...keptDirectories({ ...desired, leftOut: KEPT_INPUTS }, [present]) }
@@ -122,27 +125,30 @@ export const evidenceOf = (desired: Desired, observed: Observed, member: Member)
   }
   // Only the member list proves that the unit's member is gone. Otherwise its disk may just be missing.
   const { cluster } = observed
-  const hasLeft = hasSpentUnit(host) && cluster !== undefined && !listedAt(cluster, member.peerUrl)
+  const hasLeft = hasRetiredUnit(host) && cluster !== undefined && !listedAt(cluster, member.peerUrl)
   const gone = hasLeft ? undefined : describeLostLog(desired, member, host)
   if (gone !== undefined) return evidence('lost', gone)
   const etcd =
-    runningOthers(desired, member, host, hasOurMarker ? 'strangers' : 'all').find(conflictsWithMember) ??
-    (hasLeft ? undefined : serviceElsewhere(desired, member, host, hasOurMarker)) ??
+    runningOtherEtcds(desired, member, host, hasOurMarker ? 'strangers' : 'all').find(conflictsWithMember) ??
+    (hasLeft ? undefined : serviceWithDataElsewhere(desired, member, host, hasOurMarker)) ??
     unexplainedListener(desired, observed, member, host, hasOurMarker)
   if (etcd !== undefined) return evidence('foreign', etcd.clause, etcd.next)
   if (hasOurMarker) return evidence('marked', 'was prepared for this bootstrap and holds no data')
   return evidence('bare', `holds no data in ${dataDir}`)
 }
 
-/** Returns a clause if our unit requires a log and no etcd runs in its place. The host must have no data. */
+/**
+ * Returns a clause that says the member has lost its WAL, if its unit requires one in the requested directory
+ * and no etcd runs in its place; undefined otherwise. Only for a host without data.
+ */
 const describeLostLog = (desired: Desired, member: Member, host: HostObserved): string | undefined => {
   const { service, process } = host
   const text = service.unit?.text
   const settings = unitSettings(host)
-  const others = runningOthers(desired, member, host, 'all').filter(conflictsWithMember)
+  const others = runningOtherEtcds(desired, member, host, 'all').filter(conflictsWithMember)
   if (text === undefined || settings === undefined || process !== undefined || others.length > 0)
     return undefined
-  if (!isGuarded(text, desired.layout) || !usesRequestedDirectories(desired, member, settings))
+  if (!unitRequiresWal(text, desired.layout) || !usesRequestedDirectories(desired, member, settings))
     return undefined
   const lost = `has lost the log of its member, which was in ${logDirectory(desired.layout)}`
   return service.startRefused === 'assert' ? `${lost}, so systemd refuses to start it` : lost
@@ -151,8 +157,11 @@ const describeLostLog = (desired: Desired, member: Member, host: HostObserved): 
 /** The description of an unexpected etcd, and the advice for it. */
 type UnexpectedEtcd = Pick<Evidence, 'clause' | 'next'>
 
-/** Finds a service with our name that keeps its data elsewhere. */
-const serviceElsewhere = (
+/**
+ * Describes the host's service with our name, with advice, if it uses other directories than the requested
+ * ones, or runs without the marker of this bootstrap. Returns undefined otherwise.
+ */
+const serviceWithDataElsewhere = (
   desired: Desired,
   member: Member,
   host: HostObserved,
@@ -166,14 +175,14 @@ const serviceElsewhere = (
   ) {
     return {
       clause: `runs ${service} (pid ${host.process.pid}) with data in ${place()}`,
-      next: adviceOnOwn(desired, member, host),
+      next: adviceOnSameServiceName(desired, member, host),
     }
   }
   const settings = unitSettings(host)
   if (settings !== undefined && !usesRequestedDirectories(desired, member, settings)) {
     return {
       clause: `has a unit ${service} that keeps its data in ${place()}`,
-      next: adviceOnOwn(desired, member, host),
+      next: adviceOnSameServiceName(desired, member, host),
     }
   }
   return undefined

@@ -37,8 +37,11 @@ export const sameMarker = (a: string, b: string): boolean => withoutVersion(a) =
 /** Returns a marker on one line, for messages. */
 export const describeMarker = (text: string): string => text.trim().split(/\s+/).join(' ')
 
-/** Returns the version in a marker, X.Y.Z; undefined if it has none, like those of older actions. */
-export const begunVersion = (text: string): string | undefined => {
+/**
+ * Returns the etcd version in a bootstrap marker, X.Y.Z; undefined if it has none, like the markers of older
+ * releases of this action.
+ */
+export const versionInMarker = (text: string): string | undefined => {
   const version = parseVersion(restOfLine(text, VERSION) ?? '')
   return version && formatVersion(version)
 }
@@ -67,7 +70,10 @@ const trimmedLines = (text: string): readonly string[] =>
     .split('\n')
     .map((line) => line.trim())
 
-/** Returns the lines of a marker that identify its bootstrap. */
+/**
+ * Returns a bootstrap marker without its version line, with each line trimmed. The rest identifies the
+ * bootstrap.
+ */
 const withoutVersion = (text: string): string =>
   trimmedLines(text)
     .filter((line) => !line.startsWith(VERSION))

@@ -45,7 +45,7 @@ interface UnusableData {
  * lost if the cluster lists it, or if no cluster answers. Returns undefined if no host has lost data, or if
  * some host shows anything else, such as another etcd.
  */
-export const lostMembers = (
+export const reportLostMembers = (
   desired: Desired,
   observed: Observed,
   evidence: readonly Evidence[],
@@ -86,7 +86,9 @@ export const lostMembers = (
         kind: host.unusable?.kind ?? FINDING_KINDS[host.evidence.kind],
         about: aboutMembers(host.evidence.member),
         problem: (host.unusable?.clause ?? host.evidence.clause) + membershipClause(cluster, host),
-        next: host.lost ? adviceToLost(remaining, desired, host) : adviceToHolder(remaining, desired, host),
+        next: host.lost
+          ? adviceToHostWithoutData(remaining, desired, host)
+          : adviceToHostWithData(remaining, desired, host),
         ...(!host.lost && differentCaCause(desired, hostOf(observed, host.member), observed.hosts)),
       })),
   }
@@ -113,8 +115,8 @@ const membershipClause = (cluster: Observed['cluster'], { listed }: HostState): 
     : `, and is member ${listed.id} of ${clusterNamed(cluster.clusterId)}`
 }
 
-/** Returns the advice for a host that has lost its data, by how much of the cluster remains. */
-const adviceToLost = (
+/** Returns the advice for a host that has lost its data, by how many of the hosts still have theirs. */
+const adviceToHostWithoutData = (
   remaining: Remaining,
   { layout }: Desired,
   { evidence, listed, runs }: HostState,
@@ -138,7 +140,11 @@ const adviceToLost = (
 }
 
 /** Returns the advice for a host that still has data, while others have lost theirs. */
-const adviceToHolder = (remaining: Remaining, { layout }: Desired, { runs, unusable }: HostState): string => {
+const adviceToHostWithData = (
+  remaining: Remaining,
+  { layout }: Desired,
+  { runs, unusable }: HostState,
+): string => {
   const keep = `keep ${layout.dataDir} as it is`
   if (unusable?.next !== undefined) return `${keep}, and ${unusable.next}`
   if (remaining !== 'quorum' || unusable !== undefined)
@@ -194,7 +200,9 @@ export const judgeSituation = (desired: Desired, observed: Observed): Situation 
   }
   // No member can be lost if there was never a cluster, or only the start of one.
   const lost =
-    every('bare', 'marked') || every('started', 'marked') ? undefined : lostMembers(desired, observed, all)
+    every('bare', 'marked') || every('started', 'marked')
+      ? undefined
+      : reportLostMembers(desired, observed, all)
   if (lost !== undefined) return { kind: 'mixed', ...lost }
   if (every('bare', 'marked')) {
     if (observed.cluster !== undefined) return { kind: 'existing', evidence }
@@ -267,6 +275,10 @@ const unfitNewHosts = (
   )
 }
 
+/**
+ * Returns the advice for a host whose data keeps it from joining: leave it out, or set the data aside with
+ * the shell command that the advice gives.
+ */
 const adviceOnFormerMember = (layout: Desired['layout']): string => {
   const folders = [`${layout.dataDir}/member`, walFolder(layout)].filter((path) => path !== '')
   // With such a name it counts as old data, which `snapshots` lists and `restore-from` accepts.
@@ -278,8 +290,8 @@ const adviceOnFormerMember = (layout: Desired['layout']): string => {
 const OTHER_ETCD_SUMMARY = 'another etcd is on the hosts'
 
 /**
- * Adds conflicting stopped etcds to the evidence of these kinds, because an empty member would take their
- * place. Returns the same array if there are none.
+ * Turns evidence of these `kinds` into `foreign` where the host has a conflicting stopped etcd, because an
+ * empty member would take its place. Returns the same array if no host has one.
  */
 const withDormantEtcds = (
   desired: Desired,
@@ -300,10 +312,10 @@ const withDormantEtcds = (
 }
 
 /**
- * Returns a mixed situation if marked hosts have no data, although the members once formed a cluster.
- * A marker stays if a run dies just after the cluster formed, so it does not prove that nothing was written.
- * Hosts that later lose their data look as if they had never started. Starting a majority of them empty would
- * destroy every write that the minority still has.
+ * Returns a `mixed` situation if hosts have the bootstrap marker and no data, although the members once
+ * formed a cluster. A marker stays if a run dies just after that, so hosts that later lose their data look as
+ * if they had never started. Starting a majority of them empty would destroy every write that the minority
+ * still has.
  */
 const lostDataDespiteMarker = (
   desired: Desired,

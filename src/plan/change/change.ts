@@ -12,7 +12,7 @@ import { withSubject } from '../findings.js'
 import { listedAt, membershipDifferences } from '../members/member-list.js'
 import type { Moved } from '../members/new-address.js'
 import { surplusFinding } from '../members/who-joins-and-leaves.js'
-import { changesNothing } from '../plan-kind.js'
+import { onlyFinishesEarlierWork } from '../plan-kind.js'
 import {
   type BlockedPlan,
   type Plan,
@@ -32,14 +32,14 @@ import { otherEtcdNotes, riskWarnings } from '../warnings/risks.js'
 import { linkFindings, proxyWarnings } from './links.js'
 import { type MemberChange, memberChange } from './member.js'
 import { judgeReadiness, judgeQuorum, type QuorumJudgement, type Readiness } from './quorum.js'
-import { whileSnapshotsWait, type WhileSnapshotsWait } from './raft-snapshots.js'
+import { limitChangesUntilRaftSnapshots, type WhileSnapshotsWait } from './raft-snapshots.js'
 import { summariseChange, caNotes, caSummary, caWarnings } from './summary.js'
 import { judgeTrust, type Trust } from './trust.js'
 import {
   laterFindings,
   laterReleases,
   snapshotCountNotes,
-  rowsFindings,
+  incompleteMemberListFindings,
   snapshotToolFindings,
   judgeRelease,
   releaseFinding,
@@ -47,7 +47,10 @@ import {
   upgradeOf,
 } from './upgrade.js'
 
-/** Reduces a change to what is possible without a quorum: no restart, and only rejected certificates. */
+/**
+ * Reduces a member's change to what is possible without a quorum: no restart, and a new certificate only if
+ * all members reject its present one.
+ */
 export const onlyCutOffRenewal = (change: MemberChange): MemberChange => ({
   ...change,
   parts: new Map(),
@@ -59,7 +62,11 @@ export const onlyCutOffRenewal = (change: MemberChange): MemberChange => ({
  * Plans the step that renews rejected certificates before members are added or removed. That change can be
  * checked and made only once these members answer again. Returns undefined if this step is not needed.
  */
-export const planCutOffFirst = (asked: Desired, observed: Observed, now: Date): Plan | undefined => {
+export const planRejectedCertificatesFirst = (
+  asked: Desired,
+  observed: Observed,
+  now: Date,
+): Plan | undefined => {
   const members = asked.members.filter((member) => isVoterWithData(observed, member))
   const listed = observed.cluster?.members ?? members
   if (members.length === asked.members.length && members.length === listed.length) return undefined
@@ -88,6 +95,10 @@ export const planCutOffFirst = (asked: Desired, observed: Observed, now: Date): 
   }
 }
 
+/**
+ * Checks whether a member has undamaged data and is listed as a voter. If no cluster answers, the data is
+ * enough.
+ */
 const isVoterWithData = (observed: Observed, member: Member): boolean => {
   const { hasMemberData, damaged } = hostOf(observed, member)
   const { cluster } = observed
@@ -167,6 +178,10 @@ interface Assessment {
   readonly deadLinks: readonly Finding[]
 }
 
+/**
+ * Compares each member with the inputs, and gathers the verdicts on trust, quorum, hosts, release and
+ * connections from which `planChange` allows or refuses the change.
+ */
 const assessChange = (
   desired: Desired,
   observed: Observed,
@@ -178,7 +193,7 @@ const assessChange = (
   const wanted = desired.members.map((member) =>
     memberChange(desired, observed, member, { trust, now, moved }),
   )
-  const { changes, ...raftSnapshots } = whileSnapshotsWait(desired, observed, wanted)
+  const { changes, ...raftSnapshots } = limitChangesUntilRaftSnapshots(desired, observed, wanted)
   const rolling = changes.filter(({ parts }) => parts.size > 0)
   const voters = judgeQuorum(desired, observed, changes, rolling)
   const repairsQuorum = !voters.held && mayRestoreQuorum(changes)
@@ -259,7 +274,7 @@ const refusalOfRelease = (change: Assessment): BlockedPlan | undefined => {
   return blockedIfAny('the members cannot be restarted with these inputs', [
     ...(release?.ok === false ? [releaseFinding({ ...release, next: advice + release.next })] : []),
     ...laterFindings(desired, releases, observed),
-    ...(rolling.length === 0 ? [] : rowsFindings(desired, observed)),
+    ...(rolling.length === 0 ? [] : incompleteMemberListFindings(desired, observed)),
   ])
 }
 
@@ -310,7 +325,7 @@ const planAllowedChange = (change: Assessment): ReadyPlan => {
     ...notesAndWarnings(change, stages),
     caStep: desired.certificates.caChange?.step,
   }
-  if (changesNothing(stages))
+  if (onlyFinishesEarlierWork(stages))
     return { ...planWithoutChanges(desired, observed, { stages, units }), ...common }
   const files = changes
     .filter(({ rewritten }) => rewritten)
@@ -339,6 +354,7 @@ const planAllowedChange = (change: Assessment): ReadyPlan => {
   }
 }
 
+/** Collects the notes and warnings for the plan of a change. A list that would be empty is left out. */
 const notesAndWarnings = (
   change: Assessment,
   stages: readonly Stage[],
@@ -374,7 +390,10 @@ const notesAndWarnings = (
   return { ...(notes.length > 0 && { notes }), ...(warnings.length > 0 && { warnings }) }
 }
 
-/** Checks whether members lack accepted certificates, or the tools with which they are asked. */
+/**
+ * Checks whether changes without a restart may bring the quorum back: a rejected certificate is replaced, or
+ * certificates are renewed while the tools that query a member need installing.
+ */
 const mayRestoreQuorum = (changes: readonly MemberChange[]): boolean =>
   changes.some(({ cutOff }) => cutOff) ||
   (changes.some(({ renew }) => renew.length > 0) && changes.some(({ tools }) => tools.length > 0))

@@ -12,7 +12,7 @@ import { listedAt } from '../members/member-list.js'
 import {
   conflictsWithMember,
   type OtherEtcd,
-  runningOthers,
+  runningOtherEtcds,
   adviceOnMoved,
 } from '../other-etcds/other-etcds.js'
 
@@ -29,7 +29,7 @@ export const memberIdentityFindings = (
 ): readonly HostFinding[] => [
   ...lostDataFindings(desired, member, host),
   ...identityFlagFindings(desired, member, host, listed),
-  ...userFindings(desired, host),
+  ...serviceUserFindings(desired, host),
   ...conflictingEtcds(desired, member, host).map(({ clause, next }) => ({
     kind: 'other-etcd',
     problem: clause,
@@ -37,9 +37,14 @@ export const memberIdentityFindings = (
   })),
 ]
 
+/** Returns the etcds that run on the host outside the member's service and conflict with the member. */
 const conflictingEtcds = (desired: Desired, member: Member, host: HostObserved): readonly OtherEtcd[] =>
-  runningOthers(desired, member, host).filter(conflictsWithMember)
+  runningOtherEtcds(desired, member, host).filter(conflictsWithMember)
 
+/**
+ * Reports a member whose data or WAL is missing. Reports nothing if it uses other directories or runs in
+ * another unit, which have their own findings.
+ */
 const lostDataFindings = (desired: Desired, member: Member, host: HostObserved): readonly HostFinding[] => {
   const { layout } = desired
   // Data in another directory is not lost, and has its own finding.
@@ -88,7 +93,7 @@ const identityFlagFindings = (
       kind: 'identity-flag-differs',
       problem: `runs with --${flag}=${from}, expected ${to || 'none'} (${IDENTITY_FLAGS[flag].input})`,
       next: IDENTITY_FLAGS[flag].next(desired, host),
-      ...(IDENTITY_FLAGS[flag].next === moveOrKeep && { advice: { set: { 'move-data': 'true' } } }),
+      ...(IDENTITY_FLAGS[flag].next === adviceToMoveOrKeep && { advice: { set: { 'move-data': 'true' } } }),
     }))
 }
 
@@ -107,7 +112,10 @@ interface ChangedFlag {
   readonly to: string
 }
 
-/** Returns the identity flags whose present value differs from the requested one. */
+/**
+ * Returns those of the flags for name, data directory, WAL directory and peer URL whose present value differs
+ * from the requested one, each with both values.
+ */
 const changedIdentityFlags = (
   desired: Desired,
   member: Member,
@@ -131,7 +139,7 @@ const PEER_URL = 'initial-advertise-peer-urls'
 type Advice = (desired: Desired, host: HostObserved) => string
 
 /** Advises either to keep a directory where it is, or to set `move-data`. */
-const moveOrKeep: Advice = (desired, host) =>
+const adviceToMoveOrKeep: Advice = (desired, host) =>
   `${adviceOnMoved(desired, host)}; or set move-data to true to have it moved`
 
 /** The flags that a restart cannot simply change, each with its input and the advice to give. */
@@ -141,8 +149,8 @@ const IDENTITY_FLAGS = {
     next: () => 'write name=NAME after its address in hosts, with the name that it has now',
   },
   // With an empty log an old member takes itself for a new one (etcd server/embed/etcd.go, wal.Exist).
-  'data-dir': { input: 'data-dir', next: moveOrKeep },
-  'wal-dir': { input: 'wal-dir', next: moveOrKeep },
+  'data-dir': { input: 'data-dir', next: adviceToMoveOrKeep },
+  'wal-dir': { input: 'wal-dir', next: adviceToMoveOrKeep },
   [PEER_URL]: {
     input: 'hosts and peer-port',
     next: () =>
@@ -153,7 +161,10 @@ const IDENTITY_FLAGS = {
 type IdentityFlag = keyof typeof IDENTITY_FLAGS
 
 /** Reports a member that runs as another user than `service-user`. */
-const userFindings = ({ layout }: Desired, { service, dataDir }: HostObserved): readonly HostFinding[] => {
+const serviceUserFindings = (
+  { layout }: Desired,
+  { service, dataDir }: HostObserved,
+): readonly HostFinding[] => {
   // A masked unit names no user, and has its own finding.
   const unit = service.loadState === 'masked' ? undefined : service.unit
   const users = unit && parseUnit(unit.text).filter(({ key }) => key === 'User')
@@ -228,7 +239,7 @@ export const foreignDataFindings = (
       replaceAdvice,
     )
   }
-  if (!isAhead(host, cluster)) return []
+  if (!isAheadOfCluster(host, cluster)) return []
   const { term, index } = host.raftSnapshot!
   return report(
     'data-ahead-of-cluster',
@@ -264,7 +275,7 @@ const keepDataAdvice = (dataDir: string): string =>
  * Checks whether the host's raft snapshot is ahead of the cluster. It is then from another cluster, because a
  * cluster never loses committed entries.
  */
-export const isAhead = ({ raftSnapshot }: HostObserved, cluster: ClusterObserved): boolean => {
+export const isAheadOfCluster = ({ raftSnapshot }: HostObserved, cluster: ClusterObserved): boolean => {
   const raft = highestRaftPosition(cluster)
   return (
     raft !== undefined &&
@@ -286,6 +297,10 @@ const highestRaftPosition = ({ statuses = [] }: ClusterObserved) => {
       }
 }
 
+/**
+ * Returns the clause "and the cluster is at term T, index I", with the highest values that any member
+ * reports.
+ */
 const describeRaftPosition = (cluster: ClusterObserved): string => {
   const raft = highestRaftPosition(cluster)
   return `and the cluster is at term ${raft?.term}, index ${raft?.index}`

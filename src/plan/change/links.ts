@@ -6,7 +6,7 @@ import type { MendsLinks } from '../../cluster/verdict.js'
 import { formatVariable, proxyFor, processVariables, type Variable } from '../../etcd/environment.js'
 import { listensAt, runningSettings } from '../../etcd/settings.js'
 import { readCertificate } from '../../pki/certificate.js'
-import { sortSans } from '../../pki/der.js'
+import { splitSansByKind } from '../../pki/der.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { when } from '../findings.js'
@@ -45,7 +45,7 @@ export const isCutOff = (host: HostObserved, hosts: readonly HostObserved[], now
 /** Returns the source addresses that peers have rejected, and that the member's certificate still lacks. */
 export const uncoveredSourceAddresses = ({ files, rejectedFrom = [] }: HostObserved): readonly string[] => {
   const { ips = [] } = readCertificate(files.peerCertificate?.text ?? '')?.sans ?? {}
-  return sortSans(rejectedFrom).ips.filter((address) => !ips.includes(address))
+  return splitSansByKind(rejectedFrom).ips.filter((address) => !ips.includes(address))
 }
 
 /** Returns the time that the host's clock shows when the runner's shows `now`. */
@@ -165,7 +165,10 @@ export const linkFindings = (
   })
 }
 
-/** Returns a more exact finding, to spread over another, if peers reject the member's source address. */
+/**
+ * If peers reject the member's source address, returns the kind, problem and advice that say so, to replace
+ * those of a more general finding. Otherwise returns an empty object.
+ */
 export const rejectedSourceCause = (
   host: HostObserved,
 ): Partial<Pick<Finding, 'kind' | 'problem' | 'next'>> => {

@@ -4,7 +4,7 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { MendsLinks } from '../../cluster/verdict.js'
 import { atCurrentAddress } from '../../etcd/settings.js'
-import { requestFor } from '../../pki/issue.js'
+import { memberCertificateRequest } from '../../pki/issue.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { adoptedChange } from '../adopted/differences.js'
 import { isAdopted } from '../adopted/start.js'
@@ -73,6 +73,10 @@ export const memberChange = (
     : changeInOurLayout(forMember, observed, member, context)
 }
 
+/**
+ * Compares a member in this action's own layout with `desired`, and groups the differences by how they are
+ * fixed.
+ */
 const changeInOurLayout = (
   desired: Desired,
   observed: Observed,
@@ -168,7 +172,7 @@ const renewalCoversRejectedSources = (
   host: HostObserved,
 ): boolean => {
   const uncovered = uncoveredSourceAddresses(host)
-  const { ips } = requestFor({ member, members, certificates }).sans
+  const { ips } = memberCertificateRequest({ member, members, certificates }).sans
   return uncovered.length > 0 && uncovered.every((address) => ips.includes(address))
 }
 

@@ -2,7 +2,7 @@ import { type Desired, desiredFor, layoutOf } from '../../cluster/desired.js'
 import { quorumOf, faultTolerance } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { filePaths } from '../../cluster/places.js'
+import { tlsFilePaths } from '../../cluster/places.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { count } from '../../text.js'
 import { formatDuration } from '../../time/format.js'
@@ -15,8 +15,9 @@ import { rejectedSourceCause } from './links.js'
 import type { MemberChange } from './member.js'
 
 /**
- * Returns a more exact finding, to spread over another, if the member runs with a CA that no other member
- * has. Starting it again would not help. Used when too many members are down to plan a restart.
+ * If the member runs with a CA that no other member has, returns the kind, problem and advice that say so, to
+ * replace those of a finding that it is down: starting it again would not help. Otherwise returns an empty
+ * object.
  */
 export const differentCaCause = (
   { layout }: Pick<Desired, 'layout'>,
@@ -31,7 +32,7 @@ export const differentCaCause = (
   return {
     kind: 'different-ca',
     problem: 'uses a different CA than all other members, so they reject each other',
-    next: `replace ${filePaths(layout).ca} there with a copy from another member and run systemctl restart ${layout.serviceName} there; then run again: it gets a new certificate`,
+    next: `replace ${tlsFilePaths(layout).ca} there with a copy from another member and run systemctl restart ${layout.serviceName} there; then run again: it gets a new certificate`,
   }
 }
 

@@ -5,7 +5,7 @@ import {
   sameRaftMembers,
   canLoseMembers,
   raftMembersOf,
-  worksWithListed,
+  judgeRaftAgreement,
 } from '../../cluster/raft-members.js'
 import { minorOf } from '../../cluster/version.js'
 import { computeClusterId } from '../../etcd/data.js'
@@ -34,15 +34,16 @@ export interface OwedSnapshots {
 }
 
 /**
- * Returns why members must save raft snapshots; undefined if no restart is known to bring back old members.
+ * Returns why members must save raft snapshots before a restart; undefined if no restart is known to bring
+ * back an earlier member list, which is a fault of etcd 3.6.
  */
-export const owedSnapshots = ({ hosts, cluster }: Observed): OwedSnapshots | undefined => {
+export const raftSnapshotsNeeded = ({ hosts, cluster }: Observed): OwedSnapshots | undefined => {
   if (cluster === undefined) return undefined
   const { members, statuses = [] } = cluster
   const seen = hosts.filter(({ member }) =>
     statuses.some((status) => status.member === member && canLoseMembers(status.version)),
   )
-  const next = seen.filter(({ raftMembers }) => worksWithListed(raftMembers, members) === 'until-restart')
+  const next = seen.filter(({ raftMembers }) => judgeRaftAgreement(raftMembers, members) === 'until-restart')
   if (next.length > 0) {
     const names = next.map(({ member }) => member)
     return {
@@ -63,7 +64,7 @@ export const owedSnapshots = ({ hosts, cluster }: Observed): OwedSnapshots | und
  * Checks whether a member that is correct now would replay its log from before the last change of members.
  */
 const beginsBeforeChange = ({ raftMembers }: HostObserved, cluster: ClusterObserved): boolean => {
-  if (worksWithListed(raftMembers, cluster.members) !== 'yes') return false
+  if (judgeRaftAgreement(raftMembers, cluster.members) !== 'yes') return false
   const now = raftMembersOf(cluster.members)
   // Without a snapshot the log begins with the members of the bootstrap.
   return raftMembers?.snapshot === undefined
@@ -90,7 +91,7 @@ export const snapshotObstacle = (desired: Desired, observed: Observed): Finding 
       next: 'bring it back, then run deploy again',
     }
   }
-  const old = hosts.filter(({ raftMembers }) => worksWithListed(raftMembers, members) === 'no')
+  const old = hosts.filter(({ raftMembers }) => judgeRaftAgreement(raftMembers, members) === 'no')
   if (old.length > 0) {
     return {
       kind: 'old-members',
@@ -121,7 +122,10 @@ export const snapshotObstacle = (desired: Desired, observed: Observed): Finding 
 }
 
 /** Returns the warning that raft snapshots are needed and cannot be saved. */
-export const describeObstacle = ({ reason }: OwedSnapshots, { about, problem, next }: Finding): string =>
+export const describeSnapshotObstacle = (
+  { reason }: OwedSnapshots,
+  { about, problem, next }: Finding,
+): string =>
   `${reason}. Members cannot save new raft snapshots now, which would prevent it: ${subjectName(about)} ${problem}; ${next}`
 
 /** Returns the target of an enabled downgrade, X.Y.Z, if there is one. */
@@ -129,8 +133,8 @@ const downgradeTarget = (cluster: ClusterObserved | undefined): string | undefin
   cluster?.statuses?.find(({ downgradeTo }) => downgradeTo !== undefined)?.downgradeTo
 
 /**
- * Checks whether an earlier run left this downgrade enabled. It counts as the user's if no host has our note,
- * or if it leads to the requested minor.
+ * Checks whether an earlier run left the downgrade to `downgradeTo` enabled. It counts as the user's if no
+ * host has the note that a run leaves when it enables one, or if it leads to the requested minor.
  */
 export const isOurLeftoverDowngrade = (
   downgradeTo: string | undefined,
@@ -152,9 +156,9 @@ export const withoutOurDowngrade = (desired: Desired, observed: Observed): Obser
   return { ...observed, cluster: { ...cluster, statuses } }
 }
 
-/** Checks whether the members owe raft snapshots and cannot save them now. */
+/** Checks whether the members need to save raft snapshots and cannot do so now. */
 export const snapshotsMustWait = (desired: Desired, observed: Observed): boolean =>
-  owedSnapshots(observed) !== undefined && snapshotObstacle(desired, observed) !== undefined
+  raftSnapshotsNeeded(observed) !== undefined && snapshotObstacle(desired, observed) !== undefined
 
 export interface WhileSnapshotsWait {
   /** The changes that may be made now. */
@@ -166,16 +170,16 @@ export interface WhileSnapshotsWait {
 }
 
 /**
- * Limits the changes to those that are safe while raft snapshots are needed and cannot be saved. Members that
- * are down may be started, because the others may be waiting for them.
+ * Limits the changes to those that are safe while raft snapshots are needed and cannot be saved, or returns a
+ * finding if no restart is. Members that are down may be started, because the others may be waiting for them.
  */
-export const whileSnapshotsWait = (
+export const limitChangesUntilRaftSnapshots = (
   desired: Desired,
   observed: Observed,
   changes: readonly MemberChange[],
 ): WhileSnapshotsWait => {
   const nothing = { changes, findings: [], notes: [], warnings: [] }
-  const owed = owedSnapshots(observed)
+  const owed = raftSnapshotsNeeded(observed)
   const hindrance = owed && snapshotObstacle(desired, observed)
   if (owed === undefined || hindrance === undefined) return nothing
   const restarted = changes.filter(({ parts }) => parts.size > 0)
@@ -183,7 +187,7 @@ export const whileSnapshotsWait = (
   // One more restart is harmless for members outside `owed.next`, and for those that leave 3.6.
   const isLost = running.some(({ member }) => owed.next.includes(member.name))
   if (!isLost || !canLoseMembers(desired.release.version)) {
-    return { ...nothing, warnings: [describeObstacle(owed, hindrance)] }
+    return { ...nothing, warnings: [describeSnapshotObstacle(owed, hindrance)] }
   }
   if (running.length === restarted.length) {
     const { about, problem, next } = hindrance

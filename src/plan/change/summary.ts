@@ -106,7 +106,10 @@ export const caWarnings = (
   ]
 }
 
-/** Says which CA issued the members' certificates. It goes by keys, because both CAs may have one name. */
+/**
+ * Says whether the members' certificates are from "the old one" or "the new one" of two CAs, and names the
+ * exceptions. It goes by keys, because both CAs may have one name.
+ */
 const describeIssuers = (hosts: readonly HostObserved[], oldPem: string): string => {
   const ahead = hosts.filter(({ files }) => !isTrustedBy(files.serverCertificate?.text ?? '', oldPem))
   if (ahead.length === 0) return 'the old one'

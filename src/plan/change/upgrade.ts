@@ -6,7 +6,7 @@ import { isDowngrade, minorOf, compareMinors, lowestVersion } from '../../cluste
 import { snapshotTool } from '../../etcd/data.js'
 import { memberFlags } from '../../etcd/flags.js'
 import { whyFlagUnknown } from '../../etcd/judge-flag.js'
-import { judgeUpgrade, type UpgradeJudgement, isInStore } from '../../etcd/upgrade.js'
+import { judgeUpgrade, type UpgradeJudgement, hasV2DataInStore } from '../../etcd/upgrade.js'
 import { type HostFinding, when } from '../findings.js'
 import { aboutInput, type Finding, type UpgradePlan, aboutMembers } from '../plan.js'
 import type { MemberChange } from './member.js'
@@ -74,7 +74,10 @@ export const upgradeOf = (
       }
     : undefined
 
-/** Describes the step from one waypoint to the next, in one clause. */
+/**
+ * Describes in one clause the step from one target of a run to the next: a step in a change of the CA, or a
+ * change of release.
+ */
 export const describeWaypoint = (previous: Desired, target: Target): string => {
   const [from, to] = [previous.release.version, target.release.version]
   const saves = target.waypoints.length === 0 && canLoseMembers(to) && minorOf(from) !== minorOf(to)
@@ -84,7 +87,7 @@ export const describeWaypoint = (previous: Desired, target: Target): string => {
   )
 }
 
-/** Returns the later waypoints that change the release. */
+/** Returns those of the run's later targets that have another release than the one before them. */
 export const laterReleases = (desired: Desired, later: readonly Desired[]): readonly Desired[] =>
   later.filter(({ release }, index) => release.version !== (later[index - 1] ?? desired).release.version)
 
@@ -100,8 +103,8 @@ export const laterFindings = (
   const between = [desired, ...later.slice(0, -1)]
   return [
     ...archiveFindings(desired, later),
-    ...between.flatMap((waypoint) => flagFindings(waypoint, later.at(-1) ?? waypoint)),
-    ...later.flatMap((waypoint, index) => hopFindings(between[index] ?? desired, waypoint, upgrade)),
+    ...between.flatMap((waypoint) => intermediateFlagFindings(waypoint, later.at(-1) ?? waypoint)),
+    ...later.flatMap((waypoint, index) => upgradeHopFindings(between[index] ?? desired, waypoint, upgrade)),
   ]
 }
 
@@ -122,7 +125,7 @@ const archiveFindings = ({ release }: Desired, later: readonly Desired[]): reado
 /**
  * Reports `etcd-args` that an intermediate release does not know. The inputs were checked only for the last.
  */
-const flagFindings = ({ etcd, release }: Desired, last: Desired): readonly Finding[] =>
+const intermediateFlagFindings = ({ etcd, release }: Desired, last: Desired): readonly Finding[] =>
   etcd.args.flatMap((flag) => {
     const why = whyFlagUnknown(release.version, flag)
     if (why === undefined) return []
@@ -136,8 +139,8 @@ const flagFindings = ({ etcd, release }: Desired, last: Desired): readonly Findi
     ]
   })
 
-/** Checks the upgrade rules between two consecutive waypoints. */
-const hopFindings = (
+/** Reports a broken upgrade rule between two consecutive releases of an upgrade over several. */
+const upgradeHopFindings = (
   before: Desired,
   waypoint: Desired,
   { authentication, v2 = [] }: UpgradeFacts = {},
@@ -147,7 +150,7 @@ const hopFindings = (
     to: waypoint.release.version,
     flags: [],
     // v2 data that is only in the log is gone by then, because each step writes a new raft snapshot.
-    facts: { ...(authentication !== undefined && { authentication }), v2: v2.filter(isInStore) },
+    facts: { ...(authentication !== undefined && { authentication }), v2: v2.filter(hasV2DataInStore) },
   })
   return judgement.ok ? [] : [releaseFinding(judgement)]
 }
@@ -169,7 +172,7 @@ export const snapshotCountNotes = (desired: Desired, later: readonly Desired[]):
  * would not start there ("too many learner members in cluster"), or would treat others as never started (etcd
  * issue 19557).
  */
-export const incompleteRows = (
+export const incompleteMemberLists = (
   { release }: Pick<Desired, 'release'>,
   { cluster, upgrade }: Pick<Observed, 'cluster' | 'upgrade'>,
 ): readonly MemberRows[] =>
@@ -181,12 +184,15 @@ export const incompleteRows = (
 export const lowestServedVersion = ({ cluster }: Pick<Observed, 'cluster'>): string =>
   lowestVersion((cluster?.statuses ?? []).map(({ version }) => version))
 
-/** Reports members of `incompleteRows` that are down, so that their database cannot be completed. */
-export const rowsFindings = (
+/**
+ * Reports 3.5 members that are down while the member list in their database is incomplete. It cannot be
+ * completed then, and the requested release would not start from it.
+ */
+export const incompleteMemberListFindings = (
   desired: Pick<Desired, 'release'>,
   observed: Pick<Observed, 'cluster' | 'upgrade'>,
 ): readonly Finding[] =>
-  incompleteRows(desired, observed)
+  incompleteMemberLists(desired, observed)
     .filter(({ member }) => observed.cluster?.statuses?.some((status) => status.member === member) === false)
     .map(({ member }) => ({
       kind: 'member-rows-incomplete',

@@ -145,9 +145,11 @@ export const clockCheck: Check = {
   name: 'clock',
   stops: ['bootstrap', 'restart', 'install', 'renew'],
   find: ({ host, observed: { hosts } }) => {
-    if (!differsFromRunner(host)) return hostSkewFindings(host, hosts)
+    if (!clockDiffersFromRunner(host)) return hostSkewFindings(host, hosts)
     const all =
-      hosts.length > 1 && hosts.every(differsFromRunner) && hosts.every((other) => clocksAgree(host, other))
+      hosts.length > 1 &&
+      hosts.every(clockDiffersFromRunner) &&
+      hosts.every((other) => clocksAgree(host, other))
     const problem = `its clock is ${describeSkew(host.clockSkewMs)} the runner's`
     return [
       all
@@ -161,10 +163,17 @@ export const clockCheck: Check = {
   },
 }
 
-/** Checks whether the host's clock is too far from the runner's. */
-const differsFromRunner = ({ clockSkewMs, clockErrorMs }: HostObserved): boolean =>
+/**
+ * Checks whether the host's clock is more than `MAX_SKEW_MS` from the runner's, beyond the error of the
+ * measurement.
+ */
+const clockDiffersFromRunner = ({ clockSkewMs, clockErrorMs }: HostObserved): boolean =>
   Math.abs(clockSkewMs) - clockErrorMs > MAX_SKEW_MS
 
+/**
+ * Checks whether the clocks of two hosts are at most `MAX_SKEW_MS` apart, allowing for the errors of
+ * measurement.
+ */
 const clocksAgree = (a: HostObserved, b: HostObserved): boolean =>
   Math.abs(a.clockSkewMs - b.clockSkewMs) - a.clockErrorMs - b.clockErrorMs <= MAX_SKEW_MS
 
@@ -174,7 +183,8 @@ const clocksAgree = (a: HostObserved, b: HostObserved): boolean =>
  */
 const hostSkewFindings = (host: HostObserved, hosts: readonly HostObserved[]): readonly HostFinding[] => {
   const behind = hosts.find(
-    (other) => !differsFromRunner(other) && !clocksAgree(host, other) && host.clockSkewMs > other.clockSkewMs,
+    (other) =>
+      !clockDiffersFromRunner(other) && !clocksAgree(host, other) && host.clockSkewMs > other.clockSkewMs,
   )
   if (behind === undefined) return []
   return [
@@ -207,7 +217,7 @@ export const architectureCheck: Check = {
   name: 'machine',
   stops: ['bootstrap', 'install'],
   find: ({ host }) =>
-    when(!hasRelease(host.machine), {
+    when(!isSupportedArchitecture(host.machine), {
       kind: 'unsupported-architecture',
       problem: `its architecture is ${host.machine || 'unknown'}, which etcd has no release for`,
       next: 'use an amd64, arm64, ppc64le or s390x host',
@@ -227,7 +237,7 @@ export const maskedUnitCheck: Check = {
 }
 
 /** Checks whether etcd is released for the architecture that `uname -m` printed. */
-const hasRelease = (name: string): boolean => {
+const isSupportedArchitecture = (name: string): boolean => {
   try {
     archOfMachine(name)
     return true
@@ -274,7 +284,10 @@ const unsafeDirectoryFinding = (desired: Desired, fact: ExposedFact): HostFindin
   }
 }
 
-/** Returns advice that never locks out a running member, which reads its certificates at each handshake. */
+/**
+ * Returns the advice for a directory that users other than root can write to. It never locks out a running
+ * member, which reads its certificates at each handshake.
+ */
 const unsafeDirectoryAdvice = ({ path, how, isEtcds }: ExposedFact, input: string): string => {
   if (isEtcds) return `leave that directory to etcd, and put ${input} outside of it`
   if (hasStickyBit(how))

@@ -5,7 +5,7 @@ import type { Observed } from '../../cluster/observed.js'
 import { unitPath } from '../../cluster/places.js'
 import {
   PROXY_VARIABLES,
-  givenVariables,
+  nextStartVariables,
   type Variable,
   formatVariable,
   variableForFlag,
@@ -42,7 +42,7 @@ export const nextStartOf = (
   const unit = unitPath(desired.layout)
   const unset = desired.etcd.keepProxy ? [] : PROXY_VARIABLES
   return {
-    variables: givenVariables(environment, { without: unit, unset }),
+    variables: nextStartVariables(environment, { without: unit, unset }),
     replaced: dropInCommand(environment),
     missing: missingEnvironmentFiles(environment.given.filter(({ by }) => by !== unit)),
   }
@@ -89,10 +89,10 @@ export const environmentFindings = (
   if (start === undefined) return []
   return [
     ...configFileFindings(start),
-    ...conflictFindings(start, wantedFlags(desired, member)),
+    ...variableConflictFindings(start, wantedFlags(desired, member)),
     ...dropInCommandFindings(start, wantedUnit(desired, member), host),
     ...missingFileFindings(start),
-    ...forceFlagIn(resolveSettings({ argv: start.replaced?.argv ?? [], variables: start.variables })),
+    ...forceFlagFindingsIn(resolveSettings({ argv: start.replaced?.argv ?? [], variables: start.variables })),
     ...droppedVariableFindings(desired, host, start),
   ]
 }
@@ -101,12 +101,13 @@ export const environmentFindings = (
 export const forceFlagFindings = (desired: Desired, host: HostObserved): readonly HostFinding[] => {
   const start = host.adopted ? undefined : nextStartOf(desired, host)
   // A drop-in may start another command than the unit.
-  return forceFlagIn(
+  return forceFlagFindingsIn(
     start?.replaced ? resolveSettings({ ...start, argv: start.replaced.argv }) : unitSettings(host),
   )
 }
 
-const forceFlagIn = (settings: Settings | undefined): readonly HostFinding[] => {
+/** Reports `force-new-cluster` if these settings switch it on. */
+const forceFlagFindingsIn = (settings: Settings | undefined): readonly HostFinding[] => {
   const { value = '', source } = settings?.get('force-new-cluster') ?? {}
   return when(/^(?:1|t|true)$/i.test(value), {
     kind: 'force-flag-left',
@@ -144,7 +145,10 @@ const configFileFindings = ({ variables }: NextStart): readonly HostFinding[] =>
  * Reports variables whose flag is also set. Every release exits then, even if the value is equal or empty
  * (etcd pkg/flags/flag.go verifyEnv).
  */
-const conflictFindings = ({ variables }: NextStart, flags: readonly string[]): readonly HostFinding[] => {
+const variableConflictFindings = (
+  { variables }: NextStart,
+  flags: readonly string[],
+): readonly HostFinding[] => {
   const taken = new Map(flags.map((flag) => [variableForFlag(flag), flag]))
   return variables.flatMap((variable) => {
     const flag = taken.get(variable.name)
@@ -260,7 +264,7 @@ export const tlsPolicyWarnings = (
   ]
 }
 
-/** Splits `name=value`. */
+/** Splits `name=value`. A missing value is empty, and anything from a second `=` on is dropped. */
 const splitSetting = (setting: string): readonly [string, string] => {
   const [name = '', value = ''] = setting.split('=')
   return [name, value]

@@ -2,7 +2,10 @@ import type { Layout } from '../../cluster/desired.js'
 import type { DirectoryFact, HostObserved } from '../../cluster/observed-host.js'
 import { visibleLine } from '../../text.js'
 
-/** Returns a clause for the advice on a full disk, if the host has old data on it; otherwise nothing. */
+/**
+ * Returns a clause to append to the advice on a full disk, if data that was set aside is on the same disk as
+ * the directory `full`; otherwise an empty string.
+ */
 export const oldDataAdvice = (
   { oldData = [], dataDir, walDir }: HostObserved,
   layout: Pick<Layout, 'dataDir'>,

@@ -130,19 +130,22 @@ export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
       snapshotOf !== undefined,
       spaceForSnapshot(snapshotOf ?? 0, snapshot.verify) + (snapshotOf ?? 0) * (rolls - 1),
       2,
-      whySnapshot(planned),
+      whySnapshotNeedsSpace(planned),
     ),
   ]
 }
 
 /** Returns a clause on why `snapshot-dir` needs space. */
-const whySnapshot = ({ works, desired: { snapshot }, rolls = 1 }: WorkOnHost): string => {
+const whySnapshotNeedsSpace = ({ works, desired: { snapshot }, rolls = 1 }: WorkOnHost): string => {
   const taken = rolls > 1 ? 'before each minor' : 'before the first restart'
   const reason = works.has('backup') ? 'it holds the snapshot' : `a snapshot is taken ${taken}`
   return snapshot.verify === 'restore' ? `${reason}, and a test restore of it` : reason
 }
 
-/** Returns the bytes needed for data and log: most for a new member, less for a start, none without one. */
+/**
+ * Returns the free bytes that the planned work needs for data and WAL: most for a new member, less for one
+ * that is started or restarted, and 0 if none is started.
+ */
 const dataAndLogBytes = ({ host, works }: WorkOnHost): { readonly data: number; readonly log: number } => {
   if (works.has('restart') || works.has('start')) return { data: DATA_AT_START, log: LOG_AT_START }
   if (!works.has('bootstrap') || (host.hasMemberData && host.process !== undefined))
@@ -193,9 +196,9 @@ const shortageFindings = (places: readonly SpaceNeed[]): readonly HostFinding[] 
   // Directories are reported together only if each would fit by itself.
   const alone = places.filter((place) => isShort(totalNeed([place])))
   return alone.length > 0
-    ? alone.flatMap((place) => describeShortage(totalNeed([place])))
+    ? alone.flatMap((place) => bytesOrInodesFindings(totalNeed([place])))
     : isShort(all)
-      ? describeShortage(all)
+      ? bytesOrInodesFindings(all)
       : []
 }
 
@@ -223,8 +226,8 @@ const totalNeed = (places: readonly SpaceNeed[]): TotalNeed => {
 const isShort = ({ bytes, inodes, free }: TotalNeed): boolean =>
   free.availableBytes < bytes || (free.availableInodes ?? Infinity) < inodes
 
-/** Returns the finding for a shortage of bytes, or else of inodes. */
-const describeShortage = ({ paths, bytes, inodes, why, free }: TotalNeed): readonly HostFinding[] => {
+/** Returns the one finding for a need that does not fit: too few bytes, or else too few inodes. */
+const bytesOrInodesFindings = ({ paths, bytes, inodes, why, free }: TotalNeed): readonly HostFinding[] => {
   const has = paths.length > 1 ? `${joinWithAnd(paths)} share a file system that has` : `${paths[0]} has`
   const because = why === '' ? '' : `: ${why}`
   if (free.availableBytes < bytes) {
@@ -252,6 +255,7 @@ const formatAmounts = (left: number, needed: number): readonly [string, string] 
     ? [`${left} bytes`, `${needed} bytes`]
     : [`${Math.floor(left / MIB)} MiB`, `${Math.ceil(needed / MIB)} MiB`]
 
+/** Joins two or more paths: "a, b and c". */
 const joinWithAnd = (paths: readonly string[]): string =>
   `${paths.slice(0, -1).join(', ')} and ${paths.at(-1) ?? ''}`
 

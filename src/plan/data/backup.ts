@@ -16,9 +16,9 @@ import { snapshotToolFindings } from '../change/upgrade.js'
 import { alarmFindings, authenticationFindings, checkHost, deniesAccess } from '../checks/checks.js'
 import { when, withSubject } from '../findings.js'
 import { listedAt } from '../members/member-list.js'
-import { oldMembersIn } from '../members/outdated-list.js'
+import { membersWithOutdatedList } from '../members/outdated-list.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
-import { canBump, BUMPS_SINCE } from '../restore/hosts.js'
+import { canBumpRevision, BUMPS_SINCE } from '../restore/hosts.js'
 import { followerFirst } from '../stages/change.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
@@ -47,7 +47,7 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
   const refusal =
     refusalOfOtherCluster(desired, observed) ?? (agreeing ? undefined : refusalOfDivergence(observed))
   if (refusal !== undefined) return refusal
-  const old = oldMembersIn(observed)
+  const old = membersWithOutdatedList(observed)
   const sources = (cluster ? snapshotSources(desired, observed, cluster) : []).filter(
     ({ member }) => agreeing?.includes(member.name) ?? true,
   )
@@ -58,7 +58,10 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
     const ifDown = 'there is no healthy member to take a snapshot from'
     return refusalWithoutSource(desired, observed, { purpose: PURPOSE, ifDenied: REFUSED, ifDown })
   }
-  const findings = [...clusterFindings(observed, cluster), ...snapshotHostFindings(desired, observed, source)]
+  const findings = [
+    ...snapshotClusterFindings(observed, cluster),
+    ...snapshotHostFindings(desired, observed, source),
+  ]
   if (findings.length > 0) return blocked(REFUSED, { findings })
   const { name } = source.member
   const snapshotOn = {
@@ -114,7 +117,10 @@ export const agreeingMajority = (cluster: ClusterObserved): readonly string[] | 
   return newest(true) > newest(false) ? majority : undefined
 }
 
-/** Names the members that the majority has outvoted. */
+/**
+ * Returns a warning if the members hold different data. It names those outside `agreeing`, whose data the
+ * backup passes over.
+ */
 const divergenceWarnings = (
   { divergence }: ClusterObserved,
   agreeing: readonly string[],
@@ -131,7 +137,7 @@ const divergenceWarnings = (
 /** Warns if a restore will need another release than the one that the cluster runs. */
 const restoreReleaseWarnings = (version: string): readonly string[] =>
   when(
-    !canBump(version),
+    !canBumpRevision(version),
     `restore cannot use etcd ${version}, whose tools cannot raise the revision: restoring this snapshot will need etcd ${BUMPS_SINCE[minorOf(version)]} or later`,
   )
 
@@ -167,6 +173,10 @@ export const refusalWithoutSource = (
   return blocked(denied.length > 0 ? ifDenied : ifDown, { findings: [...denied, ...down] })
 }
 
+/**
+ * Reports a member that cannot serve, with the reason: its host was not reached, its service is not active,
+ * or it does not answer or sees no leader.
+ */
 const downFinding = ({ hosts, silent = [] }: Observed, name: string): Finding => {
   const state = hosts.find(({ member }) => member === name)?.service.activeState
   const reason = silent.find(({ member }) => member === name)?.reason
@@ -185,8 +195,11 @@ const downFinding = ({ hosts, silent = [] }: Observed, name: string): Finding =>
   }
 }
 
-/** Checks for what blocks a backup on any host: mixed clusters, the alarm CORRUPT, authentication. */
-export const clusterFindings = (
+/**
+ * Reports what blocks a snapshot on any host: members of several clusters, the alarm CORRUPT, and
+ * authentication that rejects us. `purpose` completes "it needs the role root to".
+ */
+export const snapshotClusterFindings = (
   observed: Observed,
   cluster: ClusterObserved,
   purpose = PURPOSE,

@@ -9,7 +9,7 @@ import { alarmFindings, authenticationFindings, deniesAccess } from '../checks/c
 import { oldDataAdvice } from '../checks/old-data-advice.js'
 import { when } from '../findings.js'
 import { membershipDifferences } from '../members/member-list.js'
-import { oldMembersIn } from '../members/outdated-list.js'
+import { membersWithOutdatedList } from '../members/outdated-list.js'
 import {
   ALLOW_DOWNTIME,
   ABOUT_CLUSTER,
@@ -49,13 +49,13 @@ export const defragFindings = (
     ...denied,
     ...silentFindings(desired, observed),
     // While a member rewrites its database, the others must be able to work without it.
-    ...oldMembersIn(observed).map(({ member, says }) => ({
+    ...membersWithOutdatedList(observed).map(({ member, says }) => ({
       kind: 'old-members',
       about: aboutMembers(member),
       problem: says,
       next: OLD_MEMBERS_ADVICE,
     })),
-    ...fullFindings(desired, observed),
+    ...fullDatabaseFindings(desired, observed),
     ...alarmFindings({
       ...cluster,
       alarms: (cluster.alarms ?? []).filter(({ alarm }) => alarm !== 'NOSPACE'),
@@ -66,7 +66,7 @@ export const defragFindings = (
 }
 
 /** Reports each member that raised the alarm NOSPACE, unless `recover-space` is set. */
-const fullFindings = ({ defrag }: Desired, observed: Observed): readonly Finding[] => {
+const fullDatabaseFindings = ({ defrag }: Desired, observed: Observed): readonly Finding[] => {
   const { cluster } = observed
   if (defrag.recoverSpace || !isFull(observed)) return []
   const raised = (cluster?.alarms ?? []).filter(({ alarm }) => alarm === 'NOSPACE')
@@ -189,7 +189,7 @@ export const planDefrag = (desired: Desired, observed: Observed): Plan => {
         : `${recoversFromNoSpace(desired, observed) ? 'recover the full database: compact, disarm the alarm NOSPACE, and ' : ''}defragment ${members.length} of ${count(desired.members.length, 'member')} of ${named}, one at a time`,
     units: hosts.map(({ member, service }) => ({ member, settled: service.unit?.text ?? '' })),
     clusterId: cluster?.clusterId,
-    quorum: members.length > 0 ? quorumPlan(desired.members.length) : undefined,
+    quorum: members.length > 0 ? defragQuorumPlan(desired.members.length) : undefined,
     ...(notes.length > 0 && { notes }),
   }
 }
@@ -198,7 +198,7 @@ export const planDefrag = (desired: Desired, observed: Observed): Plan => {
  * Describes the effect on the quorum. A member that is defragmented keeps writing its log, but serves no
  * client.
  */
-const quorumPlan = (voters: number): QuorumPlan => {
+const defragQuorumPlan = (voters: number): QuorumPlan => {
   const [quorum, tolerance] = [quorumOf(voters), faultTolerance(voters)]
   const held = `1 at a time does not respond while it is defragmented, quorum ${quorum} held`
   const note = tolerance > 0 ? held : `quorum ${quorum}: reads and writes may stop for as long as each takes`

@@ -22,7 +22,10 @@ export const CANNOT_DESTROY = 'the cluster cannot be destroyed'
 /** `destroy` asks no etcd, and has its own look at the hosts. */
 export const NOTHING_OBSERVED: Observed = { hosts: [], links: [], cluster: undefined }
 
-/** Adds destroyed members to a host's etcds, except if the service exists: it may run a new cluster. */
+/**
+ * Adds to a host's etcds those that an earlier `destroy` removed. It skips one whose service name is present,
+ * because that service may run a new cluster.
+ */
 export const withDestroyed = (
   present: readonly EtcdCandidate[],
   destroyed: readonly EtcdCandidate[],
@@ -31,11 +34,17 @@ export const withDestroyed = (
   ...destroyed.filter(({ serviceName }) => !present.some((etcd) => etcd.serviceName === serviceName)),
 ]
 
-/** Checks for an absolute path without `..`, and without a variable that was not expanded. */
+/**
+ * Checks for an absolute path other than `/`, without `..`, control characters, or a `$` or `%` that was not
+ * expanded.
+ */
 const isPlainPath = (path: string): boolean => /^\/./.test(path) && !/[$%\p{Cc}]|\/\.\.(?:\/|$)/u.test(path)
 
-/** Returns the service and directories of an etcd, or the reason why this action cannot name them. */
-export const homeOf = (member: string, etcd: EtcdCandidate): MemberHome | Finding => {
+/**
+ * Returns the service name, directories and advertised URLs of an etcd. Returns a finding if it is not a
+ * systemd service, or if its settings do not show which directories hold only its data.
+ */
+export const serviceAndDirectoriesOf = (member: string, etcd: EtcdCandidate): MemberHome | Finding => {
   const { serviceName, running, owner } = etcd
   const settings = startSettings(etcd)
   const refusal = { about: aboutMembers(member), next: 'remove it with the tool that set it up' }
@@ -58,8 +67,14 @@ export const homeOf = (member: string, etcd: EtcdCandidate): MemberHome | Findin
   return { serviceName, dataDir, logDir, peerUrls, clientUrls }
 }
 
-/** Returns the other etcds of a host that have a member's data directory. Destroyed ones have no claim. */
-export const sharersOf = (home: MemberHome, etcds: readonly EtcdCandidate[]): MemberToDestroy['sharers'] =>
+/**
+ * Returns the other etcds of a host that have a member's data directory, each with whether it runs or is
+ * enabled. Destroyed ones, and those that run in containers, do not count.
+ */
+export const etcdsSharingDataDir = (
+  home: MemberHome,
+  etcds: readonly EtcdCandidate[],
+): MemberToDestroy['sharers'] =>
   etcds
     .filter(
       ({ serviceName, running, enabled }) =>
@@ -70,16 +85,19 @@ export const sharersOf = (home: MemberHome, etcds: readonly EtcdCandidate[]): Me
     .filter((etcd) => (etcd.running?.dataDir ?? startSettings(etcd)?.dataDir) === home.dataDir)
     .map(({ owner, running, enabled }) => ({ owner, isInUse: running !== undefined || enabled === true }))
 
-/** Plans what is left to do for the members that were found. */
+/**
+ * Plans `destroy` for the members that were found on the hosts, or refuses it. Members with nothing left to
+ * stop or remove are skipped.
+ */
 export const planDestroy = (desired: Desired, found: readonly MemberToDestroy[]): Plan => {
   const { confirm = '', removeData = false } = desired.destroy ?? {}
-  const clusterId = clusterIdOf(found, confirm)
+  const clusterId = clusterIdToDestroy(found, confirm)
   const other = clusterId && refusalOfOtherCluster(desired, { cluster: { clusterId, members: [] } })
   if (other) return other
   const findings = [
     ...(clusterId === '' ? [] : confirmFindings(confirm, clusterId)),
     ...found.flatMap((one) => destroyFindings(one, clusterId)),
-    ...unlistedMembers(desired, found),
+    ...unlistedMemberFindings(desired, found),
   ]
   if (findings.length > 0) return blocked(CANNOT_DESTROY, { findings })
   const isDeleted = (path: string): boolean =>
@@ -117,9 +135,9 @@ export const planDestroy = (desired: Desired, found: readonly MemberToDestroy[])
     ...(clusterId !== '' && { clusterId, needsConfirm: clusterId }),
     warnings: destructions.length === 0 ? [] : found.flatMap(dependentWarnings),
     notes: [
-      ...(destructions.length === 0 ? [] : generalNotes(clusterId, confirm)),
+      ...(destructions.length === 0 ? [] : generalDestroyNotes(clusterId, confirm)),
       ...desired.members.flatMap(({ name }) =>
-        hostNotes(
+        destroyNotesForHost(
           found.find(({ member }) => member === name),
           isDeleted,
         ).map((note) => `${name}: ${note}`),
@@ -128,15 +146,23 @@ export const planDestroy = (desired: Desired, found: readonly MemberToDestroy[])
   }
 }
 
+/** Joins paths with commas into one line that is safe to print, cut off at about 1000 characters. */
 const listPaths = (paths: readonly string[]): string => visibleLine(paths.join(', '), 1000)
 
-/** Returns the cluster in the members' logs or, once those are set aside, in the notes of earlier runs. */
-const clusterIdOf = (found: readonly MemberToDestroy[], confirm: string): string => {
+/**
+ * Returns the cluster ID in the members' WALs or, once those are set aside, in the notes of earlier runs;
+ * empty if there is none. Of several, it prefers `confirm`.
+ */
+const clusterIdToDestroy = (found: readonly MemberToDestroy[], confirm: string): string => {
   const inLogs = found.flatMap(({ clusterId }) => clusterId || [])
   const ids = inLogs.length > 0 ? inLogs : found.flatMap(({ notedClusterId }) => notedClusterId || [])
   return ids.includes(confirm) ? confirm : (ids[0] ?? '')
 }
 
+/**
+ * Reports what keeps one member from being destroyed as a part of cluster `clusterId`: its data cannot be
+ * renamed, is being moved, is shared, or is of another or an unknown cluster.
+ */
 const destroyFindings = (one: MemberToDestroy, clusterId: string): readonly Finding[] =>
   withSubject(aboutMembers(one.member), [
     ...one.fixed.map((path) => ({
@@ -174,8 +200,11 @@ const sharedDataFindings = (one: MemberToDestroy): readonly HostFinding[] => {
   })
 }
 
-/** Finds the members that `hosts` leaves out. Destroying only the others could cost them their quorum. */
-const unlistedMembers = (
+/**
+ * Reports members of the cluster that are neither in `hosts` nor in `gone-members`. Destroying only the
+ * others could cost them their quorum.
+ */
+const unlistedMemberFindings = (
   { members, destroy }: Desired,
   found: readonly MemberToDestroy[],
 ): readonly Finding[] => {
@@ -199,13 +228,17 @@ const unlistedMembers = (
     }))
 }
 
+/** Warns of each unit that wants the member's service, and cannot start it once it is destroyed. */
 const dependentWarnings = ({ member, home, wantedBy }: MemberToDestroy): readonly string[] =>
   wantedBy.map(
     (unit) =>
       `${member}: ${visibleLine(unit)} wants ${home.serviceName}.service, and will not be able to start it`,
   )
 
-const generalNotes = (clusterId: string, confirm: string): readonly string[] => [
+/**
+ * Returns notes on what `destroy` leaves on all hosts and, if `confirm` is empty, on the value that it needs.
+ */
+const generalDestroyNotes = (clusterId: string, confirm: string): readonly string[] => [
   'snapshots, certificates, releases and the service user stay on the hosts',
   ...when(
     confirm === '',
@@ -213,7 +246,11 @@ const generalNotes = (clusterId: string, confirm: string): readonly string[] => 
   ),
 ]
 
-const hostNotes = (
+/**
+ * Returns notes on what `destroy` leaves on one host: old data, another tool's unit, and our drop-ins. `one`
+ * is undefined if the host has no service of the cluster.
+ */
+const destroyNotesForHost = (
   one: MemberToDestroy | undefined,
   isDeleted: (path: string) => boolean,
 ): readonly string[] => {

@@ -5,7 +5,7 @@ import type { EtcdCandidate } from '../../cluster/observed-host.js'
 import { walFolder } from '../../cluster/places.js'
 import { startSettings } from '../../etcd/found-start.js'
 import { when } from '../findings.js'
-import { homeOf } from './destroy.js'
+import { serviceAndDirectoriesOf } from './destroy.js'
 
 export interface OldDataPlaces {
   readonly serviceName: string
@@ -14,23 +14,34 @@ export interface OldDataPlaces {
   readonly foreign: readonly string[]
 }
 
-/** A WAL that moves to another disk leaves its original inside `member`. */
-const foldersOf = ({ dataDir, logDir }: Pick<MemberHome, 'dataDir' | 'logDir'>): readonly string[] => [
+/**
+ * Returns the folders of a member beside which data may have been set aside. `member/wal` is always one,
+ * because a WAL that moves to another disk leaves its original there.
+ */
+const foldersWithOldDataBeside = ({
+  dataDir,
+  logDir,
+}: Pick<MemberHome, 'dataDir' | 'logDir'>): readonly string[] => [
   `${dataDir}/member`,
   `${dataDir}/member/wal`,
   ...when(logDir !== '', logDir),
 ]
 
+/**
+ * Returns the folders of an etcd beside which data may have been set aside; none if its directories are not
+ * known for sure.
+ */
 const foldersOfEtcd = (etcd: EtcdCandidate): readonly string[] => {
   // The directories of a container count too, as they often have the same paths on its host.
-  const home = homeOf('', { ...etcd, serviceName: etcd.serviceName ?? etcd.owner })
-  return 'problem' in home ? [] : foldersOf(home)
+  const home = serviceAndDirectoriesOf('', { ...etcd, serviceName: etcd.serviceName ?? etcd.owner })
+  return 'problem' in home ? [] : foldersWithOldDataBeside(home)
 }
 
 /**
- * Returns the places for the member `own`, which is undefined if the host has none. `etcds` has all of the
- * host, also destroyed ones. Earlier releases did not note from where data had moved, so the directories of
- * the inputs count as well, unless the host has another etcd.
+ * Returns the folders beside which old data of the member `own` may be, and those of the host's other etcds.
+ * `own` is undefined if the host has no member, and `etcds` includes destroyed ones. The directories of the
+ * inputs count too unless the host has another etcd, because earlier releases did not note from where data
+ * had moved.
  */
 export const oldDataPlaces = (
   layout: Layout,
@@ -44,6 +55,6 @@ export const oldDataPlaces = (
   const isFormerUnit = (etcd: EtcdCandidate): boolean =>
     etcd.enabled === false && !etcd.running && folders.includes(foldersOfEtcd(etcd)[0] ?? '')
   const others = etcds.filter((etcd) => !isOwn(etcd) && startSettings(etcd) && !isFormerUnit(etcd))
-  const inInputs = others.length > 0 ? [] : foldersOf({ ...layout, logDir: walFolder(layout) })
+  const inInputs = others.length > 0 ? [] : foldersWithOldDataBeside({ ...layout, logDir: walFolder(layout) })
   return { serviceName, folders: [...folders, ...inInputs], foreign: others.flatMap(foldersOfEtcd) }
 }

@@ -10,9 +10,9 @@ import { formatAge } from '../../time/format.js'
 import type { OldDataRemoval } from '../stages/old-data.js'
 
 /**
- * Returns the copy to restore, and the others of its kind. One run sets the data of several members aside,
- * each under its own name. Any of these names means the copy that got furthest, unless `member` names a host.
- * Throws Failure.
+ * Returns the set-aside data that `restore-from` means, and the other members' copies from the same run. The
+ * name of any copy means the one with the highest raft index, unless `member` names a host. Throws Failure if
+ * there is no readable copy, or if the name fits several clusters.
  */
 export const chooseOldData = (
   found: readonly OldData[],
@@ -45,7 +45,7 @@ export const chooseOldData = (
 }
 
 /** Returns why no old data may be deleted now, or undefined. Any of it may be the only right copy then. */
-const reasonToKeep = ({ hosts, cluster, source, oldData }: Observed): string | undefined => {
+const whyOldDataMustStay = ({ hosts, cluster, source, oldData }: Observed): string | undefined => {
   const unfinished = hosts.find(({ restoring, unconfirmed }) => restoring ?? unconfirmed)
   if (unfinished)
     return `${unfinished.restoring ? 'a restore' : 'a change'} is unfinished on ${unfinished.member}`
@@ -65,7 +65,7 @@ export const planOldDataRemoval = (
   if (maxAgeMs === undefined || observed.oldData === undefined) return { removals: [], warnings: [] }
   const { found, services, now } = observed.oldData
   const expired = found.filter((one) => ageAt(one, now) > maxAgeMs)
-  const reason = expired.length > 0 ? reasonToKeep(observed) : undefined
+  const reason = expired.length > 0 ? whyOldDataMustStay(observed) : undefined
   if (reason) return { removals: [], warnings: [`remove-old-data deletes nothing, because ${reason}`] }
   const removals = Object.entries(services).flatMap(([member, serviceName]) => {
     const own = expired.filter((one) => one.member === member && !one.isShared)

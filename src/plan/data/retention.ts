@@ -22,7 +22,10 @@ export interface Retention {
   readonly keeps?: KeepGiven
 }
 
-/** Plans the deletions on the host of `member`. There are none unless `observed` has a listing. */
+/**
+ * Returns the older snapshots on the host of `member` that are deleted after a new one, and the earlier
+ * `snapshot-keep` to record again. Returns neither if the snapshots were not listed.
+ */
 export const planRetention = (
   { operation, snapshot }: Pick<Desired, 'operation' | 'snapshot'>,
   { snapshots, cluster }: Pick<Observed, 'snapshots' | 'cluster'>,
@@ -30,13 +33,13 @@ export const planRetention = (
 ): Retention => {
   if (snapshots === undefined || cluster === undefined) return {}
   const own = snapshots.found.filter(({ clusterId }) => clusterId === cluster.clusterId)
-  const keeps = snapshot.isKeepOmitted ? lastGiven(own) : undefined
+  const keeps = snapshot.isKeepOmitted ? lastGivenSnapshotKeep(own) : undefined
   const rule = !snapshot.isKeepOmitted
     ? { keep: snapshot.keep, among: own, reason: `snapshot-keep is ${snapshot.keep}` }
     : keeps
       ? { keep: keeps.count, among: own, reason: `snapshot-keep was last given as ${keeps.count}` }
       : operation === 'backup'
-        ? { among: own, ...defaultOfBackup(snapshots.found, own, snapshot.keep) }
+        ? { among: own, ...defaultKeepForBackup(snapshots.found, own, snapshot.keep) }
         : {
             keep: snapshot.keep,
             among: own.filter(({ takenBy }) => takenBy === 'deploy'),
@@ -58,17 +61,26 @@ export const planRetention = (
   }
 }
 
-const lastGiven = (snapshots: readonly StoredSnapshot[]): KeepGiven | undefined =>
+/**
+ * Returns the newest value of `snapshot-keep` that is recorded with these snapshots; undefined if none has
+ * one.
+ */
+const lastGivenSnapshotKeep = (snapshots: readonly StoredSnapshot[]): KeepGiven | undefined =>
   snapshots.flatMap(({ keep }) => keep ?? []).sort((a, b) => Date.parse(b.time) - Date.parse(a.time))[0]
 
 /**
- * A restore gives a cluster a new ID. So a number that was given before the cluster's oldest snapshot still
- * counts, if it keeps more than the default. If it was meant for a neighbour, that loses nothing.
+ * Returns how many snapshots a backup keeps, and why, if `snapshot-keep` was never given for this cluster ID:
+ * `usual`, or a larger number given for an ID that has no snapshot newer than this cluster's oldest. A
+ * restore changes the ID, and a number that was meant for another cluster loses nothing.
  */
-const defaultOfBackup = (all: readonly StoredSnapshot[], own: readonly StoredSnapshot[], usual: number) => {
+const defaultKeepForBackup = (
+  all: readonly StoredSnapshot[],
+  own: readonly StoredSnapshot[],
+  usual: number,
+) => {
   const since = own.at(-1)?.time ?? ''
   const living = new Set(all.filter(({ time }) => time > since).map(({ clusterId }) => clusterId))
-  const former = lastGiven(all.filter(({ clusterId }) => !living.has(clusterId)))
+  const former = lastGivenSnapshotKeep(all.filter(({ clusterId }) => !living.has(clusterId)))
   return former !== undefined && former.count > usual
     ? {
         keep: former.count,

@@ -5,15 +5,15 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { FileFact, HostObserved, DirectoryFact } from '../../cluster/observed-host.js'
-import { filePaths, toolPath, unitName } from '../../cluster/places.js'
+import { tlsFilePaths, toolPath, unitName } from '../../cluster/places.js'
 import { compareVersions, parseVersion } from '../../cluster/version.js'
 import { readCertificate } from '../../pki/certificate.js'
-import { requestFor } from '../../pki/issue.js'
+import { memberCertificateRequest } from '../../pki/issue.js'
 import { reviewCertificate } from '../../pki/review.js'
 import { sameCaBundle, droppedCaNames } from '../../pki/trust.js'
 import { when } from '../findings.js'
 import type { Aspect, Difference, RemovedBy } from '../plan.js'
-import { reviewForeseen } from '../steps/foreseen-certificate.js'
+import { whyReplaceForeseenCertificate } from '../steps/foreseen-certificate.js'
 import { type HostDifference, type MemberPhase, flagChanges, unitDifferences } from './unit.js'
 
 /** Compares the CA, certificate and key of a member with the inputs. */
@@ -34,7 +34,7 @@ const caDifferences = (
   { certificates, layout }: Desired,
   file: FileFact | undefined,
 ): readonly HostDifference[] => {
-  const path = filePaths(layout).ca
+  const path = tlsFilePaths(layout).ca
   if (file === undefined) return [{ aspect: 'ca', detail: `there is no ${path}` }]
   // Without `ca-cert` nothing is asked of the CA.
   if (certificates.caPem === '' || sameCaBundle(file.text, certificates.caPem)) return []
@@ -63,16 +63,16 @@ const leafDifferences = (
   { files: { ca, serverCertificate: certificate } }: HostObserved,
   now: Date,
 ): readonly HostDifference[] => {
-  const path = filePaths(layout).serverCertificate
+  const path = tlsFilePaths(layout).serverCertificate
   if (certificate === undefined) return [{ aspect: 'certificate', detail: `there is no ${path}` }]
-  const foreseen = reviewForeseen(certificate, { members, certificates }, member)
+  const foreseen = whyReplaceForeseenCertificate(certificate, { members, certificates }, member)
   if (foreseen) return foreseen.map((reason) => ({ aspect: 'certificate', detail: `${path} ${reason}` }))
   const trustedPem = certificates.caPem || (ca?.text ?? '')
   return reviewCertificate({
     pem: certificate.text,
     caPem: certificates.caChange?.step === 'trust' ? trustedPem : (certificates.issuerPem ?? trustedPem),
     trustedPem,
-    wanted: requestFor({ member, members, certificates }),
+    wanted: memberCertificateRequest({ member, members, certificates }),
     now,
     renewBeforeMs: certificates.renewBeforeMs,
   }).map((reason) => ({ aspect: 'certificate', detail: `${path} ${reason}` }))
@@ -92,25 +92,25 @@ const servedCertificateDifferences = (
     return [
       {
         aspect: 'certificate',
-        detail: `etcd exited because it cannot use its key with ${filePaths(layout).serverCertificate}: ${pairRefused}`,
+        detail: `etcd exited because it cannot use its key with ${tlsFilePaths(layout).serverCertificate}: ${pairRefused}`,
       },
     ]
   }
   if (handshake === undefined) return []
   const url = service.activeState === 'active' ? clientUrl : peerUrl
   if (handshake.kind === 'broken') {
-    const detail = `${url} aborts every TLS handshake: its key and ${filePaths(layout).serverCertificate} may not match`
+    const detail = `${url} aborts every TLS handshake: its key and ${tlsFilePaths(layout).serverCertificate} may not match`
     return [{ aspect: 'certificate', detail }]
   }
   const serial = readCertificate(files.serverCertificate?.text ?? '')?.serial.replace(/^0+/, '')
   if (serial === undefined || serial === handshake.serial) return []
-  const detail = `${url} serves a certificate with serial ${handshake.serial}, and ${filePaths(layout).serverCertificate} has ${serial}`
+  const detail = `${url} serves a certificate with serial ${handshake.serial}, and ${tlsFilePaths(layout).serverCertificate} has ${serial}`
   return [{ aspect: 'certificate', detail }]
 }
 
 /** Checks that the private key exists, has mode 0600, and belongs to the service user. */
 const keyDifferences = ({ layout }: Desired, key: FileFact | undefined): readonly HostDifference[] => {
-  const path = filePaths(layout).serverKey
+  const path = tlsFilePaths(layout).serverKey
   if (key === undefined) return [{ aspect: 'certificate', detail: `there is no ${path}` }]
   return [
     ...when(key.mode !== '600', { aspect: 'modes', detail: `${path} has mode 0${key.mode}, expected 0600` }),
@@ -205,6 +205,7 @@ export const processDifferences = (
   ]
 }
 
+/** Checks whether any of the differences in a member's unit needs a restart. */
 const unitNeedsRestart = ({ unit }: Pick<ProcessOptions, 'unit'>): boolean =>
   unit.some(({ needsNoRestart }) => needsNoRestart === undefined)
 

@@ -30,7 +30,7 @@ const MAX_LINES = 200
  */
 export const diffLines = (before: string, after: string): readonly string[] => {
   if (before === after) return []
-  const marked = markLines(prepareSide(before), prepareSide(after))
+  const marked = markLines(splitAndRedactUnit(before), splitAndRedactUnit(after))
   const near = (index: number): boolean =>
     marked.slice(Math.max(0, index - CONTEXT), index + CONTEXT + 1).some((line) => !line.startsWith(' '))
   const shown = marked.flatMap((line, index) => {
@@ -51,7 +51,8 @@ interface Side {
   readonly shown: readonly string[]
 }
 
-const prepareSide = (text: string): Side => {
+/** Returns the lines of a unit twice: as they are, to compare, and with possible secrets hidden, to show. */
+const splitAndRedactUnit = (text: string): Side => {
   const lines = splitLines(text)
   return { lines, shown: redactUnitLines(lines) }
 }

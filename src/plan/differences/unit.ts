@@ -3,11 +3,11 @@ import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { unitPath } from '../../cluster/places.js'
-import { founderId } from '../../etcd/data.js'
+import { bootstrapMemberId } from '../../etcd/data.js'
 import { NOT_SHOWN, redactValue } from '../../etcd/hidden.js'
 import { parseExecStart, parseUnit } from '../../etcd/parse-unit.js'
 import { isStray, flagsIn, groupValues, unitSettings } from '../../etcd/settings.js'
-import { isGuarded, renderUnit } from '../../etcd/unit.js'
+import { unitRequiresWal, renderUnit } from '../../etcd/unit.js'
 import { when } from '../findings.js'
 import { listedAt } from '../members/member-list.js'
 import type { Difference } from '../plan.js'
@@ -178,7 +178,7 @@ const withoutBootstrapFlags = (text: string): string =>
 /** etcd's default cluster token (server/embed/config.go, NewConfig). */
 const DEFAULT_TOKEN = 'etcd-cluster'
 
-/** Renders the unit of a bootstrapped member from the inputs only. */
+/** Renders the unit of a bootstrapped member from the inputs only, without regard to the unit on its host. */
 export const wantedUnit = (desired: Desired, member: Member): string =>
   renderUnit(desired, member, { requiresWal: true })
 
@@ -186,13 +186,13 @@ export const wantedUnit = (desired: Desired, member: Member): string =>
  * Renders the unit for a member's first start, which does not require a log yet. A member that got that
  * requirement from an interrupted run keeps it.
  */
-export const foundingUnit = (
+export const unitForFirstStart = (
   desired: Desired,
   member: Member,
   { service, hasMemberData }: Pick<HostObserved, 'service' | 'hasMemberData'>,
 ): string => {
   const requiresWal =
-    hasMemberData && service.unit !== undefined && isGuarded(service.unit.text, desired.layout)
+    hasMemberData && service.unit !== undefined && unitRequiresWal(service.unit.text, desired.layout)
   return renderUnit(desired, member, { requiresWal })
 }
 
@@ -218,12 +218,12 @@ export const unitForExistingMember = (
   )
   const token =
     kept.get('initial-cluster-token') ?? (text === undefined ? desired.etcd.clusterToken : DEFAULT_TOKEN)
-  if (hasJoined(member, token, cluster)) kept.set('initial-cluster-state', 'existing')
+  if (joinedAfterBootstrap(member, token, cluster)) kept.set('initial-cluster-state', 'existing')
   return renderUnit(desired, member, { kept, requiresWal: true })
 }
 
 /** Checks by its ID whether a member was added after the bootstrap; false if it is not listed. */
-const hasJoined = ({ peerUrl }: Member, token: string, cluster: Observed['cluster']): boolean => {
+const joinedAfterBootstrap = ({ peerUrl }: Member, token: string, cluster: Observed['cluster']): boolean => {
   const listed = cluster && listedAt(cluster, peerUrl)
-  return listed !== undefined && listed.id !== founderId(listed.peerUrls, token)
+  return listed !== undefined && listed.id !== bootstrapMemberId(listed.peerUrls, token)
 }

@@ -20,7 +20,7 @@ import {
   overridePaths,
   type Discovery,
 } from '../../cluster/places.js'
-import { givenVariables, processVariables, specifiersIn, type Variable } from '../../etcd/environment.js'
+import { nextStartVariables, processVariables, specifiersIn, type Variable } from '../../etcd/environment.js'
 import { etcdCommand, startSettings } from '../../etcd/found-start.js'
 import { expandSpecifiers, parseExecStart, parseUnit } from '../../etcd/parse-unit.js'
 import { quotaOf } from './places.js'
@@ -37,36 +37,43 @@ export interface Examined {
 export const joinUnits = (units: readonly Pick<UnitFile, 'unitText'>[]): string =>
   units.map(({ unitText }) => unitText).join('\n')
 
-const theirUnits = (service: FoundService): readonly UnitFile[] =>
+const unitFilesWithoutOurDropIn = (service: FoundService): readonly UnitFile[] =>
   service.units.filter(({ path }) => path !== overridePaths(service).dropIn)
 
-const byName = (variables: readonly Variable[] = []) =>
+const variableValuesByName = (variables: readonly Variable[] = []) =>
   Object.fromEntries(variables.map(({ name, value = '' }) => [name, value]))
 
-/** Returns the next start of a service, with or without our drop-in. */
+/**
+ * Returns the command line, variables and working directory of a service's next start: from `all` its unit
+ * files, or only from `theirs`, without our drop-in.
+ */
 const nextStart = (service: FoundService, files: 'all' | 'theirs'): EtcdStart => {
-  const unitText = joinUnits(files === 'all' ? service.units : theirUnits(service))
+  const unitText = joinUnits(files === 'all' ? service.units : unitFilesWithoutOurDropIn(service))
   const specifiers = specifiersIn(service.environment)
   const command = parseExecStart(unitText, specifiers) ?? []
   const without = files === 'all' ? {} : { without: overridePaths(service).dropIn }
   const folder = parseUnit(unitText).findLast(({ key }) => key === 'WorkingDirectory')?.value ?? ''
   return {
     argv: etcdCommand(command) ?? command,
-    variables: byName(givenVariables(service.environment, without)),
+    variables: variableValuesByName(nextStartVariables(service.environment, without)),
     folder: expandSpecifiers(folder.replace(/^-/, ''), specifiers),
   }
 }
 
-/** Returns the start of the running process, or else the next one. */
+/**
+ * Returns the command line, variables and working directory of the running etcd, or else those of its
+ * service's next start.
+ */
 const presentStart = ({ etcd, service }: Examined): EtcdStart =>
   etcd.running
     ? {
         argv: etcd.argv,
-        variables: { ...etcd.variables, ...byName(processVariables(service.environment)) },
+        variables: { ...etcd.variables, ...variableValuesByName(processVariables(service.environment)) },
         folder: etcd.folder ?? '',
       }
     : nextStart(service, 'all')
 
+/** Returns the path of the config file that etcd reads when started this way; empty if it reads none. */
 const configPath = (start: EtcdStart): string => startSettings(start)?.configFile?.path ?? ''
 
 /** Returns the config files that must be read first, because they name the other files. */
@@ -76,28 +83,45 @@ export const wantedConfigs = (examined: Examined): readonly WantedFile[] => {
     nextStart(examined.service, 'all'),
     nextStart(examined.service, 'theirs'),
   ]
-  return wanted('text', starts.map(configPath))
+  return filesToCheck('text', starts.map(configPath))
 }
 
-const wanted = (kind: WantedFile['kind'], paths: readonly string[]): readonly WantedFile[] =>
+/**
+ * Returns a request to check a file of this kind for each distinct absolute path. Other paths are dropped.
+ */
+const filesToCheck = (kind: WantedFile['kind'], paths: readonly string[]): readonly WantedFile[] =>
   [...new Set(paths)].filter((path) => path.startsWith('/')).map((path) => ({ kind, path }))
 
-const fileAt = ({ files }: Examined, path: string, kind?: WantedFile['kind']): CheckedFile | undefined =>
+/**
+ * Returns the checked file at a path, of this `kind` if one is given; undefined if it was not checked or is
+ * not usable.
+ */
+const usableFileAt = (
+  { files }: Examined,
+  path: string,
+  kind?: WantedFile['kind'],
+): CheckedFile | undefined =>
   files.find((file) => file.path === path && file.state === 'ok' && (kind ?? file.kind) === file.kind)
 
 const configTextAt = (examined: Examined, path: string): ConfigText | undefined => {
-  const file = fileAt(examined, path, 'text')
+  const file = usableFileAt(examined, path, 'text')
   return file && { path, lines: file.pem }
 }
 
-/** Returns the etcd that a start runs. Only the process shows it if the unit starts a script. */
+/**
+ * Returns the path of the etcd program that a service starts, with our drop-in (`all`) or without (`theirs`).
+ * If the unit starts a script, only the running process shows it; empty if there is none.
+ */
 const programOf = ({ etcd, service }: Examined, files: 'all' | 'theirs'): string => {
   const [program = ''] = nextStart(service, files).argv
   return /^\/.*\/etcd(?:-?v?[\d.]+)?$/.test(program) ? program : (etcd.running?.program ?? '')
 }
 
-/** Describes a service like a running etcd with the other tool's program, so that it gets a toolkit. */
-export const asRunning = (examined: Examined) => {
+/**
+ * Returns an adopted service as a running etcd with the other tool's program, even if it is stopped, so that
+ * a toolkit can be chosen for it.
+ */
+export const asRunningEtcd = (examined: Examined) => {
   const start = presentStart(examined)
   const config = configTextAt(examined, configPath(start))
   const { owner, running } = examined.etcd
@@ -110,29 +134,33 @@ export const asRunning = (examined: Examined) => {
 }
 
 /** Returns the programs and TLS files that must be checked before `describeAdopted`. */
-export const wantedByAdopted = (examined: Examined, given: GivenPlaces): readonly WantedFile[] => {
-  const etcd = asRunning(examined)
+export const filesToCheckForAdopted = (examined: Examined, given: GivenPlaces): readonly WantedFile[] => {
+  const etcd = asRunningEtcd(examined)
   const { path } = startSettings(etcd)!
   const store = adoptedBinDir(etcd.serviceName)
   const all = [
     ...wantedFiles(etcd, given),
-    ...wanted('release', [programOf(examined, 'all'), etcd.running.program]),
-    ...wanted('program', [`${store}/etcdctl`, `${store}/etcdutl`]),
-    ...wanted(
+    ...filesToCheck('release', [programOf(examined, 'all'), etcd.running.program]),
+    ...filesToCheck('program', [`${store}/etcdctl`, `${store}/etcdutl`]),
+    ...filesToCheck(
       'certificate',
       ['cert-file', 'peer-cert-file', 'trusted-ca-file', 'peer-trusted-ca-file'].map(path),
     ),
-    ...wanted('key', ['key-file', 'peer-key-file'].map(path)),
+    ...filesToCheck('key', ['key-file', 'peer-key-file'].map(path)),
   ]
   return [...new Map(all.map((file) => [`${file.kind} ${file.path}`, file])).values()]
 }
 
-const layoutFor = (examined: Examined, { toolkit, metricsUrl }: Discovery) => {
-  const etcd = asRunning(examined)
+/**
+ * Derives the layout of another tool's member from its service, its settings and its TLS files. `binDir` is
+ * the folder for releases that this action installs, not that of its present program.
+ */
+const adoptedLayoutOf = (examined: Examined, { toolkit, metricsUrl }: Discovery) => {
+  const etcd = asRunningEtcd(examined)
   const { path } = startSettings(etcd)!
   const { serviceName, user, group } = examined.service
   const file = (flag: string): AdoptedFile => {
-    const { mode = '', owner = '', group = '' } = fileAt(examined, path(flag))?.stat ?? {}
+    const { mode = '', owner = '', group = '' } = usableFileAt(examined, path(flag))?.stat ?? {}
     return { path: path(flag), mode, owner, group }
   }
   const asks = typeof toolkit === 'string' ? path('cert-file') : toolkit.tls?.certificate
@@ -163,7 +191,7 @@ const layoutFor = (examined: Examined, { toolkit, metricsUrl }: Discovery) => {
 
 /** Returns the digest and the version of an etcd program; undefined if it cannot be used. */
 const releaseAt = (examined: Examined, path: string) => {
-  const text = fileAt(examined, path, 'release')?.pem
+  const text = usableFileAt(examined, path, 'release')?.pem
   return text === undefined
     ? undefined
     : { sha256: text.slice(0, 64), version: /Version: (\d+\.\d+\.\d+\S*)/.exec(text)?.[1] ?? '' }
@@ -172,10 +200,18 @@ const releaseAt = (examined: Examined, path: string) => {
 /** File and process times are whole seconds, and the kernel's boot time varies by one. */
 const CLOCK_GRAIN_S = 2
 
+/**
+ * Checks whether a file was modified more than `CLOCK_GRAIN_S` after the service's process started; false if
+ * either time is unknown.
+ */
 const isNewerThanProcess = (examined: Examined, path: string): boolean =>
-  (fileAt(examined, path)?.stat?.modified ?? 0) > (examined.service.born ?? Infinity) + CLOCK_GRAIN_S
+  (usableFileAt(examined, path)?.stat?.modified ?? 0) > (examined.service.born ?? Infinity) + CLOCK_GRAIN_S
 
-const factFor = (examined: Examined, layout: Layout, { metricsUrl }: Discovery): AdoptedFact => {
+/**
+ * Collects what plans need to know of an adopted member: the other tool's units, program and config file, our
+ * drop-in and copy of that config file, and the CA for peers.
+ */
+const adoptedFactOf = (examined: Examined, layout: Layout, { metricsUrl }: Discovery): AdoptedFact => {
   const { service } = examined
   const ours = overridePaths(service)
   const path = programOf(examined, 'theirs')
@@ -184,18 +220,21 @@ const factFor = (examined: Examined, layout: Layout, { metricsUrl }: Discovery):
   const copy = configTextAt(examined, ours.config)
   return {
     layout,
-    units: theirUnits(service),
+    units: unitFilesWithoutOurDropIn(service),
     program: { path, version: releaseAt(examined, path)?.version ?? '' },
     ...(config && { config }),
     override: { ...(dropIn && { unitText: dropIn.unitText }), ...(copy && { config: copy }) },
     ...(isNewerThanProcess(examined, configPath(presentStart(examined))) && { configChangedSince: true }),
-    peerCaPem: fileAt(examined, layout.adopted?.files.peerCa.path ?? '')?.pem ?? '',
+    peerCaPem: usableFileAt(examined, layout.adopted?.files.peerCa.path ?? '')?.pem ?? '',
     ...(metricsUrl !== undefined && { metricsUrl }),
   }
 }
 
-/** Lets a toolkit prefer the programs of our store, which a roll may install or remove at any time. */
-const withStore = (
+/**
+ * Makes a toolkit prefer the programs that this action has installed in the folder `store`. The other tool's
+ * stay as a fallback, because a rolling restart may install or remove ours at any time.
+ */
+const preferInstalledPrograms = (
   examined: Examined,
   toolkit: Discovery['toolkit'],
   store: string,
@@ -203,11 +242,16 @@ const withStore = (
   if (typeof toolkit === 'string') return toolkit
   // Before 3.6, etcdctl can stand in for a missing etcdutl.
   const theirs = { ...toolkit.programs, etcdutl: toolkit.programs.etcdutl || toolkit.programs.etcdctl }
-  const best = (tool: 'etcdctl' | 'etcdutl') => fileAt(examined, `${store}/${tool}`)?.path ?? theirs[tool]
+  const best = (tool: 'etcdctl' | 'etcdutl') =>
+    usableFileAt(examined, `${store}/${tool}`)?.path ?? theirs[tool]
   const programs = { etcd: programOf(examined, 'all'), etcdctl: best('etcdctl'), etcdutl: best('etcdutl') }
   return { ...toolkit, programs, store: { folder: store, fallback: theirs } }
 }
 
+/**
+ * Returns the digest and version of an adopted member's etcd, and an entry without either for each of etcdctl
+ * and etcdutl that is usable.
+ */
 const binariesOf = (examined: Examined): HostObserved['binaries'] => {
   const etcd = releaseAt(examined, programOf(examined, 'all'))
   const tools = ['etcdctl', 'etcdutl'].filter((tool) =>
@@ -219,18 +263,21 @@ const binariesOf = (examined: Examined): HostObserved['binaries'] => {
   }
 }
 
-/** Returns what is known of an adopted member, and the facts that root must not read by itself. */
+/**
+ * Returns the discovery of an adopted member, with its layout, and the facts about its unit, programs and TLS
+ * files. These come from the files already checked, because root must not read them by itself.
+ */
 export const describeAdopted = (
   member: Member,
   examined: Examined,
   given: GivenPlaces,
 ): { readonly discovery: Discovery; readonly facts: AdoptedHost } => {
-  const found = decideDiscovery(member, asRunning(examined), given, examined.files)
-  const layout = layoutFor(examined, found)
+  const found = decideDiscovery(member, asRunningEtcd(examined), given, examined.files)
+  const layout = adoptedLayoutOf(examined, found)
   const { files } = layout.adopted
   const placed = ({ path, mode, owner }: AdoptedFile) => {
-    const text = fileAt(examined, path, 'certificate')?.pem ?? ''
-    const obstacle = fileAt(examined, path)?.obstacle
+    const text = usableFileAt(examined, path, 'certificate')?.pem ?? ''
+    const obstacle = usableFileAt(examined, path)?.obstacle
     return mode === '' ? undefined : { path, mode, owner, text, ...(obstacle && { obstacle }) }
   }
   return {
@@ -238,10 +285,10 @@ export const describeAdopted = (
       ...found,
       layout,
       dataDir: layout.dataDir,
-      toolkit: withStore(examined, found.toolkit, layout.binDir),
+      toolkit: preferInstalledPrograms(examined, found.toolkit, layout.binDir),
     },
     facts: {
-      adopted: factFor(examined, layout, found),
+      adopted: adoptedFactOf(examined, layout, found),
       unitText: joinUnits(examined.service.units),
       given: examined.service.environment.given,
       binaries: binariesOf(examined),
@@ -257,8 +304,11 @@ export const describeAdopted = (
   }
 }
 
-/** Returns what a search would show of a member once it has an adopted layout; undefined in ours. */
-export const discoveryOfNew = (layout: Layout): Discovery | undefined => {
+/**
+ * Returns what a search of its host would show of a new member in another tool's layout; undefined for our
+ * own layout.
+ */
+export const discoveryFromLayout = (layout: Layout): Discovery | undefined => {
   const { adopted, binDir, serviceName, dataDir } = layout
   if (adopted === undefined) return undefined
   const { files, clientPair: pair, program, metricsUrl } = adopted

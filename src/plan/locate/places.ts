@@ -1,13 +1,20 @@
 /** Decides which etcd on the hosts is meant, and where its members live. A given input always wins. */
 import type { MemberListed } from '../../cluster/answers.js'
 import type { Desired, Layout } from '../../cluster/desired.js'
-import { bareHost, defaultName, type Member, originOf, portOf, hasPeerUrl } from '../../cluster/member.js'
+import {
+  bareHost,
+  defaultMemberName,
+  type Member,
+  originOf,
+  portOf,
+  hasPeerUrl,
+} from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
 import type { GivenPlaces } from '../../cluster/places.js'
 import { METRICS_PORT } from '../../etcd/flags.js'
 import { startSettings } from '../../etcd/found-start.js'
 import { QUOTA_FLAG } from '../../etcd/quota.js'
-import { readUnit, settingsIn } from '../../etcd/read-unit.js'
+import { inputsFromUnit, settingsIn } from '../../etcd/read-unit.js'
 import { listensAt, resolveSettings } from '../../etcd/settings.js'
 import type { FailureFacts } from '../../failure.js'
 
@@ -22,12 +29,15 @@ const urlsIn = (etcd: EtcdCandidate, flag: string): readonly URL[] =>
     /^https?:/.test(url) && URL.canParse(url) ? new URL(url) : [],
   )
 
-/** Returns an etcd's peer URLs. A member of ours that has moved still has its first one in that flag. */
-const peerUrls = (etcd: EtcdCandidate): readonly URL[] => {
+/**
+ * Returns the peer URLs that an etcd advertises. For a member of ours that has moved, that flag still has the
+ * first address, so the URL is built from its client address and peer port.
+ */
+const peerUrlsOfEtcd = (etcd: EtcdCandidate): readonly URL[] => {
   const advertised = urlsIn(etcd, 'initial-advertise-peer-urls')
   const settings =
     etcd.argv.length > 0 ? resolveSettings({ argv: etcd.argv }) : settingsIn(etcd.unitText ?? '')
-  const { hasOurNames, metricsPort, peerPort } = readUnit('', settings)
+  const { hasOurNames, metricsPort, peerPort } = inputsFromUnit('', settings)
   const isOurs = etcd.serviceName !== undefined && hasOurNames && metricsPort !== undefined
   const moved = `https://${clientUrls(etcd)[0]?.hostname}:${peerPort}`
   const hasMoved = isOurs && URL.canParse(moved) && !advertised.some(({ href }) => listensAt(settings, href))
@@ -36,9 +46,11 @@ const peerUrls = (etcd: EtcdCandidate): readonly URL[] => {
 
 const clientUrls = (etcd: EtcdCandidate) => urlsIn(etcd, 'advertise-client-urls')
 const hostnameOf = ({ peerUrl }: Member): string => new URL(peerUrl).hostname
-const hasPort = (urls: readonly URL[], port: number | undefined): boolean =>
+/** Checks whether one of the URLs has this port; true if no port is given. */
+const matchesGivenPort = (urls: readonly URL[], port: number | undefined): boolean =>
   port === undefined || urls.some((url) => portOf(url) === port)
-const hasOwnName = ({ name, address }: Member): boolean => name !== defaultName(address)
+/** Checks whether `hosts` gives a member another name than the default for its address. */
+const hasOwnName = ({ name, address }: Member): boolean => name !== defaultMemberName(address)
 
 /**
  * Returns the layout in the members' units, if it follows our rules and has the ports and names of the
@@ -49,7 +61,7 @@ export const layoutInUnits = (
   units: readonly { readonly member: Member; readonly unit: string }[],
 ): Layout | 'other' | undefined => {
   const described = units.flatMap(({ member, unit }) => {
-    const { binDir, caDir, dataDir, walDir, hasOurNames, serviceUser, ...found } = readUnit(unit)
+    const { binDir, caDir, dataDir, walDir, hasOurNames, serviceUser, ...found } = inputsFromUnit(unit)
     if (!hasOurNames || binDir === undefined || caDir === undefined) return []
     return {
       layout: {
@@ -98,7 +110,7 @@ export const chooseCluster = (
   given: GivenPlaces,
   state: 'running' | 'running or stopped' = 'running',
 ): Choice => {
-  const fitting = narrow(hosts, (etcd, member) => fitsInputs(etcd, member, given))
+  const fitting = filterEtcds(hosts, (etcd, member) => fitsInputs(etcd, member, given))
   const ports = new Set(fitting.flatMap(({ etcds }) => etcds.map(peerPortOf)))
   if (ports.size === 0) {
     const what = 'no etcd on the hosts matches the inputs'
@@ -106,8 +118,8 @@ export const chooseCluster = (
       'list the addresses that the members advertise in hosts, and check service-name, client-port and peer-port if they are set'
     return { kind: 'none', facts: { what, next, each: describeHosts(hosts) } }
   }
-  const meant = narrow(fitting, (etcd) => ports.size === 1 || peerPortOf(etcd) === USUAL_PEER_PORT)
-  const running = narrow(meant, (etcd) => etcd.running !== undefined)
+  const meant = filterEtcds(fitting, (etcd) => ports.size === 1 || peerPortOf(etcd) === USUAL_PEER_PORT)
+  const running = filterEtcds(meant, (etcd) => etcd.running !== undefined)
   if (meant.every(({ etcds }) => etcds.length === 0) || running.some(({ etcds }) => etcds.length > 1)) {
     const what = 'the hosts have several etcd clusters'
     const next = 'choose one with peer-port, client-port or service-name'
@@ -126,31 +138,39 @@ export const chooseCluster = (
   }
 }
 
-const narrow = (hosts: readonly HostEtcds[], keep: (etcd: EtcdCandidate, member: Member) => boolean) =>
+/** Keeps on each host only the etcds that pass `keep`. Hosts without any stay in the list. */
+const filterEtcds = (hosts: readonly HostEtcds[], keep: (etcd: EtcdCandidate, member: Member) => boolean) =>
   hosts.map(({ member, etcds }) => ({ member, etcds: etcds.filter((etcd) => keep(etcd, member)) }))
 
 /** Returns the port that tells an etcd from the others on its host. */
-export const peerPortOf = (etcd: EtcdCandidate): number => portOf(peerUrls(etcd)[0] ?? DEFAULT_PEER_URL)
+export const peerPortOf = (etcd: EtcdCandidate): number => portOf(peerUrlsOfEtcd(etcd)[0] ?? DEFAULT_PEER_URL)
 
+/**
+ * Checks whether an etcd advertises the member's address, and has the ports and the service name that are
+ * given.
+ */
 const fitsInputs = (etcd: EtcdCandidate, member: Member, given: GivenPlaces): boolean =>
-  [...peerUrls(etcd), ...clientUrls(etcd)].some(({ hostname }) => hostname === hostnameOf(member)) &&
-  hasPort(peerUrls(etcd), given.peerPort) &&
-  hasPort(clientUrls(etcd), given.clientPort) &&
+  [...peerUrlsOfEtcd(etcd), ...clientUrls(etcd)].some(({ hostname }) => hostname === hostnameOf(member)) &&
+  matchesGivenPort(peerUrlsOfEtcd(etcd), given.peerPort) &&
+  matchesGivenPort(clientUrls(etcd), given.clientPort) &&
   (given.serviceName === undefined || given.serviceName === etcd.serviceName)
 
 /** Returns a line for each host that names its etcds. */
 const describeHosts = (hosts: readonly HostEtcds[]): readonly string[] =>
-  narrow(hosts, (etcd) => startSettings(etcd) !== undefined).map(({ member, etcds }) => {
+  filterEtcds(hosts, (etcd) => startSettings(etcd) !== undefined).map(({ member, etcds }) => {
     const names = etcds.map(
-      (etcd) => `${etcd.owner} at ${peerUrls(etcd).map((url) => originOf(url))[0] ?? 'localhost'}`,
+      (etcd) => `${etcd.owner} at ${peerUrlsOfEtcd(etcd).map((url) => originOf(url))[0] ?? 'localhost'}`,
     )
     return `${member.name}: ${[...new Set(names)].join(', ') || 'no systemd service or container has an etcd'}`
   })
 
 const LOCAL_HOSTNAMES = ['0.0.0.0', '[::]', '127.0.0.1', 'localhost']
 
-/** Returns a member with the URLs of its etcd. Without one, it gets the schemes and ports of `model`. */
-export const withFoundUrls = (
+/**
+ * Returns a member with the client and peer URL that its etcd advertises. If it has no etcd, it gets its own
+ * address with the schemes and ports of `model`, another member's etcd.
+ */
+export const withAdvertisedUrls = (
   member: Member,
   etcd: EtcdCandidate | undefined,
   model: EtcdCandidate,
@@ -163,7 +183,8 @@ export const withFoundUrls = (
   }
   const clients = (etcd ? clientUrls(etcd) : []).filter((url) => !LOCAL_HOSTNAMES.includes(url.hostname))
   const clientUrl = best(clients) ?? atAddress(clientUrls(model)[0]) ?? member.clientUrl
-  const peerUrl = best(etcd ? peerUrls(etcd) : []) ?? atAddress(peerUrls(model)[0]) ?? DEFAULT_PEER_URL
+  const peerUrl =
+    best(etcd ? peerUrlsOfEtcd(etcd) : []) ?? atAddress(peerUrlsOfEtcd(model)[0]) ?? DEFAULT_PEER_URL
   return { ...member, clientUrl, peerUrl }
 }
 

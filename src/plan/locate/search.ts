@@ -1,22 +1,24 @@
 /**
  * Decides from a first look whether the cluster may be another tool's, so that the hosts must be searched.
  */
-import { type Desired, everyoneIn, isGiven } from '../../cluster/desired.js'
+import { type Desired, stayingAndLeavingMembers, isGiven } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { type GivenPlaces, overridePaths } from '../../cluster/places.js'
 import { isOurUnit } from '../../etcd/unit.js'
 import { hostOf } from '../bootstrap/evidence.js'
-import { dormantOthers, runningOthers } from '../other-etcds/other-etcds.js'
+import { dormantOthers, runningOtherEtcds } from '../other-etcds/other-etcds.js'
 
-const runsOurUnit = ({ service }: HostObserved): boolean => isOurUnit(service.unit?.text ?? '')
+/** Checks whether the host's service has a unit that this action wrote, whether or not it runs. */
+const hostHasOurUnit = ({ service }: HostObserved): boolean => isOurUnit(service.unit?.text ?? '')
 
+/** Checks whether the host's service is loaded from a unit that this action did not write. */
 const hasOtherUnit = (host: HostObserved): boolean =>
-  host.service.loadState === 'loaded' && !runsOurUnit(host)
+  host.service.loadState === 'loaded' && !hostHasOurUnit(host)
 
 /**
- * Checks whether the inputs take over members whose files are already at our places, which needs no
- * `layout: own`. Such a workflow describes their unit, or has already replaced one of them.
+ * Checks whether another tool's members get our unit without `layout: own`. Their files must be at our places
+ * already, and either the inputs describe their unit, or one member has our unit already.
  */
 const isTakeOverByInputs = (desired: Desired, hosts: readonly HostObserved[]): boolean => {
   const { layout, ownLayout } = desired
@@ -29,7 +31,7 @@ const isTakeOverByInputs = (desired: Desired, hosts: readonly HostObserved[]): b
     !dropIns.includes(overridePaths(layout).dropIn)
   const hasOurUser = theirs.every(({ dataDir }) => dataDir.owner === layout.serviceUser)
   const isAsked =
-    hosts.some(runsOurUnit) ||
+    hosts.some(hostHasOurUnit) ||
     gives('service-user') ||
     (hasOurUser && gives('bin-dir', 'ca-dir', 'hardening'))
   return (
@@ -41,14 +43,14 @@ const isTakeOverByInputs = (desired: Desired, hosts: readonly HostObserved[]): b
 const isOtherServiceMeant = (desired: Desired, observed: Observed, given: GivenPlaces): boolean =>
   given.serviceName === undefined &&
   (given.peerPort ?? given.clientPort) !== undefined &&
-  everyoneIn(desired).some((member) =>
-    [runningOthers, dormantOthers].some((others) =>
+  stayingAndLeavingMembers(desired).some((member) =>
+    [runningOtherEtcds, dormantOthers].some((others) =>
       others(desired, member, hostOf(observed, member)).some(({ relation }) => relation === 'member'),
     ),
   )
 
 /** Returns what to search the hosts for, or undefined if the look has shown all that matters. */
-export const searchAfter = (
+export const placesToSearchFor = (
   desired: Desired,
   observed: Observed,
   given: GivenPlaces,
@@ -56,7 +58,7 @@ export const searchAfter = (
   const { hosts } = observed
   if (isOtherServiceMeant(desired, observed, given)) return given
   if (isTakeOverByInputs(desired, hosts)) return undefined
-  if (hosts.some(runsOurUnit))
+  if (hosts.some(hostHasOurUnit))
     return hosts.some(hasOtherUnit) ? { ...given, serviceName: desired.layout.serviceName } : undefined
   const hasEtcd = (host: HostObserved): boolean =>
     hasOtherUnit(host) || host.foreignEtcd.length > 0 || (host.dormantEtcd ?? []).length > 0

@@ -3,7 +3,7 @@ import { X509Certificate } from 'node:crypto'
 import type { Member } from '../../cluster/member.js'
 import type { CheckedFile, EtcdCandidate, WantedFile } from '../../cluster/observed-host.js'
 import {
-  filePaths,
+  tlsFilePaths,
   folderOf,
   type GivenPlaces,
   type Discovery,
@@ -23,13 +23,17 @@ const programPaths = ({ running }: EtcdCandidate, { binDir }: GivenPlaces, tool:
   return [...new Set([folderOf(program), '/usr/local/bin', '/usr/bin'])].map((folder) => `${folder}/${tool}`)
 }
 
-/** Returns the TLS files that may be used: the CA, and the server's pair before that for peers. */
+/**
+ * Returns the paths of an etcd's server certificate (`served`) and CA for clients (`trusted`), and of the
+ * `ca` and key `pairs` with which to query it. Those come from `ca-dir` if it is given, and otherwise from
+ * its settings, the server's pair first.
+ */
 const tlsFiles = (etcd: EtcdCandidate, { caDir }: GivenPlaces) => {
   const settings = startSettings(etcd)
   const path = (flag: string): string => settings?.path(flag) ?? ''
   const [served, trusted] = [path('cert-file'), path('trusted-ca-file')]
   if (caDir !== undefined) {
-    const { ca, serverCertificate: certificate, serverKey: key } = filePaths({ caDir })
+    const { ca, serverCertificate: certificate, serverKey: key } = tlsFilePaths({ caDir })
     return { served, trusted, ca, pairs: [{ certificate, key }] }
   }
   const pairs = ['', 'peer-', 'peer-client-']
@@ -52,6 +56,7 @@ export const wantedFiles = (etcd: EtcdCandidate, given: GivenPlaces): readonly W
 }
 
 type Files = readonly CheckedFile[]
+/** Checks whether the file at `path` was checked on the host and may be used. */
 const isUsable = (files: Files, path: string): boolean =>
   files.some((file) => file.path === path && file.state === 'ok')
 const pemAt = (files: Files, path: string): string => files.find((file) => file.path === path)?.pem ?? ''

@@ -4,7 +4,7 @@
  */
 import { type Desired, type EtcdFlag, isGiven, type Layout, layoutOf } from '../../cluster/desired.js'
 import { firstStartPaths } from '../../cluster/member-setup.js'
-import { bareHost, isAddress, type Member } from '../../cluster/member.js'
+import { bareHost, isIpAddress, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { folderOf, unitName } from '../../cluster/places.js'
@@ -28,30 +28,30 @@ import {
 } from '../plan.js'
 import {
   blankHostFindings,
-  factAt,
+  pathFactAt,
   forecastOfNewHost,
-  isValidFor,
-  ownedLike,
-  planCopy,
+  isCertificateValidFor,
+  withPortableOwner,
+  planFilesOfBlankHost,
 } from './copy-model.js'
 import { listedAt } from './member-list.js'
 import {
   boundAddresses,
-  chooseModel,
+  chooseModelMember,
   dataFolders,
   fileFolders,
-  layoutLike,
+  layoutForNewMember,
   type Model,
-  ownFlags,
-  reachableAt,
-  settingsOf,
+  flagsDifferingFromModel,
+  reachableAddresses,
+  nextStartSettings,
   startsEtcd,
   usesDiscovery,
   withParents,
 } from './model.js'
 import { findMovedMembers } from './new-address.js'
 import type { MemberSetup } from './setup.js'
-import { isServiceOf, type MembershipChange } from './who-joins-and-leaves.js'
+import { isUnitOfCluster, type MembershipChange } from './who-joins-and-leaves.js'
 
 /** A member that joins, with the settings that name the members at its turn. */
 interface Joiner {
@@ -66,18 +66,21 @@ export interface PlannedSetup {
   readonly findings: readonly HostFinding[]
 }
 
-/** Plans the setup of a joining member. Returns undefined if it gets this action's layout. */
+/**
+ * Plans how the host of a joining member is prepared in another tool's layout: with the unit that it has, or
+ * with files like those of a running member. Returns undefined if it gets this action's layout.
+ */
 export const planSetup = (desired: Desired, observed: Observed, joiner: Joiner): PlannedSetup | undefined => {
   const { member, joinFlags, now } = joiner
   const host = hostOf(observed, member)
-  const model = chooseModel(desired, observed.hosts)
-  if (isAdopted(host)) return planUnderOwnUnit(desired, observed, { ...joiner, host, model })
+  const model = chooseModelMember(desired, observed.hosts)
+  if (isAdopted(host)) return planJoinUnderExistingUnit(desired, observed, { ...joiner, host, model })
   if (desired.layout.adopted === undefined) return undefined
   if (model === undefined) {
     const problem = `no member runs as ${desired.layout.serviceName}.service, whose files it would get`
     return { findings: [{ kind: 'no-model', problem, next: 'list a running member first in hosts' }] }
   }
-  const layout = layoutLike(desired, model, member)
+  const layout = layoutForNewMember(desired, model, member)
   const request = {
     desired,
     model,
@@ -85,10 +88,10 @@ export const planSetup = (desired: Desired, observed: Observed, joiner: Joiner):
     host,
     layout,
     now,
-    flags: [...ownFlags(model, member, host, layout), ...joinFlags],
+    flags: [...flagsDifferingFromModel(model, member, host, layout), ...joinFlags],
   }
-  const folders = foldersLike(model, layout, fileFolders(model.host))
-  const copy = planCopy(request, folders)
+  const folders = foldersForNewMember(model, layout, fileFolders(model.host))
+  const copy = planFilesOfBlankHost(request, folders)
   return {
     setup: { layout, folders, copy, foreseen: forecastOfNewHost(request, copy) },
     findings: blankHostFindings(request),
@@ -96,17 +99,19 @@ export const planSetup = (desired: Desired, observed: Observed, joiner: Joiner):
 }
 
 /**
- * Returns the data folders, those in `more` that the model has, and their parents, owned like the model's.
+ * Returns the folders that a new member needs: those for its data, those in `more` that exist on the host of
+ * `model` (the running member that it is set up like), and their parents. Each gets the owner and mode that
+ * it has there, or else a default.
  */
-const foldersLike = (
+const foldersForNewMember = (
   model: Model | undefined,
   layout: Layout,
   more: readonly string[],
 ): MemberSetup['folders'] => {
   const { serviceUser, adopted } = layout
   const data = dataFolders(layout)
-  return withParents([...data, ...more.filter((path) => factAt(model?.host, path))]).map((path) => {
-    const fact = factAt(model?.host, path)
+  return withParents([...data, ...more.filter((path) => pathFactAt(model?.host, path))]).map((path) => {
+    const fact = pathFactAt(model?.host, path)
     const usual = data.includes(path)
       ? { path, mode: '700', owner: serviceUser, group: adopted?.serviceGroup ?? '' }
       : { path, mode: '755', owner: 'root', group: 'root' }
@@ -114,12 +119,15 @@ const foldersLike = (
     const isEtcds =
       path === layout.dataDir ||
       (data.includes(path) && serviceUser !== 'root' && fact?.owner === serviceUser)
-    return { kind: isEtcds ? 'data' : 'folder', ...ownedLike(fact && !fact.isUnsafe ? fact : usual) }
+    return { kind: isEtcds ? 'data' : 'folder', ...withPortableOwner(fact && !fact.isUnsafe ? fact : usual) }
   })
 }
 
-/** Plans to join a member with the files that its host has. */
-const planUnderOwnUnit = (
+/**
+ * Plans to join a member with the unit and files that another tool has put on its host, plus a drop-in for
+ * the first start. Returns findings too if those files do not fit.
+ */
+const planJoinUnderExistingUnit = (
   desired: Desired,
   observed: Observed,
   joiner: Joiner & { readonly host: AdoptedMember; readonly model: Model | undefined },
@@ -139,26 +147,29 @@ const planUnderOwnUnit = (
     : undefined
   const reasons = [
     ...when(!firstStart, 'its list of members cannot be overridden'),
-    ...whyUnfit(desired, observed, host, joiner),
+    ...whyFilesCannotJoin(desired, observed, host, joiner),
   ]
   const findings = reasons.map((why) => ({
     kind: 'unit-unfit-to-join',
     problem: `cannot join under ${units[0]?.path}, because ${why}`,
     next: 'correct that with the tool that set it up, or uninstall etcd there to have the host set up like the others',
   }))
-  const folders = host.hasMemberData ? [] : foldersLike(model, layout, [])
+  const folders = host.hasMemberData ? [] : foldersForNewMember(model, layout, [])
   return { findings, setup: firstStart && { layout, folders, firstStart, foreseen: { adopted } } }
 }
 
-/** Returns the reasons why a host's own files would not start this member, as clauses. */
-const whyUnfit = (
+/**
+ * Returns the reasons why the files that another tool has put on a host would not start this member in this
+ * cluster, as clauses.
+ */
+const whyFilesCannotJoin = (
   { release }: Desired,
   { cluster }: Observed,
   host: AdoptedMember,
   { member, now }: Joiner,
 ): readonly string[] => {
   const { layout, peerCaPem } = host.adopted
-  const settings = settingsOf(host)
+  const settings = nextStartSettings(host)
   const version = host.binaries.etcd?.version ?? ''
   const name = settings.get('name') ?? 'default'
   const certificate = host.files.peerCertificate
@@ -166,7 +177,7 @@ const whyUnfit = (
     cluster &&
     (listedAt(cluster, member.peerUrl) !== undefined ||
       host.dataOf?.clusterId === cluster.clusterId ||
-      isServiceOf(host, cluster) ||
+      isUnitOfCluster(host, cluster) ||
       namesOnlyItself(settings, member))
   const address = bareHost(new URL(member.peerUrl).hostname)
   const reasons = [
@@ -179,7 +190,7 @@ const whyUnfit = (
     ...when(/^(?:1|t|true)$/i.test(settings.get('force-new-cluster') ?? ''), 'it sets force-new-cluster'),
     ...when(usesDiscovery(host), 'it finds its peers by discovery'),
     ...when(
-      certificate && !isValidFor({ ...member, address }, certificate.text, peerCaPem, now),
+      certificate && !isCertificateValidFor({ ...member, address }, certificate.text, peerCaPem, now),
       `${certificate?.path} is not valid for ${member.peerUrl}`,
     ),
     ...Object.values(layout.adopted?.files ?? {}).flatMap(({ path, mode }) =>
@@ -189,11 +200,17 @@ const whyUnfit = (
   return [...new Set(reasons)]
 }
 
-/** Checks whether these are the settings of a member that began a cluster by itself, as with etcdadm. */
+/**
+ * Checks whether `initial-cluster` is unset or names only this member, as it does for one that began a
+ * cluster by itself with etcdadm.
+ */
 const namesOnlyItself = (settings: ReadonlyMap<string, string>, { name, peerUrl }: Member): boolean =>
   ['', `${name}=${peerUrl}`].includes(settings.get('initial-cluster') ?? '')
 
-/** Returns what a setup adds to its host, from which the plan's items are made. */
+/**
+ * Lists what the host of a member that joins in another tool's layout gets (users, release, certificates,
+ * unit), as the differences from which the plan's items are made.
+ */
 export const setupDifferences = (
   { release }: Desired,
   { name }: Member,
@@ -222,8 +239,11 @@ export const setupDifferences = (
   )
 }
 
-/** Returns the digests of a new member's units and config files, so that an approval covers them. */
-export const copiedFiles = ({ name }: Member, setup: MemberSetup | undefined): readonly FileChange[] =>
+/**
+ * Returns a change with a digest for each unit and config file that a new member gets from a running one, so
+ * that an approval covers them.
+ */
+export const copiedFileChanges = ({ name }: Member, setup: MemberSetup | undefined): readonly FileChange[] =>
   (setup?.copy?.files ?? []).map(({ path, content }) => ({
     member: name,
     path,
@@ -232,8 +252,11 @@ export const copiedFiles = ({ name }: Member, setup: MemberSetup | undefined): r
     diff: [],
   }))
 
-/** Reports adopted hosts whose data does not prove that they have the listed member of this cluster. */
-export const unprovenFindings = (observed: Observed, members: readonly Member[]): readonly Finding[] =>
+/**
+ * Reports members that another tool has set up, unless their data has this cluster's ID and the ID of the
+ * member that is listed at their peer URL.
+ */
+export const unprovenMemberFindings = (observed: Observed, members: readonly Member[]): readonly Finding[] =>
   members.flatMap((member) => {
     const { adopted, dataOf } = hostOf(observed, member)
     const { cluster } = observed
@@ -252,7 +275,7 @@ const wildcardWarnings = ({ hosts }: Observed, { joining }: MembershipChange): r
   joining.flatMap(({ member }) => {
     const host = hosts.find((one) => one.member === member.name)
     const isBlank = host !== undefined && host.service.unit === undefined
-    if (!isBlank || isAddress(member.address) || reachableAt(member, host).length > 0) return []
+    if (!isBlank || isIpAddress(member.address) || reachableAddresses(member, host).length > 0) return []
     const narrower = hosts.find((one) => boundAddresses(one).length > 0)
     const why = host.addressesOfName
       ? `${member.address} is none of the network addresses of its host there (see /etc/hosts)`
@@ -262,8 +285,11 @@ const wildcardWarnings = ({ hosts }: Observed, { joining }: MembershipChange): r
       : []
   })
 
-/** Returns warnings about how new members differ, and what the other tool does not know after the change. */
-export const inventoryWarnings = (observed: Observed, change: MembershipChange): readonly string[] => {
+/**
+ * Returns the warnings for a change of members: new ones that must listen on every interface and, if another
+ * tool has set up the cluster, what that tool will not know or find afterwards.
+ */
+export const membershipWarnings = (observed: Observed, change: MembershipChange): readonly string[] => {
   const [{ hosts }, { joining, leaving }] = [observed, change]
   const isBlank = ({ name }: Member): boolean =>
     !hosts.some(({ member, adopted }) => member === name && adopted)
@@ -285,7 +311,10 @@ export const inventoryWarnings = (observed: Observed, change: MembershipChange):
   ]
 }
 
-/** Returns a clause if sh/force-new-cluster.sh cannot start an adopted member. */
+/**
+ * Returns a clause on why sh/force-new-cluster.sh cannot start a member that another tool has set up;
+ * undefined if it can, or if the member is in this action's layout.
+ */
 const whyNotForceable = ({ adopted, service, exposed = [] }: HostObserved): string | undefined => {
   if (adopted === undefined) return undefined
   if (adopted.config) return `etcd reads only ${adopted.config.path}`
@@ -300,8 +329,9 @@ const OWN_FIRST = 'deploy with the old address and ports and with layout set to 
 const NOT_IN_THEIR_LAYOUT = "this cannot be done in another tool's layout"
 
 /**
- * Refuses if all of another tool's members run at other URLs than the inputs have, so that none was found.
- * Inputs that describe their unit take them over instead.
+ * Refuses the run if every host has another tool's member at other URLs than the inputs ask for, so that none
+ * was recognised. Returns undefined if an input such as `bin-dir` describes their unit, because the run then
+ * takes them over.
  */
 const refusalOfMovingAll = (desired: Desired, observed: Observed): Plan | undefined => {
   if ((['service-user', 'bin-dir', 'ca-dir', 'hardening'] as const).some((input) => isGiven(desired, input)))
@@ -325,7 +355,10 @@ const refusalOfMovingAll = (desired: Desired, observed: Observed): Plan | undefi
   return findings.length < desired.members.length ? undefined : blocked(NOT_IN_THEIR_LAYOUT, { findings })
 }
 
-/** Refuses the work on members that needs this action's unit: new addresses, moves, and some rebuilds. */
+/**
+ * Refuses work on another tool's members that needs this action's unit: a new address or port, and a
+ * `force-new-cluster` that their unit cannot run. Returns undefined if the run asks for neither.
+ */
 export const refusalInOtherLayout = (desired: Desired, observed: Observed): Plan | undefined => {
   if (!observed.hosts.some(isAdopted)) return refusalOfMovingAll(desired, observed)
   const moved = findMovedMembers(desired, observed).filter(({ member }) => layoutOf(desired, member).adopted)

@@ -1,13 +1,13 @@
 /** Plans the files that make a blank host like that of a member which another tool has set up. */
 import type { AdoptedFile, Desired, EtcdFlag } from '../../cluster/desired.js'
 import type { PathFact } from '../../cluster/member-setup.js'
-import { isAddress, type Member } from '../../cluster/member.js'
+import { isIpAddress, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { overridePaths, unitName } from '../../cluster/places.js'
-import { withSettings } from '../../etcd/config-keys.js'
-import { isOurFile } from '../../etcd/foreign-start.js'
+import { editConfigText } from '../../etcd/config-keys.js'
+import { isOurOverrideFile } from '../../etcd/foreign-start.js'
 import { quoteWord } from '../../etcd/parse-unit.js'
-import { isPlainValue, withValues, withVariables } from '../../etcd/rewrite-start.js'
+import { isPlainValue, replaceFlagValues, withVariables } from '../../etcd/rewrite-start.js'
 import { readCertificate } from '../../pki/certificate.js'
 import { whyNotReissuable } from '../../pki/reissue.js'
 import { daysLeft, isFromSameAuthority, isTrustedBy } from '../../pki/trust.js'
@@ -17,9 +17,9 @@ import {
   environmentPaths,
   type LayoutLike,
   type Model,
-  prerequisites,
-  requestForNew,
-  settingsOf,
+  prerequisitePaths,
+  certificateRequestForNewMember,
+  nextStartSettings,
   startFiles,
   startsEtcd,
   usesDiscovery,
@@ -37,25 +37,37 @@ export interface CopyRequest {
   readonly now: Date
 }
 
-/** Returns what the look found at a path; undefined if nothing is there. */
-export const factAt = (host: HostObserved | undefined, path: string): PathFact | undefined =>
+/**
+ * Returns the facts of a path on a host; undefined if nothing is there, or the look did not ask about that
+ * path.
+ */
+export const pathFactAt = (host: HostObserved | undefined, path: string): PathFact | undefined =>
   host?.paths?.find((fact) => fact.path === path)
 
-/** Returns the owner and mode for a copy. IDs without a name mean nothing on another host. */
-export const ownedLike = ({ path, mode, owner, group }: AdoptedFile): AdoptedFile => {
+/**
+ * Returns a file's path, mode, owner and group for use on another host. An owner or group without a name
+ * becomes root, because its ID means nothing there.
+ */
+export const withPortableOwner = ({ path, mode, owner, group }: AdoptedFile): AdoptedFile => {
   const named = (name: string): string => (/^(?:UNKNOWN|\d*)$/.test(name) ? 'root' : name)
   return { path, mode, owner: named(owner), group: named(group) }
 }
 
-/** Checks whether peers that trust `caPem` accept a certificate from a member. */
-export const isValidFor = (member: Member, pem: string, caPem: string, now: Date): boolean => {
+/**
+ * Checks whether a certificate covers the member's address, has not expired, and is trusted by `caPem`. An
+ * empty `caPem` skips the check of trust.
+ */
+export const isCertificateValidFor = (member: Member, pem: string, caPem: string, now: Date): boolean => {
   const x509 = readCertificate(pem)?.x509
-  const named = isAddress(member.address) ? x509?.checkIP(member.address) : x509?.checkHost(member.address)
+  const named = isIpAddress(member.address) ? x509?.checkIP(member.address) : x509?.checkHost(member.address)
   return named !== undefined && (daysLeft(pem, now) ?? -1) >= 0 && (caPem === '' || isTrustedBy(pem, caPem))
 }
 
-/** Returns the TLS files of each port that has a certificate, with the model's texts. */
-const tlsPorts = ({
+/**
+ * Returns a new member's certificate, key and CA file for the client port and the peer port, each with the
+ * PEM texts of the member that it is set up like. A port without a certificate is left out.
+ */
+const tlsFilesByPort = ({
   model: { host },
   layout: {
     adopted: { files },
@@ -72,42 +84,53 @@ const tlsPorts = ({
     }))
     .filter(({ certificate }) => certificate.path !== '')
 
-type TlsPort = ReturnType<typeof tlsPorts>[number]
+type TlsPort = ReturnType<typeof tlsFilesByPort>[number]
 
-const oncePer = <T>(all: readonly T[], keyOf: (one: T) => string): readonly T[] => [
+/** Returns one item for each key: the last one that has it. */
+const uniqueBy = <T>(all: readonly T[], keyOf: (one: T) => string): readonly T[] => [
   ...new Map(all.map((one) => [keyOf(one), one])).values(),
 ]
 
-/** Checks whether the host has a pair already. Other programs may use it, so it is never replaced. */
-const hasPair = (host: HostObserved, { certificate, key }: TlsPort): boolean =>
-  [certificate, key].every(({ path }) => factAt(host, path) !== undefined)
+/**
+ * Checks whether the host has both the certificate and the key of a port already. Other programs may use
+ * them, so they are never replaced.
+ */
+const hasCertificateAndKey = (host: HostObserved, { certificate, key }: TlsPort): boolean =>
+  [certificate, key].every(({ path }) => pathFactAt(host, path) !== undefined)
 
-const newPairs = (request: CopyRequest): readonly NewPair[] =>
-  oncePer(tlsPorts(request), ({ certificate }) => certificate.path).flatMap((port) => {
-    const asked = requestForNew(request.desired, request.model, request, port.role)
-    if (asked === undefined || hasPair(request.host, port)) return []
+/**
+ * Returns the certificates and keys that a new member's host lacks, each with its request, owner and mode.
+ * Unlike the key of the member that it is set up like, a new key is never readable by everybody.
+ */
+const certificatesToIssue = (request: CopyRequest): readonly NewPair[] =>
+  uniqueBy(tlsFilesByPort(request), ({ certificate }) => certificate.path).flatMap((port) => {
+    const asked = certificateRequestForNewMember(request.desired, request.model, request, port.role)
+    if (asked === undefined || hasCertificateAndKey(request.host, port)) return []
     // No new key is readable by everybody, even if the model's is. etcd may have needed that, so it owns it.
     const isPublic = /[4-7]$/.test(port.key.mode)
     const key = isPublic ? { ...port.key, mode: '600', owner: request.layout.serviceUser } : port.key
-    return { certificate: ownedLike(port.certificate), key: ownedLike(key), request: asked }
+    return { certificate: withPortableOwner(port.certificate), key: withPortableOwner(key), request: asked }
   })
 
-/** Returns the model's config files and units with the new values. One that cannot be edited is empty. */
-const rewrittenFiles = ({ model: { host }, flags }: CopyRequest): readonly NewFile[] => {
+/**
+ * Returns the config files and units of the member that a new one is set up like, with the new member's
+ * settings written in. A config file that cannot be edited is empty.
+ */
+const rewrittenStartFiles = ({ model: { host }, flags }: CopyRequest): readonly NewFile[] => {
   const { configs, units } = startFiles(host)
-  const settings = settingsOf(host)
+  const settings = nextStartSettings(host)
   const added = configs.length > 0 ? [] : flags.filter(({ name }) => !settings.has(name))
   const metrics = flags.find(({ name }) => name === 'listen-metrics-urls')?.value
   const file = (path: string, content: string): NewFile => ({
-    ...ownedLike(factAt(host, path) ?? { path, mode: '644', owner: 'root', group: 'root' }),
+    ...withPortableOwner(pathFactAt(host, path) ?? { path, mode: '644', owner: 'root', group: 'root' }),
     content,
   })
   return [
-    ...configs.map(({ path, text }) => file(path, withSettings(text, flags) ?? '')),
+    ...configs.map(({ path, text }) => file(path, editConfigText(text, flags) ?? '')),
     ...units.map(({ path, text }, at) => {
-      const changed = withVariables(withValues(text, flags), at === units.length - 1 ? added : [])
+      const changed = withVariables(replaceFlagValues(text, flags), at === units.length - 1 ? added : [])
       // Our drop-in records the URLs that were requested for its member.
-      const isRecorded = metrics !== undefined && isOurFile({ path })
+      const isRecorded = metrics !== undefined && isOurOverrideFile({ path })
       return file(
         path,
         isRecorded ? changed.replace(/(?<=^# metrics-urls: ).*/m, quoteWord(metrics)) : changed,
@@ -116,17 +139,20 @@ const rewrittenFiles = ({ model: { host }, flags }: CopyRequest): readonly NewFi
   ]
 }
 
-/** Plans the files of a blank host. `folders` are those that it gets, whose owners must exist too. */
-export const planCopy = (request: CopyRequest, folders: readonly AdoptedFile[]): Copy => {
+/**
+ * Plans the users, program, certificates and files that make a blank host like that of a running member of
+ * another tool. `folders` are those that it gets, whose owners must exist too.
+ */
+export const planFilesOfBlankHost = (request: CopyRequest, folders: readonly AdoptedFile[]): Copy => {
   const { model, host, layout, flags } = request
-  const pairs = newPairs(request)
-  const caFiles = oncePer(tlsPorts(request), ({ ca }) => ca.path)
-    .filter(({ ca }) => ca.path !== '' && factAt(host, ca.path) === undefined)
-    .map(({ ca, caPem }) => ({ ...ownedLike(ca), content: caPem }))
+  const pairs = certificatesToIssue(request)
+  const caFiles = uniqueBy(tlsFilesByPort(request), ({ ca }) => ca.path)
+    .filter(({ ca }) => ca.path !== '' && pathFactAt(host, ca.path) === undefined)
+    .map(({ ca, caPem }) => ({ ...withPortableOwner(ca), content: caPem }))
   const environmentFiles = environmentPaths(model.host)
-    .flatMap((path) => factAt(model.host, path) ?? [])
-    .map(ownedLike)
-  const files = rewrittenFiles(request)
+    .flatMap((path) => pathFactAt(model.host, path) ?? [])
+    .map(withPortableOwner)
+  const files = rewrittenStartFiles(request)
   const owned = [
     ...folders,
     ...pairs.flatMap(({ certificate, key }) => [certificate, key]),
@@ -149,7 +175,10 @@ export const planCopy = (request: CopyRequest, folders: readonly AdoptedFile[]):
   }
 }
 
-/** Returns the reasons why no copy of the model's files would start another member, as clauses. */
+/**
+ * Returns the reasons why a running member's unit and config files cannot be copied and edited to start a new
+ * member, as clauses.
+ */
 const whyNotCopyable = ({ model: { host }, flags }: CopyRequest): readonly string[] => [
   ...when(!startsEtcd(host), 'its unit starts a script'),
   ...when(usesDiscovery(host), 'it finds its peers by discovery'),
@@ -157,7 +186,7 @@ const whyNotCopyable = ({ model: { host }, flags }: CopyRequest): readonly strin
     /[%*?[]/.test(path) ? `${path} names other files on each host` : [],
   ),
   ...startFiles(host).configs.flatMap(({ path, text }) =>
-    withSettings(text, flags) ? [] : `${path} cannot be edited`,
+    editConfigText(text, flags) ? [] : `${path} cannot be edited`,
   ),
   ...flags.flatMap(({ name, value }) => (isPlainValue(value) ? [] : `--${name} has special characters`)),
   ...(host.paths ?? []).flatMap(({ path, isUnsafe }) =>
@@ -165,8 +194,11 @@ const whyNotCopyable = ({ model: { host }, flags }: CopyRequest): readonly strin
   ),
 ]
 
-/** Returns a clause if this run cannot issue a pair like the model's. */
-const whyNoPair = (
+/**
+ * Returns a clause on why this run cannot issue a new member a certificate and key like those of the member
+ * that it is set up like; undefined if it can.
+ */
+const whyCertificateNotIssuable = (
   request: CopyRequest,
   { pem, caPem, certificate, key, ca }: TlsPort,
 ): string | undefined => {
@@ -174,7 +206,7 @@ const whyNoPair = (
   const leaf = readCertificate(pem)
   const why = leaf ? whyNotReissuable(leaf) : 'cannot be read'
   if (why !== undefined) return `the certificate of ${request.model.member.name} ${why}`
-  const sharesKey = tlsPorts(request).some(
+  const sharesKey = tlsFilesByPort(request).some(
     (other) => other.key.path === key.path && other.certificate.path !== certificate.path,
   )
   if (sharesKey || [key.path, ca.path].includes(certificate.path))
@@ -189,38 +221,49 @@ const whyNoPair = (
     : `the certificate of ${request.model.member.name}, which is its model, does not come from the CA in ca-cert`
 }
 
-const inTheWay = (path: string, why: string): HostFinding => ({
+const fileInTheWayFinding = (path: string, why: string): HostFinding => ({
   kind: 'file-in-the-way',
   problem: `already has ${path}, which ${why}`,
   next: 'move it elsewhere if nothing uses it, or choose another host',
 })
 
-const tlsFindings = (request: CopyRequest, port: TlsPort): readonly HostFinding[] => {
+/**
+ * Reports, for one port of a new member, a certificate that cannot be issued, and a certificate or CA file on
+ * its host that does not fit the cluster.
+ */
+const newMemberTlsFindings = (request: CopyRequest, port: TlsPort): readonly HostFinding[] => {
   const { host, member, now } = request
-  const [ca, certificate] = [factAt(host, port.ca.path), factAt(host, port.certificate.path)]
-  const why = hasPair(host, port) ? undefined : whyNoPair(request, port)
+  const [ca, certificate] = [pathFactAt(host, port.ca.path), pathFactAt(host, port.certificate.path)]
+  const why = hasCertificateAndKey(host, port) ? undefined : whyCertificateNotIssuable(request, port)
   const distrusts = ca && ca.content !== port.caPem && !isTrustedBy(port.pem, ca.content)
   const isInvalid =
-    certificate && !(hasPair(host, port) && isValidFor(member, certificate.content, port.caPem, now))
+    certificate &&
+    !(hasCertificateAndKey(host, port) && isCertificateValidFor(member, certificate.content, port.caPem, now))
   return [
     ...when(why !== undefined, {
       kind: 'new-pair-not-issuable',
       problem: `cannot get ${port.certificate.path}, because ${why}`,
       next: `correct that, or put a certificate for ${member.address} there yourself, with its key in ${port.key.path}`,
     }),
-    ...when(distrusts, inTheWay(port.ca.path, 'does not trust the members')),
+    ...when(distrusts, fileInTheWayFinding(port.ca.path, 'does not trust the members')),
     ...when(
       isInvalid,
-      inTheWay(port.certificate.path, `lacks its key or is not valid for ${member.address} in this cluster`),
+      fileInTheWayFinding(
+        port.certificate.path,
+        `lacks its key or is not valid for ${member.address} in this cluster`,
+      ),
     ),
   ]
 }
 
-/** Reports why a blank host cannot be made like the model's. */
+/**
+ * Reports why a blank host cannot be set up like a running member of another tool: files that cannot be
+ * copied or issued, are in the way, or are missing.
+ */
 export const blankHostFindings = (request: CopyRequest): readonly HostFinding[] => {
   const { desired, model, member, host, layout } = request
   const { version } = desired.release
-  const program = factAt(host, layout.adopted.program)
+  const program = pathFactAt(host, layout.adopted.program)
   const findings = [
     ...whyNotCopyable(request).map((why) => ({
       kind: 'model-not-copyable',
@@ -229,26 +272,26 @@ export const blankHostFindings = (request: CopyRequest): readonly HostFinding[] 
     })),
     ...when(
       host.service.loadState === 'loaded',
-      inTheWay(unitName(layout), `does not advertise ${member.peerUrl}`),
+      fileInTheWayFinding(unitName(layout), `does not advertise ${member.peerUrl}`),
     ),
     ...(program && program.content.trim() !== version
-      ? [inTheWay(program.path, `is not etcd ${version}`)]
+      ? [fileInTheWayFinding(program.path, `is not etcd ${version}`)]
       : []),
-    ...tlsPorts(request).flatMap((port) => tlsFindings(request, port)),
-    ...prerequisites(model.host)
-      .filter((path) => factAt(host, path) === undefined)
+    ...tlsFilesByPort(request).flatMap((port) => newMemberTlsFindings(request, port)),
+    ...prerequisitePaths(model.host)
+      .filter((path) => pathFactAt(host, path) === undefined)
       .map((path) => ({
         kind: 'prerequisite-missing',
         problem: `has no ${path}, which ${model.member.name} needs to start`,
         next: 'put that file there',
       })),
   ]
-  return oncePer(findings, ({ problem }) => problem)
+  return uniqueBy(findings, ({ problem }) => problem)
 }
 
 /**
- * Returns what will be seen on a blank host once it has its files, made from those of the model, and runs its
- * new member. Later steps of the run are planned from that.
+ * Returns the facts that a blank host will have once it runs its new member, with files made from those of a
+ * running one. Later steps of the run are planned from them.
  */
 export const forecastOfNewHost = (
   { desired, model, host, layout }: CopyRequest,
@@ -267,7 +310,7 @@ export const forecastOfNewHost = (
   const dropIn = textAt(overridePaths(layout).dropIn)
   const override = { ...(dropIn !== undefined && { unitText: dropIn }), ...configOf(adopted.override) }
   const text = [...units.map(({ unitText }) => unitText), dropIn ?? ''].join('\n')
-  const argv = withValues(process?.argv.join('\t') ?? '', flags).split('\t')
+  const argv = replaceFlagValues(process?.argv.join('\t') ?? '', flags).split('\t')
   return {
     adopted: {
       ...adopted,
@@ -279,7 +322,7 @@ export const forecastOfNewHost = (
     },
     service: { ...host.service, loadState: 'loaded', unit: { mode: '644', owner: 'root', text } },
     environment: {
-      given: (environment?.given ?? []).map((row) => ({ ...row, text: withValues(row.text, flags) })),
+      given: (environment?.given ?? []).map((row) => ({ ...row, text: replaceFlagValues(row.text, flags) })),
     },
     process: { pid: 0, exeSha256: '', argv },
     files: withRenewedInPlace(model.host.files),

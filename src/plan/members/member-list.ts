@@ -1,5 +1,5 @@
 import type { MemberListed } from '../../cluster/answers.js'
-import { type Desired, everyoneIn } from '../../cluster/desired.js'
+import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { type Member, urlHostname, hasPeerUrl } from '../../cluster/member.js'
 import { clusterNamed, type ClusterObserved } from '../../cluster/observed.js'
 import { when } from '../findings.js'
@@ -75,15 +75,17 @@ export const seemsMeantBy = ({ name, peerUrl }: Member, row: MemberListed): bool
   row.name === name || row.peerUrls.map(urlHostname).includes(urlHostname(peerUrl))
 
 /**
- * Returns the remedy for a listed member whose host is in `hosts` with another peer port. It has no data by
- * which it would be recognised there, so it must be replaced at the port that it has.
+ * Returns the remedy for a listed member whose host is in `hosts` with another peer port; undefined if no
+ * line has its address. It has no data by which it would be recognised there, so it must be replaced at the
+ * port that it has.
  */
 export const remedyAtOldPort = (
   desired: Pick<Desired, 'members' | 'leaving'>,
   { peerUrls: [url = ''] }: Pick<MemberListed, 'peerUrls'>,
 ): Remedy | undefined => {
   const withoutPort = (text: string): string => text.slice(0, text.lastIndexOf(':') + 1)
-  if (!everyoneIn(desired).some(({ peerUrl }) => withoutPort(peerUrl) === withoutPort(url))) return undefined
+  if (!stayingAndLeavingMembers(desired).some(({ peerUrl }) => withoutPort(peerUrl) === withoutPort(url)))
+    return undefined
   const port = url.slice(withoutPort(url).length)
   return {
     next: `its host is in hosts with another port: first deploy with peer-port ${port}, then change the port in another run`,

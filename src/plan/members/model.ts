@@ -6,12 +6,12 @@ import {
   type AdoptedFile,
   type Desired,
   type EtcdFlag,
-  everyoneIn,
+  stayingAndLeavingMembers,
   isGiven,
   type Layout,
 } from '../../cluster/desired.js'
 import { firstStartPaths, type PathQuestion } from '../../cluster/member-setup.js'
-import { isAddress, type Member } from '../../cluster/member.js'
+import { isIpAddress, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { folderOf, withoutEndingSlashes } from '../../cluster/places.js'
 import { foreignSettings, startLine } from '../../etcd/foreign-start.js'
@@ -33,8 +33,12 @@ export interface Model {
   readonly second: AdoptedMember | undefined
 }
 
-/** Chooses the first running member in `hosts` that another tool has set up. */
-export const chooseModel = (desired: Desired, hosts: readonly HostObserved[]): Model | undefined => {
+/**
+ * Chooses the member that new ones are set up like: the first in `hosts` that another tool has set up under
+ * the requested service name, runs with data, and is not still joining. The next such member comes with it,
+ * to show which names differ between members.
+ */
+export const chooseModelMember = (desired: Desired, hosts: readonly HostObserved[]): Model | undefined => {
   const [host, second] = hosts
     .filter(isAdopted)
     .filter(({ process, hasMemberData }) => process !== undefined && hasMemberData)
@@ -42,12 +46,15 @@ export const chooseModel = (desired: Desired, hosts: readonly HostObserved[]): M
     .filter(
       ({ adopted }) => !adopted.units.some(({ path }) => path === firstStartPaths(adopted.layout).dropIn),
     )
-  const member = everyoneIn(desired).find(({ name }) => name === host?.member)
+  const member = stayingAndLeavingMembers(desired).find(({ name }) => name === host?.member)
   return host && member && { member, host, second }
 }
 
-/** Returns the settings of a member's next start. One whose value is unknown is empty. */
-export const settingsOf = (host: AdoptedMember): ReadonlyMap<string, string> =>
+/**
+ * Returns the settings with which another tool's member would start next, by name. One whose value is unknown
+ * is empty.
+ */
+export const nextStartSettings = (host: AdoptedMember): ReadonlyMap<string, string> =>
   new Map(foreignSettings(startOf(host)).all.map(({ name, value = '' }) => [name, value]))
 
 /** Checks whether a unit starts etcd itself, and not a script whose settings are unknown. */
@@ -62,9 +69,10 @@ export const usesDiscovery = (host: AdoptedMember): boolean =>
   )
 
 /**
- * Returns a name of the model for a new member: beside `peer-b.pem`, `peer-a.pem` becomes `peer-NAME.pem`.
+ * Adapts a file name or common name of the member `from` to the member `to`. `ofSecond`, the same name on a
+ * second member, shows which part varies: beside `peer-b.pem`, `peer-a.pem` becomes `peer-NAME.pem`.
  */
-export const renamed = (text: string, ofSecond: string, from: Member, to: Member): string => {
+export const renamedForMember = (text: string, ofSecond: string, from: Member, to: Member): string => {
   if (text === ofSecond) return text
   const own = (['name', 'address'] as const).find(
     (key) => text.includes(from[key]) && !ofSecond.includes(from[key]),
@@ -89,8 +97,15 @@ const FILE_FLAGS = {
 type Role = keyof typeof FILE_FLAGS
 const ROLES = Object.keys(FILE_FLAGS) as readonly Role[]
 
-/** Returns a new member's layout. Its data directories are those in which its host was found empty. */
-export const layoutLike = ({ layout: { dataDir, walDir } }: Desired, model: Model, member: Member) => {
+/**
+ * Returns the layout of the running member `model` for a new member, with the TLS files named after the new
+ * one. The data directories are those of `desired`, which the look has seen to be empty on its host.
+ */
+export const layoutForNewMember = (
+  { layout: { dataDir, walDir } }: Desired,
+  model: Model,
+  member: Member,
+) => {
   const { layout } = model.host.adopted
   const places = layout.adopted!
   const fileFor = (role: Role): AdoptedFile => {
@@ -98,7 +113,12 @@ export const layoutLike = ({ layout: { dataDir, walDir } }: Desired, model: Mode
     const ofSecond = model.second?.adopted.layout.adopted?.files[role].path ?? ''
     const folder = `${folderOf(file.path)}/`
     if (file.path === '' || !ofSecond.startsWith(folder)) return file
-    const name = renamed(file.path.slice(folder.length), ofSecond.slice(folder.length), model.member, member)
+    const name = renamedForMember(
+      file.path.slice(folder.length),
+      ofSecond.slice(folder.length),
+      model.member,
+      member,
+    )
     return { ...file, path: folder + name }
   }
   const files = Object.fromEntries(ROLES.map((role) => [role, fileFor(role)])) as typeof places.files
@@ -108,13 +128,16 @@ export const layoutLike = ({ layout: { dataDir, walDir } }: Desired, model: Mode
   return { ...layout, dataDir, walDir, adopted } satisfies Layout
 }
 
-export type LayoutLike = ReturnType<typeof layoutLike>
+export type LayoutLike = ReturnType<typeof layoutForNewMember>
 
 const ON_EVERY_HOST = /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1?\]?)$/
 
-/** Returns the IP addresses at which a new member can be reached. Debian gives a host's name 127.0.1.1. */
-export const reachableAt = ({ address }: Member, host: HostObserved): readonly string[] =>
-  isAddress(address) ? [address] : (host.addressesOfName ?? []).filter((one) => !isLoopbackAddress(one))
+/**
+ * Returns the IP addresses at which a new member can be reached: its address, or those that its name has on
+ * its host. Loopback ones of a name are left out, because Debian gives a host's name 127.0.1.1.
+ */
+export const reachableAddresses = ({ address }: Member, host: HostObserved): readonly string[] =>
+  isIpAddress(address) ? [address] : (host.addressesOfName ?? []).filter((one) => !isLoopbackAddress(one))
 
 /** Returns the addresses that a running member listens at, other than loopback and every interface. */
 export const boundAddresses = (host: HostObserved | undefined): readonly string[] =>
@@ -123,16 +146,23 @@ export const boundAddresses = (host: HostObserved | undefined): readonly string[
     .map(({ address }) => address)
     .filter((address) => !isLoopbackAddress(address) && !isEveryAddress(address))
 
-/** Returns the address that stands for one of the model's, of the same family if there is one. */
-const addressLike = (theirs: string, addresses: readonly string[]): string | undefined =>
+/** Returns the first of `addresses` that has the IP version of `theirs`, or else the first of all. */
+const addressOfSameFamily = (theirs: string, addresses: readonly string[]): string | undefined =>
   addresses.find((address) => address.includes(':') === theirs.includes(':')) ?? addresses[0]
 
-/** Returns a list of URLs with a member's address for every host that is not local. */
-const urlsAt = ({ peerUrl }: Member, addresses: readonly string[], { name, value }: EtcdFlag): string => {
+/**
+ * Rewrites another member's URL flag for a new member: each host other than loopback or a wildcard becomes
+ * the new member's. A listen flag gets one of `addresses`, or 0.0.0.0 if there is none.
+ */
+const urlsForNewMember = (
+  { peerUrl }: Member,
+  addresses: readonly string[],
+  { name, value }: EtcdFlag,
+): string => {
   const own = (theirs: string): string => {
     if (!name.startsWith('listen-')) return new URL(peerUrl).hostname
     // etcd listens only at IP addresses.
-    const address = addressLike(theirs, addresses) ?? '0.0.0.0'
+    const address = addressOfSameFamily(theirs, addresses) ?? '0.0.0.0'
     return address.includes(':') ? `[${address}]` : address
   }
   const urls = value
@@ -147,21 +177,24 @@ const urlsAt = ({ peerUrl }: Member, addresses: readonly string[], { name, value
   return [...new Set(urls.map((url) => everywhere(url) ?? url))].join(',')
 }
 
-/** Returns the settings in which a new member differs from its model, except those for joining. */
-export const ownFlags = (
+/**
+ * Returns the settings in which a new member differs from `model`, the running member that it is set up like:
+ * name, URLs, directories and TLS files. Those for joining are not among them.
+ */
+export const flagsDifferingFromModel = (
   model: Model,
   member: Member,
   host: HostObserved,
   layout: LayoutLike,
 ): readonly EtcdFlag[] => {
-  const settings = settingsOf(model.host)
+  const settings = nextStartSettings(model.host)
   const urls = [...settings].filter(([name]) => /^(?:listen|advertise)-.*-urls$/.test(name))
   return [
     { name: 'name', value: member.name },
     { name: 'initial-advertise-peer-urls', value: member.peerUrl },
     ...urls.map(([name, value]) => ({
       name,
-      value: urlsAt(member, reachableAt(member, host), { name, value }),
+      value: urlsForNewMember(member, reachableAddresses(member, host), { name, value }),
     })),
     { name: 'data-dir', value: layout.dataDir },
     { name: 'wal-dir', value: layout.walDir },
@@ -169,8 +202,11 @@ export const ownFlags = (
   ].filter(({ name, value }) => value !== (settings.get(name) ?? ''))
 }
 
-/** Returns the request for a certificate like the model's, without the names of any other member. */
-export const requestForNew = (
+/**
+ * Returns the request for a certificate like that of a running member, with the new member's names and
+ * addresses instead of those of any other. Returns undefined if that member's certificate cannot be read.
+ */
+export const certificateRequestForNewMember = (
   desired: Desired,
   { member: from, host, second }: Model,
   { member, host: blank }: { readonly member: Member; readonly host: HostObserved },
@@ -181,7 +217,10 @@ export const requestForNew = (
   const { sans, subject, key } = desired.certificates
   const [ofModel = [], ofSecond = []] = [host, second].map(boundAddresses)
   const bound = [...ofModel, ...ofSecond].filter((one) => ofModel.includes(one) !== ofSecond.includes(one))
-  const taken = [...everyoneIn(desired).flatMap(({ name, address }) => [name, address]), ...bound]
+  const taken = [
+    ...stayingAndLeavingMembers(desired).flatMap(({ name, address }) => [name, address]),
+    ...bound,
+  ]
   const shared = [...(other ?? leaf).sans.dns, ...(other ?? leaf).sans.ips]
   const dropped = [...leaf.sans.dns, ...leaf.sans.ips].filter(
     (name) => taken.includes(name) || !shared.includes(name),
@@ -189,11 +228,14 @@ export const requestForNew = (
   const hasName = leaf.sans.dns.includes(from.name) && /^[a-z][a-z\d.-]*$/i.test(member.name)
   const addresses = leaf.sans.ips
     .filter((ip) => dropped.includes(ip) && !isLoopbackAddress(ip))
-    .flatMap((ip) => addressLike(ip, reachableAt(member, blank)) ?? [])
+    .flatMap((ip) => addressOfSameFamily(ip, reachableAddresses(member, blank)) ?? [])
   const add = [...new Set([member.address, ...addresses]), ...when(hasName, member.name), ...sans]
   const request = requestLike(leaf, { replace: new Map(dropped.map((name) => [name, ''])), add })
   const commonName = (text: string): string =>
-    renamed(text, other?.subject.find(([type]) => type === 'CN')?.[1] ?? text, from, member).slice(0, 64)
+    renamedForMember(text, other?.subject.find(([type]) => type === 'CN')?.[1] ?? text, from, member).slice(
+      0,
+      64,
+    )
   return {
     ...request,
     subject: isGiven(desired, 'certificate-subject')
@@ -212,27 +254,37 @@ const unitValues = ({ service, adopted: { layout } }: AdoptedMember, key: string
   )
 }
 
+/**
+ * Returns the paths that a key has in a member's units, without the `-` that marks one as optional and
+ * without trailing slashes.
+ */
 const unitPaths = (host: AdoptedMember, key: string): readonly string[] =>
   unitValues(host, key).map((value) => withoutEndingSlashes(value.replace(/^-/, '')))
 
 /** Returns the paths of a member's environment files, which may be missing. */
 export const environmentPaths = (host: AdoptedMember): readonly string[] => unitPaths(host, 'EnvironmentFile')
 
-/** Returns a member's config files, drop-ins and unit, in that order, with ours among them. */
+/**
+ * Returns the files that configure the start of another tool's member, this action's among them: its config
+ * files, and its drop-ins followed by its unit. Drop-ins for all services are left out.
+ */
 export const startFiles = (host: AdoptedMember) => {
   const { units, configs = [] } = startOf(host)
   // A distribution installs some drop-ins for all services.
   return { configs, units: units.filter(({ path }) => !path.includes('/service.d/')).reverse() }
 }
 
-/** Returns further programs and files that a member needs to start. They are not copied. */
-export const prerequisites = (host: AdoptedMember): readonly string[] => {
+/**
+ * Returns the programs and files that a member needs to start, other than etcd and its certificates, keys and
+ * CA files. They are not copied, so a new host must have them already.
+ */
+export const prerequisitePaths = (host: AdoptedMember): readonly string[] => {
   const { program, layout } = host.adopted
   const commands = ['ExecStartPre', 'ExecStart', 'ExecStartPost'].flatMap((key) =>
     unitValues(host, key).flatMap((line) => /^[+!]*(\/\S+)/.exec(line)?.[1] ?? []),
   )
   const copied: readonly string[] = Object.values(FILE_FLAGS)
-  const files = [...settingsOf(host)]
+  const files = [...nextStartSettings(host)]
     .filter(([name]) => name === 'auth-token' || (name.endsWith('-file') && !copied.includes(name)))
     .flatMap(([, value]) => value.match(/(?<=^|=)\/[^,]+/g) ?? [])
   return [...new Set([...commands, ...files])].filter(
@@ -251,6 +303,10 @@ export const withParents = (folders: readonly string[]): readonly string[] => {
   return [...new Set(folders.flatMap(chain))]
 }
 
+/**
+ * Returns the paths of a member's config files, units and environment files, which are copied to a new
+ * member's host.
+ */
 const copiedPaths = (host: AdoptedMember): readonly string[] => {
   const { configs, units } = startFiles(host)
   return [...[...configs, ...units].map(({ path }) => path), ...environmentPaths(host)]
@@ -260,37 +316,41 @@ const copiedPaths = (host: AdoptedMember): readonly string[] => {
 export const fileFolders = (host: AdoptedMember): readonly string[] => {
   const { program, layout } = host.adopted
   const tls = ROLES.map((role) => layout.adopted?.files[role].path ?? '')
-  const logs = settingsOf(host).get('log-outputs')?.split(',') ?? []
+  const logs = nextStartSettings(host).get('log-outputs')?.split(',') ?? []
   return [
     ...[program.path, ...tls, ...logs, ...copiedPaths(host)].map(folderOf),
     ...unitPaths(host, 'WorkingDirectory'),
   ]
 }
 
-const questions = (kind: PathQuestion['kind'], paths: readonly string[]): readonly PathQuestion[] =>
+/** Returns a question of one kind for each distinct absolute path. Other paths are dropped. */
+const questionsAboutPaths = (kind: PathQuestion['kind'], paths: readonly string[]): readonly PathQuestion[] =>
   [...new Set(paths)].filter((path) => path.startsWith('/')).map((path) => ({ kind, path }))
 
-/** Returns what must be known of each host before a member is set up; nothing if every member has data. */
+/**
+ * Returns, for each host, the paths that a look must read before a new member can be set up like a running
+ * member of another tool. All lists are empty if every member has data, or no such member runs.
+ */
 export const pathQuestions = (
   desired: Desired,
   hosts: readonly HostObserved[],
 ): readonly (readonly PathQuestion[])[] => {
   const joinsOn = ({ member, hasMemberData }: HostObserved) =>
     desired.members.find(({ name }) => name === member && !hasMemberData)
-  const model = hosts.some(joinsOn) ? chooseModel(desired, hosts) : undefined
+  const model = hosts.some(joinsOn) ? chooseModelMember(desired, hosts) : undefined
   return hosts.map((host) => {
     if (model?.host === host) {
       const folders = withParents([...dataFolders(model.host.adopted.layout), ...fileFolders(model.host)])
-      return questions('entry', [...folders, ...copiedPaths(model.host)])
+      return questionsAboutPaths('entry', [...folders, ...copiedPaths(model.host)])
     }
     const member = joinsOn(host)
     if (!model || !member || host.adopted) return []
-    const { files } = layoutLike(desired, model, member).adopted
+    const { files } = layoutForNewMember(desired, model, member).adopted
     const pathsOf = (...roles: Role[]) => roles.map((role) => files[role].path)
     return [
-      ...questions('program', [model.host.adopted.program.path]),
-      ...questions('certificate', pathsOf('ca', 'peerCa', 'serverCertificate', 'peerCertificate')),
-      ...questions('entry', [...pathsOf('serverKey', 'peerKey'), ...prerequisites(model.host)]),
+      ...questionsAboutPaths('program', [model.host.adopted.program.path]),
+      ...questionsAboutPaths('certificate', pathsOf('ca', 'peerCa', 'serverCertificate', 'peerCertificate')),
+      ...questionsAboutPaths('entry', [...pathsOf('serverKey', 'peerKey'), ...prerequisitePaths(model.host)]),
     ]
   })
 }

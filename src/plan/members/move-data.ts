@@ -1,4 +1,4 @@
-import { type Desired, everyoneIn, layoutOf } from '../../cluster/desired.js'
+import { type Desired, stayingAndLeavingMembers, layoutOf } from '../../cluster/desired.js'
 import { type Member, hasPeerUrl } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type ClusterObserved, type Observed } from '../../cluster/observed.js'
@@ -50,9 +50,9 @@ export const findDataMoves = (desired: Desired, observed: Observed): readonly Re
 }
 
 /**
- * Refuses the run if running members have their data in other directories and `move-data` is not set. That is
- * so after a move that ended between two members, and if members are to be added or removed. Only that is
- * named: the rest cannot be judged as long as the data is not found.
+ * Refuses the run if running members have their data in other directories, `move-data` is not set, and either
+ * a move ended between two members or members are to be added or removed. It names no other problem, because
+ * none can be judged until the data is located.
  */
 export const refusalWithoutMoveData = (desired: Desired, observed: Observed): Plan | undefined => {
   const { cluster } = observed
@@ -119,15 +119,15 @@ export const planDataMoves = (
 ): Plan => {
   const names = relocated.map(({ member }) => member.name)
   const moving = relocated.flatMap(({ member, moves }) => (moves.length > 0 ? [member.name] : []))
-  const staying = everyoneIn(desired).filter(
+  const staying = stayingAndLeavingMembers(desired).filter(
     ({ name, peerUrl }) => !names.includes(name) && listedAt(observed.cluster!, peerUrl) !== undefined,
   )
   const hosts = relocated.map(({ member }) => hostOf(observed, member))
   const runs = lowestVersion(hosts.map((host) => servedVersion(host, observed.cluster)))
   const findings = [
     ...hosts.flatMap((host) => missingDataFindings(desired, host)),
-    ...relocated.flatMap((one) => takenTargetFindings(one, hostOf(observed, one.member))),
-    ...learnerFindings(observed.cluster!),
+    ...relocated.flatMap((one) => moveTargetExistsFindings(one, hostOf(observed, one.member))),
+    ...learnerDuringMoveFindings(observed.cluster!),
     ...listedElsewhereFindings(desired, observed),
     // The members are started again on the release that they had.
     ...(runs === ''
@@ -140,7 +140,7 @@ export const planDataMoves = (
       findings: [],
       asked: '',
     }),
-    ...unreachedFindings(desired, observed, observed.cluster!),
+    ...notInHostsDuringMoveFindings(desired, observed, observed.cluster!),
     ...downtimeFindings(desired, observed, names),
   ]
   if (findings.length > 0) return blocked('the data of members cannot be moved now', { findings })
@@ -170,7 +170,10 @@ export const planDataMoves = (
   }
 }
 
-/** Returns the target of a move, which changes no release: the one that runs, or none if members differ. */
+/**
+ * Returns the inputs with the release that all members run, because a move of data changes no release. The
+ * version is empty if they differ, or if none was asked for.
+ */
 export const withRunningRelease = (desired: Desired, { hosts, cluster }: Observed): Desired => {
   if (desired.release.version === '') return desired
   const running = new Set(
@@ -187,21 +190,23 @@ const ADDRESS_FIRST: Remedy = {
   advice: WITH_OLD_DIRECTORIES,
 }
 
-/** Finds members that are not in `hosts`. The health checks of a move would stop at them. */
-const unreachedFindings = (
+/** Reports listed members that are not in `hosts`. The health checks of a move of data would stop at them. */
+const notInHostsDuringMoveFindings = (
   desired: Desired,
   observed: Observed,
   cluster: ClusterObserved,
 ): readonly Finding[] =>
   cluster.members
-    .filter((row) => !everyoneIn(desired).some(({ peerUrl }) => listedAt(cluster, peerUrl) === row))
+    .filter(
+      (row) => !stayingAndLeavingMembers(desired).some(({ peerUrl }) => listedAt(cluster, peerUrl) === row),
+    )
     .map((row) => ({
       kind: 'unreached-during-move',
       about: { kind: 'listed', row },
       problem:
         'is in the member list but not in hosts, and data is moved only while every member can be checked',
       next: 'add its host to hosts; if it is permanently lost, first deploy with prune and the old data-dir and wal-dir',
-      ...(everyoneIn(desired).some((member) => seemsMeantBy(member, row)) && ADDRESS_FIRST),
+      ...(stayingAndLeavingMembers(desired).some((member) => seemsMeantBy(member, row)) && ADDRESS_FIRST),
       ...(desired.prune === true ? { advice: WITH_OLD_DIRECTORIES } : remedyWithoutData(observed, row)),
       ...remedyAtOldPort(desired, row),
     }))
@@ -219,8 +224,11 @@ const listedElsewhereFindings = (desired: Desired, observed: Observed): readonly
       advice: WITH_OLD_DIRECTORIES,
     }))
 
-/** Finds a learner that `planWholeCluster` could not deal with. The health checks of a move stop at it. */
-const learnerFindings = ({ members }: ClusterObserved): readonly Finding[] =>
+/**
+ * Reports the learners in the member list, which an earlier step could not promote or remove. The health
+ * checks of a move of data would stop at them.
+ */
+const learnerDuringMoveFindings = ({ members }: ClusterObserved): readonly Finding[] =>
   members
     .filter(({ isLearner }) => isLearner)
     .map((row) => ({
@@ -232,10 +240,10 @@ const learnerFindings = ({ members }: ClusterObserved): readonly Finding[] =>
     }))
 
 /**
- * Finds a folder in the place to which one must move. If the member is stopped and its data is not in the old
- * place, that folder may be the data itself.
+ * Reports a folder that already exists where a member's data or WAL must go. It does not if the member is
+ * stopped and its data is not in the old place, because that folder may then be the data itself.
  */
-const takenTargetFindings = (
+const moveTargetExistsFindings = (
   { member, moves }: Relocated,
   { process, unitHolds = [], dataFolders = [] }: HostObserved,
 ): readonly Finding[] => {

@@ -1,11 +1,11 @@
 import type { MemberListed } from '../../cluster/answers.js'
-import { type Desired, everyoneIn } from '../../cluster/desired.js'
+import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { bareHost, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../../cluster/observed.js'
 import { walFolder } from '../../cluster/places.js'
 import { listensAt, runningSettings, unitSettings } from '../../etcd/settings.js'
-import { sortSans } from '../../pki/der.js'
+import { splitSansByKind } from '../../pki/der.js'
 import { blockedIfAny } from '../blocked.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { when } from '../findings.js'
@@ -74,7 +74,10 @@ const rowOfHost = (
       )
 }
 
-/** Checks whether a member could still serve at the address at which it is listed. */
+/**
+ * Checks whether a member that gets a new address or port could still serve at its listed address: it is up,
+ * or its host still has that address.
+ */
 export const hasOldAddress = (observed: Observed, { member, row, up }: Moved): boolean => {
   const { address } = memberOfRow(row)
   return up || address === member.address || hostOf(observed, member).addresses?.includes(address) === true
@@ -93,7 +96,7 @@ export const refusalOfMoving = (
   const findings = [
     ...moved.flatMap(otherNameFindings),
     ...oldAddressFindings(desired, observed, moved),
-    ...leavingFindings(desired, observed),
+    ...leavingAtOtherUrlFindings(desired, observed),
   ]
   return blockedIfAny('members cannot get other addresses now', findings)
 }
@@ -106,8 +109,8 @@ const oldAddressFindings = (
 ): readonly Finding[] => {
   if (cluster === undefined || cluster.members.length === 1) return []
   const uncovered = moved.flatMap(({ member, row, up }) => {
-    const [old] = sortSans([memberOfRow(row).address]).ips
-    const isCovered = old === undefined || old === member.address || sortSans(sans).ips.includes(old)
+    const [old] = splitSansByKind([memberOfRow(row).address]).ips
+    const isCovered = old === undefined || old === member.address || splitSansByKind(sans).ips.includes(old)
     return up && !isCovered ? { member, old } : []
   })
   return uncovered.map(({ member, old }) => ({
@@ -119,11 +122,14 @@ const oldAddressFindings = (
   }))
 }
 
-/** Finds members marked to leave that are listed with another port, or another name and address. */
-const leavingFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
+/**
+ * Reports voters that are marked to leave, but whose line in `hosts` has another peer URL than the member
+ * list. Reports none with `prune`.
+ */
+const leavingAtOtherUrlFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
   const { cluster } = observed
   if (cluster === undefined || desired.prune) return []
-  const listed = everyoneIn(desired).filter(
+  const listed = stayingAndLeavingMembers(desired).filter(
     (member) =>
       cluster.members.some((row) => seemsMeantBy(member, row)) ||
       rowOfHost(desired, hostOf(observed, member), cluster),
@@ -158,7 +164,8 @@ export const withOldAddresses = (desired: Desired, moved: readonly Moved[]): Des
 })
 
 /**
- * Returns the world with the moved members listed at their new addresses, as their restart will list them.
+ * Returns `observed` with the moved members listed at their new peer URLs, as they will be after their
+ * restart.
  */
 export const withNewAddresses = (observed: Observed, moved: readonly Moved[]): Observed =>
   observed.cluster === undefined || moved.length === 0
@@ -179,13 +186,15 @@ export const withNewAddresses = (observed: Observed, moved: readonly Moved[]): O
  * takes its id from its data, so that member would vote twice. Two could lead at once, and acknowledged
  * writes could be lost.
  */
-export const refusalOfCopies = (desired: Desired, observed: Observed): Plan | undefined =>
+export const refusalOfClonedData = (desired: Desired, observed: Observed): Plan | undefined =>
   blockedIfAny('a member would be in two places at once', clonedDataFindings(desired, observed))
 
+/** Reports hosts whose service is not active and that hold a copy of another member's data. */
 const clonedDataFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
-  everyoneIn(desired).flatMap((member) => {
+  stayingAndLeavingMembers(desired).flatMap((member) => {
     const host = hostOf(observed, member)
-    const copied = host.service.activeState === 'active' ? undefined : whyCopied(observed, member, host)
+    const copied =
+      host.service.activeState === 'active' ? undefined : describeClonedData(observed, member, host)
     const { dataDir, walDir } = desired.layout
     if (copied === undefined) return []
     return [
@@ -199,7 +208,7 @@ const clonedDataFindings = (desired: Desired, observed: Observed): readonly Find
   })
 
 /** Explains whose data a host has a copy of, as a clause after its name; undefined if the data is its own. */
-const whyCopied = (
+const describeClonedData = (
   { cluster, hosts }: Observed,
   member: Member,
   { dataOf }: HostObserved,

@@ -1,5 +1,5 @@
 import type { MemberListed } from '../../cluster/answers.js'
-import { type Desired, everyoneIn, layoutOf } from '../../cluster/desired.js'
+import { type Desired, stayingAndLeavingMembers, layoutOf } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type ClusterObserved, type Observed } from '../../cluster/observed.js'
@@ -12,40 +12,42 @@ import { planMembers } from './plan-members.js'
 import { type Joining, hostRole, type MembershipChange } from './who-joins-and-leaves.js'
 
 /**
- * Returns the members whose raft works with other members than the member list has, a fault of etcd 3.6.
+ * Returns the members whose raft uses another set of members than the member list has, a fault of etcd 3.6.
  * While there is one, two majorities are possible, and each accepts writes that the other never gets.
  */
-export const oldMembersIn = ({ cluster, hosts }: Observed): readonly AtOdds[] =>
+export const membersWithOutdatedList = ({ cluster, hosts }: Observed): readonly AtOdds[] =>
   cluster === undefined
     ? []
     : hosts.flatMap((host) => {
         const found =
-          isListed(host, cluster) && findRaftMismatch(host.member, host.raftMembers, cluster.members)
+          isStillListed(host, cluster) && findRaftMismatch(host.member, host.raftMembers, cluster.members)
         return found && found.works === 'no' ? [found] : []
       })
 
 /**
- * Checks that the host's member was not removed. A removed one differs from the list, and exits by itself.
+ * Checks whether the member whose data is on a host is still in the member list; true if its ID is unknown. A
+ * removed member's raft differs from the list too, but it exits by itself.
  */
-const isListed = ({ dataOf }: HostObserved, { members }: ClusterObserved): boolean =>
+const isStillListed = ({ dataOf }: HostObserved, { members }: ClusterObserved): boolean =>
   dataOf === undefined || members.some(({ id }) => id === dataOf.memberId)
 
 /**
- * Plans to replace one member that works with old members, and nothing else; undefined if there is none. A
- * restart would not help: the new member on that host gets its log from a correct leader.
+ * Plans to replace one member whose raft uses an outdated member list, and nothing else; undefined if there
+ * is none, or no single bootstrapped cluster answers. A restart would not help, whereas a new member on that
+ * host gets its log from a correct leader.
  */
-export const planRepair = (
+export const planOutdatedListRepair = (
   asked: Desired,
   observed: Observed,
   now: Date,
 ): { readonly plan: Plan; readonly desired: Desired } | undefined => {
-  const old = oldMembersIn(observed)
+  const old = membersWithOutdatedList(observed)
   const { cluster, hosts } = observed
   const isUnfinished = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined)
   if (cluster === undefined || old.length === 0 || cluster.elsewhere !== undefined || isUnfinished)
     return undefined
   const { leaving, prune, ...desired } = withOldAddresses(asked, findMovedMembers(asked, observed))
-  const everyone = everyoneIn({ ...desired, ...(leaving && { leaving }) })
+  const everyone = stayingAndLeavingMembers({ ...desired, ...(leaving && { leaving }) })
   const listed = everyone.filter(({ peerUrl }) => listedAt(cluster, peerUrl) !== undefined)
   const isOld = ({ name }: Member): boolean => old.some(({ member }) => member === name)
   const correct = listed.filter((member) => !isOld(member) && hasStatus(cluster, member))
@@ -111,7 +113,9 @@ const unfinishedRepair = (
   ) as Joining | undefined
 }
 
-/** Describes the replacement of an affected member on its own host. */
+/**
+ * Describes how a member whose raft uses an outdated member list is replaced by a new one on its own host.
+ */
 const replacementFor = (cluster: ClusterObserved, member: Member, old: readonly AtOdds[]): Joining => {
   const { id, isLearner } = listedAt(cluster, member.peerUrl)!
   return {
@@ -129,7 +133,10 @@ const notInHostsFinding = (row: MemberListed): Finding => ({
   next: `add its host to hosts; if that host is permanently lost, run etcdctl member remove ${row.id}`,
 })
 
-/** Explains how to repair one member by hand, if no correct member answers. */
+/**
+ * Returns a finding for each member whose raft uses an outdated member list, with the steps to repair one by
+ * hand. They are for a cluster in which no correct member answers.
+ */
 const manualRepairFindings = (desired: Desired, old: readonly AtOdds[]): readonly Finding[] =>
   old.map(({ member, says }) => {
     const { dataDir, serviceName } = layoutOf(desired, { name: member })

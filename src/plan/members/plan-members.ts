@@ -35,12 +35,12 @@ import {
   type ResolvedRelease,
 } from '../unset-inputs/release-and-token.js'
 import {
-  copiedFiles,
-  inventoryWarnings,
+  copiedFileChanges,
+  membershipWarnings,
   type PlannedSetup,
   planSetup,
   setupDifferences,
-  unprovenFindings,
+  unprovenMemberFindings,
 } from './adopted.js'
 import {
   removedFirst,
@@ -68,7 +68,7 @@ export const memberChangeFindings = (
   return [
     ...findings,
     ...quorumFindings(observed, { joining, leaving }),
-    ...staying.flatMap((member) => stayingFindings(desiredFor(desired, member), observed, member)),
+    ...staying.flatMap((member) => stayingMemberFindings(desiredFor(desired, member), observed, member)),
     ...(coming.some((member) => !layoutOf(desired, member).adopted)
       ? old.flatMap((member) => trustFindings(desired, observed, member, adviceOnNewCa(old, joining)))
       : []),
@@ -118,8 +118,11 @@ export const downtimeFindings = (
   })
 }
 
-/** Finds that a member which stays is unhealthy. etcd itself adds no member while one is down. */
-const stayingFindings = (desired: Desired, observed: Observed, member: Member): readonly Finding[] => {
+/**
+ * Reports a member that is to stay, if it is down, does not answer, or has data that is not its own. etcd
+ * itself adds no member while one is down.
+ */
+const stayingMemberFindings = (desired: Desired, observed: Observed, member: Member): readonly Finding[] => {
   const about = aboutMembers(member.name)
   const host = hostOf(observed, member)
   const { activeState } = host.service
@@ -160,8 +163,9 @@ const trustFindings = (
 }
 
 /**
- * Returns the ways to a new CA. Members learn it by a restart, which is not possible while the member list
- * has one that is lost or does not vote yet.
+ * Returns the advice for members that do not trust the CA of new members. They learn a CA by a restart, which
+ * is not possible while the member list has one that is lost or does not vote yet: then the previous CA must
+ * be deployed once more.
  */
 const adviceOnNewCa = (old: readonly Member[], joining: readonly Joining[]): Remedy => {
   const listed = joining.filter(({ replaces, added }) => replaces?.listed === true || added !== undefined)
@@ -249,15 +253,15 @@ export const planMembers = (
       : { ...target, layouts: { ...target.layouts, ...Object.fromEntries(layouts) } }
   const findings = [
     ...memberChangeFindings(desired, observed, { ...change, serving, asked: asked.release.version }),
-    ...unprovenFindings(observed, [...staying, ...serving]),
+    ...unprovenMemberFindings(observed, [...staying, ...serving]),
     ...joiners.flatMap(({ member, findings = [] }) => withSubject(aboutMembers(member.name), findings)),
   ]
   if (findings.length > 0) return stop(blocked('the members cannot be changed now', { findings }))
 
   const cluster = observed.cluster!
-  const firstStarts = joiners.map((joiner) => foundingHost(desired, observed, joiner, now))
-  const files = joiners.flatMap(({ member, setup }) => copiedFiles(member, setup))
-  const warnings = inventoryWarnings(observed, change)
+  const firstStarts = joiners.map((joiner) => planJoinerHost(desired, observed, joiner, now))
+  const files = joiners.flatMap(({ member, setup }) => copiedFileChanges(member, setup))
+  const warnings = membershipWarnings(observed, change)
   const leaders = (staying.length > 0 ? staying : serving).map(({ name }) => ({
     member: name,
     leads: cluster.statuses?.some(({ member, isLeader }) => member === name && isLeader) === true,
@@ -298,6 +302,10 @@ export const planMembers = (
 /** A joining member with its settings and, in another tool's layout, its setup. */
 type PlannedJoiner = Joining & Partial<PlannedSetup> & { readonly joinFlags: readonly EtcdFlag[] }
 
+/**
+ * Returns each joining member with its `--initial-cluster` flags and, in another tool's layout, with the
+ * setup of its host and the findings against that.
+ */
 const planJoiners = (
   desired: Desired,
   observed: Observed,
@@ -316,7 +324,7 @@ const planJoiners = (
 }
 
 /** Returns the unit of a joining member, and what its host lacks. */
-const foundingHost = (
+const planJoinerHost = (
   desired: Desired,
   observed: Observed,
   { member, replaces, setup, joinFlags }: PlannedJoiner,
@@ -337,7 +345,8 @@ const foundingHost = (
 }
 
 /**
- * Returns the release that members run. During an upgrade it is the oldest, which the cluster is still at.
+ * Returns the release that the members run, or findings if that is ambiguous. If `version` is set, an upgrade
+ * may be under way: then it is the oldest, which the cluster is still at.
  */
 const runningRelease = (asked: Desired, observed: Observed): ResolvedRelease => {
   const { release } = asked

@@ -38,11 +38,15 @@ export const planUnfinishedMoves = (desired: Desired, observed: Observed): Plan 
  * members join and leave in a later step. Returns undefined if there is nothing to do, or other rules must
  * decide.
  */
-export const planWholeCluster = (asked: Desired, seen: Observed, now: Date): Planned | undefined => {
+export const planLearnersAndLostMembers = (
+  asked: Desired,
+  seen: Observed,
+  now: Date,
+): Planned | undefined => {
   const { cluster } = seen
   if (cluster === undefined) return undefined
   const learner = learnerOf(asked, seen)
-  const observed = withDataWhereItIs(seen)
+  const observed = withDataInUnitDirectories(seen)
   const { leaving = [], ...inputs } = asked
   const desired: Desired = {
     ...inputs,
@@ -65,10 +69,12 @@ export const planWholeCluster = (asked: Desired, seen: Observed, now: Date): Pla
   }
   const step = { ...change, staying: [...change.staying, ...waiting], leaving: first }
   const planned = planMembers(target, observed, step, now)
-  return (learner && distrustsCa(planned) && withCaOf(learner, target, observed, step, now)) || planned
+  return (
+    (learner && distrustsCa(planned) && planWithCasOfLearner(learner, target, observed, step, now)) || planned
+  )
 }
 
-/** Returns the member in `hosts` that is a learner. etcd has one at a time. */
+/** Returns the member in `hosts` that is a learner, if any. etcd has one at a time. */
 export const learnerOf = ({ members }: Desired, { cluster }: Observed): Member | undefined =>
   members.find(({ peerUrl }) => cluster && listedAt(cluster, peerUrl)?.isLearner)
 
@@ -77,10 +83,10 @@ export const distrustsCa = ({ plan }: Planned): boolean =>
   plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'new-ca-not-trusted')
 
 /**
- * Plans the step again with the CAs that a learner has. Returns undefined if that takes a new certificate,
- * which only the key of the old CA could sign.
+ * Plans a change of members again, with the CAs in a learner's CA file instead of `ca-cert`. Returns
+ * undefined if that is blocked too, or needs a new certificate, which only the key of the old CA could sign.
  */
-const withCaOf = (
+const planWithCasOfLearner = (
   learner: Member,
   ...[desired, observed, change, now]: Parameters<typeof planMembers>
 ): Planned | undefined => {
@@ -91,8 +97,11 @@ const withCaOf = (
   return planned.plan.kind === 'ready' && certifiedIn(planned.plan.stages).length === 0 ? planned : undefined
 }
 
-/** Counts data in the directories of a member's unit. A look reads only the directories of the inputs. */
-const withDataWhereItIs = (observed: Observed): Observed => ({
+/**
+ * Returns `observed` with `hasMemberData` set for each host that has data in the directories of its unit. A
+ * look sets it only for the directories of the inputs.
+ */
+const withDataInUnitDirectories = (observed: Observed): Observed => ({
   ...observed,
   hosts: observed.hosts.map((host) => (holdsDataOfUnit(host) ? { ...host, hasMemberData: true } : host)),
 })

@@ -1,5 +1,11 @@
 import type { MemberListed } from '../../cluster/answers.js'
-import { type Desired, desiredFor, type EtcdFlag, everyoneIn, layoutOf } from '../../cluster/desired.js'
+import {
+  type Desired,
+  desiredFor,
+  type EtcdFlag,
+  stayingAndLeavingMembers,
+  layoutOf,
+} from '../../cluster/desired.js'
 import { type Member, quorumOf, faultTolerance, hasPeerUrl } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { type ClusterObserved, type Observed, clusterNamed } from '../../cluster/observed.js'
@@ -7,7 +13,7 @@ import { unitSettings } from '../../etcd/settings.js'
 import { count } from '../../text.js'
 import { blockedIfAny } from '../blocked.js'
 import { dormantEvidence, evidenceOf, holdsDataOfUnit, hostOf } from '../bootstrap/evidence.js'
-import { isAhead } from '../change/identity.js'
+import { isAheadOfCluster } from '../change/identity.js'
 import { linksMendedBy } from '../change/links.js'
 import { when } from '../findings.js'
 import { aboutMembers, type Finding, aboutInput, type Plan, type QuorumPlan, type Remedy } from '../plan.js'
@@ -39,7 +45,10 @@ export interface ReplacedMember {
  */
 export type HostRole = 'taken' | 'unclear' | Joining
 
-/** Decides whether a host has its member in the running cluster, or needs one added or replaced. */
+/**
+ * Decides whether a host has its member in the running cluster (`taken`), or needs one added or replaced (a
+ * `Joining`). Returns `unclear` if other rules must decide.
+ */
 export const hostRole = (
   desired: Desired,
   observed: Observed,
@@ -72,7 +81,7 @@ export const hostRole = (
 export const UNKNOWN_MEMBER_ID = 'unknown'
 
 /** Checks whether the host's unit belongs to this cluster: its `--initial-cluster` names a present member. */
-export const isServiceOf = (
+export const isUnitOfCluster = (
   host: Pick<HostObserved, 'service' | 'environment'>,
   { members }: ClusterObserved,
 ): boolean => {
@@ -91,8 +100,8 @@ const replacedMember = ({ id, isLearner }: MemberListed): ReplacedMember => ({
 })
 
 /**
- * Decides the role of a host that has data. A member joins there only if the data is damaged, a learner's, or
- * a removed member's.
+ * Decides for a host with data whether it has its member (`taken`), is left to other rules (`unclear`), or
+ * needs one to join. A member joins there only if the data is damaged, a learner's, or a removed member's.
  */
 const roleOfHostWithData = (
   host: HostObserved,
@@ -114,7 +123,7 @@ const roleOfHostWithData = (
     return { member, reason: `its data is damaged (${damaged})`, replaces: replacedMember(row) }
   }
   // A damaged log may not even show which member it belongs to.
-  const unread = damaged !== undefined && isServiceOf(host, cluster) ? UNKNOWN_MEMBER_ID : undefined
+  const unread = damaged !== undefined && isUnitOfCluster(host, cluster) ? UNKNOWN_MEMBER_ID : undefined
   const removed = dataOf === undefined ? unread : owner ? undefined : dataOf.memberId
   if (row?.isLearner === true) {
     const added = { member, reason: UNFINISHED, added: row.id }
@@ -125,7 +134,7 @@ const roleOfHostWithData = (
   const holds = `it holds the data of member ${removed}, which was removed`
   // An entry that never started may belong to a cluster that was bootstrapped again, without this data.
   const isGone = host.service.activeState !== 'active' && (row === undefined || row.clientUrls.length > 0)
-  if (removed === undefined || !isGone || isAhead(host, cluster))
+  if (removed === undefined || !isGone || isAheadOfCluster(host, cluster))
     return row === undefined ? 'unclear' : 'taken'
   return row === undefined
     ? { member, reason: holds, replaces: { id: removed, listed: false, votes: false } }
@@ -181,7 +190,7 @@ export const membershipChange = (desired: Desired, observed: Observed): Membersh
   const newMembers = roles.filter((role) => typeof role === 'object')
   // etcd has one learner at a time.
   const joining = [...newMembers.filter(({ added }) => added), ...newMembers.filter(({ added }) => !added)]
-  const known = everyoneIn(desired).map(({ peerUrl }) => listedAt(cluster, peerUrl)?.id)
+  const known = stayingAndLeavingMembers(desired).map(({ peerUrl }) => listedAt(cluster, peerUrl)?.id)
   const replaced = newMembers.flatMap(({ replaces }) => replaces?.id ?? [])
   const surplus = cluster.members.filter(({ id }) => !known.includes(id) && !replaced.includes(id))
   const going = [
@@ -233,7 +242,10 @@ export const surplusFinding = (desired: Desired, observed: Observed, row: Row): 
   ...(remedyAtOldPort(desired, row) ?? remedyWithoutData(observed, row)),
 })
 
-/** Advises `prune` for a member that has no data. The line of any other one may be missing by mistake. */
+/**
+ * Advises `prune` for a listed member that has never started, or is down and has no data on the host with its
+ * name. Returns undefined for any other, whose line in `hosts` may be missing by mistake.
+ */
 export const remedyWithoutData = (observed: Observed, row: Row): Remedy | undefined => {
   const advice = { set: { prune: 'true' } }
   if (row.name === '') {
@@ -258,7 +270,7 @@ const removalByLeave = (observed: Observed, cluster: ClusterObserved, member: Me
   }
   const host = hostOf(observed, member)
   const { hasMemberData, dataOf, service } = host
-  const isOurs = dataOf ? dataOf.clusterId === cluster.clusterId : isServiceOf(host, cluster)
+  const isOurs = dataOf ? dataOf.clusterId === cluster.clusterId : isUnitOfCluster(host, cluster)
   if (!isOurs || !(hasMemberData || service.unitFileState === 'enabled')) return []
   const reason = `it was already removed from the member list, but its service ${hasMemberData ? 'and data are' : 'is'} still there`
   const id = dataOf?.memberId ?? UNKNOWN_MEMBER_ID

@@ -6,7 +6,7 @@
 import { type Desired, KEPT_INPUTS, type KeptInput } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
-import { filePaths, toolPath, unitName, walFolder } from '../../cluster/places.js'
+import { tlsFilePaths, toolPath, unitName, walFolder } from '../../cluster/places.js'
 import { formatName } from '../../pki/der.js'
 import { count } from '../../text.js'
 import { type AdoptedMember, isAdopted } from '../adopted/start.js'
@@ -20,7 +20,7 @@ import { evidenceOf, hostOf } from '../bootstrap/evidence.js'
 import { linkFindings } from '../change/links.js'
 import type { MemberChange } from '../change/member.js'
 import { judgeQuorum } from '../change/quorum.js'
-import { whileSnapshotsWait } from '../change/raft-snapshots.js'
+import { limitChangesUntilRaftSnapshots } from '../change/raft-snapshots.js'
 import { checkHost, restartFindings } from '../checks/checks.js'
 import { environmentFindings } from '../checks/environment.js'
 import { differencesOf } from '../differences/differences.js'
@@ -38,7 +38,11 @@ import { clusterObstacles, keepsTlsFiles, memberObstacles } from './obstacles.js
 import { hasOurUnit, obsoleteFiles, oldUnitWarnings, withoutOldUnit } from './old-unit.js'
 import { unlikeMemberFindings } from './unlike-members.js'
 
-/** Returns the step with its target, or undefined if no member must leave its layout. */
+/**
+ * Plans the step that restarts members in a new layout, and returns it with its target; undefined if no
+ * member must leave its layout. If it is refused while a change is unconfirmed, the plan settles that change
+ * instead.
+ */
 export const planNewLayout = (
   desired: Desired,
   observed: Observed,
@@ -46,13 +50,13 @@ export const planNewLayout = (
 ): { readonly plan: Plan; readonly desired: Desired } | undefined => {
   // A host that has left keeps the unit that it had.
   if (!desired.members.some((member) => hostOf(observed, member).destination)) return undefined
-  const target = targetOf(desired, observed)
+  const target = targetOfNewLayout(desired, observed)
   const refusal = refusalOfOtherCluster(target, observed) ?? refusalOfDivergence(observed)
   if (refusal) return { plan: refusal, desired: target }
   const plan =
     blockedIfAny(REFUSED, unlikeMemberFindings(target, observed)) ??
     blockedIfAny(REFUSED, clusterObstacles(target, observed)) ??
-    planMoves(target, observed, now)
+    planLayoutRestarts(target, observed, now)
   // A member that an interrupted run has left half-way is an obstacle only until it is reverted.
   const isInterrupted = plan.kind === 'blocked' && observed.hosts.some(({ unconfirmed }) => unconfirmed)
   return { plan: isInterrupted ? planLeftovers(target, observed) : plan, desired: target }
@@ -60,8 +64,11 @@ export const planNewLayout = (
 
 const REFUSED = 'the layout of the members cannot be changed now'
 
-/** Returns the inputs with the release and the data directories that the members have. */
-const targetOf = (desired: Desired, { hosts, cluster }: Observed): Desired => {
+/**
+ * Returns the inputs with the release and the data directories that the members have now, because a new
+ * layout changes neither.
+ */
+const targetOfNewLayout = (desired: Desired, { hosts, cluster }: Observed): Desired => {
   const kept = (leftOut: readonly KeptInput[]) =>
     keptDirectories({ ...desired, leftOut }, presentMembers(desired, hosts))
   const found = kept(KEPT_INPUTS)
@@ -75,6 +82,7 @@ const targetOf = (desired: Desired, { hosts, cluster }: Observed): Desired => {
   }
 }
 
+/** Plans only to confirm or revert the changes that an earlier run left unconfirmed. */
 const planLeftovers = (desired: Desired, observed: Observed): Plan => ({
   kind: 'ready',
   units: [],
@@ -88,8 +96,12 @@ interface Move {
   readonly destination: FirstStartHost
 }
 
-const planMoves = (target: Desired, observed: Observed, now: Date): Plan => {
-  const moves = target.members.flatMap((member) => moveOf(target, observed, member, now) ?? [])
+/**
+ * Plans to fill the new places and to restart the members in the new layout one at a time, or refuses with
+ * all that stands in the way.
+ */
+const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Plan => {
+  const moves = target.members.flatMap((member) => layoutMoveOf(target, observed, member, now) ?? [])
   const changes = moves.map(({ change }) => change)
   const voters = judgeQuorum(target, observed, changes, changes)
   const evidence = target.members.map((member) => evidenceOf(target, observed, member))
@@ -104,7 +116,7 @@ const planMoves = (target: Desired, observed: Observed, now: Date): Plan => {
       ),
       ...restartFindings(target, observed),
       ...linkFindings(target, observed, new Map(), []),
-      ...whileSnapshotsWait(target, observed, changes).findings,
+      ...limitChangesUntilRaftSnapshots(target, observed, changes).findings,
       ...voters.findings,
     ])
   if (refusal) return refusal
@@ -132,7 +144,11 @@ const planMoves = (target: Desired, observed: Observed, now: Date): Plan => {
   }
 }
 
-const moveOf = (target: Desired, observed: Observed, member: Member, now: Date): Move | undefined => {
+/**
+ * Returns the change that brings one member into the new layout, and what its new places still lack;
+ * undefined if it keeps its layout.
+ */
+const layoutMoveOf = (target: Desired, observed: Observed, member: Member, now: Date): Move | undefined => {
   const host = hostOf(observed, member)
   if (!isAdopted(host) || host.destination === undefined) return undefined
   const { adopted, destination } = host
@@ -173,7 +189,10 @@ const moveOf = (target: Desired, observed: Observed, member: Member, now: Date):
   return { change, destination: { member, host: destination, differences } }
 }
 
-/** Returns a clause for each place of a member that changes. */
+/**
+ * Returns a clause for each thing that a new layout changes for a member: its unit, service name, user,
+ * program and certificates, and each file that is removed.
+ */
 const describeMove = ({ layout: to }: Desired, { adopted }: AdoptedMember): readonly string[] => {
   const { layout: from } = adopted
   const places = [
@@ -189,6 +208,10 @@ const describeMove = ({ layout: to }: Desired, { adopted }: AdoptedMember): read
   ]
 }
 
+/**
+ * Returns a note on the subject and extra names of the certificate that a member gets in the new layout,
+ * which also says that the old files stay.
+ */
 const describeCertificates = ({ layout, certificates: { subject, sans } }: Desired): string =>
-  `${filePaths(layout).serverCertificate} gets the subject ${formatName(subject)}` +
+  `${tlsFilePaths(layout).serverCertificate} gets the subject ${formatName(subject)}` +
   `${sans.length === 0 ? '' : `, and also covers ${sans.join(', ')}`}; the old keys and certificates stay on the hosts`

@@ -1,9 +1,9 @@
 /** Finds what keeps a member from getting a new layout. */
-import { type Desired, everyoneIn } from '../../cluster/desired.js'
+import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { filePaths, walFolder } from '../../cluster/places.js'
+import { tlsFilePaths, walFolder } from '../../cluster/places.js'
 import { metricsPorts } from '../../etcd/flags.js'
 import { foreignSettings } from '../../etcd/foreign-start.js'
 import { sameCaBundle } from '../../pki/trust.js'
@@ -11,7 +11,7 @@ import { type AdoptedMember, pendingEditFindings, startOf } from '../adopted/sta
 import { hostOf } from '../bootstrap/evidence.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { listedAt } from '../members/member-list.js'
-import { oldMembersIn } from '../members/outdated-list.js'
+import { membersWithOutdatedList } from '../members/outdated-list.js'
 import { sharedPlaceFindings } from '../other-etcds/neighbours.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding, type Remedy } from '../plan.js'
 import { flagsToInherit, maybeSecret } from '../unset-inputs/present.js'
@@ -29,12 +29,15 @@ const SEPARATELY: Remedy = {
 const FINISH_FIRST = 'some members have the new service-name already: first finish that'
 
 /**
- * Returns the remedies for changes of members and of their URLs. A run without `service-name` would not find
- * all members of a cluster that is renamed in part.
+ * Returns the advice for a new layout that is asked for together with a change of `members`, or of their
+ * `urls`: make them separate runs. If only some members have the new service name, that is finished first,
+ * because a run without `service-name` would not find them all.
  */
-const remediesFor = (desired: Desired, observed: Observed): Record<'members' | 'urls', Remedy> => {
+const layoutRemedies = (desired: Desired, observed: Observed): Record<'members' | 'urls', Remedy> => {
   const { statuses = [] } = observed.cluster ?? {}
-  const serving = everyoneIn(desired).filter(({ name }) => statuses.some(({ member }) => member === name))
+  const serving = stayingAndLeavingMembers(desired).filter(({ name }) =>
+    statuses.some(({ member }) => member === name),
+  )
   const isRenamed = (member: Member): boolean =>
     [undefined, desired.layout.serviceName].includes(hostOf(observed, member).adopted?.layout.serviceName)
   if (serving.every(isRenamed) || !serving.some(isRenamed)) return { members: SEPARATELY, urls: SEPARATELY }
@@ -50,14 +53,17 @@ const remediesFor = (desired: Desired, observed: Observed): Record<'members' | '
   }
 }
 
-/** Reports a cluster whose members are not all up, at the URLs of the inputs and on one release. */
+/**
+ * Reports what keeps a cluster from getting a new layout: members that are down, are learners, run different
+ * releases, disagree on the member list, or do not match `hosts`.
+ */
 export const clusterObstacles = (desired: Desired, observed: Observed): readonly Finding[] => {
   const { members } = desired
   const { members: listed = [], statuses = [] } = observed.cluster ?? {}
-  const remedies = remediesFor(desired, observed)
+  const remedies = layoutRemedies(desired, observed)
   const hasLearner = listed.some(({ isLearner }) => isLearner)
   const whole = [
-    ...when(oldMembersIn(observed).length > 0, {
+    ...when(membersWithOutdatedList(observed).length > 0, {
       kind: 'layout-with-old-members',
       problem: 'its members do not agree on the member list',
       ...SEPARATELY,
@@ -80,16 +86,20 @@ export const clusterObstacles = (desired: Desired, observed: Observed): readonly
   ]
   return [
     ...members.flatMap((member) =>
-      withSubject(aboutMembers(member.name), seatObstacles(member, observed, remedies)),
+      withSubject(aboutMembers(member.name), membershipObstacles(member, observed, remedies)),
     ),
     ...withSubject(ABOUT_CLUSTER, whole),
   ]
 }
 
-const seatObstacles = (
+/**
+ * Reports a member that cannot get a new layout because it does not answer, or is not listed with the name
+ * and URLs of the inputs.
+ */
+const membershipObstacles = (
   member: Member,
   observed: Observed,
-  remedies: ReturnType<typeof remediesFor>,
+  remedies: ReturnType<typeof layoutRemedies>,
 ): readonly HostFinding[] => {
   const { cluster } = observed
   const row = cluster && listedAt(cluster, member.peerUrl)
@@ -107,13 +117,18 @@ const seatObstacles = (
 
 /** Checks whether a member already reads all its TLS files from the places of the new layout. */
 export const keepsTlsFiles = ({ layout }: Desired, { files }: HostObserved): boolean =>
-  Object.entries(filePaths(layout)).every(([role, path]) => files[role as keyof typeof files]?.path === path)
+  Object.entries(tlsFilePaths(layout)).every(
+    ([role, path]) => files[role as keyof typeof files]?.path === path,
+  )
 
 /** Checks whether the CA file at the new place is somebody else's, such as that of Kubernetes. */
 export const hasOtherCa = ({ certificates }: Desired, { files }: HostObserved): boolean =>
   files.ca !== undefined && !sameCaBundle(files.ca.text, certificates.caPem)
 
-/** Reports what one member would lose, or take from others. `destination` has the facts of its new places. */
+/**
+ * Reports what keeps one member from getting the new layout: what it would lose, and the names, files or
+ * ports of others that it would clash with. `destination` has the facts of its new places.
+ */
 export const memberObstacles = (
   target: Desired,
   host: AdoptedMember,
@@ -140,7 +155,10 @@ export const memberObstacles = (
   ),
 ]
 
-/** Such a unit would stop with the former service, and could not start again without starting that too. */
+/**
+ * Reports units that depend on a member's service, if that gets another name. They would stop with the former
+ * service, and could not start again without starting that too.
+ */
 const dependentObstacles = (
   { layout }: Desired,
   { adopted, service }: AdoptedMember,
@@ -153,6 +171,10 @@ const dependentObstacles = (
   })
 }
 
+/**
+ * Reports a member that does not trust exactly the CAs in `ca-cert`, and TLS files in the new `ca-dir` that
+ * the new layout would overwrite.
+ */
 const trustObstacles = (
   target: Desired,
   host: AdoptedMember,
@@ -160,7 +182,7 @@ const trustObstacles = (
 ): readonly HostFinding[] => {
   const { layout, certificates } = target
   const { caDir } = host.adopted.layout
-  const { serverCertificate, serverKey } = filePaths(layout)
+  const { serverCertificate, serverKey } = tlsFilePaths(layout)
   const overwrites = Object.values(host.files).some(
     (file) => file?.path === serverCertificate || file?.path === serverKey,
   )
@@ -190,6 +212,10 @@ const trustObstacles = (
   ]
 }
 
+/**
+ * Reports a member whose data or WAL is not in the directories of the new layout, or cannot be given to a new
+ * service user safely.
+ */
 const dataObstacles = (
   { layout }: Desired,
   { adopted: { layout: now }, exposed = [] }: AdoptedMember,
@@ -211,6 +237,10 @@ const dataObstacles = (
   ]
 }
 
+/**
+ * Reports what keeps our unit from getting another service name: that name is in use, a unit that ours hides
+ * would come back, or drop-ins would no longer apply.
+ */
 const renameObstacles = (
   { layout }: Desired,
   { adopted, hiddenUnit }: AdoptedMember,

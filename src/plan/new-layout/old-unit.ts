@@ -2,15 +2,18 @@
 import type { Desired, Layout } from '../../cluster/desired.js'
 import type { AdoptedFact, FoundService, HostObserved, UnitFile } from '../../cluster/observed-host.js'
 import { overridePaths, STATE_DIR, unitPath } from '../../cluster/places.js'
-import { givenVariables } from '../../etcd/environment.js'
+import { nextStartVariables } from '../../etcd/environment.js'
 import { parseUnit } from '../../etcd/parse-unit.js'
-import { readUnit } from '../../etcd/read-unit.js'
+import { inputsFromUnit } from '../../etcd/read-unit.js'
 import { isOurUnit } from '../../etcd/unit.js'
 import { when } from '../findings.js'
 
-/** Checks whether a unit of ours has other programs, certificates or another user than `layout`. */
+/**
+ * Checks whether a unit of ours has another `bin-dir`, `ca-dir` or user than `layout`. False for another
+ * tool's unit, and for one that was damaged by hand.
+ */
 export const hasOtherPlaces = (unitText: string, layout: Layout): boolean => {
-  const { binDir, caDir, serviceUser, hasOurNames } = readUnit(unitText)
+  const { binDir, caDir, serviceUser, hasOurNames } = inputsFromUnit(unitText)
   // A unit that was damaged by hand is rewritten by an ordinary restart.
   const isIntact = isOurUnit(unitText) && hasOurNames && binDir !== undefined
   return (
@@ -26,6 +29,10 @@ export const staysOurs = ({ layout, ownLayout }: Desired, { units, serviceName }
   )
 }
 
+/**
+ * Checks whether this action wrote the member's unit. A member of ours has these facts too while it waits for
+ * a new layout.
+ */
 export const hasOurUnit = ({ units }: AdoptedFact): boolean => isOurUnit(units[0]?.unitText ?? '')
 
 /** Checks whether a drop-in says how etcd is started, which is up to our unit from now on. */
@@ -80,7 +87,7 @@ export const oldUnitWarnings = (
   )
   const keysIn = (text: string) => parseUnit(text).map(({ key }) => key)
   const variablesOf = ({ environment = { given: [] } }: HostObserved) =>
-    givenVariables(environment).map(({ name }) => name)
+    nextStartVariables(environment).map(({ name }) => name)
   const kept = [...keysIn(unit), ...variablesOf(withoutOldUnit(host, adopted, to))]
   const lost = [...files.flatMap(({ unitText }) => keysIn(unitText)), ...variablesOf(host)].filter(
     (name) => !kept.includes(name) && !REPLACED.test(name) && !name.startsWith('ETCD_'),

@@ -8,7 +8,10 @@ import { when } from '../findings.js'
 import { ABOUT_CLUSTER, type Finding } from '../plan.js'
 import { hasOurUnit } from './old-unit.js'
 
-/** Reports members without a common service name and client port. No input describes such a cluster. */
+/**
+ * Reports another tool's members if they lack a common service name or client port. Our layout has one of
+ * each, so no input describes such a cluster.
+ */
 export const unlikeMemberFindings = ({ members }: Desired, observed: Observed): readonly Finding[] => {
   const theirs = members.flatMap((member) => {
     const { adopted } = hostOf(observed, member)

@@ -38,11 +38,11 @@ export interface OtherEtcdFacts {
 }
 
 /**
- * Returns the advice for an etcd that was found, as one clause. No advice stops a running etcd, moves its
- * files, or removes a member, because the reader may be wrong about what it is. `advice-law.test.ts` checks
- * that.
+ * Returns the advice for an etcd that was discovered on a member's host, as one clause. No advice stops a
+ * running etcd, moves its files, or removes a member, because the reader may be wrong about what it is
+ * (`advice-law.test.ts` checks that).
  */
-export const adviceOn = (desired: Desired, facts: OtherEtcdFacts): string =>
+export const adviceOnOtherEtcd = (desired: Desired, facts: OtherEtcdFacts): string =>
   ADVICE[facts.situation](desired, facts)
 
 type Advice = (desired: Desired, facts: OtherEtcdFacts) => string
@@ -87,8 +87,8 @@ const ADVICE: Readonly<Record<OtherEtcdSituation, Advice>> = {
 }
 
 /**
- * Returns the changes that point the inputs at that etcd: "set data-dir to /srv/etcd"; empty if there are
- * none.
+ * Returns a clause on the changes that point the inputs at an etcd that was discovered: "set data-dir to
+ * /srv/etcd". It is empty if there are none.
  */
 const inputChanges = ({ layout, etcd }: Desired, { places, unit }: OtherEtcdFacts): string => {
   const name = unit.replace(/\.service$/, '')
@@ -105,7 +105,10 @@ const inputChanges = ({ layout, etcd }: Desired, { places, unit }: OtherEtcdFact
   return [...when(sets.length > 0, `set ${sets.join(', ')}`), ...drops].join(' and ')
 }
 
-/** Returns `inputChanges`, or the inputs to check if there are none, followed by a comma. */
+/**
+ * Returns a clause, ending in a comma, on how to point the inputs at an etcd that was discovered: the inputs
+ * to set, or else those to check.
+ */
 const inputAdvice = (desired: Desired, facts: OtherEtcdFacts): string =>
   `${inputChanges(desired, facts) || 'check service-name, data-dir and wal-dir'},`
 
@@ -113,7 +116,10 @@ const inputAdvice = (desired: Desired, facts: OtherEtcdFacts): string =>
 const advertisedPort = ([url = '']: readonly string[]): number | undefined =>
   /^https?:/.test(url) && URL.canParse(url) ? portOf(url) : undefined
 
-/** Returns the `wal-dir` input whose subdirectory `wal` is this etcd's log; undefined if none can be. */
+/**
+ * Returns the value of `wal-dir` that describes an etcd's WAL directory, which must be its subdirectory
+ * `wal`. It is empty if the etcd has no separate one, and undefined if that has another name.
+ */
 const walInput = ({ walDir }: EtcdPlaces): string | undefined => {
   if (walDir === '') return ''
   return /^(\/.+)\/wal$/.exec(walDir)?.[1]

@@ -1,5 +1,5 @@
 /** Tells a cluster from the others on its hosts, and keeps it out of their places. */
-import { type Desired, everyoneIn, isGiven, type Layout } from '../../cluster/desired.js'
+import { type Desired, stayingAndLeavingMembers, isGiven, type Layout } from '../../cluster/desired.js'
 import { bareHost } from '../../cluster/member.js'
 import type { EtcdStart, HostObserved } from '../../cluster/observed-host.js'
 import { adoptedBinDir, folderOf } from '../../cluster/places.js'
@@ -25,6 +25,10 @@ export interface Neighbour {
   readonly dataDir: string
 }
 
+/**
+ * Reads the service, addresses, ports and directories of an etcd from its command line or unit. Returns a
+ * list of one, or none if its settings cannot be read.
+ */
 const asNeighbour = (start: EtcdStart, unit: string, isOurs: boolean): readonly Neighbour[] => {
   const settings = startSettings(start)
   if (settings === undefined) return []
@@ -59,17 +63,28 @@ export const neighboursOn = ({ layout, etcd }: Desired, host: HostObserved): rea
       service !== layout.serviceName && peerPorts.length > 0 && !peerPorts.includes(etcd.peerPort),
   )
 
-/** Returns the other etcds that advertise an address in `hosts`, and have the ports that are given. */
-const candidates = (asked: Desired, hosts: readonly HostObserved[], on = etcdsOn): readonly Neighbour[] =>
+/**
+ * Returns the other etcds on the hosts that advertise an address in `hosts`, and have `client-port` and
+ * `peer-port` where those are set. `on` lists the etcds of one host.
+ */
+const etcdsMatchingInputs = (
+  asked: Desired,
+  hosts: readonly HostObserved[],
+  on = etcdsOn,
+): readonly Neighbour[] =>
   hosts
     .flatMap(on)
-    .filter(({ addresses }) => everyoneIn(asked).some(({ address }) => addresses.includes(address)))
+    .filter(({ addresses }) =>
+      stayingAndLeavingMembers(asked).some(({ address }) => addresses.includes(address)),
+    )
     .filter(
       ({ clientPorts }) => !isGiven(asked, 'client-port') || clientPorts.includes(asked.etcd.clientPort),
     )
     .filter(({ peerPorts }) => !isGiven(asked, 'peer-port') || peerPorts.includes(asked.etcd.peerPort))
 
-/** Returns the members of ours that were destroyed on a host. */
+/**
+ * Returns the members that operation `destroy` has ended on a host, as their recorded units describe them.
+ */
 const destroyedEtcdsOn = ({ destroyed, destroyedOthers = [] }: HostObserved): readonly Neighbour[] =>
   [destroyed ?? [], destroyedOthers]
     .flat()
@@ -78,8 +93,9 @@ const destroyedEtcdsOn = ({ destroyed, destroyedOthers = [] }: HostObserved): re
     )
 
 /**
- * Returns the service of ours that the inputs mean, if it is not the one that was looked at. A given port
- * chooses among several, and otherwise the usual peer port does. A restore may mean a destroyed one.
+ * Returns the name of this action's service that the inputs mean, if `service-name` is not set and it is not
+ * the one that was looked at. A given port chooses among several, otherwise the usual peer port does, and a
+ * restore may mean a destroyed one.
  */
 export const otherServiceMeant = (asked: Desired, hosts: readonly HostObserved[]): string | undefined => {
   const isPortGiven = isGiven(asked, 'client-port') || isGiven(asked, 'peer-port')
@@ -92,7 +108,7 @@ export const otherServiceMeant = (asked: Desired, hosts: readonly HostObserved[]
   if (isGiven(asked, 'service-name') || (isInUse && !isPortGiven)) return undefined
   // Kubernetes keeps events in a second cluster, which is meant only if an input chooses it.
   const among = (on: typeof etcdsOn) =>
-    candidates(asked, hosts, on).filter(({ service }) => isPortGiven || !/events/i.test(service))
+    etcdsMatchingInputs(asked, hosts, on).filter(({ service }) => isPortGiven || !/events/i.test(service))
   const existing = among(etcdsOn)
   const mayBeDestroyed = existing.length === 0 && !isInUse && asked.operation === 'restore'
   const all = mayBeDestroyed ? among(destroyedEtcdsOn) : existing
@@ -104,11 +120,14 @@ export const otherServiceMeant = (asked: Desired, hosts: readonly HostObserved[]
 }
 
 /**
- * Returns the peer port of members of ours that have the requested ports under another name than the given
- * one, which therefore renames them. With `layout: own` those of other tools count too. Returns undefined if
- * there are none.
+ * Returns the peer port of this action's members that run at the requested ports under another name than
+ * `service-name`, which therefore renames them; undefined if there are none. With `layout: own` those of
+ * other tools count too.
  */
-export const portOfRenamed = (desired: Desired, hosts: readonly HostObserved[]): number | undefined => {
+export const peerPortOfServiceToRename = (
+  desired: Desired,
+  hosts: readonly HostObserved[],
+): number | undefined => {
   if (!isGiven(desired, 'service-name')) return undefined
   const running = hosts
     .filter(({ service }) => service.loadState === 'not-found')
@@ -121,7 +140,7 @@ export const portOfRenamed = (desired: Desired, hosts: readonly HostObserved[]):
   const isMeant = ({ isOurs, service, peerPorts }: Neighbour): boolean =>
     (isOurs || (desired.ownLayout === true && service !== '')) &&
     (isGiven(desired, 'client-port') || peerPorts.includes(desired.etcd.peerPort))
-  return candidates(desired, running).find(isMeant)?.peerPorts[0]
+  return etcdsMatchingInputs(desired, running).find(isMeant)?.peerPorts[0]
 }
 
 /** Returns the directory for a service's certificates if the default one is in use. */
@@ -130,8 +149,9 @@ export const separateCaDir = (serviceName: string): string => `/etc/etcd-deploy/
 type FreePlaces = Pick<Layout, 'binDir' | 'caDir' | 'dataDir'> & { readonly metricsPort: number }
 
 /**
- * Returns the defaults, with a place named after the service for each that another cluster uses. With
- * `yieldsAll` none is used, because the first cluster of the hosts may want them later.
+ * Returns the default directories and metrics port, with another for each that a second cluster on the hosts
+ * uses: a directory named after the service, or a free port. With `yieldsAll` no default is used beside such
+ * a cluster, which may want it later.
  */
 export const freePlaces = (
   defaults: Desired,

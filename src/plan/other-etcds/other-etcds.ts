@@ -7,11 +7,11 @@ import type {
   HostObserved,
 } from '../../cluster/observed-host.js'
 import { unitName, isWithin } from '../../cluster/places.js'
-import { givenVariables, processVariables, type Variable } from '../../etcd/environment.js'
+import { nextStartVariables, processVariables, type Variable } from '../../etcd/environment.js'
 import { metricsPorts } from '../../etcd/flags.js'
 import { type EtcdPlaces, UNKNOWN_PLACES, findPlaces } from '../../etcd/found-start.js'
 import { isOurUnit } from '../../etcd/unit.js'
-import { adviceOn, type OtherEtcdSituation } from './advice.js'
+import { adviceOnOtherEtcd, type OtherEtcdSituation } from './advice.js'
 
 /**
  * The relation between an etcd that was found and the requested member.
@@ -25,7 +25,10 @@ export type Relation = 'member' | 'data' | 'ports' | 'beside'
 /** etcd's default ports (server/embed/config.go). */
 const DEFAULT_PORTS = { client: 2379, peer: 2380 }
 
-/** Classifies an etcd by its addresses and directories. Unknown addresses count as etcd's default ports. */
+/**
+ * Returns how an etcd relates to the requested member: it is that member, their directories overlap, their
+ * ports collide, or it is independent. Unknown addresses count as etcd's default ports.
+ */
 export const relationOf = (desired: Desired, member: Member, places: EtcdPlaces): Relation => {
   const { etcd, layout } = desired
   const urls = [...places.peerUrls, ...places.clientUrls]
@@ -88,7 +91,7 @@ export interface OtherEtcd {
   readonly inUse: boolean
   /** A clause that follows the member's name: "runs another etcd (pid 99) with data in /data/etcd3". */
   readonly clause: string
-  /** Advice in one clause, from `adviceOn`. */
+  /** Advice in one clause, from `adviceOnOtherEtcd`. */
   readonly next: string
   /** A short description: "etcd-events.service (pid 99), data in /var/lib/etcd-events". */
   readonly name: string
@@ -102,17 +105,17 @@ type EtcdFacts = Pick<HostObserved, 'foreignEtcd' | 'dormantEtcd' | 'foundData' 
 const DEFAULT_PLACE = 'its default directory'
 
 /**
- * Returns the etcds that run on the host outside the member's service. `all` includes those inside it, for a
- * host that has nothing of ours.
+ * Returns the etcds that run on the host outside the member's service, each classified and with advice. `all`
+ * includes those inside it, for a host that this action has not set up.
  */
-export const runningOthers = (
+export const runningOtherEtcds = (
   desired: Desired,
   member: Member,
   host: EtcdFacts,
   which: 'all' | 'strangers' = 'strangers',
 ): readonly OtherEtcd[] =>
   (which === 'all' ? host.foreignEtcd : outsideOwnService(desired, host)).map((fact) =>
-    describeRunning(desired, member, fact),
+    describeRunningEtcd(desired, member, fact),
   )
 
 /** Returns all etcds on a host, running or not, classified by the stricter rule for a bootstrap. */
@@ -121,7 +124,7 @@ export const othersBeforeBootstrap = (
   member: Member,
   host: EtcdFacts,
 ): readonly OtherEtcd[] => [
-  ...host.foreignEtcd.map((fact) => describeRunning(desired, member, fact, relationBeforeBootstrap)),
+  ...host.foreignEtcd.map((fact) => describeRunningEtcd(desired, member, fact, relationBeforeBootstrap)),
   ...dormantOthers(desired, member, host, relationBeforeBootstrap),
 ]
 
@@ -149,7 +152,7 @@ export const dormantOthers = (
   // Data has another path inside a container, so it is matched by the process that has it open.
   const isOpen = ({ holder }: UnexplainedData): boolean => foreignEtcd.some(({ pid }) => pid === holder?.pid)
   return [
-    ...dormant.map(({ fact, places }) => describeDormant(desired, member, fact, places, relate)),
+    ...dormant.map(({ fact, places }) => describeDormantEtcd(desired, member, fact, places, relate)),
     ...foundData
       .filter((fact) => !explained.has(fact.dir) && !isOpen(fact))
       .map((fact) => describeOrphanData(desired, member, fact)),
@@ -171,7 +174,7 @@ const isRunningStaticPod = (
   )
 
 /** Classifies and describes a running etcd, with advice. */
-const describeRunning = (
+const describeRunningEtcd = (
   desired: Desired,
   member: Member,
   fact: ForeignEtcdFact,
@@ -195,13 +198,16 @@ const describeRunning = (
     inUse: true,
     clause: `runs ${what} (pid ${pid}${where}) with ${data}${configFileClause(places)}`,
     next:
-      adviceOn(desired, { situation: runningSituation(relation, fact, places), places, unit }) +
+      adviceOnOtherEtcd(desired, { situation: runningSituation(relation, fact, places), places, unit }) +
       secondClusterAdvice(desired, member, places, relation),
     name: `${container ?? (unit === '' || byHand === true ? 'an etcd' : unit)} (pid ${pid}), ${data}`,
   }
 }
 
-/** Returns extra advice if the etcd counts as the member only by its address, so that both could run. */
+/**
+ * Returns a clause on how to set up a second cluster, if an etcd counts as the member only because it has its
+ * address, so that both could run. It is empty otherwise.
+ */
 const secondClusterAdvice = (
   desired: Desired,
   member: Member,
@@ -212,7 +218,7 @@ const secondClusterAdvice = (
     ? '; for a new cluster beside it, give that one a service-name, client-port and peer-port of its own'
     : ''
 
-/** Chooses the situation, and so the advice, for a running etcd. */
+/** Returns the key of the advice for a running etcd, such as `ports in use` or `member in a container`. */
 const runningSituation = (
   relation: Relation,
   { unit, container, byHand }: ForeignEtcdFact,
@@ -235,7 +241,7 @@ const AT_REST = {
 } as const
 
 /** Classifies and describes a stopped unit, static pod or container, with advice. */
-const describeDormant = (
+const describeDormantEtcd = (
   desired: Desired,
   member: Member,
   fact: DormantEtcdFact,
@@ -270,7 +276,7 @@ const describeDormant = (
     inUse: false,
     clause: `${what} with ${data}${configFileClause(places)}`,
     next:
-      adviceOn(desired, {
+      adviceOnOtherEtcd(desired, {
         situation,
         places: { ...places, dataDir: dataIn[0] ?? places.dataDir },
         unit: name,
@@ -293,7 +299,7 @@ const describeOrphanData = (
     relation,
     inUse: holder !== undefined,
     clause: `holds the data of an etcd member in ${dir}${ownerSuffix(dir)}${who}`,
-    next: adviceOn(desired, {
+    next: adviceOnOtherEtcd(desired, {
       situation: relation === 'beside' ? 'beside' : holder === undefined ? 'data alone' : 'data in use',
       places,
       unit: '',
@@ -341,21 +347,22 @@ export const ownPlaces = ({ process, service, environment }: HostObserved): Etcd
   const unitText = service.unit?.text
   return unitText === undefined
     ? undefined
-    : findPlaces({ argv: [], unitText, variables: byName(environment && givenVariables(environment)) })
+    : findPlaces({ argv: [], unitText, variables: byName(environment && nextStartVariables(environment)) })
 }
 
 /** Returns the advice for a member whose data is in another directory than requested. */
 export const adviceOnMoved = (desired: Desired, host: HostObserved): string =>
-  adviceOn(desired, {
+  adviceOnOtherEtcd(desired, {
     situation: 'moved',
     places: ownPlaces(host) ?? UNKNOWN_PLACES,
     unit: unitName(desired.layout),
   })
 
 /**
- * Returns the advice for a service with our name but another data directory. It may or may not be the member.
+ * Returns the advice for an etcd service that has the requested name but another data directory. It may or
+ * may not be the member.
  */
-export const adviceOnOwn = (desired: Desired, member: Member, host: HostObserved): string => {
+export const adviceOnSameServiceName = (desired: Desired, member: Member, host: HostObserved): string => {
   const places = ownPlaces(host) ?? UNKNOWN_PLACES
   const relation = relationOf(desired, member, places)
   const isRunning = host.process !== undefined
@@ -366,5 +373,5 @@ export const adviceOnOwn = (desired: Desired, member: Member, host: HostObserved
     ports: isRunning ? 'ports in use' : 'another at rest',
     beside: 'name in use',
   }
-  return adviceOn(desired, { situation: SITUATIONS[relation], places, unit })
+  return adviceOnOtherEtcd(desired, { situation: SITUATIONS[relation], places, unit })
 }

@@ -5,19 +5,22 @@ import type { EtcdStart, HostObserved } from '../../cluster/observed-host.js'
 import { unitName } from '../../cluster/places.js'
 import { findPlaces } from '../../etcd/found-start.js'
 import type { HostFinding } from '../findings.js'
-import { conflictsWithMember, dormantOthers, ownPlaces, runningOthers } from './other-etcds.js'
+import { conflictsWithMember, dormantOthers, ownPlaces, runningOtherEtcds } from './other-etcds.js'
 
-/** Checks whether the member's own service has the requested ports, so that it takes them from nobody. */
-const isSettled = ({ etcd }: Desired, host: HostObserved): boolean => {
+/**
+ * Checks whether the member's own service has the requested ports already, so that it needs none from
+ * another. A member that another tool has set up always counts.
+ */
+const hasRequestedPorts = ({ etcd }: Desired, host: HostObserved): boolean => {
   const { clientUrls = [], peerUrls = [] } = ownPlaces(host) ?? {}
   const has = (urls: readonly string[], port: number) => urls.some((url) => url.endsWith(`:${port}`))
   return host.adopted !== undefined || (has(clientUrls, etcd.clientPort) && has(peerUrls, etcd.peerPort))
 }
 
 /**
- * Reports the other etcds whose places a member would take. Beside a service that has these places already,
- * another counts only if it runs or would start on the same data: a new layout leaves the old unit disabled.
- * `desired` must have that member's layout.
+ * Reports the other etcds on a host whose directories or ports a member would use; `desired` must have that
+ * member's layout. If its service has these ports already, another counts only if it runs or would start on
+ * the same data: a new layout leaves the old unit disabled.
  */
 export const otherServiceFindings = (
   desired: Desired,
@@ -25,7 +28,7 @@ export const otherServiceFindings = (
   host: HostObserved,
 ): readonly HostFinding[] => {
   const { layout } = desired
-  const settled = isSettled(desired, host)
+  const settled = hasRequestedPorts(desired, host)
   const hasData = (other: EtcdStart): boolean => findPlaces(other)?.dataDir === layout.dataDir
   // A path inside a container is not that of the host.
   const foreignEtcd = host.foreignEtcd.filter((other) => !settled || (!other.container && hasData(other)))
@@ -33,7 +36,7 @@ export const otherServiceFindings = (
     (other) => other.name !== unitName(layout) && (!settled || (other.enabled && hasData(other))),
   )
   return [
-    ...runningOthers(desired, member, { ...host, foreignEtcd }),
+    ...runningOtherEtcds(desired, member, { ...host, foreignEtcd }),
     ...dormantOthers(desired, member, { ...host, dormantEtcd, foundData: [] }),
   ]
     .filter(conflictsWithMember)

@@ -1,5 +1,5 @@
 import type { Desired } from '../../cluster/desired.js'
-import { bareHost, canonicalAddress, isAddress } from '../../cluster/member.js'
+import { bareHost, canonicalAddress, isIpAddress } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { unitSettings } from '../../etcd/settings.js'
@@ -82,7 +82,9 @@ const missingAddresses = (host: HostObserved): readonly string[] => {
   const own = (host.addresses ?? []).map(canonicalAddress)
   return [...new Set(listened)].filter(
     (address) =>
-      isAddress(address) && !WILDCARD_ADDRESSES.includes(address) && !own.includes(canonicalAddress(address)),
+      isIpAddress(address) &&
+      !WILDCARD_ADDRESSES.includes(address) &&
+      !own.includes(canonicalAddress(address)),
   )
 }
 

@@ -1,4 +1,4 @@
-import { type Desired, everyoneIn, type ForceNewCluster } from '../../cluster/desired.js'
+import { type Desired, stayingAndLeavingMembers, type ForceNewCluster } from '../../cluster/desired.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { unitSettings } from '../../etcd/settings.js'
 import { blocked } from '../blocked.js'
@@ -114,8 +114,8 @@ const ADVICE: Partial<Record<Evidence['kind'], string>> = {
 }
 
 /**
- * Reports other members and etcds that make a rebuild unsafe. Every old member must be on a host where it can
- * be stopped, or be named in `gone-members`. Data of other clusters is never touched.
+ * Reports other members and etcds that make `force-new-cluster` unsafe. Every old member must be on a host
+ * where it can be stopped, or be named in `gone-members`, and data of other clusters is never touched.
  */
 export const otherMemberFindings = (
   desired: Desired,
@@ -156,7 +156,7 @@ export const otherMemberFindings = (
     problem: `holds data of a different cluster, ${clusterNamed(of.clusterId)}`,
     next: 'leave its host out of hosts',
   })),
-  ...everyoneIn(desired).flatMap((member) => {
+  ...stayingAndLeavingMembers(desired).flatMap((member) => {
     const {
       kind,
       clause,
@@ -179,7 +179,7 @@ export const otherMemberFindings = (
  * The other hosts are disabled first. Their members could otherwise form a quorum of the old cluster, and
  * acknowledge writes that are lost later. They rejoin in a later plan of the same run.
  */
-export const planForce = (
+export const planForceNewCluster = (
   asked: Desired,
   observed: Observed,
 ): { readonly plan: Plan; readonly desired: Desired } | undefined => {

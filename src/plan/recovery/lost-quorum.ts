@@ -1,5 +1,5 @@
 import type { MemberListed } from '../../cluster/answers.js'
-import { type Desired, everyoneIn } from '../../cluster/desired.js'
+import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { quorumOf, hasPeerUrl } from '../../cluster/member.js'
 import type { Observed, OfflineData } from '../../cluster/observed.js'
 import { count } from '../../text.js'
@@ -58,7 +58,7 @@ export const findSurvivors = (
   const best = usable.find((entry) => isDataOfVoter(entry, entry.members)) ?? usable[0]
   const reference = best ?? found[0]
   if (clusterId === undefined || reference === undefined) return undefined
-  const everyone = everyoneIn(desired)
+  const everyone = stayingAndLeavingMembers(desired)
   const indexInHosts = (row: MemberListed): number => {
     const place = everyone.findIndex(({ peerUrl }) => hasPeerUrl(row, peerUrl))
     return place < 0 ? everyone.length : place
@@ -101,7 +101,10 @@ export const findSurvivors = (
   }
 }
 
-/** Returns the hosts that have the data of these voters, if they form a quorum. */
+/**
+ * Returns the hosts that have the data of the voters in `members`, with the quorum of those voters, as a list
+ * of one. Returns none if they are too few for it.
+ */
 const majorityOf = (
   members: readonly MemberListed[],
   usable: readonly OfflineData[],
@@ -128,6 +131,10 @@ export const mayRegainQuorum = (standing: Survivors): boolean => {
   return hasDataForQuorum(standing) || holders.length + unread.length + answering.length >= quorum
 }
 
+/**
+ * Checks whether the raft log of `one` is ahead of that of `other`, by term and then by index. A log whose
+ * end is unknown is behind every other.
+ */
 export const hasNewerLog = (one: OfflineData, other: OfflineData): boolean => compareLogs(one, other) > 0
 
 /** Returns the preferred cluster ID if any host has data of it, otherwise the most common one. */

@@ -13,7 +13,7 @@ import { NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
 import { installedVersion } from '../unset-inputs/release-and-token.js'
 import { hasDataForQuorum, findSurvivors } from './lost-quorum.js'
-import { unsafeFindings } from './stopped.js'
+import { unsafeStartFindings } from './stopped.js'
 
 /**
  * Returns stopped members that must get another address or port, if starting one restores a lost quorum.
@@ -24,7 +24,7 @@ export const stoppedMembersToMove = (desired: Desired, observed: Observed): read
   if (standing === undefined || !hasDataForQuorum(standing)) return []
   // A member that must not start at its old address must not start at a new one either.
   const isOther = refusalOfOtherCluster(desired, { cluster: { clusterId: standing.clusterId, members: [] } })
-  if (isOther !== undefined || unsafeFindings(standing, observed).length > 0) return []
+  if (isOther !== undefined || unsafeStartFindings(standing, observed).length > 0) return []
   if (desired.etcd.clusterState === 'new') return []
   const { holders, quorum } = standing
   const runs = holders.filter((entry) => hostOf(observed, { name: entry.member }).process !== undefined)

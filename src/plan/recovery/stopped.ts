@@ -1,4 +1,4 @@
-import { type Desired, everyoneIn } from '../../cluster/desired.js'
+import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { type Member, quorumOf, hasPeerUrl } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type Observed, type OfflineData } from '../../cluster/observed.js'
@@ -10,10 +10,10 @@ import { memberIdentityFindings, foreignDataFindings } from '../change/identity.
 import { isCutOff } from '../change/links.js'
 import { checkHost, restartFindings } from '../checks/checks.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
-import { unprovenFindings } from '../members/adopted.js'
+import { unprovenMemberFindings } from '../members/adopted.js'
 import { listedAt, membershipDifferences } from '../members/member-list.js'
 import { membershipChange, surplusFinding } from '../members/who-joins-and-leaves.js'
-import { conflictsWithMember, runningOthers } from '../other-etcds/other-etcds.js'
+import { conflictsWithMember, runningOtherEtcds } from '../other-etcds/other-etcds.js'
 import { otherServiceFindings } from '../other-etcds/other-services.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
@@ -24,10 +24,13 @@ import { type Survivors, hasDataForQuorum, findSurvivors } from './lost-quorum.j
  * Reports why no member of a stopped cluster may be started: there are competing versions of its data, or a
  * member outside `hosts` may still serve.
  */
-export const unsafeFindings = (standing: Survivors, { offlineData = [] }: Observed): readonly Finding[] => {
+export const unsafeStartFindings = (
+  standing: Survivors,
+  { offlineData = [] }: Observed,
+): readonly Finding[] => {
   const { others, answering, clusterId } = standing
-  const rivals = rivalQuorum(standing, offlineData)
-  const unknown = unknownToOthers(standing)
+  const rivals = membersOfRivalQuorum(standing, offlineData)
+  const unknown = membersUnknownToOthers(standing)
   return [
     ...others.map(({ member, of }) => ({
       kind: 'data-of-other-cluster',
@@ -70,7 +73,7 @@ const recordsStartOf = ({ members, published = [] }: OfflineData, memberId: stri
  * Returns the members that have started according to their own data, but not according to most others. The
  * others then bootstrapped the cluster again, with the same IDs (see change/identity.ts).
  */
-const unknownToOthers = ({ holders }: Survivors): readonly string[] =>
+const membersUnknownToOthers = ({ holders }: Survivors): readonly string[] =>
   holders
     .filter((own) => {
       const { memberId } = own.of
@@ -90,7 +93,7 @@ const unknownToOthers = ({ holders }: Survivors): readonly string[] =>
  * Returns members that the newest data does not list, but that are a quorum of their own member list.
  * `--force-new-cluster` leaves such members behind; removing them one by one does not.
  */
-const rivalQuorum = (
+const membersOfRivalQuorum = (
   { holders, clusterId }: Survivors,
   offlineData: readonly OfflineData[],
 ): readonly string[] => {
@@ -155,7 +158,9 @@ const unlistedVoterFindings = (
     ? []
     : (holders[0]?.members ?? [])
         .filter(
-          (row) => !row.isLearner && !everyoneIn(desired).some(({ peerUrl }) => hasPeerUrl(row, peerUrl)),
+          (row) =>
+            !row.isLearner &&
+            !stayingAndLeavingMembers(desired).some(({ peerUrl }) => hasPeerUrl(row, peerUrl)),
         )
         .map((row) => surplusFinding(desired, observed, row))
 
@@ -191,7 +196,7 @@ type Judgement =
  * member needs them. Returns undefined if none must be started, or if that would not be enough.
  */
 export const planStart = (desired: Desired, observed: Observed, now: Date): Plan | undefined => {
-  const judged = judgeStart(desired, observed, now)
+  const judged = decideStart(desired, observed, now)
   if (judged?.kind !== 'start') return judged?.plan
   const { clusterId, members, reason } = judged
   const stopped = members.map(({ name }) => ({ member: name, reason }))
@@ -221,30 +226,44 @@ export const withAdviceToDeploy = (plan: Plan, desired: Desired, observed: Obser
 /** Returns the names of the stopped members that a deploy would start; none if it would be blocked. */
 export const startedByDeploy = (desired: Desired, observed: Observed, now: Date): readonly string[] => {
   // A deploy needs every host in hosts.
-  if (everyoneIn(desired).some(({ name }) => !observed.hosts.some(({ member }) => member === name))) return []
-  const judged = judgeStart(desired, observed, now)
+  if (
+    stayingAndLeavingMembers(desired).some(
+      ({ name }) => !observed.hosts.some(({ member }) => member === name),
+    )
+  )
+    return []
+  const judged = decideStart(desired, observed, now)
   if (judged?.kind === 'blocked') return []
   return (judged?.members ?? startableMembers(desired, observed, desired.members, now)).map(
     ({ name }) => name,
   )
 }
 
-/** Decides which stopped members are started before anything else; undefined if that does not apply. */
-const judgeStart = (desired: Desired, observed: Observed, now: Date): Judgement | undefined => {
+/**
+ * Decides which stopped members are started before anything else, or returns a blocked plan if that is
+ * unsafe. Returns undefined if none must or can be started first.
+ */
+const decideStart = (desired: Desired, observed: Observed, now: Date): Judgement | undefined => {
   if (desired.etcd.clusterState === 'new' || hasConflictingEtcd(desired, observed)) return undefined
   const standing = findSurvivors(desired, observed)
   return standing === undefined
-    ? (judgeBeforeReplacement(desired, observed, now) ?? judgeAdopted(desired, observed, now))
-    : judgeWithoutQuorum(desired, observed, standing, now)
+    ? (decideStartBeforeReplacement(desired, observed, now) ?? decideStartOfAdopted(desired, observed, now))
+    : decideStartWithoutQuorum(desired, observed, standing, now)
 }
 
-/** Checks whether an etcd outside the service runs in the place of any member, which is then not stopped. */
+/**
+ * Checks whether any host runs an etcd outside the member's service that has the member's address,
+ * directories or ports. That member then does not count as stopped.
+ */
 const hasConflictingEtcd = (desired: Desired, observed: Observed): boolean =>
-  everyoneIn(desired).some((member) =>
-    runningOthers(desired, member, hostOf(observed, member)).some(conflictsWithMember),
+  stayingAndLeavingMembers(desired).some((member) =>
+    runningOtherEtcds(desired, member, hostOf(observed, member)).some(conflictsWithMember),
   )
 
-/** Such a service was stopped, has exited, or waits to be restarted. */
+/**
+ * Checks whether the member's service has no etcd process: it was stopped, has exited, or waits to be
+ * restarted.
+ */
 const hasNoProcess = ({ process }: HostObserved): boolean => process === undefined
 
 /** The size of the quorum, and how much of it is running. */
@@ -254,7 +273,10 @@ export interface QuorumShortfall {
   readonly waiting: number
 }
 
-/** Counts the running voters with data and an accepted certificate; undefined unless the quorum is lost. */
+/**
+ * Returns the size of the quorum, and the number of voters that run with their data and a certificate that
+ * the others accept. Returns undefined unless the quorum is lost.
+ */
 export const quorumShortfall = (
   desired: Desired,
   observed: Observed,
@@ -278,7 +300,7 @@ const usableVoters = (
   { holders }: Survivors,
   now: Date,
 ): readonly Holder[] =>
-  everyoneIn(desired)
+  stayingAndLeavingMembers(desired)
     .map((member) => ({ member, host: hostOf(observed, member) }))
     .filter(({ member, host }) => {
       const offlineData = holders.find((entry) => entry.member === member.name)
@@ -290,8 +312,11 @@ const usableVoters = (
       return votes && !isCutOff(host, observed.hosts, now)
     })
 
-/** Decides whether starting the stopped members is safe, and enough to restore the quorum. */
-const judgeWithoutQuorum = (
+/**
+ * Chooses the stopped members whose start restores a lost quorum, or returns a blocked plan if they cannot be
+ * started safely. Returns undefined if none is stopped, or too few have usable data and certificates.
+ */
+const decideStartWithoutQuorum = (
   desired: Desired,
   observed: Observed,
   standing: Survivors,
@@ -303,7 +328,7 @@ const judgeWithoutQuorum = (
   if (!hasDataForQuorum(standing) || !isAnyStopped) return undefined
   const { clusterId, quorum } = standing
   const unsafe = [
-    ...unsafeFindings(standing, observed),
+    ...unsafeStartFindings(standing, observed),
     ...unlistedVoterFindings(desired, observed, standing),
   ]
   if (unsafe.length > 0) return { kind: 'blocked', plan: blocked(NOT_STARTED, { findings: unsafe }) }
@@ -327,8 +352,15 @@ const judgeWithoutQuorum = (
 
 const NOT_STARTED = 'the cluster is stopped, and its members cannot be started now'
 
-/** Chooses stopped members to start first, because a member is replaced only while all others serve. */
-const judgeBeforeReplacement = (desired: Desired, observed: Observed, now: Date): Judgement | undefined => {
+/**
+ * Chooses the stopped members to start before another one is replaced or removed, which is done only while
+ * all others serve. Returns undefined if there are none.
+ */
+const decideStartBeforeReplacement = (
+  desired: Desired,
+  observed: Observed,
+  now: Date,
+): Judgement | undefined => {
   const { cluster, hosts } = observed
   const change = cluster && membershipChange(desired, observed)
   if (change === undefined || change.findings.length > 0) return undefined
@@ -346,10 +378,10 @@ const judgeBeforeReplacement = (desired: Desired, observed: Observed, now: Date)
 }
 
 /**
- * Chooses the stopped members of another tool's running cluster. One that has failed is left to the rolling
- * restart, because it may need other files.
+ * Chooses the stopped members to start in a running cluster that another tool has set up; undefined if there
+ * are none. One that has failed is left to the rolling restart, because it may need other files.
  */
-const judgeAdopted = (desired: Desired, observed: Observed, now: Date): Judgement | undefined => {
+const decideStartOfAdopted = (desired: Desired, observed: Observed, now: Date): Judgement | undefined => {
   const { cluster, hosts } = observed
   if (cluster === undefined || cluster.elsewhere || hosts.some(({ unconfirmed }) => unconfirmed))
     return undefined
@@ -360,7 +392,7 @@ const judgeAdopted = (desired: Desired, observed: Observed, now: Date): Judgemen
       adopted &&
       isVoter &&
       service.activeState === 'inactive' &&
-      unprovenFindings(observed, [member]).length === 0
+      unprovenMemberFindings(observed, [member]).length === 0
     )
   })
   if (stopped.length === 0) return undefined

@@ -2,7 +2,7 @@
  * Decides what a run other than a restore does about an unfinished one. Only `deploy` with `cancel-restore`
  * goes on, and only if no host can have committed it: otherwise the hosts would hold two clusters.
  */
-import { type Desired, everyoneIn } from '../../cluster/desired.js'
+import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { quorumOf, urlHostname } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -24,13 +24,16 @@ const UNFINISHED = 'a restore is unfinished'
 const unfinishedRestoresOn = (hosts: readonly HostObserved[]): readonly UnfinishedRestore[] =>
   hosts.flatMap(({ unfinishedRestore }) => unfinishedRestore ?? [])
 
-const namesOf = (hosts: readonly HostObserved[]): readonly string[] => hosts.map(({ member }) => member)
+const memberNamesOf = (hosts: readonly HostObserved[]): readonly string[] => hosts.map(({ member }) => member)
 
-/** Returns the first step of a deploy to hosts with an unfinished restore; undefined if they have none. */
+/**
+ * Plans the cancel of an unfinished restore as the first step of a deploy. The plan is blocked without
+ * `cancel-restore`, or if cancelling is unsafe; undefined if no host has such a restore.
+ */
 export const planUnfinishedRestore = (desired: Desired, observed: Observed): Plan | undefined => {
   const items = cancel.plan({ ...NO_WORK, desired, observed, skipsVerdict: true })
-  if (items.length === 0) return blockedIfAny(UNFINISHED, unfinishedFindings(observed))
-  const findings = obstacles(desired, observed)
+  if (items.length === 0) return blockedIfAny(UNFINISHED, unfinishedRestoreFindings(observed))
+  const findings = cancelRestoreFindings(desired, observed)
   if (findings.length > 0) return blocked('the restore cannot be cancelled', { findings })
   const clusterId = unfinishedRestoresOn(observed.hosts).find(
     ({ oldClusterId }) => oldClusterId,
@@ -50,14 +53,14 @@ export const planUnfinishedRestore = (desired: Desired, observed: Observed): Pla
 }
 
 /**
- * Names an unfinished restore in the plan of an operation that only needs members that serve. A backup of the
- * old cluster is most valuable then, so nothing more is refused. But the usual advice for the stopped members
- * would be wrong.
+ * Names an unfinished restore in the plan of an operation that only needs members that serve: as a warning if
+ * the plan is ready, since a backup of the old cluster is most valuable then. In a blocked plan it replaces
+ * the findings on the stopped members, whose usual advice would be wrong.
  */
 export const withUnfinishedRestore = (plan: Plan, observed: Observed): Plan => {
-  const [finding] = unfinishedFindings(observed)
+  const [finding] = unfinishedRestoreFindings(observed)
   if (finding === undefined) return plan
-  const names = namesOf(observed.hosts.filter(({ restoring }) => restoring))
+  const names = memberNamesOf(observed.hosts.filter(({ restoring }) => restoring))
   if (plan.kind === 'ready') {
     const warning = `${UNFINISHED} on ${names.join(', ')}: ${finding.next}`
     return { ...plan, warnings: [...(plan.warnings ?? []), warning] }
@@ -68,8 +71,12 @@ export const withUnfinishedRestore = (plan: Plan, observed: Observed): Plan => {
   return { ...plan, findings: [finding, ...plan.findings.filter((other) => !isExplained(other))] }
 }
 
-const unfinishedFindings = ({ hosts }: Observed): readonly Finding[] => {
-  const names = namesOf(hosts.filter(({ restoring }) => restoring))
+/**
+ * Returns one finding for all hosts that are in the middle of a restore. It advises to finish the restore or,
+ * if no host has committed it, to cancel it.
+ */
+const unfinishedRestoreFindings = ({ hosts }: Observed): readonly Finding[] => {
+  const names = memberNamesOf(hosts.filter(({ restoring }) => restoring))
   return when(names.length > 0, {
     kind: 'restore-unfinished',
     about: aboutMembers(...names),
@@ -78,7 +85,10 @@ const unfinishedFindings = ({ hosts }: Observed): readonly Finding[] => {
   })
 }
 
-/** Returns the hosts that have recorded the commit, or have gone on to the restored cluster. */
+/**
+ * Returns the hosts that have recorded the commit of an unfinished restore, or have gone on to its restored
+ * cluster.
+ */
 const committedHosts = (hosts: readonly HostObserved[]): readonly HostObserved[] => {
   const newIds: readonly (string | undefined)[] = unfinishedRestoresOn(hosts).map(
     ({ clusterId }) => clusterId,
@@ -90,20 +100,27 @@ const committedHosts = (hosts: readonly HostObserved[]): readonly HostObserved[]
   )
 }
 
-/** Reports why the old cluster must not be put back. */
-const obstacles = (desired: Desired, observed: Observed): readonly Finding[] => {
+/** Reports why an unfinished restore must not be cancelled, which would put the old cluster back. */
+const cancelRestoreFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
   const { hosts } = observed
-  const committed = namesOf(committedHosts(hosts))
+  const committed = memberNamesOf(committedHosts(hosts))
   if (committed.length > 0) {
     const problem = 'has committed the restore'
     return [
       { kind: 'restore-committed', about: aboutMembers(...committed), problem, ...FINISH_COMMITTED_RESTORE },
     ]
   }
-  return [...hosts.flatMap((host) => hostObstacles(host, hosts)), ...unseenFindings(desired, observed)]
+  return [
+    ...hosts.flatMap((host) => cancelRestoreFindingsOn(host, hosts)),
+    ...unlistedRestoreHostFindings(desired, observed),
+  ]
 }
 
-const hostObstacles = (host: HostObserved, hosts: readonly HostObserved[]): readonly Finding[] => {
+/**
+ * Reports why a restore cannot be cancelled on one host: its record is unreadable, a host has data of another
+ * cluster than the old one, or a disk is not mounted.
+ */
+const cancelRestoreFindingsOn = (host: HostObserved, hosts: readonly HostObserved[]): readonly Finding[] => {
   if (!host.restoring) return []
   const about = aboutMembers(host.member)
   if (host.unfinishedRestore === undefined) {
@@ -138,20 +155,18 @@ const hostObstacles = (host: HostObserved, hosts: readonly HostObserved[]): read
 }
 
 /**
- * Reports members of the restore whose hosts are not listed, and may have committed. A listed host that is
- * blank by now is no obstacle: if it had a commit, that is gone together with its new data.
- *
- * The commit follows once the old data is set aside on all hosts. So a host of the restore that has its old
- * data in place shows that none has committed. That counts only with a majority of the hosts, because the
- * others could have been restored without these.
+ * Reports members of an unfinished restore whose hosts are not in `hosts`, and may have committed it; a
+ * listed host that is blank has lost any commit with its data. Reports none if a listed host still has its
+ * old data in place, which every host sets aside before a commit, and a majority is listed, so that the
+ * others cannot have been restored without them.
  */
-const unseenFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
+const unlistedRestoreHostFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
   const records = unfinishedRestoresOn(observed.hosts)
   const members = Object.entries(
     Object.assign({}, ...records.map((one) => one.members)) as Record<string, string>,
   )
   const hostFor = ([name, url]: readonly [string, string]): HostObserved | undefined => {
-    const member = everyoneIn(desired).find(
+    const member = stayingAndLeavingMembers(desired).find(
       (one) =>
         urlHostname(one.peerUrl) === urlHostname(url) ||
         (one.name === name && hostOf(observed, one).restoring),

@@ -9,7 +9,10 @@ import { formatAge } from '../../time/format.js'
 const NAME =
   /^etcd-([0-9a-f]{1,16})-(\d{4})(\d\d)(\d\dT\d\d)(\d\d)(\d\dZ)-rev(\d{1,20})\.db(?:\.age|\.gz){0,3}$/
 
-/** Returns the facts in a name that `backup` gave. They are empty for any other name. */
+/**
+ * Returns the cluster ID, time and revision in the name that `backup` gave a snapshot. They are empty for any
+ * other name.
+ */
 export const factsInName = (name: string): Pick<StoredSnapshot, 'clusterId' | 'time' | 'revision'> => {
   const [, clusterId = '', year, month, dayAndHour, minute, second, revision = ''] = NAME.exec(name) ?? []
   const time = `${year}-${month}-${dayAndHour}:${minute}:${second}`
@@ -18,7 +21,10 @@ export const factsInName = (name: string): Pick<StoredSnapshot, 'clusterId' | 't
     : { clusterId, time, revision }
 }
 
-/** Describes a file in `dir` on the host of `member`. */
+/**
+ * Describes a snapshot file in `dir` on the host of `member`: its path, the facts in its name, and whether
+ * its size shows it to be complete.
+ */
 export const storedSnapshot = (
   member: string,
   dir: string,
@@ -32,7 +38,7 @@ export const storedSnapshot = (
 })
 
 /** Returns the files that `backup` or `deploy` wrote, the newest first. */
-export const newestFirst = (files: readonly StoredSnapshot[]): readonly StoredSnapshot[] =>
+export const ownSnapshotsNewestFirst = (files: readonly StoredSnapshot[]): readonly StoredSnapshot[] =>
   files
     .filter(({ name, clusterId }) => clusterId !== '' && name.endsWith('.db'))
     .sort(
@@ -59,14 +65,15 @@ export interface SnapshotWanted {
 }
 
 /**
- * Returns the file that is meant. Only a name can select a snapshot of another cluster. A damaged snapshot is
- * not skipped, because an older one would lose more data than the user expects. Throws Failure.
+ * Returns the stored snapshot that `restore-from` means, even a damaged one, because an older one would lose
+ * more data than the user expects. Only a name can select one of another cluster; throws Failure if none fits
+ * or the choice is ambiguous.
  */
 export const chooseSnapshot = (
   files: readonly StoredSnapshot[],
   { from, clusterId: named, destroyedId, dir }: SnapshotWanted,
 ): StoredSnapshot => {
-  const snapshots = newestFirst(files)
+  const snapshots = ownSnapshotsNewestFirst(files)
   const clusterId = named || (snapshots.find((one) => one.clusterId === destroyedId)?.clusterId ?? '')
   const usual =
     snapshots.length === 0
@@ -106,7 +113,7 @@ export interface OwnPeers {
  * Returns a member's peer URL if a snapshot is that of another cluster on the same hosts, which share
  * `snapshot-dir`. `inSnapshot` has the peer URLs of its members.
  */
-const neighbourIn = (inSnapshot: readonly string[], own: OwnPeers): string | undefined => {
+const neighbourPeerUrl = (inSnapshot: readonly string[], own: OwnPeers): string | undefined => {
   const parse = (urls: readonly string[]) =>
     urls.filter((url) => URL.canParse(url)).map((url) => new URL(url))
   const [theirs, ours] = [parse(inSnapshot), parse(own.peerUrls)]
@@ -115,12 +122,12 @@ const neighbourIn = (inSnapshot: readonly string[], own: OwnPeers): string | und
 }
 
 /** Throws Failure if a snapshot is that of another cluster on the same hosts. */
-export const refuseNeighbour = (
+export const refuseSnapshotOfNeighbour = (
   { name, clusterId }: Pick<StoredSnapshot, 'name' | 'clusterId'>,
   inSnapshot: readonly string[],
   own: OwnPeers,
 ): void => {
-  const beside = neighbourIn(inSnapshot, own)
+  const beside = neighbourPeerUrl(inSnapshot, own)
   if (beside === undefined) return
   throw new Failure({
     what: 'cannot choose a snapshot',
@@ -130,11 +137,11 @@ export const refuseNeighbour = (
 }
 
 /** Returns the newest snapshot of each cluster that was backed up after the last backup of `clusterId`. */
-export const laterClusters = (
+export const newestSnapshotsOfLaterClusters = (
   files: readonly StoredSnapshot[],
   clusterId: string,
 ): readonly StoredSnapshot[] => {
-  const all = newestFirst(files)
+  const all = ownSnapshotsNewestFirst(files)
   const newest = [...new Set(all.map((one) => one.clusterId))].map((id) =>
     all.find((one) => one.clusterId === id)!,
   )
@@ -147,13 +154,16 @@ export const laterClusters = (
   )
 }
 
-/** Throws Failure if a later snapshot may be that of a cluster which has followed the destroyed one. */
-export const refuseSuccessor = (
+/**
+ * Throws Failure for a snapshot that is newer than those of the destroyed cluster, because its cluster may
+ * have followed that one. It does not if the snapshot is of a cluster that ran beside it on the same hosts.
+ */
+export const refuseSnapshotOfSuccessor = (
   { name, clusterId }: Pick<StoredSnapshot, 'name' | 'clusterId'>,
   inSnapshot: readonly string[],
   own: OwnPeers,
 ): void => {
-  if (neighbourIn(inSnapshot, own) !== undefined) return
+  if (neighbourPeerUrl(inSnapshot, own) !== undefined) return
   throw new Failure({
     what: 'cannot choose a snapshot',
     why: `cluster ${clusterId} has a newer snapshot than the cluster that was destroyed on these hosts`,
@@ -169,7 +179,7 @@ export const requireRecentSnapshot = (
   files: readonly StoredSnapshot[],
   { clusterId, dir, maxAgeMs, now }: { clusterId: string; dir: string; maxAgeMs: number; now: string },
 ): StoredSnapshot => {
-  const newest = newestFirst(files)
+  const newest = ownSnapshotsNewestFirst(files)
     .filter(({ time }) => Date.parse(time) <= Date.parse(now) + CLOCK_TOLERANCE_MS)
     .find((snapshot) => snapshot.clusterId === clusterId && snapshot.complete)
   if (newest && ageAt(newest, now) <= maxAgeMs) return newest

@@ -5,21 +5,27 @@ import type { RestoreAsked } from '../../cluster/snapshots.js'
 import { count } from '../../text.js'
 import { when } from '../findings.js'
 
-const listLeased = ({ leased }: Clients): string =>
+/** Lists the prefixes that have keys with a lease, for a message: "/service (3 keys), /locks (1 key)". */
+const listLeasedPrefixes = ({ leased }: Clients): string =>
   leased.map(({ prefix, keys }) => `${prefix} (${count(keys, 'key')})`).join(', ')
 
+/**
+ * Returns a sentence on what a restore does to keys with a lease: they are deleted with `revoke`, and
+ * otherwise come back.
+ */
 const leaseEffect = (clients: Clients, leases: RestoreAsked['leases']): string =>
   leases === 'revoke'
-    ? `all leases are revoked, which deletes their keys, so clients must take locks and register anew: ${listLeased(clients)}`
-    : `keys with a lease come back, so locks and leader keys belong to their holders of that time until the lease runs out: ${listLeased(clients)}`
+    ? `all leases are revoked, which deletes their keys, so clients must take locks and register anew: ${listLeasedPrefixes(clients)}`
+    : `keys with a lease come back, so locks and leader keys belong to their holders of that time until the lease runs out: ${listLeasedPrefixes(clients)}`
 
 const MAX_SHOWN_SCOPES = 10
 
 /**
- * A pause carries the primary through the time without etcd. But it is stored in the key `config`, so it ends
- * just when the old leader key is back. Without that key all nodes race for it, and a replica holds back only
- * if it remembers the primary and reaches it (patroni/ha.py, is_healthiest_node). A cluster that does not
- * serve cannot be paused, and its nodes must compare their logs.
+ * Returns what a restore does to Patroni, with advice: a pause carries the primary through the time without
+ * etcd, but is stored in the key `config`, so it ends just when the old leader key is back; without that key
+ * all nodes race for it, and a replica holds back only if it remembers the primary and reaches it
+ * (patroni/ha.py, is_healthiest_node). A cluster that does not serve cannot be paused, and its nodes must
+ * compare their logs.
  */
 const patroniEffect = ({ patroni }: Clients, isServing: boolean): string => {
   const scopes = listSample({ count: patroni.length, names: patroni.slice(0, MAX_SHOWN_SCOPES) })
@@ -30,7 +36,10 @@ const patroniEffect = ({ patroni }: Clients, isServing: boolean): string => {
   return `Patroni (${scopes}) gets its settings of that time, and fails over to the primary of that time if its leader key comes back. ${advice}; see docs/backup.md#patroni`
 }
 
-/** Returns a sentence on the keys with a lease, and one for each kind of client that the cluster has. */
+/**
+ * Returns what clients will notice of a restore: a sentence on the keys with a lease, and one for each kind
+ * of client that the cluster has.
+ */
 export const clientEffects = (
   clients: Clients,
   { leases }: Pick<RestoreAsked, 'leases'>,
@@ -57,7 +66,10 @@ export const clientEffects = (
   ]
 }
 
-/** Warns of locks that come back although nobody has asked for that, and of keys that were not seen. */
+/**
+ * Warns that a restore brings back keys with a lease, such as locks, if `restore-leases` is not set. Also
+ * warns if not all keys of the snapshot could be read.
+ */
 export const leaseWarnings = (
   clients: Clients,
   { leases }: Pick<RestoreAsked, 'leases'>,
@@ -68,6 +80,6 @@ export const leaseWarnings = (
   ),
   ...when(
     leases === undefined && clients.leased.length > 0,
-    `keys with a lease, such as old locks and leader keys, become valid again: ${listLeased(clients)}; set restore-leases to revoke to leave them out, or to keep if they are wanted`,
+    `keys with a lease, such as old locks and leader keys, become valid again: ${listLeasedPrefixes(clients)}; set restore-leases to revoke to leave them out, or to keep if they are wanted`,
   ),
 ]

@@ -1,5 +1,5 @@
 /** Decides which release and files the hosts of a restore get, and checks that they can take the data. */
-import { type Desired, desiredFor, everyoneIn, layoutOf } from '../../cluster/desired.js'
+import { type Desired, desiredFor, stayingAndLeavingMembers, layoutOf } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { folderOf, walFolder } from '../../cluster/places.js'
@@ -8,13 +8,13 @@ import type { ChosenSnapshot } from '../../cluster/snapshots.js'
 import { compareMinors, isDowngrade, minorOf, parseVersion } from '../../cluster/version.js'
 import { directoriesIn } from '../../etcd/found-start.js'
 import { QUOTA_FLAG, quotaFor } from '../../etcd/quota.js'
-import { readUnit, settingsIn } from '../../etcd/read-unit.js'
+import { inputsFromUnit, settingsIn } from '../../etcd/read-unit.js'
 import { RECOMMENDED } from '../../etcd/release.js'
 import { unitSettings } from '../../etcd/settings.js'
 import { BEST_PATCH } from '../../etcd/upgrade-rules.js'
 import { readCertificate } from '../../pki/certificate.js'
 import { newMemberFindings, reachabilityFindings } from '../bootstrap/bootstrap.js'
-import { dormantEvidence, evidenceOf, hasSpentUnit, hostOf } from '../bootstrap/evidence.js'
+import { dormantEvidence, evidenceOf, hasRetiredUnit, hostOf } from '../bootstrap/evidence.js'
 import { checkHost } from '../checks/checks.js'
 import { settingsCheck } from '../checks/environment.js'
 import { oldDataAdvice } from '../checks/old-data-advice.js'
@@ -25,22 +25,26 @@ import { othersBeforeBootstrap } from '../other-etcds/other-etcds.js'
 import { otherServiceFindings } from '../other-etcds/other-services.js'
 import { aboutInput, aboutMembers, type Aspect, type Finding } from '../plan.js'
 import type { FirstStartHost } from '../stages/planned-work.js'
-import { begunRestore, recordOn, type RestoreSituation } from './old-cluster.js'
+import { begunRestore, restoreRecordOn, type RestoreSituation } from './old-cluster.js'
 
 /** The first patch of each minor whose `snapshot restore` has `--bump-revision` (etcd's changelogs). */
 export const BUMPS_SINCE: Readonly<Record<string, string>> = { '3.4': '3.4.27', '3.5': '3.5.10' }
 
 /** Checks whether a release can raise the revision of a snapshot, which a whole restore needs. */
-export const canBump = (version: string): boolean =>
+export const canBumpRevision = (version: string): boolean =>
   !isDowngrade([BUMPS_SINCE[minorOf(version)] ?? ''], version)
 
-/** Returns the release of the restored members: `version`, else the hosts' newest, else the snapshot's. */
+/**
+ * Returns the release of the restored members: `version`, else that of an interrupted restore, else the
+ * hosts' newest, else the snapshot's if it can raise the revision. The last resort is the best patch of the
+ * snapshot's minor, or the recommended release.
+ */
 export const restoreVersion = (situation: RestoreSituation, snapshot: ChosenSnapshot): string => {
   const { desired, observed } = situation
   const { release, minor, isOldData } = snapshot
   // A destroy removes the unit, but leaves the release on which the old data ran.
   const hasRun = (version: string): boolean =>
-    isOldData === true && minorOf(version) === minor && canBump(version)
+    isOldData === true && minorOf(version) === minor && canBumpRevision(version)
   const installed = desired.members
     .map((member) => hostOf(observed, member))
     .flatMap(({ service, binaries }) => {
@@ -51,7 +55,7 @@ export const restoreVersion = (situation: RestoreSituation, snapshot: ChosenSnap
     desired.release.version ||
     begunRestore(situation)?.version ||
     installed.find((version) => !isDowngrade(installed, version)) ||
-    (canBump(release) && release) ||
+    (canBumpRevision(release) && release) ||
     (BEST_PATCH[minor] ?? RECOMMENDED)
   )
 }
@@ -84,7 +88,7 @@ export const releaseFindings = (
     const problem = `etcd ${version} would skip a minor release: the snapshot comes from etcd ${minor}`
     return [{ kind: 'snapshot-too-old', about, problem, next: remedy(nextMinor(minor)) }]
   }
-  return when(!canBump(version), {
+  return when(!canBumpRevision(version), {
     kind: 'release-cannot-bump',
     about,
     problem: `etcd ${version} cannot raise the revision of a snapshot, so clients would see it go backwards`,
@@ -106,17 +110,20 @@ export interface RestoredHost extends FirstStartHost {
 export const settingOn = (host: HostObserved, flag: string): string | undefined =>
   unitSettings(host)?.get(flag).value
 
-/** Checks whether a host has only the unit of a member that left before the data of the others was moved. */
-const isLeftBehind = ({ layout }: Desired, host: HostObserved): boolean =>
-  hasSpentUnit(host) &&
+/**
+ * Checks whether a host has only the unit of a member that has left, with other data directories than the
+ * inputs: the data of the others was moved since.
+ */
+const hasOnlyStaleUnit = ({ layout }: Desired, host: HostObserved): boolean =>
+  hasRetiredUnit(host) &&
   (settingOn(host, 'data-dir') !== layout.dataDir || (settingOn(host, 'wal-dir') ?? '') !== walFolder(layout))
 
 /**
- * Compares a host with what its restored member needs. A restore is about data, and often runs with few
- * inputs. So a unit stays unless the member's name or address changes or `etcd-args` is set, a CA is never
- * changed, and neither is a file of another tool.
+ * Returns the unit and quota with which a restored member starts, and what its host lacks for that. A restore
+ * is about data and often runs with few inputs, so it changes no CA and no file of another tool, and keeps a
+ * unit unless that is stale, the member's name or address changes, or `etcd-args` is set.
  */
-export const restoredHost = (
+export const planRestoredHost = (
   { desired, observed }: RestoreSituation,
   member: Member,
   now: Date,
@@ -127,7 +134,7 @@ export const restoredHost = (
   if (layoutOf(desired, member).adopted) return { ...kept, differences: [], hasOtherCa: false }
   const keepsAddress = settingOn(host, 'advertise-client-urls') === member.clientUrl
   const keepsUnit =
-    !isLeftBehind(desired, host) &&
+    !hasOnlyStaleUnit(desired, host) &&
     desired.etcd.args.length === 0 &&
     settingOn(host, 'name') === member.name &&
     keepsAddress &&
@@ -144,11 +151,12 @@ export const restoredHost = (
   const hasOtherCa =
     present !== '' && host.files.ca !== undefined && all.some(({ aspect }) => aspect === 'ca')
   const canRenew = !hasOtherCa && desired.certificates.caPem !== ''
-  const hadAddress = present === '' && readUnit(host.destroyed?.unitText ?? '').address === member.address
+  const hadAddress =
+    present === '' && inputsFromUnit(host.destroyed?.unitText ?? '').address === member.address
   const keepsPair =
     !canRenew &&
     (keepsAddress || hadAddress) &&
-    !hasExpired(host, now) &&
+    !hasExpiredCertificate(host, now) &&
     Object.values(host.files).every((file) => file !== undefined)
   return {
     ...kept,
@@ -161,8 +169,11 @@ export const restoredHost = (
   }
 }
 
-/** The closed start has certificates of its own, so it would not notice that the member's have expired. */
-const hasExpired = ({ files }: HostObserved, now: Date): boolean =>
+/**
+ * Checks whether the host's server or peer certificate has expired. A restore first starts the members
+ * without clients on separate certificates, which would not show that.
+ */
+const hasExpiredCertificate = ({ files }: HostObserved, now: Date): boolean =>
   [files.serverCertificate, files.peerCertificate].some(
     (file) => (readCertificate(file?.text ?? '')?.notAfter ?? now) < now,
   )
@@ -191,7 +202,10 @@ export const certificateFindings = (
   })
 }
 
-/** Reports members that this action cannot stop and start. It needs no more than the first look. */
+/**
+ * Reports members that a restore cannot work on: something else runs them, their host is about to revert a
+ * change, or the inputs would change another tool's layout. It needs no more than the first look.
+ */
 export const unchangeableFindings = ({
   desired,
   observed,
@@ -216,9 +230,12 @@ export const unchangeableFindings = ({
     ]),
   )
 
-/** Reports data and ports of other services. That comes first, or the plan would ask to confirm their ID. */
+/**
+ * Reports other etcd services whose data or ports a restore would use. Call it before the check of `confirm`,
+ * or the plan would ask to confirm their cluster's ID.
+ */
 export const ownershipFindings = ({ desired, observed }: RestoreSituation): readonly Finding[] =>
-  everyoneIn(desired).flatMap((member) => {
+  stayingAndLeavingMembers(desired).flatMap((member) => {
     const host = hostOf(observed, member)
     // A host that leaves starts nothing, and only its data is set aside.
     if (!desired.members.includes(member) && !host.hasMemberData) return []
@@ -228,7 +245,10 @@ export const ownershipFindings = ({ desired, observed }: RestoreSituation): read
     )
   })
 
-/** Reports the settings with which a deploy would not start a member either, if that keeps its unit. */
+/**
+ * Reports settings with which a restored member must not start, by the same check as a deploy, if it keeps
+ * its present unit.
+ */
 export const keptUnitFindings = (
   { desired, observed }: RestoreSituation,
   { member, host, unit }: RestoredHost,
@@ -238,7 +258,7 @@ export const keptUnitFindings = (
     : []
 
 /** Reports everything on the hosts that would make a restore fail half-way. */
-export const siteFindings = (
+export const restoreHostFindings = (
   situation: RestoreSituation,
   snapshot: ChosenSnapshot,
   now: Date,
@@ -246,14 +266,14 @@ export const siteFindings = (
   const { desired, observed } = situation
   const ofMember = (member: Member): readonly HostFinding[] => [
     ...(layoutOf(desired, member).adopted
-      ? adoptedFindings(situation, member, now)
-      : ownFindings(situation, member, now)),
-    ...spaceFindings(situation, member, snapshot),
+      ? adoptedRestoreFindings(situation, member, now)
+      : ownLayoutRestoreFindings(situation, member, now)),
+    ...restoreSpaceFindings(situation, member, snapshot),
   ]
   return [
-    ...everyoneIn(desired).flatMap((member) =>
+    ...stayingAndLeavingMembers(desired).flatMap((member) =>
       withSubject(aboutMembers(member.name), [
-        ...folderFindings(situation, member),
+        ...restoreFolderFindings(situation, member),
         ...(desired.members.includes(member) ? ofMember(member) : []),
       ]),
     ),
@@ -261,8 +281,11 @@ export const siteFindings = (
   ]
 }
 
-/** Checks that the old data is where the inputs say, and that it can be renamed. */
-const folderFindings = (
+/**
+ * Reports a unit with other directories or another user than the inputs have, old data that cannot be
+ * renamed, and directories that etcd cannot write to.
+ */
+const restoreFolderFindings = (
   { desired, observed, traces }: RestoreSituation,
   member: Member,
 ): readonly HostFinding[] => {
@@ -273,7 +296,7 @@ const folderFindings = (
   const found = settings && {
     ...directoriesIn(settings),
     walDir: settingOn(host, 'wal-dir') ?? '',
-    serviceUser: readUnit(host.service.unit?.text ?? '').serviceUser,
+    serviceUser: inputsFromUnit(host.service.unit?.text ?? '').serviceUser,
   }
   const wanted = { ...layout, walDir: walFolder(layout) }
   const inputs = {
@@ -284,7 +307,7 @@ const folderFindings = (
     serviceUser: 'service-user',
   }
   const moved = (Object.keys(inputs) as (keyof typeof inputs)[]).filter(
-    (key) => found && found[key] !== wanted[key] && !isLeftBehind(desired, host),
+    (key) => found && found[key] !== wanted[key] && !hasOnlyStaleUnit(desired, host),
   )
   return [
     ...when(moved.length > 0, {
@@ -310,16 +333,24 @@ const folderFindings = (
 
 /** Checks that one `data-dir` and `wal-dir` fit all units. After a move that ended early, none does. */
 const haveSameDirectories = (hosts: readonly HostObserved[]): boolean => {
-  const inUse = hosts.filter((host) => host.service.unit && !hasSpentUnit(host))
+  const inUse = hosts.filter((host) => host.service.unit && !hasRetiredUnit(host))
   return ['data-dir', 'wal-dir'].every((flag) => new Set(inUse.map((host) => settingOn(host, flag))).size < 2)
 }
 
-const ownFindings = (situation: RestoreSituation, member: Member, now: Date): readonly HostFinding[] => {
+/**
+ * Reports why a member cannot be restored on a host in this action's layout: the host is unfit for a new
+ * member, the unit that it keeps has bad settings, or another etcd is in the way.
+ */
+const ownLayoutRestoreFindings = (
+  situation: RestoreSituation,
+  member: Member,
+  now: Date,
+): readonly HostFinding[] => {
   const { desired, observed } = situation
   const { service, hasMemberData } = hostOf(observed, member)
-  const begun = service.unit !== undefined || recordOn(situation, member.name) !== undefined
+  const begun = service.unit !== undefined || restoreRecordOn(situation, member.name) !== undefined
   const ofNew = newMemberFindings(desired, observed, member, { expectsFiles: begun })
-  const ofKept = keptUnitFindings(situation, restoredHost(situation, member, now))
+  const ofKept = keptUnitFindings(situation, planRestoredHost(situation, member, now))
   const findings = [...ofNew, ...ofKept.filter(({ kind }) => !ofNew.some((one) => one.kind === kind))]
   if (findings.length > 0 || hasMemberData || begun) return findings
   const other =
@@ -331,7 +362,11 @@ const ownFindings = (situation: RestoreSituation, member: Member, now: Date): re
   })
 }
 
-const adoptedFindings = (
+/**
+ * Reports why a member cannot be restored in another tool's layout: its host has no etcd service, is unfit
+ * for a start, or has an expired certificate or another release.
+ */
+const adoptedRestoreFindings = (
   { desired, observed }: RestoreSituation,
   member: Member,
   now: Date,
@@ -349,7 +384,7 @@ const adoptedFindings = (
   const [has, wanted] = [host.binaries.etcd?.version ?? '', desired.release.version]
   return [
     ...checkHost({ desired: desiredFor(desired, member), observed, host, works: new Set(['start']) }),
-    ...when(hasExpired(host, now), {
+    ...when(hasExpiredCertificate(host, now), {
       kind: 'certificate-expired',
       problem: 'its certificate has expired, so the restored members could not connect',
       next: 'renew it first',
@@ -362,8 +397,11 @@ const adoptedFindings = (
   ]
 }
 
-/** Checks that the new data fits beside the old. The copy of the snapshot may share its disk. */
-const spaceFindings = (
+/**
+ * Reports disks without the space for a restored member's data and WAL beside the old. The snapshot file that
+ * is sent to the host counts too if it shares the data's disk.
+ */
+const restoreSpaceFindings = (
   { desired, observed, traces }: RestoreSituation,
   member: Member,
   { size }: ChosenSnapshot,

@@ -16,7 +16,7 @@ import type { ChosenSnapshot } from '../../cluster/snapshots.js'
 import { count } from '../../text.js'
 import { blocked, refusalOfDivergence, refusalOfOtherCluster, blockedIfAny } from '../blocked.js'
 import { alarmFindings } from '../checks/checks.js'
-import { clusterFindings, refusalWithoutSource, snapshotSources } from '../data/backup.js'
+import { snapshotClusterFindings, refusalWithoutSource, snapshotSources } from '../data/backup.js'
 import { when } from '../findings.js'
 import { aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
@@ -41,7 +41,7 @@ export const refusalOfWrites = (desired: Desired, observed: Observed): Plan | un
   }
   const findings = [
     ...confirmFindings(desired.restore?.confirm ?? '', cluster.clusterId),
-    ...clusterFindings(observed, { ...cluster, alarms: [] }, PURPOSE),
+    ...snapshotClusterFindings(observed, { ...cluster, alarms: [] }, PURPOSE),
     ...alarmFindings(cluster),
   ]
   return blockedIfAny(REFUSED, findings)
@@ -70,21 +70,24 @@ export interface KeysSurveyed {
 const NOTHING_IN_LATEST =
   'no key comes back: if a backup has run since the mistake, pause the backups, and set restore-from to a time before it (operation snapshots lists them)'
 
-/** Plans the writes for a cluster that `refusalOfWrites` has accepted. */
-export const planKeys = (desired: Desired, observed: Observed, surveyed: KeysSurveyed): Plan => {
+/**
+ * Plans `restore-keys` from the comparison of a snapshot with a cluster that `refusalOfWrites` has accepted.
+ * The plan is blocked if a prefix is ambiguous, no prefix has keys, or the keys could exceed a quota.
+ */
+export const planRestoreKeys = (desired: Desired, observed: Observed, surveyed: KeysSurveyed): Plan => {
   const { member, snapshot, questions, surveys } = surveyed
   const { clusterId = '', members: listed = [] } = observed.cluster ?? {}
   const overwrite = desired.restore?.overwrite === true
-  const empty = surveys.filter(isEmpty)
-  const noKeys = when(empty.length > 0, emptyPrefixes(empty))
+  const empty = surveys.filter(hasNoKeysInSnapshot)
+  const noKeys = when(empty.length > 0, emptyPrefixesFinding(empty))
   const findings = [
-    ...questions.map(unclearLine),
+    ...questions.map(unclearPrefixFinding),
     ...(empty.length === surveys.length ? noKeys : []),
-    ...overQuota(observed, surveys),
+    ...keysOverQuotaFindings(observed, surveys),
   ]
   if (findings.length > 0) return blocked(REFUSED, { findings })
-  const keysToWrite = inLines(surveys.filter(({ writes }) => writes.size > 0)).flatMap((line) => {
-    const reason = reasonFor(line, overwrite)
+  const keysToWrite = groupIntoPlanLines(surveys.filter(({ writes }) => writes.size > 0)).flatMap((line) => {
+    const reason = describeKeysToWrite(line, overwrite)
     return line.map(({ prefix, sha256 }) => ({
       member,
       prefix,
@@ -94,10 +97,10 @@ export const planKeys = (desired: Desired, observed: Observed, surveyed: KeysSur
       ...(line.length > 1 && { among: line.length }),
     }))
   })
-  const leftOut = leasedKeys(surveys)
+  const leftOut = leasedKeyNotes(surveys)
   const isLeftOutByWish = desired.restore?.leases === 'revoke'
   const total = surveys.reduce((sum, { writes }) => sum + writes.size, 0)
-  const skipsVerdict = !isWhole(desired, observed)
+  const skipsVerdict = !doAllMembersServe(desired, observed)
   // If the name has a cluster ID, the choice of the snapshot has already warned.
   const isForeign =
     snapshot.clusterId === '' &&
@@ -111,7 +114,7 @@ export const planKeys = (desired: Desired, observed: Observed, surveyed: KeysSur
         : `restore ${count(total, 'key')} from ${snapshot.name} into ${clusterNamed(clusterId)}, without a restart`,
     units: [],
     clusterId,
-    notes: [...notesOn(surveys, overwrite), ...(isLeftOutByWish ? leftOut : [])],
+    notes: [...changedKeyNotes(surveys, overwrite), ...(isLeftOutByWish ? leftOut : [])],
     warnings: [
       ...when(
         isForeign,
@@ -125,16 +128,20 @@ export const planKeys = (desired: Desired, observed: Observed, surveyed: KeysSur
   }
 }
 
-/** Checks whether every member serves. Keys are needed too urgently to wait for one that does not. */
-export const isWhole = (desired: Desired, observed: Observed): boolean => {
+/**
+ * Checks whether all members in `hosts` are voters that see a leader, and the cluster has no others.
+ * `restore-keys` goes on even if not, because keys are needed too urgently to wait.
+ */
+export const doAllMembersServe = (desired: Desired, observed: Observed): boolean => {
   const { length } = writableMembers(desired, observed)
   return length === desired.members.length && length === observed.cluster?.members.length
 }
 
-const isEmpty = ({ same, missing, different, leased, expired }: PrefixSurvey): boolean =>
+const hasNoKeysInSnapshot = ({ same, missing, different, leased, expired }: PrefixSurvey): boolean =>
   same.count + missing.count + different.count + leased.count + expired.count === 0
 
-const unclearLine = ({ line, bothMatch, narrow, wide }: OpenQuestion): Finding => {
+/** Returns the finding for a line of `restore-keys` that can be read as prefixes in two ways. */
+const unclearPrefixFinding = ({ line, bothMatch, narrow, wide }: OpenQuestion): Finding => {
   const [one, other] = [narrow, wide].map((prefixes) => JSON.stringify(prefixes))
   return {
     kind: 'unclear-prefix',
@@ -146,7 +153,8 @@ const unclearLine = ({ line, bothMatch, narrow, wide }: OpenQuestion): Finding =
   }
 }
 
-const emptyPrefixes = (surveys: readonly PrefixSurvey[]): Finding => ({
+/** Returns one finding for prefixes below which the snapshot has no key. */
+const emptyPrefixesFinding = (surveys: readonly PrefixSurvey[]): Finding => ({
   kind: 'no-such-keys',
   about: aboutInput('restore-keys'),
   problem: `the snapshot has no key that begins with ${listSample(joinSamples(surveys.map(({ prefix }) => ({ count: 1, names: [showPrefix(prefix)] }))))}`,
@@ -156,8 +164,11 @@ const emptyPrefixes = (surveys: readonly PrefixSurvey[]): Finding => ({
 /** The bytes that etcd stores with each key: its revisions, its lease, and the header of its row. */
 const ROW_BYTES = 80
 
-/** Finds the members that the writes could fill. That would stop all writes, also those of other clients. */
-const overQuota = (observed: Observed, surveys: readonly PrefixSurvey[]): readonly Finding[] => {
+/**
+ * Reports the members whose database the restored keys could fill to its quota. That would stop all writes,
+ * also those of other clients.
+ */
+const keysOverQuotaFindings = (observed: Observed, surveys: readonly PrefixSurvey[]): readonly Finding[] => {
   // A value that is slightly larger than a page takes two.
   const need = 2 * surveys.reduce((sum, { bytes, writes }) => sum + bytes + ROW_BYTES * writes.size, 0)
   return (observed.cluster?.statuses ?? []).flatMap(({ member, dbSize = 0 }) => {
@@ -175,36 +186,49 @@ const overQuota = (observed: Observed, surveys: readonly PrefixSurvey[]): readon
 /** The most lines that a plan has of one kind, however many prefixes there are. */
 const MAX_LINES = 10
 
-/** Gives each prefix a line of its own. If there are too many, the last line is for all the rest. */
-const inLines = (surveys: readonly PrefixSurvey[]): readonly (readonly PrefixSurvey[])[] =>
+/**
+ * Groups prefixes into the lines of the plan, one each. If there are more than `MAX_LINES`, the last line is
+ * for all the rest.
+ */
+const groupIntoPlanLines = (surveys: readonly PrefixSurvey[]): readonly (readonly PrefixSurvey[])[] =>
   surveys.slice(0, MAX_LINES).map((survey, at) => (at < MAX_LINES - 1 ? [survey] : surveys.slice(at)))
 
-const reasonFor = (line: readonly PrefixSurvey[], overwrite: boolean): string => {
+/** Counts the keys to write for one line of the plan: "3 missing, 2 with another value". */
+const describeKeysToWrite = (line: readonly PrefixSurvey[], overwrite: boolean): string => {
   const total = (state: KeyState): number => line.reduce((sum, survey) => sum + survey[state].count, 0)
   return `${total('missing')} missing${overwrite ? `, ${total('different')} with another value` : ''}`
 }
 
-/** Returns lists of the keys that are in a state. */
-const listsOf = (surveys: readonly PrefixSurvey[], state: KeyState): readonly string[] =>
-  inLines(surveys.filter((survey) => survey[state].count > 0)).map((line) =>
+/**
+ * Returns a short list of the names of keys in a state, such as `missing`, for each line of the plan that has
+ * any.
+ */
+const keySamplesInState = (surveys: readonly PrefixSurvey[], state: KeyState): readonly string[] =>
+  groupIntoPlanLines(surveys.filter((survey) => survey[state].count > 0)).map((line) =>
     listSample(joinSamples(line.map((survey) => survey[state]))),
   )
 
-const notesOn = (surveys: readonly PrefixSurvey[], overwrite: boolean): readonly string[] => {
+/**
+ * Returns the plan's notes on the keys that are missing from the cluster, and on those that have another
+ * value there.
+ */
+const changedKeyNotes = (surveys: readonly PrefixSurvey[], overwrite: boolean): readonly string[] => {
   const fate = overwrite
     ? 'values to replace'
     : 'values that differ are kept, unless restore-overwrite is true'
   return [
-    ...listsOf(surveys, 'missing').map((keys) => `missing keys: ${keys}`),
-    ...listsOf(surveys, 'different').map((keys) => `${fate}: ${keys}`),
+    ...keySamplesInState(surveys, 'missing').map((keys) => `missing keys: ${keys}`),
+    ...keySamplesInState(surveys, 'different').map((keys) => `${fate}: ${keys}`),
   ]
 }
 
 /** Returns sentences on the keys that are left out because of a lease. */
-const leasedKeys = (surveys: readonly PrefixSurvey[]): readonly string[] => [
-  ...listsOf(surveys, 'leased').map(
+const leasedKeyNotes = (surveys: readonly PrefixSurvey[]): readonly string[] => [
+  ...keySamplesInState(surveys, 'leased').map(
     (keys) =>
       `keys with a lease, such as locks and leader keys, are not restored unless restore-leases is keep: ${keys}`,
   ),
-  ...listsOf(surveys, 'expired').map((keys) => `keys whose lease has ended are not restored: ${keys}`),
+  ...keySamplesInState(surveys, 'expired').map(
+    (keys) => `keys whose lease has ended are not restored: ${keys}`,
+  ),
 ]

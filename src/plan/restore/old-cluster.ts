@@ -1,18 +1,18 @@
 /** Decides what a restore would replace, whether it may, and how far an earlier one got. */
 import type { MemberListed } from '../../cluster/answers.js'
-import { type Desired, everyoneIn } from '../../cluster/desired.js'
-import { destroyedOn, isRestoredFrom } from '../../cluster/history.js'
+import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
+import { firstDestroyedMember, isRestoredFrom } from '../../cluster/history.js'
 import { hasPeerUrl } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import {
-  highestKnown,
-  isUnfinished,
+  highestKnownRevision,
+  isRestoreUnfinished,
   type RestoreRecord,
   type RestoreTraces,
-  revisionAfter,
+  revisionAfterRestore,
 } from '../../cluster/restore-record.js'
 import type { ChosenSnapshot, RestoreAsked } from '../../cluster/snapshots.js'
-import { readUnit } from '../../etcd/read-unit.js'
+import { inputsFromUnit } from '../../etcd/read-unit.js'
 import { aboutInput, aboutMembers, type Finding } from '../plan.js'
 
 /** The inputs and the hosts, as a restore sees them. */
@@ -25,29 +25,32 @@ export interface RestoreSituation {
   readonly traces: readonly RestoreTraces[]
 }
 
-const recordsIn = ({ traces }: RestoreSituation): readonly RestoreRecord[] =>
+const restoreRecordsIn = ({ traces }: RestoreSituation): readonly RestoreRecord[] =>
   traces.flatMap(({ record }) => record ?? [])
 
-export const recordOn = (
+export const restoreRecordOn = (
   { traces }: Pick<RestoreSituation, 'traces'>,
   name: string,
 ): RestoreRecord | undefined => traces.find(({ member }) => member === name)?.record
 
 /** Returns the record of an interrupted restore, from a host that could still put its old data back. */
 export const begunRestore = (situation: RestoreSituation): RestoreRecord | undefined =>
-  recordsIn(situation).find(({ phase }) => phase === 'begun')
+  restoreRecordsIn(situation).find(({ phase }) => phase === 'begun')
 
 /** Returns the record of a restore that is committed on some host, and unfinished on some host. */
 export const committedRestore = (situation: RestoreSituation): RestoreRecord | undefined => {
-  const records = recordsIn(situation)
+  const records = restoreRecordsIn(situation)
   return records.find(
     ({ phase, token }) =>
-      phase !== 'begun' && records.some((other) => other.token === token && isUnfinished(other)),
+      phase !== 'begun' && records.some((other) => other.token === token && isRestoreUnfinished(other)),
   )
 }
 
 /** Checks whether the inputs are those of a recorded restore, rather than a request to replace its result. */
-export const asksFor = ({ from, asked: { confirm } }: RestoreSituation, record: RestoreRecord): boolean =>
+export const asksForSameRestore = (
+  { from, asked: { confirm } }: RestoreSituation,
+  record: RestoreRecord,
+): boolean =>
   record.from === from &&
   (confirm === '' ||
     (record.oldClusterId === '' ? confirm !== record.clusterId : confirm === record.oldClusterId))
@@ -66,7 +69,7 @@ const isRepeatOf = (situation: RestoreSituation, record: RestoreRecord): boolean
   const own = traces.filter((trace) => trace.record?.token === record.token)
   const hasLaterBackup = own.some((trace) => trace.record?.phase === 'done' && trace.since?.hasBackup)
   return (
-    asksFor(situation, record) &&
+    asksForSameRestore(situation, record) &&
     own.every(({ since }) => (since?.ms ?? 0) < REPEAT_WITHIN_MS) &&
     (asked.confirm !== '' || !(hadConfirm || (asked.from.kind === 'latest' && hasLaterBackup)))
   )
@@ -76,23 +79,26 @@ const isRepeatOf = (situation: RestoreSituation, record: RestoreRecord): boolean
 export const repeatedRestore = (situation: RestoreSituation): RestoreRecord | undefined =>
   begunRestore(situation)
     ? undefined
-    : recordsIn(situation).find(
+    : restoreRecordsIn(situation).find(
         (record) => record.clusterId === oldClusterId(situation) && isRepeatOf(situation, record),
       )
 
-/** Returns the hosts that hold a member, each with the ID of its cluster; empty if that is unreadable. */
-export const holders = (
+/**
+ * Returns the hosts that have a member's data or process, or whose data an interrupted restore has set aside.
+ * Each comes with the ID of its cluster, which is empty if unreadable.
+ */
+export const hostsWithMember = (
   situation: RestoreSituation,
 ): readonly { readonly member: string; readonly id: string }[] =>
   situation.observed.hosts.flatMap(({ member, hasMemberData, dataOf, process }) => {
-    const record = recordOn(situation, member)
+    const record = restoreRecordOn(situation, member)
     const setAside = record?.phase === 'begun' ? record.oldClusterId : ''
     return hasMemberData || process || setAside ? [{ member, id: dataOf?.clusterId ?? setAside }] : []
   })
 
 /** Returns the ID of the cluster that is on the hosts; empty if there is none, or its ID is unreadable. */
 export const oldClusterId = (situation: RestoreSituation): string =>
-  situation.observed.cluster?.clusterId ?? holders(situation).find(({ id }) => id !== '')?.id ?? ''
+  situation.observed.cluster?.clusterId ?? hostsWithMember(situation).find(({ id }) => id !== '')?.id ?? ''
 
 /**
  * Returns the highest revision that these hosts are known to have served; empty if none is known. Once they
@@ -103,12 +109,13 @@ export const oldRevision = (
   snapshot?: Pick<ChosenSnapshot, 'clusterId'>,
 ): string => {
   const { cluster, offlineData = [], hosts } = situation.observed
-  const bringsBack = holders(situation).length === 0 || destroyedOn(hosts)?.clusterId === snapshot?.clusterId
-  return highestKnown([
+  const bringsBack =
+    hostsWithMember(situation).length === 0 || firstDestroyedMember(hosts)?.clusterId === snapshot?.clusterId
+  return highestKnownRevision([
     ...[...(cluster?.statuses ?? []), ...offlineData].map(({ revision }) => revision),
     // An earlier restore has raised the revision, even if its data is lost by now.
-    ...recordsIn(situation).map((record) =>
-      record.phase === 'begun' ? record.oldRevision : revisionAfter(record),
+    ...restoreRecordsIn(situation).map((record) =>
+      record.phase === 'begun' ? record.oldRevision : revisionAfterRestore(record),
     ),
     ...(bringsBack ? situation.traces.map(({ destroyedRevision }) => destroyedRevision) : []),
   ])
@@ -117,7 +124,7 @@ export const oldRevision = (
 /** Reports hosts of several clusters, and a `confirm` or `expect-cluster-id` that does not name theirs. */
 export const identityFindings = (situation: RestoreSituation): readonly Finding[] => {
   const { desired, asked } = situation
-  const [id, holding] = [oldClusterId(situation), holders(situation)]
+  const [id, holding] = [oldClusterId(situation), hostsWithMember(situation)]
   const strangers = holding.filter((holder) => holder.id !== '' && holder.id !== id)
   if (strangers.length > 0) {
     return strangers.map((holder) => ({
@@ -159,13 +166,13 @@ export const identityFindings = (situation: RestoreSituation): readonly Finding[
  * Returns the old members that this run cannot stop, because their hosts are not listed. If the hosts do not
  * know their members, the list in the snapshot counts, unless none of its members was on these hosts.
  */
-export const outsiders = (
+export const oldMembersNotInHosts = (
   situation: RestoreSituation,
   inSnapshot: readonly MemberListed[],
 ): readonly MemberListed[] => {
   const { cluster, offlineData = [], hosts } = situation.observed
   const isOnHosts = (row: MemberListed): boolean =>
-    everyoneIn(situation.desired).some(({ peerUrl }) => hasPeerUrl(row, peerUrl)) ||
+    stayingAndLeavingMembers(situation.desired).some(({ peerUrl }) => hasPeerUrl(row, peerUrl)) ||
     hosts.some(({ dataOf }) => dataOf?.memberId === row.id)
   const known = [
     ...(cluster?.members ?? offlineData.flatMap(({ members }) => members)),
@@ -198,10 +205,14 @@ const ranOnHosts = ({ observed }: RestoreSituation, name: string): boolean =>
     ({ member, hasMemberData, service, destroyed }) =>
       member === name &&
       !hasMemberData &&
-      readUnit(service.unit?.text ?? destroyed?.unitText ?? '').name === name,
+      inputsFromUnit(service.unit?.text ?? destroyed?.unitText ?? '').name === name,
   )
 
-/** Reports old members that could go on serving the old data beside the restored cluster. */
+/**
+ * Reports old members whose hosts are not in `hosts`, and that could go on serving the old data beside the
+ * restored cluster. One that does not answer passes if `gone-members` names it, or it last ran on a listed
+ * host.
+ */
 export const outsiderFindings = (
   situation: RestoreSituation,
   found: readonly Outsider[],

@@ -1,14 +1,14 @@
 /** Plans a restore, or the rest of one that is committed. */
 import type { Clients } from '../../cluster/clients.js'
-import { type Desired, describeCluster, everyoneIn, layoutOf } from '../../cluster/desired.js'
-import { destroyedOn } from '../../cluster/history.js'
+import { type Desired, describeCluster, stayingAndLeavingMembers, layoutOf } from '../../cluster/desired.js'
+import { firstDestroyedMember } from '../../cluster/history.js'
 import type { SnapshotContents } from '../../cluster/keys.js'
 import { hasPeerUrl } from '../../cluster/member.js'
-import { isUnfinished, lostRevisions, type RestoreRecord } from '../../cluster/restore-record.js'
+import { isRestoreUnfinished, lostRevisions, type RestoreRecord } from '../../cluster/restore-record.js'
 import { inMebibytes } from '../../cluster/sizes.js'
 import type { ChosenSnapshot } from '../../cluster/snapshots.js'
 import { isDowngrade } from '../../cluster/version.js'
-import { computeClusterId, founderId } from '../../etcd/data.js'
+import { computeClusterId, bootstrapMemberId } from '../../etcd/data.js'
 import { count } from '../../text.js'
 import { fileTimestamp } from '../../time/format.js'
 import { blocked, blockedIfAny } from '../blocked.js'
@@ -39,25 +39,29 @@ import {
   keptUnitFindings,
   releaseFindings,
   type RestoredHost,
-  restoredHost,
-  siteFindings,
+  planRestoredHost,
+  restoreHostFindings,
 } from './hosts.js'
 import {
-  asksFor,
+  asksForSameRestore,
   begunRestore,
-  holders,
+  hostsWithMember,
   oldClusterId,
   oldRevision,
   type Outsider,
   outsiderFindings,
-  recordOn,
+  restoreRecordOn,
   type RestoreSituation,
 } from './old-cluster.js'
 
+/** Returns a blocked plan of a restore with these findings; undefined if there are none. */
 export const refusalOfRestore = (findings: readonly Finding[]): BlockedPlan | undefined =>
   blockedIfAny('the snapshot cannot be restored now', findings)
 
-/** Returns the scene with the release and token of the restored cluster in its inputs. */
+/**
+ * Returns its first argument with the release and token of the restored cluster, and the flags that its
+ * members keep, in `desired`. A `cluster-token` that is set wins over `token`.
+ */
 export const withRestoreTarget = <S extends RestoreSituation>(
   situation: S,
   { version, token }: Pick<RestoreRecord, 'version' | 'token'>,
@@ -67,10 +71,14 @@ export const withRestoreTarget = <S extends RestoreSituation>(
   return { ...situation, desired: { ...kept, release: { ...desired.release, version } } }
 }
 
-export const restoredHosts = (situation: RestoreSituation, now: Date): readonly RestoredHost[] =>
-  situation.desired.members.map((member) => restoredHost(situation, member, now))
+/** Returns, for each member of the restored cluster, the unit that it starts with and what its host lacks. */
+export const planRestoredHosts = (situation: RestoreSituation, now: Date): readonly RestoredHost[] =>
+  situation.desired.members.map((member) => planRestoredHost(situation, member, now))
 
-/** Reports what is known before the snapshot is sent anywhere. `situation` comes from `withRestoreTarget`. */
+/**
+ * Reports the obstacles to a restore that are known before the snapshot is sent anywhere. The first argument
+ * comes from `withRestoreTarget`.
+ */
 export const preflightFindings = (
   situation: RestoreSituation,
   snapshot: ChosenSnapshot,
@@ -87,8 +95,8 @@ export const preflightFindings = (
     ...unknownFlagFindings(desired, desired.release.version),
     ...(risks.kind === 'blocked' && !begunRestore(situation) ? risks.findings : []),
     ...(begunRestore(situation) ? [] : v2RestoreFindings(desired, observed)),
-    ...siteFindings(situation, snapshot, now),
-    ...certificateFindings(desired, restoredHosts(situation, now)),
+    ...restoreHostFindings(situation, snapshot, now),
+    ...certificateFindings(desired, planRestoredHosts(situation, now)),
   ]
 }
 
@@ -108,21 +116,21 @@ export interface ProvenSnapshot {
 export const planRestore = (situation: RestoreSituation, proven: ProvenSnapshot, now: Date): Plan => {
   const { desired } = situation
   const { snapshot, contents } = proven
-  const hosts = restoredHosts(situation, now)
+  const hosts = planRestoredHosts(situation, now)
   const refusal = refusalOfRestore([
     ...outsiderFindings(situation, proven.outsiders),
     ...snapshotQuotaFindings(hosts, contents),
-    ...emptyFindings(situation, proven),
+    ...emptySnapshotFindings(situation, proven),
   ])
   if (refusal) return refusal
-  const everyone = everyoneIn(desired).map(({ name }) => name)
+  const everyone = stayingAndLeavingMembers(desired).map(({ name }) => name)
   const isUnprepared = ({ member, host, differences }: RestoredHost): boolean =>
     !layoutOf(desired, member).adopted && differences.length + directoryDifferences(desired, host).length > 0
   const clusterId = oldClusterId(situation)
   const isServing = situation.observed.cluster?.statuses?.some(({ isLeader }) => isLeader) ?? false
   const effects = clientEffects(proven.clients, situation.asked, isServing)
   return {
-    ...readyPlan(situation, hosts, {
+    ...readyRestorePlan(situation, hosts, {
       sha256: snapshot.sha256,
       revokesLeases: situation.asked.leases === 'revoke',
       unprepared: hosts.filter(isUnprepared).map(({ member }) => member.name),
@@ -139,8 +147,11 @@ export const planRestore = (situation: RestoreSituation, proven: ProvenSnapshot,
   }
 }
 
-/** Without all of its members, the restored cluster gets no verdict and no backup. */
-const readyPlan = (
+/**
+ * Returns the stages and units of a restore as a ready plan without a summary. If members are missing
+ * (`isWhole` is false), the restored cluster gets no health check and no backup.
+ */
+const readyRestorePlan = (
   { desired, observed }: RestoreSituation,
   firstStarts: readonly RestoredHost[],
   restore: RestoreFacts,
@@ -165,7 +176,10 @@ const readyPlan = (
   }
 }
 
-/** A database that was full is always tried, because only dropping its history shows how much is left. */
+/**
+ * Reports members whose quota is too small for the snapshot. One with the alarm NOSPACE is always tried,
+ * because only dropping its history shows how much is left.
+ */
 const snapshotQuotaFindings = (
   hosts: readonly RestoredHost[],
   { sizeInUseBytes, alarms }: SnapshotContents,
@@ -180,21 +194,29 @@ const snapshotQuotaFindings = (
     }))
 
 /** Returns a clause if a snapshot without keys would replace a cluster that has keys, or may have. */
-const emptiness = (
+const describeLossToEmptySnapshot = (
   situation: RestoreSituation,
   { snapshot, contents, goneKeys }: ProvenSnapshot,
 ): string | undefined =>
-  contents.keys > 0 || goneKeys === 0 || holders(situation).length === 0
+  contents.keys > 0 || goneKeys === 0 || hostsWithMember(situation).length === 0
     ? undefined
     : `${snapshot.name} has no keys, so the cluster would lose ${goneKeys ? `all of its ${count(goneKeys, 'key')}` : 'all that it has'}`
 
-/** A backup may have run after the keys were deleted, so only a named snapshot may empty a cluster. */
-const emptyFindings = (situation: RestoreSituation, proven: ProvenSnapshot): readonly Finding[] => {
-  const problem = ['latest', 'time'].includes(situation.asked.from.kind) && emptiness(situation, proven)
+/**
+ * Reports a snapshot without keys that `latest` or a time has chosen, if the cluster has keys or may have. A
+ * backup may have run after the keys were deleted, so only a named snapshot may empty a cluster.
+ */
+const emptySnapshotFindings = (situation: RestoreSituation, proven: ProvenSnapshot): readonly Finding[] => {
+  const problem =
+    ['latest', 'time'].includes(situation.asked.from.kind) && describeLossToEmptySnapshot(situation, proven)
   const next = 'set it to the name of an earlier snapshot, or to this name if the cluster is to be empty'
   return problem ? [{ kind: 'snapshot-empty', about: aboutInput('restore-from'), problem, next }] : []
 }
 
+/**
+ * Returns the plan's notes on the keys, revision and age of the snapshot, and on the writes that its restore
+ * loses.
+ */
 const lossNotes = (
   situation: RestoreSituation,
   { snapshot, contents: { revision, keys }, loss }: ProvenSnapshot,
@@ -211,7 +233,7 @@ const lossNotes = (
   return [
     `the snapshot has ${count(keys, 'key')} at revision ${revision}${age}`,
     ...when(
-      holders(situation).length > 0,
+      hostsWithMember(situation).length > 0,
       `all later writes are lost${lost === undefined ? '' : ` (${count(Number(lost), 'revision')} so far)`}, and keys that were deleted since come back`,
     ),
     ...loss,
@@ -221,7 +243,7 @@ const lossNotes = (
 /** Returns notes on inputs that are missing, or that a restore does not apply. */
 const inputNotes = (situation: RestoreSituation, hosts: readonly RestoredHost[]): readonly string[] => {
   const id = oldClusterId(situation)
-  const destroyed = destroyedOn(situation.observed.hosts)
+  const destroyed = firstDestroyedMember(situation.observed.hosts)
   return [
     ...when(
       Boolean(destroyed?.unitText) && hosts.every(({ host }) => host.service.unit === undefined),
@@ -244,13 +266,17 @@ const inputNotes = (situation: RestoreSituation, hosts: readonly RestoredHost[])
   ]
 }
 
+/**
+ * Returns the warnings of a restore's plan: data that is lost for good, a snapshot of other hosts or a later
+ * patch, authentication, leases, alarms, and an unknown old revision.
+ */
 const restoreWarnings = (situation: RestoreSituation, proven: ProvenSnapshot): readonly string[] => {
   const { snapshot, contents } = proven
   const { members, release } = situation.desired
   const isClone = !contents.members.some((row) => members.some(({ peerUrl }) => hasPeerUrl(row, peerUrl)))
   const unlinked = situation.observed.hosts.filter(({ process, hasMemberData }) => process && !hasMemberData)
   return [
-    ...[emptiness(situation, proven) ?? []].flat(),
+    ...[describeLossToEmptySnapshot(situation, proven) ?? []].flat(),
     ...v2RestoreWarnings(situation.observed),
     ...when(
       isClone,
@@ -274,7 +300,7 @@ const restoreWarnings = (situation: RestoreSituation, proven: ProvenSnapshot): r
       `the snapshot comes from etcd ${snapshot.release}, a later patch than ${release.version}`,
     ),
     ...when(
-      !isClone && holders(situation).length === 0 && oldRevision(situation) === '',
+      !isClone && hostsWithMember(situation).length === 0 && oldRevision(situation) === '',
       'no old data shows how far the revision had got: it is raised by a billion or more, but restart all clients if they may have seen a higher one',
     ),
     ...unlinked.map(
@@ -287,8 +313,8 @@ const restoreWarnings = (situation: RestoreSituation, proven: ProvenSnapshot): r
 /** The part of a record that is the same on all hosts. */
 export type SharedRecord = Omit<RestoreRecord, 'phase' | 'suffix' | 'wasRunning'>
 
-/** Returns the record of a new attempt, still without the digest of its plan. */
-export const newRecord = (
+/** Returns the record that all hosts keep of a new restore, still without the digest of its plan. */
+export const newRestoreRecord = (
   situation: RestoreSituation,
   { snapshot, contents }: ProvenSnapshot,
   token: string,
@@ -296,7 +322,7 @@ export const newRecord = (
   const { members, release } = situation.desired
   return {
     token,
-    clusterId: computeClusterId(members.map(({ peerUrl }) => founderId([peerUrl], token))),
+    clusterId: computeClusterId(members.map(({ peerUrl }) => bootstrapMemberId([peerUrl], token))),
     oldClusterId: oldClusterId(situation),
     confirm: situation.asked.confirm,
     from: situation.from,
@@ -310,14 +336,17 @@ export const newRecord = (
   }
 }
 
-/** Returns what is needed to put a host back. After an interruption, only its record still knows that. */
-export const formerState = (
+/**
+ * Returns what is needed to undo a restore on a host: the suffix under which its old data is set aside, and
+ * whether etcd ran. After an interruption only the host's record still knows that, so it is read from there.
+ */
+export const stateBeforeRestore = (
   situation: RestoreSituation,
   name: string,
   { token, now }: { readonly token: string; readonly now: Date },
 ): Pick<RestoreRecord, 'suffix' | 'wasRunning'> => {
-  const record = recordOn(situation, name)
-  if (record && (isUnfinished(record) || record.token === token))
+  const record = restoreRecordOn(situation, name)
+  if (record && (isRestoreUnfinished(record) || record.token === token))
     return { suffix: record.suffix, wasRunning: record.wasRunning }
   const { dataOf, service } = hostOf(situation.observed, { name })
   return {
@@ -331,9 +360,9 @@ export const planRestOfRestore = (situation: RestoreSituation, record: RestoreRe
   const { desired } = situation
   const { clusterId, snapshot } = record
   const own = situation.traces.filter((trace) => trace.record?.token === record.token)
-  const closed = own.filter((trace) => isUnfinished(trace.record)).map(({ member }) => member)
+  const closed = own.filter((trace) => isRestoreUnfinished(trace.record)).map(({ member }) => member)
   const isDone = closed.length === 0 && own.some((trace) => trace.record?.phase === 'done')
-  const hosts = restoredHosts(situation, now).filter(({ member }) => closed.includes(member.name))
+  const hosts = planRestoredHosts(situation, now).filter(({ member }) => closed.includes(member.name))
   const findings = isDone
     ? []
     : [
@@ -348,7 +377,7 @@ export const planRestOfRestore = (situation: RestoreSituation, record: RestoreRe
   const missing = isDone ? [] : Object.keys(record.members).filter((name) => !opening.includes(name))
   const restore = { sha256: snapshot.sha256, unprepared: [], building: [], stopping: [], closed, opening }
   return {
-    ...readyPlan(situation, hosts, restore, missing.length === 0),
+    ...readyRestorePlan(situation, hosts, restore, missing.length === 0),
     clusterId,
     summary: isDone
       ? `cluster ${clusterId} was already restored from ${snapshot.name}`
@@ -383,12 +412,12 @@ const otherInputFindings = (
     members.find((member) => member.name === name)?.peerUrl
   const hasOtherHosts =
     closed.some((name) => urlOf(situation.desired, name) !== record.members[name]) ||
-    holders(situation).some(({ member, id }) => !closed.includes(member) && id !== record.clusterId)
+    hostsWithMember(situation).some(({ member, id }) => !closed.includes(member) && id !== record.clusterId)
   const leases = record.revokesLeases ? 'revoke' : 'keep'
   const confirm = record.oldClusterId && ` with confirm: ${record.oldClusterId}`
   return [
     ...when(
-      !asksFor(situation, record),
+      !asksForSameRestore(situation, record),
       otherInput('restore-from', `the earlier restore is of ${record.snapshot.name}${confirm}`),
     ),
     ...when(

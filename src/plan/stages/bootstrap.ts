@@ -1,5 +1,5 @@
 import type { Layout } from '../../cluster/desired.js'
-import { markerPath } from '../../cluster/places.js'
+import { bootstrapMarkerPath } from '../../cluster/places.js'
 import { when } from '../findings.js'
 import type { Aspect } from '../plan.js'
 import type { StageItems, Preparation } from '../stage.js'
@@ -73,19 +73,28 @@ export const prepare: StageRecord<'prepare'> = {
       const note: Prepared = {
         member: host.member.name,
         act: 'note-bootstrap',
-        reason: `${markerPath(layout.serviceName)} marks the bootstrap as unfinished for later runs`,
+        reason: `${bootstrapMarkerPath(layout.serviceName)} marks the bootstrap as unfinished for later runs`,
       }
-      return preparations(layout, host, [note, ...failedStart(host)])
+      return preparations(layout, host, [note, ...failedStartCleanup(host)])
     }),
 }
 
-/** A first start on a full disk leaves a cut-off database and no log. Each later start would fail at it. */
-const failedStart = ({ member, host: { hasMemberData, damaged } }: FirstStartHost): readonly Prepared[] =>
+/**
+ * Returns the item that sets aside the files of a failed first start, if the host has them. On a full disk
+ * such a start leaves a cut-off database and no log, at which each later start would fail.
+ */
+const failedStartCleanup = ({
+  member,
+  host: { hasMemberData, damaged },
+}: FirstStartHost): readonly Prepared[] =>
   hasMemberData || damaged === undefined
     ? []
     : [{ member: member.name, act: 'clear-failed-start', reason: `they are damaged (${damaged})` }]
 
-/** Returns the preparations that a host needs to start its member, in order. `notes` precede all files. */
+/**
+ * Returns the plan's items that prepare a host to start its member, in order: user, directories, release,
+ * certificates and unit, each only if needed. `notes` are further items, which precede all files.
+ */
 export const preparations = (
   layout: Layout,
   host: FirstStartHost,
@@ -112,6 +121,7 @@ const preparationItem = (
   return when(reasons.length > 0, { member: member.name, act, reason: reasons.join('; ') })
 }
 
+/** Returns the plan's reason for creating a layout's directories: "if missing: /etc/etcd, /var/lib/etcd". */
 const directoriesReason = ({ binDir, caDir, dataDir, walDir }: Layout): string =>
   `if missing: ${[binDir, caDir, dataDir, walDir].filter((path) => path !== '').join(', ')}`
 

@@ -78,7 +78,9 @@ export const certificates: StageRecord<'certificates'> = {
   stagesFiles: true,
   affectsMember: true,
   plan: (facts) =>
-    renewals(waitsForRoll(facts) ? facts.changes.filter(({ cutOff }) => cutOff) : facts.changes),
+    orderedRenewals(
+      renewalsWaitForRoll(facts) ? facts.changes.filter(({ cutOff }) => cutOff) : facts.changes,
+    ),
 }
 
 export const lateCertificates: StageRecord<'late-certificates'> = {
@@ -89,20 +91,25 @@ export const lateCertificates: StageRecord<'late-certificates'> = {
   certifies: true,
   stagesFiles: true,
   affectsMember: true,
-  plan: (facts) => renewals(waitsForRoll(facts) ? facts.changes.filter(({ cutOff }) => !cutOff) : []),
+  plan: (facts) =>
+    orderedRenewals(renewalsWaitForRoll(facts) ? facts.changes.filter(({ cutOff }) => !cutOff) : []),
 }
 
 /**
- * Checks whether renewals must wait for the roll. A new certificate is tried at every member, so all must be
- * up, connected and at their addresses first. Members that are cut off by their certificate never wait.
+ * Checks whether renewals of certificates must wait for the rolling restart. A new certificate is tried at
+ * every member, so all must be up, connected and at their addresses first; members that are cut off by their
+ * certificate never wait.
  */
-const waitsForRoll = (facts: PlannedWork): boolean =>
+const renewalsWaitForRoll = (facts: PlannedWork): boolean =>
   changesWithRestart(facts).some(
     ({ down, mendsLinks, parts }) => down || mendsLinks !== undefined || parts.has('address'),
   )
 
-/** Returns the renewals in order: members that are cut off, then followers, then the leader. */
-const renewals = (changes: readonly MemberChange[]): readonly Renewal[] => {
+/**
+ * Returns the renewals of certificates in order: members whose certificate the others reject, then followers,
+ * then the leader.
+ */
+const orderedRenewals = (changes: readonly MemberChange[]): readonly Renewal[] => {
   const renewing = changes.filter(({ renew }) => renew.length > 0)
   return [
     ...renewing.filter(({ cutOff }) => cutOff),

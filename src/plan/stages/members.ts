@@ -1,5 +1,5 @@
 import type { FolderMove } from '../../cluster/places.js'
-import { incompleteRows } from '../change/upgrade.js'
+import { incompleteMemberLists } from '../change/upgrade.js'
 import { when } from '../findings.js'
 import { UNKNOWN_MEMBER_ID } from '../members/who-joins-and-leaves.js'
 import { PREPARATION_WORDS, preparations } from './bootstrap.js'
@@ -67,7 +67,7 @@ export const memberRows: StageRecord<'member-rows'> = {
   plan: ({ desired, observed, upgrade }) =>
     upgrade === undefined
       ? []
-      : incompleteRows(desired, observed).map(({ member }) => ({
+      : incompleteMemberLists(desired, observed).map(({ member }) => ({
           member,
           reason:
             'etcd 3.6 starts with the members in its database, and releases before 3.5.20 left them there without names, or as learners',

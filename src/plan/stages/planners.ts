@@ -96,7 +96,7 @@ const CONTENTS = {
   destroy: [{ title: () => 'Destroy the cluster', stages: [destroy.shutDown, destroy.dispose] }],
 } satisfies Record<Operation, readonly Chapter[]>
 
-/** Returns the chapters of an operation, in order. */
+/** Returns the stages of an operation in order, in the groups that the log shows as parts of the run. */
 export const chaptersOf = (operation: Operation): readonly Chapter[] => CONTENTS[operation]
 
 /** Returns the kinds of all stages that an operation may carry out, in order. */
@@ -121,15 +121,18 @@ export const stagesFor = (facts: PlannedWork): readonly Stage[] => {
 }
 
 /** Returns the members whose hosts a stage changes. The action's own markers and guards do not count. */
-export const touchedBy = (stage: Stage): readonly string[] => membersWith('writes', stage)
+export const touchedBy = (stage: Stage): readonly string[] => membersWithEffect('writes', stage)
 
 /** Returns the members that get a new certificate in these stages, each once. */
 export const certifiedIn = (stages: readonly Stage[]): readonly string[] => [
-  ...new Set(stages.flatMap((stage) => membersWith('certifies', stage))),
+  ...new Set(stages.flatMap((stage) => membersWithEffect('certifies', stage))),
 ]
 
-/** Returns the members of a stage whose items have an effect, according to the stage's record. */
-const membersWith = <K extends StageKind>(
+/**
+ * Returns the members whose items in a stage change a host (`writes`) or bring a new certificate
+ * (`certifies`), according to the stage's record.
+ */
+const membersWithEffect = <K extends StageKind>(
   effect: 'writes' | 'certifies',
   { kind, items }: StageOf<K>,
 ): readonly string[] => {

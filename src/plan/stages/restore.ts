@@ -28,8 +28,11 @@ export const REVERSIBLE_STAGES: readonly StageKind[] = [
   'restore-prove',
 ]
 
-/** Returns a planner that gives each member of a group an item. */
-const forEach =
+/**
+ * Returns a stage's `plan` function, which gives one item with this reason to each member in a list of
+ * `RestoreFacts`, such as `building`.
+ */
+const itemsForGroup =
   (group: Exclude<keyof RestoreFacts, 'sha256' | 'revokesLeases'>, reason: string) =>
   ({ restore }: PlannedWork): readonly Item[] =>
     (restore?.[group] ?? []).map((member) => ({ member, reason }))
@@ -40,7 +43,7 @@ export const prepare: StageRecord<'restore-prepare'> = {
   words: { mark: '+', action: 'prepare', noun: 'host' },
   writes: true,
   digest: 'nothing',
-  plan: forEach(
+  plan: itemsForGroup(
     'unprepared',
     'the user and directories if missing; new files are checked before anything stops',
   ),
@@ -52,7 +55,7 @@ export const build: StageRecord<'restore-build'> = {
   words: { mark: '+', action: 'build the new data on', noun: 'host' },
   writes: true,
   plan: (facts) =>
-    forEach(
+    itemsForGroup(
       'building',
       'from one file, with a new cluster ID and a revision above all old ones',
     )(facts).map((item) => ({ ...item, sha256: facts.restore?.sha256 ?? '' })),
@@ -64,7 +67,7 @@ export const stop: StageRecord<'restore-stop'> = {
     'Records the restore on each host, stops etcd, and keeps it from starting, also after a reboot.',
   words: { mark: '~', action: 'stop etcd on', noun: 'host' },
   writes: true,
-  plan: forEach('stopping', 'if it runs; no client is served until the restored members start'),
+  plan: itemsForGroup('stopping', 'if it runs; no client is served until the restored members start'),
 }
 
 export const setAside: StageRecord<'restore-set-aside'> = {
@@ -72,7 +75,7 @@ export const setAside: StageRecord<'restore-set-aside'> = {
   description: 'Renames the old data and reads its revision. Builds the new data again if that is too high.',
   words: { mark: '~', action: 'set old data aside on', noun: 'host' },
   writes: true,
-  plan: forEach(
+  plan: itemsForGroup(
     'stopping',
     'if there is any, it is renamed to member.removed-..., from which a restore can bring it back',
   ),
@@ -84,7 +87,7 @@ export const prove: StageRecord<'restore-prove'> = {
   words: { mark: ' ', action: 'start without clients, and compare', noun: 'member' },
   writes: true,
   plan: (facts) =>
-    forEach(
+    itemsForGroup(
       'building',
       'if anything fails up to here, the old data is put back',
     )(facts).map((item) =>
@@ -99,7 +102,7 @@ export const commit: StageRecord<'restore-commit'> = {
   description: 'Records on each host that the new data counts. From here on, a later run only continues.',
   words: { mark: '~', action: 'commit the restore on', noun: 'host' },
   writes: true,
-  plan: forEach('closed', 'from here on, the old data is not put back'),
+  plan: itemsForGroup('closed', 'from here on, the old data is not put back'),
 }
 
 export const install: StageRecord<'restore-install'> = {
@@ -135,7 +138,7 @@ export const finish: StageRecord<'restore-finish'> = {
   words: { mark: ' ', action: 'record the restore as done on', noun: 'host' },
   writes: false,
   closes: true,
-  plan: forEach('opening', 'another run with these inputs changes nothing'),
+  plan: itemsForGroup('opening', 'another run with these inputs changes nothing'),
 }
 
 export const cancel: StageRecord<'restore-cancel'> = {

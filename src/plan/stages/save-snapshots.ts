@@ -1,5 +1,5 @@
 import { minorOf } from '../../cluster/version.js'
-import { canLoseMembers, owedSnapshots, snapshotObstacle } from '../change/raft-snapshots.js'
+import { canLoseMembers, raftSnapshotsNeeded, snapshotObstacle } from '../change/raft-snapshots.js'
 import { listedAt } from '../members/member-list.js'
 import type { PlannedWork } from './planned-work.js'
 import type { StageRecord } from './record.js'
@@ -45,7 +45,7 @@ export const saveSnapshots: StageRecord<'save-snapshots'> = {
   digest: 'nothing',
   plan: (facts) => {
     const { desired, observed, membership, unlisted } = facts
-    const owed = owedSnapshots(observed)
+    const owed = raftSnapshotsNeeded(observed)
     if (owed === undefined || unlisted || changesList(membership) || snapshotObstacle(desired, observed))
       return []
     return desired.members.map(({ name }) => ({ member: name, reason: owed.reason }))

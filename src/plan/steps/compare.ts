@@ -2,7 +2,10 @@ import type { RunStep } from '../plan.js'
 import { asReported, type Stage } from '../stage.js'
 import { STAGES } from '../stages/planners.js'
 
-/** Checks whether a stage needs approval in a later step. Every stage that restarts a member does. */
+/**
+ * Checks whether a stage in a later step of a run may be carried out only if the plan has shown it. That
+ * holds for every stage that restarts a member.
+ */
 const needsApproval = ({ kind }: Stage): boolean =>
   STAGES[kind].digest !== 'nothing' && !STAGES[kind].incidental
 

@@ -15,13 +15,16 @@ import { actionsIn } from './compare.js'
  * revert that by themselves, so a plan that was approved before that run died stays approved.
  */
 export const planDigest = (plan: Plan, desired: Desired & Partial<Target>): string =>
-  plan.kind === 'blocked' ? '' : digestOf(digestedFacts(plan, desired), deletionsIn(plan))
+  plan.kind === 'blocked' ? '' : digestOf(digestedFacts(plan, desired), countSnapshotDeletions(plan))
 
-/** Deleted snapshots count by their number, because each backup changes which ones are the oldest. */
+/**
+ * Returns the SHA-256 of a plan's facts and the number of snapshots that it deletes. Those count only by
+ * their number, because each backup changes which ones are the oldest.
+ */
 const digestOf = (facts: object, deletions: number): string =>
   sha256(canonicalJson({ ...facts, ...(deletions > 0 && { deletions }) }))
 
-const deletionsIn = ({ stages }: ReadyPlan): number =>
+const countSnapshotDeletions = ({ stages }: ReadyPlan): number =>
   stages.flatMap((stage) =>
     stage.kind === 'snapshot' ? stage.items.flatMap(({ deletes = [] }) => deletes) : [],
   ).length
@@ -40,7 +43,7 @@ export const isApprovedBy = (
   observed: Observed,
 ): boolean => {
   const variants = [plan, ...plansIfBusy(plan, observed)].map((variant) => digestedFacts(variant, desired))
-  const least = deletionsIn(plan)
+  const least = countSnapshotDeletions(plan)
   const most = least + (membersIn(plan.stages, 'snapshot').length > 0 ? MAX_DELETIONS : 0)
   for (let deletions = least; deletions <= most; deletions++)
     if (variants.some((facts) => digestOf(facts, deletions) === digest)) return true
@@ -48,9 +51,9 @@ export const isApprovedBy = (
 }
 
 /**
- * Returns the forms that the same plan has if other databases are too busy to be read. Such a member gets
- * the stage `member-rows` as a precaution, which rewrites the member list unchanged, and must not void an
- * approval.
+ * Returns the variants that the plan of a minor upgrade has if any of the members' databases are too busy to
+ * be read. Such a member gets the stage `member-rows` as a precaution, which rewrites the member list
+ * unchanged, and must not void an approval.
  */
 const plansIfBusy = (plan: ReadyPlan, { upgrade, cluster }: Observed): readonly ReadyPlan[] => {
   if (!plan.upgrade?.minor || !upgrade?.rows || !cluster) return []
@@ -73,6 +76,10 @@ const plansIfBusy = (plan: ReadyPlan, { upgrade, cluster }: Observed): readonly 
 /** Goes up when the same plan gets another digest. */
 const DIGEST_SCHEMA = 2
 
+/**
+ * Returns what the digest of a plan covers, except the snapshots that it deletes: cluster, token, versions,
+ * CAs, units, files, stages and later steps.
+ */
 const digestedFacts = (plan: ReadyPlan, desired: Desired & Partial<Target>): object => ({
   schema: DIGEST_SCHEMA,
   clusterId: plan.clusterId ?? '',
@@ -90,8 +97,9 @@ const digestedFacts = (plan: ReadyPlan, desired: Desired & Partial<Target>): obj
 })
 
 /**
- * Returns what the digest covers of the steps after the first. Steps that only go from waypoint to waypoint
- * follow from the first one, so release and CA identify them. Any other run is covered action by action.
+ * Returns what the digest covers of the steps after the first. Steps that only go through the releases of an
+ * upgrade path or the phases of a CA change follow from the first one, so release and phase identify them;
+ * any other run is covered action by action.
  */
 const digestedLaterSteps = ({ steps = [] }: ReadyPlan, waypoints: readonly Desired[]): object => {
   const following = steps.slice(1)

@@ -4,14 +4,14 @@
  * "no objection". Every step is checked again against the real hosts before it begins.
  */
 import type { MemberListed } from '../../cluster/answers.js'
-import { type Desired, everyoneIn, desiredFor } from '../../cluster/desired.js'
+import { type Desired, stayingAndLeavingMembers, desiredFor } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { DirectoryFact, HostObserved } from '../../cluster/observed-host.js'
 import type { ClusterObserved, MemberStatus, Observed, UpgradeFacts } from '../../cluster/observed.js'
-import { filePaths } from '../../cluster/places.js'
+import { tlsFilePaths } from '../../cluster/places.js'
 import { sameMembers } from '../../cluster/raft-members.js'
 import { parseExecStart } from '../../etcd/parse-unit.js'
-import { isInStore } from '../../etcd/upgrade.js'
+import { hasV2DataInStore } from '../../etcd/upgrade.js'
 import { withRenewedInPlace } from '../adopted/certificates.js'
 import { isAdopted, withDropIn } from '../adopted/start.js'
 import { listedAt } from '../members/member-list.js'
@@ -29,12 +29,12 @@ export interface StepWork extends Pick<ReadyPlan, 'stages' | 'units'> {
 /** A world in which a cluster answers. No other can be forecast. */
 type Answering = Observed & { readonly cluster: ClusterObserved }
 
-/** Returns the world as it will be after a step. Pure. */
-export const after = (observed: Answering, step: StepWork): Observed => {
+/** Returns what a look at the hosts and the cluster will show once a step has succeeded. Pure. */
+export const observedAfter = (observed: Answering, step: StepWork): Observed => {
   const { cluster, upgrade = {}, silent = [], refused = [] } = observed
   const members = memberListAfter(observed, step)
   const hosts = observed.hosts.map((host) => {
-    const member = everyoneIn(step.target).find(({ name }) => name === host.member)
+    const member = stayingAndLeavingMembers(step.target).find(({ name }) => name === host.member)
     return member
       ? hostAfter(host, {
           ...step,
@@ -65,7 +65,10 @@ export const after = (observed: Answering, step: StepWork): Observed => {
 /** Stages that end with a new process of the member. */
 const STARTS: readonly StageKind[] = ['join', 'relocate', 'roll']
 
-/** Returns the names of the members that the step has seen serving when it ends. */
+/**
+ * Returns the names of the members that are known to serve when the step ends, because it starts them or
+ * gives them a new address or certificate.
+ */
 const servingAfter = ({ stages }: StepWork): readonly string[] =>
   membersIn(stages, ...STARTS, 'readdress', 'certificates', 'late-certificates')
 
@@ -109,7 +112,10 @@ const statusesAfter = (
   })
 }
 
-/** Connects the `serving` members with all that are up, as the health checks of the step have ensured. */
+/**
+ * Returns the hosts with every listed member that is up among their connected peers, as the health checks of
+ * a step have ensured. They are unchanged if `serving` is empty, because the step has then checked none.
+ */
 const withLivePeers = (
   hosts: readonly HostObserved[],
   listed: readonly MemberListed[],
@@ -137,7 +143,7 @@ const upgradeFactsAfter = (
   const rolls = membersIn(stages, 'roll').length > 0
   const completed = [...replaced, ...membersIn(stages, 'member-rows')]
   // A raft snapshot, which the members write on an upgrade path, clears the log but not the store.
-  const lasting = v2.filter((fact) => isInStore(fact) || !(rolls || replaced.includes(fact.member)))
+  const lasting = v2.filter((fact) => hasV2DataInStore(fact) || !(rolls || replaced.includes(fact.member)))
   const others = target.members.filter(({ name }) => !lasting.some(({ member }) => member === name))
   return {
     ...facts,
@@ -156,7 +162,10 @@ interface HostWork extends StepWork {
 
 type Effect = (host: HostObserved, work: HostWork) => HostObserved
 
-/** Applies to one host the effect of each stage that works on it. */
+/**
+ * Returns the facts that a host will have after a step, by applying the effect of each stage that works on
+ * it.
+ */
 const hostAfter = (
   { unconfirmed, downgradeNote, raftMembers, ...host }: HostObserved,
   work: HostWork,
@@ -189,12 +198,19 @@ const hostAfter = (
   )
 }
 
+/**
+ * Forecasts a host without its note of the dependent units that an earlier run stopped, which are started by
+ * then.
+ */
 const withoutNotedDependents: Effect = ({ service: { notedDependents, ...service }, ...host }) => ({
   ...host,
   service,
 })
 
-/** Replaces the facts of the former places with those of the new ones, once they are filled. */
+/**
+ * Forecasts a host whose member has changed to a new layout: the old unit is gone, and the new places have
+ * the release, CA file, key and unit.
+ */
 const withNewLayout: Effect = ({ adopted, destination, account, handshake, quotaBytes, ...host }, work) => {
   if (!adopted || !destination) return host
   const { binDir, caDir, binaries, files, exposed = [] } = destination
@@ -207,6 +223,10 @@ const withNewLayout: Effect = ({ adopted, destination, account, handshake, quota
   )
 }
 
+/**
+ * Forecasts a host with etcd, etcdctl and etcdutl of the target's release. The checksum of a new binary is a
+ * placeholder.
+ */
 const withRelease: Effect = (host, { target }) => {
   const { version } = target.release
   const binary =
@@ -214,14 +234,18 @@ const withRelease: Effect = (host, { target }) => {
   return { ...host, binaries: { etcd: binary, etcdctl: binary, etcdutl: binary } }
 }
 
+/** Forecasts a host whose CA file has the target's CAs. */
 const withCa: Effect = (host, { target: { layout, certificates } }) => ({
   ...host,
   files: {
     ...host.files,
-    ca: { path: filePaths(layout).ca, mode: '644', owner: 'root', text: certificates.caPem },
+    ca: { path: tlsFilePaths(layout).ca, mode: '644', owner: 'root', text: certificates.caPem },
   },
 })
 
+/**
+ * Forecasts a host with a new certificate and key, and without the facts that were about the old certificate.
+ */
 const withNewCertificate: Effect = ({ handshake, pairRefused, rejectedFrom, ...host }, work) => {
   if (host.adopted && work.target.layouts) return { ...host, files: withRenewedInPlace(host.files) }
   const certificate = foreseenCertificate(work.target, work.member, host.files.ca?.text ?? '')
@@ -229,12 +253,16 @@ const withNewCertificate: Effect = ({ handshake, pairRefused, rejectedFrom, ...h
   return withPrivateKey({ ...host, files }, work)
 }
 
-/** Gives the key the mode and the owner that it must have. */
+/** Forecasts a host whose private key has the path, mode and owner that it must have. */
 const withPrivateKey: Effect = (host, { target: { layout } }) => {
-  const key = { path: filePaths(layout).serverKey, mode: '600', owner: layout.serviceUser, text: '' }
+  const key = { path: tlsFilePaths(layout).serverKey, mode: '600', owner: layout.serviceUser, text: '' }
   return { ...host, files: { ...host.files, serverKey: key, peerKey: key } }
 }
 
+/**
+ * Forecasts a host with the unit that the step has planned for it, or with the planned drop-in if another
+ * tool has set it up.
+ */
 const withUnit: Effect = (host, { units }) => {
   const planned = units.find(({ member }) => member === host.member)
   if (planned?.flags && isAdopted(host)) return withDropIn(host, planned)
@@ -243,7 +271,10 @@ const withUnit: Effect = (host, { units }) => {
   return { ...host, service: { ...host.service, loadState: 'loaded', needsReload: false, unit } }
 }
 
-/** Puts the member's data into the directories of the target, and has its service start at boot. */
+/**
+ * Forecasts a host with the member's data in the directories of the target, and with its service enabled at
+ * boot.
+ */
 const withDataAndEnabled: Effect = (host, { target, member, cluster }) => {
   const filled = (directory: DirectoryFact): DirectoryFact => ({
     ...directory,
@@ -263,7 +294,7 @@ const withDataAndEnabled: Effect = (host, { target, member, cluster }) => {
   }
 }
 
-/** Runs the member on the files that its host has by now. */
+/** Forecasts a host whose member has just started on the files that the host has by then. */
 const withNewProcess: Effect = (
   { damaged, locked, addresses, unitHolds, raftSnapshot, ...host },
   { target },
@@ -281,7 +312,7 @@ const withNewProcess: Effect = (
   },
 })
 
-/** Stops and disables the service, and sets its data aside. */
+/** Forecasts a host whose service is stopped and disabled, and whose data is set aside. */
 const withoutMember: Effect = ({ dataOf, damaged, locked, addresses, peers, handshake, ...host }) => ({
   ...host,
   hasMemberData: false,

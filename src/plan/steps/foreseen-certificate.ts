@@ -1,8 +1,8 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { FileFact, PlacedFile } from '../../cluster/observed-host.js'
-import { filePaths } from '../../cluster/places.js'
-import { requestFor } from '../../pki/issue.js'
+import { tlsFilePaths } from '../../cluster/places.js'
+import { memberCertificateRequest } from '../../pki/issue.js'
 import { when } from '../findings.js'
 
 /**
@@ -16,21 +16,27 @@ interface ForeseenCertificate extends PlacedFile {
 
 type Request = Pick<Desired, 'members' | 'certificates'>
 
-/** Returns the certificate that a member will have once a step with this target has issued it. */
+/**
+ * Returns a stand-in for the certificate that a step with this target will issue to a member. It has the
+ * requested names, and the text of its issuer, because the planner cannot sign one.
+ */
 export const foreseenCertificate = (
   target: Desired,
   member: Member,
   trustedPem: string,
 ): ForeseenCertificate => ({
-  path: filePaths(target.layout).serverCertificate,
+  path: tlsFilePaths(target.layout).serverCertificate,
   mode: '644',
   owner: 'root',
   text: target.certificates.issuerPem ?? trustedPem,
   names: requestedNames(target, member),
 })
 
-/** Returns why a foreseen certificate must be replaced, a clause each; undefined for a real certificate. */
-export const reviewForeseen = (
+/**
+ * Returns why a certificate that an earlier step will issue must be replaced again: a clause if its names
+ * differ from the requested ones, else none. Returns undefined for a real certificate.
+ */
+export const whyReplaceForeseenCertificate = (
   file: FileFact | ForeseenCertificate,
   request: Request,
   member: Member,
@@ -40,7 +46,10 @@ export const reviewForeseen = (
   return when(file.names !== names, `will be for ${file.names}, expected ${names}`)
 }
 
+/**
+ * Returns the DNS names and IP addresses that a member's certificate is to have, sorted and joined by commas.
+ */
 const requestedNames = ({ members, certificates }: Request, member: Member): string => {
-  const { dns, ips } = requestFor({ member, members, certificates }).sans
+  const { dns, ips } = memberCertificateRequest({ member, members, certificates }).sans
   return [...dns, ...ips].sort().join(', ')
 }

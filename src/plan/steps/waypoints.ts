@@ -6,7 +6,7 @@ import { SNAPSHOT_COUNT } from '../../etcd/upgrade-flags.js'
 import { oldLogObstacle, HOPS } from '../../etcd/upgrade-rules.js'
 import { judgeUpgrade } from '../../etcd/upgrade.js'
 import { otherCasInAll, isTrustedBy } from '../../pki/trust.js'
-import { rowsFindings, lowestServedVersion } from '../change/upgrade.js'
+import { incompleteMemberListFindings, lowestServedVersion } from '../change/upgrade.js'
 import { servedVersion } from '../unset-inputs/release-and-token.js'
 
 /**
@@ -84,7 +84,7 @@ const upgradePath = (asked: Desired, observed: Observed): Waypoints => {
     version: servedVersion(host, observed.cluster),
   }))
   // A member that is down and cannot start on 3.6 is first started on the release of the others.
-  const back = rowsFindings(asked, observed).length > 0 ? lowestServedVersion(observed) : ''
+  const back = incompleteMemberListFindings(asked, observed).length > 0 ? lowestServedVersion(observed) : ''
   if (back !== '') return [{ ...asked, release: { ...asked.release, version: back } }, asked]
   const direct = judgeUpgrade({ from, to: version, flags: [] })
   const [, next = version] = direct.ok ? [] : direct.path
@@ -101,7 +101,10 @@ const upgradePath = (asked: Desired, observed: Observed): Waypoints => {
   return first === undefined ? [asked] : [first, ...others, asked]
 }
 
-/** Checks whether `next` fails to start on entries that older releases may have left in the log. */
+/**
+ * Checks whether the upgrade from `release` to `next` needs a raft log without old entries, because `next`
+ * fails to start on those that older releases may have left.
+ */
 const needsFreshLog = (release: string, next: string): boolean =>
   HOPS.some(
     (hop) =>

@@ -5,32 +5,38 @@
 import {
   type CertificateKey,
   type Desired,
-  everyoneIn,
+  stayingAndLeavingMembers,
   isGiven,
   type KeptInput,
   type Layout,
-  withEveryone,
+  withMembersReplaced,
 } from '../../cluster/desired.js'
-import { bareHost, defaultName, type Member, urlHostname, hasPeerUrl } from '../../cluster/member.js'
+import { bareHost, defaultMemberName, type Member, urlHostname, hasPeerUrl } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { METRICS_PORT, metricsPorts } from '../../etcd/flags.js'
 import { type CertificateFacts, readCertificate } from '../../pki/certificate.js'
-import { checkSubject, sortSans } from '../../pki/der.js'
+import { checkSubject, splitSansByKind } from '../../pki/der.js'
 import { isTrustedBy, otherCasInAll } from '../../pki/trust.js'
 import { USUAL_PEER_PORT } from '../locate/places.js'
 import { freePlaces } from '../other-etcds/neighbours.js'
 import { mostCommon, type Present, presentMembers, describeOurUnit, type PresentUnit } from './present.js'
 
-/** Returns a function that chooses between a given input and the values of the members. */
-const chooser =
+/**
+ * Returns a function that gives an input its value: the one that is set, or else the most common one among
+ * the members, or else `usual`.
+ */
+const inputChooser =
   (asked: Desired) =>
   <T>(input: KeptInput, value: T, found: readonly (T | undefined)[], usual = value): T =>
     isGiven(asked, input) ? value : mostCommon(found, usual)
 
-/** Returns the inputs with the values of the service that `observed` shows, in the order of `hosts`. */
-export const keepLeftOut = (asked: Desired, observed: Observed): Desired => {
+/**
+ * Returns the inputs with each one that is not set filled in from what the cluster has: ports, names, layout,
+ * settings and certificates. The hosts in `observed` must be in the order of `hosts`.
+ */
+export const fillUnsetInputs = (asked: Desired, observed: Observed): Desired => {
   const present = presentMembers(asked, observed.hosts)
-  const located = withKeptUrls(withLeavingAsListed(asked, observed, present), observed, present)
+  const located = withKeptPortsAndNames(withLeavingAsListed(asked, observed, present), observed, present)
   const isTakenOver = present.some(({ isOurs }) => !isOurs)
   const free = freePlaces(located, observed.hosts, isTakenOver && located.etcd.peerPort !== USUAL_PEER_PORT)
   return {
@@ -45,17 +51,18 @@ export const keepLeftOut = (asked: Desired, observed: Observed): Desired => {
 }
 
 /**
- * Foresees from the hosts' units alone where `keepLeftOut` will find the members, so that the first look is
- * made there. `unitTexts` is in the order of `hosts`. A wrong guess only costs another look.
+ * Fills in the ports, names, layout and settings that are not set from the hosts' units alone, so that the
+ * first look is made where the members probably are. `unitTexts` is in the order of `hosts`, and a wrong
+ * guess only costs another look.
  */
-export const guessLeftOut = (asked: Desired, unitTexts: readonly string[]): Desired => {
+export const guessUnsetInputs = (asked: Desired, unitTexts: readonly string[]): Desired => {
   const units = unitTexts.map(describeOurUnit)
   const known = units.filter((unit) => unit !== undefined)
   if (known.length === 0) return asked
   const atPorts = withKeptPorts(asked, known)
-  const located = withDistinctNames(
+  const located = withNamesIfDistinct(
     atPorts,
-    everyoneIn(atPorts).map((member, index) => keptName(member, units[index])),
+    stayingAndLeavingMembers(atPorts).map((member, index) => keptName(member, units[index])),
   )
   return {
     ...located,
@@ -65,13 +72,13 @@ export const guessLeftOut = (asked: Desired, unitTexts: readonly string[]): Desi
 }
 
 /**
- * Makes the names, certificates and inherited flags that were found count for the rest of a run. A later look
- * could miss the name of a member that is being replaced, mistake a removed member's address for an extra
- * name, or miss a flag that an upgrade overrides for a while.
+ * Returns `asked` with the names, certificate settings and inherited flags of the filled-in inputs, which
+ * then stay fixed for the rest of a run. A later look could miss the name of a member that is being replaced,
+ * mistake a removed member's address for an extra name, or miss a flag that an upgrade overrides for a while.
  */
 export const withSettledInputs = (asked: Desired, found: Desired): Desired => {
   const { certificates, etcd } = found
-  const names = everyoneIn(found).map(({ name }) => name)
+  const names = stayingAndLeavingMembers(found).map(({ name }) => name)
   return {
     ...withNames(asked, names),
     certificates,
@@ -82,21 +89,28 @@ export const withSettledInputs = (asked: Desired, found: Desired): Desired => {
 
 /** Returns the inputs with other names for the members, in the order of `hosts`. */
 export const withNames = (asked: Desired, names: readonly string[]): Desired =>
-  withEveryone(
+  withMembersReplaced(
     asked,
-    everyoneIn(asked).map((member, index) => ({ ...member, name: names[index]! })),
+    stayingAndLeavingMembers(asked).map((member, index) => ({ ...member, name: names[index]! })),
   )
 
 /** Checks whether a look with the first inputs has missed something that the second ones need. */
 export const needsAnotherLook = (lookedWith: Desired, next: Desired): boolean => {
   const scope = (desired: Desired): string =>
-    JSON.stringify([Object.entries(desired.layout).sort(), everyoneIn(desired), metricsPorts(desired.etcd)])
+    JSON.stringify([
+      Object.entries(desired.layout).sort(),
+      stayingAndLeavingMembers(desired),
+      metricsPorts(desired.etcd),
+    ])
   return scope(lookedWith) !== scope(next)
 }
 
-/** Gives each member that leaves its listed address, if its unit has its name and no other line is there. */
+/**
+ * Gives each member that is marked `leave` the address that it has in the member list, if the unit on its
+ * host has its name and no line of `hosts` has that address.
+ */
 const withLeavingAsListed = (asked: Desired, { cluster }: Observed, present: readonly Present[]): Desired => {
-  const taken = everyoneIn(asked).map(({ peerUrl }) => urlHostname(peerUrl))
+  const taken = stayingAndLeavingMembers(asked).map(({ peerUrl }) => urlHostname(peerUrl))
   const asListed = (member: Member): Member => {
     const isOnHost = present.some(({ host, name }) => host.member === member.name && name === member.name)
     const [url = ''] = cluster?.members.find(({ name }) => name === member.name)?.peerUrls ?? []
@@ -112,9 +126,12 @@ const withLeavingAsListed = (asked: Desired, { cluster }: Observed, present: rea
   return asked.leaving ? { ...asked, leaving: asked.leaving.map(asListed) } : asked
 }
 
-/** Gives the members the ports of the cluster. */
+/**
+ * Returns the inputs with the client and peer port that most members have, where those inputs are not set,
+ * also in each member's URLs.
+ */
 const withKeptPorts = (asked: Desired, present: readonly PresentUnit[]): Desired => {
-  const keep = chooser(asked)
+  const keep = inputChooser(asked)
   const clientPort = keep(
     'client-port',
     asked.etcd.clientPort,
@@ -125,18 +142,25 @@ const withKeptPorts = (asked: Desired, present: readonly PresentUnit[]): Desired
     asked.etcd.peerPort,
     present.map((one) => one.peerPort),
   )
-  const atPorts = everyoneIn(asked).map((member) => ({
+  const atPorts = stayingAndLeavingMembers(asked).map((member) => ({
     ...member,
     clientUrl: member.clientUrl.replace(/:\d+$/, `:${clientPort}`),
     peerUrl: member.peerUrl.replace(/:\d+$/, `:${peerPort}`),
   }))
-  return withEveryone({ ...asked, etcd: { ...asked.etcd, clientPort, peerPort } }, atPorts)
+  return withMembersReplaced({ ...asked, etcd: { ...asked.etcd, clientPort, peerPort } }, atPorts)
 }
 
-/** Gives the members the ports of the cluster, and the names that they have unless `hosts` names them. */
-const withKeptUrls = (asked: Desired, { hosts, cluster }: Observed, present: readonly Present[]): Desired => {
+/**
+ * Gives the members the ports of the cluster unless inputs set them, and the names that they have unless
+ * `hosts` names them.
+ */
+const withKeptPortsAndNames = (
+  asked: Desired,
+  { hosts, cluster }: Observed,
+  present: readonly Present[],
+): Desired => {
   const atPorts = withKeptPorts(asked, present)
-  const names = everyoneIn(atPorts).map((member, index) => {
+  const names = stayingAndLeavingMembers(atPorts).map((member, index) => {
     // Only the member list has the name of a member whose host was wiped.
     const listed =
       present.length > 0 ? cluster?.members.find((row) => hasPeerUrl(row, member.peerUrl)) : undefined
@@ -146,24 +170,36 @@ const withKeptUrls = (asked: Desired, { hosts, cluster }: Observed, present: rea
       listed?.name,
     )
   })
-  return withDistinctNames(atPorts, names)
+  return withNamesIfDistinct(atPorts, names)
 }
 
-const withDistinctNames = (asked: Desired, names: readonly string[]): Desired =>
+/**
+ * Returns the inputs with these names for the members, in the order of `hosts`; unchanged if a name occurs
+ * twice.
+ */
+const withNamesIfDistinct = (asked: Desired, names: readonly string[]): Desired =>
   new Set(names).size < names.length ? asked : withNames(asked, names)
 
-/** Returns a member's name. A unit with another address may be on a copy of another member's disk. */
+/**
+ * Returns the name that `hosts` gives a member, or else a valid one from the member list or its unit, or else
+ * its default name. A unit with another address does not count, because it may be on a copy of another
+ * member's disk.
+ */
 const keptName = ({ name, address }: Member, own: PresentUnit | undefined, listed = ''): string => {
   const found = listed || (own?.address === address ? (own.name ?? '') : '')
-  return name === defaultName(address) && /^[\w.:@-]{1,253}$/.test(found) ? found : name
+  return name === defaultMemberName(address) && /^[\w.:@-]{1,253}$/.test(found) ? found : name
 }
 
+/**
+ * Returns the layout with each directory and the user as its input sets it, or else as most members have it.
+ * `free` has the directories to use if no member has any.
+ */
 const keptLayout = (
   asked: Desired,
   present: readonly PresentUnit[],
   free: Pick<Layout, 'binDir' | 'caDir' | 'dataDir'>,
 ): Layout => {
-  const keep = chooser(asked)
+  const keep = inputChooser(asked)
   const { layout } = asked
   const ours = present.filter(({ isOurs }) => isOurs)
   return {
@@ -189,13 +225,16 @@ const keptLayout = (
   }
 }
 
-/** Returns the directories of data and log, which even `layout: own` moves only if an input asks for it. */
+/**
+ * Returns the data and WAL directories as the inputs set them, or else as most members have them. Even
+ * `layout: own` moves them only if an input asks for it.
+ */
 export const keptDirectories = (
   asked: Desired,
   present: readonly PresentUnit[],
   usual = asked.layout.dataDir,
 ) => {
-  const dataDir = chooser(asked)(
+  const dataDir = inputChooser(asked)(
     'data-dir',
     asked.layout.dataDir,
     present.map((one) => one.dataDir),
@@ -215,8 +254,12 @@ export const keptDirectories = (
   }
 }
 
+/**
+ * Returns etcd's settings with `hardening`, `local-http-listener`, `metrics-urls` and the metrics port as
+ * most members have them, unless an input sets them. `freePort` is the metrics port if no member has one.
+ */
 const keptSettings = (asked: Desired, present: readonly PresentUnit[], freePort: number): Desired['etcd'] => {
-  const keep = chooser(asked)
+  const keep = inputChooser(asked)
   const { metricsUrls: askedUrls = [], ...etcd } = asked.etcd
   const ours = present.filter(({ isOurs }) => isOurs)
   const metricsUrls = keep(
@@ -245,7 +288,10 @@ const keptSettings = (asked: Desired, present: readonly PresentUnit[], freePort:
   }
 }
 
-/** Lets each member keep what it has from another tool's unit. A new member gets what most others have. */
+/**
+ * Returns the settings that each member keeps from the unit of the tool that set it up; a new member gets
+ * what most others have. Returns nothing if no member has any, or `desired` has them already.
+ */
 const keptInheritance = (
   desired: Desired,
   { hosts }: Observed,
@@ -258,7 +304,7 @@ const keptInheritance = (
     all.every(({ urls }) => urls.some((url) => url.value === value))
   const forNew = { ...usual, urls: usual.urls.filter(isShared) }
   return {
-    inherited: everyoneIn(desired).map(({ name }, index) => ({
+    inherited: stayingAndLeavingMembers(desired).map(({ name }, index) => ({
       member: name,
       ...(present.find(({ host }) => host === hosts[index])?.inherited ?? forNew),
     })),
@@ -271,7 +317,7 @@ const KEYS: readonly CertificateKey[] = ['rsa-2048', 'rsa-3072', 'rsa-4096', 'ec
  * Returns the members' certificates of a role that come from `ca-cert`, or from a CA that all members trust.
  * Otherwise a host could have any subject and name signed, by writing them into a certificate of its own.
  */
-const genuineLeaves = (
+const trustedCertificates = (
   { certificates: { caPem } }: Desired,
   present: readonly Present[],
   role: 'serverCertificate' | 'peerCertificate',
@@ -284,19 +330,23 @@ const genuineLeaves = (
     .flatMap((pem) => readCertificate(pem) ?? [])
 }
 
+/**
+ * Returns the certificate settings with mode, subject, key type and extra names as the members' present
+ * certificates have them, unless an input sets them.
+ */
 const keptCertificates = (
   asked: Desired,
   observed: Observed,
   present: readonly Present[],
 ): Desired['certificates'] => {
-  const keep = chooser(asked)
+  const keep = inputChooser(asked)
   const { certificates } = asked
   // etcd's users and `--peer-cert-allowed-cn` know a member by the pair with which it connects.
-  const leaves = genuineLeaves(asked, present, 'peerCertificate')
+  const leaves = trustedCertificates(asked, present, 'peerCertificate')
   // A copy of one member's certificate on another host is a fault, and does not cover that host.
   const fitting = present.flatMap(({ host, address = '' }) => {
     const leaf = readCertificate(host.files.peerCertificate?.text ?? '')
-    return leaf && namesIn(leaf).includes(canonical([address])[0] ?? '') ? { pem: leaf.pem, address } : []
+    return leaf && sansIn(leaf).includes(canonicalSans([address])[0] ?? '') ? { pem: leaf.pem, address } : []
   })
   const isShared = fitting.some((one) =>
     fitting.some(({ pem, address }) => pem === one.pem && address !== one.address),
@@ -314,8 +364,8 @@ const keptCertificates = (
       : []),
   ]
   const names = isTakenOver
-    ? namesOfAny([...genuineLeaves(asked, present, 'serverCertificate'), ...leaves])
-    : namesOfMost(leaves)
+    ? sansOfAny([...trustedCertificates(asked, present, 'serverCertificate'), ...leaves])
+    : sansOfMajority(leaves)
   return {
     ...certificates,
     mode: keep('certificate-mode', certificates.mode, isShared ? ['shared'] : []),
@@ -326,26 +376,35 @@ const keptCertificates = (
       leaves.map(({ key }) => KEYS.find((known) => known === key)),
     ),
     sans: keep('certificate-sans', certificates.sans, [
-      names.filter((name) => !canonical(implied).includes(name)),
+      names.filter((name) => !canonicalSans(implied).includes(name)),
     ]),
   }
 }
 
-const canonical = (names: readonly string[]): readonly string[] => {
-  const { dns, ips } = sortSans(names)
+/**
+ * Returns DNS names (lower case, no final dot) and then IP addresses, each once and in the form in which they
+ * are compared.
+ */
+const canonicalSans = (names: readonly string[]): readonly string[] => {
+  const { dns, ips } = splitSansByKind(names)
   return [...dns, ...ips]
 }
 
-const namesIn = ({ sans }: CertificateFacts): readonly string[] => canonical([...sans.dns, ...sans.ips])
+/** Returns the DNS names and IP addresses that a certificate covers, in canonical form. */
+const sansIn = ({ sans }: CertificateFacts): readonly string[] => canonicalSans([...sans.dns, ...sans.ips])
 
-const namesOfMost = (leaves: readonly CertificateFacts[]): readonly string[] => {
-  const all = leaves.flatMap(namesIn)
-  return canonical(all).filter((name) => 2 * all.filter((other) => other === name).length > leaves.length)
+/** Returns the DNS names and IP addresses that more than half of the certificates cover. */
+const sansOfMajority = (leaves: readonly CertificateFacts[]): readonly string[] => {
+  const all = leaves.flatMap(sansIn)
+  return canonicalSans(all).filter((name) => 2 * all.filter((other) => other === name).length > leaves.length)
 }
 
-/** Returns the names in any certificate of any member, because clients may connect by each of them. */
-const namesOfAny = (leaves: readonly CertificateFacts[]): readonly string[] =>
-  canonical(leaves.flatMap(namesIn))
+/**
+ * Returns the DNS names and IP addresses that any of the certificates covers, because clients may connect by
+ * each of them.
+ */
+const sansOfAny = (leaves: readonly CertificateFacts[]): readonly string[] =>
+  canonicalSans(leaves.flatMap(sansIn))
 
 /**
  * Returns the addresses of the members, and of former ones. The former address of a member that has moved is
@@ -364,7 +423,7 @@ const memberAddresses = (
       .flatMap(([name, url = '']) => (present.some((one) => one.name === name) ? [] : url)),
   ]
   return [
-    ...everyoneIn(asked).map(({ address }) => address),
+    ...stayingAndLeavingMembers(asked).map(({ address }) => address),
     ...present.flatMap(({ address }) => address ?? []),
     ...urls
       .filter((url) => url.startsWith('http') && URL.canParse(url))

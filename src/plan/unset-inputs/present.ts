@@ -5,7 +5,7 @@ import { toolPath } from '../../cluster/places.js'
 import { foreignSettings } from '../../etcd/foreign-start.js'
 import { redactValue } from '../../etcd/hidden.js'
 import { judgeFlag } from '../../etcd/judge-flag.js'
-import { inheritedIn, inheritFrom, readUnit, type UnitInputs } from '../../etcd/read-unit.js'
+import { inheritedIn, inheritFrom, inputsFromUnit, type UnitInputs } from '../../etcd/read-unit.js'
 import type { Setting } from '../../etcd/settings.js'
 import { isOurUnit } from '../../etcd/unit.js'
 import { type AdoptedMember, isAdopted, startOf } from '../adopted/start.js'
@@ -39,24 +39,32 @@ export const flagsToInherit = (host: AdoptedMember): readonly Setting[] => {
   )
 }
 
+/** Checks whether a setting may hold a secret: its value is unknown, or would be redacted in a log. */
 export const maybeSecret = ({ name, value }: Pick<Setting, 'name' | 'value'>): boolean =>
   value === undefined || redactValue(`--${name}`, value) !== value
 
-/** Describes a unit; undefined unless it is ours. */
+/** Reads from a unit the inputs that it was written for; undefined unless this action wrote it. */
 export const describeOurUnit = (text: string): PresentUnit | undefined =>
-  isOurUnit(text) ? { ...readUnit(text), isOurs: true, inherited: inheritedIn(text) } : undefined
+  isOurUnit(text) ? { ...inputsFromUnit(text), isOurs: true, inherited: inheritedIn(text) } : undefined
 
-const ourMember = (host: HostObserved, text: string): Present | undefined => {
+/**
+ * Reads a host's member from the text of a unit, in the terms of the inputs; undefined unless this action
+ * wrote that unit.
+ */
+const memberFromOurUnit = (host: HostObserved, text: string): Present | undefined => {
   const unit = describeOurUnit(text)
   return unit && { ...unit, host }
 }
 
-/** Describes the member on a host. Returns undefined if it has none, or keeps another tool's unit. */
-export const presentOn = (
+/**
+ * Reads the member on a host from its unit, in the terms of the inputs. Returns undefined if it has none, or
+ * if another tool has set it up and `layout` is not `own`.
+ */
+export const presentMemberOn = (
   { ownLayout }: Pick<Desired, 'ownLayout'>,
   host: HostObserved,
 ): Present | undefined => {
-  const ours = ourMember(host, unitTextOf(host))
+  const ours = memberFromOurUnit(host, unitTextOf(host))
   if (ours || !ownLayout || !isAdopted(host)) return ours
   const { layout } = host.adopted
   const settings = { ...foreignSettings(startOf(host)), program: toolPath(layout, 'etcd') }
@@ -65,7 +73,7 @@ export const presentOn = (
     .filter((flag) => !maybeSecret(flag))
     .map(({ name }) => name)
   return {
-    ...readUnit(withDropIns, settings),
+    ...inputsFromUnit(withDropIns, settings),
     dataDir: layout.dataDir,
     log: layout.walDir,
     serviceUser: layout.serviceUser,
@@ -76,14 +84,15 @@ export const presentOn = (
 }
 
 /**
- * Describes the members that speak for the cluster. A host whose member was removed still has its unit. A
- * restore brings a destroyed cluster back where it was, whereas a deploy makes a new one.
+ * Returns the members whose units give unset inputs their values: those that run or are enabled, if there are
+ * any, because the host of a removed member still has its unit. Without any unit a restore gets the destroyed
+ * members, to bring their cluster back where it was, whereas a deploy makes a new one.
  */
 export const presentMembers = (
   desired: Pick<Desired, 'ownLayout' | 'operation'>,
   hosts: readonly HostObserved[],
 ): readonly Present[] => {
-  const all = hosts.flatMap((host) => presentOn(desired, host) ?? [])
+  const all = hosts.flatMap((host) => presentMemberOn(desired, host) ?? [])
   const inUse = all.filter(
     ({ host }) => host.process !== undefined || host.service.unitFileState === 'enabled',
   )
@@ -95,7 +104,7 @@ export const presentMembers = (
 const destroyedMembers = (hosts: readonly HostObserved[]): readonly Present[] =>
   hosts.some(({ process, service }) => process ?? service.unit ?? service.unitFileState === 'enabled')
     ? []
-    : hosts.flatMap((host) => ourMember(host, host.destroyed?.unitText ?? '') ?? [])
+    : hosts.flatMap((host) => memberFromOurUnit(host, host.destroyed?.unitText ?? '') ?? [])
 
 /** Returns the value that occurs most often. A tie goes to `usual`, then to the first. */
 export const mostCommon = <T>(values: readonly (T | undefined)[], usual: T): T => {

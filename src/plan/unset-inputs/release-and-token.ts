@@ -12,7 +12,7 @@ import { parseExecStart } from '../../etcd/parse-unit.js'
 import { RECOMMENDED } from '../../etcd/release.js'
 import { runningSettings, serviceSettings, unitSettings } from '../../etcd/settings.js'
 import { blocked } from '../blocked.js'
-import { begunVersion, bootstrapMarker, sameMarker, begunToken } from '../bootstrap/marker.js'
+import { versionInMarker, bootstrapMarker, sameMarker, begunToken } from '../bootstrap/marker.js'
 import { when } from '../findings.js'
 import { aboutInput, type Finding, type Plan, aboutMembers } from '../plan.js'
 
@@ -134,7 +134,7 @@ const releaseOfCluster = (desired: Desired, { hosts, cluster }: Observed): Resol
   const findings = members.flatMap(({ host, runs }) => {
     const problems = [
       ...when(versions.size > 1 && runs !== '', describeVersion(host, runs)),
-      ...whyNotKept(desired, host, runs),
+      ...whyReleaseNotKept(desired, host, runs),
     ]
     return when(problems.length > 0, {
       kind: 'version-ambiguous',
@@ -160,7 +160,7 @@ const describeVersion = ({ process }: HostObserved, version: string): string =>
  * Returns why a member cannot stay on its release: its binary has changed or is unusable, or etcdctl is
  * missing.
  */
-const whyNotKept = ({ layout }: Desired, host: HostObserved, runs: string): readonly string[] => {
+const whyReleaseNotKept = ({ layout }: Desired, host: HostObserved, runs: string): readonly string[] => {
   const { etcd, etcdctl } = host.binaries
   const path = toolPath(layout, 'etcd')
   const started = host.process?.argv[0] ?? (host.service.unit && parseExecStart(host.service.unit.text)?.[0])
@@ -182,11 +182,13 @@ const whyNotKept = ({ layout }: Desired, host: HostObserved, runs: string): read
 const releaseOfBootstrap = (desired: Desired, { hosts }: Observed): ResolvedRelease => {
   const ours = hosts.flatMap(({ member, bootstrapMarker: marker }) => {
     const version =
-      marker !== undefined && sameMarker(marker, bootstrapMarker(desired)) ? begunVersion(marker) : undefined
+      marker !== undefined && sameMarker(marker, bootstrapMarker(desired))
+        ? versionInMarker(marker)
+        : undefined
     return version === undefined ? [] : [{ member, version }]
   })
   // An older action wrote no version into the marker. Its members run what is installed.
-  const begun = ours.length > 0 ? ours : hosts.flatMap(startedVersion)
+  const begun = ours.length > 0 ? ours : hosts.flatMap(installedVersionIfHasData)
   const [version, ...others] = new Set(begun.map((entry) => entry.version))
   if (others.length > 0) {
     return {
@@ -213,7 +215,7 @@ const releaseOfBootstrap = (desired: Desired, { hosts }: Observed): ResolvedRele
 }
 
 /** Returns the installed version of a host that has data, as a list of at most one entry. */
-const startedVersion = ({ member, hasMemberData, binaries }: HostObserved) =>
+const installedVersionIfHasData = ({ member, hasMemberData, binaries }: HostObserved) =>
   hasMemberData && binaries.etcd !== undefined && binaries.etcd.version !== ''
     ? [{ member, version: binaries.etcd.version }]
     : []
@@ -238,8 +240,9 @@ export const withToken = (desired: Desired, clusterToken: string): Desired => ({
 })
 
 /**
- * Lets each member of an existing cluster keep its token, and the tuning values that this action once set. A
- * member without a unit gets the token of the others, or none: etcd no longer reads it.
+ * Returns the inputs with the flags that each member of an existing cluster keeps: its token, and the tuning
+ * values that this action once set. A member without a unit gets the token of the others, or none: etcd no
+ * longer reads it.
  */
 export const withKeptFlags = (
   desired: Desired,

@@ -33,13 +33,16 @@ export const stoppedForGood = (stages: readonly Stage[]): readonly string[] => {
   return [...membersIn(stages, 'retire', 'shut-down'), ...leaving]
 }
 
-/** The cancel of a restore starts only the members that ran before it. */
+/** Returns the members that the cancel of a restore starts: only those that ran before the restore. */
 const startedByCancel = (stages: readonly Stage[]): readonly string[] =>
   stages.flatMap(({ kind, items }) =>
     kind === 'restore-cancel' ? items.flatMap(({ member, starts }) => (starts ? member : [])) : [],
   )
 
-/** Returns the members whose dependents must run after these stages. */
+/**
+ * Returns the members that these stages start and leave running. The units that depend on them must run
+ * afterwards too.
+ */
 export const startedIn = (stages: readonly Stage[]): readonly string[] =>
   [...new Set([...membersIn(stages, ...STARTING), ...startedByCancel(stages)])].filter(
     (member) => !stoppedForGood(stages).includes(member),
@@ -53,22 +56,32 @@ const pausedIn = (stages: readonly Stage[]): readonly string[] => [
   ),
 ]
 
-/** Lists units for a message. Their names are text of others. */
+/**
+ * Returns the names of units for a message: sorted, on one line, and cut to a limit. Control characters are
+ * made harmless, because the names come from a host.
+ */
 export const listUnits = (units: readonly string[]): string => visibleLine([...units].sort().join(', '), 1000)
 
-const fateOfRunning = (stages: readonly Stage[], member: string): string | undefined => {
+/**
+ * Returns a phrase on what these stages do to the running units that depend on a member, such as "restarted
+ * with etcd"; undefined if nothing.
+ */
+const effectOnRunningDependents = (stages: readonly Stage[], member: string): string | undefined => {
   if (stoppedForGood(stages).includes(member)) return 'stopped with etcd, and not started again'
   if (pausedIn(stages).includes(member)) return 'stopped with etcd, and started again once it is back'
   return membersIn(stages, 'roll', 'bootstrap').includes(member) ? 'restarted with etcd' : undefined
 }
 
-/** Returns a sentence for each host whose dependents the stages stop, restart or start. */
+/**
+ * Returns sentences on the units that depend on etcd and that these stages stop, restart or start, host by
+ * host.
+ */
 export const dependentEffects = (
   stages: readonly Stage[],
   hosts: readonly HostWithDependents[],
 ): readonly string[] =>
   hosts.flatMap(({ member, service: { dependents = [], notedDependents = [] } }) => {
-    const fate = fateOfRunning(stages, member)
+    const fate = effectOnRunningDependents(stages, member)
     const stopped = notedDependents.filter((unit) => !dependents.includes(unit))
     return [
       ...when(
@@ -83,10 +96,11 @@ export const dependentEffects = (
   })
 
 /**
- * Returns a warning for each host that gets a running etcd, and has clients that stay down. They stopped with
- * an etcd that crashed, was stopped or was destroyed, or else on purpose, so only the user can start them.
+ * Returns a warning for each host whose etcd these stages start, while enabled units that need it stay down.
+ * Those may have stopped with an etcd that crashed, was stopped or was destroyed, or else on purpose, so only
+ * the user can start them.
  */
-export const idleWarnings = (
+export const idleDependentWarnings = (
   stages: readonly Stage[],
   hosts: readonly HostWithDependents[],
 ): readonly string[] =>
@@ -97,7 +111,10 @@ export const idleWarnings = (
       : []
   })
 
-/** Adds the effects on dependents to each step of a plan, before those that its planner has named. */
+/**
+ * Adds to each step of a plan what it does to the units that depend on etcd, before its other effects on
+ * clients. The first step also warns of such units that stay down.
+ */
 export const withDependentEffects = (plan: Plan, hosts: readonly HostWithDependents[]): Plan => {
   if (plan.kind === 'blocked') return plan
   const withEffects = <S extends StepPlan>(step: S, index = 0): S => {
@@ -107,7 +124,7 @@ export const withDependentEffects = (plan: Plan, hosts: readonly HostWithDepende
         ? hosts
         : hosts.map((host) => ({ ...host, service: { ...host.service, notedDependents: [] } }))
     const effects = dependentEffects(step.stages, known)
-    const warnings = index === 0 ? idleWarnings(step.stages, hosts) : []
+    const warnings = index === 0 ? idleDependentWarnings(step.stages, hosts) : []
     return {
       ...step,
       ...(effects.length > 0 && { clientEffects: [...effects, ...(step.clientEffects ?? [])] }),

@@ -9,7 +9,7 @@ import { quotaFor } from '../../etcd/quota.js'
 import { runningSettings } from '../../etcd/settings.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { nextStartOf } from '../checks/environment.js'
-import { dormantOthers, conflictsWithMember, runningOthers } from '../other-etcds/other-etcds.js'
+import { dormantOthers, conflictsWithMember, runningOtherEtcds } from '../other-etcds/other-etcds.js'
 
 /** The facts of a host that risks are read from. */
 type HostSettings = Pick<HostObserved, 'member' | 'environment' | 'adopted'> & {
@@ -45,7 +45,9 @@ interface FlagRisk {
   readonly isAsked: boolean
 }
 
-/** Returns the risky flags and keys of the running process, and whether `etcd-args` sets each. */
+/**
+ * Returns the risky flags and config file settings of the running process, and whether `etcd-args` sets each.
+ */
 const flagRisks = ({ etcd }: Pick<Desired, 'etcd'>, host: HostSettings): readonly FlagRisk[] =>
   (runningSettings(host)?.all ?? []).flatMap(({ name, value, from }) => {
     if (value === undefined || from === 'variable') return []
@@ -73,8 +75,8 @@ const variableRisks = (
 }
 
 /**
- * Returns the risk of a setting, if any. etcd treats an empty value as not set. If it is in `etcd-args`
- * (`isAsked`), a flag that only existing members may keep counts too.
+ * Returns a clause on the risk of a setting; undefined if it has none or is empty, which etcd treats as not
+ * set. If it is in `etcd-args` (`isAsked`), a flag that only existing members may keep counts too.
  */
 const describeRisk = (flag: EtcdFlag, isAsked = false): string | undefined =>
   flag.value === ''
@@ -87,7 +89,7 @@ export const otherEtcdNotes = (desired: Desired, observed: Observed): readonly s
   desired.members.flatMap((member) => {
     const host = hostOf(observed, member)
     const others = [
-      ...runningOthers(desired, member, host).filter((other) => !conflictsWithMember(other)),
+      ...runningOtherEtcds(desired, member, host).filter((other) => !conflictsWithMember(other)),
       ...dormantOthers(desired, member, host),
     ]
     return [

@@ -14,35 +14,41 @@ import { blocked } from '../blocked.js'
 import type { PlanFor } from '../decisions.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding, type Plan, type ReadyPlan } from '../plan.js'
 import { membersIn } from '../stage.js'
-import { after } from '../steps/forecast.js'
+import { observedAfter } from '../steps/forecast.js'
 
 const MANUAL = 'see docs/backup.md#keys-of-the-v2-api'
 const SAVE = 'save them with a GET of /v2/keys/?recursive=true'
 
-/** Names the keys that a cluster has or may have. Returns undefined if nothing points to any. */
-const keysAtStake = ({ enabledOn, listed, stored, error }: V2Keys): string | undefined => {
+/**
+ * Returns a phrase for the keys of the v2 API that a cluster has, or may have if they could not be listed.
+ * Returns undefined if a listing showed none.
+ */
+const describeV2KeysAtStake = ({ enabledOn, listed, stored, error }: V2Keys): string | undefined => {
   if (listed) return listed.keys > 0 ? describeV2Keys(listed) : undefined
   const why = enabledOn.length === 0 ? 'that API is off' : (error ?? 'no member that enables it answers')
   const earlier = stored ? `; the last raft snapshot has at least ${describeV2Keys(stored)}` : ''
   return `any keys of the v2 API (they could not be listed: ${why}${earlier})`
 }
 
-/** Like `keysAtStake`, but only for keys that are in no snapshot. */
-const keysBesideDatabase = ({ v2Keys }: Observed): string | undefined =>
-  v2Keys && !v2Keys.areInDatabase ? keysAtStake(v2Keys) : undefined
+/**
+ * Returns a phrase for the keys of the v2 API that a cluster has or may have outside its database, and so in
+ * no snapshot; undefined if there are none.
+ */
+const describeV2KeysOutsideDatabase = ({ v2Keys }: Observed): string | undefined =>
+  v2Keys && !v2Keys.areInDatabase ? describeV2KeysAtStake(v2Keys) : undefined
 
 /**
- * Checks whether losing the keys at stake needs consent. It does not if their API is off already, or if the
- * cluster is down: what cannot be checked must not delay a recovery.
+ * Checks whether losing keys of the v2 API still needs `allow-v2-loss`. It does not if that is set, if their
+ * API is off already, or if the cluster is down: what cannot be checked must not delay a recovery.
  */
-const needsConsent = ({ allowV2Loss }: Desired, { v2Keys, cluster }: Observed): boolean =>
+const v2LossNeedsConsent = ({ allowV2Loss }: Desired, { v2Keys, cluster }: Observed): boolean =>
   !allowV2Loss &&
   (v2Keys?.listed !== undefined ||
     (v2Keys?.error !== undefined && cluster?.statuses?.some(({ raft }) => raft !== undefined) === true))
 
 /** Returns a clause if a snapshot of this cluster lacks v2 keys, or may. */
 export const v2KeysNotInSnapshot = (observed: Observed): readonly string[] => {
-  const keys = keysBesideDatabase(observed)
+  const keys = describeV2KeysOutsideDatabase(observed)
   if (keys === undefined) return []
   const next = observed.v2Keys?.enabledOn.length
     ? `${SAVE}, or move their clients to the v3 API`
@@ -52,8 +58,8 @@ export const v2KeysNotInSnapshot = (observed: Observed): readonly string[] => {
 
 /** Reports a restore that would drop v2 keys without consent. */
 export const v2RestoreFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
-  const keys = keysBesideDatabase(observed)
-  if (keys === undefined || !needsConsent(desired, observed)) return []
+  const keys = describeV2KeysOutsideDatabase(observed)
+  if (keys === undefined || !v2LossNeedsConsent(desired, observed)) return []
   return [
     {
       kind: 'v2-keys-dropped',
@@ -66,7 +72,7 @@ export const v2RestoreFindings = (desired: Desired, observed: Observed): readonl
 
 /** Returns a sentence if a restore drops v2 keys, or may. */
 export const v2RestoreWarnings = (observed: Observed): readonly string[] => {
-  const keys = keysBesideDatabase(observed)
+  const keys = describeV2KeysOutsideDatabase(observed)
   return keys === undefined
     ? []
     : [
@@ -80,13 +86,16 @@ const startsWithV2 = (host: HostObserved): boolean => {
   return servesV2(host.binaries.etcd?.version ?? '', settings?.get(ENABLE_V2).value)
 }
 
-/** Returns the members that serve the v2 API before a step, and that the step restarts without it. */
-const switchedOff = (plan: ReadyPlan, target: Desired, observed: Observed): readonly string[] => {
+/**
+ * Returns the members that serve the v2 API before a step, and that the step restarts without it. If no
+ * member serves it after the step, those that leave count too.
+ */
+const membersLosingV2 = (plan: ReadyPlan, target: Desired, observed: Observed): readonly string[] => {
   const { v2Keys: { enabledOn = [] } = {}, cluster = { clusterId: '', members: [] } } = observed
   const started = membersIn(plan.stages, 'roll', 'relocate', 'join')
   const leaving = membersIn(plan.stages, 'remove', 'take-out')
   if (enabledOn.length === 0 || started.length + leaving.length === 0) return []
-  const serving = after({ ...observed, cluster }, { ...plan, target })
+  const serving = observedAfter({ ...observed, cluster }, { ...plan, target })
     .hosts.filter((host) =>
       started.includes(host.member)
         ? startsWithV2(host)
@@ -97,11 +106,15 @@ const switchedOff = (plan: ReadyPlan, target: Desired, observed: Observed): read
   return enabledOn.filter((name) => !serving.includes(name) && (started.includes(name) || !serving.length))
 }
 
-const withSwitchJudged = (plan: ReadyPlan, target: Desired, observed: Observed): Plan => {
-  const keys = observed.v2Keys && keysAtStake(observed.v2Keys)
-  const members = keys === undefined ? [] : switchedOff(plan, target, observed)
+/**
+ * Returns the plan with a note for clients if it switches off the v2 API while there may be keys. Returns a
+ * blocked plan instead if that needs `allow-v2-loss`.
+ */
+const withV2SwitchOffChecked = (plan: ReadyPlan, target: Desired, observed: Observed): Plan => {
+  const keys = observed.v2Keys && describeV2KeysAtStake(observed.v2Keys)
+  const members = keys === undefined ? [] : membersLosingV2(plan, target, observed)
   if (members.length === 0) return plan
-  if (!needsConsent(target, observed)) {
+  if (!v2LossNeedsConsent(target, observed)) {
     const effect = `${members.join(', ')} will no longer serve ${keys}: they stay in the data until they are deleted or expire`
     return { ...plan, clientEffects: [...(plan.clientEffects ?? []), effect] }
   }
@@ -114,13 +127,16 @@ const withSwitchJudged = (plan: ReadyPlan, target: Desired, observed: Observed):
   return blocked('the v2 API would be switched off while it may be in use', { findings: [finding] })
 }
 
-/** Adds to a step what it means for v2 keys, or refuses it. */
-export const withV2Keys = (step: PlanFor, observed: Observed): PlanFor => {
+/**
+ * Adds to a step the warning that its snapshot lacks keys of the v2 API, and a note if it switches that API
+ * off. Blocks the step if that needs `allow-v2-loss`.
+ */
+export const withV2KeyChecks = (step: PlanFor, observed: Observed): PlanFor => {
   if (step.plan.kind === 'blocked' || observed.v2Keys === undefined) return step
   const { stages, warnings = [] } = step.plan
   const lacking = membersIn(stages, 'snapshot').flatMap((member) =>
     v2KeysNotInSnapshot(observed).map((clause) => `snapshot of ${member}: ${clause}`),
   )
   const plan = lacking.length === 0 ? step.plan : { ...step.plan, warnings: [...warnings, ...lacking] }
-  return { ...step, plan: withSwitchJudged(plan, step.target, observed) }
+  return { ...step, plan: withV2SwitchOffChecked(plan, step.target, observed) }
 }

@@ -18,7 +18,10 @@ import { nextStartOf } from '../checks/environment.js'
 import type { ReadyPlan } from '../plan.js'
 import { servedVersion } from '../unset-inputs/release-and-token.js'
 
-/** Returns the warnings about a member with these settings, without its name. */
+/**
+ * Returns warnings on settings that weaken a member: listeners without TLS, metrics that anyone can read, and
+ * weak flags. They do not name the member.
+ */
 export const settingWarnings = (settings: readonly EtcdFlag[]): readonly string[] => {
   const plain = (flag: Listener) => socketsOf(settings, flag).filter(({ isPlain }) => isPlain)
   const onNetwork = (flag: Listener) => plain(flag).filter(({ address }) => !isLoopbackAddress(address))
@@ -50,7 +53,11 @@ export const settingWarnings = (settings: readonly EtcdFlag[]): readonly string[
 export const sandboxWarning = (isOurs: boolean): string =>
   `etcd runs without a sandbox; ${isOurs ? 'hardening: true' : 'layout: own'} gives it one`
 
-const ownWarnings = (desired: Desired, observed: Observed, member: Member): readonly string[] => {
+/**
+ * Returns warnings on the weak settings and the missing or weakened sandbox that a member will have under
+ * this action's unit.
+ */
+const ownLayoutWarnings = (desired: Desired, observed: Observed, member: Member): readonly string[] => {
   const argv = ['etcd', ...memberFlags(desired, member).map(({ name, value }) => `--${name}=${value}`)]
   const { variables = [] } = nextStartOf(desired, hostOf(observed, member)) ?? {}
   const sandbox = !desired.etcd.hardening
@@ -61,7 +68,11 @@ const ownWarnings = (desired: Desired, observed: Observed, member: Member): read
   return [...settingWarnings(resolveSettings({ argv, variables }).known), ...sandbox]
 }
 
-const memberWarnings = (desired: Desired, observed: Observed, member: Member): readonly string[] => {
+/**
+ * Returns warnings on the weaknesses that a member will have after a deploy, whichever tool has set it up.
+ * They do not name the member.
+ */
+const weaknessesOfMember = (desired: Desired, observed: Observed, member: Member): readonly string[] => {
   const host = hostOf(observed, member)
   if (isAdopted(host) && !desired.ownLayout)
     return settingWarnings(settingsAfterRun(desired, member, host, servedVersion(host, observed.cluster)))
@@ -69,14 +80,16 @@ const memberWarnings = (desired: Desired, observed: Observed, member: Member): r
   if (observed.hosts.some(({ runBy }) => runBy !== undefined))
     return running ? settingWarnings(running.known) : []
   // A new member in another tool's layout becomes like the others, which are warned of.
-  return desired.layout.adopted ? [] : ownWarnings(desired, observed, member)
+  return desired.layout.adopted ? [] : ownLayoutWarnings(desired, observed, member)
 }
 
 /** Adds to the plan of a deploy the weaknesses that the members will have after it. */
 export const withWeaknesses = (plan: ReadyPlan, desired: Desired, observed: Observed): ReadyPlan => {
   if (desired.operation !== 'deploy') return plan
   const warnings = desired.members.flatMap((member) =>
-    memberWarnings(desiredFor(desired, member), observed, member).map((text) => `${member.name}: ${text}`),
+    weaknessesOfMember(desiredFor(desired, member), observed, member).map(
+      (text) => `${member.name}: ${text}`,
+    ),
   )
   return warnings.length === 0 ? plan : { ...plan, warnings: [...(plan.warnings ?? []), ...warnings] }
 }

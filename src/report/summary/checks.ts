@@ -41,12 +41,12 @@ const CONDITIONS: Piece = {
 export const checksSection = ({ phases = [], verdict }: Outcome): readonly Piece[] => {
   const failed = phases.filter((span) => !span.ok && span.verdict?.ok === false)
   const ofMembers = [
-    ...memberChecks(phases),
+    ...memberChecksTable(phases),
     ...(failed.length === 0 ? [] : [list(failed.flatMap(explainFailedCheck))]),
   ]
   const pieces = [
     ...ofMembers,
-    ...(verdict === undefined ? [] : [verdictChecks(verdict)]),
+    ...(verdict === undefined ? [] : [verdictChecksTable(verdict)]),
     ...(ofMembers.length === 0 ? [] : [CONDITIONS]),
   ]
   return failed.length > 0 || verdict?.healthy === false
@@ -55,7 +55,7 @@ export const checksSection = ({ phases = [], verdict }: Outcome): readonly Piece
 }
 
 /** Renders a row for each member that was changed, with a column for each check. */
-const memberChecks = (phases: readonly PhaseSpan[]): readonly Piece[] => {
+const memberChecksTable = (phases: readonly PhaseSpan[]): readonly Piece[] => {
   const members = [...new Set(phases.map(({ member }) => member).filter((name) => name !== ''))]
   const rows = members.map((member) => [
     member,
@@ -66,7 +66,10 @@ const memberChecks = (phases: readonly PhaseSpan[]): readonly Piece[] => {
   return rows.length === 0 ? [] : [table(['Member', ...CHECKS.map(({ title }) => title)], rows)]
 }
 
-/** Returns the result of the last attempt at a check, and the duration of all attempts. */
+/**
+ * Returns the table cell of one health check: the result of its last attempt, and the duration of all
+ * attempts.
+ */
 const checkCell = (attempts: readonly PhaseSpan[]): string => {
   const ms = attempts.reduce((sum, { from, to }) => sum + to - from, 0)
   const last = attempts.at(-1)
@@ -92,7 +95,7 @@ const explainFailedCheck = ({ member, phase, verdict }: PhaseSpan): readonly str
 }
 
 /** Renders the conditions of the health verdict, each with what was observed. */
-const verdictChecks = (verdict: HealthVerdict): Piece => {
+const verdictChecksTable = (verdict: HealthVerdict): Piece => {
   const { endpoints, clusterId, leader, problems } = verdict
   const healthy = endpoints.filter((endpoint) => endpoint.healthy).length
   const alarms = raisedAlarms(verdict).map(({ alarm, by }) => `${alarm} of ${by}`)

@@ -1,4 +1,4 @@
-import { isPlanned, judgesHealth } from '../../cluster/operations.js'
+import { isPlanOnly, judgesHealth } from '../../cluster/operations.js'
 import { isDowngrade } from '../../cluster/version.js'
 import { planKind } from '../../plan/plan-kind.js'
 import { allStages } from '../../plan/plan.js'
@@ -10,7 +10,7 @@ import { block, escapeMarkdown, type Piece } from '../markdown.js'
 import type { Outcome } from '../outcome.js'
 
 /** Renders the top of the page: the result in one line, and below it what the change cost the clients. */
-export const heading = (outcome: Outcome): readonly Piece[] => [
+export const summaryHeading = (outcome: Outcome): readonly Piece[] => [
   block(`## ${escapeMarkdown(`${statusIcon(outcome)} etcd ${describeResult(outcome)}`)}`),
   ...writeGapLine(outcome),
   ...downtimeLine(outcome),
@@ -79,10 +79,13 @@ const describeVersionChange = (outcome: Outcome): string | undefined => {
   return `${from.join(' and ')} → ${to}${isDowngrade(from, to) ? ' (downgrade)' : ''}, ${healthLine(outcome)}`
 }
 
-/** Describes a run that passed: the health of the cluster, and the kind of change if there was one. */
+/**
+ * Describes a run that passed: the health of the cluster and the kind of change if it made one, and otherwise
+ * its `headline`.
+ */
 const describeSuccess = (outcome: Outcome): string => {
   const { operation, plan, verdict, changed, roll, defragmented = [] } = outcome
-  if (isPlanned(operation) || !changed || verdict === undefined || outcome.restored) return headline(outcome)
+  if (isPlanOnly(operation) || !changed || verdict === undefined || outcome.restored) return headline(outcome)
   const health = healthLine(outcome)
   if (plan !== undefined && planKind(plan) === 'bootstrap') return `${health}, ${plan.summary}`
   if (defragmented.length > 0) return `${health}, ${count(defragmented.length, 'member')} defragmented`

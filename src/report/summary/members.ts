@@ -48,7 +48,7 @@ export const memberDetails = (outcome: Outcome): Piece => ({
 
 /** Renders a table of the members without the columns that are empty, or nothing if all of them are. */
 const tableByMember = (outcome: Outcome, columns: Columns): readonly Piece[] => {
-  const rows = memberRows(outcome)
+  const rows = latestMemberStates(outcome)
   const filled = Object.entries(columns).filter(([, cell]) => rows.some(cell))
   if (filled.length === 0) return []
   return [
@@ -60,8 +60,11 @@ const tableByMember = (outcome: Outcome, columns: Columns): readonly Piece[] => 
   ]
 }
 
-/** Returns the latest known state of the members: from the verdict, the engine's last look, or the first. */
-const memberRows = ({ verdict, lastSeen, before = [] }: Outcome): readonly MemberRow[] => {
+/**
+ * Returns the latest known state of each member as table cells: from the health verdict, else from the last
+ * look of a rolling restart, else from before the run.
+ */
+const latestMemberStates = ({ verdict, lastSeen, before = [] }: Outcome): readonly MemberRow[] => {
   if (verdict !== undefined && verdict.endpoints.length > 0) return verdict.endpoints.map(rowFromVerdict)
   if (lastSeen !== undefined) return lastSeen.map(rowFromLastLook)
   return before.map(({ member, version, isLeader }) => ({
@@ -72,6 +75,7 @@ const memberRows = ({ verdict, lastSeen, before = [] }: Outcome): readonly Membe
   }))
 }
 
+/** Converts an endpoint of the health verdict to the table cells of its member. */
 const rowFromVerdict = (seen: EndpointHealth): MemberRow => ({
   name: seen.name,
   id: seen.memberId,
@@ -87,6 +91,7 @@ const rowFromVerdict = (seen: EndpointHealth): MemberRow => ({
   dbSize: seen.version === '' ? '' : inMebibytes(seen.dbSize),
 })
 
+/** Converts a member's state at the last look of a rolling restart to its table cells. */
 const rowFromLastLook = ({ member, version, isLeader, ready, state }: MemberSeen): MemberRow => ({
   name: member,
   version,

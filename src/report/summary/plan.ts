@@ -1,11 +1,11 @@
-import { operationAndMode, isPlanned } from '../../cluster/operations.js'
+import { operationAndMode, isPlanOnly } from '../../cluster/operations.js'
 import type { BlockedPlan } from '../../plan/plan.js'
 import { count } from '../../text.js'
 import { describeAllRestarts, describeOpenEnd, stepsToShow } from '../lines.js'
 import { codeBlock, escapeMarkdown, list, table, block, type Piece } from '../markdown.js'
 import type { Outcome } from '../outcome.js'
 import {
-  fileChanges,
+  mergeFileChanges,
   type ShownFile,
   obstaclesOf,
   describeImpact,
@@ -26,13 +26,13 @@ export const planSection = (outcome: Outcome): readonly Piece[] => {
   if (plan === undefined || refusedPlan(outcome) !== undefined) return []
   if (plan.kind === 'blocked')
     return [block('### Plan'), block(escapeMarkdown(plan.summary)), ...obstacleTable(plan)]
-  const isOpen = isPlanned(operation)
-  if (isOpen && failure === undefined) return [...runDetails(plan), ...howToApply(outcome)]
+  const isOpen = isPlanOnly(operation)
+  if (isOpen && failure === undefined) return [...wholePlanDetails(plan), ...howToApplySection(outcome)]
   // After a failure it is not known here how far the steps came, so they are not called changes.
   const title = changed && failure === undefined ? 'What changed' : 'Plan'
   if (plan.stages.length === 0) return [block(`**Plan:** ${escapeMarkdown(plan.summary)}`)]
   const summary = `<b>${title}</b>: ${escapeMarkdown(plan.summary)} (${count(plan.steps?.length ?? stageLines(plan.stages).length, 'step')})`
-  return [{ title: summary, pieces: runDetails(plan) }]
+  return [{ title: summary, pieces: wholePlanDetails(plan) }]
 }
 
 /** Returns the blocked plan if it is the reason why the run failed. */
@@ -46,8 +46,11 @@ export const obstacleTable = (plan: BlockedPlan): readonly Piece[] =>
     obstaclesOf(plan).map(({ who, problem, next }) => [who, problem, next]),
   )
 
-/** Renders every step of a run, under a heading each if there are several. */
-const runDetails = (plan: ReadyShown): readonly Piece[] => [
+/**
+ * Renders every step of a plan, under a heading each if there are several, and a note if more is planned only
+ * later.
+ */
+const wholePlanDetails = (plan: ReadyShown): readonly Piece[] => [
   ...(plan.steps === undefined
     ? stepDetails(plan)
     : [
@@ -62,6 +65,10 @@ const runDetails = (plan: ReadyShown): readonly Piece[] => [
     : [block(`**Not the whole run:** ${escapeMarkdown(describeOpenEnd(plan.openEnd))}.`)]),
 ]
 
+/**
+ * Renders one step of a plan: restarts and quorum, a table of its changes, effects on clients, notes, and
+ * diffs of files.
+ */
 const stepDetails = (plan: ReadyShown): readonly Piece[] => [
   ...restartsAndQuorum(plan),
   ...tableIfAny(
@@ -72,14 +79,18 @@ const stepDetails = (plan: ReadyShown): readonly Piece[] => [
     ? [block('**What clients will notice:**'), list(mergeSentences(plan.clientEffects))]
     : []),
   ...(plan.notes === undefined ? [] : [block('**Good to know:**'), list(mergeSentences(plan.notes))]),
-  ...fileDiffs(fileChanges(plan.files ?? [], allMemberNames(plan.stages))),
+  ...fileDiffs(mergeFileChanges(plan.files ?? [], allMemberNames(plan.stages))),
 ]
 
+/**
+ * Renders as a bullet list which members a plan restarts, stops or defragments, and whether the quorum holds.
+ */
 const restartsAndQuorum = (plan: ReadyShown): readonly Piece[] => {
   const lines = describeImpact(plan).map(({ about, text }) => `- **${about}:** ${escapeMarkdown(text)}`)
   return lines.length === 0 ? [] : [block(...lines)]
 }
 
+/** Renders the diffs of at most `MAX_FILES` files, each folded. A single short diff is not folded. */
 const fileDiffs = (files: readonly ShownFile[]): readonly Piece[] => {
   const [first] = files
   if (files.length === 1 && first !== undefined && first.diff.length <= SHORT_DIFF)
@@ -93,8 +104,10 @@ const fileDiffs = (files: readonly ShownFile[]): readonly Piece[] => {
   ]
 }
 
-/** Renders how to carry out the plan, with the digest to copy. */
-const howToApply = ({ operation, plan, planDigest }: Outcome): readonly Piece[] =>
+/**
+ * Renders how to carry out the plan, with the digest to copy. Renders nothing for a blocked or empty plan.
+ */
+const howToApplySection = ({ operation, plan, planDigest }: Outcome): readonly Piece[] =>
   planDigest === undefined || plan?.kind !== 'ready' || plan.stages.length === 0
     ? []
     : [
@@ -104,5 +117,6 @@ const howToApply = ({ operation, plan, planDigest }: Outcome): readonly Piece[] 
         codeBlock('text', [planDigest]),
       ]
 
+/** Renders a table, or nothing if it has no rows. */
 const tableIfAny = (head: readonly string[], body: readonly (readonly string[])[]): readonly Piece[] =>
   body.length === 0 ? [] : [table(head, body)]

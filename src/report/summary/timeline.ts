@@ -1,7 +1,7 @@
 import { judgesHealth } from '../../cluster/operations.js'
 import type { PhaseSpan, RollPhase } from '../../cluster/roll-phase.js'
 import { formatDuration } from '../../time/format.js'
-import { diagram, type Piece, mermaidLabel } from '../markdown.js'
+import { mermaidDiagram, type Piece, mermaidLabel } from '../markdown.js'
 import type { Outcome } from '../outcome.js'
 
 /** A longer chart is unreadable. */
@@ -52,7 +52,7 @@ interface Bar {
  * Renders a run that changed members as a folded Gantt chart: the parts of the run, then the members in the
  * order of their change. The JSON report has every phase.
  */
-export const timeline = ({ operation, changed, timings, phases = [] }: Outcome): readonly Piece[] => {
+export const timelineSection = ({ operation, changed, timings, phases = [] }: Outcome): readonly Piece[] => {
   if (!changed || !judgesHealth(operation)) return []
   const parts = timings.map(({ label, from, ms, ok }): Bar => ({
     section: 'Run',
@@ -65,7 +65,7 @@ export const timeline = ({ operation, changed, timings, phases = [] }: Outcome):
   if (bars.length === 0) return []
   const start = Math.min(...bars.map(({ from }) => from))
   const totalMs = Math.max(...bars.map(({ to }) => to)) - start
-  const chart = diagram(CONFIG, [
+  const chart = mermaidDiagram(CONFIG, [
     'gantt',
     '  dateFormat YYYY-MM-DD HH:mm:ss.SSS',
     `  axisFormat ${totalMs >= 3_600_000 ? '%H:%M:%S' : '%M:%S'}`,
@@ -93,7 +93,10 @@ const groupByTurn = (phases: readonly PhaseSpan[]): readonly Turn[] => {
   return turns
 }
 
-/** Returns one bar for a member's whole turn, followed by one for each failed phase and each revert. */
+/**
+ * Returns the Gantt bars for consecutive phases of one member: one for all of them, then one for each failed
+ * phase and each revert. Phases of the whole cluster get only the latter.
+ */
 const turnBars = (turn: Turn): readonly Bar[] => {
   const [{ member, from }] = turn
   const to = Math.max(...turn.map((span) => span.to))
@@ -103,6 +106,7 @@ const turnBars = (turn: Turn): readonly Bar[] => {
     : [{ section: 'Members', label: member, colour: 'blue', from, to }, ...problems]
 }
 
+/** Returns the Gantt bar of a failed phase (red) or of a revert that worked (grey). */
 const problemBar = ({ phase, ok, from, to }: PhaseSpan): Bar => ({
   section: 'Members',
   label: `${PHASE_LABELS[phase] ?? phase}${ok ? '' : ' (failed)'}`,
@@ -146,6 +150,9 @@ const TICKS = [
 ]
 const MAX_TICKS = 12
 
-/** Returns the shortest round interval that puts at most `MAX_TICKS` on the axis. */
+/**
+ * Returns the shortest round interval that puts at most `MAX_TICKS` on the time axis, but no more than an
+ * hour, in mermaid's syntax.
+ */
 const tickInterval = (totalMs: number): string =>
   TICKS.find(({ ms }) => totalMs / ms <= MAX_TICKS)?.name ?? '1hour'

@@ -1,7 +1,7 @@
 /** Looks at a cluster that another tool has set up, for the operations that configure members. */
 import type { MemberListed } from '../../cluster/answers.js'
-import { type Desired, everyoneIn, withEveryone } from '../../cluster/desired.js'
-import { isAddress, type Member } from '../../cluster/member.js'
+import { type Desired, stayingAndLeavingMembers, withMembersReplaced } from '../../cluster/desired.js'
+import { isIpAddress, type Member } from '../../cluster/member.js'
 import type { AdoptedHost, EtcdCandidate, WantedFile } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { GivenPlaces, Discovery } from '../../cluster/places.js'
@@ -11,18 +11,18 @@ import { checkMemberFiles, readService } from '../../host/find-etcds.js'
 import { addressesOfName } from '../../host/network.js'
 import { glanceAt } from '../../observe/observe.js'
 import {
-  asRunning,
+  asRunningEtcd,
   describeAdopted,
   type Examined,
-  wantedByAdopted,
+  filesToCheckForAdopted,
   wantedConfigs,
 } from '../../plan/locate/adopted-layout.js'
-import { chooseCluster, withFoundUrls, withListedNames } from '../../plan/locate/places.js'
+import { chooseCluster, withAdvertisedUrls, withListedNames } from '../../plan/locate/places.js'
 import { pathQuestions } from '../../plan/members/model.js'
 import { staysOurs } from '../../plan/new-layout/old-unit.js'
 import type { HostSession } from '../../ssh/port.js'
 import type { Looking } from '../run.js'
-import { searchHost, withPortsOf, refusal, discover, requireToolkits } from './search.js'
+import { searchHost, withPortsOf, failureBeforeAnyChange, discoverMember, requireToolkits } from './search.js'
 import { type Located, makeSites } from './sites.js'
 
 /** A cluster whose members were found, and what they showed. */
@@ -38,9 +38,14 @@ interface ExaminedHost {
   readonly facts?: AdoptedHost
 }
 
-/** Kubernetes keeps events in a second cluster, which is meant only if an input chooses it. */
-const isUnaskedEvents = (etcd: EtcdCandidate, { serviceName, peerPort, clientPort }: GivenPlaces): boolean =>
-  (serviceName ?? peerPort ?? clientPort) === undefined && /events/i.test(etcd.owner)
+/**
+ * Checks whether an etcd's service or container has "events" in its name, while no input chooses a service or
+ * port. Kubernetes keeps events in a second cluster, which is meant only if an input chooses it.
+ */
+const isUnchosenEventsEtcd = (
+  etcd: EtcdCandidate,
+  { serviceName, peerPort, clientPort }: GivenPlaces,
+): boolean => (serviceName ?? peerPort ?? clientPort) === undefined && /events/i.test(etcd.owner)
 
 /**
  * Searches the hosts for the cluster that `given` describes, and observes it at its own places. Returns
@@ -51,20 +56,25 @@ export const lookAtAdopted = async (
   sessions: readonly HostSession[],
   given: GivenPlaces,
 ): Promise<LocatedAndObserved | undefined> => {
-  const members = everyoneIn(run.inputs.desired)
+  const members = stayingAndLeavingMembers(run.inputs.desired)
   const searched = await Promise.all(
     members.map(async (member, index) => {
       const { etcds } = await searchHost(sessions[index]!, member)
-      return { member, etcds: etcds.filter((etcd) => !isUnaskedEvents(etcd, given)) }
+      return { member, etcds: etcds.filter((etcd) => !isUnchosenEventsEtcd(etcd, given)) }
     }),
   )
   const choice = chooseCluster(searched, given, 'running or stopped')
-  if (choice.kind === 'several') throw refusal(choice.facts)
+  if (choice.kind === 'several') throw failureBeforeAnyChange(choice.facts)
   if (choice.kind !== 'found') return undefined
   const { etcds, model } = choice
   const hosts = await Promise.all(
     members.map((member, index) =>
-      examine(run, sessions[index]!, withFoundUrls(member, etcds[index], model), etcds[index]),
+      examineMemberOnHost(
+        run,
+        sessions[index]!,
+        withAdvertisedUrls(member, etcds[index], model),
+        etcds[index],
+      ),
     ),
   )
   if (hosts.every(({ discovery }) => discovery === undefined)) return undefined
@@ -77,11 +87,11 @@ export const lookAtAdopted = async (
     const facts = hosts.map((host) => host.facts)
     return { desired, sites, glance: await glanceAt(desired, sites, facts) }
   }
-  const first = await glanceAs(inputsFor(run, hosts, model, []))
+  const first = await glanceAs(desiredForAdoptedCluster(run, hosts, model, []))
   // Only the member list has the name of a member whose host was wiped.
-  const listed = inputsFor(run, hosts, model, first.glance.observed.cluster?.members ?? [])
+  const listed = desiredForAdoptedCluster(run, hosts, model, first.glance.observed.cluster?.members ?? [])
   const { glance, ...located } =
-    joinedNames(listed) === joinedNames(first.desired) ? first : await glanceAs(listed)
+    joinedMemberNames(listed) === joinedMemberNames(first.desired) ? first : await glanceAs(listed)
   requireToolkits(
     run,
     located.sites.filter(({ discovery }, index) => discovery && etcds[index]?.running),
@@ -89,29 +99,35 @@ export const lookAtAdopted = async (
   return withPathFacts({ ...located, observed: await glance.complete() })
 }
 
-const joinedNames = (desired: Desired): string =>
-  everyoneIn(desired)
+const joinedMemberNames = (desired: Desired): string =>
+  stayingAndLeavingMembers(desired)
     .map(({ name }) => name)
     .join()
 
-/** Adds the facts that are needed to set a member up like the others. */
+/**
+ * Reads from the hosts the paths and addresses that are needed to set up a joining member like another tool's
+ * members, and returns the cluster with them added.
+ */
 const withPathFacts = async (found: LocatedAndObserved): Promise<LocatedAndObserved> => {
   const { desired, sites, observed } = found
   const hosts = pathQuestions(desired, observed.hosts).map(async (questions, index) => {
     const [host, session] = [observed.hosts[index]!, sites[index]!]
     if (questions.length === 0) return host
-    const { address } = everyoneIn(desired)[index]!
+    const { address } = stayingAndLeavingMembers(desired)[index]!
     const [paths, addresses] = await Promise.all([
       describePaths(session, questions),
-      host.hasMemberData || isAddress(address) ? undefined : addressesOfName(session, address),
+      host.hasMemberData || isIpAddress(address) ? undefined : addressesOfName(session, address),
     ])
     return { ...host, paths, ...(addresses && { addressesOfName: addresses }) }
   })
   return { ...found, observed: { ...observed, hosts: await Promise.all(hosts) } }
 }
 
-/** Reads the service and the files of one host's member. A blank host and a unit of ours need no more. */
-const examine = async (
+/**
+ * Reads the service and files of one host's etcd, and returns its name and, if another tool has set it up,
+ * its discovery and facts. A host without etcd, or with this action's unit in place, gets neither.
+ */
+const examineMemberOnHost = async (
   run: Looking,
   session: HostSession,
   member: Member,
@@ -121,7 +137,7 @@ const examine = async (
   const named = (start: EtcdCandidate) => ({ member, etcdName: startSettings(start)?.value('name') ?? '' })
   const { serviceName, ...container } = etcd
   if (serviceName === undefined || startsContainer(etcd))
-    return { ...named(etcd), discovery: await discover(run, session, member, container) }
+    return { ...named(etcd), discovery: await discoverMember(run, session, member, container) }
   const service = await readService(session, serviceName)
   if (service === undefined || staysOurs(run.inputs.desired, service)) return named(etcd)
   const read = async (before: Examined, wanted: readonly WantedFile[]): Promise<Examined> => {
@@ -133,13 +149,16 @@ const examine = async (
   const given = run.inputs.desired.ownLayout ? {} : run.inputs.givenPlaces
   const unread = { etcd, service, files: [] }
   const configured = await read(unread, wantedConfigs(unread))
-  const examined = await read(configured, wantedByAdopted(configured, given))
+  const examined = await read(configured, filesToCheckForAdopted(configured, given))
   const { discovery, facts } = describeAdopted(member, examined, given)
-  return { ...named(asRunning(examined)), discovery, facts }
+  return { ...named(asRunningEtcd(examined)), discovery, facts }
 }
 
-/** Returns the inputs with the names, URLs, ports and layouts that were found. */
-const inputsFor = (
+/**
+ * Returns the inputs with the names, URLs, ports and layouts that the search of the hosts has shown. `model`
+ * is the etcd of one member, and `listed` is the member list, if it is known.
+ */
+const desiredForAdoptedCluster = (
   { inputs: { desired, givenPlaces } }: Looking,
   hosts: readonly ExaminedHost[],
   model: EtcdCandidate,
@@ -152,7 +171,7 @@ const inputsFor = (
     hosts.map(({ member }) => member),
     [...listed.filter(({ name }) => name !== ''), ...own],
   )
-  const atPorts = withPortsOf(withEveryone(desired, everyone), model)
+  const atPorts = withPortsOf(withMembersReplaced(desired, everyone), model)
   // A given name differs from the found one while the service is being renamed.
   const { serviceName = atPorts.layout.serviceName } = givenPlaces
   const located = { ...atPorts, layout: { ...atPorts.layout, serviceName } }

@@ -10,16 +10,20 @@ import type { GivenPlaces } from '../../cluster/places.js'
 import { metricsPorts } from '../../etcd/flags.js'
 import { readFacts } from '../../host/facts.js'
 import { type Glance, glanceAt } from '../../observe/observe.js'
-import { searchAfter } from '../../plan/locate/search.js'
+import { placesToSearchFor } from '../../plan/locate/search.js'
 import { hasOtherCa, keepsTlsFiles } from '../../plan/new-layout/obstacles.js'
 import { hasOtherPlaces } from '../../plan/new-layout/old-unit.js'
-import { portOfRenamed, otherServiceMeant, separateCaDir } from '../../plan/other-etcds/neighbours.js'
 import {
-  keepLeftOut,
+  peerPortOfServiceToRename,
+  otherServiceMeant,
+  separateCaDir,
+} from '../../plan/other-etcds/neighbours.js'
+import {
+  fillUnsetInputs,
   needsAnotherLook,
   withNames,
   withSettledInputs,
-  guessLeftOut,
+  guessUnsetInputs,
 } from '../../plan/unset-inputs/kept-inputs.js'
 import { presentMembers } from '../../plan/unset-inputs/present.js'
 import type { HostSession } from '../../ssh/port.js'
@@ -29,7 +33,7 @@ import { makeSites, makeSite } from './sites.js'
 import { readUnits } from './units.js'
 
 /** Returns a function that finds and observes the members. It begins where it found them the last time. */
-export const finder = (
+export const newMemberFinder = (
   run: Looking,
   sessions: readonly HostSession[],
 ): (() => Promise<LocatedAndObserved>) => {
@@ -39,17 +43,17 @@ export const finder = (
   const adopted = async (desired: Desired) => {
     const found = search && (await lookAtAdopted(runFor(run, desired), sessions, search))
     if (!found?.desired.ownLayout || !found.observed.hosts.some((host) => host.adopted)) return found
-    const completed = await withDestinations(asked, found)
+    const completed = await withNewLayoutFacts(asked, found)
     last = completed.desired
     return completed
   }
   return async () => {
     const again = last && (await adopted(last))
     if (again) return again
-    const { desired, glance } = await glanceAtOurs(asked, last, sessions)
+    const { desired, glance } = await glanceAtOwnLayout(asked, last, sessions)
     const former = formerPlaces(desired, glance.observed)
     last = former ? { ...desired, ownLayout: true } : desired
-    search = former ?? searchAfter(desired, glance.observed, run.inputs.givenPlaces)
+    search = former ?? placesToSearchFor(desired, glance.observed, run.inputs.givenPlaces)
     const found = await adopted(last)
     if (found) return found
     search = undefined
@@ -61,23 +65,27 @@ export const finder = (
 /** Each glance may show one more thing: the service, its places, and the name of a member without a unit. */
 const MAX_GLANCES = 4
 
-const withService = (desired: Desired, serviceName: string): Desired => ({
+const withServiceName = (desired: Desired, serviceName: string): Desired => ({
   ...desired,
   layout: { ...desired.layout, serviceName },
 })
 
-/** Returns the inputs with the places, ports and names in the units, for those that they leave out. */
+/**
+ * Reads the hosts' units, and returns the inputs with the units' places, ports and names for those that are
+ * not set.
+ */
 const guessFromUnits = async (asked: Desired, sessions: readonly HostSession[]): Promise<Desired> =>
-  guessLeftOut(
+  guessUnsetInputs(
     asked,
     (await readUnits(sessions, asked)).map((reply) => reply?.unit ?? ''),
   )
 
 /**
- * Glances at the hosts in our layout, and fills in the inputs that `asked` leaves out. `last` is the result
- * of an earlier look of this run. Throws Failure.
+ * Glances at the hosts in this action's layout, fills in the inputs that `asked` leaves out, and glances
+ * again while that shows other places. Returns those inputs with the last glance. `last` is the result of an
+ * earlier look of this run. Throws Failure.
  */
-const glanceAtOurs = async (
+const glanceAtOwnLayout = async (
   asked: Desired,
   last: Desired | undefined,
   sessions: readonly HostSession[],
@@ -87,18 +95,21 @@ const glanceAtOurs = async (
     const glance = await glanceAt(desired, makeSites(sessions, desired))
     const service = !last && glances === 1 ? otherServiceMeant(asked, glance.observed.hosts) : undefined
     const next = service
-      ? await guessFromUnits(withService(asked, service), sessions)
-      : keepLeftOut(withService(asked, desired.layout.serviceName), glance.observed)
+      ? await guessFromUnits(withServiceName(asked, service), sessions)
+      : fillUnsetInputs(withServiceName(asked, desired.layout.serviceName), glance.observed)
     if (!needsAnotherLook(desired, next)) return { desired: next, glance }
     if (glances === MAX_GLANCES) return { desired, glance }
     desired = next
   }
 }
 
-/** Returns what to search for if members of ours run at other places than the inputs ask for. */
+/**
+ * Returns the peer port or service name to search for if this action's members run under another service name
+ * or at other places than a deploy asks for; otherwise undefined.
+ */
 const formerPlaces = (desired: Desired, { hosts }: Observed): GivenPlaces | undefined => {
   if (desired.operation !== 'deploy') return undefined
-  const peerPort = portOfRenamed(desired, hosts)
+  const peerPort = peerPortOfServiceToRename(desired, hosts)
   if (peerPort !== undefined) return { peerPort }
   const moves = hosts.some(
     ({ process, service }) => process && hasOtherPlaces(service.unit?.text ?? '', desired.layout),
@@ -106,22 +117,26 @@ const formerPlaces = (desired: Desired, { hosts }: Observed): GivenPlaces | unde
   return moves ? { serviceName: desired.layout.serviceName } : undefined
 }
 
-/** Completes a look at members that must leave their layout with the new one, and the facts of its places. */
-const withDestinations = async (asked: Desired, found: LocatedAndObserved): Promise<LocatedAndObserved> => {
+/**
+ * Completes a look at members that must leave their layout: fills in the new layout, and reads what each host
+ * has at its places. Chooses a separate `ca-dir` if none is given or in use by this action, and the default
+ * one is taken.
+ */
+const withNewLayoutFacts = async (asked: Desired, found: LocatedAndObserved): Promise<LocatedAndObserved> => {
   const { hosts } = found.observed
   const { serviceName } = found.desired.layout
   const named = withNames(
-    withService(asked, serviceName),
+    withServiceName(asked, serviceName),
     hosts.map(({ member }) => member),
   )
-  const kept = keepLeftOut({ ...named, ownLayout: true }, found.observed)
+  const kept = fillUnsetInputs({ ...named, ownLayout: true }, found.observed)
   const look = async (desired: Desired): Promise<LocatedAndObserved> => ({
     desired,
     sites: found.sites.map((site) => makeSite(site, desired, site.discovery)),
     observed: {
       ...found.observed,
       hosts: await Promise.all(
-        hosts.map((host, index) => withDestination(desired, host, found.sites[index]!)),
+        hosts.map((host, index) => withNewLayoutFactsOfHost(desired, host, found.sites[index]!)),
       ),
     },
   })
@@ -137,7 +152,11 @@ const withDestinations = async (asked: Desired, found: LocatedAndObserved): Prom
     : look({ ...kept, layout: { ...kept.layout, caDir: separateCaDir(serviceName) } })
 }
 
-const withDestination = async (
+/**
+ * Reads what an adopted member's host has at the places of the new layout, and adds that as `destination`,
+ * with any unconfirmed change there. Returns any other host unchanged.
+ */
+const withNewLayoutFactsOfHost = async (
   desired: Desired,
   host: HostObserved,
   session: HostSession,

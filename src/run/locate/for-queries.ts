@@ -20,21 +20,33 @@ import {
   listMismatches,
   quotaOf,
   USUAL_PEER_PORT,
-  withFoundUrls,
+  withAdvertisedUrls,
   withListedNames,
 } from '../../plan/locate/places.js'
 import type { HostSession } from '../../ssh/port.js'
 import type { Run } from '../run.js'
-import { memberOn, searchHost, requireToolkits, withPortsOf, refusal, discover } from './search.js'
-import { type Located, asDescribed, makeSite } from './sites.js'
+import {
+  memberOn,
+  searchHost,
+  requireToolkits,
+  withPortsOf,
+  failureBeforeAnyChange,
+  discoverMember,
+} from './search.js'
+import { type Located, locatedByInputs, makeSite } from './sites.js'
 import { NEEDED_FILES, readUnits } from './units.js'
 
-const missingEverywhere = (layout: Layout, replies: readonly MissingFiles[]) =>
+/**
+ * Returns those of the files needed to query the members (etcdctl and the certificate) that every reply
+ * reports as missing.
+ */
+const filesMissingOnAllHosts = (layout: Layout, replies: readonly MissingFiles[]) =>
   NEEDED_FILES.filter(({ fileIn }) => replies.every(({ missing }) => missing.includes(fileIn(layout))))
 
 /**
- * Finds the cluster that is meant. Throws Failure if there is none, or if it cannot be queried however long
- * one waits. Only tests pass `unitDir`.
+ * Finds the cluster that the inputs mean, and returns its sites, and the inputs with its real names and
+ * places. Throws Failure if there is none, or if it cannot be queried however long one waits. Only tests pass
+ * `unitDir`.
  */
 export const findMembers = async (
   run: Run,
@@ -48,35 +60,39 @@ export const findMembers = async (
       reply ? { member: memberOn(desired, sessions[index]!), ...reply } : [],
     )
   const units = await unitsIn(desired.layout)
-  if (units.length === 0) return asDescribed(desired, sessions)
-  const missing = missingEverywhere(desired.layout, units)
+  if (units.length === 0) return locatedByInputs(desired, sessions)
+  const missing = filesMissingOnAllHosts(desired.layout, units)
   // Our drop-in may start another release than the one that the unit names.
   const inUnits = units.some((reply) => !reply.missing.includes(dropIn))
     ? 'other'
     : layoutInUnits(desired, units)
   if (typeof inUnits === 'object') {
     const layout = mergeLayout(run, inUnits, missing)
-    if (missing.length === 0 || missingEverywhere(layout, await unitsIn(layout)).length === 0)
-      return asDescribed({ ...desired, layout }, sessions)
+    if (missing.length === 0 || filesMissingOnAllHosts(layout, await unitsIn(layout)).length === 0)
+      return locatedByInputs({ ...desired, layout }, sessions)
   }
   // People have copied the files of another tool's cluster to our names, and set the inputs for them.
   const hasCopies = inUnits === undefined && missing.length === 0
   const isSpelledOut = NEEDED_FILES.every(({ key }) => key in given) && units.every(({ unit }) => unit !== '')
   if (hasCopies && isSpelledOut && desired.etcd.peerPort === USUAL_PEER_PORT)
-    return asDescribed(desired, sessions)
+    return locatedByInputs(desired, sessions)
   return run.part('Find the members', () => searchHosts(run, sessions, hasCopies))
 }
 
-/** Returns the units' layout with the given inputs. Throws Failure if a given directory lacks its file. */
+/**
+ * Returns the layout in the members' units, overridden by the inputs that are set; `bin-dir` is the units'
+ * only if the inputs' lacks etcdctl. Throws Failure if a given directory lacks its file on all hosts and the
+ * units name another.
+ */
 const mergeLayout = (
   { ci, inputs: { desired, givenPlaces: given } }: Run,
   inUnits: Layout,
-  missing: ReturnType<typeof missingEverywhere>,
+  missing: ReturnType<typeof filesMissingOnAllHosts>,
 ): Layout => {
   const elsewhere = missing.filter(({ key }) => inUnits[key] !== desired.layout[key])
   const wrong = elsewhere.filter(({ key }) => key in given)
   if (wrong.length > 0) {
-    throw refusal({
+    throw failureBeforeAnyChange({
       what: 'the members cannot be queried with these inputs',
       why: wrong.map(({ fileIn }) => `no host has ${fileIn(desired.layout)}`).join(', and '),
       next: `set ${wrong.map(({ input, key }) => `${input} to ${inUnits[key]}`).join(' and ')}, to match the members' units`,
@@ -93,7 +109,11 @@ const mergeLayout = (
   }
 }
 
-/** Searches the hosts for the cluster. With `hasCopies`, the inputs are used if that finds no access. */
+/**
+ * Searches the hosts for the cluster, and returns its sites, and the inputs with its names, ports and quota.
+ * `hasCopies` says that etcdctl and a certificate are where the inputs say, which are then used if the search
+ * finds no access. Throws Failure.
+ */
 const searchHosts = async (
   run: Run,
   sessions: readonly HostSession[],
@@ -102,17 +122,20 @@ const searchHosts = async (
   const { desired, givenPlaces } = run.inputs
   const hosts = await Promise.all(sessions.map((session) => searchHost(session, memberOn(desired, session))))
   const choice = chooseCluster(hosts, givenPlaces)
-  if (choice.kind === 'none' && hasCopies) return asDescribed(desired, sessions)
-  if (choice.kind !== 'found') throw refusal(choice.facts)
+  if (choice.kind === 'none' && hasCopies) return locatedByInputs(desired, sessions)
+  if (choice.kind !== 'found') throw failureBeforeAnyChange(choice.facts)
   const { etcds, model } = choice
   const etcdOf = (member: Member) => etcds[hosts.findIndex((host) => host.member === member)]
-  const atUrls = { ...desired, members: desired.members.map((one) => withFoundUrls(one, etcdOf(one), model)) }
+  const atUrls = {
+    ...desired,
+    members: desired.members.map((one) => withAdvertisedUrls(one, etcdOf(one), model)),
+  }
   const unnamed = await Promise.all(
     sessions.map(async (session, index) =>
-      makeSite(session, desired, await discover(run, session, memberOn(atUrls, session), etcds[index])),
+      makeSite(session, desired, await discoverMember(run, session, memberOn(atUrls, session), etcds[index])),
     ),
   )
-  if (hasCopies && !unnamed.some(canQuery)) return asDescribed(desired, sessions)
+  if (hasCopies && !unnamed.some(canQuery)) return locatedByInputs(desired, sessions)
   requireToolkits(run, unnamed)
   const members = withListedNames(atUrls.members, await requireMemberList(atUrls, unnamed.filter(canQuery)))
   const found = withDataOf(withPortsOf({ ...desired, members }, model), model, givenPlaces.dataDir)
@@ -121,13 +144,17 @@ const searchHosts = async (
     return makeSite({ ...site, member: name }, found, site.discovery)
   })
   for (const site of sites)
-    run.ci.info(`${site.member}: ${describeAccess(site.discovery!, memberOn(found, site))}`)
+    run.ci.info(`${site.member}: ${describeQueryAccess(site.discovery!, memberOn(found, site))}`)
   if ('serviceUser' in givenPlaces)
     run.ci.info('service-user is not used: the programs run as the user of etcd')
   return { desired: found, sites }
 }
 
-const describeAccess = ({ owner, toolkit }: Discovery, { clientUrl }: Member): string =>
+/**
+ * Returns a clause that says what runs a member, at which URL, and with which etcdctl it is queried, or else
+ * why it cannot be queried.
+ */
+const describeQueryAccess = ({ owner, toolkit }: Discovery, { clientUrl }: Member): string =>
   typeof toolkit === 'string' ? toolkit : `${owner} at ${clientUrl}, queried with ${toolkit.programs.etcdctl}`
 
 /** Returns the inputs with the data directory and the quota of a running member. */
@@ -145,8 +172,9 @@ const withDataOf = (
 }
 
 /**
- * Returns the member list. Throws Failure if it differs from `hosts`. Only `health` goes on without a list:
- * the cluster may regain its quorum, and the verdict compares the list then.
+ * Asks each site for the member list, and returns the rows of all replies. Throws Failure if a list differs
+ * from `hosts`, or if there is none. Only `health` goes on without a list: the cluster may regain its quorum,
+ * and the verdict compares the list then.
  */
 const requireMemberList = async (
   desired: Desired,
@@ -161,14 +189,14 @@ const requireMemberList = async (
   const lists = answers.flatMap((answer) => (answer.ok ? [answer.value.members] : []))
   const each = [...new Set(lists.flatMap((list) => listMismatches(desired.members, list)))]
   if (each.length > 0) {
-    throw refusal({
+    throw failureBeforeAnyChange({
       what: 'the member list does not match hosts',
       next: 'list exactly the members of the cluster in hosts',
       each,
     })
   }
   if (lists.length > 0 || desired.operation === 'health') return lists.flat()
-  throw refusal({
+  throw failureBeforeAnyChange({
     what: 'no member returned the member list',
     next: 'run operation: health, which shows the state of each member',
     each: answers.flatMap((answer, index) =>

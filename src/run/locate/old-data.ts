@@ -1,5 +1,5 @@
 /** Finds the data that this action has set aside. It needs only hosts and a login, and no running etcd. */
-import { everyoneIn, type Desired } from '../../cluster/desired.js'
+import { stayingAndLeavingMembers, type Desired } from '../../cluster/desired.js'
 import { formerPath, type OldDataListing } from '../../cluster/old-data.js'
 import { errorSentence } from '../../failure.js'
 import type { Site } from '../../host/site.js'
@@ -12,8 +12,8 @@ import type { Run } from '../run.js'
 import { searchHost } from './search.js'
 
 /**
- * Lists the old data of the cluster that the inputs mean, the newest first. It also looks beside `folders`.
- * Warns of hosts that cannot be read.
+ * Lists the data that this action has set aside for the cluster that the inputs mean, the newest first. It
+ * also looks beside `folders`. Warns of hosts that cannot be read.
  */
 export const findOldData = async (
   { ci, inputs: { desired, givenPlaces }, signal, startedAt }: Run,
@@ -25,7 +25,7 @@ export const findOldData = async (
     ci.warning(errorSentence(error))
     return []
   }
-  const searches = everyoneIn(desired).map(async (member) => {
+  const searches = stayingAndLeavingMembers(desired).map(async (member) => {
     const session = sessions.find((one) => one.member === member.name)
     if (session === undefined) return []
     const { etcds: present, destroyed } = await searchHost(session, member, { withDestroyed: true })
@@ -60,7 +60,10 @@ export const findOldData = async (
   }
 }
 
-/** Returns a found cluster with the directories that were asked for. Its data may have moved from there. */
+/**
+ * Returns the inputs of a located cluster with the layout that was asked for, except for the service name.
+ * Its data may have moved away from those directories.
+ */
 export const withGivenDirectories = (found: Desired, asked: Desired): Desired => ({
   ...found,
   layout: { ...asked.layout, serviceName: found.layout.serviceName },

@@ -1,5 +1,5 @@
 /** Searches the hosts for the cluster that is meant, and for what it takes to query its members. */
-import { type Desired, everyoneIn } from '../../cluster/desired.js'
+import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { type Member, portOf } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
 import type { Discovery } from '../../cluster/places.js'
@@ -15,7 +15,8 @@ import type { HostSession } from '../../ssh/port.js'
 import type { Looking } from '../run.js'
 import { makeSite } from './sites.js'
 
-export const refusal = (facts: FailureFacts): Failure =>
+/** Returns a Failure which says that nothing was changed on any host. */
+export const failureBeforeAnyChange = (facts: FailureFacts): Failure =>
   new Failure({ ...facts, state: 'nothing was changed on any host' })
 
 /** A host with the member that the inputs have for it, and all its etcds. */
@@ -27,7 +28,7 @@ export interface SearchedHost extends HostEtcds {
 
 /** Returns the member that the inputs have for a session's host. */
 export const memberOn = (desired: Desired, session: HostSession): Member =>
-  everyoneIn(desired).find(({ name }) => name === session.member)!
+  stayingAndLeavingMembers(desired).find(({ name }) => name === session.member)!
 
 /** Finds the services and containers on a host that run etcd, or would. Throws Failure. */
 export const searchHost = async (
@@ -42,7 +43,10 @@ export const searchHost = async (
   return { session, member, etcds, destroyed }
 }
 
-/** Returns the inputs with the ports and the lock of a found cluster. `model` is one of its members. */
+/**
+ * Returns the inputs with the ports of a located cluster, and with the service name that names its lock.
+ * `model` is the etcd of one of its members.
+ */
 export const withPortsOf = (desired: Desired, model: EtcdCandidate): Desired => {
   const peerPort = peerPortOf(model)
   // The service names the lock. A container's own name changes when it is created again.
@@ -54,8 +58,11 @@ export const withPortsOf = (desired: Desired, model: EtcdCandidate): Desired => 
   }
 }
 
-/** Checks the files of a host's etcd, and returns what is then known of its member. Throws Failure. */
-export const discover = async (
+/**
+ * Checks the files of a host's etcd, and returns the discovery of its member. For a backup, its toolkit must
+ * include a program that verifies snapshots. Throws Failure.
+ */
+export const discoverMember = async (
   { inputs: { desired, givenPlaces } }: Looking,
   session: HostSession,
   member: Member,
@@ -69,7 +76,10 @@ export const discover = async (
   return { ...discovery, toolkit: await withSnapshotTool(makeSite(session, desired, discovery), discovery) }
 }
 
-/** Returns a host's toolkit for a backup. Before 3.6, etcdctl can stand in for a missing etcdutl. */
+/**
+ * Returns a host's toolkit for a backup, or the reason why it has none. Before 3.6, etcdctl can stand in for
+ * a missing etcdutl.
+ */
 const withSnapshotTool = async (site: Site, { toolkit }: Discovery): Promise<Discovery['toolkit']> => {
   if (typeof toolkit === 'string' || toolkit.programs.etcdutl !== '') return toolkit
   const { etcdctl } = toolkit.programs
@@ -79,14 +89,17 @@ const withSnapshotTool = async (site: Site, { toolkit }: Discovery): Promise<Dis
     : `there is no etcdutl, which is needed to verify a snapshot (install it beside ${etcdctl})`
 }
 
-/** Throws Failure unless enough hosts can query their running members: all for `defrag`, otherwise one. */
+/**
+ * Throws Failure unless enough hosts can query their running members: all for `defrag`, otherwise one. Warns
+ * of those that cannot.
+ */
 export const requireToolkits = ({ ci, inputs: { desired } }: Looking, sites: readonly Site[]): void => {
   const each = sites.flatMap(({ member, discovery }) =>
     discovery?.process && typeof discovery.toolkit === 'string' ? [`${member}: ${discovery.toolkit}`] : [],
   )
   if (each.length > 0 && (desired.operation === 'defrag' || !sites.some(canQuery))) {
     const what = 'etcd is running, but a program or certificate to query it is missing'
-    throw refusal({ what, next: 'fix the problems listed here, then run again', each })
+    throw failureBeforeAnyChange({ what, next: 'fix the problems listed here, then run again', each })
   }
   for (const line of each) ci.warning(`${line}; the other hosts are used`)
 }

@@ -1,13 +1,13 @@
 /** Makes each member's `Site`. Beyond this folder, only the planners know a layout of the whole cluster. */
-import { type Desired, everyoneIn, type Layout, layoutOf } from '../../cluster/desired.js'
+import { type Desired, stayingAndLeavingMembers, type Layout, layoutOf } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { Discovery } from '../../cluster/places.js'
 import { metricsUrlAt } from '../../etcd/flags.js'
 import { toolkitOf } from '../../host/as-member.js'
 import type { Site } from '../../host/site.js'
 import { hostOf } from '../../plan/bootstrap/evidence.js'
-import { discoveryOfNew } from '../../plan/locate/adopted-layout.js'
-import { handedOver, type Stage } from '../../plan/stage.js'
+import { discoveryFromLayout } from '../../plan/locate/adopted-layout.js'
+import { membersInNewLayout, type Stage } from '../../plan/stage.js'
 import type { HostSession } from '../../ssh/port.js'
 
 /** A cluster whose members were found. */
@@ -29,7 +29,7 @@ export const makeSite = (session: HostSession, desired: Desired, discovery?: Dis
     hold,
     openTcp,
     close,
-    layout: discovery ? (discovery.layout ?? withoutFiles(wanted, discovery)) : wanted,
+    layout: discovery ? (discovery.layout ?? layoutWithoutFiles(wanted, discovery)) : wanted,
     metricsUrl: discovery ? discovery.metricsUrl : metricsUrlAt(desired.etcd.metricsPort),
     ...(discovery && { discovery }),
   }
@@ -43,7 +43,7 @@ const NOWHERE = '/dev/null/none'
  * to no program, no TLS file and no file of a container. A container stands in for a service as `pid:PID`
  * (sh/lib/show-service.sh).
  */
-const withoutFiles = (layout: Layout, { serviceName, process, dataDir }: Discovery): Layout => ({
+const layoutWithoutFiles = (layout: Layout, { serviceName, process, dataDir }: Discovery): Layout => ({
   ...layout,
   serviceName: serviceName ?? `pid:${process?.pid ?? 0}`,
   binDir: NOWHERE,
@@ -57,12 +57,15 @@ export const makeSites = (
   desired: Desired,
   discoveries: readonly (Discovery | undefined)[] = [],
 ): readonly Site[] =>
-  everyoneIn(desired).map(({ name }, index) =>
+  stayingAndLeavingMembers(desired).map(({ name }, index) =>
     makeSite({ ...sessions[index]!, member: name }, desired, discoveries[index]),
   )
 
-/** Returns a cluster that is where its inputs say. Some hosts may lack a session. */
-export const asDescribed = (desired: Desired, sessions: readonly HostSession[]): Located => ({
+/**
+ * Returns the cluster with a site for each session, taking the inputs' word for where its members live. Some
+ * hosts may lack a session.
+ */
+export const locatedByInputs = (desired: Desired, sessions: readonly HostSession[]): Located => ({
   desired,
   sites: sessions.map((session) => makeSite(session, desired)),
 })
@@ -86,9 +89,13 @@ export const sitesForStep = (
     const { member: name } = site
     const { unconfirmed, binaries, files } = hostOf(observed, { name }).destination ?? {}
     const wasInterrupted = unconfirmed && binaries?.etcdctl && files?.serverKey
-    if (wasInterrupted || handedOver(stages).includes(name)) return makeSite(site, target)
+    if (wasInterrupted || membersInNewLayout(stages).includes(name)) return makeSite(site, target)
     const isSetUp = Object.hasOwn(target.layouts ?? {}, name) && toolkitOf(site) === undefined
-    return makeSite(site, target, (isSetUp && discoveryOfNew(layoutOf(target, { name }))) || site.discovery)
+    return makeSite(
+      site,
+      target,
+      (isSetUp && discoveryFromLayout(layoutOf(target, { name }))) || site.discovery,
+    )
   })
 
 /** A lock that a run takes: that of a service on a host. */

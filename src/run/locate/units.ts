@@ -1,16 +1,19 @@
 /** The first thing that every finder knows: the unit of the service that the inputs name. */
 import type { Desired, Layout } from '../../cluster/desired.js'
-import { filePaths, overridePaths, toolPath, UNIT_DIR, unitPath } from '../../cluster/places.js'
+import { tlsFilePaths, overridePaths, toolPath, UNIT_DIR, unitPath } from '../../cluster/places.js'
 import { filesQuery, type MissingFiles, missingFiles } from '../../host/files.js'
 import type { Command, HostSession } from '../../ssh/port.js'
 
 /** The inputs for directories, each with a file that is needed to query the members. */
 export const NEEDED_FILES = [
   { input: 'bin-dir', key: 'binDir', fileIn: (layout: Layout) => toolPath(layout, 'etcdctl') },
-  { input: 'ca-dir', key: 'caDir', fileIn: (layout: Layout) => filePaths(layout).serverCertificate },
+  { input: 'ca-dir', key: 'caDir', fileIn: (layout: Layout) => tlsFilePaths(layout).serverCertificate },
 ] as const
 
-/** Returns the command of `readUnits`. It is sent with the login, and so costs no round trip. */
+/**
+ * Returns the command that reads a host's unit, and lists which of etcdctl, the certificate and this action's
+ * drop-in are missing. It is sent with the login, and so costs no round trip.
+ */
 export const unitQuery = ({ layout }: Pick<Desired, 'layout'>, unitDir = UNIT_DIR): Command =>
   filesQuery(unitPath(layout, unitDir), [
     ...NEEDED_FILES.map(({ fileIn }) => fileIn(layout)),
@@ -18,8 +21,8 @@ export const unitQuery = ({ layout }: Pick<Desired, 'layout'>, unitDir = UNIT_DI
   ])
 
 /**
- * Reads each host's unit, and which of the needed files and our drop-in it lacks. A host that does not answer
- * has no reply, and the operation itself reports it.
+ * Reads each host's unit, and which of etcdctl, the certificate and this action's drop-in it lacks. A host
+ * that does not answer gets undefined, and the operation itself reports it.
  */
 export const readUnits = (
   sessions: readonly HostSession[],

@@ -1,0 +1,102 @@
+/** Commands that keep running on a host until they are released. */
+import { Failure } from '../failure.js'
+import { visibleLine } from '../text.js'
+import { formatDuration } from '../time/format.js'
+import {
+  type ExecContext,
+  type Execution,
+  sendInput,
+  startRemoteCommand,
+  unknownOutcomeFailure,
+} from './exec.js'
+import { frameReader } from './frame.js'
+import type { Command, HeldCommand } from './port.js'
+
+/** The time a held command has to end after its stdin was closed. Then its channel is closed. */
+const RELEASE_MS = 5000
+
+/** The limit for one line of a held command, and for all output that is kept before it is ready. */
+const MAX_KEPT_BYTES = 64 * 1024
+
+/**
+ * Starts a command that runs until it is released, such as the holder of a lock, and waits until it prints
+ * the line `ready` (`HostSession.hold`). Rejects with Failure if it ends or times out first.
+ */
+export const holdCommand = async (context: ExecContext, command: Command): Promise<HeldCommand> => {
+  const execution = await startRemoteCommand(context, command, 'lines')
+  const ended = execution.ended.then(
+    () => {},
+    () => {},
+  )
+  try {
+    await waitUntilReady(context, command, execution)
+  } catch (error) {
+    execution.abandon()
+    throw error
+  }
+  return {
+    ended,
+    release: async () => {
+      execution.channel.end()
+      const timer = setTimeout(execution.abandon, RELEASE_MS)
+      await ended
+      clearTimeout(timer)
+    },
+  }
+}
+
+/**
+ * Sends its input to a command that runs until released, and waits until it prints the line `ready`. Rejects
+ * with Failure if it ends or times out first. Each line of stdout and stderr arrives in its own frame (see
+ * shell.ts).
+ */
+const waitUntilReady = (context: ExecContext, command: Command, execution: Execution): Promise<void> =>
+  new Promise((resolve, reject) => {
+    const { label, timeoutMs } = command
+    const printed: string[] = []
+    let kept = 0
+    let status: string | undefined
+    let unframedStderr = ''
+    const settle = (action: () => void): void => {
+      clearTimeout(timer)
+      action()
+    }
+    const refuse = (why: string): void =>
+      settle(() => reject(unknownOutcomeFailure(context, label, why + noise())))
+    const timer = setTimeout(() => refuse(`it was not ready within ${formatDuration(timeoutMs)}`), timeoutMs)
+    const end = `${execution.mark.text}=`
+    const lines = frameReader(execution.mark, MAX_KEPT_BYTES, (bytes) => {
+      const [line = '', ending] = bytes.toString('utf8').split(end)
+      status ??= ending
+      if (line === 'ready') return settle(resolve)
+      kept += bytes.length
+      if (line.trim() !== '' && kept < MAX_KEPT_BYTES) printed.push(line.trim())
+    })
+    const noise = (): string => {
+      const text = visibleLine(`${unframedStderr}\n${lines.noise()}`)
+      return text === '' ? '' : `; the host said: ${text}`
+    }
+    // Both are read to the end, ready or not: a full pipe would block the command.
+    execution.channel.on('data', (chunk: Buffer) => {
+      lines.take(chunk)
+      if (lines.state() === 'mangled') refuse('its answer was mixed up with other output')
+      if (lines.state() === 'too-much') refuse(`it printed more than ${MAX_KEPT_BYTES} bytes`)
+    })
+    execution.channel.stderr.on('data', (chunk: Buffer) => {
+      if (unframedStderr.length < MAX_KEPT_BYTES) unframedStderr += chunk.toString('utf8')
+    })
+    sendInput(execution, command.stdin, true)
+    execution.ended.then(
+      ({ code, signal }) =>
+        settle(() => {
+          const how =
+            status === undefined && code === undefined
+              ? `by ${signal ?? 'a lost session'}`
+              : `with exit code ${status ?? code}`
+          const why =
+            printed.length > 0 ? printed.join('; ') : `it ended ${how} and printed nothing${noise()}`
+          reject(new Failure({ what: `could not ${label}`, where: context.where, why }))
+        }),
+      (error: unknown) => settle(() => reject(error as Error)),
+    )
+  })
