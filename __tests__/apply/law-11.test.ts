@@ -15,7 +15,7 @@ const WRITES = [
   'checkSnapshot',
   'clearStaged',
   'correctKeyAndEnableService',
-  'disarm',
+  'disarmRevert',
   'discardSnapshot',
   'discardUnrecordedData',
   'disposeOfData',
@@ -119,7 +119,7 @@ const READS = [
   'sinceRestore',
 ]
 /** The lock, which goes with the connection, and a line in the journal for what was done. */
-const MARKS = ['audit', 'holdLock']
+const MARKS = ['writeAuditEntry', 'holdLock']
 
 const SRC = new URL('../../src/', import.meta.url)
 const files = readdirSync(SRC, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.ts'))

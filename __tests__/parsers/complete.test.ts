@@ -47,6 +47,7 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
 /** Exported readers that the registry does not name, and those of it that go through them. */
 const INSIDE: Readonly<Record<string, string>> = {
   'etcd/flags.ts readMetricsUrl': 'readEtcdInputs',
+  'host/history.ts parseHostHistory': 'parseFacts',
   'inputs/source.ts readTextFile': 'decodeUtf8OrUtf16',
   'pki/review.ts readSignedCertificate': 'readCertificate',
 }

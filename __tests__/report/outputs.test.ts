@@ -50,7 +50,7 @@ describe('renderOutputs', () => {
     // Without the texts of its units.
     expect(JSON.parse(outputs.plan)).toEqual({
       kind: 'bootstrap',
-      stages,
+      stages: stages.map((stage) => (stage.kind === 'bootstrap' ? { ...stage, kind: 'found' } : stage)),
       summary,
       differences: [],
       findings: [],

@@ -8,7 +8,7 @@ import { memberOf, viewOf } from '../engine/views.fixture.js'
 const setUp = (gaps: readonly number[] = []) => {
   const live: string[] = []
   const notices: string[] = []
-  const progress = { spans: [] as PhaseSpan[], lastSeen: undefined }
+  const progress = { phases: [] as PhaseSpan[], lastSeen: undefined }
   const run = {
     progress,
     ci: { notice: (text: string) => void notices.push(text) },
@@ -41,7 +41,7 @@ describe('rollListener', () => {
   it('keeps phases in whole milliseconds, and members as they were seen last', () => {
     const { listener, progress } = setUp()
     listener.ended?.({ member: 'etcd-2', phase: 'soak', from: 1.4, to: 5000.6, ok: true })
-    expect(progress.spans).toEqual([{ member: 'etcd-2', phase: 'soak', from: 1, to: 5001, ok: true }])
+    expect(progress.phases).toEqual([{ member: 'etcd-2', phase: 'soak', from: 1, to: 5001, ok: true }])
     const silent = memberOf('b', { activeState: '', subState: '', status: undefined, ready: false })
     listener.looked?.(viewOf([silent]))
     expect((progress.lastSeen ?? []).slice(0, 2)).toMatchObject([

@@ -15,7 +15,7 @@ const stepsOf = (observed: Observed, desired = w.desired): string[] => {
   expect(planKind(plan)).toBe('bootstrap')
   return actsOf(plan).map(shortly)
 }
-const started = (name: string): string => `found ${name}`
+const started = (name: string): string => `bootstrap ${name}`
 const allSteps = (name: string): string[] =>
   ['create-user', 'install-release', 'place-certificates', 'write-unit'].map((kind) => `${kind} ${name}`)
 
