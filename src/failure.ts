@@ -81,7 +81,9 @@ export const errorSentence = (error: unknown): string =>
 /** Removes the final full stop, so that a sentence can be part of another. */
 export const withoutStop = (sentence: string): string => sentence.replace(/\.$/, '')
 
-/** Returns what failed and why, as a clause for another failure that has its own place, state and advice. */
+/**
+ * Returns "WHAT: WHY" of an error, without its host, state and advice, for quoting inside another failure.
+ */
 export const errorClause = (error: unknown): string => {
   if (!(error instanceof Failure)) return withoutStop(errorSentence(error))
   const { what, why } = error.facts

@@ -98,8 +98,8 @@ const openJob = async (commandLine: CommandLine) => {
 }
 
 /**
- * Reads the inputs and performs the operation until it ends or a signal cancels it. This is the only place
- * that catches every error: it is returned as `failure`, and `run` is undefined if the inputs were invalid.
+ * Reads the inputs and performs the operation until it ends or a signal cancels it. Returns any error as
+ * `failure`: this is the only place that catches them all. `run` is undefined if the inputs were invalid.
  */
 const runOperation = async (job: Job) => {
   const { system, place, startedAt, ci, keepSecret } = job
@@ -136,8 +136,8 @@ const readJobInputs = ({ system, source, startedAt, ci }: Job): Inputs => {
 }
 
 /**
- * Checks whether an error is a Failure or an abort, whose message explains it fully. For any other error, the
- * stack is logged too.
+ * Checks whether an error is a Failure or an abort. Their messages explain them fully, so their stack need
+ * not be logged.
  */
 const isExpectedError = (error: unknown): boolean =>
   error instanceof Failure || (error instanceof Error && error.name === 'AbortError')

@@ -36,9 +36,10 @@ export const visibleLine = (text: string, maxLength = 300): string => {
 }
 
 /**
- * Makes text safe for a CI log: applies `visible` and breaks up log commands in the same way. Runners of
- * GitHub, Gitea and Forgejo obey `::` after leading blanks and `##[` anywhere (actions/runner
- * src/Runner.Common/ActionCommand.cs). Other systems obey `##vso[` and `##teamcity[`.
+ * Makes text safe for a CI log: applies `visible`, and replaces one character of each log command with a
+ * label like `{U+003A}`. Runners of GitHub, Gitea and Forgejo obey `::` after leading blanks and `##[`
+ * anywhere (actions/runner src/Runner.Common/ActionCommand.cs). Other systems obey `##vso[` and
+ * `##teamcity[`.
  */
 export const inert = (text: string): string =>
   visible(text)

@@ -204,9 +204,9 @@ export const writeGapSoFar = ({ lastAt, longestMs, failed }: WriteGaps, now: num
 const EVERY_MS = 25
 
 /**
- * Returns the milliseconds between two writes of the canary. Every member stores each write, so the interval
- * grows with the members beyond three, which keeps the load the same. If a long gap can stop the run, the
- * shortest interval is always used.
+ * Returns the milliseconds between two writes of the canary. With more than three members the interval grows,
+ * to keep the load the same: every member stores each write. It does not grow if the inputs limit the pause
+ * between writes.
  */
 export const canaryInterval = ({ members, roll }: Pick<Desired, 'members' | 'roll'>): number =>
   roll.maxWriteGapMs === undefined ? Math.round(EVERY_MS * Math.max(1, members.length / 3)) : EVERY_MS
@@ -244,9 +244,9 @@ export type CanaryStart =
   | { readonly kind: 'unusable'; readonly reason: string }
 
 /**
- * Starts writing one leased key in a loop, like a client with failover. The canary stays on one endpoint
- * until a write fails or takes too long, then tries the next at once. Its timer does not keep the process
- * alive. If the process dies, the key expires with its lease.
+ * Starts the canary, which writes one leased key in a loop to measure the pauses that a client sees, or
+ * returns why it cannot start. It changes the endpoint as soon as a write fails or is slow. Its timer does
+ * not keep the process alive. If the process dies, the key expires with its lease.
  */
 export const startCanary = async ({
   endpoints,

@@ -126,9 +126,9 @@ const EXECUTORS: { readonly [O in keyof Contexts]: Executors<StageKindOf<O>, Con
 }
 
 /**
- * Removes the staged and temporary files of a dead run, and the data that it built for a restore which it had
- * not begun. They may hold a key or a snapshot. No member uses them, so this is no change, and a host that
- * refuses keeps them until the next run.
+ * Removes what a dead run has left on the hosts: staged and temporary files, and new data for a restore that
+ * never began. These may hold a key or a snapshot. No member uses them, so the removal does not count as a
+ * change. Errors are ignored: the next run tries again.
  */
 export const removeAbandonedFiles = async ({
   desired,

@@ -324,9 +324,9 @@ const parseKeyCount = (stdout: string): number =>
   asNumber(asFields(parseExactJson(stdout, 'get'))['count']) ?? 0
 
 /**
- * Throws Failure unless all restored members have the snapshot's number of keys and the same hash. While
- * their revision has not moved on, that must also be the hash of the test restore. `first` has their hashes
- * from right after the start.
+ * Throws Failure unless all restored members have the snapshot's number of keys and the same hash. If nothing
+ * was written since their start, the hash must also match that of the snapshot in a temporary etcd, if known.
+ * `first` has the hashes from right after the start.
  */
 const requireSnapshotData = async (start: ClosedStart, first: readonly HashKvEntry[]): Promise<void> => {
   const { members, reference, say } = start

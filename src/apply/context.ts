@@ -174,7 +174,7 @@ export const onAllHosts = async <H>(
 }
 
 /**
- * Waits for all promises, even if one fails, then throws the only error, or one Failure that names them all.
+ * Waits for all promises, even if one fails. Rethrows a single error, and combines several into one Failure.
  * Rejections by a cancel are left out if there are real failures.
  */
 export const awaitAll = async (

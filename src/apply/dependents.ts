@@ -61,9 +61,9 @@ export const waitingForDependentUnits =
   }
 
 /**
- * Starts the systemd units that depend on etcd where these stages have started a member, and throws Failure
- * if one does not run. Where they have stopped a member for good, it keeps later runs from starting those
- * units.
+ * Starts the systemd units that depend on etcd on hosts whose member these stages have started. Throws
+ * Failure if such a unit does not run. On hosts whose member was stopped for good, keeps later runs from
+ * starting those units.
  */
 export const resumeDependentsAfterStages = async (
   stages: readonly Stage[],

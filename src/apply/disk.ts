@@ -11,8 +11,9 @@ import type { ApplyContext, HostContext } from './context.js'
 const SLOW_MS = 10
 
 /**
- * Starts measuring the fsync time of the disk for a member's WAL, in the background. Returns a function that
- * logs the result, and throws Failure if it exceeds `max-fsync`. Call that once nothing else writes there.
+ * Starts measuring the fsync time of a member's WAL disk in the background. Returns a function that logs the
+ * result; call it once nothing else writes to the disk. With `max-fsync`, that function repeats a slow or
+ * failed measurement once, and throws Failure if the second is slow or fails too.
  */
 export const startDiskCheck = (
   { desired, say, warn }: Pick<ApplyContext, 'desired' | 'say' | 'warn'>,

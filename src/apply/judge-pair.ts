@@ -22,7 +22,7 @@ interface Setup {
 
 /**
  * Has a temporary etcd on the host try a new key and certificate before they are installed. Throws Failure
- * with Go's reason if it rejects them, and only logs if they could not be tried.
+ * with the TLS error if etcd rejects them, and only logs if they could not be tried.
  */
 export const requireEtcdAcceptsNewPair = async (
   context: ApplyContext,
@@ -45,7 +45,7 @@ export const requireEtcdAcceptsNewPair = async (
   })
 }
 
-/** Returns the advice for Go's reason to reject a new certificate. */
+/** Returns advice for the error with which etcd's TLS library has rejected a new certificate. */
 const adviceOnNewPair = (why: string): string => {
   if (why.includes('not authorized to sign for this name') || why.includes('constraint'))
     return 'remove the names that the CA may not sign for from certificate-sans and hosts, or use another CA'

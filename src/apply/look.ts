@@ -1,275 +1,22 @@
-import { isIP } from 'node:net'
-import { setTimeout as sleep } from 'node:timers/promises'
-import type {
-  Answer,
-  HealthEntry,
-  MemberListReply,
-  StatusEntry,
-  AlarmEntry,
-  MemberListed,
-} from '../cluster/answers.js'
+import type { Answer, StatusEntry, AlarmEntry, MemberListed } from '../cluster/answers.js'
 import { parseAlarms } from '../cluster/health.js'
-import { type Member, portOf } from '../cluster/member.js'
-import { mostCompleteList } from '../cluster/raft-members.js'
+import type { Member } from '../cluster/member.js'
 import { compareVersions, formatVersion, parseVersion } from '../cluster/version.js'
 import type { ClusterView, MemberView } from '../engine/port.js'
-import {
-  endpointHealth,
-  endpointStatus,
-  memberList,
-  type EtcdctlCommand,
-  type EtcdctlAccess,
-} from '../etcd/etcdctl.js'
-import { toAnswer, healthAnswer, statusAnswer, parseMemberList } from '../etcd/replies.js'
-import { errorClause, Failure } from '../failure.js'
-import { etcdctlOn } from '../host/etcdctl.js'
-import { memberState, type MemberState } from '../host/roll.js'
-import type { Site } from '../host/site.js'
-import type { GatewayReader } from '../observe/gateway.js'
+import { Failure } from '../failure.js'
+import type { MemberState } from '../host/roll.js'
 import { withOpenStreams } from '../observe/links.js'
-import {
-  type AskLoopback,
-  askLoopback,
-  isReady,
-  type MemberMetrics,
-  readMetricsPort,
-} from '../observe/loopback.js'
-import { OpenFailure } from '../ssh/port.js'
 import { undefinedIfLate } from '../time/abort.js'
-
-/** The members to look at, and the connections to them. */
-export interface LookTargets {
-  readonly members: readonly Member[]
-  /** Returns a member's site, if there is a session to its host. */
-  readonly siteOf: (name: string) => Site | undefined
-  /** Returns a member's HTTP gateway, if it can be used. The gateway is faster than etcdctl. */
-  readonly gatewayOf?: (name: string) => GatewayReader | undefined
-  /** Returns open connections to a member's metrics port, if there are any. */
-  readonly loopbackOf?: (name: string) => AskLoopback | undefined
-}
-
-const NO_SESSION = 'there is no SSH connection to its host'
-
-/** A timer that does not keep the process alive. */
-const UNREF = { ref: false } as const
-
-/** Time limits: for etcdctl's request, for its process, and for any answer in a look. */
-const COMMAND_MS = 2000
-const PROCESS_MS = 3000
-const LOOK_MS = 3500
-/** After this time without a status from its own host, a member is also asked from another host. */
-export const SLOW_MS = 1500
-/** After this time without an answer, a second method is tried alongside the first. */
-export const QUICK_MS = 500
-
-/** Reads a member's systemd state, and whether its last change is confirmed. */
-export const readServiceState = ({ siteOf }: LookTargets, { name }: Member): Promise<Answer<MemberState>> => {
-  const site = siteOf(name)
-  return answerInTime(
-    site &&
-      memberState(site, LOOK_MS).then((value) => ({
-        ok: true as const,
-        value,
-      })),
-  )
-}
-
-/** Reads a member's metrics. Returns undefined if they are not available. */
-export const readMetrics = async (hosts: LookTargets, member: Member): Promise<MemberMetrics | undefined> => {
-  const ask = metricsClientFor(hosts, member)
-  return ask && readMetricsPort(ask, COMMAND_MS)
-}
-
-/** Returns a client for a member's metrics port, or undefined without a session to its host. */
-const metricsClientFor = ({ siteOf, loopbackOf }: LookTargets, { name }: Member): AskLoopback | undefined => {
-  const site = siteOf(name)
-  return site && (loopbackOf?.(name) ?? askLoopback(site))
-}
-
-/**
- * Checks whether a member serves linearizable reads. A learner never does, and a request to it may hang until
- * its timeout (etcd server/etcdserver/api/v3rpc/interceptor.go). So a status that shows a learner ends the
- * check at once.
- */
-export const checkReady = (
-  hosts: LookTargets,
-  member: Member,
-  status: Promise<Answer<StatusEntry>>,
-): Promise<boolean> => {
-  const isLearner = status.then((reported) => reported.ok && reported.value.isLearner)
-  const ready = servesReads(hosts, member, isLearner)
-  return Promise.race([ready, isLearner.then((is) => (is ? false : ready))])
-}
-
-/** Checks for linearizable reads at the member's metrics port, or with etcdctl if that gives no verdict. */
-const servesReads = async (
-  hosts: LookTargets,
-  member: Member,
-  isLearner: Promise<boolean>,
-): Promise<boolean> => {
-  const site = hosts.siteOf(member.name)
-  const ask = metricsClientFor(hosts, member)
-  if (!site || !ask) {
-    const health = await askFromOtherHosts(hosts, member, endpointHealth, (result) =>
-      healthAnswer(result, member.clientUrl),
-    )
-    return health.ok && readSucceeded(health.value)
-  }
-  const ready = await isReady(ask, COMMAND_MS)
-  if (ready !== undefined) return ready
-  if (await Promise.race([nobodyListens(site, member), sleep(COMMAND_MS, false, UNREF)])) return false
-  if (await Promise.race([isLearner, sleep(QUICK_MS, false, UNREF)])) return false
-  const health = await answerInTime(
-    runEtcdctlFrom(hosts, member, member, endpointHealth, (result) => healthAnswer(result, member.clientUrl)),
-  )
-  return health.ok && readSucceeded(health.value)
-}
-
-/**
- * Checks whether the read of `endpoint health` succeeded. The command checks alarms only after its read
- * (etcdctl/ctlv3/command/ep_command.go), and the engine checks alarms separately.
- */
-const readSucceeded = ({ healthy, error }: HealthEntry): boolean =>
-  healthy || error.startsWith('Active Alarm')
-
-/** Runs etcdctl against a member that has no session, from one other host after another until it answers. */
-const askFromOtherHosts = async <T>(
-  hosts: LookTargets,
-  member: Member,
-  command: (access: EtcdctlAccess) => EtcdctlCommand,
-  read: (result: { code: number; stdout: string; stderr: string }) => Answer<T>,
-): Promise<Answer<T>> => {
-  const others = hosts.members.filter(({ name }) => name !== member.name && hosts.siteOf(name))
-  let answer: Answer<T> = { ok: false, reason: NO_SESSION }
-  for (const other of others) {
-    answer = await answerInTime(runEtcdctlFrom(hosts, other, member, command, read))
-    if (answer.ok) return answer
-  }
-  return answer
-}
-
-/** Reads a member's status, through the gateway or with etcdctl. */
-export const readStatus = (hosts: LookTargets, member: Member): Promise<Answer<StatusEntry>> =>
-  gatewayOrEtcdctl(hosts.gatewayOf?.(member.name)?.status(COMMAND_MS), () => statusByEtcdctl(hosts, member))
-
-/**
- * Returns the gateway's answer. If the gateway fails or is slow, also runs etcdctl and returns the first good
- * answer. If both fail, the reason is etcdctl's.
- */
-const gatewayOrEtcdctl = async <T>(
-  quick: Promise<Answer<T>> | undefined,
-  byEtcdctl: () => Promise<Answer<T>>,
-): Promise<Answer<T>> => {
-  if (!quick) return byEtcdctl()
-  const early = await Promise.race([quick, sleep(QUICK_MS, undefined, UNREF)])
-  if (early?.ok) return early
-  return firstGood(byEtcdctl(), quick)
-}
-
-/**
- * Reads a member's status with etcdctl on its host, and on a second host if that fails or is slow. Checks the
- * port first, because etcdctl waits for its whole timeout if nothing listens.
- */
-const statusByEtcdctl = async (hosts: LookTargets, member: Member): Promise<Answer<StatusEntry>> => {
-  const site = hosts.siteOf(member.name)
-  if (!site) {
-    return askFromOtherHosts(hosts, member, endpointStatus, (result) =>
-      statusAnswer(result, member.clientUrl),
-    )
-  }
-  if (await Promise.race([nobodyListens(site, member), sleep(COMMAND_MS, false, UNREF)])) {
-    return { ok: false, reason: `nothing listens on ${member.clientUrl}` }
-  }
-  const ask = (from: Member): Promise<Answer<StatusEntry>> =>
-    answerInTime(
-      runEtcdctlFrom(hosts, from, member, endpointStatus, (result) => statusAnswer(result, member.clientUrl)),
-    )
-  const own = ask(member)
-  const { members } = hosts
-  const index = members.indexOf(member)
-  const other = [...members.slice(index + 1), ...members.slice(0, index)].find(({ name }) =>
-    hosts.siteOf(name),
-  )
-  const early = await Promise.race([own, sleep(SLOW_MS, undefined, UNREF)])
-  if (early?.ok || !other) return own
-  return firstGood(own, ask(other))
-}
-
-/** Returns the first good answer of the two. If both fail, returns the preferred one's reason. */
-const firstGood = <T>(preferred: Promise<Answer<T>>, other: Promise<Answer<T>>): Promise<Answer<T>> =>
-  Promise.any([preferred, other].map(rejectFailedAnswer)).catch(() => preferred)
-
-/** Rejects if the answer is a failure, so that `Promise.any` skips it. */
-const rejectFailedAnswer = async <T>(asked: Promise<Answer<T>>): Promise<Answer<T>> => {
-  const answer = await asked
-  if (!answer.ok) throw new Error(answer.reason)
-  return answer
-}
-
-/** Checks whether a member's client port refuses connections. Returns false if that is unknown. */
-const nobodyListens = async (site: Site, { address, clientUrl }: Member): Promise<boolean> => {
-  // sshd would resolve a name while everything else on the connection waits.
-  if (isIP(address) === 0) return false
-  try {
-    const stream = await site.openTcp(address, portOf(clientUrl), COMMAND_MS)
-    stream.destroy()
-    return false
-  } catch (error) {
-    return error instanceof OpenFailure && error.kind === 'refused'
-  }
-}
-
-/** Reads the member list from the first member that is ready, or from the next one if that fails. */
-export const readMemberList = async (
-  hosts: LookTargets,
-  readiness: readonly Promise<boolean>[],
-): Promise<MemberListReply | undefined> => {
-  const asked = new Set<Member>()
-  const lists: MemberListReply[] = []
-  for (;;) {
-    const found = await Promise.any(
-      hosts.members.map(async (member, index) => {
-        if (asked.has(member) || !(await readiness[index]!)) throw new Error('not that one')
-        return member
-      }),
-    ).catch(() => undefined)
-    if (!found) return mostCompleteList(lists)
-    asked.add(found)
-    const listed = await gatewayOrEtcdctl(hosts.gatewayOf?.(found.name)?.members(COMMAND_MS), () =>
-      answerInTime(
-        runEtcdctlFrom(hosts, found, found, memberList, (result) => toAnswer(result, parseMemberList)),
-      ),
-    )
-    // If a member seems never to have started, another member's list may be more complete.
-    if (listed.ok && listed.value.members.every(({ clientUrls }) => clientUrls.length > 0))
-      return listed.value
-    if (listed.ok) lists.push(listed.value)
-  }
-}
-
-/** Runs etcdctl on the host of `from` against `to`. Returns undefined without a session to that host. */
-const runEtcdctlFrom = <T>(
-  { siteOf }: LookTargets,
-  from: Member,
-  to: Member,
-  command: (access: EtcdctlAccess) => EtcdctlCommand,
-  read: (result: { code: number; stdout: string; stderr: string }) => Answer<T>,
-): Promise<Answer<T>> | undefined => {
-  const site = siteOf(from.name)
-  const { argv } = command({ endpoint: to.clientUrl, commandTimeoutMs: COMMAND_MS })
-  return site && etcdctlOn(site)(argv, PROCESS_MS).then(read)
-}
-
-/** Waits for an answer, and turns a timeout, an error or a missing session (undefined) into a reason. */
-const answerInTime = async <T>(work: Promise<Answer<T>> | undefined): Promise<Answer<T>> => {
-  if (!work) return { ok: false, reason: NO_SESSION }
-  const late = sleep(LOOK_MS, { ok: false as const, reason: 'its host does not answer' }, UNREF)
-  try {
-    return await Promise.race([work, late])
-  } catch (error) {
-    return { ok: false, reason: errorClause(error) }
-  }
-}
+import {
+  checkReady,
+  type LookTargets,
+  QUICK_MS,
+  readMemberList,
+  readMetrics,
+  readServiceState,
+  readStatus,
+  SLOW_MS,
+} from './ask-member.js'
 
 /**
  * Returns the current state of the cluster within a time limit, asking all members at once, each on its own
@@ -313,7 +60,10 @@ export const lookOverSsh = async (hosts: LookTargets, closely?: readonly string[
   return { members: shown, listed: list?.members, alarms: reportedAlarms(shown), clusterVersion }
 }
 
-/** Marks a member that cannot be asked as serving, if all members that report peers are connected to it. */
+/**
+ * Returns the view of an unreachable member, marked as serving if its peers are connected to it. At least one
+ * peer must report its connections, and all that do must name this member.
+ */
 const inferFromPeers = (
   view: MemberView,
   views: readonly MemberView[],
@@ -327,9 +77,9 @@ const inferFromPeers = (
 }
 
 /**
- * Returns the cluster's alarms, which every member reports with its status. A member that is not ready may
- * still report a disarmed alarm, so it counts only if no member is ready. Returns undefined (unknown) if no
- * member is ready and none reports an alarm.
+ * Returns the cluster's alarms from the statuses of the ready members. Other members may still report a
+ * disarmed alarm, so they count only if no member is ready. Returns undefined (unknown) if no member is ready
+ * and none reports an alarm.
  */
 const reportedAlarms = (members: readonly MemberView[]): readonly AlarmEntry[] | undefined => {
   const reported = members.filter(({ status }) => status !== undefined)
@@ -368,8 +118,9 @@ interface MemberLook {
 }
 
 /**
- * Returns the view of a member, and looks again if the member was just starting. etcd listens before it
- * serves, and returns its status only once it serves. The other answers may be outdated by then.
+ * Returns a member's service state, readiness and status. Looks a second time if a quick first look shows a
+ * status although the member is starting or not ready. etcd returns its status only once it serves, so the
+ * other answers may be outdated.
  */
 const lookAtMember = async (
   hosts: LookTargets,
@@ -396,8 +147,8 @@ const SERVING_STATE = { activeState: 'active', subState: 'running', restarts: 0,
 const SERVING = { ...SERVING_STATE, unconfirmed: false } as const
 
 /**
- * Returns a member's service state. One that serves is assumed to be active, with no unconfirmed change;
- * systemd is asked about any other.
+ * Returns a member's service state. A member that promptly shows that it serves is assumed to be active, with
+ * no unconfirmed change. Otherwise systemd is asked.
  */
 const assumeOrReadServiceState = async (
   hosts: LookTargets,

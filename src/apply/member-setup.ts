@@ -76,8 +76,9 @@ const writeFirstStartFiles = (
 }
 
 /**
- * Returns the entries that copy etcd, etcdctl and etcdutl from this action's release to where another tool
- * has its programs. They are not links, because that tool would write through them into the stored release.
+ * Returns instructions for `putEntries` that copy etcd, etcdctl and etcdutl from this action's release to
+ * where another tool has its programs. Links would not do: that tool would write through them into the stored
+ * release.
  */
 const programCopyEntries = ({ layout }: MemberSetup, { program }: Copy): readonly EntryToPut[] =>
   ['etcd', 'etcdctl', 'etcdutl'].map((tool) => ({

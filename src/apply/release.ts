@@ -12,7 +12,10 @@ export interface StoredRelease {
   readonly sha256: string
 }
 
-/** Returns the path of etcd in a stored release or, without one, in `bin-dir`. */
+/**
+ * Returns the path of the etcd program in `release` or, without a release, of the one that the member's next
+ * start runs.
+ */
 export const etcdBinary = (layout: Pick<Layout, 'binDir' | 'adopted'>, release?: StoredRelease): string =>
   release ? `${releasePath({ binDir: layout.binDir, ...release })}/etcd` : toolPath(layout, 'etcd')
 

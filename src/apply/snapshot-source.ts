@@ -7,8 +7,8 @@ import { formatByteProgress } from '../time/format.js'
 import type { Live } from '../time/live.js'
 
 /**
- * Returns a verified snapshot with the functions that copy it to hosts and keep backups from deleting it.
- * `holder` is its host, if it is in `snapshot-dir`; otherwise there is nothing to protect.
+ * Bundles a verified snapshot with functions that copy it to hosts and keep backups from deleting it.
+ * `holder` is the host that has the snapshot in `snapshot-dir`. Without a `holder`, protecting does nothing.
  */
 export const makeSnapshotSource = (
   snapshot: ChosenSnapshot,

@@ -288,9 +288,9 @@ const mustBeHealthy = async (site: Site, access: EtcdctlAccess): Promise<void> =
 const ONLY_NOSPACE = /^Active Alarm\(s\): (?:NOSPACE ?){1,9}$/
 
 /**
- * Test-restores a snapshot to find records that etcd cannot read, which `snapshot status` decodes only since
- * 3.6 (etcdutl/snapshot/v3_snapshot.go, Status). Returns the revision compared, or why the test gave no
- * result. Nobody has asked for this test, so a failed one throws Failure only if it shows damage.
+ * Test-restores a snapshot to find records that etcd cannot read: `snapshot status` decodes them only since
+ * 3.6 (etcdutl/snapshot/v3_snapshot.go, Status). Returns the revision compared with the member, or why the
+ * test failed. The user has not asked for the test, so only damage makes it throw Failure.
  */
 const searchForDamage = (
   snapshot: Omit<SnapshotToProve, 'age'>,

@@ -12,10 +12,9 @@ type Cluster = Pick<ApplyContext, 'desired' | 'observed'>
 export type InTurn = <T>(site: Site, start: () => Promise<T>) => Promise<T>
 
 /**
- * Returns a queue for members that are started together. One with etcd's initial corruption check starts once
- * the one before it is past its own, so each peer either answers or refuses the connection. Others start at
- * once, and so do all after a cancel. A start that fails or hangs does not hold up the rest for longer than
- * `health-timeout`.
+ * Returns a function that starts members which run etcd's initial corruption check one after another. Each
+ * waits until the previous one is past its check, for at most `health-timeout`, so that every peer either
+ * answers or refuses the connection. Other members start at once, and so do all after a cancel.
  */
 export const newStartQueue = ({
   desired,

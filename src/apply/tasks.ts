@@ -48,15 +48,18 @@ export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
 
 /**
  * Builds the engine's task for confirming or reverting the unconfirmed changes of an earlier run. If the plan
- * is to bring members back, the task is marked as a certificate renewal, because there may be no quorum to
- * return the member list.
+ * only brings back members that are stopped or whose certificates are rejected, the task gets the act
+ * `renew`: there may be no quorum to read the member list.
  */
 export const leftoversTask = (input: TaskInput): RollTask => ({
   ...rollTask(input),
   ...(bringsMembersBack(input.plan) ? { act: 'renew' as const } : {}),
 })
 
-/** Builds the engine's task for renewing certificates. `observed` may be from before a roll. */
+/**
+ * Builds the engine's task for renewing certificates. It requires no version, because a rolling restart may
+ * have upgraded the members since `observed` was read.
+ */
 export const renewalTask = (
   {
     desired: { members },

@@ -38,7 +38,8 @@ import type { GatewayReader } from '../observe/gateway.js'
 import type { KeptLoopback } from '../observe/loopback.js'
 import { askRaftMembers } from '../observe/raft-members.js'
 import { untilAborted } from '../time/abort.js'
-import { type LookTargets, lookOverSsh } from './look.js'
+import type { LookTargets } from './ask-member.js'
+import { lookOverSsh } from './look.js'
 import { readStatusOn } from './snapshot.js'
 
 /**
@@ -149,7 +150,10 @@ export const memberListEditor = (through: MemberAccess) => ({
   },
 })
 
-/** Returns etcdctl's access to a member, with enough time for the cluster to agree on a change. */
+/**
+ * Returns the endpoint and timeout for etcdctl to change the member list through a member. The timeout lets
+ * the cluster agree on the change.
+ */
 const accessTo = ({ member, requestMs }: MemberAccess) => ({
   endpoint: member.clientUrl,
   commandTimeoutMs: consensusTimeoutMs(requestMs),

@@ -92,8 +92,9 @@ export interface FileResults {
 }
 
 /**
- * Returns a `Ci` that reports through files and the exit status. It cannot mask, so its input must be
- * redacted. It first removes the files of an earlier run, which could be mistaken for this one's.
+ * Returns a `Ci` that reports through files and the exit status. It cannot mask secrets, so callers must
+ * redact their texts. It first removes the result files of an earlier run, which could be mistaken for this
+ * run's.
  */
 export const fileCi = (log: ErrorLog, { folder, form, setFailed }: FileResults): Ci => {
   if (folder !== undefined) removeEarlierResults(folder)
@@ -144,8 +145,8 @@ export const reportName = (startedAt: string): string =>
   `etcd-deploy-report-${startedAt.replace(/[^0-9]/g, '')}.json`
 
 /**
- * Checks whether a folder has result files that each run overwrites, and that a script may be reading. JSON
- * reports do not count: one may have been copied there for inspection.
+ * Checks whether a folder has an earlier run's outputs, summary or JUnit file, which this run should then
+ * replace. JSON reports do not count: one may have been copied there for inspection.
  */
 export const holdsResults = (folder: string): boolean =>
   Object.values(FILES).some((name) => existsSync(join(folder, name)))

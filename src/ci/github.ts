@@ -7,9 +7,9 @@ import type { Ci, StateName } from './port.js'
 const ANNOTATION_LIMIT = 3500
 
 /**
- * Returns the `Ci` for GitHub Actions, Gitea and Forgejo. Every log line is redacted, because runners mask
- * only what they know and not all of them mask. Workflow commands in it are then neutralized: a host's text
- * that stops commands would get later keys printed instead of masked.
+ * Returns the `Ci` for GitHub Actions, Gitea and Forgejo. It redacts every log line, because runners mask
+ * only the secrets that they know, if any. It also neutralizes workflow commands in the line: a
+ * `::stop-commands::` from a host would make the runner print later keys instead of masking them.
  */
 export const githubCi = (redact: (text: string) => string): Ci => {
   const sanitize = (text: string): string => inert(redact(text))

@@ -332,8 +332,8 @@ export const stayingAndLeavingMembers = ({
 }: Pick<Desired, 'members' | 'leaving'>): readonly Member[] => [...members, ...leaving]
 
 /**
- * Returns the inputs with each staying and leaving member replaced by the one at its position in `everyone`,
- * which lists the staying ones first. The member names in `force` and `etcd.inherited` change with them.
+ * Returns the inputs with their members replaced by `everyone`, position by position: first the staying
+ * members, then the leaving ones. Member names in `force` and `etcd.inherited` are updated too.
  */
 export const withMembersReplaced = (desired: Desired, everyone: readonly Member[]): Desired => {
   const { members, leaving, force, etcd } = desired

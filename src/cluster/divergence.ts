@@ -67,14 +67,11 @@ export const describeDivergence = ({ sides }: Divergence): string =>
 export const suggestsDivergence = (round: Round): boolean => divergenceIn([round, round]) !== undefined
 
 /**
- * Returns the divergence that rounds of samples prove despite concurrent writes, or undefined. Every member
- * must have served a linearizable read before the first round: one that has just started replays its log, and
- * reports an index that is behind its data.
- *
- * Within one cluster, the revision is a non-decreasing function of the applied index. So once a member has
- * applied as much as another one had, it cannot later be at an older revision than that one was. And no
- * member can have applied an entry that the leader, asked later in the same term, has not committed (raft,
- * leader completeness).
+ * Returns the groups of members whose data provably differs, or undefined. Each round has one status per
+ * member, and writes may continue meanwhile. One proof is an older revision after as many applied entries:
+ * the revision never falls as the index grows. The other is an applied entry that the leader, asked later in
+ * the same term, has not committed (raft, leader completeness). Every member must have served a linearizable
+ * read before the first round: while it replays its log after a start, its index is behind its data.
  */
 export const divergenceIn = (rounds: readonly Round[]): Divergence | undefined =>
   divergenceByRevision(rounds) ?? divergenceByLog(rounds)

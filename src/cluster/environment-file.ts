@@ -71,7 +71,10 @@ const valueAt = (text: string, from: number): { readonly text: string; readonly 
 const stripQuotes = (quoted: string): string =>
   quoted.slice(1, quoted.length > 1 && quoted.endsWith(quoted[0] ?? '') ? -1 : undefined)
 
-/** Decodes a text in double quotes. A backslash joins lines and escapes four characters; others keep it. */
+/**
+ * Decodes a double-quoted text of an environment file. A backslash joins lines, or escapes a double quote,
+ * backslash, backtick or dollar sign. Before any other character it is kept.
+ */
 const unescapeDoubleQuoted = (quoted: string): string =>
   (/^"((?:\\[^]|[^"\\])*)/.exec(quoted)?.[1] ?? '').replace(/\\([^])/g, (all, next: string) =>
     next === '\n' ? '' : '"\\`$'.includes(next) ? next : all,

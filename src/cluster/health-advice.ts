@@ -36,7 +36,7 @@ export interface AdviceContext {
   readonly askedFrom: 'hosts' | 'runner'
 }
 
-/** Returns the first endpoint that is down, whose service and journal may show why; undefined if none is. */
+/** Returns the first endpoint that is unhealthy for another reason than an alarm, if any. */
 export const firstDownEndpoint = ({ endpoints }: HealthVerdict): EndpointHealth | undefined =>
   endpoints.find(({ down }) => down)
 

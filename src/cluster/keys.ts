@@ -45,7 +45,10 @@ export interface KeyRange {
 
 export const ALL_KEYS: KeyRange = { from: '\0', to: '\0' }
 
-/** Returns the range of the keys that begin with a text. UTF-8 has no byte 0xff, so nothing overflows. */
+/**
+ * Returns the range of the keys that begin with `prefix`. Its end is the prefix with the last byte raised by
+ * one, which cannot overflow: UTF-8 has no byte 0xff.
+ */
 export const prefixRange = (prefix: string): KeyRange => {
   const from = Buffer.from(prefix).toString('latin1')
   if (from === '') return ALL_KEYS
@@ -66,8 +69,9 @@ export const escapedByte = (byte: Bytes): string => `\\x${byte.charCodeAt(0).toS
 const MAX_SHOWN_BYTES = 200
 
 /**
- * Makes a key's name safe for one line of a log, because anybody who can write to etcd may have chosen it. It
- * is cut after 200 bytes, and bytes become `\xNN` unless it is printable UTF-8.
+ * Makes a key's name safe for one line of a log, because anybody who can write to etcd may have chosen it.
+ * The name is cut after 200 bytes. Unless it is printable UTF-8, all bytes outside printable ASCII become
+ * `\xNN`.
  */
 export const showKey = (key: Bytes): string => {
   const start = key.slice(0, MAX_SHOWN_BYTES)

@@ -170,8 +170,8 @@ export const operationAndMode = (word: OperationWord, hasRestoreKeys = false): A
 export const isPlanOnly = (word: OperationWord): boolean => WORDS[word].mode === 'plan'
 
 /**
- * Checks whether an operation ends with a health check, and fails if the cluster is unhealthy. A restore of
- * keys skips the check if a member is down, and then does not report the cluster as healthy.
+ * Checks whether an operation ends with a health check that fails the run if the cluster is unhealthy. True
+ * also for `restore-keys`, although that skips the check if a member is down.
  */
 export const judgesHealth = (word: OperationWord): boolean =>
   word === 'restore-keys' || (!isPlanOnly(word) && OPERATIONS[WORDS[word].operation].judgesHealth)

@@ -44,10 +44,10 @@ export const toolPath = ({ binDir, adopted }: Pick<Layout, 'binDir' | 'adopted'>
   adopted && tool === 'etcd' ? adopted.program : `${binDir}/${tool}`
 
 /**
- * Returns the value of `--wal-dir`: the folder `wal` inside `wal-dir`, `wal-dir` itself if another tool chose
- * it, or an empty string if it is not set. etcd creates its first WAL in a sibling folder and renames that
- * into place (server/storage/wal/wal.go Create, renameWAL). So the service user must own the parent, and the
- * folder cannot be a mount point.
+ * Returns the value for `--wal-dir`: the folder `wal` inside the input `wal-dir`, or that input itself if it
+ * is empty or another tool chose it. etcd creates its first WAL in a sibling folder and renames that
+ * (server/storage/wal/wal.go Create, renameWAL). So the service user must own the parent, and `--wal-dir`
+ * cannot be a mount point.
  */
 export const walFolder = ({
   walDir,
@@ -70,10 +70,13 @@ export type FolderMove = readonly [from: string, to: string]
 /** Returns the path of the marker of a bootstrap that has begun but was not yet seen healthy. */
 export const bootstrapMarkerPath = (serviceName: string): string => `${STATE_DIR}/${serviceName}/bootstrap`
 
-/** Returns the path of the note that a run has enabled a downgrade and not yet cancelled it. */
+/** Returns the path of the file which records that a run has enabled a downgrade and not yet cancelled it. */
 export const downgradeNotePath = (serviceName: string): string => `${STATE_DIR}/${serviceName}/downgrade`
 
-/** Returns the path of each TLS file. Our layout has kubeasz's names, and one pair for clients and peers. */
+/**
+ * Returns the path of each TLS file of a member. This action's layout uses the file names of the installer
+ * kubeasz, and one key and certificate for both clients and peers.
+ */
 export const tlsFilePaths = ({
   caDir,
   adopted,

@@ -37,9 +37,9 @@ export const prefixesInQuestion = (lines: readonly UnclearLine[]): readonly stri
 ]
 
 /**
- * Chooses the reading of an ambiguous line of `restore-keys` whose prefixes all have keys, or else its usual
- * reading. Returns a question for the user instead if two readings match keys, or if only a wider, doubtful
- * one does.
+ * Decides which prefixes an ambiguous line of `restore-keys` means: the most literal reading whose prefixes
+ * all have keys in the snapshot, or else the last `plain` reading. Returns a question for the user instead if
+ * two readings have keys, or if only a wider, doubtful one does.
  */
 const resolveAmbiguousLine = (
   { line, readings }: UnclearLine,

@@ -105,8 +105,9 @@ const BUMP_STEP = 1_000_000_000n
 const UNSEEN_REVISIONS = 500_000_000n
 
 /**
- * Returns the number to add to a snapshot's revision, so that no client sees the revision go backwards. It
- * grows in steps, so writes until the old members stop rarely change it. All values are decimal.
+ * Returns the number to add to a snapshot's revision, so that no client sees the revision go backwards. It is
+ * rounded up to whole billions, so that further writes to the old cluster rarely change it. All values are
+ * decimal.
  */
 export const revisionBump = ({
   revision,

@@ -187,9 +187,9 @@ export const withDataComparison = (
 }
 
 /**
- * Adds to a verdict the members whose raft configuration disagrees with the member list. One that does so
- * now, and not only after a restart, makes it unhealthy. That problem comes first, because it may be why
- * another member is unhealthy.
+ * Adds to a verdict the members whose raft configuration disagrees with the member list. A mismatch that
+ * exists now makes the verdict unhealthy; one that only a restart would bring does not. It becomes the first
+ * problem, because it may be why another member is unhealthy.
  */
 export const withRaftMismatches = (verdict: HealthVerdict, atOdds: readonly AtOdds[]): HealthVerdict => {
   if (atOdds.length === 0) return verdict
@@ -317,7 +317,8 @@ export interface PeerReport {
 }
 
 /**
- * Lists each member that lacks a live connection to others, with their names. Skips members without a report.
+ * Lists each member that has no live connection to some of its peers, with the names of those peers. Skips
+ * members whose connections are unknown.
  */
 export const deadLinks = (
   reports: readonly PeerReport[],

@@ -333,8 +333,9 @@ export interface Invocation {
 }
 
 /**
- * Returns the text and exit status for a command line that needs no run: help, our version, a completion
- * script, an unknown command, or a call that names no work. The text is empty for any other.
+ * Returns the text and exit status for a command line that needs no run: help, this program's version, a
+ * completion script, an unknown command, or a missing operation. Outside a terminal, inputs without an
+ * operation are a deploy. The text is empty if a run is needed.
  */
 export const answerWithoutRun = (
   commandLine: CommandLine,

@@ -190,7 +190,10 @@ const readFlags = (words: readonly string[], { addValue, addFault }: FlagCollect
 const isEtcdFlag = (name: string, value: string): boolean =>
   name === 'etcd-args' && !FLAGS.includes(value.slice(2).replace(/=[^]*/, ''))
 
-/** Says what is wrong with a stray word without repeating it: it may be a secret that lost its flag. */
+/**
+ * Says what is wrong with a command-line word that is neither a flag nor a flag's value. The word is not
+ * quoted: it may be a secret that lost its flag.
+ */
 const describeStrayWord = (word: string): string => {
   const [, flag = ''] = /^-([a-z][a-z-]+)(?:=|$)/.exec(word) ?? []
   const suggestion = closestWord(flag, FLAGS)

@@ -77,8 +77,8 @@ const checkBeforeDefragment = async (
 }
 
 /**
- * Waits until the member has stayed healthy for the soak time. `busyMs` is extra time for a defragmentation
- * that may still run.
+ * Waits, up to a time limit, until a defragmented member has stayed healthy for the soak time without a
+ * restart, and returns the verdict. `busyMs` extends the limit for a defragmentation that may still run.
  */
 const waitUntilHealthyAgain = (
   work: EngineState,
@@ -143,8 +143,8 @@ const databaseSize = (view: ClusterView | undefined, member: string): number | u
   view && findMember(view, member)?.status?.dbSize
 
 /**
- * Returns the view without database sizes and NOSPACE alarms, which defragmentation is meant to cure. Other
- * alarms still stop it.
+ * Returns the view of the cluster without database sizes and NOSPACE alarms, so that a full database does not
+ * block its own defragmentation. Other alarms are kept.
  */
 const ignoringFullDatabases = (view: ClusterView): ClusterView => ({
   ...view,

@@ -60,10 +60,9 @@ export const defineEngine =
   }
 
 /**
- * Waits for the member list and records the member IDs, which later looks must match; without a quorum it
- * continues without the list, because the roll may be what restores it. Also moves the leadership away from a
- * member with an outdated membership. Throws RollFailure if that fails, if no look succeeds, or after a
- * cancel.
+ * Records the member IDs, which later looks must match, and moves the leadership away from a member with an
+ * outdated member list. Waits for the member list only if the plan saw a quorum, and continues if none comes.
+ * Throws RollFailure if no look succeeds, the leadership cannot be moved, or after a cancel.
  */
 const identifyMembers = async (work: EngineState): Promise<void> => {
   const { world, policy, task, ids } = work
@@ -106,9 +105,9 @@ export const waitForCluster = async (
 const HASH_ATTEMPTS = 4
 
 /**
- * Compares the HashKV of all members at one revision, and throws RollFailure unless they match. Returns false
- * without comparing if a member is unhealthy and members are still to be changed, which may repair it;
- * `always` forbids that.
+ * Compares the HashKV of all members at one revision, with retries. Returns true if they match, and otherwise
+ * throws RollFailure. Unless `compare` is `always`, returns false without comparing if a member is unhealthy
+ * and the remaining changes may still repair it.
  */
 export const requireSameData = async (
   work: EngineState,

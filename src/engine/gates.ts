@@ -34,9 +34,9 @@ export interface MemberRequirements {
 }
 
 /**
- * Checks one member from the outside in: service, process, identity, version, leader, readiness, progress.
- * etcd's READY=1 is no proof: it is also sent when the server stops before it has joined
- * (server/etcdmain/etcd.go).
+ * Judges whether a member is healthy, and returns the first check that fails: service, process, identity,
+ * version, alarms, leader, readiness, progress. An active service is no proof: etcd also sends READY=1 when
+ * it stops before it has joined (server/etcdmain/etcd.go).
  */
 export const judgeMember = (view: ClusterView, want: MemberRequirements): Verdict => {
   const refusal = (condition: MemberCondition, reason: string, final: boolean): Verdict => {
@@ -105,9 +105,9 @@ export interface LinkRequirements {
 }
 
 /**
- * Checks that every responding member has an outgoing connection to each other one. An incoming connection is
- * not enough, because each must last when the other is restarted. `etcd_network_active_peers` is 0 for a peer
- * that the member cannot dial, even while that peer reaches it. Members without metrics pass.
+ * Checks that every responding member has an outgoing connection to each other one, unless a coming restart
+ * repairs it. Both directions count, as either member may be restarted. `etcd_network_active_peers` is 0 for
+ * a peer that the member cannot dial, even while that peer reaches it. Members without metrics pass.
  */
 export const judgeLinks = (view: ClusterView, want: LinkRequirements): Verdict => {
   const up = view.members.filter(({ name, status }) => status !== undefined && !want.except.includes(name))
@@ -150,7 +150,10 @@ const isMissingLinkExcused = (
   return (own !== undefined || other === 'all') && isLinked(to, from, want)
 }
 
-/** Returns which connections the member's coming restart will repair; undefined once it is done. */
+/**
+ * Returns which missing peer connections the member's coming restart will repair. Undefined if there are
+ * none, or if the member is in `done`.
+ */
 const pendingLinkRepair = (
   { name: of }: MemberView,
   { members, done }: LinkRequirements,
@@ -183,9 +186,9 @@ export interface ClusterRequirements {
 }
 
 /**
- * Checks `CLUSTER_CONDITIONS` in order and returns the first refusal: unchanged member list, healthy members,
- * one leader, no alarm, free quota, no revert timer, peer connections, cluster version. Passes unchecked if
- * the members in `except` leave no quorum, so that they can be repaired.
+ * Checks the cluster's health and returns the first refusal: unchanged member list, healthy members, one
+ * leader, no alarm, free quota, no revert timer, peer connections, cluster version. To allow a repair, passes
+ * unchecked if no member returned the member list and the voters outside `except` are no quorum.
  */
 export const judgeCluster = (view: ClusterView, asked: ClusterRequirements): Verdict => {
   const want = forCurrentMembers(asked)
@@ -216,8 +219,8 @@ const forCurrentMembers = ({ task, except, ...want }: ClusterRequirements): Curr
 }
 
 /**
- * Checks whether the members known to be unhealthy leave no quorum. Nothing can be checked then, and a member
- * that is down may still be repaired.
+ * Checks whether the quorum is lost: no member returned the member list, and the voters outside `except` are
+ * too few for a quorum.
  */
 const isQuorumLost = ({ listed }: ClusterView, { task, except }: ClusterRequirements): boolean => {
   const voters = voterNames(task)
@@ -302,8 +305,8 @@ const judgeLeader = ({ members, listed }: ClusterView): Verdict => {
 }
 
 /**
- * Checks that no alarm is raised. Refuses for good if one is, and for now if no member has reported the
- * alarms.
+ * Checks that no alarm is raised. A raised alarm is a final refusal. If no member has reported the alarms,
+ * waiting may resolve the refusal.
  */
 const judgeAlarms = ({ alarms, members }: ClusterView): Verdict => {
   if (!alarms) return notYet('no healthy member returned the alarms')
@@ -337,8 +340,9 @@ const judgeTimers = ({ members }: ClusterView, { except }: ClusterRequirements):
 }
 
 /**
- * Checks that the cluster version has followed once all members serve the new minor. The leader raises it
- * within seconds (etcd server/etcdserver/version/monitor.go).
+ * Checks that the cluster version has reached the target minor. Passes while a member still awaits its
+ * change, or if that version is unknown. The leader raises it within seconds (etcd
+ * server/etcdserver/version/monitor.go).
  */
 const judgeClusterVersion = (view: ClusterView, { task, done }: ClusterRequirements): Verdict => {
   const asked = task.members.map(({ version }) => minorOf(version))

@@ -35,7 +35,7 @@ export interface RetriedRequest<T> {
 const RETRY_MS = 500
 
 /**
- * Repeats a request until it succeeds, or throws RollFailure after the health timeout. etcd rejects
+ * Repeats a request until it succeeds. Throws RollFailure after the health timeout or a cancel. etcd rejects
  * membership changes for transient reasons: a member that started less than five seconds ago, or a learner
  * that has not caught up (server/etcdserver/server.go, AddMember, mayPromote).
  */
@@ -60,8 +60,8 @@ export const retryRequest = async <T>(
 }
 
 /**
- * Returns the member to send a change of the member list to: the leader, else another serving voter, else
- * `member` itself. Throws Error if no voter serves.
+ * Returns the serving voter through which to change `member` in the member list. Prefers the leader, and
+ * chooses `member` itself only if no other voter serves. Throws Error if no voter serves.
  */
 export const chooseCoordinator = async (work: EngineState, member: string): Promise<string> => {
   const { view } = await look(work, [])
@@ -130,8 +130,8 @@ export const startLearnerAndCatchUp = async (
 }
 
 /**
- * Throws Error unless the learner is healthy and caught up right now. Once promoted, the quorum may depend on
- * it.
+ * Throws Error unless the learner is healthy and caught up right now. After its promotion, the quorum may
+ * need its vote.
  */
 export const assertCaughtUp = async (work: EngineState, member: string): Promise<void> => {
   const { view, index } = await look(work, [])
@@ -163,11 +163,10 @@ const asVoter = (view: ClusterView, name: string): ClusterView => ({
 export type Settle = (member: string) => Promise<void>
 
 /**
- * Returns the engine that adds members one at a time. Each is added as a learner, started, and promoted once
- * it has caught up, so the quorum never depends on a member without data. `beforePromotion` may be called
- * again, and must succeed while the member is a learner, so that a killed run leaves that work to the next
- * one. `settle` runs once it votes, and its failure is only logged. The engine needs `MEMBER_RULES` and
- * throws RollFailure; a new run continues from there.
+ * Returns the engine that adds members one at a time: each joins as a learner, and is promoted once it has
+ * caught up. `beforePromotion` runs before each attempt to promote and must succeed, so a killed run cannot
+ * skip it. `settle` finishes the host's setup after the promotion, and its failure is only logged. The engine
+ * needs `MEMBER_RULES` and throws RollFailure; a new run continues from there.
  */
 export const createJoinEngine = (settle: Settle, beforePromotion?: Settle) =>
   defineEngine<RollResult>(async (work) => {
@@ -250,8 +249,9 @@ const soakNewVoter = async (work: EngineState, member: string): Promise<void> =>
 export type Move = (member: string, through: () => Promise<string>) => Promise<void>
 
 /**
- * Returns the engine that calls `move` for one member at a time between health checks, never while that
- * member leads others. It needs `MEMBER_RULES` and throws RollFailure; a new run continues from there.
+ * Returns the engine that calls `move` for one member at a time between health checks. A leader first hands
+ * over the leadership. One or two voters need `allow-downtime`. The engine needs `MEMBER_RULES` and throws
+ * RollFailure; a new run continues from there.
  */
 export const createMoveEngine = (move: Move) =>
   defineEngine<RollResult>(async (work) => {
@@ -287,7 +287,10 @@ export const removeEngine = defineEngine<RollResult>(async (work) => {
   return successResult(work)
 })
 
-/** Removes one member from the member list, checking the others before each attempt. */
+/**
+ * Removes one member from the member list. Checks the others' health before each attempt, and throws
+ * RollFailure after the health timeout.
+ */
 const removeMember: Act = async (work, { member, sick }) => {
   const { world, task } = work
   const id = task.members.find(({ name }) => name === member)?.leaves ?? ''
@@ -307,8 +310,8 @@ const removeMember: Act = async (work, { member, sick }) => {
 }
 
 /**
- * Chooses the next member to add, remove or move; none while another member that stays is unhealthy.
- * Unhealthy members come first, because their votes are useless, and the leader last.
+ * Chooses the next member to add, remove or move: unhealthy members first, because their votes are useless,
+ * and the leader last. Returns `blocked` while another member is unhealthy and is not leaving.
  */
 const nextChange = (
   view: ClusterView,

@@ -7,9 +7,9 @@ import { look, type EngineState } from './work.js'
 const RESTARTING_ACTS: ReadonlySet<RollTask['act']> = new Set([undefined, 'roll', 'move'] as const)
 
 /**
- * Runs `act`, then throws RollFailure if the member restarted with an outdated membership, a bug of etcd 3.6.
- * If `act` fails, this cause is added to its failure, because another member may be the one that looks
- * unhealthy.
+ * Runs `act`, then throws RollFailure if the member restarted with an outdated member list in its raft, a bug
+ * of etcd 3.6. If `act` fails and the member has that bug, the failure names the bug too, because another
+ * member may be the one that looks unhealthy.
  */
 export const withMembershipCheck = async (
   work: EngineState,

@@ -29,9 +29,9 @@ import {
 } from './work.js'
 
 /**
- * Chooses the next member to get a new certificate. Members whose certificate is rejected come first: they
- * are down already, and nothing else works before. Then come followers in the order of `hosts` and the leader
- * last, but none while another voter is unhealthy.
+ * Chooses the next member to get a new certificate. Members whose certificate the others reject come first:
+ * they are down already. Then comes a single unhealthy member, then followers in the order of `hosts`, and
+ * the leader last. These are blocked while another voter is unhealthy.
  */
 const nextRenewal = (
   view: ClusterView,
@@ -67,8 +67,8 @@ const PROOF_MS = 10_000
 
 /**
  * Replaces the key and certificate of one member under its host's revert timer, and confirms them once they
- * work on new connections. A running process is not restarted; one that exited over its certificate is
- * started. On a failure it restores the old pair and throws RollFailure.
+ * work on new connections. A running etcd is not restarted, and one that has exited is started. On a failure
+ * it restores the old pair and throws RollFailure.
  */
 const renewMember = async (work: EngineState, turn: Turn, prove: Prove): Promise<void> => {
   const { member } = turn
@@ -95,8 +95,9 @@ const wasCutOff = ({ task }: EngineState, member: string): boolean =>
   task.members.some(({ name, cutOff }) => name === member && cutOff === true)
 
 /**
- * Waits until the cluster is healthy and returns that view, or throws RollFailure. Does not wait for a member
- * whose old certificate the others reject: it is down already.
+ * Waits until the cluster is healthy, apart from the members in `sick`, and returns that view, or throws
+ * RollFailure. Skips the check if the others reject this member's old certificate: the member is down
+ * already.
  */
 const gateBeforeRenewal = async (work: EngineState, { member, sick }: Turn): Promise<ClusterView> => {
   enterPhase(work, member, 'gate')
@@ -137,8 +138,8 @@ const proveOrRevert = async (
 const NO_HANDSHAKE = /connection refused|ECONNREFUSED|no route to host|unreachable|timed out|no answer/i
 
 /**
- * Verifies the new certificate, retrying because connections also fail for other reasons. Returns the last
- * error, or undefined on success.
+ * Verifies a member's new certificate on new connections. Retries for a limited time, because connections
+ * also fail for other reasons. Returns the last error, or undefined on success.
  */
 const proveWithRetries = async (
   work: EngineState,
@@ -165,13 +166,16 @@ const proveWithRetries = async (
   }
 }
 
-/** Checks whether a member is cut off or unhealthy, so that it cannot verify another member's certificate. */
+/**
+ * Checks whether a member cannot verify another member's certificate, because it is unhealthy or its own is
+ * rejected.
+ */
 const isUnfitAsPeer = (work: EngineState, sick: readonly string[], name: string): boolean =>
   wasCutOff(work, name) || sick.includes(name)
 
 /**
- * Waits until the member, on new connections, and all others have stayed healthy for the soak time. Otherwise
- * restores the old pair and throws RollFailure.
+ * Waits until the renewed member and all others outside `sick` have stayed healthy for the soak time.
+ * Otherwise restores the old key and certificate, and throws RollFailure.
  */
 const soakOrRevert = async (
   work: EngineState,
@@ -205,7 +209,9 @@ const soakOrRevert = async (
   })
 }
 
-/** Returns the view without alarms and database sizes: a new certificate makes neither worse. */
+/**
+ * Returns the view without alarms and database sizes, so that neither blocks the renewal of a certificate.
+ */
 const ignoringAlarmsAndSize = (view: ClusterView): ClusterView => ({
   ...view,
   alarms: [],

@@ -29,8 +29,9 @@ import {
 } from './work.js'
 
 /**
- * Stops the host's revert timer and writes `done` to its journal, retrying while the outcome is unknown.
- * Returns `unknown` if no response comes before the timer fires or the grace period of a cancel ends.
+ * Confirms a member's change: stops the host's revert timer and writes the text `done` to the host's journal.
+ * Returns `reverted` if the timer has fired already. Retries until the host responds, and returns `unknown`
+ * once the timer is due or the grace period of a cancel ends.
  */
 export const sendConfirmation = async (
   work: EngineState,
@@ -80,9 +81,9 @@ export interface RevertReason {
 }
 
 /**
- * Reverts the member, waits until it is healthy again, and returns the failure for the caller to throw. Keeps
- * the change if the cluster rejects the old version, or if a revert would take a second member down. Never
- * throws.
+ * Reverts the member, waits for its health, and returns the failure for the caller to throw. Keeps the change
+ * if the cluster rejects the old version, or if a revert would take a second member down. Leaves the revert
+ * to the host's timer if the host does not respond. Never throws.
  */
 export const revertAndExplain = async (
   work: EngineState,
@@ -155,9 +156,9 @@ interface Obstacle {
 }
 
 /**
- * Waits, as long as the revert timer allows, until a revert would not take a second member down: the member
- * still runs its old process, is unhealthy itself, or all others are healthy. Returns the remaining obstacle,
- * if any.
+ * Returns why reverting the member would take a second member down, or undefined if a revert is safe. It is
+ * safe if the member still runs its old process or is unhealthy itself, or if all others are healthy. Waits
+ * for that as long as the revert timer allows.
  */
 const findRevertObstacle = async (
   work: EngineState,
@@ -236,12 +237,12 @@ const isPastPointOfNoReturn = (
 const STILL_UNCONFIRMED = 'an earlier run left it unconfirmed, and this run could not confirm it either'
 
 /**
- * Confirms or reverts the members that an earlier run left with a running revert timer, which could otherwise
- * fire while another member is down. An up-to-date member is checked and confirmed. One that needs this run's
- * change is reverted first, so that the files kept for a revert are proven ones. A certificate newer than the
- * member's process is reverted: open connections prove nothing about it, and the key for a proof is only on
- * that host. Reverting an up-to-date member outdates the task, which is a failure with `continue` and is only
- * recorded with `replan`. Throws RollFailure.
+ * Confirms or reverts each member that an earlier run left with a revert timer, which could otherwise fire
+ * while another member is down. A member that needs this run's change is reverted, so that a later revert
+ * restores files that are known to work. An up-to-date member is checked and confirmed, but reverted if its
+ * certificate is newer than its process: open connections prove nothing about that certificate. Reverting an
+ * up-to-date member makes the plan outdated, and throws RollFailure unless `then` is `replan`. Also throws if
+ * a host does not respond or a step fails.
  */
 export const settleUnconfirmedMembers = async (
   work: EngineState,
@@ -292,11 +293,10 @@ const judgeHostsRespond = ({ members }: ClusterView): Verdict => {
 }
 
 /**
- * Confirms or reverts an unconfirmed member whose files are up to date. Returns `taken back` if it reverted a
- * change that cannot be verified, and `reverted` if the timer fired first.
- *
- * Without a quorum no member can become healthy. One that had exited over its certificate and runs with the
- * new one is better off than before, so it is confirmed.
+ * Confirms or reverts an earlier run's change of a member whose files are up to date. Returns `taken back` if
+ * it reverted a change that cannot be verified, and `reverted` if the timer fired first. Without a quorum, a
+ * member that was down and now runs with its new certificate is confirmed without a health check. Throws
+ * RollFailure.
  */
 const settleLeftover = async (
   work: EngineState,

@@ -53,9 +53,9 @@ const rollMember: Act = async (work, turn, view) => {
 type AddressChange = NonNullable<RollTask['members'][number]['moves']>
 
 /**
- * Writes the member's new peer URL to the member list while it still serves, because one or two voters have
- * no quorum without it. Its outgoing connections keep it in the cluster until the restart, and after a
- * revert.
+ * Writes the member's new peer URL to the member list before its restart, because one or two voters have no
+ * quorum without it. The member's outgoing connections keep it in the cluster meanwhile. A later revert
+ * writes the old URL back. On a failure, reverts the member and throws RollFailure.
  */
 const readdressBeforeRestart = async (
   work: EngineState,
@@ -86,8 +86,8 @@ const readdressAfterRestart = async (
   })
 
 /**
- * Writes the old peer URL back after a revert; only logs a failure. It retries until a member serves, because
- * the only voter may be the one that is just starting.
+ * Writes a reverted member's old peer URL back to the member list. Retries for a limited time, because the
+ * only voter may still be starting, and then only logs the failure.
  */
 const restoreOldAddress = async (
   work: EngineState,
@@ -111,9 +111,9 @@ const restoreOldAddress = async (
 }
 
 /**
- * Checks the cluster between the swap and the restart. If that fails, it reverts the member and throws
- * RollFailure. Nothing is down yet, so it waits out a brief disturbance, such as a change of leader, as
- * long as the timer leaves enough time.
+ * Waits until the other members are healthy, after a member's new files are in place and before its restart.
+ * Reverts the member and throws RollFailure if they are not, if it has become the leader again, if its revert
+ * timer leaves too little time, or after a cancel.
  */
 const checkBeforeRestart = async (work: EngineState, turn: Turn, pending: PendingChange): Promise<void> => {
   const { world, policy, task } = work
@@ -246,8 +246,8 @@ const rollAll = async (work: EngineState): Promise<RollResult> => {
 }
 
 /**
- * Checks health and data once more before the last member of a minor upgrade, because until that one
- * restarts, all others can still be downgraded. Throws RollFailure.
+ * Checks the cluster's health before the last member of a minor upgrade restarts, after which no member can
+ * go back. Also compares the members' data if `sick` is empty. Throws RollFailure.
  */
 const checkBeforeLastMember = async (work: EngineState, sick: readonly string[]): Promise<void> => {
   const [last] = remainingMembers(work)

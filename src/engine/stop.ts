@@ -185,7 +185,10 @@ export const rollFailure = (work: EngineState, stop: Stop): RollFailure => {
 export const cancelledBefore = (work: EngineState, what: string): RollFailure =>
   rollFailure(work, { what: `the run was cancelled before ${what}`, cancelled: true })
 
-/** Ends a piece of advice with "then run again", once. */
+/**
+ * Returns the advice ending in "run again: the next run continues from here", without saying "run again"
+ * twice.
+ */
 export const thenRunAgain = (next: string): string =>
   next === 'run again' ? JUST_RUN_AGAIN : `${next.replace(/,? then run again$/, '')}, then ${JUST_RUN_AGAIN}`
 

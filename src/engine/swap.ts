@@ -78,8 +78,8 @@ interface Step<T> {
 }
 
 /**
- * Makes one call of a member's change. If it fails, its outcome is unknown, so this reverts the member and
- * throws RollFailure.
+ * Runs one step of a member's change and returns its result. A failed step may still have taken effect, so
+ * this then reverts the member and throws RollFailure.
  */
 export const stepOrRevert = async <T>(
   work: EngineState,
@@ -95,8 +95,8 @@ export const stepOrRevert = async <T>(
 }
 
 /**
- * Makes the swap final and writes `done` to the host's journal. Throws RollFailure if the timer has fired
- * already or the host does not respond.
+ * Makes a member's new files final: stops the revert timer and writes the text `done` to the host's journal.
+ * Throws RollFailure if the timer has fired already or the host does not respond.
  */
 export const confirmSwap = async (work: EngineState, pending: PendingChange, done: string): Promise<void> => {
   const { member, armedUntil } = pending

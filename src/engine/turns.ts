@@ -80,8 +80,8 @@ const hasOldMembership = ({ task }: EngineState, member: string): boolean =>
   task.members.some((candidate) => candidate.name === member && candidate.isOld === true)
 
 /**
- * Moves the leadership away from a leader whose raft has an outdated member list. This must precede every
- * health check: new members are unhealthy as long as it leads. Throws RollFailure.
+ * Moves the leadership away from a leader whose raft has an outdated member list. Call this before any health
+ * check, because new members are unhealthy under such a leader. Throws RollFailure.
  */
 export const moveLeadershipIfOutdated = async (work: EngineState, view: ClusterView): Promise<void> => {
   const leader = findLeader(view)?.name
@@ -89,8 +89,9 @@ export const moveLeadershipIfOutdated = async (work: EngineState, view: ClusterV
 }
 
 /**
- * Returns the voters that could lead, best first: finished members, then waiting ones, then leaving ones.
- * Within each group, the one that has applied the most comes first.
+ * Returns the serving voters that could take over the leadership from `member`, best first: finished members,
+ * then waiting ones, then leaving ones, each group by highest applied index. Voters whose raft has an
+ * outdated member list are left out.
  */
 const rankSuccessors = (work: EngineState, member: string, view: ClusterView): Successor[] => {
   const done = doneMembers(work)
@@ -107,8 +108,8 @@ const rankSuccessors = (work: EngineState, member: string, view: ClusterView): S
 }
 
 /**
- * Checks that at least two members agree on a new leader. Refuses for good if all still name the old one, so
- * that the transfer is retried at once.
+ * Checks that the members that see a leader, at least two, all see the same new one. The refusal is final if
+ * all still name `member`, so that the transfer is retried at once.
  */
 const judgeNewLeader = ({ members }: ClusterView, member: string): Verdict => {
   const answered = members.flatMap(({ status }) => (status && status.leader !== '' ? [status] : []))
@@ -290,8 +291,8 @@ const runBeforeHook = async (work: EngineState, member: string): Promise<void> =
 }
 
 /**
- * Runs the user's `before-member` or `after-member` hook, and rejects if it fails. Anything can happen during
- * one, so the cached look survives only if no hook is set.
+ * Runs the user's `before-member` or `after-member` hook, and rejects if it fails. Discards the cached look
+ * if a hook is set, because a hook may change anything.
  */
 const callHook = async (work: EngineState, when: 'before' | 'after', member: string): Promise<void> => {
   const { cachedLook } = work

@@ -17,8 +17,8 @@ export const isHostUnreachable = (view: ClusterView, member: string): boolean =>
   findMember(view, member)?.activeState === ''
 
 /**
- * Returns the newest revision that any member reported, or "0" (etcd's "latest") if none did. At an older
- * revision, a member that lost its last writes would look like the others.
+ * Returns the newest revision that any member reported, or "0" (etcd's "latest") if none did. The members'
+ * data is compared at this revision, because an older one would hide lost writes.
  */
 export const newestRevision = ({ members }: ClusterView): string =>
   highestRevision(members.flatMap(({ status }) => status?.revision ?? []))

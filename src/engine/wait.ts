@@ -36,12 +36,12 @@ const CONDITIONS_WITHOUT_STATUS: ReadonlySet<string | undefined> = new Set([
   'members healthy',
   ...MEMBER_CONDITIONS.slice(0, MEMBER_CONDITIONS.indexOf('answers') + 1),
 ])
-/** Checks whether a refusal comes from what a member reported, rather than from a missing response. */
+/** Checks whether a refusal comes from etcd's own status, rather than from systemd or a missing response. */
 const isBasedOnStatus = ({ condition }: Refusal): boolean => !CONDITIONS_WITHOUT_STATUS.has(condition)
 
 /**
- * Returns the last refusal of a wait. If it is only about a missing response, as happens now and then on a
- * busy host, the reason of the `earlier` one is appended.
+ * Returns the last refusal of a wait. Appends the reason of the `earlier` refusal unless the last one comes
+ * from etcd's own status, so that one missed response does not hide the real cause.
  */
 const withEarlierReason = (last: Refusal, earlier: Refusal | undefined): Refusal =>
   earlier === undefined || isBasedOnStatus(last)
@@ -49,8 +49,9 @@ const withEarlierReason = (last: Refusal, earlier: Refusal | undefined): Refusal
     : { ...last, reason: `${last.reason}; until then: ${describeRefusal(earlier, last.member)}` }
 
 /**
- * Polls the cluster until `judge` has passed for long enough, refuses for good, or the deadline is reached. A
- * look that throws counts as a failed check. Never throws.
+ * Polls the cluster until `judge` has passed for `steadyMs`, its refusal is final, the deadline is reached,
+ * or a cancel ends the wait. Returns the last verdict and view. A look that throws counts as a failed check.
+ * Never throws.
  */
 export const waitFor = async (
   work: EngineState,
@@ -109,8 +110,8 @@ export const waitFor = async (
 }
 
 /**
- * Explains why a restarted member is unhealthy. Prefers etcd's own journal, which it also logs, to `reason`.
- * Never throws.
+ * Logs the journal of a restarted member, and returns why the member is unhealthy. That is `reason`, unless
+ * its service is not active and the journal says more. Never throws.
  */
 export const whyUnhealthy = async (
   { world }: EngineState,

@@ -133,8 +133,9 @@ export const createState = (
 }
 
 /**
- * Wraps the world so that `onAction` runs before every call that changes something or takes time. Hooks are
- * left to `callHook` in turns.ts, because only their result shows whether there was one.
+ * Wraps the engine's interface to the cluster, so that `onAction` runs before every call that changes
+ * something or takes time. Looks and the user's hooks do not trigger it; `callHook` in turns.ts handles the
+ * hooks.
  */
 const watchActions = (world: RollWorld, onAction: () => void): RollWorld => {
   const action =
@@ -183,8 +184,9 @@ export interface ViewWithIndex {
 }
 
 /**
- * Looks at the cluster, or reuses the last look if there was no action and no wait since. So the gate after
- * one member, the choice of the next and the gate before it share one look. Throws what the world throws.
+ * Returns a view of the cluster, with the leader's raft index at the previous look. `closely` names the
+ * members whose hosts are queried too. Reuses the last look if it covers those hosts, and no action or wait
+ * has followed it. Throws if nothing can be queried.
  */
 export const look = async (work: EngineState, closely?: readonly string[]): Promise<ViewWithIndex> => {
   if (work.cachedLook && coversHosts(work.cachedLook, closely)) return work.cachedLook
@@ -200,9 +202,9 @@ export const look = async (work: EngineState, closely?: readonly string[]): Prom
 const BRIEF_MS = 500
 
 /**
- * Makes a call that leaves the members running as they are, and keeps the cached look if it took at most half
- * a second, because a new look puts load on every member. Not for use right before a restart, which needs a
- * fresh look.
+ * Runs `call`, and keeps the cached look if the call took at most half a second, because a new look puts load
+ * on every member. The call must leave the members running as they are. Not for use right before a restart,
+ * which needs a fresh look.
  */
 export const callKeepingCachedLook = async <T>(work: EngineState, call: () => Promise<T>): Promise<T> => {
   const { cachedLook, world } = work
@@ -212,7 +214,7 @@ export const callKeepingCachedLook = async <T>(work: EngineState, call: () => Pr
   return result
 }
 
-/** Notes in the last look, if it was kept, that a member's revert timer has been stopped since. */
+/** Marks a member's revert timer as stopped in the cached look, if there is one. */
 export const noteConfirmed = (work: EngineState, member: string): void => {
   if (!work.cachedLook) return
   const { view } = work.cachedLook
@@ -242,9 +244,9 @@ export const successResult = ({ rolled }: EngineState): RollResult => ({
 })
 
 /**
- * Returns the wait option that says which hosts a health check queries besides etcd. Before the first member
- * and after the last it is all, because an earlier run may have left a revert timer. In between it is none,
- * because the locks keep other runs out.
+ * Returns the option of `waitFor` that says which hosts to query besides etcd. All hosts are queried before
+ * the first member's change and after the last, because an earlier run may have left a revert timer. None are
+ * in between, because the locks keep other runs out.
  */
 export const hostsToQuery = (work: EngineState): { readonly closely?: readonly string[] } =>
   work.rolled.length > 0 && remainingMembers(work).length > 0 ? { closely: [] } : {}
@@ -268,10 +270,10 @@ export const judgeAllExcept =
     work.rules.judgeCluster(view, { task: work.task, ids: work.ids, done: doneMembers(work), except, index })
 
 /**
- * Returns a health check of one member and its peer connections that also fails if the process changes from
- * `want.process`, or else from the first one that passes. For a member in `sick`, `want.process` is ignored,
- * because it may need a restart first. Its connections are left to the next check of the cluster: they were
- * unknown before, and a revert would only make it unhealthy again.
+ * Returns a health check of one member and its peer connections, for repeated use. The check also fails if
+ * etcd is no longer `want.process` or, without that, the first process that passed. For a member in `sick`,
+ * it ignores `want.process` and the connections: that member may need a restart, and a revert would only make
+ * it unhealthy again.
  */
 export const steadyMemberCheck = (
   work: EngineState,

@@ -79,9 +79,9 @@ const MAX_DEPTH = 20
 const NESTED_ITEMS = new RegExp(`^[ \\t]*(?:[-?:][ \\t]+){${MAX_DEPTH}}`, 'm')
 
 /**
- * Checks whether a text is nested more deeply than any config file. The YAML parser recurses for each level,
- * and Node.js exits silently if it compiles a pattern at the very end of the stack. Brackets inside strings
- * count too, because no real file has that many.
+ * Checks whether a YAML text is nested more deeply than any real config file. Such a text must not be parsed:
+ * the parser recurses for each level, and Node.js can exit silently when the stack runs out. Brackets inside
+ * strings count too.
  */
 export const isNestedTooDeeply = (text: string): boolean => {
   let depth = 0

@@ -59,7 +59,7 @@ export const isBooleanFlag = (flag: string): boolean => flagValueType(flag) === 
 /** Nanoseconds in the units of Go's time.ParseDuration, largest first. */
 const UNITS = new Map(Object.entries({ h: 36e11, m: 6e10, s: 1e9, ms: 1e6, us: 1e3, µs: 1e3, ns: 1 }))
 
-/** Parses a duration of Go into nanoseconds, the only form that a config file accepts. NaN if invalid. */
+/** Converts a Go duration such as `1m30s` to nanoseconds, which a config file needs. NaN if it is invalid. */
 const parseNanoseconds = (text: string): number => {
   if (text === '0') return 0
   const parts = [...text.matchAll(/([\d.]+)([a-zµ]+)/gy)]
@@ -188,9 +188,9 @@ const FLAG_DEFAULTS: ReadonlyMap<string, readonly EtcdFlag[]> = new Map([
 ])
 
 /**
- * Returns the settings that must accompany a flag in a config file before etcd 3.6, which lacks some defaults
- * of the command line: `auto-compaction-retention` needs `auto-compaction-mode`. None if the flag is empty or
- * off.
+ * Returns the settings that a flag needs beside it in a config file, such as `auto-compaction-mode` for
+ * `auto-compaction-retention`. Before etcd 3.6, only the command line has defaults for them. None if the flag
+ * is empty or off.
  */
 export const configDefaultsNeededBy = ({ name, value }: EtcdFlag): readonly EtcdFlag[] =>
   value === '' || isGoFalse(value) ? [] : (FLAG_DEFAULTS.get(name) ?? [])

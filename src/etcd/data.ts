@@ -76,7 +76,10 @@ export interface SnapshotStatus {
 /** The check reads the whole file, which takes long for a big one on a slow disk. */
 const STATUS_TIMEOUT_MS = 300_000
 
-/** Returns a release's tool for snapshot files. etcdutl exists since 3.5, and etcdctl lost the job in 3.6. */
+/**
+ * Returns a release's tool for snapshot files: etcdutl from 3.5 on, else etcdctl, which lacks those commands
+ * since 3.6.
+ */
 export const snapshotTool = (version: string): 'etcdctl' | 'etcdutl' => {
   const { major = 3, minor = 5 } = parseVersion(version) ?? {}
   return major > 3 || minor >= 5 ? 'etcdutl' : 'etcdctl'

@@ -31,7 +31,7 @@ export const readDatabase = (lines: readonly string[]): ((bucket: string) => Buc
   }
 }
 
-/** Decodes a line of the script's output: a page number, a tab and the page in base64. */
+/** Decodes a line from host/sh/lib/database-pages.sh: a page number, a tab and the page in base64. */
 const decodePageLine = (line: string): { readonly number: number; readonly octets: Buffer } => {
   const [number = '', text = ''] = line.split('\t')
   return { number: Number(number), octets: Buffer.from(text, 'base64') }
@@ -128,11 +128,9 @@ export interface MembersKnown {
 
 /**
  * Reads the members from a database (the output of host/sh/lib/database-pages.sh), or none if it is
- * unreadable. `ownId` is the member that the database belongs to.
- *
- * Since 3.5 the database also has raft's configuration, which is the best source for who votes. Each change
- * of members writes it, but a restore does not. So a configuration that lacks the member itself, or names
- * members without a row, belongs to the cluster that the snapshot came from.
+ * unreadable. `ownId` is the member that owns the database. Since 3.5, raft's configuration in the database
+ * decides who is a member and who votes. A restore does not rewrite that configuration, so it is ignored if
+ * it lacks `ownId` or names a member that the bucket `members` lacks.
  */
 export const knownMembers = (lines: readonly string[], ownId: string): MembersKnown => {
   const bucket = readDatabase(lines)
@@ -151,9 +149,9 @@ export const knownMembers = (lines: readonly string[], ownId: string): MembersKn
 }
 
 /**
- * Gives a name to each nameless voter that must have started before. Without one it would count as added but
- * never started. etcd 3.5.1 to 3.5.19 never rewrites a row, so a member that joined stays nameless there
- * (etcd issue 19557).
+ * Returns the members with a fallback name for each nameless voter that must have started before, so that it
+ * does not count as never started. etcd 3.5.1 to 3.5.19 does not write the name of a member that joins to the
+ * database (etcd issue 19557).
  */
 const nameStartedMembers = (
   members: readonly MemberListed[],

@@ -83,8 +83,9 @@ export interface DropInPlan {
 }
 
 /**
- * Returns the program and inputs that a member's drop-in must apply: those of this run, and for each that it
- * leaves out, the one that the existing drop-in has recorded. The temporary SNAPSHOT_COUNT is left out.
+ * Returns the program and inputs that a member's drop-in must apply. Each comes from this run, or else from
+ * the record in the existing drop-in. Leaves out SNAPSHOT_COUNT, the temporary `--snapshot-count` of an
+ * upgrade.
  */
 const mergeWithRecordedRequests = ({ units }: ForeignStart, wish: DropInWish): RecordedRequests => {
   const recorded = readDropIn(units.find(isOurOverrideFile)?.text ?? '')
@@ -179,8 +180,8 @@ const dropInFlagEdits = (theirs: readonly Setting[], requests: RecordedRequests,
 }
 
 /**
- * Checks whether `asked` sets the same thing as `flag` under another name: that of its successor, or with
- * `experimental-` before it.
+ * Checks whether `asked` has `flag` under another name: as the flag that replaces it in later releases, or
+ * with the prefix `experimental-`.
  */
 const isRequestedUnderOtherName = (flag: EtcdFlag, asked: readonly EtcdFlag[]): boolean => {
   const successor = successorOf(flag)
@@ -203,9 +204,9 @@ const droppedSettingFinding = ({ name, source }: Setting, { runs, version }: Dro
 })
 
 /**
- * Adds to the edits of a member with a config file the defaults that such a file lacks before etcd 3.6, such
- * as `auto-compaction-mode` beside a retention. For a later release, only those that the member already has
- * are added, so that an upgrade keeps them.
+ * Returns the edits plus the settings that they need in a config file before etcd 3.6, such as
+ * `auto-compaction-mode` for a retention. From 3.6 on, adds only those that the member already has, so that
+ * an upgrade keeps them. Adds nothing for a member without a config file.
  */
 const withConfigDefaults = (
   edits: Edits,
@@ -224,9 +225,9 @@ const withConfigDefaults = (
 }
 
 /**
- * Applies the edits to a copy of the member's config file, if it has one, because etcd then ignores flags.
- * Returns that copy as `config`, if one is needed, and as `onLine` the edits left for ExecStart=, with
- * findings for what the copy cannot hold.
+ * Applies the edits to a copy of the member's config file, because etcd ignores flags if it has such a file.
+ * Returns the copy as `config`, if one is needed. `onLine` has the edits that remain for ExecStart=, and
+ * findings for edits that the copy cannot hold.
  */
 const moveEditsToConfigCopy = (
   start: ForeignStart,
@@ -348,8 +349,8 @@ const unresolvedStartWords = ({ line }: ForeignSettings): string =>
 
 /**
  * Returns a finding for each changed flag in `names` that defines the member (name, directories, URLs, TLS
- * files) or forces a new cluster, except the client and metrics listeners. Such a change was made in the
- * other tool's files after our drop-in was written, and no restart may bring it into effect.
+ * files) or forces a new cluster. The client and metrics listeners are exempt. Somebody has changed such a
+ * flag in the other tool's files since our drop-in was written, and a restart must not apply that change.
  */
 const riskyUnitChangeFindings = (
   names: readonly string[],

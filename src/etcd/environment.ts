@@ -70,7 +70,10 @@ export const specifiersIn = (environment: EnvironmentFact | undefined): Specifie
     ),
   )
 
-/** Returns the rows of one kind after the last empty `key=`, which makes systemd forget earlier ones. */
+/**
+ * Returns the rows of one kind that follow the last empty `key=` in a unit, such as `Environment=`. systemd
+ * forgets earlier rows.
+ */
 const sinceReset = (
   rows: readonly EnvironmentRow[],
   kind: EnvironmentRow['kind'],
@@ -85,7 +88,10 @@ const lastPerName = (variables: readonly Variable[]): readonly Variable[] => [
   ...new Map(variables.map((variable) => [variable.name, variable])).values(),
 ]
 
-/** Returns the variables that a row of a host's facts sets, without secret values or logins in URLs. */
+/**
+ * Returns the variables that one line of a service's environment sets, without secret values or logins in
+ * URLs.
+ */
 const parseVariables = (row: EnvironmentRow, specifiers?: Specifiers): readonly Variable[] =>
   (row.kind === 'file' ? environmentFile.read(row.text, '') : parseAssignment(row, specifiers)).map(
     ({ name, value = '' }) => ({
@@ -116,7 +122,10 @@ const unquoteAssignment = ({ kind, text }: EnvironmentRow, specifiers?: Specifie
   return expandSpecifiers(splitWords(text).join(' '), specifiers)
 }
 
-/** Removes the login from a URL in a variable. The host's filter does so too, but may miss a spelling. */
+/**
+ * Removes `user:password@` from a URL in a variable's value, in case the script that read it on the host has
+ * missed that.
+ */
 const withoutUrlLogin = (name: string, value: string): string =>
   /_proxy$/i.test(name)
     ? value.replace(/^(?:([a-z0-9+.-]+:\/\/))?.*@/i, '$1')

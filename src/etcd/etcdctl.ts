@@ -64,9 +64,9 @@ export const memberRemove = (access: EtcdctlAccess, id: string): EtcdctlCommand 
   buildCommand(access, 'member', 'remove', id)
 
 /**
- * Builds `endpoint status` with a made-up login, to find out whether authentication is on. etcd 3.4 has no
- * command for that. If it is off, etcdctl continues without the login (client/v3/client.go getToken).
- * `parseAuthenticationStatus` reads the result.
+ * Builds `endpoint status` with a made-up login, to find out whether authentication is on: etcd 3.4 has no
+ * `auth status`. If authentication is off, etcdctl continues without the login (client/v3/client.go
+ * getToken). `parseAuthenticationStatus` reads the result.
  */
 export const statusAsStranger = (access: EtcdctlAccess): EtcdctlCommand =>
   buildCommand(access, '--user=etcd-deploy-nobody:nothing', 'endpoint', 'status')

@@ -47,8 +47,8 @@ export interface FlagRecord {
 }
 
 /**
- * Checks whether a value turns a boolean flag on, which is any but an empty or false one. etcd itself rejects
- * a value that is not a boolean.
+ * Checks whether a value turns a boolean flag on: it is neither empty nor false. etcd itself rejects a value
+ * that is not a boolean.
  */
 const isOnValue = (value: string): boolean => !isOffValue(value)
 /** Checks whether the value of a boolean flag is empty, or one that Go parses as false. */
@@ -69,8 +69,8 @@ const refused = ruleWith('refused')
 const warned = ruleWith('warned')
 const kept = ruleWith('kept')
 /**
- * Builds a rule that warns of a flag which weakens a member for as long as it has it. `appliesTo` limits it
- * to some values.
+ * Builds a rule that warns about every member that runs with a flag, because the flag makes it less safe or
+ * reliable. `appliesTo` limits the rule to some values.
  */
 const weakeningRule: typeof warned = (clause, appliesTo) => ({ ...warned(clause, appliesTo), weakens: true })
 

@@ -10,8 +10,8 @@ import { isDropped, translateFlag } from './upgrade-flags.js'
 export const METRICS_PORT = 2381
 
 /**
- * Returns the URL at which a member serves metrics and readiness without TLS, from the first moment of its
- * start. The action reads readiness, peer links and versions there, so `metrics-urls` can only add to it.
+ * Returns the loopback URL without TLS at which this action reads a member's readiness, peer connections and
+ * versions. Every member serves it from the start, whatever `metrics-urls` adds.
  */
 export const metricsUrlAt = (port = METRICS_PORT): string => `http://127.0.0.1:${port}`
 
@@ -41,7 +41,10 @@ export const readMetricsUrl = (url: string): MetricsUrl | undefined => {
   return { scheme: scheme.toLowerCase() === 'http' ? 'http' : 'https', host, port: Number(port) }
 }
 
-/** Checks whether a URL listens on every address of the host. In Go, both forms cover IPv4 and IPv6. */
+/**
+ * Checks whether a URL listens on every address of the host. In Go, `0.0.0.0` and `[::]` both cover IPv4 and
+ * IPv6.
+ */
 export const isWildcardUrl = ({ host }: MetricsUrl): boolean => host === '0.0.0.0' || host === '[::]'
 
 export const isLoopbackMetricsUrl = ({ host }: MetricsUrl): boolean =>
@@ -57,7 +60,10 @@ export const coversLoopback = (url: string, port = METRICS_PORT): boolean => {
   )
 }
 
-/** Returns a member's `--listen-metrics-urls`: the requested URLs, plus our own unless they cover it. */
+/**
+ * Returns a member's `--listen-metrics-urls`: those in `metrics-urls`, preceded by this action's loopback URL
+ * unless one of them already answers there.
+ */
 export const listenMetricsUrls = ({ etcd }: Pick<Desired, 'etcd'>, { clientUrl }: Member): string => {
   const address = /^https:\/\/(.*):\d+$/.exec(clientUrl)?.[1] ?? ''
   const urls = (etcd.metricsUrls ?? []).map((url) => url.replace(OWN_ADDRESS, address))
@@ -163,9 +169,9 @@ export const TUNING: readonly TuningFlag[] = [
 ]
 
 /**
- * Returns etcd's flags for one member: those of kubeasz's guide in its order, then ours, then the user's. A
- * user's flag replaces a tuning value in place. If a flag is set twice, the last one counts, as in etcd.
- * Throws Failure if the inputs contradict each other.
+ * Returns etcd's flags for one member: those of the setup guide of the installer kubeasz in its order, then
+ * this action's, then the user's. A user's flag replaces a tuning value in place. If a flag is set twice, the
+ * last one counts, as in etcd. Throws Failure if the inputs contradict each other.
  */
 export const memberFlags = (
   desired: Desired,
@@ -233,8 +239,9 @@ const listenClientUrls = ({ etcd }: Desired, member: Member, inherited: Inherite
 }
 
 /**
- * Returns the URL to bind for an advertised URL. A host name becomes 0.0.0.0, which covers IPv4 and IPv6 in
- * Go. etcd rejects names there ("expected IP in URL for binding", embed/config.go checkBindURLs).
+ * Returns the URL to bind for an advertised URL. A host name other than localhost becomes 0.0.0.0, which
+ * covers IPv4 and IPv6 in Go. etcd cannot bind a name ("expected IP in URL for binding", embed/config.go
+ * checkBindURLs).
  */
 const listenUrl = (url: string): string => {
   const { hostname, port } = splitUrl(url)
@@ -258,7 +265,10 @@ const splitUrl = (url: string): { hostname: string; port: string } => {
 export const gatewayIsOff = ({ etcd }: Pick<Desired, 'etcd'>): boolean =>
   isGoFalse(lastFlag(etcd, 'enable-grpc-gateway')?.value ?? '')
 
-/** Returns the flag with this name that etcd uses: the last one in `etcd-args`, or else an inherited one. */
+/**
+ * Returns the last flag with this name in `etcd-args`, or else the one that the first member keeps from
+ * another tool's unit.
+ */
 const lastFlag = ({ args, inherited }: Desired['etcd'], name: string) =>
   [...(inherited?.[0]?.flags ?? []), ...args].findLast((flag) => flag.name === name)
 

@@ -122,8 +122,8 @@ const firstNonFlagIndex = ({ args }: StartLine): number => {
 }
 
 /**
- * Returns the flags that an ExecStart= passes to etcd, in order. What its variables and specifiers stand for
- * is read from the running process. That works with or without our drop-in, which keeps all such words.
+ * Returns the flags that an ExecStart= passes to etcd, in order. The values of its variables and specifiers
+ * come from the command line of the running process, which may run with or without our drop-in.
  */
 export const execStartFlags = (start: ForeignStart, line: StartLine): readonly Setting[] => {
   const running = flagsIn(start.argv ?? [])

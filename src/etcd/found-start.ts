@@ -19,8 +19,8 @@ const WRAPPERS = [
 const CONTAINER_ENGINES = ['docker', 'podman', 'nerdctl', 'ctr', 'rkt']
 
 /**
- * Extracts etcd's command line from that of a unit. It may be wrapped in a shell, as in CentOS's package, or
- * in a container engine. Returns undefined if the unit starts no etcd: directories have that name too.
+ * Extracts etcd's command line from that of a unit, also from inside a shell (as in CentOS's package) or a
+ * container engine. Returns undefined if the unit starts no etcd. A directory named etcd does not count.
  */
 export const etcdCommand = (argv: readonly string[]): readonly string[] | undefined => {
   const program = baseName(argv[0] ?? '')
@@ -123,9 +123,9 @@ const unitVariables = (unitText: string): Readonly<Record<string, string>> =>
   )
 
 /**
- * Derives `bin-dir`, `ca-dir`, `data-dir` and `wal-dir` from an etcd's settings. One that they do not show in
- * the form of this action's layout is undefined, and an unset `wal-dir` is empty. `hasOurNames` tells whether
- * all TLS files are named as this action names them.
+ * Derives the inputs `bin-dir`, `ca-dir`, `data-dir` and `wal-dir` from an etcd's settings. An input is
+ * undefined if its path does not fit this action's layout, and an unset `wal-dir` is empty. `hasOurNames`
+ * tells whether all TLS files are named as this action names them.
  */
 export const directoriesIn = ({ program, value }: Settings) => {
   const binDir = /^(\/.+)\/etcd$/.exec(program)?.[1]

@@ -15,7 +15,7 @@ const SECRET_FLAG = /^-{1,2}discovery(?:-password|-user|-token)?$/
 /** Names of variables that may hold a secret, for any program. Paths of key files do not match. */
 const SECRET_VARIABLE = /TOKEN|PASS|PW|SECRET|CREDENTIAL|ACCESS|PRIVATE|DISCOVERY|_KEY(?:_ID)?$/
 
-/** Checks by its name whether a variable may hold a secret. etcd ignores unknown ones, so any may occur. */
+/** Checks by its name whether an environment variable, of etcd or any other program, may hold a secret. */
 export const isSecretVariable = (name: string): boolean => SECRET_VARIABLE.test(name)
 
 /**
@@ -73,8 +73,8 @@ export const redactConfigLines = (lines: string): string =>
     .join('\n')
 
 /**
- * Checks whether a line of a config file sets something, and only names, directories or URLs that are no
- * secret.
+ * Checks whether a line of a config file has settings, and all of them are names, directories or URLs that
+ * are no secret.
  */
 const hasOnlyPublicSettings = (line: string): boolean => {
   const given = configFile.read(line, '')
@@ -100,7 +100,10 @@ export const redactUnitLines = (lines: readonly string[]): readonly string[] => 
   })
 }
 
-/** Hides possible secrets in a continued line of a setting. For a command, that is the whole line. */
+/**
+ * Hides possible secrets in a continued line of a unit's setting. Hides the whole line for variables,
+ * credentials and commands other than ExecStart=.
+ */
 const redactContinuation = (key: string, value: string): string =>
   SECRET_SETTING.test(key) || COMMAND.test(key) ? redactLine(value) : redactWords(value)
 

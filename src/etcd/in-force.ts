@@ -57,7 +57,10 @@ export const socketsIn = (urls: string): readonly (Socket & { readonly isPlain: 
 export const socketsOf = (settings: readonly EtcdFlag[], flag: Listener) =>
   socketsIn(lastFlagValue(settings, flag))
 
-/** Checks whether an address stands for every interface. In Go, each form covers IPv4 and IPv6. */
+/**
+ * Checks whether an address stands for every interface: empty, `0.0.0.0` or `::`. In Go, each covers IPv4 and
+ * IPv6.
+ */
 export const isEveryAddress = (address: string): boolean => ['', '0.0.0.0', '::'].includes(address)
 
 export const isLoopbackAddress = (address: string): boolean =>
@@ -79,8 +82,8 @@ const describeSocket = ({ address, port }: Socket): string =>
   `${address.includes(':') ? `[${address}]` : address}:${port}`
 
 /**
- * Returns a fault for each socket that an etcd listens at although its settings do not name it, and for each
- * named one that it lacks. Reports the check as not made if the sockets or a port are unknown.
+ * Compares an etcd's open sockets with its listen URLs, or their defaults. Returns a fault for each surplus
+ * socket and each missing one. Reports the check as not made if the sockets or a port are unknown.
  */
 const judgeSockets = (settings: readonly EtcdFlag[], sockets: Seen['sockets']): InForce => {
   const named = Object.entries(LISTENERS).flatMap(([flag, usual]) =>

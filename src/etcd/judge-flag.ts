@@ -15,7 +15,7 @@ export const TABLED_RELEASES: readonly string[] = table.releases
 
 const TABLED_MINORS: readonly string[] = [...new Set(TABLED_RELEASES.map(minorOf))]
 
-/** Returns the minors in the generated table that have a flag, oldest first. */
+/** Returns the minors of etcd that have a flag according to flag-table.json, oldest first. */
 const minorsWith = (name: string): readonly string[] =>
   Object.hasOwn(FLAGS, name) ? Object.keys(FLAGS[name] ?? {}) : []
 
@@ -49,7 +49,7 @@ export const findRemoval = (name: string): FlagRemoval | undefined => {
   return since === undefined ? undefined : { since, instead: instead ?? '' }
 }
 
-/** Returns the removal that concerns a flag with this value, if there is one. */
+/** Returns when etcd removed a flag, or this value of it, and what replaces it. Undefined if it did not. */
 const removalFor = ({ name, value }: EtcdFlag): FlagRemoval | undefined => {
   const removal = findRemoval(name)
   return removal?.value === undefined || removal.value === value ? removal : undefined
@@ -57,8 +57,7 @@ const removalFor = ({ name, value }: EtcdFlag): FlagRemoval | undefined => {
 
 /**
  * Returns a clause if flag-table.json proves that a release lacks a flag: "is not a flag of etcd 3.5 (it
- * exists in 3.6, 3.7)". Patches add flags and never remove one, so the table proves nothing for a patch that
- * is newer than those it has of that minor.
+ * exists in 3.6, 3.7)". Undefined for a patch that is newer than the table, because patches may add flags.
  */
 export const whyNoFlag = (version: string, name: string): string | undefined => {
   const minor = minorOf(version)
@@ -87,8 +86,9 @@ export interface UnknownFlag {
 }
 
 /**
- * Explains that a flag was removed before a release, or comes only with a later minor. Returns undefined
- * otherwise. That is no guarantee: the binary itself is tried on the host before a member is stopped.
+ * Explains why a release rejects a flag: the flag was removed, or comes only with a later minor. Otherwise
+ * returns undefined, which does not prove that the release accepts the flag. The binary itself is tried
+ * before a member is stopped.
  */
 export const explainUnknownFlag = (version: string, flag: EtcdFlag): UnknownFlag | undefined => {
   const removal = removalFor(flag)
@@ -131,8 +131,8 @@ export interface FlagJudgement {
 
 /**
  * Returns the most serious objection to a flag in `etcd-args`, or undefined if there is none. `version` is
- * the release that will run it. If it is empty, only the flag's effect is judged. `allFlags` is all of
- * `etcd-args`.
+ * the release that will run the flag; an empty one skips the check that the release knows the flag.
+ * `allFlags` is all of `etcd-args`.
  */
 export const judgeFlag = (
   version: string,
@@ -205,9 +205,8 @@ const acceptsReplacement = (version: string, instead: string): boolean => {
 }
 
 /**
- * Returns the reason if a release ignores an `ETCD_*` variable, otherwise undefined. An unknown flag keeps
- * etcd from starting, but an unknown variable only causes a warning in the journal. So a protection that it
- * configured would be lost unnoticed.
+ * Returns why a release ignores an `ETCD_*` variable: its flag was removed, or comes only with a later minor.
+ * Otherwise undefined. etcd only logs a warning for such a variable, so its setting would be lost unnoticed.
  */
 export const whyVariableIgnored = (version: string, name: string, value: string): string | undefined => {
   const flag = flagForVariable(name)

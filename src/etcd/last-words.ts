@@ -227,7 +227,10 @@ const fatalLogText = (complaints: readonly Complaint[]): string => {
 const latestProblemText = (complaints: readonly Complaint[]): string =>
   complaints.findLast(({ weight }) => weight !== 'plain')?.text ?? ''
 
-/** Makes foreign text fit into a message: one short line, without "; " and without commands to the runner. */
+/**
+ * Makes text from a log fit into a message: one short line, without "; " and without the `##[` that starts a
+ * command to the CI runner.
+ */
 const sanitizeClause = (text: string): string => {
   const line = text
     .replace(/\p{Cc}+/gu, ' ')
@@ -257,7 +260,10 @@ const FOLLOW_UP_ERRORS = [
   'tls: certificate required',
 ]
 
-/** Returns the errors of Go's x509 and tls packages in a log line, except follow-up errors. */
+/**
+ * Returns the errors of Go's x509 and tls packages in a log line, except those that name no cause, such as
+ * "tls: bad certificate".
+ */
 const tlsReasons = (line: string): readonly string[] =>
   MARKS.flatMap((mark) => {
     const at = line.indexOf(mark)
@@ -266,8 +272,8 @@ const tlsReasons = (line: string): readonly string[] =>
   })
 
 /**
- * Cuts the rest of a quoted string at its closing quote, and returns it unescaped and shortened. Inner quotes
- * are recognized because they are escaped and come in pairs.
+ * Takes a text that begins inside a quoted string, and returns the part before the closing quote, unescaped
+ * and shortened. Pairs of escaped quotes do not close the string.
  */
 const upToClosingQuote = (text: string): string => {
   const marks = [...text.matchAll(/"/g)].map(({ index }) => ({
@@ -307,9 +313,9 @@ export interface RejectedPeer {
 }
 
 /**
- * Finds the rejected peer addresses in etcd's journal, without duplicates. A peer listener looks for the
- * source address in the client's certificate (client/pkg/transport/listener_tls.go, checkCertSAN). It logs a
- * rejection with the names in that certificate (server/embed/config_logging.go).
+ * Finds in etcd's journal the peers that were rejected because their certificate lacks their source address
+ * (client/pkg/transport/listener_tls.go, checkCertSAN). Returns each address with the names in that
+ * certificate (server/embed/config_logging.go), without duplicates.
  */
 export const rejectedPeers = (journal: string): readonly RejectedPeer[] => {
   const found = new Map<string, RejectedPeer>()

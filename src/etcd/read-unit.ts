@@ -64,8 +64,8 @@ export const inputsFromUnit = (unitText: string, settings = settingsIn(unitText)
 export type UnitInputs = ReturnType<typeof inputsFromUnit>
 
 /**
- * Derives from `--listen-metrics-urls` the loopback port at which the host can read metrics, if any, and the
- * value of `metrics-urls`. `host` is the member's own, which becomes `{address}` there.
+ * Derives from `--listen-metrics-urls` the loopback port for reading metrics, if any, and the input
+ * `metrics-urls`. In that input, `{address}` replaces `host`, the member's own address.
  */
 const metricsInputsFromSettings = (settings: Settings, host: string) => {
   const urls = settings.urls('listen-metrics-urls')
@@ -116,8 +116,8 @@ export const inheritFrom = (
 }
 
 /**
- * Returns the flags, URLs and resource settings that a unit of this action has kept from another tool's unit,
- * whose flags it lists in a comment. Undefined if it replaced none.
+ * Returns the flags, URLs and resource settings that a unit of this action has kept from another tool's unit.
+ * A comment line in `unitText` names those flags. Undefined without that line.
  */
 export const inheritedIn = (unitText: string): Inherited | undefined => {
   const names = unitText

@@ -4,9 +4,9 @@ import type { EtcdFlag } from '../cluster/desired.js'
 const isUrlList = (name: string): boolean => name.endsWith('-urls') || name === 'cors'
 
 /**
- * Returns the value that a flag has if it is given again after `before`, which is usually the new one. A list
- * of URLs ignores an empty value, and a URL that it has already (etcd pkg/flags/unique_urls.go, Set). Feature
- * gates add up (pkg/featuregate, Set).
+ * Returns the value that etcd uses if a flag is given twice, first with the value `before`. Usually the
+ * second value wins. A list of URLs stays if the second value is empty or one of its URLs (etcd
+ * pkg/flags/unique_urls.go, Set). Feature gates add up (pkg/featuregate, Set).
  */
 export const valueAfterRepeat = (before: string, { name, value }: EtcdFlag): string => {
   if (isUrlList(name)) return value === '' || before.split(',').includes(value) ? before : value

@@ -91,7 +91,10 @@ export const asDecimal = (value: unknown): string => (isIntegerText(value) ? val
 export const asNumber = (value: unknown): number | undefined =>
   isIntegerText(value) ? Number(value) : undefined
 
-/** Checks for a decimal string of at most 20 digits. etcd has no longer numbers, and they convert slowly. */
+/**
+ * Checks for a decimal string of at most 20 digits, which is enough for 64 bits. Longer ones would convert
+ * slowly.
+ */
 const isIntegerText = (value: unknown): value is string =>
   typeof value === 'string' && /^-?\d{1,20}$/.test(value)
 

@@ -19,8 +19,8 @@ const flagPattern = (name: string): RegExp =>
 
 /**
  * Returns a pattern that finds the assignment of a flag's `ETCD_*` variable, with the same groups as
- * `flagPattern`. An environment file may have blanks around `=`; in a unit, a blank after it ends the
- * assignment.
+ * `flagPattern`. An environment file may have blanks around `=`. In a unit, a blank after `=` means an empty
+ * value.
  */
 const variablePattern = (name: string): RegExp => {
   const variable = variableForFlag(name)
@@ -30,7 +30,7 @@ const variablePattern = (name: string): RegExp => {
 
 /**
  * Replaces the values of flags and of their variables in a unit or an environment file. It adds no setting.
- * No value may need quoting (`isPlainValue`).
+ * Every new value must pass `isPlainValue`.
  */
 export const replaceFlagValues = (text: string, flags: readonly EtcdFlag[]): string =>
   flags.reduce((changed, { name, value }) => {

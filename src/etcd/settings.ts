@@ -92,7 +92,7 @@ export const resolveSettings = (sources: Sources): Settings => {
 
 /**
  * Builds the `Settings` object, which looks up values, paths and URLs, from the settings that are in effect.
- * Of two in `given` with one name, the later one counts.
+ * If a name occurs twice in `given`, the last one counts.
  */
 const buildSettings = (
   { argv, folder }: Sources,
@@ -123,7 +123,10 @@ const buildSettings = (
   }
 }
 
-/** Returns a path as seen from a working directory. `..` stays, because a link may come before it. */
+/**
+ * Resolves a relative path against a working directory, if that is known. `..` stays, because it may follow a
+ * symbolic link.
+ */
 const pathFrom = (folder: string | undefined, path: string): string => {
   if (path.startsWith('/')) return withoutEndingSlashes(path) || '/'
   if (path === '' || folder === undefined) return path
@@ -243,7 +246,10 @@ interface ProcessFacts extends ConfigFacts {
 
 type UnitFacts = ConfigFacts & Pick<HostObserved, 'service'>
 
-/** Returns the settings in the config file at `path`, which is either our copy or the other tool's file. */
+/**
+ * Returns the settings in a member's config file: `config` if given, else those in our copy if `path` names
+ * it, else those in the other tool's file.
+ */
 const configAt = (path: string, { config, adopted }: ConfigFacts): readonly EtcdFlag[] | undefined => {
   const file = adopted?.override.config?.path === path ? adopted.override.config : adopted?.config
   return config ?? (file && settingsInConfig(file))
@@ -278,8 +284,9 @@ export const serviceSettings = (host: ProcessFacts & UnitFacts): Settings | unde
   runningSettings(host) ?? unitSettings(host)
 
 /**
- * Returns all settings of a member's process. `config` is its config file, unless `adopted` has it. Returns
- * undefined if no process runs, or if it reads a config file that is not known.
+ * Returns the settings of a member's process whose values are known. `config` supplies the settings of its
+ * config file, if the host's facts lack them. Undefined if no process runs, or if its config file was not
+ * read.
  */
 export const knownSettings = (
   host: ProcessFacts,

@@ -67,7 +67,7 @@ const OTHER_FILES: readonly (readonly [sign: string, kind: string, next: string]
 ]
 
 /**
- * Says what a file is that does not begin like a database (empty, packed, encrypted, an error page, ...),
+ * Describes a file that is not a database (empty, packed, encrypted, an error page, ...) by its first bytes,
  * with advice on what to do.
  */
 const explainOtherFile = (head: Buffer): FileProblem => {
@@ -126,8 +126,8 @@ const MAX_KEPT_PAGES = 2000
 const listsBuckets = (page: Buffer): boolean => page.readUInt16LE(8) === LEAF && page.readUInt32LE(16) === 1
 
 /**
- * Returns a collector whose `add` must get every page of a database in order. Its `lines` keep the newest
- * header and the pages that list buckets, in the form that `readDatabase` reads.
+ * Returns a collector that picks from a database the newest header and the pages that list buckets. Call
+ * `add` with every page in order. `lines` then holds the result, in the form that `readDatabase` reads.
  */
 const bucketPageCollector = () => {
   const lines: string[] = []

@@ -12,8 +12,7 @@ import { asDecimal, asFields, asNumber, asObjects, asString, type Fields } from 
 const goStringLiteral = (bytes: Bytes): string => `"${bytes.replace(/[^ !#-[\]-~]/g, escapedByte)}"`
 
 /**
- * Returns the stdin of `etcdctl txn`: the conditions, the requests if they hold, and no requests if they do
- * not. A blank line ends each part.
+ * Returns the stdin of `etcdctl txn` that runs `requests` if all `conditions` hold, and otherwise nothing.
  */
 const transactionInput = (conditions: readonly string[], requests: readonly string[]): string =>
   [...conditions, '', ...requests, '', '', ''].join('\n')

@@ -7,12 +7,10 @@ import { quotePath, quoteWord, parseUnit } from './parse-unit.js'
 import { execStart } from './settings.js'
 
 /**
- * Returns the `[Unit]` lines that keep a member from starting without its log (systemd.unit(5),
- * AssertPathExists=). etcd treats a member without a log as new, so a majority that lost its disks would
- * bootstrap an empty cluster with the old IDs. `Condition...=` would refuse silently.
- *
- * A log on its own disk exists only once that is mounted. WorkingDirectory= already waits for the mount of
- * the data directory.
+ * Returns the `[Unit]` lines that keep a member from starting without its WAL (systemd.unit(5),
+ * AssertPathExists=). etcd treats such a member as new, so a majority that lost its disks would bootstrap an
+ * empty cluster with the old IDs. Unlike a Condition, an Assert fails visibly. The lines also wait for the
+ * mount of a separate `wal-dir`.
  */
 export const walGuardLines = (layout: Layout): readonly string[] => [
   ...(layout.walDir === '' ? [] : [`RequiresMountsFor=${quoteWord(layout.walDir)}`]),
@@ -99,9 +97,9 @@ export interface UnitOptions extends FlagOptions {
 }
 
 /**
- * Renders a member's systemd unit: the lines of kubeasz's guide (docs/setup/02-install_etcd.md), and those
- * that the inputs add. The same inputs always give the same text. Throws Failure if they contradict each
- * other.
+ * Renders a member's systemd unit: the lines from the guide of the installer kubeasz (its
+ * docs/setup/02-install_etcd.md), and those that the inputs add. The same inputs always give the same text.
+ * Throws Failure if the inputs contradict each other.
  */
 export const renderUnit = (desired: Desired, member: Member, options: UnitOptions): string => {
   const { layout, etcd } = desired

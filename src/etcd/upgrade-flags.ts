@@ -48,8 +48,8 @@ export const isAlreadySetIn = (flags: readonly EtcdFlag[], flag: EtcdFlag): bool
 const UNUSED_BY_MEMBERS = /^(?:proxy-|discovery)/
 
 /**
- * Returns the flags that replace a dropped one in `version`, which are none if it had no effect. Returns
- * undefined if its effect would be lost, or if its value is unknown.
+ * Returns the flags that replace a flag which release `version` has dropped; an empty list if the flag had no
+ * effect. Returns undefined if its effect would be lost, or if its value is unknown.
  */
 export const translateFlag = (
   version: string,

@@ -95,10 +95,9 @@ const downgradeInstructions = (minor: string): string =>
   `storage version ${minor}.0 for every member, then run this again`
 
 /**
- * Returns a sequence of allowed upgrades between two releases, both included. It first goes to a patch from
- * which the next minor can be reached, then one minor at a time. A stop that is only recommended is skipped
- * if its digest is unknown, because it could not be verified. The result is empty for an older minor, or if
- * no rule leads there.
+ * Returns the releases to deploy in turn for an upgrade, one minor at a time, beginning with `from`. It ends
+ * at `to`, or at a later patch if `to` is too old to upgrade to. A patch that is only recommended on the way
+ * is skipped if its digest is unknown. Empty for an older minor, or if no rule leads there.
  */
 export const pathBetween = (from: string, to: string): readonly string[] => {
   const path = [from]
@@ -130,8 +129,8 @@ export type V2Judgement =
   { readonly refusal: string; readonly next: string } | { readonly notes: readonly string[] }
 
 /**
- * Checks whether a member's v2 data is in its v2 store, and not only in its log. A new raft snapshot removes
- * only the latter.
+ * Checks whether a member has v2 data in its v2 store, and not only in its WAL. A new raft snapshot does not
+ * clear the store.
  */
 export const hasV2DataInStore = ({ kind, reason }: V2Fact): boolean =>
   kind === 'found' && /v2store/.test(reason)
@@ -191,9 +190,9 @@ const memberNames = (facts: readonly { readonly member: string }[]): string =>
   facts.map(({ member }) => member).join(', ')
 
 /**
- * Judges whether a rolling restart may bring a cluster to a release. Members may run different releases after
- * an interrupted run. That upgrade can continue, or be reverted while one member still runs the old minor:
- * etcd raises the cluster version only when no member is below it (server/etcdserver/version/monitor.go).
+ * Judges whether a rolling restart may bring a cluster to a release. An interrupted upgrade, which leaves
+ * members on different releases, may continue. It may also be reverted while one member still runs the old
+ * minor, because etcd has not raised the cluster version yet (server/etcdserver/version/monitor.go).
  */
 export const judgeUpgrade = (question: UpgradeQuestion): UpgradeJudgement => {
   const { to, flags } = question
@@ -256,7 +255,10 @@ const judgePatch = (known: readonly MemberVersion[], to: string): UpgradeJudgeme
   return { ok: true, minor: false, notes }
 }
 
-/** Judges an upgrade to a higher minor by the rules in HOPS. `oldest` is the oldest running release. */
+/**
+ * Judges an upgrade to a higher minor: no minor may be skipped, both patches must be new enough, and neither
+ * authentication (3.4) nor v2 data (3.5) may block it. `oldest` is the oldest running release.
+ */
 const judgeMinorUpgrade = (
   { to, facts = {} }: UpgradeQuestion,
   known: readonly MemberVersion[],
@@ -325,7 +327,10 @@ const refuseUpgrade = (reason: string, next: string): UpgradeJudgement => ({
   next,
 })
 
-/** Returns a refusal that recommends an upgrade path, or another target if there is no path. */
+/**
+ * Returns a refusal that advises upgrading through the releases in `path`. With fewer than two, it advises
+ * another `version`.
+ */
 const refuseWithPath = (reason: string, path: readonly string[]): UpgradeJudgement => ({
   ok: false,
   reason,

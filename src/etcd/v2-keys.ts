@@ -26,7 +26,7 @@ export const servesV2 = (version: string, value: string | undefined): boolean =>
 const NODE = '{"Path":"'
 const KEY_END = '"Children":null'
 
-/** Counts the v2 keys in a raft snapshot, or in its beginning. */
+/** Counts the v2 keys in a raft snapshot file, which may be cut off, and lists the first top-level names. */
 export const tallyStoredV2Keys = (file: Buffer): V2Tally => {
   const nodes = file
     .toString()

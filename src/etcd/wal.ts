@@ -38,7 +38,7 @@ export const bytesField = (octets: Buffer | undefined, number: number): Buffer |
   return typeof value === 'object' ? value : undefined
 }
 
-/** Returns the numbers in a repeated field, whether it is packed or not. */
+/** Returns the numbers in a repeated field of a protocol buffer, packed or not. */
 export const repeatedNumbers = (fields: readonly ProtobufField[], number: number): readonly bigint[] =>
   fields.flatMap(([field, value]) => {
     if (field !== number) return []
@@ -75,9 +75,9 @@ export interface SnapshotMembers {
 }
 
 /**
- * Reads the members from `member/snap/TERM-INDEX.snap`, or undefined if it is damaged. The file holds a
- * checksum and a raftpb.Snapshot (etcd server/etcdserver/api/snap/snappb). The member list in it is a v2
- * store (server/etcdserver/api/membership/storev2.go).
+ * Returns raft's members and the member list from `member/snap/TERM-INDEX.snap`; undefined if it is damaged.
+ * The file holds a checksum and a raftpb.Snapshot (etcd server/etcdserver/api/snap/snappb). The member list
+ * is a v2 store (server/etcdserver/api/membership/storev2.go).
  */
 export const membersInSnapshot = (file: Buffer): SnapshotMembers | undefined => {
   const snapshot = bytesField(file, 2)
@@ -179,7 +179,10 @@ const recordSizeAt = (octets: Buffer, at: number): number => {
   return high === (filled === 0 ? 0 : (0x80 | filled) << 8) ? size : -1
 }
 
-/** Decodes a WAL record, with its position if it is a log entry. Undefined if it is not a record. */
+/**
+ * Returns the term and index in a WAL record that is a log entry, `{}` for another record, and undefined for
+ * bytes that are no record.
+ */
 const decodeRecord = (octets: Buffer): { readonly entry?: LogPosition } | undefined => {
   const record = protobufFieldsByNumber(octets)
   const kind = record?.get(1)

@@ -23,15 +23,18 @@ export const processArguments = ({ pid, uid, gid, groups, container }: EtcdProce
   [pid, uid, gid, groups, container].map(String)
 
 /**
- * Returns the start of a command line that runs a program with the rights of a member's etcd. `folder` is
- * that of a snapshot which the program reads or writes.
+ * Returns the start of a command line that runs a program with the rights of a member's etcd. If the program
+ * reads or writes a snapshot, `folder` is the snapshot's folder.
  */
 export const memberPrefix = ({ process, tls }: Toolkit, folder = ''): readonly string[] => {
   const { ca = '', certificate = '', key = '' } = tls ?? {}
   return ['sh', '-c', sh['as-member'], 'sh', ...processArguments(process), ca, certificate, key, folder]
 }
 
-/** Returns the paths at which a program after `memberPrefix` finds the TLS files; empty without TLS. */
+/**
+ * Returns the paths of the TLS files as a program sees them that runs with the member's rights
+ * (`memberPrefix`); empty without TLS.
+ */
 export const tlsPaths = ({ process, tls }: Toolkit): ClientFiles => {
   if (tls === undefined) return { ca: '', certificate: '', key: '' }
   return process.container !== '' && process.uid === 0
@@ -42,8 +45,9 @@ export const tlsPaths = ({ process, tls }: Toolkit): ClientFiles => {
 const FIRST_THAT_EXISTS = 'program=$0; [ -x "$program" ] || program=$1; shift; exec "$program" "$@"'
 
 /**
- * Returns the start of a command line for one of etcd's tools. With a release store, the host runs the
- * program in it if that exists and else the fallback, because a roll or its revert changes the store.
+ * Returns the start of a command line for one of etcd's tools. If the toolkit has a folder of releases
+ * (`store`), the host picks the program there, or else the fallback, each time it runs: a roll or a revert
+ * changes that folder.
  */
 const programWords = ({ programs, store }: Toolkit, tool: Tool): readonly string[] =>
   store ? ['sh', '-c', FIRST_THAT_EXISTS, `${store.folder}/${tool}`, store.fallback[tool]] : [programs[tool]]
@@ -68,7 +72,10 @@ export const clientFiles = (site: Site): ClientFiles => {
   return toolkit ? tlsPaths(toolkit) : { ca, certificate, key }
 }
 
-/** Adds TLS files to a command of etcdctl, unless its endpoint is plain HTTP: it would still read them. */
+/**
+ * Adds the TLS flags to an etcdctl command that begins with `--endpoints`. A plain HTTP endpoint gets none,
+ * because etcdctl would read the files even then.
+ */
 export const withClientFiles = (
   argv: readonly string[],
   { ca, certificate, key }: ClientFiles,
@@ -78,9 +85,9 @@ export const withClientFiles = (
     : argv
 
 /**
- * Rewrites a command line of `etcdctl` or `etcdutl` to use a host's own program and, if a search discovered
- * the member, its rights. Adds no TLS flags. On a host without a usable toolkit, the result prints the reason
- * and exits with 127.
+ * Rewrites a command line of `etcdctl` or `etcdutl` to use a host's own program, with the member's rights if
+ * the host was searched. Adds no TLS flags. On a host without a usable toolkit, the new command prints the
+ * reason and exits with 127.
  */
 export const toolCommand = (
   { layout, discovery }: Site,

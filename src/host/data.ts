@@ -100,7 +100,8 @@ export const readMemberRows = async (site: Site): Promise<readonly string[]> => 
 export const databasePath = ({ dataDir }: Pick<Layout, 'dataDir'>): string => `${dataDir}/member/snap/db`
 
 /**
- * Reads the parts of WAL and database that show how far a member got, whether it runs or not. Throws Failure.
+ * Reads the parts of a member's WAL and database that show its IDs, last log entry and member list. The
+ * member may be stopped. Throws Failure.
  */
 export const readDataExcerpts = async (site: Site): Promise<DataExcerpts> => {
   const { stdout } = await runScript(site, {

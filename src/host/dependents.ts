@@ -12,8 +12,9 @@ export interface UnitState {
 }
 
 /**
- * Starts those of `units` that were stopped with the service, and waits up to `timeoutMs` until they run.
- * Returns their states, and none if the service is not active. Throws Failure.
+ * Starts the units that were stopped with the etcd service, and waits up to `timeoutMs` for those among
+ * `units`. Returns the states of the awaited units. Does nothing if etcd's service is not active. Throws
+ * Failure.
  */
 export const resumeDependents = async (
   site: Site,
@@ -37,7 +38,10 @@ export const resumeDependents = async (
   })
 }
 
-/** Keeps later runs from starting the units that were stopped with the service. Throws Failure. */
+/**
+ * Deletes the host's list of the units that were stopped with the etcd service, so that no later run starts
+ * them. Throws Failure.
+ */
 export const forgetDependents = async (site: Site): Promise<void> => {
   const label = 'forget the units that depended on etcd'
   const args = [`${STATE_DIR}/${site.layout.serviceName}`, site.layout.serviceName]

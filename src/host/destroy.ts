@@ -30,8 +30,8 @@ const destroyScriptArguments = ({ serviceName, dataDir, logDir }: MemberHome): r
 const BOOT_TARGETS = ['multi-user.target', 'graphical.target', 'default.target']
 
 /**
- * Reads the notes of the members that earlier runs have destroyed on a host, and returns each as a stopped
- * etcd with its former directories and URLs. Throws Failure.
+ * Returns the members that `destroy` has recorded on a host, each as a stopped etcd with its former
+ * directories and URLs. Throws Failure.
  */
 export const findDestroyed = async (session: HostSession): Promise<readonly EtcdCandidate[]> => {
   const label = 'look for destroyed members'

@@ -26,14 +26,14 @@ const GRACE_MS = 5_000
 export const runEtcdctl = (site: Site, { argv, timeoutMs }: TimedCommand): Promise<CommandResult> =>
   runWithTimeout(site, sh.etcdctl, argv, timeoutMs, [])
 
-/** Returns `runEtcdctl` for one host, for code that may also run etcdctl on the runner. */
+/** Returns a function that runs etcdctl on this host (`runEtcdctl`). */
 export const etcdctlOn =
   (site: Site) =>
   (argv: readonly string[], timeoutMs: number): Promise<CommandResult> =>
     runEtcdctl(site, { argv, timeoutMs })
 
 /**
- * Runs a tool on the database of a stopped member. If a process has the database locked after all, nothing
+ * Runs etcdctl or etcdutl on the database of a stopped member. If a process has locked the database, nothing
  * runs and the exit code is 21.
  */
 export const etcdctlAtRest = (
@@ -60,9 +60,9 @@ const runWithTimeout = async (
 }
 
 /**
- * Returns an etcdctl runner that saves round trips when the commands are known in advance. When it is asked
- * for the first of `commands` and that succeeds, the others run in parallel in the same trip. Each of their
- * results answers one later call.
+ * Returns a function that runs etcdctl on a host, and saves round trips. A call with the first of `commands`
+ * also runs the others, in parallel, if the first succeeds. Each stored result answers one later call with
+ * that command.
  */
 export const prefetchingEtcdctl = (site: Site, commands: readonly TimedCommand[]) => {
   const run = etcdctlOn(site)

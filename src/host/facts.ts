@@ -37,8 +37,9 @@ export interface FactsReply {
 }
 
 /**
- * Reads all facts of a host, and changes nothing. One round trip, with about 50 ms of work on the host, also
- * brings etcdctl's view of the member and of the member list. Throws Failure.
+ * Reads all facts of a host and runs the etcdctl `commands`, in one round trip with about 50 ms of work on
+ * the host. Changes nothing. Throws Failure, also if the member has no data and the search for other etcds
+ * timed out.
  */
 export const readFacts = async (
   site: Site,

@@ -87,9 +87,9 @@ export const correctKeyAndEnableService = async (site: Site): Promise<void> => {
 }
 
 /**
- * Creates the directories of the layout. `bin-dir` and `ca-dir` get mode 0755 and owner root if they are
- * missing; existing ones are never changed. `data-dir` and `wal-dir` get 0700 and the service user, who must
- * exist. Returns a line for each change. Throws Failure, also if the service user cannot reach one of them.
+ * Creates the layout's directories, and returns a line for each change. Missing `bin-dir` and `ca-dir` get
+ * 0755 and root; existing ones stay. `data-dir` and `wal-dir` get 0700 and the service user, who must exist.
+ * Another tool's directories stay as they are. Throws Failure, also if that user cannot reach one.
  */
 export const ensureDirectories = async (site: Site): Promise<readonly string[]> => {
   const {
@@ -149,11 +149,14 @@ export const removeBootstrapMarker = (site: Site): Promise<void> =>
 export const writeDowngradeNote = (site: Site): Promise<void> =>
   writeNote(site, downgradeNotePath(site.layout.serviceName), 'to be cancelled\n')
 
-/** Removes the downgrade note, if any. Call it once the downgrade is cancelled. */
+/** Removes the file that `writeDowngradeNote` wrote, if any. Call it once the downgrade is cancelled. */
 export const removeDowngradeNote = (site: Site): Promise<void> =>
   removeNote(site, downgradeNotePath(site.layout.serviceName))
 
-/** Writes a file into the action's state folder, which is created if needed. Only root can read either. */
+/**
+ * Writes a file into the action's state folder, which is created if needed. Only root can read the file and
+ * the folder.
+ */
 const writeNote = async (session: HostSession, path: string, text: string): Promise<void> => {
   const folder = folderOf(path)
   await runScript(session, {

@@ -21,7 +21,10 @@ export const unsearchedFailure = ({ member, target }: HostSession, unsearched: r
     kinds: ['search-incomplete'],
   })
 
-/** Finds the etcds that root has set up on a host. Changes nothing. Throws Failure. */
+/**
+ * Finds the running and stopped etcds that root has set up on a host. Changes nothing. Throws Failure, also
+ * if the search timed out and found no running etcd.
+ */
 export const findEtcds = async (session: HostSession): Promise<readonly EtcdCandidate[]> => {
   const { stdout } = await runScript(session, {
     label: 'look for etcd',
@@ -46,7 +49,10 @@ const rowsByKey = (text: string) => {
   return (key: string) => rows.filter(([first]) => first === key).map((row) => row.slice(1))
 }
 
-/** Parses the output of sh/find-etcds.sh. A running etcd may be listed again with its unit or manifest. */
+/**
+ * Parses the output of sh/find-etcds.sh into a host's running and stopped etcds. A running etcd may be listed
+ * a second time, for its unit or static pod manifest.
+ */
 export const parseCandidates = (text: string): readonly EtcdCandidate[] => {
   const all = rowsByKey(text)
   const rootCgroup = fromBase64(all('first')[0]?.[0])
@@ -98,8 +104,9 @@ const parseRunning = (row: readonly string[], rootCgroup: string): readonly Etcd
 }
 
 /**
- * Checks which files a running etcd can use, and reads its certificates. With `serviceName`, also finds what
- * would keep its keys and certificates from being replaced. Changes nothing. Throws Failure.
+ * Checks which of `files` are usable with the rights of an etcd process, and reads the certificates among
+ * them. With `serviceName`, also finds what would keep a key or certificate from being replaced. Changes
+ * nothing. Throws Failure.
  */
 export const checkMemberFiles = async (
   session: HostSession,

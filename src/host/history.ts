@@ -43,7 +43,8 @@ const revisionInNote = (note: string, name: string): string =>
   /^\d{1,19}$/.exec(jsonStringField(note, name))?.[0] ?? ''
 
 /**
- * Returns the fields of a restore's record that go into a host's facts. The cluster token is not among them.
+ * Reduces the record of an unfinished restore to the fields that a host's facts contain. Leaves out the
+ * cluster token.
  */
 const toUnfinishedRestore = (record: RestoreRecord): UnfinishedRestore => {
   const { phase, clusterId, oldClusterId, members, suffix, wasRunning } = record
@@ -82,8 +83,8 @@ export const parseHostHistory = (serviceName: string, all: (key: string) => Rows
 }
 
 /**
- * Returns the highest revision that `destroy` or `restore` has noted for a service, and the raw database
- * pages of the old data of the cluster `clusterId`. Throws Failure.
+ * Reads what shows the last revision of the former cluster `clusterId`: the highest revision that `destroy`
+ * or `restore` has recorded for the service, and raw database pages of the old data. Throws Failure.
  */
 export const readOldRevisionSources = async (
   session: HostSession,
@@ -111,8 +112,8 @@ export const readOldRevisionSources = async (
 }
 
 /**
- * Returns the milliseconds since a service was restored as the cluster `clusterId` (0 without a record), and
- * whether the host has a snapshot of it that was taken since. Throws Failure.
+ * Returns the milliseconds since a service's last restore (0 without a record), and whether the host has a
+ * later snapshot of the cluster `clusterId`. Throws Failure.
  */
 export const sinceRestore = async (
   session: HostSession,

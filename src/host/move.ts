@@ -34,10 +34,9 @@ const TIMER_SLACK_MS = 30_000
 const timeForMove = ({ copyMs, startMs }: MoveLimits): number => STOP_MS + copyMs + startMs
 
 /**
- * Records a move on the host, stops the member, moves its folders and starts it with the new unit. A folder
- * that moves to another disk is copied and its original is kept under a new name; the paths of those
- * originals are returned. Throws Failure. Whether this succeeds or not, the host keeps or undoes the move by
- * itself, and `settleMove` tells which.
+ * Stops a member, moves its data or WAL, and starts it with the new unit. A folder that goes to another disk
+ * is copied, and the original is renamed. Returns the paths of these originals. Throws Failure. Even after a
+ * failure, the host keeps or undoes the move by itself; `settleMove` tells which.
  */
 export const moveData = async (site: Site, move: DataMove, roots = ROOTS): Promise<readonly string[]> => {
   const { serviceName, serviceUser } = site.layout

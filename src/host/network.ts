@@ -38,8 +38,8 @@ export const readConnectedClients = async (
 }
 
 /**
- * Listens on `address:port` of the host and sends `word` to every client, until released or for at most 20 s.
- * The port is free again when `release` resolves. `address` is an IP address, or empty for all.
+ * Opens a test listener on `address:port` of a host, which sends `word` to every client, until released or
+ * for at most 20 s. The port is free when `release` resolves. `address` is an IP address, or empty for all.
  * Throws Failure if the host lacks systemd-socket-activate or that address.
  */
 export const holdProbeListener = (
@@ -81,7 +81,10 @@ export type Reach =
   | { readonly kind: 'failed'; readonly reason: string }
   | { readonly kind: 'no-tool'; readonly reason: string }
 
-/** Connects from a host to `address:port` with bash. This is the fallback if SSH port forwarding is off. */
+/**
+ * Tests with bash whether a host can connect to `address:port`, and returns what the listener sent or why it
+ * failed. This is the fallback if SSH port forwarding is off.
+ */
 export const reachFromHost = async (session: HostSession, address: string, port: number): Promise<Reach> => {
   const { code, stdout, stderr } = await session.run({
     label: `connect to ${address} port ${port}`,
@@ -114,7 +117,10 @@ export type RunningFacts = Pick<HostObserved, 'member' | 'environment'> & {
   readonly pems: { readonly certificate: string; readonly ca: string }
 }
 
-/** Decodes `ADDRESS:PORT` of /proc/net/tcp or tcp6, whose address is words of 32 bits in the host's order. */
+/**
+ * Decodes the hex `ADDRESS:PORT` of /proc/net/tcp or tcp6; undefined if it is malformed. The address consists
+ * of 32-bit words in the byte order of `machine`.
+ */
 export const decodeSocket = (text: string, machine = ''): Socket | undefined => {
   const [, hex, port = ''] = /^([\dA-F]{8}|[\dA-F]{32}):([\dA-F]{4})$/.exec(text) ?? []
   if (hex === undefined) return undefined

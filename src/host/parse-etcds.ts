@@ -90,7 +90,10 @@ export const parseEtcds = (all: RowsByKey): EtcdsFound => {
   }
 }
 
-/** Returns the other etcd processes of the host, each with the unit or container that it runs in. */
+/**
+ * Returns a host's etcd processes other than the member's and this action's temporary ones, each with its
+ * unit or container.
+ */
 const parseRunningEtcds = (all: RowsByKey): readonly ForeignEtcdFact[] => {
   const states = parseUnitStates(all('unit-show'))
   const startDetails = startDetailsLookup(all)
@@ -117,8 +120,8 @@ const parseRunningEtcds = (all: RowsByKey): readonly ForeignEtcdFact[] => {
 }
 
 /**
- * Checks whether a command line is that of a short-lived etcd started by this action.
- * A killed run may leave one behind, and a plan may see the one of a concurrent run.
+ * Checks whether a command line is that of this action's temporary etcd for testing a certificate, or of
+ * `etcd --version`. A killed or concurrent run may have such a process on the host.
  */
 const isOurTemporaryEtcd = (argv: readonly string[]): boolean =>
   argv.some((word) => word.startsWith(`--data-dir=${SCRATCH}-`) || word === '--version')
@@ -218,7 +221,9 @@ const startDetailsLookup = (all: RowsByKey) => {
   }
 }
 
-/** Parses assignments from environment files. Each has a line of its own, and may lack its closing quote. */
+/**
+ * Parses the `NAME=VALUE` lines of environment files into values by name. A value may lack its closing quote.
+ */
 const parseAssignments = (text: string): Readonly<Record<string, string>> =>
   Object.fromEntries(
     text

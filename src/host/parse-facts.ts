@@ -32,9 +32,9 @@ const KINDS = ['manager', 'passed', 'unit', 'file', 'process'] as const
 const NOTES = ['reset', 'unset', 'start', 'missing', 'specifier'] as const
 
 /**
- * Parses the rows of sh/facts/environment.sh. Their fields are kind, file, line, the unit that names the
- * file, and text, which may contain tabs. Skips rows of an unknown kind. `process` is absent if no process
- * could be read.
+ * Parses the rows of sh/facts/environment.sh into the variables that a service is given, and those of its
+ * process if that could be read. A row has kind, file, line, the unit that names the file, and text, which
+ * may contain tabs. Skips unknown kinds.
  */
 export const parseEnvironment = (rows: readonly (readonly string[])[]): EnvironmentFact => {
   const known = rows.flatMap(([word = '', file = '', line = '', by = '', ...text]): EnvironmentRow[] => {
@@ -57,7 +57,8 @@ const LABELS: readonly ExposedFact['of'][] = ['bin', 'ca', 'data', 'wal', 'unit'
 type Rows = readonly (readonly string[])[]
 
 /**
- * Parses the `exposed` and `nested` rows: directories on our paths that users other than root can write to.
+ * Parses the `exposed` and `nested` rows of sh/facts.sh: directories on the way to the member's files that
+ * users other than root can write to.
  */
 export const parseExposed = (exposed: Rows, nested: Rows): { readonly exposed?: readonly ExposedFact[] } => {
   const facts = [
@@ -266,7 +267,7 @@ interface FactsOutput {
   readonly stats: ReadonlyMap<string | undefined, Record<'mode' | 'owner' | 'type' | 'changed', string>>
 }
 
-/** Splits the script's output into rows that can be looked up by key. */
+/** Splits the output of sh/facts.sh into rows that can be looked up by their first field. */
 const indexOutput = (text: string): FactsOutput => {
   const rows = text.split('\n').map((line) => line.split('\t'))
   const all = (key: string): Rows => rows.filter((row) => row[0] === key).map((row) => row.slice(1))

@@ -4,10 +4,9 @@ import type { Site } from './site.js'
 const MAX_SECONDS = 60
 
 /**
- * Reads a member's database into its host's page cache, and returns whether that worked. Never rejects.
- *
- * etcd turns the kernel's read-ahead off (go.etcd.io/bbolt bolt_unix.go, MADV_RANDOM). So it hashes a
- * database that is not cached with one disk read for each page, and applies no write during that time.
+ * Reads a member's database into the page cache, if it fits into half of the available memory. Returns
+ * whether that worked within a minute. Never rejects. etcd turns read-ahead off (go.etcd.io/bbolt
+ * bolt_unix.go, MADV_RANDOM), so hashing an uncached database takes a disk read per page, and blocks writes.
  */
 export const preloadDatabase = (site: Site): Promise<boolean> =>
   site

@@ -65,9 +65,9 @@ export const releaseInstalled = async (session: HostSession, place: ReleasePlace
 }
 
 /**
- * Uploads an archive into the release store. The release gets its final name only after the host has checked
- * the digest, and that etcd runs and has the right version. Removes leftovers of failed uploads, and does not
- * touch the running release. Throws Failure; the host then has what it had before.
+ * Uploads a release archive and unpacks it below `bin-dir`. The folder gets its final name only after the
+ * host has checked the digest, and that etcd runs and has the right version. Removes leftovers of failed
+ * uploads, and does not touch the running release. Throws Failure; the host then has what it had before.
  */
 export const uploadArchive = async (session: HostSession, release: ReleaseArchive): Promise<void> => {
   const { version, sha256, size } = release
@@ -137,9 +137,9 @@ export const activateRelease = async (session: HostSession, place: ReleasePlace)
 }
 
 /**
- * Deletes the releases in a host's store, except the versions in `keep` (X.Y.Z) and those that are linked or
- * running. Deletes none while any member on the host has a staged or unconfirmed change. Returns the names of
- * the deleted releases. Throws Failure.
+ * Deletes the unpacked releases below `bin-dir`, except the versions in `keep` (X.Y.Z) and those that are
+ * linked or running. Deletes none while any member on the host has a staged or unconfirmed change. Returns
+ * the names of the deleted releases. Throws Failure.
  */
 export const pruneReleases = async (
   site: Site,
@@ -165,9 +165,9 @@ export interface FlagsToTry {
 }
 
 /**
- * Has etcd parse its future flags without starting a server. etcd exits with status 2 and names the first
- * unknown flag or invalid value (server/etcdmain/config.go parse, in 3.4 to 3.7). Errors that only a start
- * reveals, such as a missing file, are not found. Changes nothing. Throws Failure.
+ * Has etcd parse `flags` without starting a server, and throws Failure if etcd rejects them or cannot run.
+ * etcd exits with 2 and names the first unknown flag or invalid value (server/etcdmain/config.go parse, in
+ * 3.4 to 3.7). Errors that only a start reveals, such as a missing file, are not found. Changes nothing.
  */
 export const tryFlags = async (
   session: HostSession,

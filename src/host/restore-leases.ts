@@ -39,10 +39,9 @@ const sendLeaseRevoke = (client: ClientHttp2Session, id: string): Promise<void> 
   })
 
 /**
- * Asks a restored member that is still closed to clients (`whileClosed`) to revoke leases, over one forwarded
- * connection with its temporary CA, certificate and key. The answers are not read, because a lease may run
- * out meanwhile: the caller must look at what is left. Rejects if sshd forbids forwarding, or the connection
- * fails.
+ * Revokes leases in a restored member that is still closed to clients (`whileClosed`), over one forwarded
+ * connection with the member's temporary TLS files. Ignores etcd's answers, as a lease may expire meanwhile:
+ * the caller must check which leases remain. Rejects if sshd forbids forwarding, or the connection fails.
  */
 export const revokeOverConnection = async (
   site: Site,

@@ -179,8 +179,8 @@ export const stopForRestore = (site: Site, ifSlow: 'kill' | 'wait'): Promise<unk
   runRestoreScript(site, { label: 'stop the old member', script: sh['restore-stop'], args: [ifSlow] })
 
 /**
- * Renames a member's old data with the suffix of the restore. Returns the output of `snapshot status` for its
- * database, run with `tool`; empty if that is unreadable. Throws Failure.
+ * Renames a member's old data by appending the record's `suffix`. Returns what `tool snapshot status` prints
+ * for the old database; empty if the database is unreadable. Throws Failure.
  */
 export const setOldDataAside = (
   site: Site,
@@ -258,9 +258,9 @@ export const writeRestoreRecord = (site: Site, record: RestoreRecord): Promise<u
   })
 
 /**
- * Moves a member's restored data into place and starts the service without waiting for it; `enable` also
- * enables it at boot. `disable` is for a host that leaves the cluster, and disables its service instead.
- * Throws Failure.
+ * Moves a member's restored data into place and starts the service, without waiting. If `how` is `enable`,
+ * also enables it at boot. If `how` is `disable`, the host leaves the cluster, and its service is disabled
+ * instead. Throws Failure.
  */
 export const openRestored = (
   site: Site,

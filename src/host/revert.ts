@@ -69,12 +69,9 @@ export const disarmRevert = async (
 }
 
 /**
- * Reverts a change now, with the same unit that the timer would start. Also succeeds if the timer was first.
- * Waits until systemd reports on the new process, but not until it is ready. A process from before
- * `armRevert` is not restarted.
- *
- * Returns `none` if there was nothing to revert. Throws Failure if the change was already confirmed, or the
- * revert fails.
+ * Reverts a member's unconfirmed change now; also succeeds if the revert timer already has. Waits until
+ * systemd reports on the new process, not until it is ready. A process from before `armRevert` is not
+ * restarted. Returns `none` if there was nothing to revert. Throws Failure, also if the change was confirmed.
  */
 export const revertNow = async (site: Site, roots = ROOTS): Promise<'reverted' | 'none'> => {
   const { layout } = site

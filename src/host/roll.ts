@@ -63,11 +63,9 @@ export const rolledFiles = (layout: Layout, { unitDir } = ROOTS): readonly Rolle
 export const revertUnit = (serviceName: string): string => `etcd-deploy-revert-${serviceName}`
 
 /**
- * Finds out how an unconfirmed change has affected the member's process. Changes nothing. Throws Failure.
- *
- * - `same-process`: nothing was swapped, or the process is older than the change. A revert restarts nothing.
- * - `started`: the member was down, and got only a new key and certificate to start with.
- * - undefined: any other case, or no change is unconfirmed.
+ * Returns how an unconfirmed change has affected a member's process. `same-process`: no file was replaced or
+ * etcd has not restarted, so a revert restarts nothing. `started`: the member was down, and got only a new
+ * key and certificate. Undefined otherwise, also without such a change. Only reads. Throws Failure.
  */
 export const readUnconfirmedChange = async (
   site: Site,
@@ -117,9 +115,9 @@ export interface NextFiles {
 }
 
 /**
- * Writes the files that `swapStaged` will install into `next/`, readable only by root. Removes what an
- * earlier run staged, and does not touch the running member. The release must be in the store
- * (`uploadArchive`) by the time of the swap. Throws Failure.
+ * Writes a member's new files into `next/` of its state folder, readable only by root, for `swapStaged` to
+ * install. Removes what an earlier run staged, and does not touch the running member. The release must be
+ * uploaded (`uploadArchive`) before `swapStaged`. Throws Failure.
  */
 export const stageNext = async (
   site: Site,

@@ -28,9 +28,9 @@ const newScratchPath = (parent: string): string =>
   `${parent}/.etcd-deploy-scratch-${randomBytes(8).toString('hex')}`
 
 /**
- * Starts a script on a host, runs `work` once it is ready, and then ends it. The script gets heartbeats on
- * stdin, and cleans up by itself after a minute without one (sh/lib/scratch-folder.sh). Throws Failure if it
- * does not get ready.
+ * Starts a script on a host, runs `work` once the script is ready, and then ends the script. The script gets
+ * heartbeats on stdin, and cleans up after a minute without one (sh/lib/scratch-folder.sh). Throws Failure if
+ * the script does not get ready.
  */
 export const whileScriptRuns = async <T>(
   session: HostSession,
@@ -69,6 +69,10 @@ export interface ScratchRefusal {
   readonly next: string | undefined
 }
 
+/**
+ * Extracts from a Failure why a temporary etcd or folder was not set up, whether etcd rejected the snapshot,
+ * and any advice for the host.
+ */
 const refusalIn = ({ facts }: Failure): ScratchRefusal => {
   const said = visibleLine(facts.why ?? '', 500)
   const next = said.includes('MiB are needed')
@@ -82,7 +86,10 @@ const refusalIn = ({ facts }: Failure): ScratchRefusal => {
   }
 }
 
-/** Adds advice to a refusal. If etcd rejects the snapshot, that is to choose another `restore-from`. */
+/**
+ * Returns the failure of a temporary etcd or folder with its reason and advice. If etcd rejected the
+ * snapshot, the advice is another `restore-from` or a newer release.
+ */
 const explainForRestore = ({ why, isRejected, next }: ScratchRefusal, failure: Failure): Failure =>
   isRejected
     ? failure.withFacts({
@@ -94,8 +101,8 @@ const explainForRestore = ({ why, isRejected, next }: ScratchRefusal, failure: F
     : failure.withFacts({ why, next })
 
 /**
- * Runs `work` with a new temporary folder in `parent` on a host, which deletes it afterwards, even if the run
- * dies. Throws Failure.
+ * Runs `work` with a new temporary folder in `parent` on a host. The host deletes the folder afterwards, even
+ * if the run dies. Throws Failure.
  */
 const withFolder = <T>(
   session: HostSession,
@@ -115,8 +122,8 @@ export const withScratchFolder = <T>(
 ): Promise<T> => withFolder(session, { parent, mode: '0700' }, work)
 
 /**
- * Uploads a release into a temporary folder on a host, and runs `work` with the folder of its programs. That
- * is on the file system of `binDir`, because others may be mounted noexec. Throws Failure.
+ * Uploads a release into a temporary folder on a host, and runs `work` with the folder of its programs. The
+ * folder is on the file system of `binDir`, because other file systems may be mounted noexec. Throws Failure.
  */
 export const withScratchRelease = async <T>(
   session: HostSession,
@@ -202,7 +209,10 @@ const CONNECTION = [
   '--write-out=json',
 ]
 
-/** Returns the command that runs a temporary etcd in `folder`, and the words that begin its etcdctl. */
+/**
+ * Returns the command that restores a snapshot into a temporary etcd in `folder`, and the start of an etcdctl
+ * command line that connects to that etcd.
+ */
 const scratchCommands = (
   { path, toolkit: { process, programs }, pair, bump = '0', skipHash }: ScratchRequest,
   {
@@ -227,7 +237,10 @@ const scratchCommands = (
   return { command, client: [...prefix, etcdctl, ...CONNECTION] }
 }
 
-/** Runs `work` with an etcd that was restored from a snapshot. Throws Failure, also if etcd rejects it. */
+/**
+ * Runs `work` with a temporary etcd that is restored from a snapshot. Throws Failure, also if etcd rejects
+ * the snapshot.
+ */
 export const withScratchEtcd = <T>(
   session: HostSession,
   request: ScratchRequest,
@@ -257,8 +270,8 @@ export interface NewSnapshot extends Pick<ScratchRequest, 'pair'> {
 }
 
 /**
- * Runs `work` with an etcd that was restored from a snapshot that is not stored yet. It lives beside that
- * file, where the plan has checked the space. Throws Failure.
+ * Restores a snapshot that was just taken into a temporary etcd, and runs `work` with an etcdctl for that
+ * etcd. Its data is next to the snapshot file, where the plan has checked the free space. Throws Failure.
  */
 export const withNewSnapshotRestored = <T>(
   site: Site,

@@ -10,8 +10,8 @@ import type { Site } from './site.js'
 export type ServiceState = Omit<ServiceFact, 'unit'>
 
 /**
- * Parses the `Property=value` lines of `systemctl show` (sh/lib/show-service.sh lists the properties, and
- * sh/facts.sh adds the dependents). A missing property never counts as healthy.
+ * Parses the `Property=value` lines of `systemctl show` into a service's state (sh/lib/show-service.sh lists
+ * the properties, and sh/facts.sh adds the dependent units). A missing state counts as not found or stopped.
  */
 export const parseServiceState = (lines: readonly string[]): ServiceState => {
   const values = new Map(lines.map((line) => splitOnce(line, '=')))
@@ -59,7 +59,10 @@ export const serviceState = async (site: Site): Promise<ServiceState> => {
   return parseServiceState(stdout.split('\n'))
 }
 
-/** Waits up to `timeoutMs` until a member that was just started is past its initial check for corruption. */
+/**
+ * Waits up to `timeoutMs` until a just-started etcd logs that it is past its initial check for corruption, or
+ * exits. Waits five seconds if the journal has no info lines of etcd. A timeout is no error.
+ */
 export const awaitInitialCheck = (site: Site, timeoutMs: number): Promise<unknown> =>
   site.run({
     label: 'look whether the initial check for corruption is over',
@@ -90,8 +93,8 @@ export const rejectedConnections = async (site: Site): Promise<string> =>
   readDiagnostic(site, `journal of ${site.layout.serviceName}`, sh.rejected, [site.layout.serviceName])
 
 /**
- * Returns those of the member `ids` from which this etcd reads a raft stream over a connection of its own,
- * according to its journal. Never rejects.
+ * Returns the members among `ids` to which this etcd has connected, and from which it still reads a raft
+ * stream, according to its journal. Never rejects.
  */
 export const peersWithOpenStream = async (site: Site, ids: readonly string[]): Promise<readonly string[]> => {
   const args = [site.layout.serviceName, ...ids]
@@ -179,8 +182,9 @@ export const enableAndStart = async (site: Site, until?: { readonly listensOn: n
 }
 
 /**
- * Enables and starts a stopped service with its existing files; a running one is left alone. Waits until the
- * process exists or systemd has given up, but not until it is ready. Throws Failure.
+ * Starts a stopped service with its existing files, and enables it unless another tool has set it up. A
+ * running service is left alone. Waits until the process exists or systemd has given up, but at most 2 s for
+ * readiness. Throws Failure.
  */
 export const startStopped = async (site: Site): Promise<void> => {
   const { serviceName } = site.layout
@@ -194,8 +198,8 @@ export const startStopped = async (site: Site): Promise<void> => {
 }
 
 /**
- * Restarts the service and waits until systemd reports on the new process; etcd may take seconds to stop.
- * Waits for readiness only during the first 2 s. Throws Failure.
+ * Restarts the service, under its new unit if a hand-over is staged. Waits until systemd reports on the new
+ * process; etcd may take seconds to stop. Waits for readiness only during the first 2 s. Throws Failure.
  */
 export const restartService = async (site: Site): Promise<void> => {
   const { serviceName } = site.layout

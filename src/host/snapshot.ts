@@ -48,9 +48,9 @@ export interface CheckedSnapshot {
 }
 
 /**
- * Verifies the digest that etcd appends to a snapshot, and that the data ends on a page boundary. Reads the
- * file once. Throws Failure if it is truncated or altered, which etcd's own `snapshot status` does not
- * notice.
+ * Verifies the digest that etcd appends to a snapshot, and that the data ends on a page boundary. Returns the
+ * file's SHA-256 and size, from one read. Throws Failure if the file is truncated or altered, which etcd's
+ * own `snapshot status` does not notice.
  */
 export const checkSnapshot = async (session: HostSession, saved: string): Promise<CheckedSnapshot> => {
   const broken = {
@@ -112,8 +112,8 @@ const recordLine = ({
     .join(' ')
 
 /**
- * Gives a verified snapshot its final name, with mode 0600 and owner root. Once it is synced, deletes those
- * in `deletes`, and no other file. Returns the deleted paths. Throws Failure.
+ * Gives a verified snapshot its final name, with mode 0600 and owner root. After syncing it, deletes the
+ * snapshots in `deletes`, and no other file. Returns the deleted paths. Throws Failure.
  */
 export const keepSnapshot = async (
   session: HostSession,
@@ -178,8 +178,9 @@ export interface FileToFetch {
 }
 
 /**
- * Streams a file from a host to the runner, where only its owner can read it. The file gets its name only
- * when it is synced and its digest is right. Throws Failure; nothing is left at `to` then.
+ * Streams a file from a host to `to` on the runner, encrypted if `seal` is given, and readable only by its
+ * owner. The copy gets its name only when it is synced and the digest is right. Throws Failure; nothing is
+ * left at `to` then.
  */
 export const fetchFile = async (session: HostSession, file: FileToFetch): Promise<void> => {
   const { path, to, sha256, size, seal, onProgress } = file
@@ -212,9 +213,7 @@ export const fetchFile = async (session: HostSession, file: FileToFetch): Promis
 
 const RUNNER_ERROR = /^(?:E[A-Z]{1,20}: |the runner has )/
 
-/**
- * Throws unless a folder on the runner has space for `size` bytes. Encryption adds less than a thousandth.
- */
+/** Throws unless a folder on the runner has space for `size` bytes, plus a margin for encryption. */
 const requireRunnerSpace = async (folder: string, size: number): Promise<void> => {
   const { bavail, bsize } = await statfs(folder)
   const need = Math.ceil(size * 1.001) + MIB

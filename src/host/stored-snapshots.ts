@@ -110,7 +110,7 @@ export const inspectSnapshot = async (
 }
 
 /**
- * Keeps later backups from deleting the snapshot `name` in `dir`. This replaces the protection of any other,
+ * Keeps later backups from deleting the snapshot `name` in `dir`. Only one snapshot is protected at a time,
  * and an empty name protects none. Throws Failure.
  */
 export const protectSnapshot = async (session: HostSession, dir: string, name: string): Promise<void> => {

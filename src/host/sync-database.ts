@@ -2,8 +2,8 @@ import type { HostSession } from '../ssh/port.js'
 import sh from './sh.json'
 
 /**
- * Makes the result of a defragmentation outlast a power failure. Returns why that failed, or undefined if it
- * worked. Throws Failure if the session is lost.
+ * Syncs the folder of a member's database, so that a defragmentation survives a power failure. Returns why
+ * that failed, or undefined. Throws Failure if the session is lost.
  */
 export const syncDatabase = async (session: HostSession, dataDir: string): Promise<string | undefined> => {
   const { code, stderr } = await session.run({

@@ -16,9 +16,9 @@ export interface PairInPlace {
 }
 
 /**
- * Adds new keys and certificates, for the paths that another tool chose, to the files that `stageNext` has
- * staged. Once installed, they have the owners and modes of the files that they replace. `rights` are the
- * member's. Throws Failure if a file cannot be replaced safely.
+ * Stages new keys and certificates that will replace those of another tool's member, with the same paths,
+ * owners and modes. Call it after `stageNext`. `rights` are those of the member's etcd. Throws Failure if a
+ * file cannot be replaced safely.
  */
 export const stagePairsInPlace = async (
   site: Site,

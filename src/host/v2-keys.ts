@@ -10,8 +10,9 @@ import type { Site } from './site.js'
 const LIST_SECONDS = 20
 
 /**
- * Lists a member's keys of the v2 API, and counts them on its host. The read needs no quorum, and adds
- * nothing to the log, where a v2 request keeps etcd 3.6 from starting. Throws only if the session is lost.
+ * Returns the number of a member's v2 keys and the first top-level names, or why they could not be read. The
+ * read needs no quorum and adds nothing to the raft log, where a v2 request would keep etcd 3.6 from
+ * starting. Throws only if the session is lost.
  */
 export const listV2Keys = async (site: Site, endpoint: string): Promise<Answer<V2Tally>> => {
   const { ca, certificate, key } = clientFiles(site)

@@ -42,10 +42,9 @@ export const otherEtcdServices = (hosts: readonly HostObserved[]): readonly stri
 }
 
 /**
- * Returns the inputs that describe the members on `hosts`, which are in the order of `desired.members`, and
- * what no input can express. If members differ, the most common value counts. Certificates are described
- * correctly only once `desired` has the members' `ca-dir`. `login`: the SSH user and port that lines need not
- * name.
+ * Returns the inputs that describe the existing members, and in `gaps` what no input can express. If members
+ * differ, the most common value counts. `hosts` is in the order of `desired.members`. Certificates are only
+ * read from the `ca-dir` in `desired`. `login` is the default SSH user and port.
  */
 export const inputsForMembers = (
   desired: Desired,
@@ -84,7 +83,10 @@ export const inputsForMembers = (
   return { inputs, gaps }
 }
 
-/** Returns a member's line in `hosts`, with the address and name that its etcd has. A given name stays. */
+/**
+ * Returns a member's line for the input `hosts`, with the address and name of its existing etcd. A name that
+ * the user has given wins.
+ */
 const hostLine = (
   member: Member,
   host: HostObserved | undefined,
@@ -107,8 +109,8 @@ const hostLine = (
 }
 
 /**
- * Returns the inputs that describe one member, and what no input can express. For another tool's member, that
- * is only `ca-cert`.
+ * Returns the inputs that describe one member, and in `gaps` what no input can express. Another tool's member
+ * yields only `ca-cert`.
  */
 const inputsForMember = (
   desired: Desired,
@@ -161,8 +163,9 @@ const etcdArgsInput = (desired: Desired, member: Member, settings: Settings): De
 }
 
 /**
- * Returns `certificate-days` as a member's certificate shows it, and `renew-before` if the present one is too
- * long for that. Returns neither if the certificate or its CA is missing, or if the CA's end cut it short.
+ * Returns `certificate-days` from the lifetime of a member's certificate, and a shorter `renew-before` if the
+ * current value is not below that lifetime. Returns neither if the certificate or its CA is missing, or if
+ * the CA expires no later.
  */
 const certificateLifetimeInputs = ({ certificates }: Desired, { files }: HostObserved): InputTexts => {
   const ca = readCertificate(files.ca?.text ?? '')

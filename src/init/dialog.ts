@@ -22,7 +22,7 @@ const PASTE_MS = 50
 
 /**
  * Returns a prompt that reads from a terminal, with line editing. Lines that are pasted together are one
- * answer. It rejects with Cancelled.
+ * answer. The prompt rejects with Cancelled if the user closes the input.
  */
 export const terminalPrompt =
   (input: Readable, output: Writable): NonNullable<Dialog['prompt']> =>
@@ -70,7 +70,8 @@ export interface Question {
 
 /**
  * Returns the checked answer to a question: the value of its flag, else what the user types, else the
- * suggested answer. The user is asked again after a wrong answer. Any other wrong answer throws Failure.
+ * suggested answer. Asks again after a wrong answer at the terminal. A wrong flag, or a wrong suggestion
+ * without a terminal, throws Failure.
  */
 export const askQuestion = async (
   { print, prompt }: Dialog,

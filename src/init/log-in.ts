@@ -18,9 +18,9 @@ export interface LoggedIn {
 type UnknownKey = Extract<ConnectTrouble, { kind: 'host-key' }>
 
 /**
- * Logs in to every host. An unknown host key ends its connection before the login; the person then confirms
- * the fingerprint, and the next attempt knows the key. A changed or revoked key is never offered for that.
- * Throws Failure.
+ * Logs in to every host, and returns the sessions and their known_hosts lines. At an unknown host key it
+ * disconnects before the login, asks the user to confirm the fingerprint, and tries again. A changed or
+ * revoked key cannot be confirmed. Throws Failure.
  */
 export const logInConfirmingHostKeys = async (
   { desired, secrets, commands }: Inputs,
@@ -95,7 +95,10 @@ const confirmKeys = async (keys: readonly UnknownKey[], dialog: Dialog): Promise
     })
 }
 
-/** Returns a plain line for each key that `knownHosts` trusts for one of the targets. */
+/**
+ * Returns known_hosts text with one unhashed line for each key that `knownHosts` trusts for one of the
+ * targets.
+ */
 export const knownHostsFor = (targets: readonly SshTarget[], knownHosts: string): string => {
   const { entries } = parseKnownHosts(knownHosts)
   const lines = targets.flatMap(({ host, port }) => {

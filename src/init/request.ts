@@ -56,8 +56,9 @@ export const parseInputs = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs =
   })
 
 /**
- * Parses inputs as for `health`, so that the CA and the host keys may still be unknown. `accept-new` only
- * keeps the parser from asking for host keys: `logInConfirmingHostKeys` always checks them strictly.
+ * Parses the inputs for a first look at the hosts, when the CA and the host keys may still be unknown. It
+ * sets `health` and `accept-new` only so that the parser requires neither: `logInConfirmingHostKeys` checks
+ * host keys strictly.
  */
 export const parseForLook = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs =>
   parseInputs(
@@ -259,7 +260,7 @@ const checkKeyFile = (path: string): void => {
     throw new Failure({ what: 'cannot use that file', why: key.problem })
 }
 
-/** Asks for a key's passphrase. Returns an empty text if it has none, or if there is no terminal. */
+/** Asks for a key's passphrase. Returns an empty text if the key needs none, or if there is no terminal. */
 const askPassphrase = async (key: string, dialog: Dialog): Promise<string> => {
   const plain = checkPrivateKey(key)
   if (plain.ok || plain.kind !== 'needs-passphrase' || !dialog.prompt) return ''
@@ -332,7 +333,10 @@ const askPaths = async ({ flags }: CommandLine, address: string, around: Surroun
   return { workflowPath, keysDir: absolutePath(keys, around) }
 }
 
-/** Throws Failure if keys could be committed: from any work tree, or from the workflow's project. */
+/**
+ * Throws Failure if the folder for keys is inside a Git work tree or the workflow's project, where keys could
+ * be committed.
+ */
 const checkKeysDir = (folder: string, workflowPath: string): void => {
   const project = /^(.+)\/\.\w+\/workflows$/.exec(realPath(dirname(workflowPath)))?.[1]
   const root = repositoryRoot(folder) ?? project

@@ -34,9 +34,9 @@ export const NEW_CLUSTER: InputTexts = {
 }
 
 /**
- * Works out the workflow's inputs for these hosts, with a new CA if they have no cluster and none is given,
- * makes a plan with them, and prints its warnings. Given inputs win over detected ones. Only reads on the
- * hosts. Throws Failure if a deploy would be refused.
+ * Returns the workflow's inputs for these hosts and the plan of a deploy with them, and prints the warnings.
+ * Given inputs win over detected ones. Creates a CA if there is neither a cluster nor a given CA. Changes no
+ * host. Throws Failure if a deploy would be refused.
  */
 export const surveyHosts = async (
   given: InputTexts,
@@ -76,9 +76,9 @@ const caForNewCluster = async (given: InputTexts, { keepSecret }: Surroundings):
 }
 
 /**
- * Returns the inputs that describe the cluster on the hosts, or undefined if no host has an etcd service. It
- * looks for the service (and asks if there are several), then the members' addresses, then the rest, and
- * prints what no input can describe. Throws Failure if there is no CA certificate.
+ * Returns the inputs that describe the cluster on the hosts, or undefined if no host has an etcd service.
+ * Asks the user to choose if there are several services, and prints what no input can describe. Throws
+ * Failure if there is no CA certificate.
  */
 const detectClusterInputs = async (
   given: InputTexts,

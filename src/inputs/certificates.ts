@@ -188,7 +188,10 @@ const readClientPair = (
   return pair
 }
 
-/** Reports problems of PEM inputs. If a text is not PEM at all, that reason is shown instead. */
+/**
+ * Reports problems of certificate and key inputs to the form. For an input that is not PEM at all, reports
+ * that instead of the given problem.
+ */
 const reportPemProblems = (
   form: Form,
   problems: readonly {

@@ -25,9 +25,9 @@ export interface ClientPairProblem {
 }
 
 /**
- * Checks that a certificate and a key can be used together as a client of etcd at `now`, and returns them as
- * canonical PEM, or their problems. If the certificate comes from a CA in `caPem`, its chain is checked too.
- * No problem quotes either text.
+ * Checks that a certificate and a key work together as a client of etcd at `now`. Returns them as canonical
+ * PEM, or their problems, which never quote the certificate or key. If the certificate comes from a CA in
+ * `caPem`, its chain is checked too.
  */
 export const checkClientPair = (
   certText: string,

@@ -66,7 +66,10 @@ const parseMetricsUrl = (text: string) => {
   return readMetricsUrl(url) === undefined ? bad(url, NO_URL, METRICS_URL_EXAMPLE) : good(url)
 }
 
-/** Returns a clause if a URL has the address of one member. All members get the same URLs. */
+/**
+ * Returns why a metrics URL cannot serve all members, as a clause: it has the address of one of several
+ * members. Otherwise undefined.
+ */
 const whyNotForAllMembers = ({ host }: MetricsUrl, members: readonly Member[]): string | undefined => {
   const owner = members.find(({ address }) => address === bareHost(host))
   return owner === undefined || members.length === 1
@@ -196,7 +199,9 @@ const readEtcdArgs = (form: Form, version: string, writesUnits: boolean): readon
   return faults.length + wrong.length === 0 ? values : undefined
 }
 
-/** Reports each port below 1024, which the service user cannot bind without the hardened unit. */
+/**
+ * Reports a `client-port` or `peer-port` below 1024, which the service user cannot bind without `hardening`.
+ */
 const checkLowPorts = (form: Form, ports: Ports, user: string): void => {
   for (const [input, port, example] of [
     ['client-port', ports.client, '2379'],
@@ -208,7 +213,10 @@ const checkLowPorts = (form: Form, ports: Ports, user: string): void => {
   }
 }
 
-/** Reports each member that already listens on 127.0.0.1, which `local-http-listener` needs for itself. */
+/**
+ * Reports each member whose address is 127.0.0.1 or a DNS name. Its etcd already listens on 127.0.0.1, which
+ * `local-http-listener` needs for itself.
+ */
 const checkLocalListener = (form: Form, members: readonly Member[]): void => {
   for (const { address, name } of members) {
     const why =
@@ -222,7 +230,10 @@ const checkLocalListener = (form: Form, members: readonly Member[]): void => {
 /** A warning names only the most serious bugs, which are reason enough. */
 const MAX_FAULTS_NAMED = 3
 
-/** Returns a warning if a release is at its end of life or lacks important fixes, otherwise undefined. */
+/**
+ * Returns a warning if a release is at its end of life, or if a later patch has important fixes. Returns none
+ * for the recommended release, or the best known patch of a later minor.
+ */
 export const releaseWarning = (text: string): string | undefined => {
   const version = parseVersion(text)
   if (version === undefined) return undefined
@@ -287,7 +298,10 @@ const readDigests = (form: Form, version: string): DesiredRelease['archiveSha256
 
 const ARCHIVE_EXAMPLE = 'dist/etcd-v{version}-linux-{arch}.tar.gz'
 
-/** Checks that `archive` names a file on the runner. Archives of intermediate releases are checked later. */
+/**
+ * Reports an `archive` that is malformed or names no file on the runner. With `{arch}`, one architecture is
+ * enough. `{version}` is tried only for `version`, if set; intermediate releases are checked later.
+ */
 const checkArchive = (form: Form, archive: string, version: string): void => {
   const note = (rule: string): void =>
     form.fault('archive', { value: archive, rule, example: ARCHIVE_EXAMPLE })

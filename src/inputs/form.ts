@@ -84,8 +84,8 @@ const joinAndPercentDecode = (given: string): string =>
   repeatUntilStable(given, (text) => decodePercentEscapes(text.replace(SEPARATORS, '')))
 
 /**
- * Decodes each run of base64 or hex that is long enough for a key, as Latin-1. `whole` is `text` after
- * `joinAndPercentDecode`.
+ * Returns the decoded text (Latin-1) of each stretch of base64 or hex in `text` that is long enough for a
+ * key. `whole` is `text` after `joinAndPercentDecode`.
  */
 const possibleDecodings = (text: string, whole: string): readonly string[] => {
   // A blank may also be what separates the encoded text from a word before it.
@@ -98,8 +98,8 @@ const possibleDecodings = (text: string, whole: string): readonly string[] => {
 }
 
 /**
- * Returns a run of base64 characters and, if it begins with a name as in `KEY=LS0t`, also the part after the
- * `=`. Such a name consists of base64 characters too.
+ * Returns the parts of a text that may be base64: the whole text and, for an assignment such as `KEY=LS0t`,
+ * also the value.
  */
 const base64Candidates = (run: string): readonly string[] => {
   const valueStart = run.search(/=(?=[^=])/) + 1
@@ -250,7 +250,8 @@ const FREE_WORDS: ReadonlySet<InputName> = new Set<InputName>([
 ])
 
 /**
- * Reports each ordinary input that holds a key or a line of one. Used as a name, it would be in every log.
+ * Reports each input that is not meant for secrets, but holds PEM, a private key or a line of a key. Such a
+ * value would appear in logs.
  */
 export const rejectMisplacedSecrets = (form: Form): void => {
   for (const input of INPUT_NAMES) {
@@ -273,8 +274,8 @@ const WITH_REMARKS: ReadonlySet<InputName> = new Set<InputName>([
 ])
 
 /**
- * Reports each input that is not valid UTF-8 outside of comments, as happens with Latin-1 or GBK files. A
- * name, a path or a passphrase would silently lose characters.
+ * Reports each input that has invalid UTF-8 outside of `#` comments, as from a Latin-1 or GBK file: a name or
+ * path would silently lose characters. Skips PEM and known_hosts.
  */
 export const rejectInvalidUtf8 = (form: Form): void => {
   for (const input of INPUT_NAMES) {
@@ -289,7 +290,9 @@ const NO_UTF8 = 'contains characters that are not valid UTF-8; save the file tha
 const STRAYED = 'contains what looks like a key, a certificate or a password, which does not belong here'
 const EMPTY = 'is empty; omit the input to use its default'
 
-/** Checks whether a value is a piece of a secret with at least 16 characters, such as one pasted line. */
+/**
+ * Checks whether a value has at least 16 characters and occurs in a secret, as one pasted line of a key does.
+ */
 const isPartOfSecret = (value: string, secret: string): boolean =>
   value.length >= 16 && secret.includes(value)
 

@@ -118,7 +118,10 @@ export const readLayout = (form: Form, asked: Asked | undefined): Layout | undef
   })
 }
 
-/** Checks whether an input is `none`. An empty one would keep what the cluster has. */
+/**
+ * Checks whether an input is the word `none`. Users need that word because an empty input keeps the cluster's
+ * value.
+ */
 export const saysNone = (form: Form, input: KeptInput): boolean => form.text(input).toLowerCase() === 'none'
 
 /**
@@ -136,7 +139,7 @@ export const readInputsLeftToCluster = (
   return { leftOut }
 }
 
-/** Returns the places that the inputs set, without those that got a default. */
+/** Returns the directories, service name, user and ports that the user has set, without defaults. */
 export const givenPlaces = (form: Form, { layout, etcd }: Desired): GivenPlaces => ({
   ...(form.isSet('bin-dir') && { binDir: layout.binDir }),
   ...(form.isSet('ca-dir') && { caDir: layout.caDir }),
@@ -156,8 +159,8 @@ const EXAMPLES: Readonly<Record<DirectoryInput, string>> = {
 }
 
 /**
- * Reports directories that are inside etcd's own. A foreign file there keeps etcd from starting, or is lost
- * when the data is wiped.
+ * Reports each directory input that is inside `data-dir` or `wal-dir`, but `wal-dir` only inside
+ * `data-dir/member`. A foreign file there keeps etcd from starting, or is lost when the data is wiped.
  */
 const checkNesting = (
   { 'data-dir': data, 'wal-dir': wal, 'bin-dir': bin, 'ca-dir': ca }: Directories,
@@ -182,8 +185,8 @@ const checkNesting = (
 const isInMemberDirectory = (wal: string, data: string): boolean => isWithin(wal, `${data}/member`)
 
 /**
- * Reports a wal-dir inside data-dir. The service user could replace it with a link to any directory, which
- * root would then hand over to that user. Operations that write no units accept a cluster as it is.
+ * Reports a wal-dir inside data-dir. The service user could replace wal-dir with a link to any directory,
+ * which root would then hand over to that user.
  */
 const reportWalInsideDataDir = (
   { 'data-dir': data, 'wal-dir': wal }: Directories,

@@ -19,9 +19,9 @@ interface CommentContext<T> {
 }
 
 /**
- * Returns a fault for an item that ended up in a comment because lines were joined, as YAML's `>` does. Real
- * comments often say things like "was 10.0.0.9", so there must be a sign of joining: the line is the only
- * one, or another comment follows the item.
+ * Returns a fault if a line's `#` comment has swallowed a list item because lines were joined, as YAML's `>`
+ * does. A real comment may say "was 10.0.0.9", so this fires only if the list has a single line, or another
+ * `#` follows the item.
  */
 export const findItemInComment = <T>(
   line: string,
@@ -64,8 +64,8 @@ export const findWrongCommentSign = (line: string): Fault | undefined => {
 export const looksLikeItem = (text: string): boolean => /[.:=]|^--|^\S{30}|\s\S{30}/.test(text)
 
 /**
- * Returns the items of more than three characters, each without its last one. This recognizes `etcd-b` in a
- * comment as an item if `etcd-a` is one.
+ * Returns each item of more than three characters without its last character. With the item `etcd-a`, this
+ * shows that `etcd-b` in a `#` comment is probably an item too.
  */
 export const itemPrefixes = (items: readonly string[]): ReadonlySet<string> =>
   new Set(items.filter((item) => item.length > 3).map((item) => item.slice(0, -1)))
@@ -79,9 +79,9 @@ const STRINGIFIED_OBJECT = /^(?:Array|Object|\[object \w+\](?:,\[object \w+\])*|
 export const MARK = /^\s*(?:`{3,}[\w-]*|~{3,}[\w-]*|---|\.{3}|sep=.?)\s*$/i
 
 /**
- * Converts a list that another program printed to plain items: JSON (`toJSON(...)`, `terraform output
- * -json`), Terraform's own form, or YAML on one line. Other JSON and texts like `[object Object]` are faults,
- * and any other text only loses the lines that frame it.
+ * Converts a list in JSON (`toJSON(...)`, `terraform output -json`), Terraform's form or YAML's `[a, b]` to
+ * plain text. Other JSON and texts like `[object Object]` are faults. Any other text is returned without
+ * framing lines, such as Markdown fences.
  */
 export const unpackList = (given: string): Parsed<string> => {
   const text = given
@@ -104,7 +104,10 @@ export const unpackList = (given: string): Parsed<string> => {
     : bad(whole, 'is JSON, but not a list of strings', EXAMPLE)
 }
 
-/** Unpacks a bracketed list on each line, as a repeated flag produces. Undefined for any other text. */
+/**
+ * Converts several lines that each hold a list in brackets, as from a repeated flag, to one plain list.
+ * Undefined for any other text.
+ */
 const unpackListPerLine = (text: string): Parsed<string> | undefined => {
   const lists = text.split('\n').map((line) => line.trim())
   if (lists.length < 2 || !lists.every((list) => list.startsWith('[') && list.endsWith(']'))) return undefined
@@ -162,7 +165,8 @@ export const findTitle = <T>(
 }
 
 /**
- * Returns a fault if each row is an address with a name or a remark, which would count as several members.
+ * Returns a fault if `hosts` looks like a pasted table: each row has an address and a name or remark, which
+ * would count as separate members.
  */
 export const findNameColumn = (rows: readonly (readonly string[])[]): Fault | undefined => {
   const [head = [], ...below] = rows
@@ -249,7 +253,10 @@ export const listParser =
     return faults.length === 0 ? { ok: true, value: values } : ({ ok: false, faults } satisfies Parsed<never>)
   }
 
-/** Returns the unquoted lines of a list whose items may contain separators. Comments are kept. */
+/**
+ * Returns the non-empty lines of a list input without their quotes. Does not split at commas, and keeps `#`
+ * comments.
+ */
 export const listLines = (text: string): readonly string[] => {
   const plain = unpackList(text)
   return nonEmptyLines(plain.ok ? plain.value : text).map(withoutPaddingAndQuotes)

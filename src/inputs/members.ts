@@ -21,7 +21,8 @@ export type HostsRead = Pick<Desired, 'members' | 'leaving'>
 
 /**
  * Reads `hosts`: one member per line, each with its own name, address and login. Members marked `leave` are
- * returned only to operations that change members. Returns undefined if the lines cannot be used.
+ * returned only to operations that change members. These also reject an even count without
+ * `allow-even-members`. Returns undefined if the lines cannot be used.
  */
 export const readMembers = (
   form: Form,

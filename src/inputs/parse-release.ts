@@ -58,7 +58,9 @@ const parseDigestOfBuild = (text: string, build: Omit<ArchiveDigest, 'sha256'>):
   return parsed.ok ? good({ ...build, sha256: parsed.value }) : parsed
 }
 
-/** Returns the releases (`X.Y.Z` or `X.Y.Z/ARCH`) that have more than one digest. */
+/**
+ * Returns the releases (`X.Y.Z` or `X.Y.Z/ARCH`) that are listed more than once, even with the same digest.
+ */
 export const ambiguousReleases = (digests: readonly ArchiveDigest[]): readonly string[] => {
   const names = digests.map(({ version, arch }) => (arch === '' ? version : `${version}/${arch}`))
   return [...new Set(names.filter((name, at) => names.indexOf(name) !== at))]

@@ -17,8 +17,8 @@ const QUOTED_ITEMS = new RegExp(`(?<=^|[\\s[,;，；、])(?:${QUOTED})`, 'g')
 const ONLY_QUOTED = new RegExp(`^(?:${QUOTED})$`)
 
 /**
- * Overwrites each quoted item with as many `"`, so that a search matches nothing in it. All else keeps its
- * position.
+ * Replaces every character of each quoted item with `"`, so that a search for separators skips the item. The
+ * text keeps its length.
  */
 const maskQuotedItems = (text: string): string =>
   text.replace(QUOTED_ITEMS, (item) => '"'.repeat(item.length))
@@ -49,8 +49,9 @@ const startsWithSlash = (prefix: string): boolean => prefix.startsWith('/')
 const endsWithSlash = (prefix: string): boolean => prefix.endsWith('/')
 
 /**
- * Rates how likely a line that was split at its separators is a list, like `/a/, /b/`, rather than one
- * prefix, like `/cn=a,ou=b/`. `prefixes` are the non-empty `pieces` without blanks and quotes.
+ * Rates how likely a line is a list of key prefixes, like `/a/, /b/`, rather than one prefix, like
+ * `/cn=a,ou=b/`. `pieces` is the line split at its separators; `prefixes` are the non-empty pieces without
+ * blanks and quotes.
  */
 const rateAsList = (pieces: readonly string[], prefixes: readonly string[]): LineReading['fit'] => {
   const [first = '', ...later] = prefixes
@@ -73,8 +74,8 @@ const rateAsList = (pieces: readonly string[], prefixes: readonly string[]): Lin
 }
 
 /**
- * Interprets a line without its comment as a list of key prefixes. Returns them, and how likely that is what
- * was meant.
+ * Splits a line of `restore-keys`, given without its `#` comment, into key prefixes. Also rates how likely
+ * the user meant such a list.
  */
 const readAsPrefixList = (text: string): LineReading => {
   const strings = jsonStrings(text)

@@ -184,7 +184,7 @@ export const readSnapshotPolicy = (form: Form): SnapshotPolicy | undefined => {
 const HOSTS_EXAMPLE = '192.168.1.1, 192.168.1.2, 192.168.1.3'
 const ENDPOINTS_EXAMPLE = 'https://192.168.1.1:2379, https://192.168.1.2:2379, https://192.168.1.3:2379'
 
-/** Reads `endpoints`: client URLs, each only once. */
+/** Reads the client URLs in `endpoints`, and reports any that is repeated. */
 export const readEndpoints = (form: Form): readonly string[] | undefined => {
   const endpoints = form.askList('endpoints', parseEndpoint)
   const twice = endpoints?.filter((url, index) => endpoints.indexOf(url) !== index) ?? []
@@ -269,8 +269,8 @@ export interface InputOrigins {
 }
 
 /**
- * Reports flags that are given and empty where omitting them would do something more drastic. That is what
- * `--expect-plan "$DIGEST"` becomes if the variable is not set.
+ * Reports `restore-keys`, `expect-plan` or `snapshot-encrypt-to` if it is given but empty, and the run would
+ * so lose a safeguard. This catches `--expect-plan "$DIGEST"` with an unset variable.
  */
 const reportEmptySafetyFlags = (form: Form, asked: Asked | undefined): void => {
   const guards = [
@@ -284,7 +284,10 @@ const reportEmptySafetyFlags = (form: Form, asked: Asked | undefined): void => {
   }
 }
 
-/** Reads the inputs that `Desired` has a field for only if they are set. */
+/**
+ * Reads `prune`, `force-new-cluster`, `max-fsync` and `move-data`. The result has no field for one that is
+ * unset or false.
+ */
 const readOptionalSettings = (
   form: Form,
   asked: Asked | undefined,
@@ -310,8 +313,8 @@ const readSshAccess = (form: Form, defaults: SshDefaults, needs: SshNeeds, now: 
 }
 
 /**
- * Reads `Desired`, and the credentials and the proxy command that must stay out of it.
- * Problems are reported in the order in which the inputs are read here.
+ * Reads the inputs into `Desired`, which is undefined if a needed one is invalid. Returns the credentials and
+ * the SSH proxy command separately. Problems are reported in the order of reading.
  */
 const readDesired = (form: Form, env: RunnerEnvironment, now: Date) => {
   const word = form.ask('operation', oneOf(OPERATION_WORDS))
@@ -364,8 +367,8 @@ const readDesired = (form: Form, env: RunnerEnvironment, now: Date) => {
 }
 
 /**
- * Reads and validates every input, before any connection. Throws one Failure that lists all problems, those
- * of the inputs' origin first. The Failure never contains a secret.
+ * Reads and validates every input, before any connection. Throws one Failure that lists all problems,
+ * starting with those that the caller passes in. The Failure never contains a secret.
  */
 export const readInputs = (
   read: ReadInput,

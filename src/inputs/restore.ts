@@ -47,8 +47,9 @@ export const readGoneMembers = (form: Form, members: readonly Member[]): readonl
 }
 
 /**
- * Reads the key prefixes in `restore-keys`, and the lines of it that are ambiguous. Reports an empty list if
- * the run is to restore keys, because that must not lead to a restore of the whole cluster.
+ * Returns the key prefixes in `restore-keys`, and its ambiguous lines. An empty list is a problem for the
+ * operation `restore-keys` or with `overwrite`, because it must not lead to a restore of the whole cluster.
+ * Warns of prefixes that a `#` hides.
  */
 const readKeyPrefixes = (form: Form, { operation }: Asked, overwrite: boolean | undefined) => {
   const list = form.askOr('restore-keys', parsePrefixes, { keys: [], unclear: [], hidden: [] })
@@ -93,8 +94,8 @@ const readRestore = (form: Form, asked: Asked, members: readonly Member[]): Rest
 }
 
 /**
- * Reads the inputs of `destroy`, and reports a missing `confirm` unless the run only plans. Returns undefined
- * if one of them is malformed.
+ * Reads the inputs of `destroy`; undefined if one is malformed. Reports a missing `confirm`, unless the run
+ * only plans.
  */
 const readDestroy = (form: Form, { mode }: Asked, members: readonly Member[]): DestroyAsked | undefined => {
   if (mode === 'do' && !form.isSet('confirm')) {
@@ -111,8 +112,8 @@ const readDestroy = (form: Form, { mode }: Asked, members: readonly Member[]): D
 const YEAR_MS = 366 * 86_400_000
 
 /**
- * Reads `max-snapshot-age` in milliseconds, and reports it if `endpoints` is set too. Returns undefined if it
- * is not set or malformed.
+ * Returns `max-snapshot-age` in milliseconds; undefined if it is not set or malformed. Reports a problem if
+ * `endpoints` is set too.
  */
 const readMaxSnapshotAge = (form: Form): number | undefined => {
   if (form.isSet('max-snapshot-age') && form.isSet('endpoints')) {

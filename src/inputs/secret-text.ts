@@ -60,8 +60,8 @@ const decodeBackslashEscapes = (text: string): string =>
 const ESCAPED: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', '/': '/' }
 
 /**
- * Decodes one layer of percent-encoding, and `+` as a blank in form-encoded PEM. That is safe, because PEM
- * and base64 have no percent sign.
+ * Decodes one layer of percent-encoding, and `+` as a blank in form-encoded PEM. Plain PEM and base64 have no
+ * percent sign, so they stay intact.
  */
 export const decodePercentEscapes = (text: string): string => {
   const isForm = /BEGIN\+[A-Z]/.test(text)

@@ -39,8 +39,9 @@ export const gatherSecrets = (read: (input: InputName) => string, client: Client
   })
 
 /**
- * Returns every text that must be masked: each secret input as given, each of its decoded layers, and its
- * plain PEM. The inputs need not be valid, because secrets are masked before anything else happens.
+ * Returns the texts to mask: each secret input as given, decoded step by step, and as plain PEM, and any
+ * other input that holds a private key. Very short texts are left out. The inputs need not be valid, because
+ * masking comes first.
  */
 export const secretTexts = (read: ReadInput): readonly string[] => {
   const forms = [...HIDDEN_INPUTS].map(read).flatMap((given) => [...pemLayers(given), cleanPem(given)])

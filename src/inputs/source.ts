@@ -58,8 +58,8 @@ export interface SourceOptions {
 }
 
 /**
- * Replaces a leading `~` with the user's home directory. YAML never does that, and a shell not after `=` or
- * `@`.
+ * Replaces a leading `~` with the user's home directory. YAML never expands it, and a shell does not after
+ * `=` or `@`.
  */
 export const expandTilde = (
   path: string,

@@ -137,7 +137,10 @@ const checkLoginKey = (form: Form, { needed, agent }: SshNeeds): void => {
 
 const KNOWN_HOSTS_EXAMPLE = '192.168.1.1 ssh-ed25519 AAAAC3Nza...'
 
-/** Reports invalid known_hosts lines, each target without a key, and an empty text if `strict`. */
+/**
+ * Reports the problems of `ssh-known-hosts`: an empty text if `strict`, invalid lines, or else each host in
+ * `targets` that has no key there.
+ */
 const checkKnownHosts = (
   form: Form,
   text: string,

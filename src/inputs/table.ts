@@ -88,7 +88,7 @@ export type Parsed<T> =
 
 export type Parser<T> = (text: string) => Parsed<T>
 
-/** Returns a successful parse result. As a parser, it accepts any text. */
+/** Wraps a value in a successful parse result. Also serves as a parser that accepts any text. */
 export const good = <T>(value: T): Parsed<T> => ({ ok: true, value })
 
 /** Returns a failed parse result whose value is a secret and must not be shown. */

@@ -48,7 +48,9 @@ export const STATUS: Question<StatusEntry> = {
 /** The revision argument that means "the member's newest revision" to etcd. */
 export const NEWEST = '0'
 
-/** Returns the question for the hash of all keys (HashKV) at a decimal revision. */
+/**
+ * Returns the etcdctl command and parser that get a member's hash of all keys (HashKV) at a decimal revision.
+ */
 export const hashAt = (revision: string): Question<HashKvEntry> => ({
   command: (access) => endpointHashKv({ ...access, commandTimeoutMs: HASH_TIMEOUT_MS }, revision),
   read: hashKvAnswer,
@@ -63,9 +65,9 @@ export interface EndpointRoute {
 }
 
 /**
- * Asks all endpoints with one etcdctl, on the first route, because starting etcdctl takes longer than an
- * answer. An endpoint without a timely answer is asked again on its own route: one failure can hide other
- * answers or their reasons. Returns the answers in the order of `routes`. They never reject.
+ * Sends one query to several endpoints, and returns a promise of each answer, in order; none rejects. If
+ * their URL schemes agree, they share one etcdctl, run by the first of `routes`, because its start is slow.
+ * An endpoint without a good, timely answer is asked again alone: one failure can hide other answers.
  */
 export const askTogether = <T>(
   routes: readonly EndpointRoute[],
@@ -107,7 +109,7 @@ export const joinEndpoints = (
   return { argv, timeoutMs: timeoutMs * (1 + others.length) }
 }
 
-/** Runs the etcdctl command of a question against one endpoint, and parses the answer. Never rejects. */
+/** Runs one etcdctl query against one endpoint, and parses the answer. Never rejects. */
 export const askEndpoint = <T>(
   { run, access }: EndpointRoute,
   { command, read }: Question<T>,

@@ -26,8 +26,8 @@ export interface HostWithResults extends SeenHost {
 }
 
 /**
- * Returns the commands that each running member is asked: member list and status. A member without a quorum
- * returns only its status.
+ * Returns the etcdctl commands that a look runs for each running member: member list and status. A member
+ * without a quorum answers only the status.
  */
 export const memberCommands = ({ clientUrl }: Pick<Member, 'clientUrl'>): readonly EtcdctlCommand[] => {
   const access = { endpoint: clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS }
@@ -103,7 +103,8 @@ export const observeCluster = (hosts: readonly HostWithResults[]): ClusterSeen =
 }
 
 /**
- * Returns the IDs of listed members that are on none of `hosts`, but answer when a serving host asks them.
+ * Returns the IDs of the members in the member list that are on none of `hosts`, but answer a status request
+ * from the host of a serving member.
  */
 export const observeMembersOutsideHosts = async (
   hosts: readonly SeenHost[],
@@ -125,10 +126,9 @@ export const observeMembersOutsideHosts = async (
 }
 
 /**
- * Compares the data of the serving members, and also returns those whose certificate was allowed to request a
- * hash. `divergenceIn` requires that they have applied their log, which holds because they returned the
- * member list: that is a linearizable read since 3.5, and older releases serve nobody until the log is
- * applied (server/embed/serve.go).
+ * Compares the data of the serving members. Also returns, as `granted`, members whose own certificate etcd
+ * accepted for a hash request. All must have applied their log (see divergenceIn). Their member list proves
+ * that: it is linearizable since 3.5, and older releases serve nobody before (server/embed/serve.go).
  */
 export const observeData = async (members: readonly Serving[]): Promise<DataSeen> => {
   const hostsByName = new Map(members.map(({ seen }) => [seen.member.name, seen]))
@@ -174,7 +174,7 @@ const toMemberStatus = (member: string, entry: StatusEntry): MemberStatus => ({
   ...(entry.leader === '' ? {} : { raft: { term: entry.raftTerm, index: entry.raftIndex } }),
 })
 
-/** Returns the route that asks a member from its own host. */
+/** Returns the etcdctl of a member's own host, with the endpoint and timeout for querying that member. */
 const routeFromOwnHost = ({ member, site }: SeenHost): EndpointRoute => ({
   run: etcdctlOn(site),
   access: { endpoint: member.clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS },
@@ -188,8 +188,9 @@ const routeFromOwnHost = ({ member, site }: SeenHost): EndpointRoute => ({
 const UNREACHABLE_REVISION = '9223372036854775807'
 
 /**
- * Finds the hosts whose certificates etcd's authentication denies the role root. Asks one host for each
- * common name, and skips the names of the members in `granted`. A host that does not answer is not reported.
+ * Finds the active members whose certificate lacks the role root in etcd's authentication. Tests one member
+ * for each common name, unless a member with that name is in `granted`, and so known to have the role. A
+ * member that does not answer is not reported.
  */
 export const observeAccess = async (
   hosts: readonly SeenHost[],

@@ -63,9 +63,9 @@ export interface CommitLatencies extends Percentiles {
 }
 
 /**
- * Writes `count` leased keys through one member, one at a time, and measures the latency that a client sees.
- * Revoking the lease deletes the keys at the end. Throws Failure if the lease or a write fails. An abort
- * rejects with the signal's reason.
+ * Measures the latency of `count` writes through one member, one at a time. Uses etcd's JSON gateway, or
+ * etcdctl if the gateway is unusable. The keys have a lease, which is revoked at the end. Throws Failure if
+ * the lease or a write fails. An abort rejects with the signal's reason.
  */
 export const measureCommitLatency = async (probe: CommitProbe): Promise<CommitLatencies> => {
   const { endpoint, agent, fallback } = probe

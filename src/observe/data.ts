@@ -55,13 +55,10 @@ const HASH_TRIES = 5
 const HASH_PROOFS = 3
 
 /**
- * Checks whether the voters among `members` hold the same data. Changes nothing, and rejects only if
- * `queries` do.
- *
- * Small databases are hashed at the newest revision that all members have. Large ones are hashed only if the
- * statuses raise a doubt: a member applies nothing while it hashes, which is too costly for a routine check.
- * A doubt is followed up until it is proven or gone. The source of a snapshot is compared at any size
- * (snapshot-source.ts).
+ * Checks whether the voters among `members` hold the same data, by their statuses and key hashes. Large
+ * databases are hashed only if repeated statuses suggest a difference without proving it, because a member
+ * applies nothing while it hashes. Changes nothing, and rejects only if `queries` do. The source of a
+ * snapshot is compared at any size (snapshot-source.ts).
  */
 export const compareData = async (
   members: readonly DataMember[],
@@ -92,9 +89,9 @@ interface Recheck {
 const NO_DOUBT: Recheck = { divergence: undefined, doubtful: false }
 
 /**
- * Asks the voters for their statuses again, up to four times, after these suggested that their data differs.
- * Returns whether every round suggests it too, and the divergence that they prove, if any. The statuses that
- * raised the doubt do not count: members may not have served a read by then (see divergenceIn).
+ * Asks for the voters' statuses up to four more times, after the first ones suggested that their data
+ * differs. Returns whether every new round suggests that too, and any divergence that these rounds prove. The
+ * first statuses prove nothing: a member may not have applied its log yet (see divergenceIn).
  */
 const recheckStatuses = async (
   voters: readonly DataMember[],
@@ -132,9 +129,9 @@ const askVoterStatuses = async (voters: readonly DataMember[], queries: DataQuer
 }
 
 /**
- * Compares the voters' hashes, and reports a divergence only if they differ several times in a row. Each
- * retry uses the newest revision that all have by then. If their compactions differ, each member hashes its
- * own newest revision, which is the same for all in an idle cluster (see queryKeyHashes).
+ * Compares the voters' key hashes, in up to five tries. Returns a divergence if they differ three times in a
+ * row, or `unknown` with a reason if they cannot be compared. Retries use the newest common revision, or each
+ * member's own newest if their compactions differ (see queryKeyHashes).
  */
 const compareHashes = async (
   voters: readonly DataMember[],
@@ -208,7 +205,7 @@ const distinctMembers = (members: readonly DataMember[]): readonly DataMember[] 
   )
 
 /**
- * Returns the data comparison that an observation already contains, or undefined if it did not cover every
+ * Returns the result of comparing the members' data during a look, or undefined if that did not cover every
  * member of the cluster. Hosts without a member, such as one that just left, do not matter.
  */
 export const observedComparison = ({ cluster, silent = [] }: Observed): DataCompared | undefined => {
@@ -237,13 +234,11 @@ const COMMAND_TIMEOUT_MS = 60_000
 
 /**
  * Returns the hash of each member's keys at one common revision: `revision`, or if that fails the newest that
- * all have (after etcd tests/robustness/client/kvhash.go). Briefly waits for members that lag behind or are
- * still compacting, because hashes of different compactions cannot be compared. Throws Failure if a member
- * does not answer.
- *
- * At its compact revision, a member returns the hash that it cached at the compaction, or a fresh one if it
- * was restarted since (server/storage/mvcc/hash.go, HashByRev). A request for NEWEST never uses that cache,
- * so an idle cluster is compared that way.
+ * all have (after etcd tests/robustness/client/kvhash.go). Retries briefly while members lag or their
+ * compactions differ; after that, the returned compactions may still differ. Throws Failure if a member does
+ * not answer. Retries ask for the newest revision (NEWEST), which etcd always hashes afresh. At its compact
+ * revision, a member returns a cached hash unless it was restarted since (server/storage/mvcc/hash.go,
+ * HashByRev).
  */
 export const queryKeyHashes = async (
   members: readonly HashSource[],

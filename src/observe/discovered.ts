@@ -12,8 +12,8 @@ export const hasLayout = ({ discovery }: Site): boolean =>
   discovery === undefined || discovery.layout !== undefined
 
 /**
- * Returns a host's facts with the unit, programs and TLS files of a member that another tool has set up. That
- * member's unit no longer counts as another, stopped etcd.
+ * Adds the unit, programs and TLS files of a member that another tool has set up to its host's facts. Removes
+ * that unit from the host's list of other, stopped etcds.
  */
 export const withAdoptedFacts = (
   { unitHolds, ...host }: HostObserved,

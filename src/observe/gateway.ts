@@ -150,7 +150,7 @@ export interface MemberSite {
   readonly site: Site
 }
 
-/** Pairs each session with its member. Drops sessions of hosts that are not among the desired members. */
+/** Pairs each site with its desired member, and drops the sites that have none. */
 export const memberSites = (
   { members }: Pick<Desired, 'members'>,
   sites: readonly Site[],
@@ -166,7 +166,10 @@ export interface Gateways {
   close(): void
 }
 
-/** Opens a gateway reader for each member that has a session. Opens none without a client certificate. */
+/**
+ * Opens a reader of etcd's JSON gateway for each desired member that has a site. Opens none without a client
+ * certificate.
+ */
 export const openGateways = (
   desired: Pick<Desired, 'members'>,
   sites: readonly Site[],

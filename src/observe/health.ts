@@ -38,9 +38,9 @@ export interface HealthProbe {
 }
 
 /**
- * Collects health, status and alarms of every endpoint, and the member list, with the first runner. If that
- * finds no healthy endpoint in time (etcdctl is broken, or its host is cut off), the other runners ask too,
- * and the best view wins. Errors of endpoints and runners are part of the answers, and never thrown.
+ * Collects health, status and alarms of every endpoint, and the member list, with the first etcdctl in
+ * `probe.from`. If that finds no healthy endpoint in time (it is broken, or its host is cut off), the others
+ * there ask too, and the best result wins. Errors are part of the answers, not thrown.
  */
 export const probeHealth = async (probe: HealthProbe): Promise<ClusterAnswers> => {
   const [first, ...further] = probe.from
@@ -55,7 +55,7 @@ export const probeHealth = async (probe: HealthProbe): Promise<ClusterAnswers> =
 
 /**
  * Starts the queries for status and member list now, and returns a copy of `probe` that uses their answers,
- * for one health check. `endpoint health` is left to that check, because it lists the alarms, which adds an
+ * for one health check. `endpoint health` is not started early, because it lists the alarms, which adds an
  * entry to the raft log.
  */
 export const withReadsAhead = ({ prefetch, ...probe }: HealthProbe): HealthProbe => {
@@ -96,7 +96,8 @@ export const comparableMembers = ({ endpoints, members }: ClusterAnswers): reado
   })
 
 /**
- * Returns the queries for a data comparison. A member that does not answer one runner is asked by the next.
+ * Returns the status and hash queries for comparing the members' data. A member that does not answer one
+ * etcdctl in `from` is asked with the next.
  */
 export const dataQueries = ({ from, commandTimeoutMs }: HealthProbe): DataQueries => {
   const askAll = async <T>(
@@ -124,7 +125,10 @@ export const dataQueries = ({ from, commandTimeoutMs }: HealthProbe): DataQuerie
 const isHealthy = (health: Answer<HealthEntry> | undefined): boolean =>
   health?.ok === true && health.value.healthy
 
-/** Rates one runner's view of the cluster. Healthy endpoints count most, then any answers. */
+/**
+ * Rates the answers that one etcdctl got from the cluster; higher is better. Healthy endpoints count most,
+ * then any answers.
+ */
 const scoreView = ({ endpoints }: ClusterAnswers): number =>
   endpoints.reduce((sum, { health, status }) => {
     const healthy = isHealthy(health) ? 1000 : 0
@@ -144,7 +148,7 @@ interface PendingView {
 }
 
 /**
- * Starts the queries of a health check with one etcdctl runner, and returns promises of the first healthy
+ * Starts the queries of a health check with the etcdctl `run`, and returns promises of the first healthy
  * endpoint and of all answers. Health is asked first and by itself, so that the starts of other etcdctl
  * processes do not inflate its latency.
  */
@@ -218,8 +222,8 @@ export interface WaitHealthy {
 }
 
 /**
- * Repeats the health check until it passes or the time is up, and returns the last verdict. Checks at least
- * once. An abort rejects with the signal's reason.
+ * Repeats the health check until it passes, `isHopeless` accepts its verdict, or the time is up. Returns the
+ * last verdict, and checks at least once. An abort rejects with the signal's reason.
  */
 export const waitHealthy = async ({
   look,

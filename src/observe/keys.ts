@@ -1,24 +1,6 @@
 /** Reads and compares the keys of a snapshot and of a running cluster. Only one page of each is in memory. */
-import { createHash, type Hash } from 'node:crypto'
-import { adviceOnAuthenticationError, type Answer, type StatusEntry } from '../cluster/answers.js'
-import type { ClientCounter } from '../cluster/clients.js'
-import {
-  ALL_KEYS,
-  type Bytes,
-  type KeyRange,
-  type KeySample,
-  type KeyState,
-  type Loss,
-  lossCounter,
-  NO_KEYS,
-  prefixRange,
-  type PrefixSurvey,
-  type SnapshotContents,
-  type StoredKey,
-  sampleWithKey,
-} from '../cluster/keys.js'
-import type { RestoreAsked } from '../cluster/snapshots.js'
-import { compareMinors } from '../cluster/version.js'
+import { adviceOnAuthenticationError, type StatusEntry } from '../cluster/answers.js'
+import { ALL_KEYS, type KeyRange, type SnapshotContents, type StoredKey } from '../cluster/keys.js'
 import { parseSnapshotStatus } from '../etcd/data.js'
 import { authenticationInDatabase, knownMembers, readDatabase } from '../etcd/database.js'
 import { endpointStatus, type EtcdctlAccess, type EtcdctlResult } from '../etcd/etcdctl.js'
@@ -32,7 +14,7 @@ import {
   parseLeases,
   parsePages,
 } from '../etcd/transactions.js'
-import { errorClause, Failure } from '../failure.js'
+import { Failure } from '../failure.js'
 import { commandAt } from '../host/as-member.js'
 import { describeHost } from '../host/refusal.js'
 import { dataEtcdctl, type DataEtcdctl, MAX_ANSWER_BYTES, type ScratchEtcd } from '../host/scratch-member.js'
@@ -97,7 +79,7 @@ const endpointRow = async <T>(
   throw new Failure({ what: `${store.name} did not return its ${words[0]}`, where: store.where })
 }
 
-const statusOf = (store: KeyStore): Promise<StatusEntry> =>
+export const statusOf = (store: KeyStore): Promise<StatusEntry> =>
   endpointRow(store, ['status'], parseEndpointStatus)
 
 /** Returns the IDs of all leases. Throws Failure. */
@@ -115,7 +97,7 @@ interface Pages {
  * Reads a page of each range, in as few transactions as etcd accepts. Returns undefined if an answer is too
  * long. Throws Failure.
  */
-const readPages = async (
+export const readPages = async (
   store: KeyStore,
   ranges: readonly KeyRange[],
   how: Pick<PageRequest, 'limit' | 'withValues' | 'isByValue'>,
@@ -149,7 +131,8 @@ export const countKeysIn = async (
   return totals
 }
 
-const countKeys = async (store: KeyStore): Promise<number> => (await countKeysIn(store, [ALL_KEYS]))[0]!
+export const countKeys = async (store: KeyStore): Promise<number> =>
+  (await countKeysIn(store, [ALL_KEYS]))[0]!
 
 /** What scratch-member.sh lets a temporary etcd accept in a transaction. */
 const SCRATCH_OPERATIONS = 4096
@@ -203,8 +186,8 @@ export const examineSnapshotEtcd = async (
 }
 
 const PAGE_BYTES = 4 * 1024 * 1024
-const FIRST_PAGE_KEYS = 64
-const MAX_PAGE_KEYS = 4096
+export const FIRST_PAGE_KEYS = 64
+export const MAX_PAGE_KEYS = 4096
 
 export interface Reading {
   /** They are in order, and do not overlap. */
@@ -219,7 +202,7 @@ interface Counted extends KeyRange {
   readonly total: number
 }
 
-/** Returns the first ranges that together have at most `limit` keys, or else the very first. */
+/** Returns as many leading ranges as hold at most `limit` keys together, but at least one range. */
 const fittingRanges = (ranges: readonly Counted[], limit: number): readonly Counted[] => {
   let sum = 0
   const end = ranges.findIndex(({ total }) => (sum += total) > limit)
@@ -259,190 +242,5 @@ export async function* keysIn(store: KeyStore, reading: Reading): AsyncGenerator
   }
 }
 
-const valueTooLargeFailure = ({ name, where }: KeyStore): Failure =>
+export const valueTooLargeFailure = ({ name, where }: KeyStore): Failure =>
   new Failure({ what: `cannot read the keys of ${name}`, where, why: 'a value has 12 MiB or more' })
-
-/** One key in the snapshot and in the cluster. At least one of them has it. */
-export type KeyPair =
-  | { readonly saved: StoredKey; readonly live: StoredKey | undefined }
-  | { readonly saved: undefined; readonly live: StoredKey }
-
-/**
- * Merges the sorted keys of a snapshot and of a cluster. Yields each key once, in order, with its entry on
- * each side that has it.
- */
-export async function* pairKeys(
-  savedKeys: AsyncIterator<StoredKey, undefined>,
-  liveKeys: AsyncIterator<StoredKey, undefined>,
-): AsyncGenerator<KeyPair> {
-  const next = async (keys: typeof savedKeys) => (await keys.next()).value
-  let [saved, live] = await Promise.all([next(savedKeys), next(liveKeys)])
-  for (;;) {
-    if (live && (!saved || live.key < saved.key)) {
-      yield { saved: undefined, live }
-      live = await next(liveKeys)
-    } else if (!saved) return
-    else if (saved.key === live?.key) {
-      yield { saved, live }
-      ;[saved, live] = await Promise.all([next(savedKeys), next(liveKeys)])
-    } else {
-      yield { saved, live: undefined }
-      saved = await next(savedKeys)
-    }
-  }
-}
-
-/**
- * Values are compared in databases up to this size. In larger ones a key counts as older if it was written.
- */
-const MAX_COMPARED_BYTES = 32 * 1024 * 1024
-/**
- * etcd loads the values of a page even if it returns only the keys. A page should cost it about this much.
- */
-const LOADED_BYTES = 32 * 1024 * 1024
-
-/** Returns the most keys in a page for a store with this many keys and bytes. */
-const keysPerPage = (number: number, bytes: number): number =>
-  Math.min(MAX_PAGE_KEYS, Math.max(FIRST_PAGE_KEYS, Math.ceil((number * LOADED_BYTES) / (bytes + 1))))
-
-/**
- * Passes each key of a snapshot, and whether it has a lease, to `counter`, which tells from them which
- * programs use the cluster. `version` is that of the temporary etcd. Throws Failure.
- */
-export const countSnapshotClients = async (
-  { contents, keys }: ScratchMember,
-  version: string,
-  counter: ClientCounter,
-): Promise<void> => {
-  const maxKeys = keysPerPage(contents.keys, contents.sizeInUseBytes)
-  // Since 3.7 etcd takes keys without values from its index, which knows no leases, unless it must sort them
-  // by value (server/etcdserver/txn/range.go, FastKeysOnly). So each page is read once more in that way.
-  const hidesLeases = compareMinors(version, '3.7.0') >= 0
-  const withLeases = async (page: readonly StoredKey[]): Promise<readonly StoredKey[]> => {
-    if (!hidesLeases || page.length === 0) return page
-    const range = { from: page[0]!.key, to: `${page.at(-1)!.key}\0` }
-    const read = await readPages(keys, [range], { limit: page.length, withValues: false, isByValue: true })
-    if (read === undefined) throw valueTooLargeFailure(keys)
-    return read.pages[0]!.keys
-  }
-  const page: StoredKey[] = []
-  const countPage = async (): Promise<void> => {
-    for (const { key, lease } of await withLeases(page.splice(0))) counter.add(key, lease !== '')
-  }
-  for await (const key of keysIn(keys, { ranges: [ALL_KEYS], withValues: false, maxKeys }))
-    if (page.push(key) === maxKeys) await countPage()
-  await countPage()
-}
-
-/**
- * Counts the keys that restoring a snapshot would delete, bring back or set to an older value, by comparing
- * it with one member, which needs no quorum. `onGone` gets each key that only the cluster has. Never rejects.
- */
-export const countRestoreLoss = async (
-  { contents, keys }: ScratchMember,
-  site: Site,
-  access: EtcdctlAccess,
-  onGone?: (key: Bytes) => void,
-): Promise<Answer<Loss>> => {
-  try {
-    const cluster = { ...clusterKeys(site, access), isLocal: true }
-    const [status, total] = await Promise.all([statusOf(cluster), countKeys(cluster)])
-    const liveBytes = status.dbSizeInUse || status.dbSize
-    const withValues = Math.max(contents.sizeInUseBytes, liveBytes) <= MAX_COMPARED_BYTES
-    const read = (store: KeyStore, number: number, bytes: number) =>
-      keysIn(store, { ranges: [ALL_KEYS], withValues, maxKeys: keysPerPage(number, bytes) })
-    const isSame = (a: StoredKey, b: StoredKey): boolean =>
-      withValues
-        ? a.value === b.value
-        : a.modRevision === b.modRevision && a.createRevision === b.createRevision
-    const counter = lossCounter()
-    const pairs = pairKeys(
-      read(keys, contents.keys, contents.sizeInUseBytes),
-      read(cluster, total, liveBytes),
-    )
-    for await (const { saved, live } of pairs) {
-      if (!saved) {
-        counter.add(live.key, 'gone')
-        onGone?.(live.key)
-      } else if (!live) counter.add(saved.key, 'back')
-      else if (!isSame(saved, live)) counter.add(saved.key, 'older')
-    }
-    return { ok: true, value: counter.result(status.revision) }
-  } catch (error) {
-    return { ok: false, reason: errorClause(error) }
-  }
-}
-
-/** The two ends of `restore-keys`. */
-export interface KeyStores {
-  readonly snapshot: KeyStore
-  readonly cluster: KeyStore
-}
-
-/** The survey of a prefix while its keys are read. */
-interface Tally extends Record<KeyState, KeySample> {
-  added: number
-  bytes: number
-  readonly prefix: string
-  readonly range: KeyRange
-  readonly writes: Map<Bytes, string>
-  readonly hash: Hash
-}
-
-/**
- * Returns the empty counts in which `surveyPrefixes` collects how the keys below one prefix differ between
- * snapshot and cluster.
- */
-const newTally = (prefix: string): Tally => ({
-  prefix,
-  range: prefixRange(prefix),
-  same: NO_KEYS,
-  missing: NO_KEYS,
-  different: NO_KEYS,
-  leased: NO_KEYS,
-  expired: NO_KEYS,
-  added: 0,
-  bytes: 0,
-  writes: new Map(),
-  hash: createHash('sha256'),
-})
-
-/**
- * Compares snapshot and cluster below prefixes that do not overlap. Returns for each prefix, in the order of
- * etcd's keys, how its keys differ and which ones `restore-keys` must write, but no values. Throws Failure.
- */
-export const surveyPrefixes = async (
-  { snapshot, cluster }: KeyStores,
-  prefixes: readonly string[],
-  { overwrite, leases }: Pick<RestoreAsked, 'overwrite' | 'leases'>,
-): Promise<readonly PrefixSurvey[]> => {
-  let alive: ReadonlySet<string> | undefined
-  const stateOf = async (saved: StoredKey, live: StoredKey | undefined): Promise<KeyState> => {
-    if (saved.value === live?.value) return 'same'
-    if (live && !overwrite) return 'different'
-    if (saved.lease !== '' && !(alive ??= await leasesIn(cluster)).has(saved.lease)) return 'expired'
-    // A live lease does not show that the key is wanted: a client keeps its lease when it releases a lock.
-    if (leases !== 'keep' && (saved.lease || live?.lease)) return 'leased'
-    return live ? 'different' : 'missing'
-  }
-  const tallies = prefixes.map(newTally).sort((a, b) => (a.range.from < b.range.from ? -1 : 1))
-  const reading = { ranges: tallies.map(({ range }) => range), withValues: true }
-  let at = 0
-  for await (const { saved, live } of pairKeys(keysIn(snapshot, reading), keysIn(cluster, reading))) {
-    while (!(saved ?? live).key.startsWith(tallies[at]!.range.from)) at++
-    const tally = tallies[at]!
-    if (saved === undefined) {
-      tally.added++
-      continue
-    }
-    const state = await stateOf(saved, live)
-    tally[state] = sampleWithKey(tally[state], saved.key)
-    if (state !== 'missing' && !(state === 'different' && overwrite)) continue
-    const ifRevision = live?.modRevision ?? '0'
-    tally.writes.set(saved.key, ifRevision)
-    tally.bytes += saved.key.length + saved.value.length
-    // The digest is published, so it covers no value: a short one could be guessed from it.
-    tally.hash.update(JSON.stringify([saved.key, ifRevision]))
-  }
-  return tallies.map(({ hash, ...found }) => ({ ...found, sha256: hash.digest('hex') }))
-}

@@ -22,7 +22,7 @@ type LinkResult = Pick<PeerLink, 'outcome' | 'reason'>
 
 /**
  * Tries a TCP connection from a host to `address:port`, through its SSH server or else with its bash. `word`
- * is the greeting of our probe listener at that address, or undefined if there is none.
+ * is the greeting to expect if this run has started a temporary listener there.
  */
 export const tryConnection = async (
   session: HostSession,
@@ -69,7 +69,10 @@ const tryWithBash = async (
   }
 }
 
-/** Classifies an open connection: `probed` if our own listener greeted, otherwise `reached`. */
+/**
+ * Classifies an open connection: `probed` if the greeting is `word`, which this run's temporary listener
+ * sends, otherwise `reached`.
+ */
 const classifyConnection = (greeting: string, word: string | undefined): LinkResult => ({
   outcome: word !== undefined && greeting === word ? 'probed' : 'reached',
   reason: '',
@@ -108,8 +111,8 @@ interface Listener {
 
 /**
  * Tests whether every host can connect to the peer address of every other one, all in parallel. A free port
- * gets a temporary listener, which is gone when this resolves. Without one, "connection refused" also shows
- * that the route is open. A link that cannot be checked is reported as such, and is not an error.
+ * gets a temporary listener, which is gone when this resolves. Without a listener, "connection refused" also
+ * shows that the route is open. A connection that cannot be tested is returned as `not-checked`.
  */
 export const observeLinks = async (
   { etcd }: Pick<Desired, 'etcd'>,
@@ -137,7 +140,11 @@ export const observeLinks = async (
   }
 }
 
-/** Starts a probe listener on a host's peer port. Returns undefined if the port is in use or that fails. */
+/**
+ * Starts a temporary listener on a host's peer port, which greets with a random word, for testing
+ * connections. Returns undefined if the port is in use, the member runs or is starting, the host has no
+ * systemd, or the start fails.
+ */
 const listenOn = async ({ member, site, host }: SeenHost, port: number): Promise<Listener | undefined> => {
   const taken = host.listeners.some((listener) => listener.port === port)
   // A member in a restart loop may need its port at any moment.
@@ -192,8 +199,9 @@ export const withOpenStreams = (
 }
 
 /**
- * Polls the members' peer connections until no link is missing, for 5 s by default. `peers` is the first
- * reading. A member that has just started has not opened all its links yet, which must not stop a run.
+ * Returns each member's connected peers, after polling until no connection is missing, for at most 5 s by
+ * default. `peers` is the first reading. The wait is for members that have just started, and have not opened
+ * all connections yet.
  */
 export const waitForPeerLinks = async (
   hosts: readonly SeenHost[],
@@ -213,12 +221,12 @@ export const waitForPeerLinks = async (
   return reports.map((report) => report.peers)
 }
 
-/** Checks that no member reports a missing link. */
+/** Checks that no member reports a missing connection to a peer. */
 export const areAllLinked = (reports: readonly PeerReport[]): boolean => deadLinks(reports).length === 0
 
 /**
- * Checks whether running members may be cut off from each other: one reports a missing link, or several run
- * but no cluster answers.
+ * Checks whether members may be cut off from each other: several run, and either no cluster answers or one
+ * reports a missing connection to a peer.
  */
 export const mayBePartitioned = (
   hosts: readonly SeenHost[],

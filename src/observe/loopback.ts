@@ -169,9 +169,9 @@ export interface KeptLoopback {
 }
 
 /**
- * Keeps connections to a member's metrics port open, which saves a round trip for each request. A reused
- * connection that fails, or is silent for half of the timeout, proves nothing about the member. The request
- * is then repeated on a new one.
+ * Returns a client for a member's metrics port that keeps its connections open, which saves a round trip for
+ * each request. If a reused connection fails, or is silent for half of the timeout, the request is repeated
+ * on a new one: the member may be fine.
  */
 export const keptLoopback = (site: MetricsRoute): KeptLoopback => {
   let agent: Agent = loopbackAgent(site)

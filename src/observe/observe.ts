@@ -112,9 +112,9 @@ const isAuthenticationOn = async ({ member, site, host }: SeenHost): Promise<boo
 }
 
 /**
- * Returns evidence that a member has v2 data: keys that the v2 API has listed, or keys in the raft snapshot
- * of a 3.4 member, which has no tool to check it. Undefined does not prove that there is none: the WAL may
- * have more.
+ * Returns evidence that a member has v2 data: keys that the v2 API has listed, unless the v3 database holds
+ * them, or keys in the raft snapshot of a 3.4 member (3.4 has no tool for this check). Undefined does not
+ * prove that there is no such data: the WAL may have some.
  */
 const v2DataEvidence = (
   { member: { name }, raftSnapshot }: HostWithRaftSnapshot,
@@ -240,9 +240,9 @@ const revisionFromMetrics = async ({ site }: SeenHost): Promise<string | undefin
 }
 
 /**
- * Asks a member for member list and status again at the client URL that it was started with, if that failed
- * at another URL from the inputs. Returns the fields to override, or none if there is nothing to retry.
- * Without this, a cluster whose members all change address would not be seen.
+ * Repeats a failed query for member list and status at the client URL that the member was started with, if
+ * the inputs name another. Returns the member with that URL and the new results, or `{}` if there is nothing
+ * to retry. This finds a cluster whose members all change address.
  */
 export const retryAtCurrentAddress = async (
   member: Member,
@@ -257,9 +257,8 @@ export const retryAtCurrentAddress = async (
 }
 
 /**
- * Reads from the journal whether a failed etcd rejected its key and certificate, which it reads first, or
- * found its data damaged. Returns nothing if it runs, was stopped, or exited for another reason. Never
- * throws.
+ * Reads from the journal whether a failed etcd rejected its key and certificate, or else found its data
+ * damaged. Returns `{}` if etcd runs, was stopped, or exited for another reason. Never throws.
  */
 export const observeExitReason = async (
   site: Site,
@@ -325,9 +324,9 @@ export const observe = async (desired: Desired, sites: readonly Site[]): Promise
   (await glanceAt(desired, sites)).complete()
 
 /**
- * Completes a look after its first round trip: compares the members' data, and reads access, certificates,
- * peer connections and exit reasons. Links between hosts are tested only if one has no data yet, because a
- * bootstrap may follow. Facts for an upgrade are read only if it is requested.
+ * Completes a look after its first round trip: compares the members' data, and reads their rights in etcd,
+ * served certificates, peer connections and exit reasons. Connections between hosts are tested only if one
+ * has no data, because a bootstrap may follow. Facts for an upgrade are read only if it is requested.
  */
 const completeLook = async (
   desired: Desired,

@@ -6,9 +6,9 @@ import type { HostSession } from '../ssh/port.js'
 
 /**
  * Returns a lower bound for the revision that a former member reached: the last compaction in its old data,
- * or a higher revision that `destroy` or `restore` has noted; empty if nothing shows one. That needs no
- * program of etcd, and is close enough: the database has a row for each later revision, so there are fewer
- * than `revisionBump` allows for. Throws Failure.
+ * or a higher revision that `destroy` or `restore` has noted; empty if unknown. Needs no program of etcd. A
+ * restore adds a margin (`revisionBump`) that exceeds the later revisions, each of which takes a row in the
+ * database. Throws Failure.
  */
 export const pastRevision = async (
   session: HostSession,

@@ -24,14 +24,12 @@ export interface RaftSource {
 }
 
 /**
- * Finds out which members one member's raft works with. Returns undefined if that is unknown, and for every
- * minor but 3.6: 3.5 writes no inconsistent snapshot, and 3.7 starts with the members in its database (etcd
- * pull request 21138).
- *
- * The journal may take seconds to search, so it is read only if the newest snapshot is inconsistent or
- * unreadable. A member gets old members only from such a snapshot, and each one that it writes afterwards is
- * inconsistent too. So a consistent snapshot of any age proves the member right. So does a log without a
- * snapshot, which is replayed from its first entry.
+ * Returns the member IDs that one etcd's raft works with, which may differ from the member list. Undefined if
+ * unknown, and for every minor but 3.6: 3.5 writes no raft snapshot whose members contradict its member list,
+ * and 3.7 starts from its database (etcd pull request 21138). The journal is slow to search, so it is read
+ * only if the newest snapshot has that contradiction or is unreadable. Raft gets outdated members only from
+ * such a snapshot, and all later snapshots inherit the contradiction. Without a snapshot the whole log is
+ * replayed, so the result is `{}`.
  */
 export const observeRaftMembers = async (
   site: Site,
@@ -59,7 +57,8 @@ export const askRaftMembers = async (site: Site, version: string): Promise<RaftM
 }
 
 /**
- * Returns the members that raft works with now, from its journal line or from a snapshot that still applies.
+ * Returns the members that a running etcd's raft works with: from the journal line in `evidence`, or from the
+ * raft snapshot if `evidence` says that it still applies. Undefined if unknown.
  */
 const currentRaftMembers = (
   evidence: RaftNow,
@@ -78,9 +77,9 @@ export const memberRowsOn = async (site: Site): Promise<MemberRows> => {
 }
 
 /**
- * Returns, for each of `hosts`, the source addresses that other members rejected in the last minute because
- * its certificate lacks them. The rejected member only sees a closed connection, so the others' journals are
- * read. A certificate is attributed to the member whose address it contains.
+ * Returns, for each of `hosts`, the source addresses from which other members rejected its connections in the
+ * last minute, because its certificate lacks them. Reads the others' journals, since the rejected member only
+ * sees a closed connection. A certificate counts as that of the member whose address it contains.
  */
 export const observeRejected = async (
   hosts: readonly SeenHost[],

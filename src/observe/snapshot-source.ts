@@ -27,8 +27,8 @@ export interface Witness {
 const STATUS_TIMEOUT_MS = 3000
 
 /**
- * Returns the queries for one member's status and key hash, run on the host of `site`, which may be that of
- * another member.
+ * Returns the queries for one member's status and key hash. They run on the host of `site`, which need not be
+ * that member's host.
  */
 export const memberQueriesAt = (
   { name, clientUrl }: Pick<Member, 'name' | 'clientUrl'>,

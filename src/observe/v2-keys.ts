@@ -20,8 +20,8 @@ const CONCERNED: readonly Operation[] = ['backup', 'restore', 'deploy']
 const NOT_SERVED = 'response is invalid json'
 
 /**
- * Returns whether a member's settings enable the v2 API, and whether they keep its keys in the v3 database.
- * `isOpen` means that this is uncertain, because its config file was not read.
+ * Returns whether a member's settings enable the v2 API, and whether they keep v2 keys in the v3 database.
+ * `isOpen` means that both are uncertain, because the member's config file was not read.
  */
 const v2SettingsOf = ({ host, site }: SeenHost, version: string) => {
   const settings = serviceSettings(host.adopted?.config ? host : { ...host, config: site.discovery?.config })
@@ -33,8 +33,9 @@ const v2SettingsOf = ({ host, site }: SeenHost, version: string) => {
 }
 
 /**
- * Returns what is known of the cluster's v2 keys. Returns undefined if no member enables that API and no raft
- * snapshot has such keys, and for operations that they do not concern. Changes nothing.
+ * Returns which members enable the v2 API, and the cluster's v2 keys as listed by that API or found in a raft
+ * snapshot. Returns undefined if no member enables it and no raft snapshot has such keys, and for operations
+ * other than backup, restore and deploy. Changes nothing.
  */
 export const observeV2Keys = async (
   desired: Pick<Desired, 'operation'>,

@@ -41,8 +41,9 @@ export interface AuthorityCheck {
 }
 
 /**
- * Builds an authority from `ca-cert` and `ca-key`. In a bundle, the first certificate that matches the key is
- * the issuer, and the order is kept. Reports all problems at once, quotes neither text, and never throws.
+ * Returns the CA that signs certificates, built from `ca-cert` and `ca-key`, or all problems of these inputs.
+ * The issuer is the first certificate that matches the key; the bundle keeps its order. Quotes neither input,
+ * and never throws.
  */
 export const checkAuthority = (certPem: string, keyPem: string, now: Date): AuthorityCheck => {
   const bundle = readCaBundle(certPem)
@@ -64,7 +65,7 @@ export const checkAuthority = (certPem: string, keyPem: string, now: Date): Auth
   }
 }
 
-/** Creates a frozen authority that keeps `key` in a closure. */
+/** Creates the frozen object that signs certificates as the CA `issuer`. It hides `key` in a closure. */
 const createAuthority = (
   key: KeyObject,
   issuer: CertificateFacts,

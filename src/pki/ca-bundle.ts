@@ -251,7 +251,10 @@ export const expiryWarnings = ({ notAfter }: CertificateFacts, now: Date): reado
   ]
 }
 
-/** Returns the problems and the near expiry of a CA as warnings, for a CA that does not have to sign. */
+/**
+ * Returns the problems and the near expiry of a CA in `ca-cert` as warnings. For a CA that is only trusted,
+ * and signs nothing in this run.
+ */
 export const trustedCaWarnings = (certificate: CertificateFacts, now: Date): readonly string[] => {
   const name = formatName(certificate.subject)
   return [

@@ -136,7 +136,9 @@ export const certificatesIn = (pem: string): readonly CertificateFacts[] =>
 export const isSameCa = (a: CertificateFacts, b: CertificateFacts): boolean =>
   a.subjectDer.equals(b.subjectDer) && a.x509.publicKey.equals(b.x509.publicKey)
 
-/** Checks for an extended key usage. A certificate without the extension allows every usage. */
+/**
+ * Checks whether a certificate allows an extended key usage. Without that extension, it allows every usage.
+ */
 export const allowsUsage = (
   { extendedUsages }: Pick<CertificateFacts, 'extendedUsages'>,
   usage: ExtendedUsage,

@@ -236,10 +236,10 @@ export interface MemberRequestOptions {
 }
 
 /**
- * Returns the required subject, key type and names of a member's certificate: its address (all members' if it
- * is shared), the extra names, and 127.0.0.1 and localhost for tools on the host. Clients and peers dial that
- * address, and a peer also compares it with the source of a connection (etcd
- * client/pkg/transport/listener_tls.go checkCertSAN).
+ * Returns the subject, key type and names for a member's certificate. The names are the member's address (all
+ * members' for a shared certificate), `certificate-sans`, and 127.0.0.1 and localhost for tools on the host.
+ * Peers also check that address against the source of a connection (etcd client/pkg/transport/listener_tls.go
+ * checkCertSAN).
  */
 export const memberCertificateRequest = ({
   member,

@@ -29,8 +29,9 @@ export interface IssuerCheck {
 }
 
 /**
- * Checks `ca-cert` for a run with `ca-sign-command`, and returns the signing CA or the problems. That CA must
- * come first: without its key nothing else identifies it, and a change of the CA depends on that.
+ * Checks `ca-cert` for a run with `ca-sign-command`, and returns the signing CA or the problems. The first
+ * certificate counts as the signing CA, because there is no key to identify it by. A change of the CA relies
+ * on this order.
  */
 export const checkIssuer = (certPem: string, now: Date): IssuerCheck => {
   const { certificates, problems: unreadable } = readCaBundle(certPem)

@@ -71,8 +71,8 @@ const reviewSubjectAndKey = (found: CertificateFacts, wanted: CertificateRequest
 ]
 
 /**
- * Returns the clauses that etcd would reject a certificate, if Go cannot parse it or its names violate a CA's
- * name constraints.
+ * Returns clauses that say why etcd would reject a certificate, for two causes only: Go cannot parse it, or
+ * its names violate a CA's name constraints.
  */
 const encodingOrConstraintProblems = (leaf: CertificateFacts, chain: ChainToVerify): readonly string[] => {
   const unreadable = whyGoCannotParse(leaf)
@@ -141,9 +141,9 @@ export interface SignedFor {
 }
 
 /**
- * Finds the certificate for a request in the output of `ca-sign-command`, and appends its CAs from `ca-cert`.
- * Returns clauses instead if anything is wrong. The rules are those for a certificate on a host, so the next
- * run leaves an accepted one alone.
+ * Finds the certificate for a request in the output of `ca-sign-command`, and returns it with its
+ * intermediate CAs from `ca-cert`, or else what is wrong. It is checked like a certificate on a host, so the
+ * next run will not replace it.
  */
 export const readSignedCertificate = (
   printed: string,

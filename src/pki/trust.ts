@@ -38,8 +38,8 @@ export const issuerIn = (leafPem: string, caPem: string): CertificateFacts | und
 
 /**
  * Checks whether the run's signing CA issued a certificate, or both chain up to the same CA in `trustedPem`.
- * Only such a certificate may be copied into a request for a new one, because a host can write anything into
- * a certificate that it signs itself.
+ * Only then may a renewal copy the certificate's names: a host can write anything into a certificate that it
+ * signs itself.
  */
 export const isFromSameAuthority = (
   leafPem: string,
@@ -76,7 +76,10 @@ export const casMissingFrom = (before: string, after: string): readonly Certific
   return certificatesIn(before).filter((ca) => !kept.some((other) => isSameCa(ca, other)))
 }
 
-/** Returns the certificates that are in every bundle and whose CA is not in `pem`. Ignores empty bundles. */
+/**
+ * Returns the CA certificates that all `bundles` contain and that `pem` lacks, compared with `pem` by name
+ * and key. Ignores empty bundles.
+ */
 export const otherCasInAll = (bundles: readonly string[], pem: string): readonly CertificateFacts[] => {
   const [first = '', ...others] = bundles.filter((bundle) => certificatesIn(bundle).length > 0)
   return casMissingFrom(first, pem).filter((ca) => others.every((other) => bundleHolds(other, ca.pem)))

@@ -219,8 +219,9 @@ export const whyGoCannotParse = ({ serial, extensions, x509 }: CertificateFacts)
 const GO_EXTENSIONS: readonly string[] = [...Object.values(EXTENSION), '2.5.29.31', '2.5.29.32']
 
 /**
- * Returns the critical extensions of a CA for which Go rejects all that it signs. A host would find them too
- * late: a change of the CA restarts every member before the new CA signs anything.
+ * Returns the critical extensions of a CA that Go does not know, and that make it reject all that the CA
+ * signs. On the hosts this would show too late: a change of the CA restarts every member before the new CA
+ * signs anything.
  */
 export const unknownCriticalExtensions = (ca: CertificateFacts): readonly string[] =>
   ca.extensions

@@ -154,9 +154,8 @@ export const refusalOfOtherCluster = (
 }
 
 /**
- * Refuses a situation that the inputs rule out. `cluster-state: new` rules out an existing cluster.
- * `cluster-state: existing` rules out a bootstrap. So does `expect-cluster-id`, which names an existing
- * cluster.
+ * Refuses an existing cluster if `cluster-state` is `new`. Refuses a bootstrap if `cluster-state` is
+ * `existing`, or if `expect-cluster-id` is set and no cluster answers. Undefined otherwise.
  */
 export const refusalOfClusterState = (
   { etcd, health }: Desired,

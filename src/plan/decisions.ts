@@ -81,7 +81,10 @@ interface Question extends Options {
   readonly observed: Observed
 }
 
-/** Plans the next step of a run. The first decision that applies is the answer. */
+/**
+ * Plans the next step of a run: tries the numbered decisions in order, and returns the plan and target of the
+ * first that applies.
+ */
 export const planNextStep = (asked: Desired, observed: Observed, options: Options): PlanFor => {
   const { now } = options
   const desired = withBegunToken(asked, observed)

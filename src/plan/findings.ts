@@ -7,13 +7,13 @@ import type { About, Finding } from './plan.js'
 /** A finding before its subject is added. */
 export type HostFinding = Omit<Finding, 'about'>
 
-/** Says whom or what these findings are about. */
+/** Returns the findings with `about` as their subject, unless they have one. */
 export const withSubject = (about: About, findings: readonly HostFinding[]): readonly Finding[] =>
   findings.map((finding) => ({ about, ...finding }))
 
 /**
- * Returns a list with the entry if the condition holds, and otherwise an empty one. The entry is built either
- * way, so one that needs the condition, such as a value that may be undefined, takes an `if` or a ternary.
+ * Returns `[entry]` if the condition holds, and otherwise `[]`. `entry` is evaluated either way, so use an
+ * `if` or a ternary where it is valid only under the condition.
  */
 export const when = <const T>(condition: boolean | undefined, entry: T): readonly T[] =>
   condition ? [entry] : []

@@ -70,7 +70,9 @@ interface PlannedStep {
 type Steps = readonly [PlannedStep, ...PlannedStep[]]
 
 /**
- * Adds steps to those planned so far until nothing is left, a step is refused, or no forecast is possible.
+ * Plans further steps from forecasts, and returns the plan of the whole run. It stops when nothing is left,
+ * no forecast is possible, or a step repeats. A refused step refuses the whole run, but is only a warning
+ * after a repair.
  */
 const planToTheEnd = (asked: Desired, steps: Steps, options: PlanOptions): Plan => {
   const { plan, target, observed } = steps.at(-1)!
@@ -115,7 +117,7 @@ const isRepair = ({ plan: { stages }, observed: { hosts, cluster } }: PlannedSte
       membersIn(stages, 'relocate', 'join').includes(member),
   )
 
-/** Lets a repair go ahead, with a warning that the step after it will probably be refused. */
+/** Returns the plan of a repair with warnings that the step after it will probably be refused, and why. */
 const withExpectedRefusal = (plan: ReadyPlan, { summary, findings }: BlockedPlan): ReadyPlan => ({
   ...plan,
   openEnd: `the next step will probably be refused (${summary})`,
@@ -157,7 +159,7 @@ const joinSteps = ([first, ...following]: Steps): ReadyPlan => {
 const isSameWaypoint = (a: Desired, b: Desired): boolean =>
   a.release.version === b.release.version && a.certificates.caChange?.step === b.certificates.caChange?.step
 
-/** Returns the summary of a later step, which need not name the cluster again. */
+/** Returns a plan's summary without the cluster's name and ID, for a step after the first. */
 const summaryWithoutClusterId = ({ summary, clusterId }: ReadyPlan): string => {
   const cluster = clusterNamed(clusterId)
   return summary.replace(`change ${cluster}: `, '').replace(`${cluster}: `, '').replace(` ${cluster}`, '')

@@ -246,7 +246,7 @@ export const stepsIn = (plan: Omit<ReadyPlan, 'units'>): readonly StepPlan[] => 
 export const allStages = (plan: Omit<ReadyPlan, 'units'>): readonly Stage[] =>
   stepsIn(plan).flatMap(({ stages }) => stages)
 
-/** Returns the plan without the texts of units. */
+/** Returns the plan as it may be printed: without the texts of units, which contain the cluster token. */
 export const shownPlan = (plan: Plan): ShownPlan => {
   if (plan.kind === 'blocked') return plan
   const { units, ...shown } = plan

@@ -31,8 +31,8 @@ export interface Recorded {
 }
 
 /**
- * Records the inputs and the observed world for the report. It leaves out hooks, and whatever others may have
- * put into units, arguments and variables. Private keys are never read in the first place.
+ * Returns the inputs and the observed facts for the report, so that the plan can be made again. Hides the
+ * hooks' commands, and possible secrets in units, arguments and variables. Private keys are never read.
  */
 export const recordFacts = (desired: Desired, observed: Observed, now: Date): Recorded => {
   const { roll, operation, mode, ...others } = desired

@@ -59,7 +59,10 @@ export type ReportedStage = {
   }
 }[StageKind]
 
-/** Returns a stage under its name in reports and digests, which must never change. */
+/**
+ * Renames the stage `bootstrap` to `found`, its name in reports and digests, which must never change. Other
+ * stages stay as they are.
+ */
 export const asReported = (stage: Stage): ReportedStage =>
   stage.kind === 'bootstrap' ? { ...stage, kind: 'found' } : stage
 
@@ -79,8 +82,8 @@ export const membersInNewLayout = (stages: readonly Stage[]): readonly string[] 
   )
 
 /**
- * Returns the stages to run before the hosts are read again: all of them, or only the first if it finishes
- * what an earlier run has left. No stage may build on files that may be reverted.
+ * Returns the stages to run before the hosts are read again: all of them, or only the first if that is
+ * `revert-leftovers` or `resume`. No stage may build on files that may be reverted.
  */
 export const stagesBeforeNextLook = (stages: readonly Stage[]): readonly Stage[] =>
   stages[0]?.kind === 'revert-leftovers' || stages[0]?.kind === 'resume' ? stages.slice(0, 1) : stages

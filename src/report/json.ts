@@ -275,8 +275,8 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
 }
 
 /**
- * Returns `made` without `kind` and `advice` in its findings, each if no reported finding has it, as in
- * reports of earlier versions.
+ * Removes `kind` from the findings of `made` if no finding of `reported` has it, and likewise `advice`.
+ * Reports of earlier versions lack both, which must not count as a difference.
  */
 const withOnlyReportedFindingFields = (reported: PlanDocument | null, made: PlanDocument): PlanDocument => {
   const has = (field: string): boolean => reported?.findings.some((finding) => field in finding) ?? true

@@ -20,8 +20,8 @@ export const block = (...lines: readonly string[]): Block => ({ before: lines, r
 const LEFT_OUT = '*Some of this was left out to keep the page small; the report holds all of it.*'
 
 /**
- * Joins the pieces into a markdown page of at most `maxBytes` of UTF-8, with a note if anything was left out.
- * Code blocks and folds are always closed.
+ * Joins blocks and collapsible sections into a markdown page of at most `maxBytes` of UTF-8, with a note if
+ * anything was left out. Code blocks and sections are always closed.
  */
 export const layOut = (pieces: readonly Piece[], maxBytes: number): string => {
   const { lines, isWhole } = fitPieces(pieces, maxBytes - byteSize(['', LEFT_OUT]))
@@ -34,8 +34,8 @@ interface LaidOut {
 }
 
 /**
- * Lays out pieces within a size. Each gets at most half of the remaining space, so that later ones get some
- * too.
+ * Renders blocks and collapsible sections within `maxBytes`. Each gets at most half of the remaining space,
+ * so that later ones get some too.
  */
 const fitPieces = (pieces: readonly Piece[], maxBytes: number): LaidOut => {
   const all: LaidOut[] = []
@@ -48,7 +48,7 @@ const fitPieces = (pieces: readonly Piece[], maxBytes: number): LaidOut => {
   return { lines: all.flatMap(({ lines }) => lines), isWhole: all.every(({ isWhole }) => isWhole) }
 }
 
-/** Lays out a fold as a `<details>` element within a size. */
+/** Renders a collapsible section as a `<details>` element within `maxBytes`; nothing if it is empty. */
 const fitFold = ({ title, pieces }: Fold, maxBytes: number): LaidOut => {
   const head = ['', '<details>', `<summary>${title}</summary>`]
   const tail = ['', '</details>']

@@ -97,9 +97,9 @@ const IDENTIFIER_FIELDS: ReadonlySet<string> = new Set(
 )
 
 /**
- * Returns a copy of the data with secrets hidden in its strings. Fields with fixed values stay, and in
- * identifiers only long secrets are hidden. This precedes rendering, because in a finished document a secret
- * could match a key, a number or markup.
+ * Returns a copy of the data with secrets hidden in its strings. Fields with fixed values, such as `kind`,
+ * stay, and in names, IDs and paths only long secrets are hidden. Call it before rendering: in a finished
+ * document a secret could match a key, a number or markup.
  */
 export const redactAll = <T>(data: T, redaction: Redaction): T => redactField('', data, redaction) as T
 

@@ -20,8 +20,8 @@ const splitName = (sentence: string): { readonly name?: string; readonly text: s
 }
 
 /**
- * Returns "all 3 members", with `noun` for "member", if these are all of several members, and otherwise their
- * names.
+ * Returns the members' names for a message, or "all 3 members" if they are all of several. `noun` replaces
+ * the word "member".
  */
 export const nameMembers = (
   members: readonly string[],

@@ -40,8 +40,8 @@ const decideBackup = async (asked: Run, run: Run, sites: readonly Site[]) => {
 }
 
 /**
- * Compares the data of the member that would give the backup with that of others, and returns `observed` with
- * the result. Members on hosts without a session are asked from the host of that member.
+ * Compares the data of the member chosen for the backup with the other members' data, and returns `observed`
+ * with the result. Members on hosts without a session are queried from the chosen member's host.
  */
 const withSourceCompared = async (
   run: Run,

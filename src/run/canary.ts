@@ -20,11 +20,9 @@ const BY_ETCDCTL = { everyMs: 500, tryMs: 5000 } as const
 const ETCDCTL_TIMEOUT_MS = 2000
 
 /**
- * Starts the canary, which writes through every member during a roll. `places` adds the old addresses of
- * members that will move. The sessions must survive a cancel, so that the canary can remove its key.
- *
- * Logs the reason and returns undefined if it cannot write. That is never a failure: the canary only
- * measures.
+ * Starts the canary, which keeps writing a key through every member to measure pauses in writes. `places`
+ * adds the old addresses of members that will move. The sessions must survive a cancel, so that the key can
+ * be removed. If the canary cannot write, logs why and returns undefined; the run goes on.
  */
 export const beginCanary = async (
   run: Run,

@@ -52,7 +52,10 @@ export interface WatchOptions {
   readonly windUpMs?: number
 }
 
-/** Turns the first SIGINT or SIGTERM into an abort, and ends the process with status 130 at the second. */
+/**
+ * Turns the first SIGINT or SIGTERM into an abort, and rejects `overdue` if the run then takes longer than
+ * `windUpMs`. A second signal ends the process with status 130.
+ */
 export const watchSignals = (
   source: SignalSource,
   { say, doing, windUpMs = WIND_UP_MS }: WatchOptions,

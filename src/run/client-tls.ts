@@ -10,10 +10,9 @@ import type { Run } from './run.js'
 const CERTIFICATE_HOURS = 1
 
 /**
- * Returns TLS credentials that every member accepts: newly issued from the CA, else `client-cert`, else
- * undefined, as also if a member serves plain HTTP. During a CA change, members may not trust the new CA yet,
- * or may still serve certificates from the old one. `memberCas` has each member's CA file as PEM, empty if
- * unknown.
+ * Returns TLS client credentials that every member accepts: newly issued from the CA, or else `client-cert`.
+ * Undefined if neither fits, or a member serves plain HTTP. `memberCas` has each member's CA file as PEM,
+ * empty if unknown: during a CA change, members may still trust or use only the old CA.
  */
 export const clientTls = async (
   { inputs, startedAt, keepSecret }: Pick<Run, 'inputs' | 'startedAt' | 'keepSecret'>,

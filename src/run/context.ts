@@ -61,7 +61,7 @@ interface Turn {
 
 /**
  * Returns a listener that shows the engine's progress in the log and records it for the report. `turns`
- * returns the longest write gap of each member's turn.
+ * returns the longest pause in writes during the work on each member.
  */
 export const rollListener = (
   run: Run,
@@ -150,7 +150,8 @@ export interface EngineHosts {
 }
 
 /**
- * Runs an engine on the real hosts, with the canary writing, and records its progress. Throws RollFailure.
+ * Runs an engine on the real hosts and records its progress. The canary measures writes meanwhile, unless it
+ * is off, there is no quorum, or a database is nearly full. Throws RollFailure.
  */
 export const runEngine = async <T>(
   run: Run,
@@ -214,7 +215,10 @@ export const runEngine = async <T>(
   }
 }
 
-/** Stops the canary, logs its longest write gap and its failed writes, and adds them to the run's report. */
+/**
+ * Stops the canary, the client that keeps writing during a change. Logs its longest gap between writes and
+ * its failed writes, and adds both to the run's report.
+ */
 const stopCanary = async (
   run: Run,
   canary: Canary | undefined,
@@ -288,7 +292,10 @@ const plannedUnit = ({ units }: ReadyPlan, { name }: Member): PlannedUnit => {
   return unit
 }
 
-/** Connects stages to the log, the progress and the cancel of a run. */
+/**
+ * Builds the context that every stage gets: the hosts, the inputs, the run's log and abort signal, and a
+ * writer of audit lines to a host's journal.
+ */
 export const createStageContext = (
   { ci, progress, place, inputs, live, signal, startedAt, part }: Run,
   hosts: Pick<StageContext, 'observed' | 'hosts' | 'cleanupSites'>,

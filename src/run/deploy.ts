@@ -66,8 +66,9 @@ export interface Decision {
 }
 
 /**
- * Plans the next step from what the hosts have shown, and prints it. `done` is the step before it, if there
- * was one. Throws Failure if the plan is blocked, or if `expect-plan` does not cover it.
+ * Plans the next step from a look, and prints it. `done` is the previous step, if any. Throws Failure if the
+ * plan is blocked, or if `expect-plan` does not cover the step. Cleaning up after an earlier run needs no
+ * approval.
  */
 export const decideNextStep = (run: Run, observed: Observed, done?: Decision): Decision => {
   const asked = run.inputs.desired
@@ -297,9 +298,9 @@ export const deploy = (asked: Run): Promise<void> =>
   })
 
 /**
- * Throws Failure if a deploy has nothing to sign certificates with. This action's own clusters always need
- * that, so that a lost secret shows long before a certificate is due. Those of other tools need it only if
- * `stages` issue a certificate.
+ * Throws Failure if a deploy has nothing to sign certificates with. This action's own clusters always need a
+ * signer, so that a lost secret shows long before a certificate is due. Other tools' clusters need one only
+ * if `stages` issue a certificate.
  */
 const requireSigner = (
   { inputs, progress }: Run,
@@ -314,9 +315,9 @@ const requireSigner = (
 }
 
 /**
- * Returns `observed` with the list of stored snapshots if the plan's first step takes one, and so may delete
- * older ones. Later steps delete none: the host of their snapshot depends on who leads by then, so the plan
- * could not list them.
+ * Adds the list of stored snapshots to `observed` if the plan's first step takes a snapshot, so that the plan
+ * can name the older ones to delete. Later steps delete none, because the host of their snapshot is not known
+ * yet.
  */
 const withStoredSnapshots = async (
   run: Run,

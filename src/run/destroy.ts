@@ -45,8 +45,8 @@ export const destroy = (asked: Run): Promise<void> => {
 
 /**
  * Searches the hosts for the cluster that the inputs mean, and returns each member's service and directories;
- * none if the hosts have no etcd. A destroyed cluster still counts, so that no other one takes its place.
- * Throws Failure if the cluster or its directories cannot be determined.
+ * none if the hosts have no etcd. A destroyed cluster still counts, so that a repeated run does not pick
+ * another one. Throws Failure if the cluster or its directories cannot be determined.
  */
 const findMembersToDestroy = async (
   run: Run,

@@ -174,7 +174,10 @@ const withCauses = (
 const describeRefusedStart = (sites: readonly Site[]): string =>
   `systemd refuses to start ${unitName(sites[0]!.layout)} on ${sites.map(({ member }) => member).join(', ')} without ${logDirectory(sites[0]!.layout)}, the member's write-ahead log: ${sites.length === 1 ? 'its disk is' : 'their disks are'} lost, or not mounted`
 
-/** Returns what to do about members that lost their disk or were stopped; undefined for other causes. */
+/**
+ * Returns what to do if a member has lost its disk, or if all members in `down` were stopped and the cluster
+ * still has a quorum. Otherwise returns undefined.
+ */
 const adviceForDown = (
   { inputs, progress: { verdict } }: Run,
   down: readonly DownMember[],

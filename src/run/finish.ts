@@ -19,11 +19,9 @@ export interface Results {
 }
 
 /**
- * Publishes the outcome as report, outputs, summary page and last log line, and fails the job if the run
- * failed. A result that cannot be written is only a warning, so that it does not hide the outcome.
- *
- * `outcome` must be redacted already. In rendered documents, a secret that is a common word would also match
- * keys and markup.
+ * Publishes the outcome as reports, outputs, summary page and last log line, and fails the job if the run
+ * failed. A failed write is only a warning. `outcome` must be redacted already: redacting the rendered
+ * documents would damage their keys and markup if a secret is a common word.
  */
 export const publishOutcome = async (
   ci: Ci,

@@ -72,8 +72,9 @@ const lockNames = (lockable: Lockable): string =>
     .join()
 
 /**
- * Runs `work` under the locks of the cluster's service. Its name is a guess until the first look, so a wrong
- * guess is released, and the look is repeated under the right locks.
+ * Runs `work` under the locks of the cluster's service, with a diagnosis if it fails. The service name is a
+ * guess until the first look. After a wrong guess, changes the locks and looks again; throws Failure if the
+ * name differs once more.
  */
 const workLocked = async (
   guess: Lockable,
@@ -128,8 +129,8 @@ const logCluster = ({ ci, progress }: Run, { cluster, silent = [] }: Observed): 
 }
 
 /**
- * Returns a clause for a host on which the look saw no data. A look reads only the directories of the inputs,
- * so the data may be in others, or be on its way there.
+ * Returns a clause for the log about a host on which the look saw no data: the data is being moved, is in
+ * another directory that the unit names, or does not exist.
  */
 const describeMissingData = (host: HostObserved): string =>
   host.moving

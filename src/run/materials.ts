@@ -72,8 +72,8 @@ export const signWithCommand = async (
 }
 
 /**
- * Has `ca-sign-command` sign all certificates for these stages before any host is changed, because it can
- * fail unpredictably. Does nothing with `ca-key`, which signs each when it is needed. Throws Failure.
+ * Has `ca-sign-command` sign all certificates for these stages before they run, because the command can fail
+ * unpredictably. Does nothing with `ca-key`, which signs each certificate when it is needed. Throws Failure.
  */
 export const signAhead = async (
   run: Run,
@@ -182,8 +182,8 @@ const archiveFor = async (run: Run, machine: string, version: string): Promise<R
 }
 
 /**
- * Issues the pairs for `client-certificates` into their folders on the runner. Each gets the CAs that members
- * may use: both of them during a CA change. Must run last, on a healthy cluster. Throws Failure.
+ * Writes a key, a certificate and a CA file for each of `client-certificates` into its folder on the runner.
+ * During a CA change, the CA file has both CAs. Must run last, on a healthy cluster. Throws Failure.
  */
 export const issueClientCertificates = async (run: Run, sites: readonly Site[]): Promise<void> => {
   const { clients = [], caPem } = run.inputs.desired.certificates

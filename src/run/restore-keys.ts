@@ -8,7 +8,8 @@ import type { ChosenSnapshot, RestoreAsked } from '../cluster/snapshots.js'
 import { canQuery } from '../host/as-member.js'
 import { withScratchFolder } from '../host/scratch-member.js'
 import type { Site } from '../host/site.js'
-import { clusterKeys, countKeysIn, type KeyStores, surveyPrefixes } from '../observe/keys.js'
+import { type KeyStores, surveyPrefixes } from '../observe/compare-keys.js'
+import { clusterKeys, countKeysIn } from '../observe/keys.js'
 import { describeStateBeforeStep } from '../plan/blocked.js'
 import { doAllMembersServe, planRestoreKeys, refusalOfWrites, writableMembers } from '../plan/restore/keys.js'
 import { createApplyContext } from './context.js'
@@ -51,8 +52,8 @@ export const restoreKeys = async (asked: Run): Promise<void> => {
 
 /**
  * Chooses the member that gets the writes of `restore-keys`, and whose host opens the snapshot. Prefers a
- * host that can query the cluster, and among those the one with the snapshot. The leader plays no part,
- * because the plan's digest must not follow it.
+ * host that can query the cluster, and among those the one with the snapshot. Ignores who leads, so that an
+ * election does not change the plan's digest.
  */
 const chooseHostForKeyRestore = ({ run, sites, observed }: Look, snapshot: ChosenSnapshot): Workplace => {
   const places = writableMembers(run.inputs.desired, observed).map((member) => ({
@@ -88,8 +89,9 @@ const withOpenSnapshot = (
 }
 
 /**
- * Compares the snapshot's keys with the cluster's under the requested prefixes. If the snapshot does not
- * settle which prefixes are meant, it compares nothing and returns questions for the user.
+ * Compares the snapshot's keys with the cluster's under the prefixes in `restore-keys`. If a line of that
+ * input is ambiguous and the snapshot's keys do not decide it, compares nothing and returns questions for the
+ * user.
  */
 const compareRequestedKeys = async (stores: KeyStores, asked: RestoreAsked) => {
   const { keys, unclear = [] } = asked

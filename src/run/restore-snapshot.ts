@@ -7,7 +7,7 @@ import { revisionBump } from '../cluster/restore-record.js'
 import { atCurrentAddress } from '../etcd/settings.js'
 import { errorClause } from '../failure.js'
 import type { Site } from '../host/site.js'
-import { countSnapshotClients, countRestoreLoss } from '../observe/keys.js'
+import { countRestoreLoss, countSnapshotClients } from '../observe/compare-keys.js'
 import { idIfReachable } from '../observe/observe.js'
 import { checkAuthority } from '../pki/authority.js'
 import { issueForRequest, memberCertificateRequest } from '../pki/issue.js'
@@ -68,8 +68,8 @@ export const testSnapshotBeforeRestore = async (
 }
 
 /**
- * Returns the clients that the snapshot's keys point to, and the keys that the restore would lose or change.
- * A restore can do without both, so this never rejects.
+ * Returns which programs use the cluster, judging by the names of keys, and which keys the restore would lose
+ * or change. Never rejects, because a restore can do without both.
  */
 const readClientsAndKeyLoss = async (
   situation: LookForRestore,
@@ -116,8 +116,9 @@ const compareKeys = async (
 }
 
 /**
- * Returns what the stages of a restore need of a tested snapshot: its contents, the smallest quota, new TLS
- * credentials for the members' first start, and functions that copy, protect and examine it.
+ * Returns what the stages of a restore need: the tested snapshot's contents, the smallest quota of a member,
+ * TLS credentials for the first start, and functions that copy the snapshot, keep backups from deleting it,
+ * and open it in a temporary etcd.
  */
 export const makeRestoreSource = async (
   situation: LookForRestore,

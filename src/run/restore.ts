@@ -117,8 +117,8 @@ const readRestoreFactsOfHost = async (
 }
 
 /**
- * Returns the clause for a failure before a restore has changed anything. It says so if an earlier restore is
- * still unfinished.
+ * Returns the `state` for a Failure before a restore has changed anything. The text mentions an earlier
+ * restore that is still unfinished.
  */
 const unchangedStateOfRestore = ({ traces }: LookForRestore): string => {
   if (!traces.some(({ record }) => isRestoreUnfinished(record))) return describeStateBeforeStep()
@@ -148,8 +148,9 @@ const refuseRestoreOnFindings = (situation: LookForRestore, findings: readonly F
 }
 
 /**
- * Prints the plan of a restore, and returns it with the digest to record. Throws Failure if it is blocked, or
- * if it is to be carried out and `expect-plan` names neither it nor the restore that it continues.
+ * Prints the plan of a restore, and returns it with the digest to record on the hosts. Throws Failure if the
+ * plan is blocked. Unless this is only a plan, also throws if `expect-plan` is set and is the digest of
+ * neither this plan nor the restore in `continued`.
  */
 const publishAndCheckApproval = (situation: LookForRestore, plan: Plan, continued?: SharedRecord) =>
   situation.run.part('Plan', () => {
@@ -250,8 +251,8 @@ const isSameRestore = (...records: readonly SharedRecord[]): boolean =>
   ).size === 1
 
 /**
- * Checks whether the suffix for a host's old data has a member ID. A host without data has none, and nothing
- * to set aside.
+ * Checks whether the suffix of the folder for a host's old data contains a member ID. It does not on a host
+ * that has no data to set aside.
  */
 const suffixHasMemberId = (suffix: string): boolean => !suffix.startsWith('removed-unknown-')
 
@@ -302,8 +303,8 @@ const carryOutRestore = async (
 }
 
 /**
- * Returns a Failure that came after the commit of a restore with the state of that restore, and with advice
- * to finish it if it has no other. A stage shared with other operations may have worded the state for those.
+ * Rewords a Failure that came after the commit of a restore: its `state` becomes whether the restored cluster
+ * serves or the restore is unfinished. Adds the advice to finish the restore if the Failure has no advice.
  * Returns any other error unchanged.
  */
 const withStateAfterCommit = (error: unknown, { progress }: Run): unknown =>

@@ -76,7 +76,10 @@ export const withReachable = async <T>(run: Run, work: Work<T>): Promise<T> => {
   return useAndClose(run, sessions, work)
 }
 
-/** Opens the sessions as a timed part of the run. If it is cancelled, it closes them once they arrive. */
+/**
+ * Opens the sessions with `open`, in a timed log group. If the run is cancelled meanwhile, rejects at once,
+ * and closes the sessions when they arrive.
+ */
 const connectToHosts = (
   run: Run,
   open: (options: OpenOptions) => Promise<HostSession[]>,
@@ -101,8 +104,8 @@ const connectToHosts = (
   )
 
 /**
- * Calls `open` with the run's SSH options, and returns its sessions. In debug mode it logs every SSH packet
- * until the login is over and transcripts begin.
+ * Calls `open` with the run's SSH options, and returns its sessions. In debug mode, logs every SSH packet
+ * until the logins are over.
  */
 const openSessionsWithDebugLog = async (
   run: Run,
@@ -218,8 +221,9 @@ const lostLockFailure = ({ session: { member, target }, serviceName }: ServiceLo
 type HostWork = (run: Run, sites: readonly Site[], cleanupSites: readonly Site[]) => Promise<void>
 
 /**
- * Connects to the hosts that the operation needs, finds their members, locks them if it changes them, and
- * runs `work` with their sites. Except in a plan, a failure that a member caused gets a diagnosis.
+ * Connects to the hosts that the operation needs, finds their members, and runs `work` with their sites.
+ * Except in a plan, holds the locks if the operation needs them, and adds a diagnosis to a failure that a
+ * member caused.
  */
 export const withLocatedMembers = (asked: Run, work: HostWork): Promise<void> => {
   const { operation, mode } = asked.inputs.desired

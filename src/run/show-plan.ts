@@ -5,8 +5,9 @@ import { publishPlan } from './deploy.js'
 import type { Run } from './run.js'
 
 /**
- * Prints a plan of one step and returns it. Such a plan depends on more than `observed`, so the report gets
- * no record to replay it. Throws Failure if the plan is blocked, or if `expect-plan` names another.
+ * Prints a plan of one step and returns it. The report gets no facts to replay the plan, because it depends
+ * on more than `observed`. Throws Failure if the plan is blocked, or is to be carried out while `expect-plan`
+ * names another.
  */
 export const showPlan = (run: Run, observed: Observed, plan: Plan): Promise<ReadyPlan> =>
   run.part('Plan', () => {

@@ -90,9 +90,9 @@ const peerUrlsInSnapshot = ({ pages }: SnapshotFileFacts): readonly string[] =>
   knownMembers(pages, '').rows.flatMap(({ peerUrls }) => peerUrls)
 
 /**
- * Chooses the wanted snapshot among those in `snapshot-dir` on all hosts, verifies it, and returns it as the
- * source of a restore. Throws Failure, also if a whole restore does not name it and it may be another
- * cluster's.
+ * Chooses the wanted snapshot in `snapshot-dir` on all hosts, verifies it, and returns it as the source of a
+ * restore. Throws Failure. The operation `restore` also refuses a snapshot that may be of the wrong cluster,
+ * unless `restore-from` names it.
  */
 const sourceInSnapshotDir = async (
   run: Run,

@@ -14,8 +14,9 @@ export const staysStopped = ({
     (downSince !== undefined || startRefused !== undefined || unitFileState !== 'enabled'))
 
 /**
- * Checks whether so many members are stopped that waiting cannot bring a quorum. Fewer may be part of a
- * rolling restart. Never rejects.
+ * Checks whether more than half of the members are stopped and will stay so, so that waiting cannot bring a
+ * quorum. Fewer may be part of a rolling restart. Containers and hosts that do not answer count as running.
+ * Never rejects.
  */
 export const isClusterStopped = async (
   { inputs: { desired } }: Run,

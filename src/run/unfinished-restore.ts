@@ -29,9 +29,9 @@ const unfinishedRestoreAdvice = (records: readonly RestoreRecord[]) => ({
 })
 
 /**
- * Returns the failure for an unfinished restore if the hosts have one, because the usual advice for stopped
- * members without data would be wrong then; otherwise returns `error`. A restore at other peer URLs than the
- * inputs' is only added to `error` as a note.
+ * Returns `error`, with its reason and advice replaced if the hosts have an unfinished restore: the usual
+ * advice for stopped members would be wrong then. A restore at other peer URLs than the inputs' may be
+ * another cluster's, and only adds a note.
  */
 export const explainUnfinishedRestore = async (
   { inputs, signal }: Run,

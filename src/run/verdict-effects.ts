@@ -30,8 +30,9 @@ interface Step {
 }
 
 /**
- * Returns the configuration of an adopted member after a step, with the config file that its restart has
- * brought. Returns undefined if the member is not adopted, or if its process may have read other files.
+ * Returns the facts of an adopted member after a step, with the new config file if the step restarted the
+ * member with one. Returns undefined if the member is not adopted, or if its config file has changed since
+ * its process started.
  */
 const adoptedFilesAfterStep = ({ plan, observed }: Step, name: string): HostObserved['adopted'] => {
   const adopted = observed.hosts.find(({ member }) => member === name)?.adopted

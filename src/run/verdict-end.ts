@@ -118,11 +118,10 @@ const LOOK_EVERY_MS = 250
 const LINK_WAIT_MS = 5000
 
 /**
- * Checks that every member of a healthy cluster has an outgoing connection to all others. Members that only
- * reach each other through a third one are healthy, but lose their quorum with it.
- *
- * With `strict`, used after a change, it throws Failure after `health-timeout`; otherwise it warns. Members
- * without metrics are logged and not waited for. `first` is an earlier call of `readPeerLinks`.
+ * Waits until every member of a healthy cluster has an outgoing connection to all others. Two members that
+ * reach each other only through a third lose their quorum with it. With `strict`, used after a change, throws
+ * Failure after `health-timeout`; otherwise warns after at most 5 s. Members without metrics are only logged.
+ * `first` is an earlier result of `readPeerLinks`.
  */
 export const checkLinks = async (
   run: Run,
@@ -185,8 +184,8 @@ const reportLinks = (run: Run, replies: readonly PeerReport[], strict: boolean):
 }
 
 /**
- * Returns a comparison without differences if this step's rolling restart ended by comparing the members'
- * data successfully, so that this need not be repeated; otherwise undefined.
+ * Returns the result "no differences" if this step's rolling restart ended with a successful comparison of
+ * the members' data, so that the final check can skip its own. Otherwise returns undefined.
  */
 const rollComparison = ({ progress }: Run, { stages }: ReadyPlan): DataCompared | undefined => {
   const last = progress.phases?.at(-1)
@@ -223,8 +222,9 @@ export interface FinishedPlan {
 }
 
 /**
- * Returns the last two steps of a deploy. `verify` checks the health, and is a stage of every plan that
- * changes something. `close` runs it for an empty plan, then records certificate expiry and commit latency.
+ * Returns the two functions that end a change. `verify`, a stage of the plan, checks the health and, after a
+ * change to members, their connections and settings. `close` calls `verify` if the plan is empty, then
+ * records certificate expiry and commit latency.
  */
 export const finalChecks = (run: Run, { plan, observed, sites: all, earlyProbe }: FinishedPlan) => {
   const isMember = ({ member }: { readonly member: string }): boolean =>

@@ -296,7 +296,8 @@ const unhealthyFailure = ({ inputs: { desired } }: Run, verdict: HealthVerdict):
 }
 
 /**
- * Runs a health check. If it fails with no healthy endpoint, adds to the failure how to recover the quorum.
+ * Runs the health check `judge`. If it fails with no healthy endpoint, adds to the failure how to recover the
+ * quorum. Adds nothing if the members were found by a search, because their data is not read then.
  */
 export const withLostQuorumAdvice = async (
   run: Run,
@@ -354,7 +355,10 @@ export interface Running {
   readonly requestMs: number
 }
 
-/** Returns the warnings about what a member runs with, and about sockets that its settings do not explain. */
+/**
+ * Returns the warnings about a running member: weak or risky settings, a service without a sandbox, and
+ * listening sockets that do not match its settings.
+ */
 const runningWarnings = (
   desired: Desired,
   host: RunningFacts,

@@ -60,7 +60,7 @@ export const PARTIAL = `${PARTIALS}${randomUUID()}-`
 
 /**
  * Removes the unfinished files that an ended process left in the cache, and returns their names. `partial` is
- * the prefix of their names, that process's `PARTIAL`; any other form of prefix removes nothing.
+ * the prefix that this process gave those files (see `PARTIAL`). A prefix of any other form removes nothing.
  */
 export const removeUnfinishedCacheFiles = async (
   cacheDir: string,
@@ -76,8 +76,9 @@ export const removeUnfinishedCacheFiles = async (
 export type Keep = (sha256: string, fileName: string, inside?: string) => Promise<string>
 
 /**
- * Runs `work` with a unique path in the cache, and removes that path afterwards. `keep` renames the file (or
- * the file `inside` that folder) to its final place, so that a cached file is always complete.
+ * Runs `work` with a unique temporary path in the cache, and removes that path afterwards. `work` calls
+ * `keep` to rename its finished file, at that path or `inside` it, to its final place. So a cached file is
+ * always complete.
  */
 export const withPartialFile = async <T>(
   cacheDir: string,

@@ -43,8 +43,8 @@ const unreadableSnapshotFailure = (path: string, error: unknown): Failure =>
   unusableSnapshotFailure(path, { why: errorClause(error), next: 'make it readable for the user of the job' })
 
 /**
- * Returns `path` if it is a file, or else the only file in that folder or its only subfolder, ignoring hidden
- * entries. Throws Failure if there is not exactly one, or the path cannot be read.
+ * Returns `path` if it is a file. For a folder, follows its only entry until that is a file, ignoring hidden
+ * entries. Throws Failure if a folder has no entry or several, or if the path cannot be read.
  */
 export const findSnapshotFile = async (path: string): Promise<string> => {
   const fail = (error: unknown): Promise<never> => Promise.reject(unreadableSnapshotFailure(path, error))

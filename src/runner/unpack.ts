@@ -78,7 +78,10 @@ const MAX_ZSTD_WINDOW = 32 * MIB
 /** A byte of zstd can stand for 32 KiB, and the decoder returns at once all that a piece holds. */
 const ZSTD_PIECE_BYTES = 1024
 
-/** Returns the size of the window of a zstd frame (RFC 8878, 3.1.1.1). A single segment is its own window. */
+/**
+ * Returns how many bytes a decoder must keep in memory for a zstd frame, read from its header (the window,
+ * RFC 8878, 3.1.1.1). For a frame of a single segment, that is the size of its content.
+ */
 const zstdWindow = (head: Buffer): number => {
   const flags = head.readUInt8(4)
   if ((flags & 0x20) === 0) return 2 ** (10 + (head.readUInt8(5) >> 3))
@@ -116,8 +119,8 @@ const tooManyEntriesError = (): Unsupported =>
 const NEVER_A_SNAPSHOT = /^(?:\.|[\da-f]{16}-[\da-f]{16}\.(?:snap|wal)$|[01]\.tmp$)/
 
 /**
- * Picks the snapshot among the files of an archive, by name and size: kubespray puts a copy of the data
- * directory beside it, and RKE its state. Throws Unsupported unless exactly one file can be it.
+ * Picks the snapshot among the files of an archive, by name and size. Backups of kubespray and RKE have other
+ * files beside it. Throws Unsupported unless exactly one file can be the snapshot.
  */
 const snapshotAmong = <File extends ArchivedFile>(all: readonly File[]): File => {
   const files = all.filter(({ name }) => !NEVER_A_SNAPSHOT.test(posix.basename(name)))
@@ -181,9 +184,9 @@ async function* byteRange(source: Chunks, start: number, end: number): Chunks {
 }
 
 /**
- * Returns the content of the snapshot in a zip archive, which is first read through because it lists its
- * files at its end. Throws Unsupported unless there is exactly one, and for too many entries, a password or
- * an unusual compression.
+ * Returns the content of the snapshot in a zip archive. Reads the whole archive first, because its list of
+ * files is at the end. Throws Unsupported unless exactly one file can be the snapshot, and for too many
+ * entries, a password or an unusual compression.
  */
 const snapshotInZip = async (archive: Content): Promise<Content> => {
   const { default: yauzl } = await import(/* webpackMode: "eager" */ 'yauzl')

@@ -85,9 +85,9 @@ export interface CertifiedKey {
 }
 
 /**
- * Returns the certificates to log in with, each with a function that signs with its key: the given one if its
- * key is available or, if neither a certificate nor a private key is given, all valid ones in the agent.
- * Rejects with an Error if the agent does not answer.
+ * Returns the certificates to log in with, each with a function that signs with its key. A given certificate
+ * is returned if a private key is given or the agent has its key. With neither certificate nor private key,
+ * returns all valid ones in the agent. Rejects with an Error if the agent does not answer.
  */
 export const certifiedKeys = async ({
   key,
@@ -128,8 +128,8 @@ const certificateAlgorithmNames = (
 
 /**
  * Creates an agent through which ssh2 logs in with certificates, which its public API cannot do. ssh2 offers
- * each one like any key of an agent. But it would give the signature the certificate's algorithm name, which
- * no server accepts. So this agent sends the signed request itself.
+ * each certificate like any key of an agent, but would label the signature with the certificate's algorithm,
+ * which no server accepts. So this agent sends the signed request itself.
  */
 export const certificateAgent = (
   find: () => Promise<readonly CertifiedKey[]>,

@@ -132,9 +132,9 @@ export interface ConnectRequest {
 const KEEPALIVE = { keepaliveInterval: 5000, keepaliveCountMax: 3 }
 
 /**
- * Connects to a host, verifies its key, and logs in. Rejects with TroubleError. A private key is first
- * offered without asking for the server's methods and with its signature, which saves two round trips. If it
- * is rejected, a second connection logs in step by step to learn why.
+ * Connects to a host, verifies its host key, and logs in. Rejects with TroubleError. A private key without a
+ * certificate is first sent with its signature straight away, which saves two round trips. If that login
+ * fails, a second connection logs in step by step to learn why.
  */
 export const connect = async (request: ConnectRequest): Promise<Connection> => {
   const until = Date.now() + request.timeoutMs

@@ -286,8 +286,8 @@ const KILLED: Readonly<Record<number, string>> = {
 }
 
 /**
- * Checks whether the reader of a command's output has stopped, because there was too much of it or other
- * output was mixed in.
+ * Checks whether the reader of a command's output has stopped, because the output was too long or mixed with
+ * other text.
  */
 const hasReaderGivenUp = (reader: FrameReader): boolean => BROKEN.includes(reader.state())
 const BROKEN: readonly FrameState[] = ['mangled', 'too-much']

@@ -15,8 +15,9 @@ export interface Mark {
 }
 
 /**
- * Returns the random text that a host prints around one command's output, to set it apart from anything that
- * the login prints. Its two halves are for the command line, which must not contain it whole.
+ * Returns the random text that a host prints around one command's output, to set it apart from what the login
+ * prints. Also returns the text in two halves for the command line, so that an echo of that line is not taken
+ * for the delimiter.
  */
 export const newOutputDelimiter = (): Mark => {
   const text = randomBytes(16).toString('hex')

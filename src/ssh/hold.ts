@@ -46,9 +46,9 @@ export const holdCommand = async (context: ExecContext, command: Command): Promi
 }
 
 /**
- * Sends its input to a command that runs until released, and waits until it prints the line `ready`. Rejects
- * with Failure if it ends or times out first. Each line of stdout and stderr arrives in its own frame (see
- * shell.ts).
+ * Sends a started command its input, keeps stdin open, and waits until the command prints the line `ready`.
+ * Rejects with Failure if the command ends or times out first, or if its output is garbled. For the format of
+ * that output, see shell.ts.
  */
 const waitUntilReady = (context: ExecContext, command: Command, execution: Execution): Promise<void> =>
   new Promise((resolve, reject) => {

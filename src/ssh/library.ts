@@ -13,6 +13,6 @@ export const ssh2 = () => require('ssh2') as typeof Ssh2
 /** Returns ssh2's helpers for packets and signatures. */
 export const protocolUtils = () => require('ssh2/lib/protocol/utils.js') as typeof Utils
 
-/** Returns only ssh2's parser of keys, which is enough to check the inputs. */
+/** Returns ssh2's parser of keys without loading the rest of ssh2. Checking the inputs needs no more. */
 export const keyParser = () =>
   require('ssh2/lib/protocol/keyParser.js') as Pick<typeof Ssh2.utils, 'parseKey'>

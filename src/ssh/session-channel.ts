@@ -214,9 +214,9 @@ export const commandStarter = (client: Client, lost: () => string | undefined) =
 }
 
 /**
- * Records a command's exit status from the start, and disables the channel's `destroy`, which would lose that
- * status. A quick command's status arrives together with the confirmation of its start, before code that
- * awaits the confirmation can run.
+ * Returns a command's channel with a getter for its exit status. Must be called as soon as the start is
+ * confirmed, without an `await` in between: a quick command's status arrives with that confirmation. Disables
+ * the channel's `destroy`, which would lose the status.
  */
 const recordExit = (channel: ClientChannel): StartedCommand => {
   let ending: Ending = { code: undefined, signal: undefined }

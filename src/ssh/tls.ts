@@ -70,7 +70,10 @@ interface TlsMaterial {
 
 const contexts = new WeakMap<TlsMaterial, SecureContext>()
 
-/** Returns a TLS context, cached for each object: parsing the texts takes longer than a handshake. */
+/**
+ * Returns the TLS context for `material`, created once for each such object: parsing its PEM texts takes
+ * longer than a handshake.
+ */
 export const cachedTlsContext = (material: TlsMaterial): SecureContext => {
   const known = contexts.get(material)
   if (known) return known
@@ -126,9 +129,9 @@ export const servedSerial = async (
 }
 
 /**
- * Verifies that `address:port` serves the host of `session` a certificate from `ca` for that address. No
- * client certificate is offered, and the server's alert about that, before TLS 1.3, is ignored. Rejects with
- * OpenFailure or node:tls's error.
+ * Connects from the host of `session` to `address:port`, and verifies that the server's certificate is from
+ * `ca` and for that address. Offers no client certificate, so any TLS alert but "internal error" counts as
+ * success. Rejects with OpenFailure or node:tls's error.
  */
 export const verifyServer = async (
   session: Pick<HostSession, 'openTcp'>,

@@ -20,8 +20,8 @@ interface Entry {
 }
 
 /**
- * Returns a tracker of what a run is doing. While its `during` runs, it calls `report` every `everyMs` with
- * the current activities and their duration. Its timer does not keep the process alive.
+ * Returns a tracker of what a run is doing. While work runs in the tracker's `during`, `report` is called
+ * every `everyMs` with the current activities and their duration. The timer does not keep the process alive.
  */
 export const makeActivityReporter = (
   report: (text: string, ms: number) => void,

@@ -9,13 +9,8 @@ import {
   withScratchEtcd,
   withScratchRelease,
 } from '../../../src/host/scratch-member.js'
-import {
-  clusterKeys,
-  examineSnapshotEtcd,
-  keysIn,
-  countRestoreLoss,
-  type ScratchMember,
-} from '../../../src/observe/keys.js'
+import { countRestoreLoss } from '../../../src/observe/compare-keys.js'
+import { clusterKeys, examineSnapshotEtcd, keysIn, type ScratchMember } from '../../../src/observe/keys.js'
 import { createCa } from '../../../src/pki/new-ca.js'
 import type { HostSession } from '../../../src/ssh/port.js'
 import { openSession } from '../../../src/ssh/session.js'

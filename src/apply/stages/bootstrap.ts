@@ -31,11 +31,10 @@ import { waitUntilActive } from '../serving.js'
 
 /**
  * Starts the members of a new cluster without waiting for readiness, which needs a quorum (etcd
- * server/etcdmain/etcd.go). One member starts first, and the others together once it listens. Throws Failure.
- *
- * A new member asks its peers, in the order of their URLs, whether it was started before (etcd
- * server/etcdserver/cluster_util.go, isMemberBootstrapped). While it asks, it listens but does not answer. So
- * members that start at the same instant wait for each other, a second for each peer.
+ * server/etcdmain/etcd.go). Throws Failure. The member with the lowest peer URL starts first, and the others
+ * once it listens. Members that start at the same instant would lose a second for each peer: each asks its
+ * peers, in the order of their URLs, whether it was started before, and answers nobody meanwhile (etcd
+ * server/etcdserver/cluster_util.go, isMemberBootstrapped).
  */
 export const startNewCluster = async (
   items: readonly StageItems['bootstrap'][],
@@ -132,9 +131,9 @@ export const requireWalOnceActive = async (
 const NOTHING_STARTED = 'no member was started by this run'
 
 /**
- * Gives all hosts at once what their items name: first the user and directories, then the bootstrap marker,
- * release and unit. Certificates are installed last, and only if no host's etcd rejects its own. Throws
- * Failure.
+ * Carries out the planned preparations on all hosts at once: user and directories with a check of the disk,
+ * then bootstrap marker, release and unit. Certificates are installed last, and only if etcd has rejected
+ * none of them. Throws Failure.
  */
 export const prepareHosts = async (
   items: readonly Pick<StageItems['prepare'], 'member' | 'act'>[],

@@ -50,8 +50,8 @@ export const cancelRestore = async (
 }
 
 /**
- * Returns the layout that an unfinished restore has used, since a deploy may ask for another: that of this
- * host's unit, or else of any host's. Returns undefined if no host has a unit.
+ * Returns the layout that an unfinished restore has used, which may differ from the inputs. It is read from
+ * this host's unit, or else from another host's. Returns undefined if no host has a unit.
  */
 const layoutOfRestore = ({ desired, observed }: ApplyContext, host: HostObserved): Layout | undefined => {
   const model = [host, ...observed.hosts].find(({ service }) => service.unit)
@@ -62,8 +62,8 @@ const layoutOfRestore = ({ desired, observed }: ApplyContext, host: HostObserved
 }
 
 /**
- * Throws Failure if a host has committed the restore by now. It reads the host's record again and, unlike the
- * look, waits for a script that a dead run has left running.
+ * Throws Failure if a host has committed the restore since the plan was made. Before it reads the host's
+ * record of the restore, it waits for any script that a dead run has left running.
  */
 const mustNotBeCommitted = async ({ unchangedState }: ApplyContext, host: Host): Promise<void> => {
   const { record } = await readRestoreTraces(host.site)
@@ -114,8 +114,9 @@ const putOldClusterBack = async (context: ApplyContext, hosts: readonly Host[]):
 const LOOK_EVERY_MS = 200
 
 /**
- * Gives the started members time to serve. The old cluster may have been broken before the restore, so it is
- * no failure if they do not: the next plan deals with that.
+ * Waits, up to a time limit, until each restarted member of the old cluster serves or has exited. A member
+ * that does not serve is no failure: it may have been broken before the restore, and the next plan deals with
+ * it.
  */
 const letOldMembersServe = async (context: ApplyContext, started: readonly Host[]): Promise<void> => {
   const isSettled = async (host: Host): Promise<boolean> => {

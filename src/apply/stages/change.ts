@@ -44,12 +44,12 @@ export interface ProofOverSsh {
 const PATH = '/version'
 
 /**
- * Returns a check that throws unless a member serves its new certificate, accepts itself and the others as
- * peers, and is accepted by them from its own address, which etcd looks for in a peer's certificate
- * (client/pkg/transport/listener_tls.go). It opens new connections from the hosts, because open ones keep the
- * old certificate, and only logs if SSH forbids forwarding. Only members' certificates can act as peers
- * (`peer-cert-allowed-cn`), and a key that is not renewed stays on its host, so for such a member the check
- * only shows that it trusts the new certificate.
+ * Returns a check that throws unless a member serves its new certificate and peer connections work: to
+ * itself, and to and from the others. They are opened anew, because open ones keep the old certificate, and
+ * from the hosts, because etcd looks for a peer's address in its certificate
+ * (client/pkg/transport/listener_tls.go). A peer that is not renewed must only trust the new certificate: its
+ * key stays on its host, and no other may act as a peer (`peer-cert-allowed-cn`). If SSH forbids forwarding,
+ * the check only logs.
  */
 export const newCertificateCheck =
   (proof: ProofOverSsh): Prove =>
@@ -117,7 +117,10 @@ const expectHttpOk = async (
   if (status !== 200) throw connectionFailure(who, `GET ${at.path} at port ${at.port} answers ${status}`)
 }
 
-/** Returns the Failure for a test connection that was made for `who`. */
+/**
+ * Returns the Failure for a failed connection that tests a new certificate. `who` describes the connecting
+ * member.
+ */
 const connectionFailure = (who: string, why: string): Failure =>
   new Failure({ what: `a new connection for ${who} failed`, why })
 
@@ -142,9 +145,9 @@ export const renewCertificatesAfterRoll = (items: readonly Renewal[], context: A
   renewPairs(items, context, membersIn(context.plan.stages, 'roll'))
 
 /**
- * Stages new keys and certificates on all hosts at once, then swaps them in one member at a time between
- * health checks. If etcd on any host rejects its own, none is swapped. `rolled` names the members that were
- * already restarted.
+ * Stages new keys and certificates on the items' hosts, then swaps them in one member at a time between
+ * health checks. A temporary etcd first tries each pair, except an adopted member's; if one is rejected, none
+ * is swapped. `rolled` names the members that were already restarted.
  */
 const renewPairs = async (
   items: readonly Renewal[],
@@ -178,8 +181,9 @@ const renewPairs = async (
 }
 
 /**
- * Returns a lookup from a member's name to the CA file that it checks peers with, as PEM. That is an adopted
- * member's own peer CA, else the desired one if the member is in `rolled` or has none, else the observed one.
+ * Returns a function that gives the CA, as PEM, with which the named member checks its peers. An adopted
+ * member has its own peer CA. Any other has the CA file seen on its host, or the desired CA if it has no such
+ * file or was restarted (`rolled`).
  */
 export const caInForce =
   (
@@ -202,7 +206,7 @@ export const caInForce =
 
 /**
  * Corrects directories, file modes, owners, the start at boot and, where planned, the unit's text, host by
- * host and without a restart. Throws Failure if a member stops serving.
+ * host and without a restart. Throws Failure if a member then stops accepting peer connections.
  */
 export const correctHosts = async (
   items: readonly StageItems['correct'][],

@@ -24,10 +24,10 @@ import { defragmentTask } from '../tasks.js'
 const ALREADY_COMPACTED = /required revision has been compacted/
 
 /**
- * Compacts the history up to the planned revision, and waits until every member has finished. etcd answers as
- * soon as the member that was asked is done, so each member is asked in turn. Each gets its own revision,
- * because none can be compacted twice. A member finishes earlier compactions first
- * (server/storage/mvcc/kvstore.go, a FIFO). Throws Failure.
+ * Compacts the history up to the newest observed revision, and waits until every member has finished. etcd
+ * answers once the asked member is done, including earlier compactions (server/storage/mvcc/kvstore.go, a
+ * FIFO). So each member is asked in turn, each for the next revision, because no revision can be compacted
+ * twice. Throws Failure.
  */
 export const compactHistory = async (
   items: readonly StageItems['compact'][],
@@ -72,8 +72,8 @@ export const defragment = async (
 }
 
 /**
- * Disarms the alarm NOSPACE if every database is below its quota, then writes a key as proof. etcdctl disarms
- * all alarms at once, so nothing is disarmed if another one is raised. Throws Failure.
+ * Disarms the alarm NOSPACE, then writes a key as proof. Throws Failure without disarming if a database is
+ * still at its quota, or if another alarm is raised: etcdctl disarms all alarms at once.
  */
 export const disarmNoSpaceAlarm = async (
   items: readonly StageItems['disarm'][],
@@ -126,7 +126,8 @@ interface Fullness {
 }
 
 /**
- * Returns the Failure for a database that is still at its quota. If most of it is unused, another run helps.
+ * Returns the Failure for a database that is still at its quota. It advises another run if less than half the
+ * quota is in use, and otherwise to delete keys or raise the quota.
  */
 const stillFullFailure = (name: string, { dbSize, dbSizeInUse, quota }: Fullness): Failure =>
   disarmFailure({

@@ -12,7 +12,8 @@ import {
   putTransaction,
 } from '../../etcd/transactions.js'
 import { Failure } from '../../failure.js'
-import { keysIn, type KeyStore, type KeyStores } from '../../observe/keys.js'
+import type { KeyStores } from '../../observe/compare-keys.js'
+import { keysIn, type KeyStore } from '../../observe/keys.js'
 import type { KeysToWrite } from '../../plan/stages/keys.js'
 import { count, visibleLine } from '../../text.js'
 import { hostsOfItems, type VerifyingContext, withState } from '../context.js'
@@ -32,8 +33,8 @@ const MAX_BYTES = 512 * 1024
 const CLIENT_BYTES = 2 * 1024 * 1024
 
 /**
- * Estimates the bytes that a put adds to a transaction. The key counts twice, because the condition names it
- * too.
+ * Estimates the bytes that a put adds to a transaction. The key counts twice, because the transaction also
+ * compares its revision.
  */
 const estimatePutBytes = ({ key, value }: GuardedPut): number => 2 * key.length + value.length + 32
 

@@ -13,9 +13,9 @@ const WRITE_TIMEOUT_MS = 30_000
 const POLL_MS = 300
 
 /**
- * Completes the member list in the databases of etcd 3.5. Updating a member with its unchanged URLs makes
- * every member store all that it knows about that one (etcd server/etcdserver/api/membership/cluster.go,
- * UpdateRaftAttributes, since 3.5.20). Throws Failure.
+ * Completes the member list that etcd 3.5 stores in each database, and waits until the stored lists are
+ * right. It runs `member update` with unchanged URLs, which makes all members store the whole entry (etcd
+ * server/etcdserver/api/membership/cluster.go, UpdateRaftAttributes, since 3.5.20). Throws Failure.
  */
 export const completeStoredMemberLists = async (
   items: readonly StageItems['member-rows'][],

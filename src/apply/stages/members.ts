@@ -146,7 +146,10 @@ const membersBeforeJoin = (context: ApplyContext): readonly Member[] => {
   return [...desired.members.filter(({ name }) => !joining.includes(name)), ...leavingMembers(context, later)]
 }
 
-/** Returns the members in `hosts`, staying or leaving, that are in the member list and that no item names. */
+/**
+ * Returns the members of the input `hosts`, staying or leaving, that are in etcd's member list but not in
+ * `items`.
+ */
 export const otherListedMembers = (
   { desired, observed: { cluster } }: ApplyContext,
   items: readonly Item[],
@@ -236,9 +239,9 @@ export const rebuildFromOneMember = async (
 }
 
 /**
- * Returns `old` if raft's members in a member's raft snapshot differ from the member list stored in it, and
- * otherwise `right`. Returns undefined for releases other than 3.6, which lose no change of members when they
- * start.
+ * Returns `old` if a member's raft snapshot is inconsistent: its raft configuration differs from the member
+ * list stored with it. Otherwise returns `right`. Returns undefined unless the member has etcd 3.6, the only
+ * release that can lose membership changes at a start.
  */
 const judgeRaftSnapshotMembers = (
   { observed }: ApplyContext,

@@ -76,7 +76,7 @@ const relocateMemberData = async (
 
 /**
  * Confirms or reverts the changes that an earlier run has left unconfirmed. If moves of data are among them,
- * it finishes or undoes only those, because nothing is known of their members until then. Throws Failure.
+ * only finishes or undoes the moves: the state of a member is unknown while its data moves. Throws Failure.
  */
 export const settleLeftovers = async (
   items: readonly StageItems['revert-leftovers'][],

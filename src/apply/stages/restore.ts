@@ -160,8 +160,9 @@ export const buildRestoreData: Executor = (items, context) =>
   buildRestoreDataOn(context, hostsOfItems(context, items))
 
 /**
- * Copies the snapshot to these hosts, and builds each member's new data from it with a raised revision.
- * Stores what a temporary etcd makes of the same snapshot as the restore's `reference`. Throws Failure.
+ * Copies the snapshot to these hosts, and builds each member's new data from it with a raised revision. Also
+ * hashes the snapshot in a temporary etcd, and keeps the result in `context.restore.reference` to check the
+ * members against. Throws Failure.
  */
 const buildRestoreDataOn = async (context: RestoreContext, hosts: readonly HostContext[]): Promise<void> => {
   const [work, { deliver, examine, pems }] = [context.restore, restoreSourceOf(context)]
@@ -228,8 +229,8 @@ export const stopOldMembers: Executor = async (items, context) => {
 const LARGEST_DATABASE = 8 * 1024 ** 3
 
 /**
- * Renames the old data on all hosts and reads its revision. Builds the new data again if the revision must be
- * raised further to stay above that. Throws Failure.
+ * Renames the old data on all hosts and reads its revision. Builds the new data again if its revision is not
+ * far enough above the old one. Throws Failure.
  */
 export const setAllOldDataAside: Executor = async (items, context) => {
   const [work, hosts] = [context.restore, hostsOfItems(context, items)]
@@ -327,8 +328,8 @@ export const startRestoredMembers: Executor = async (items, context) => {
 }
 
 /**
- * Waits until the restored members are active and, if this run stopped a cluster that served, reports how
- * long no member served. Throws Failure.
+ * Waits until the restored members are active, or throws Failure. If this run stopped a cluster that served,
+ * and sees it serve again, reports the downtime.
  */
 const waitAndReportDowntime = async (
   context: RestoreContext,

@@ -62,8 +62,8 @@ export const raftSnapshotFailure = (facts: Omit<FailureFacts, 'what'>): Failure 
   new Failure({ what: 'not every member has saved a raft snapshot', ...facts })
 
 /**
- * Runs etcdctl against a member, and tries the other hosts if the command is unknown. An upgrade by hand may
- * have left an older etcdctl.
+ * Runs etcdctl against a member from its own host, or from the other hosts if that etcdctl does not know the
+ * command. An upgrade by hand may have left an older etcdctl.
  */
 const runEtcdctlAgainstMember = async ({ site, others }: SavingMember, command: EtcdctlCommand) => {
   const ask = async (through: Site) => toAnswer(await runEtcdctl(through, command), () => undefined)
@@ -90,7 +90,10 @@ export const enableDowngrade = async (saver: SavingMember, before: string): Prom
   })
 }
 
-/** Waits until the cluster version on every member matches the running release, with no downgrade enabled. */
+/**
+ * Waits until the cluster version on every member matches the running release, with no downgrade enabled. The
+ * test is that etcd would accept a downgrade to `before`. Throws Failure on timeout.
+ */
 export const waitForClusterVersion = (
   context: ApplyContext,
   savers: readonly SavingMember[],
@@ -140,8 +143,8 @@ export const waitForEachMember = async (
 const PROGRESS_KEY = 'raft snapshots'
 
 /**
- * Cancels the downgrade through any member, even after the run was cancelled. Throws Failure if the downgrade
- * stays enabled.
+ * Cancels the cluster's downgrade, even after the run was cancelled. Tries one member after another, and
+ * throws Failure unless a majority shows in time that the downgrade is gone.
  */
 export const cancelDowngrade = async (
   { desired: { health }, signal }: ApplyContext,
@@ -181,9 +184,9 @@ const NOTES_AFTER_CANCEL_MS = 1200
 const ALREADY_ENABLED = /downgrade job in progress/
 
 /**
- * Makes every member save a raft snapshot without a restart, by enabling a downgrade and cancelling it. A
- * snapshot counts if it is newer than all that was committed before, and has the members of the member list.
- * Throws Failure. No downgrade stays enabled, unless the Failure says so.
+ * Makes every member save a raft snapshot without a restart, by enabling a downgrade and cancelling it. Waits
+ * until each snapshot is past all entries committed before, and agrees with the member list. Throws Failure.
+ * No downgrade stays enabled, unless the Failure says so.
  */
 export const saveRaftSnapshots = async (items: readonly Item[], context: ApplyContext): Promise<void> => {
   const savers = membersForRaftSnapshots(context, items)
@@ -218,8 +221,8 @@ export const saveRaftSnapshots = async (items: readonly Item[], context: ApplyCo
 }
 
 /**
- * Cancels a downgrade that an earlier run has left enabled, if it is still there, and removes the notes of it
- * from the hosts. Throws Failure.
+ * Cancels a downgrade that an earlier run has left enabled, unless it leads to the requested minor version.
+ * Then removes the files that record it on the hosts. Throws Failure.
  */
 export const cancelLeftDowngrade = async (_: readonly Item[], context: ApplyContext): Promise<void> => {
   const { desired, observed, hosts } = context
@@ -243,8 +246,8 @@ export const cancelLeftDowngrade = async (_: readonly Item[], context: ApplyCont
 }
 
 /**
- * Returns each item's member with its current endpoint, and with its own and the others' sites over sessions
- * that survive a cancel.
+ * Returns what is needed to make each item's member save a raft snapshot: its current endpoint, its site, and
+ * the other members' sites. The sessions of these sites keep working after a cancel.
  */
 const membersForRaftSnapshots = (
   context: ApplyContext,
@@ -268,15 +271,18 @@ const hostOfMemberNamed = ({ hosts }: ApplyContext, name: string): HostContext =
 const cleanupSiteOf = (context: ApplyContext, name: string): Site =>
   context.cleanupSites.find(({ member }) => member === name) ?? hostOfMemberNamed(context, name).site
 
-/** Returns a site with the data directory that is in use. That of a planned move is still empty. */
+/**
+ * Returns the site with the data directory that its member uses now. If a move of data is planned, the site's
+ * own directory is still empty.
+ */
 const withDataInUse = ({ observed }: ApplyContext, site: Site): Site => {
   const dataDir = site.discovery ? undefined : ownPlaces(hostOf(observed, { name: site.member }))?.dataDir
   return dataDir?.startsWith('/') ? { ...site, layout: { ...site.layout, dataDir } } : site
 }
 
 /**
- * Removes from the hosts the files which note that this action has enabled a downgrade. After a cancel, one
- * may stay until the next run.
+ * Removes from the hosts the files which record that this action has enabled a downgrade. After a cancel it
+ * waits only briefly, so a file may stay until the next run.
  */
 const removeDowngradeNotes = async (
   { signal }: ApplyContext,

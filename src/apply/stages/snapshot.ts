@@ -29,9 +29,9 @@ export const takePlannedSnapshots = async (
 }
 
 /**
- * Compares the data of the member that gives the snapshot with that of others, and returns the result; that
- * of the plan if a backup has compared already. Throws Failure if they differ, whoever has the majority: such
- * a cluster is not changed.
+ * Compares the data of the member `name` with the other members' before its snapshot, and returns the result.
+ * Throws Failure if they differ, even if that member is in the majority. A backup has compared during its
+ * look, and gets that result instead.
  */
 const requireSameDataAsOthers = async (
   { observed, hosts, plan }: ApplyContext,

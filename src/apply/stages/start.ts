@@ -27,9 +27,9 @@ interface Started {
 }
 
 /**
- * Starts members that are stopped, all at once, because none of them is ready without a quorum, and waits
- * until they serve. If one ends and the others are enough for a quorum, the run continues with these: the
- * next plan repairs that one. Throws Failure if there is no quorum in the end. Nothing is stopped again.
+ * Starts stopped members together, because none is ready without a quorum, and waits until they serve. A
+ * member that does not serve is only a warning if the others have a quorum: the next plan repairs it. Throws
+ * Failure if there is no quorum in the end. Nothing is stopped again.
  */
 export const startStoppedMembers = async (
   items: readonly StageItems['start'][],
@@ -120,9 +120,9 @@ const hasEnded = ({ activeState, subState }: ServiceState): boolean =>
   activeState === 'failed' || activeState === 'inactive' || subState.startsWith('auto-restart')
 
 /**
- * Returns the hosts whose member serves a read, which proves a quorum; not every unit reports readiness. A
- * host with this action's unit and no etcdctl counts without being asked, because that unit is active only
- * with a quorum.
+ * Returns the hosts whose member passes `etcdctl endpoint health`, which proves a quorum; not every unit
+ * reports readiness. A host with this action's unit and no etcdctl counts without being asked, because that
+ * unit is active only with a quorum.
  */
 export const servingHosts = async (
   { observed, hosts: all }: ApplyContext,

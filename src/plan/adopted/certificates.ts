@@ -35,7 +35,10 @@ export interface AdoptedRenewal {
   readonly warnings: readonly string[]
 }
 
-/** Forecasts a member's files after a renewal. The old texts stand in for the new, which have the same CA. */
+/**
+ * Forecasts an adopted member's TLS files after a renewal: marks both certificates as newly issued, by giving
+ * them `names`. They keep their old text, because the CA stays the same.
+ */
 export const withRenewedInPlace = (files: HostObserved['files']): HostObserved['files'] => {
   const foreseen = (file: PlacedFile | undefined) => file && { ...file, names: '' }
   return {
@@ -60,8 +63,8 @@ const keyPairsOf = ({ files, adopted }: HostObserved): readonly FoundPair[] =>
   })
 
 /**
- * Returns the request for the certificate that replaces a pair's. It copies the present one, except where an
- * input that is set says otherwise.
+ * Returns the request for renewing an adopted member's certificate. It copies the present certificate, and
+ * applies `certificate-sans`, `certificate-subject` and `certificate-key` if they are set.
  */
 const renewalRequestFor = (desired: Desired, { leaf }: FoundPair): CertificateRequest => {
   const { sans, subject, key } = desired.certificates
@@ -109,8 +112,8 @@ const whyPairNotReplaceable = (
 }
 
 /**
- * Returns why this run cannot renew a key and its certificate, and what to do; undefined if it can. `isAsked`
- * means that an input asks for the renewal, which a mere plan may show without the CA's key.
+ * Returns why this run cannot renew a key and its certificate, and what to do; undefined if it can. If an
+ * input asks for the renewal (`isAsked`), a run that only plans needs no means to sign.
  */
 const renewalObstacle = (desired: Desired, pair: FoundPair, host: HostObserved, isAsked: boolean) => {
   const why = whyNotReissuable(pair.leaf) ?? whyPairNotReplaceable(pair, host)
@@ -133,7 +136,10 @@ const renewalObstacle = (desired: Desired, pair: FoundPair, host: HostObserved, 
       }
 }
 
-/** Reports CAs in `ca-cert` that have nothing to do with the member's CA files and certificates. */
+/**
+ * Reports each CA in `ca-cert` that no chain connects with an adopted member's CA files or certificates.
+ * Reports nothing if none of those is readable.
+ */
 const unrelatedCaFindings = (
   { certificates: { caPem } }: Desired,
   host: HostObserved,

@@ -51,8 +51,9 @@ const dropInFingerprint = ({ changes, findings, program }: DropInPlan): string =
   JSON.stringify([changes, findings, program])
 
 /**
- * Checks whether the inputs ask for a new drop-in. Edits to the other tool's files that our drop-in hides are
- * no reason for a restart: they come with the next one that an input asks for.
+ * Checks whether the inputs ask for a new drop-in: they change the planned one, or an input that is set is
+ * not in effect. Edits to the other tool's files do not count, even if our drop-in hides them: they wait for
+ * the next restart that an input asks for.
  */
 const inputsAskForNewDropIn = (
   desired: Desired,

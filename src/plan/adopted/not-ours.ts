@@ -26,7 +26,10 @@ const describeContainerKind = (runBy: string): string =>
     ? 'a static pod, which the kubelet starts from its manifest'
     : 'a container, which its engine starts from an image'
 
-/** Reports each member that runs in a container, for an operation that would have to stop it. */
+/**
+ * Reports each member that is in a container, running or stopped. This action neither stops nor starts such
+ * members.
+ */
 export const containerFindings = ({ hosts }: Pick<Observed, 'hosts'>): readonly Finding[] =>
   hosts.flatMap(({ member, runBy, process }) =>
     runBy === undefined
@@ -67,7 +70,11 @@ const inputsAskingForChange = (desired: Desired, { hosts, cluster }: Observed): 
   ]
 }
 
-/** Plans nothing for a cluster in containers, or refuses if it needs a change. Undefined for any other. */
+/**
+ * Returns an empty plan for a cluster with members in containers, and `desired` with the version that runs.
+ * Refuses if the inputs ask for a change, a member does not answer, the cluster ID is not the expected one,
+ * or the members' data differs. Undefined if no member is in a container.
+ */
 export const planContainers = (
   asked: Desired,
   observed: Observed,

@@ -47,8 +47,8 @@ export const layoutFindings = (desired: Desired, host: AdoptedMember): readonly 
 }
 
 /**
- * Warns of what an adopted member's unit lacks that ours has: a sandbox, protection against an empty
- * bootstrap, the start at boot. Also warns if `bin-dir` or `ca-dir` is not where its files are.
+ * Warns if an adopted member's unit has no sandbox, could bootstrap an empty cluster after a loss of disks,
+ * or does not start at boot. Also warns if `bin-dir` or `ca-dir` is not where the member's files are.
  */
 export const adoptedUnitWarnings = (desired: Desired, host: AdoptedMember): readonly string[] => {
   const { layout } = host.adopted
@@ -99,9 +99,9 @@ const ownerNote = ({ adopted: { units, config } }: AdoptedMember): string => {
 }
 
 /**
- * Returns notes and warnings on who wrote an adopted member's unit, and on the program and settings that our
- * drop-in hides. `runs` is the member's version; `unasked` is the drop-in planned without inputs, or
- * undefined if ours is being replaced.
+ * Returns notes and warnings for an adopted member: which tool wrote its unit, and which program and settings
+ * of that tool our drop-in overrides. `runs` is the member's version. `unasked` is the drop-in planned as if
+ * no input were set; undefined if this run replaces the drop-in.
  */
 export const overrideRemarks = (host: AdoptedMember, runs: string, unasked: DropInPlan | undefined) => {
   const { program, layout } = host.adopted

@@ -93,8 +93,9 @@ const editedFlags = (host: AdoptedMember): readonly string[] => {
 }
 
 /**
- * Reports settings of an adopted member that were edited since it started, and environment files that are
- * missing. A restart would run into them unasked, and no revert could take that back.
+ * Reports settings of an adopted member that were edited since it started, and missing environment files. Any
+ * restart would be affected by them, and reverting our own change would not help. Reports nothing while a
+ * change of ours is unconfirmed.
  */
 export const pendingEditFindings = (host: AdoptedMember): readonly HostFinding[] => {
   // The files of an unconfirmed change are ours, and are reverted or confirmed first.

@@ -51,7 +51,10 @@ export const newMemberFindings = (
   ])
 }
 
-/** Returns the work that a host is checked for: the bootstrap, and the installation if one is needed. */
+/**
+ * Returns the kinds of work that a new member's host must be fit for: `bootstrap`, and `install` if it lacks
+ * the requested release.
+ */
 const bootstrapWork = (desired: Desired, host: HostObserved): ReadonlySet<Work> =>
   new Set<Work>(['bootstrap', ...when(releaseDifferences(desired, host).length > 0, 'install')])
 
@@ -64,7 +67,10 @@ const conflictingEtcdFindings = (
     .filter(conflictsWithMember)
     .map(({ clause, next }) => ({ kind: 'other-etcd', problem: clause, next }))
 
-/** Reports a data or log directory that contains unknown files. */
+/**
+ * Reports a data or WAL directory that is not empty, unless the host has member data or the marker of this
+ * bootstrap.
+ */
 const contentFindings = (desired: Desired, host: HostObserved): readonly HostFinding[] => {
   const marker = host.bootstrapMarker
   // A first start of ours that failed early leaves files without a log behind.
@@ -129,8 +135,9 @@ export interface BootstrapOptions {
 }
 
 /**
- * Plans a new cluster, or the rest of an interrupted bootstrap. Once the members have formed a cluster it
- * accepts writes, so running members are no longer changed, and only missing ones are started.
+ * Plans a new cluster, or the rest of an interrupted bootstrap; refuses if the hosts are not ready. Once the
+ * members have formed a cluster, it accepts writes. So running members are then left as they are, and only
+ * missing ones are started.
  */
 export const planBootstrap = (
   desired: Desired,

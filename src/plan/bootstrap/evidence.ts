@@ -74,7 +74,10 @@ export const hasRetiredUnit = (host: HostObserved): boolean =>
   host.service.unitFileState === 'disabled' &&
   !holdsDataOfUnit(host)
 
-/** Returns the layout with the directories of data and log that a host's unit has, if that unit is ours. */
+/**
+ * Returns the desired layout with the data and WAL directories from a host's unit; unchanged if that unit is
+ * not ours.
+ */
 export const layoutInUnit = (desired: Desired, host: HostObserved): Layout => {
   const present = presentMemberOn({}, host)
   if (present === undefined) return desired.layout
@@ -138,8 +141,9 @@ export const evidenceOf = (desired: Desired, observed: Observed, member: Member)
 }
 
 /**
- * Returns a clause that says the member has lost its WAL, if its unit requires one in the requested directory
- * and no etcd runs in its place; undefined otherwise. Only for a host without data.
+ * Returns a clause that says that a member has lost its WAL. Undefined unless its unit uses the requested
+ * directories and requires a WAL, and neither the member nor a conflicting etcd runs. Call it only for a host
+ * without data.
  */
 const describeLostLog = (desired: Desired, member: Member, host: HostObserved): string | undefined => {
   const { service, process } = host
@@ -158,8 +162,8 @@ const describeLostLog = (desired: Desired, member: Member, host: HostObserved): 
 type UnexpectedEtcd = Pick<Evidence, 'clause' | 'next'>
 
 /**
- * Describes the host's service with our name, with advice, if it uses other directories than the requested
- * ones, or runs without the marker of this bootstrap. Returns undefined otherwise.
+ * Returns a clause and advice if a host's service has the requested name, but uses other directories than
+ * requested, or runs without the marker of this bootstrap. Returns undefined otherwise.
  */
 const serviceWithDataElsewhere = (
   desired: Desired,
@@ -189,8 +193,9 @@ const serviceWithDataElsewhere = (
 }
 
 /**
- * Returns evidence of conflicting etcds that do not run: units, static pods and data. Any of them may be all
- * that is left of the intended cluster. `others` finds the candidates.
+ * Describes the etcds on a member's host that conflict with the member but do not run: units, static pods and
+ * data. Undefined if there are none. Each may be all that is left of the intended cluster. `others` lists the
+ * candidates, and may add running ones.
  */
 export const dormantEvidence = (
   desired: Desired,
@@ -233,8 +238,8 @@ const unexplainedListener = (
 }
 
 /**
- * Checks whether flags set the requested data and log directories. Variables and config files do not qualify
- * even with the same paths: that service is somebody else's, and may have lost its data.
+ * Checks whether a service's flags set the requested data and WAL directories. The same paths in variables or
+ * a config file do not count: such a service is not ours, and may have lost its data.
  */
 const usesRequestedDirectories = (
   desired: Desired,

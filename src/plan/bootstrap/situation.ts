@@ -115,7 +115,10 @@ const membershipClause = (cluster: Observed['cluster'], { listed }: HostState): 
     : `, and is member ${listed.id} of ${clusterNamed(cluster.clusterId)}`
 }
 
-/** Returns the advice for a host that has lost its data, by how many of the hosts still have theirs. */
+/**
+ * Returns the advice for a host that has lost its data. It depends on whether a quorum, a minority or none of
+ * the hosts still have data.
+ */
 const adviceToHostWithoutData = (
   remaining: Remaining,
   { layout }: Desired,
@@ -182,7 +185,11 @@ export type Situation =
   | { readonly kind: 'fresh' | 'unfinished' | 'existing'; readonly evidence: readonly Evidence[] }
   | { readonly kind: 'mixed'; readonly summary: string; readonly findings: readonly Finding[] }
 
-/** Classifies the hosts as a whole. Only `fresh` and `unfinished` can lead to a bootstrap. */
+/**
+ * Classifies the hosts as a whole: without a cluster (`fresh`), in an `unfinished` bootstrap, with an
+ * `existing` cluster, or in a contradictory state (`mixed`), which comes with findings. Only the first two
+ * can lead to a bootstrap.
+ */
 export const judgeSituation = (desired: Desired, observed: Observed): Situation => {
   const evidence = desired.members.map((member) => evidenceOf(desired, observed, member))
   const every = (...kinds: readonly Evidence['kind'][]) => evidence.every(({ kind }) => kinds.includes(kind))
@@ -238,8 +245,8 @@ export const judgeSituation = (desired: Desired, observed: Observed): Situation 
 }
 
 /**
- * Reports the hosts that cannot join a cluster which answers, if they are the only obstacle. Its members and
- * the empty hosts need no advice then.
+ * Returns findings for the new hosts whose data or other etcd keeps them from joining a running cluster.
+ * Undefined if there are none, no cluster answers, or the host of a listed member has a problem too.
  */
 const unfitNewHosts = (
   desired: Desired,
@@ -290,8 +297,9 @@ const adviceOnFormerMember = (layout: Desired['layout']): string => {
 const OTHER_ETCD_SUMMARY = 'another etcd is on the hosts'
 
 /**
- * Turns evidence of these `kinds` into `foreign` where the host has a conflicting stopped etcd, because an
- * empty member would take its place. Returns the same array if no host has one.
+ * Marks each host's entry in `evidence` as `foreign` (another etcd is in the way) if its kind is in `kinds`
+ * and the host has a conflicting stopped etcd. A new, empty member would take that etcd's place. Returns the
+ * same array if nothing is marked.
  */
 const withDormantEtcds = (
   desired: Desired,
@@ -312,10 +320,10 @@ const withDormantEtcds = (
 }
 
 /**
- * Returns a `mixed` situation if hosts have the bootstrap marker and no data, although the members once
- * formed a cluster. A marker stays if a run dies just after that, so hosts that later lose their data look as
- * if they had never started. Starting a majority of them empty would destroy every write that the minority
- * still has.
+ * Returns findings if hosts have the bootstrap marker and no data, although the members once formed a
+ * cluster; otherwise undefined. A run that dies late leaves the markers, so hosts that later lose their data
+ * seem never to have started. Starting a majority of them empty would destroy every write that the minority
+ * has.
  */
 const lostDataDespiteMarker = (
   desired: Desired,
@@ -378,7 +386,10 @@ const SEVERAL_CLUSTERS_ADVICE: Advice = {
   member: 'list only the members of one cluster in hosts',
 }
 
-/** Builds a `mixed` situation with one finding for each host. */
+/**
+ * Builds the verdict that the hosts are in a contradictory state (`mixed`), with one finding for each entry
+ * of `evidence`.
+ */
 const mixedSituation = (summary: string, evidence: readonly Evidence[], advice: Advice): Situation => ({
   kind: 'mixed',
   summary,
@@ -391,7 +402,8 @@ const mixedSituation = (summary: string, evidence: readonly Evidence[], advice: 
 })
 
 /**
- * Adds to each host's evidence which cluster lists it. That tells a lost disk from a host of another cluster.
+ * Appends to each host's description which cluster it is a member of, so that a reader can tell a lost disk
+ * from a host of another cluster. Appends nothing if no cluster answers.
  */
 const withMembership = (
   { members }: Desired,

@@ -59,8 +59,9 @@ export const onlyCutOffRenewal = (change: MemberChange): MemberChange => ({
 })
 
 /**
- * Plans the step that renews rejected certificates before members are added or removed. That change can be
- * checked and made only once these members answer again. Returns undefined if this step is not needed.
+ * Plans a step that only replaces the certificates that all members reject, if members are also to be added
+ * or removed. Membership can change only once the rejected members answer again. Returns undefined if the
+ * step is not needed or cannot help, and refuses if the hosts are not ready.
  */
 export const planRejectedCertificatesFirst = (
   asked: Desired,
@@ -106,7 +107,10 @@ const isVoterWithData = (observed: Observed, member: Member): boolean => {
   return hasMemberData && damaged === undefined && votes
 }
 
-/** Returns the plan for a cluster that is as asked. It may still finish what earlier runs have left. */
+/**
+ * Returns the plan for a cluster that already matches the inputs. Its stages, if any, only finish the work of
+ * earlier runs.
+ */
 const planWithoutChanges = (
   desired: Desired,
   { hosts, cluster }: Observed,
@@ -134,7 +138,8 @@ export interface ChangeOptions extends Pick<PlanOptions, 'now'> {
 
 /**
  * Plans the fewest changes that bring an existing cluster to `desired`, with restarts one member at a time.
- * The plan is blocked if a rolling restart cannot do that, or not safely. `waypoints` follow in the same run.
+ * The plan is blocked if a rolling restart cannot do that, or not safely. `waypoints` are the desired states
+ * of the run's later steps.
  */
 export const planChange = (
   desired: Desired,
@@ -267,7 +272,7 @@ const planQuorumRepair = (change: Assessment): ReadyPlan | undefined => {
 
 const NO_QUORUM = 'the cluster has no quorum until these members are back'
 
-/** Refuses a release that the members cannot be brought to, now or at a later waypoint. */
+/** Refuses a release that the members cannot be brought to, in this step or a later one of the run. */
 const refusalOfRelease = (change: Assessment): BlockedPlan | undefined => {
   const { desired, observed, releases, rolling, release, staleAdvice } = change
   const advice = staleAdvice === undefined ? '' : `${staleAdvice}; to downgrade anyway: `

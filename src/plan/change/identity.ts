@@ -17,9 +17,9 @@ import {
 } from '../other-etcds/other-etcds.js'
 
 /**
- * Reports differences that a restart cannot fix, because it would no longer be the same member: its data,
- * name, directories, peer URL or user. `listed` means that the member list is known, which then decides on
- * the peer URL instead of the flag.
+ * Reports what a restart cannot fix: missing data, another name, directory, peer URL or user than requested,
+ * or a conflicting etcd on the host. If the member list is known (`listed`), the flag for the peer URL is not
+ * checked, because the list decides.
  */
 export const memberIdentityFindings = (
   desired: Desired,
@@ -69,7 +69,11 @@ const lostDataFindings = (desired: Desired, member: Member, host: HostObserved):
   )
 }
 
-/** Reports a name, directory or peer URL that differs from the inputs, or a config file that hides them. */
+/**
+ * Reports a name, directory or peer URL that differs from the inputs, or only that the member uses a config
+ * file. The peer URL is skipped if the member list is known (`listed`), or the member listens at the
+ * requested URL.
+ */
 const identityFlagFindings = (
   desired: Desired,
   member: Member,
@@ -178,12 +182,11 @@ const serviceUserFindings = (
 }
 
 /**
- * Reports data that the running cluster does not contain, and that must therefore not be started.
- * IDs are derived only from URLs and the token, so members that lost their disks bootstrap a new cluster with
- * the old IDs. A member of the old cluster would join it, and raft would not notice that their entries
- * differ.
- * The proofs are: no entry in the member list, an entry without a client URL, another cluster ID, or a raft
- * snapshot that the cluster has not reached. File times prove nothing, because disks are copied and restored.
+ * Reports a host's data that is not from the running cluster, and so must not be started. Members that lost
+ * their disks may have bootstrapped a new cluster with the old IDs, which depend only on URLs and the token.
+ * Raft would not notice that an old member's entries differ. The proof is a member list entry without a
+ * client URL or, for a stopped member, no entry, another cluster ID, or a raft snapshot ahead of the cluster.
+ * File times prove nothing, because disks are copied and restored.
  */
 export const foreignDataFindings = (
   { layout, members }: Desired,

@@ -13,10 +13,9 @@ import { when } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
 
 /**
- * Checks whether the member's key and certificate are missing, broken, or rejected by all members.
- * etcd reads both files at each handshake (client/pkg/transport/listener.go), so such a member gets no new
- * connection, and replacing its pair can do no harm. Validity dates count only if all clocks agree. In doubt,
- * returns false.
+ * Checks whether the member's key or certificate is missing, broken, not valid now by every clock, or trusted
+ * by no member. etcd reads both files at each handshake (client/pkg/transport/listener.go), so such a member
+ * gets no new connection, and replacing them does no harm. In doubt, returns false.
  */
 export const isCutOff = (host: HostObserved, hosts: readonly HostObserved[], now: Date): boolean => {
   const { handshake, pairRefused } = host
@@ -82,7 +81,10 @@ const peerProxyVariable = (
   })[0]
 }
 
-/** Returns a reason to restart a member that a proxy cuts off from its peers. Its unit unsets the proxy. */
+/**
+ * Returns a reason to restart a member that has a proxy variable for peers that it does not reach. The
+ * restart unsets the variable, so there is no reason with `keep-proxy`.
+ */
 export const proxyReasons = (desired: Desired, observed: Observed, member: Member): readonly string[] => {
   if (desired.etcd.keepProxy) return []
   const cut = unreachedPeers(desired, observed, member)
@@ -107,7 +109,8 @@ export const linksMendedBy = (
 }
 
 /**
- * Warns of a proxy that is no reason to restart. etcd keeps open connections, but makes new ones through it.
+ * Warns that a member makes new connections to its peers through a proxy, unless `proxyReasons` has it
+ * restarted for that.
  */
 export const proxyWarnings = (desired: Desired, observed: Observed, member: Member): readonly string[] => {
   if (proxyReasons(desired, observed, member).length > 0) return []
@@ -126,10 +129,9 @@ export const proxyWarnings = (desired: Desired, observed: Observed, member: Memb
 }
 
 /**
- * Reports missing connections between members: while one member is down, another could lose the leader.
- * - `mended`: members whose restart repairs their connections. Until then one direction is enough, and two
- *   such members need none between them.
- * - `refused`: members whose rejected certificate is replaced first. Their connections are not checked.
+ * Reports members without a connection to a running peer: they could lose the leader during a restart.
+ * `mended` are members whose restart repairs their connections: one direction is enough for them, and two of
+ * them need none. `refused` are members whose rejected certificate is replaced first: they are not checked.
  */
 export const linkFindings = (
   desired: Desired,

@@ -176,7 +176,7 @@ const renewalCoversRejectedSources = (
   return uncovered.length > 0 && uncovered.every((address) => ips.includes(address))
 }
 
-/** Returns the details of the differences that have this remedy and one of these aspects. */
+/** Returns the `detail` text of each difference that has the given `removedBy` and one of `aspects`. */
 const matchingDetails = (
   differences: readonly Difference[],
   removedBy: RemovedBy,
@@ -187,8 +187,8 @@ const matchingDetails = (
   )
 
 /**
- * Reports differing flags that a drop-in may set. The action never edits drop-ins, so a restart would not
- * help.
+ * Turns each difference in `flags` into a finding if the unit has any drop-in, unless systemd needs a reload.
+ * A drop-in may set the flag and is never edited, so a restart would not help.
  */
 const dropInFindings = (
   { service: { dropIns = [], needsReload } }: HostObserved,
@@ -213,9 +213,9 @@ interface RenewalDecision {
 }
 
 /**
- * Decides whether a certificate that is due is renewed now, kept for later, or blocks the plan.
- * Renewal waits until every member trusts the signing CA. It also waits while a change of the CA pauses for
- * clients, unless the present certificate is rejected already.
+ * Decides whether a certificate that is due is renewed now, kept for later, or blocks the plan. Renewal waits
+ * until every member trusts the signing CA and, unless the certificate is rejected already, until clients
+ * were given time to trust a new CA. A rejected or untrusted one that must wait blocks the plan.
  */
 const decideRenewal = (
   { certificates }: Desired,

@@ -45,8 +45,9 @@ export interface QuorumJudgement {
 }
 
 /**
- * Checks that the quorum holds while `rolling` are restarted one at a time. A healthy voter may be stopped
- * only if the others form a quorum and none of them stays down.
+ * Returns the cluster's quorum, whether it holds now, and findings against restarting `rolling` one at a time
+ * or renewing certificates: there is no quorum, another member stays down, or writes would stop without
+ * `allow-downtime`.
  */
 export const judgeQuorum = (
   desired: Desired,
@@ -121,8 +122,8 @@ export const judgeQuorum = (
 type Voters = Omit<QuorumPlan, 'note'>
 
 /**
- * Describes how the restarts affect writes. A member that is not up within `health-timeout` is reverted,
- * which is a second restart.
+ * Returns the plan's note on how the restarts affect writes: the quorum holds, or how often and for how long
+ * writes stop.
  */
 const describeDowntime = (
   { voters, quorum, tolerance }: Voters,
@@ -151,7 +152,10 @@ export interface UpcomingWork {
   readonly rolls: number
 }
 
-/** Checks that the hosts and the cluster are ready for these changes. */
+/**
+ * Checks the hosts and the cluster. Returns findings that block these changes, and notes on risky storage and
+ * on what would block only a later restart.
+ */
 export const judgeReadiness = (
   desired: Desired,
   observed: Observed,

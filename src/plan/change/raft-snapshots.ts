@@ -34,8 +34,9 @@ export interface OwedSnapshots {
 }
 
 /**
- * Returns why members must save raft snapshots before a restart; undefined if no restart is known to bring
- * back an earlier member list, which is a fault of etcd 3.6.
+ * Returns why members must save raft snapshots before a restart, and which members one restart would harm;
+ * undefined if there is no known need. Without a recent raft snapshot, restarts of etcd 3.6 can bring back an
+ * earlier member list.
  */
 export const raftSnapshotsNeeded = ({ hosts, cluster }: Observed): OwedSnapshots | undefined => {
   if (cluster === undefined) return undefined
@@ -61,7 +62,8 @@ export const raftSnapshotsNeeded = ({ hosts, cluster }: Observed): OwedSnapshots
 }
 
 /**
- * Checks whether a member that is correct now would replay its log from before the last change of members.
+ * Checks whether a member has the current member list, but would replay its log at a restart from before the
+ * last change of members.
  */
 const beginsBeforeChange = ({ raftMembers }: HostObserved, cluster: ClusterObserved): boolean => {
   if (judgeRaftAgreement(raftMembers, cluster.members) !== 'yes') return false
@@ -133,8 +135,8 @@ const downgradeTarget = (cluster: ClusterObserved | undefined): string | undefin
   cluster?.statuses?.find(({ downgradeTo }) => downgradeTo !== undefined)?.downgradeTo
 
 /**
- * Checks whether an earlier run left the downgrade to `downgradeTo` enabled. It counts as the user's if no
- * host has the note that a run leaves when it enables one, or if it leads to the requested minor.
+ * Checks whether an earlier run, and not the user, enabled the downgrade to `downgradeTo`: a host has the
+ * note that a run leaves then, and `downgradeTo` is not in the requested minor.
  */
 export const isOurLeftoverDowngrade = (
   downgradeTo: string | undefined,
@@ -146,7 +148,8 @@ export const isOurLeftoverDowngrade = (
   hosts.some(({ downgradeNote }) => downgradeNote)
 
 /**
- * Returns the observations without a downgrade that an earlier run left enabled, which is cancelled first.
+ * Returns `observed` as if a downgrade that an earlier run left enabled were cancelled already. The run
+ * cancels it before other changes.
  */
 export const withoutOurDowngrade = (desired: Desired, observed: Observed): Observed => {
   const { hosts, cluster } = observed
@@ -170,8 +173,9 @@ export interface WhileSnapshotsWait {
 }
 
 /**
- * Limits the changes to those that are safe while raft snapshots are needed and cannot be saved, or returns a
- * finding if no restart is. Members that are down may be started, because the others may be waiting for them.
+ * Limits restarts while raft snapshots are needed and cannot be saved. If a planned restart would bring back
+ * an old member list, it keeps only the restarts of members that are down, or returns a finding if there are
+ * none. Otherwise it keeps all changes, with a warning.
  */
 export const limitChangesUntilRaftSnapshots = (
   desired: Desired,

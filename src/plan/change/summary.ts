@@ -60,7 +60,10 @@ export const summariseChange = ({
 export const describeRestartOfAll = ({ members }: Pick<Desired, 'members'>): string =>
   members.length === 1 ? 'restart its member' : `restart all ${members.length} members, one at a time`
 
-/** Describes a step that changes only the CA or the certificates; undefined for any other step. */
+/**
+ * Describes the step of a change of the CA that renews the certificates, or the one that drops the old CA;
+ * undefined for any other step.
+ */
 export const caSummary = (desired: Desired): string | undefined => {
   const step = desired.certificates.caChange?.step
   if (step === 'renew') return `give members certificates from ${describeNewCa(desired)}, without a restart`
@@ -88,8 +91,8 @@ export const caNotes = (desired: Desired, later: readonly Desired[]): readonly s
 }
 
 /**
- * Warns that a change of the CA pauses, and says what clients need before it goes on. Members cannot report
- * what their clients trust.
+ * Warns if the run ends with members trusting both the old and the new CA, and says what clients need before
+ * `ca-rotation: finish`. Members cannot report what their clients trust.
  */
 export const caWarnings = (
   desired: Desired,

@@ -54,8 +54,8 @@ export const judgeTrust = (desired: Desired, all: readonly HostObserved[]): Trus
 }
 
 /**
- * Checks whether a member is down and shares no trust with any other member. Its CA does not count as in use,
- * because its restart gives it the CA of the others.
+ * Checks whether a member is down while another runs, and neither trusts nor is trusted by any other member.
+ * Its CA does not count as in use, because a restart replaces it.
  */
 const isDownWithForeignCa = (host: HostObserved, hosts: readonly HostObserved[]): boolean => {
   const others = hosts.filter((other) => other !== host)

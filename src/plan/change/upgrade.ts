@@ -14,8 +14,8 @@ import { canLoseMembers } from './raft-snapshots.js'
 import { caSummary, describeRestartOfAll } from './summary.js'
 
 /**
- * Checks that the members may go from their releases to the requested one. If more releases follow,
- * `laterFindings` checks the flags instead.
+ * Checks that the members may go from their releases to the requested one, and that it accepts their flags.
+ * The flags are skipped for another tool's members, and if `later` releases follow (see `laterFindings`).
  */
 export const judgeRelease = (
   desired: Desired,
@@ -38,7 +38,8 @@ export const judgeRelease = (
 }
 
 /**
- * Returns advice if `version` is older than what every member runs. Another workflow may have upgraded them.
+ * Returns the advice to correct the input `version`, if its value `to` is older than all versions in `runs`.
+ * Another workflow may have upgraded the members.
  */
 export const staleVersionAdvice = (to: string, runs: readonly string[]): string | undefined =>
   runs.length > 0 && runs.every((version) => isDowngrade([version], to))
@@ -123,7 +124,8 @@ const archiveFindings = ({ release }: Desired, later: readonly Desired[]): reado
 }
 
 /**
- * Reports `etcd-args` that an intermediate release does not know. The inputs were checked only for the last.
+ * Reports `etcd-args` that a release on the way to `last` does not know. Reading the inputs checks them only
+ * against the last release.
  */
 const intermediateFlagFindings = ({ etcd, release }: Desired, last: Desired): readonly Finding[] =>
   etcd.args.flatMap((flag) => {
@@ -155,7 +157,10 @@ const upgradeHopFindings = (
   return judgement.ok ? [] : [releaseFinding(judgement)]
 }
 
-/** Returns a note if `--snapshot-count` is lowered until the next release. */
+/**
+ * Returns a note if this step of an upgrade uses another `--snapshot-count` than the next. The value is
+ * lowered to clear the log of entries that the next release rejects.
+ */
 export const snapshotCountNotes = (desired: Desired, later: readonly Desired[]): readonly string[] => {
   const countOf = ({ etcd }: Desired) => etcd.args.find(({ name }) => name === 'snapshot-count')?.value
   const [next] = later
@@ -202,7 +207,8 @@ export const incompleteMemberListFindings = (
     }))
 
 /**
- * Reports a host without the tool that verifies snapshots, if no release is installed that would bring it.
+ * Reports a host without the tool that verifies snapshots, if the run keeps the present release
+ * (`release.kept`) and so installs no tools.
  */
 export const snapshotToolFindings = (
   { release, layout }: Pick<Desired, 'release' | 'layout'>,

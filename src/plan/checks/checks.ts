@@ -99,8 +99,8 @@ export const quotaFindings = (
 
 /**
  * Reports members whose authentication rejects our certificate. Hashes, snapshots and moving the leadership
- * need the role root (server/etcdserver/api/v3rpc/maintenance.go authMaintenanceServer). `purpose` completes
- * "it needs the role root to".
+ * need the role root (server/etcdserver/api/v3rpc/maintenance.go authMaintenanceServer). `purpose` names the
+ * work in the message: "take a snapshot".
  */
 export const authenticationFindings = (
   { refused = [], silent = [] }: Pick<Observed, 'refused' | 'silent'>,
@@ -285,8 +285,8 @@ const unsafeDirectoryFinding = (desired: Desired, fact: ExposedFact): HostFindin
 }
 
 /**
- * Returns the advice for a directory that users other than root can write to. It never locks out a running
- * member, which reads its certificates at each handshake.
+ * Returns the advice for a directory that users other than root can write to. Following the advice never
+ * keeps a running member from reading its certificates.
  */
 const unsafeDirectoryAdvice = ({ path, how, isEtcds }: ExposedFact, input: string): string => {
   if (isEtcds) return `leave that directory to etcd, and put ${input} outside of it`

@@ -32,7 +32,8 @@ export interface NextStart {
 }
 
 /**
- * Returns what a member inherits at its next start with our unit; undefined if its environment was not read.
+ * Returns what a member's next start gets from outside our unit: variables, a drop-in's command, and missing
+ * environment files. Undefined if its environment was not read.
  */
 export const nextStartOf = (
   desired: Desired,
@@ -229,8 +230,8 @@ const TLS_POLICIES = { tlsauth: ['all', 'no256ecc'], tlskex: ['all', 'no256ecc',
 const REJECTED_KEY_TYPES: readonly string[] = ['ecdsa-p256', 'ed25519']
 
 /**
- * Warns of GODEBUG settings that keep etcd from starting, or make it reject our certificates. They block
- * nothing: an etcd built with an older Go ignores them, and its Go version is unknown until it runs.
+ * Warns of GODEBUG settings that keep etcd from starting, or make it reject our certificates. These are only
+ * warnings: an etcd built with an older Go ignores the settings, and its Go version is unknown until it runs.
  */
 export const tlsPolicyWarnings = (
   { certificates }: Pick<Desired, 'certificates'>,
@@ -326,7 +327,10 @@ export const environmentRemarks = (desired: Desired, observed: Observed): Enviro
   }
 }
 
-/** Returns the relevant variables of the running process; undefined if they are unknown. */
+/**
+ * Returns the variables of the running process, filtered by `relevantVariables`; undefined if they are
+ * unknown.
+ */
 const runningVariables = ({ environment }: HostObserved): readonly Variable[] | undefined => {
   const now = environment && processVariables(environment)
   return now && relevantVariables(now)

@@ -190,7 +190,10 @@ const byFileSystem = (places: readonly SpaceNeed[]): readonly (readonly SpaceNee
   return [...groups.values()]
 }
 
-/** Reports the needs that one file system cannot meet. */
+/**
+ * Reports each directory on one file system that lacks bytes or inodes. If each fits alone but not all
+ * together, returns one finding for all.
+ */
 const shortageFindings = (places: readonly SpaceNeed[]): readonly HostFinding[] => {
   const all = totalNeed(places)
   // Directories are reported together only if each would fit by itself.

@@ -102,8 +102,8 @@ export const countVoters = ({ members }: ClusterObserved): number =>
 
 /**
  * Returns the members that agree with each other in a diverged cluster, if they are more than half of its
- * voters. Returns undefined if another member has writes that they lack: that is how it looks when most
- * members have lost their disks and started anew, and the majority is then the wrong side.
+ * voters. Returns undefined if another member may have writes that they lack, as when most members have lost
+ * their disks and started anew.
  */
 export const agreeingMajority = (cluster: ClusterObserved): readonly string[] | undefined => {
   const { divergence, statuses = [] } = cluster
@@ -160,7 +160,10 @@ export const snapshotSources = (
       : [{ member, host, status, leads: status.isLeader }]
   })
 
-/** Refuses an operation that no member can serve. Each member either rejects our certificate or is down. */
+/**
+ * Returns the refusal of an operation that no member can serve, with findings on who rejects our certificate
+ * and who is down. Its summary is `ifDenied` if any member rejects it, else `ifDown`.
+ */
 export const refusalWithoutSource = (
   { members }: Desired,
   observed: Observed,
@@ -197,7 +200,7 @@ const downFinding = ({ hosts, silent = [] }: Observed, name: string): Finding =>
 
 /**
  * Reports what blocks a snapshot on any host: members of several clusters, the alarm CORRUPT, and
- * authentication that rejects us. `purpose` completes "it needs the role root to".
+ * authentication that rejects us. `purpose` names the work in that last message.
  */
 export const snapshotClusterFindings = (
   observed: Observed,

@@ -195,8 +195,8 @@ export const planDefrag = (desired: Desired, observed: Observed): Plan => {
 }
 
 /**
- * Describes the effect on the quorum. A member that is defragmented keeps writing its log, but serves no
- * client.
+ * Returns the quorum of this many voters, with the plan's note on what a defragmentation interrupts. A member
+ * that is defragmented keeps writing its log, but serves no client.
  */
 const defragQuorumPlan = (voters: number): QuorumPlan => {
   const [quorum, tolerance] = [quorumOf(voters), faultTolerance(voters)]

@@ -23,8 +23,8 @@ export const CANNOT_DESTROY = 'the cluster cannot be destroyed'
 export const NOTHING_OBSERVED: Observed = { hosts: [], links: [], cluster: undefined }
 
 /**
- * Adds to a host's etcds those that an earlier `destroy` removed. It skips one whose service name is present,
- * because that service may run a new cluster.
+ * Returns a host's `present` etcds plus those that an earlier `destroy` removed. A destroyed etcd is left out
+ * if a present one has its service name, which may now run a new cluster.
  */
 export const withDestroyed = (
   present: readonly EtcdCandidate[],
@@ -188,7 +188,10 @@ const destroyFindings = (one: MemberToDestroy, clusterId: string): readonly Find
     }),
   ])
 
-/** Reports data that another service on the host uses too. */
+/**
+ * Reports a member whose data directory is also that of another service that runs or is enabled. If the
+ * member has no unit, a disabled service counts too.
+ */
 const sharedDataFindings = (one: MemberToDestroy): readonly HostFinding[] => {
   // A new layout leaves the old unit disabled. Without a unit of its own, a member has no claim to the data.
   const sharer = one.sharers.find(({ isInUse }) => isInUse || one.unit === '')

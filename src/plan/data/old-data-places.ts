@@ -38,10 +38,9 @@ const foldersOfEtcd = (etcd: EtcdCandidate): readonly string[] => {
 }
 
 /**
- * Returns the folders beside which old data of the member `own` may be, and those of the host's other etcds.
- * `own` is undefined if the host has no member, and `etcds` includes destroyed ones. The directories of the
- * inputs count too unless the host has another etcd, because earlier releases did not note from where data
- * had moved.
+ * Returns the folders beside which data of the member `own` (undefined: none) may have been set aside, and as
+ * `foreign` those of the host's other `etcds`, destroyed ones included. On a host without another etcd, the
+ * directories of the inputs count too: older releases of this action did not record where data came from.
  */
 export const oldDataPlaces = (
   layout: Layout,

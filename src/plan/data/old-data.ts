@@ -10,9 +10,9 @@ import { formatAge } from '../../time/format.js'
 import type { OldDataRemoval } from '../stages/old-data.js'
 
 /**
- * Returns the set-aside data that `restore-from` means, and the other members' copies from the same run. The
- * name of any copy means the one with the highest raft index, unless `member` names a host. Throws Failure if
- * there is no readable copy, or if the name fits several clusters.
+ * Returns the set-aside data to restore from, and the other members' copies. Of the copies set aside together
+ * with `folder`, it chooses the one with the highest raft index. `member` limits the search to one host.
+ * Throws Failure if no copy is readable, or if `folder` fits several clusters.
  */
 export const chooseOldData = (
   found: readonly OldData[],
@@ -44,7 +44,10 @@ export const chooseOldData = (
     : refuse('it has only a WAL, or its database cannot be read', 'use other data or a snapshot')
 }
 
-/** Returns why no old data may be deleted now, or undefined. Any of it may be the only right copy then. */
+/**
+ * Returns why no set-aside data may be deleted now, such as a member that is down or an unfinished change;
+ * undefined if it may. In such a state, old data may be the only right copy.
+ */
 const whyOldDataMustStay = ({ hosts, cluster, source, oldData }: Observed): string | undefined => {
   const unfinished = hosts.find(({ restoring, unconfirmed }) => restoring ?? unconfirmed)
   if (unfinished)

@@ -23,8 +23,9 @@ export interface Retention {
 }
 
 /**
- * Returns the older snapshots on the host of `member` that are deleted after a new one, and the earlier
- * `snapshot-keep` to record again. Returns neither if the snapshots were not listed.
+ * Returns the older snapshots on the host of `member` to delete after a new one and, if `snapshot-keep` is
+ * not set, its earlier value to record again. Deletes none if the snapshots were not listed or members hold
+ * different data, and at most one if `snapshot-keep` is not set and a host was not read.
  */
 export const planRetention = (
   { operation, snapshot }: Pick<Desired, 'operation' | 'snapshot'>,
@@ -69,9 +70,9 @@ const lastGivenSnapshotKeep = (snapshots: readonly StoredSnapshot[]): KeepGiven 
   snapshots.flatMap(({ keep }) => keep ?? []).sort((a, b) => Date.parse(b.time) - Date.parse(a.time))[0]
 
 /**
- * Returns how many snapshots a backup keeps, and why, if `snapshot-keep` was never given for this cluster ID:
- * `usual`, or a larger number given for an ID that has no snapshot newer than this cluster's oldest. A
- * restore changes the ID, and a number that was meant for another cluster loses nothing.
+ * Returns how many snapshots a backup keeps, and why, if `snapshot-keep` was never given for this cluster ID.
+ * That is `usual`, or the last number given for a former ID if larger, because a restore changes the ID. An
+ * ID is former if it has no snapshot newer than this cluster's oldest.
  */
 const defaultKeepForBackup = (
   all: readonly StoredSnapshot[],

@@ -42,8 +42,8 @@ const caDifferences = (
 }
 
 /**
- * Describes how a CA file differs. During a change of the CA it names the CAs, because the target is not
- * `ca-cert` then.
+ * Returns a clause on how a host's CA file differs from the wanted CAs. During a change of the CA it names
+ * the missing and surplus CAs; otherwise it only refers to `ca-cert`.
  */
 const describeCaMismatch = (text: string, { caPem, caChange }: Desired['certificates']): string => {
   const [lacks, surplus] = [droppedCaNames(caPem, text), droppedCaNames(text, caPem)]
@@ -79,9 +79,9 @@ const leafDifferences = (
 }
 
 /**
- * Compares the certificate that is served with the one on disk. etcd reads it at each handshake
- * (client/pkg/transport/listener.go), so a mismatch means a broken pair, or that another server answers. A
- * new pair fixes the first and exposes the second.
+ * Returns a difference if etcd exited over its key, aborts handshakes, or serves another certificate than the
+ * one on disk. etcd reads that file at each handshake (client/pkg/transport/listener.go), so the key does not
+ * fit or another server answers. A new key and certificate fix the first and expose the second.
  */
 const servedCertificateDifferences = (
   { layout }: Desired,
@@ -213,8 +213,9 @@ const unitNeedsRestart = ({ unit }: Pick<ProcessOptions, 'unit'>): boolean =>
 const FIRST_WITH_ETCDUTL = { major: 3, minor: 5, patch: 0 }
 
 /**
- * Compares the binaries in `bin-dir` with the requested release, if there is one. If etcd itself differs, all
- * differences have the aspect `release`, because the binaries are switched together.
+ * Compares the binaries in `bin-dir` with the requested release, unless the present one is kept. The
+ * differences have the aspect `tools` or, if etcd itself differs, `release`: the binaries are switched
+ * together.
  */
 export const releaseDifferences = (
   { release, layout }: Desired,
@@ -292,7 +293,10 @@ export interface DifferenceOptions {
   readonly served?: string | undefined
 }
 
-/** Returns all differences between a member's files and process and the inputs, each with its remedy. */
+/**
+ * Returns the differences between a member's files and process and the inputs that matter in `phase`, each
+ * with what removes it, such as a restart.
+ */
 export const differencesOf = (
   desired: Desired,
   member: Member,

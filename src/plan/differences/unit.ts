@@ -30,8 +30,8 @@ export type HostDifference = Pick<Difference, 'aspect' | 'detail'> & {
 const MAX_SHOWN = 20
 
 /**
- * Returns one clause for each setting that differs: `--snapshot-count: 10000 -> 50000`. A missing setting
- * reads `(none)`. Values that may be secrets of a hand-written unit are hidden.
+ * Returns one clause for each setting that differs, up to `MAX_SHOWN`: `--snapshot-count: 10000 -> 50000`. A
+ * missing setting reads `(none)`. Possible secrets are hidden.
  */
 export const changesBetween = (
   old: ReadonlyMap<string, readonly string[]>,
@@ -120,7 +120,10 @@ export const unitDifferences = (
   })
 }
 
-/** Returns one clause for each flag that differs between a command line and a unit. */
+/**
+ * Returns one clause for each flag that differs between a command line and a unit. Bootstrap flags count only
+ * with `isBootstrap`.
+ */
 export const flagChanges = (
   argv: readonly string[],
   unitText: string,
@@ -147,7 +150,7 @@ const nextStartChanges = (have: Settings, want: Settings): readonly string[] =>
     )
   })
 
-/** Returns the flags of a command line, without those that a bootstrapped member ignores. */
+/** Returns the flags of a command line. Those in `ONLY_AT_BOOTSTRAP` are left out unless `isBootstrap`. */
 const relevantFlags = (argv: readonly string[], { isBootstrap }: UnitComparison): Settings =>
   new Map([...flagsIn(argv)].filter(([name]) => isBootstrap || !ONLY_AT_BOOTSTRAP.includes(name)))
 
@@ -183,8 +186,8 @@ export const wantedUnit = (desired: Desired, member: Member): string =>
   renderUnit(desired, member, { requiresWal: true })
 
 /**
- * Renders the unit for a member's first start, which does not require a log yet. A member that got that
- * requirement from an interrupted run keeps it.
+ * Renders the unit for a member's first start, which lacks the condition that the WAL directory exists. The
+ * condition stays if the host has data and an interrupted run has added it already.
  */
 export const unitForFirstStart = (
   desired: Desired,

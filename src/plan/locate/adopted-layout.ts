@@ -76,7 +76,10 @@ const presentStart = ({ etcd, service }: Examined): EtcdStart =>
 /** Returns the path of the config file that etcd reads when started this way; empty if it reads none. */
 const configPath = (start: EtcdStart): string => startSettings(start)?.configFile?.path ?? ''
 
-/** Returns the config files that must be read first, because they name the other files. */
+/**
+ * Returns requests to read the config files of an etcd's present and next start. They are read first, because
+ * they name its TLS files.
+ */
 export const wantedConfigs = (examined: Examined): readonly WantedFile[] => {
   const starts = [
     presentStart(examined),
@@ -264,8 +267,8 @@ const binariesOf = (examined: Examined): HostObserved['binaries'] => {
 }
 
 /**
- * Returns the discovery of an adopted member, with its layout, and the facts about its unit, programs and TLS
- * files. These come from the files already checked, because root must not read them by itself.
+ * Returns the discovery of another tool's member, with its layout, and the facts about its unit, programs and
+ * TLS files. All come from the files in `examined`, because that member's files must not be read as root.
  */
 export const describeAdopted = (
   member: Member,
@@ -305,8 +308,8 @@ export const describeAdopted = (
 }
 
 /**
- * Returns what a search of its host would show of a new member in another tool's layout; undefined for our
- * own layout.
+ * Builds the discovery of a new member from the layout of another tool, without searching its host; undefined
+ * for this action's layout.
  */
 export const discoveryFromLayout = (layout: Layout): Discovery | undefined => {
   const { adopted, binDir, serviceName, dataDir } = layout

@@ -20,7 +20,10 @@ import type { FailureFacts } from '../../failure.js'
 
 export const USUAL_PEER_PORT = 2380
 
-/** Returns the value of an etcd's `--quota-backend-bytes`, or 0. `quotaFor` tells what it means. */
+/**
+ * Returns the value of an etcd's `--quota-backend-bytes`, or 0 if it is not set. `quotaFor` turns that into
+ * the quota in force.
+ */
 export const quotaOf = (etcd: EtcdCandidate): number => Number(startSettings(etcd)?.value(QUOTA_FLAG)) || 0
 
 /** Returns the HTTP and HTTPS URLs in a setting of an etcd. */
@@ -30,8 +33,9 @@ const urlsIn = (etcd: EtcdCandidate, flag: string): readonly URL[] =>
   )
 
 /**
- * Returns the peer URLs that an etcd advertises. For a member of ours that has moved, that flag still has the
- * first address, so the URL is built from its client address and peer port.
+ * Returns the peer URLs that an etcd advertises. A member of ours keeps its first address in
+ * `--initial-advertise-peer-urls` after a change of address, so its URL is then built from its client address
+ * and peer port.
  */
 const peerUrlsOfEtcd = (etcd: EtcdCandidate): readonly URL[] => {
   const advertised = urlsIn(etcd, 'initial-advertise-peer-urls')
@@ -53,8 +57,9 @@ const matchesGivenPort = (urls: readonly URL[], port: number | undefined): boole
 const hasOwnName = ({ name, address }: Member): boolean => name !== defaultMemberName(address)
 
 /**
- * Returns the layout in the members' units, if it follows our rules and has the ports and names of the
- * inputs. Returns `other` if the units follow our rules but need a search, and undefined if none does.
+ * Returns the layout in the members' units, if they are written like this action's and have the ports and
+ * member names of the inputs. Returns `other` if ports or names differ, so that the hosts must be searched,
+ * and undefined if no unit is written like ours.
  */
 export const layoutInUnits = (
   { layout, etcd }: Pick<Desired, 'layout' | 'etcd'>,
@@ -102,8 +107,9 @@ export type Choice =
   | { readonly kind: 'none' | 'several' | 'stopped'; readonly facts: FailureFacts }
 
 /**
- * Chooses the cluster among the etcds that advertise the addresses in `hosts`, and have the given ports and
- * service name. Of several, the one at 2380 is meant even if it is stopped: another must not answer for it.
+ * Chooses each host's etcd among those that advertise its address in `hosts`, and have the given ports and
+ * service name. Of several clusters, it takes the one at peer port 2380, running or not. Returns a failure if
+ * none or several remain, or if the cluster is stopped and `state` asks for a running one.
  */
 export const chooseCluster = (
   hosts: readonly HostEtcds[],
@@ -142,7 +148,7 @@ export const chooseCluster = (
 const filterEtcds = (hosts: readonly HostEtcds[], keep: (etcd: EtcdCandidate, member: Member) => boolean) =>
   hosts.map(({ member, etcds }) => ({ member, etcds: etcds.filter((etcd) => keep(etcd, member)) }))
 
-/** Returns the port that tells an etcd from the others on its host. */
+/** Returns the port of an etcd's first peer URL, or 2380. It tells the etcds of one host apart. */
 export const peerPortOf = (etcd: EtcdCandidate): number => portOf(peerUrlsOfEtcd(etcd)[0] ?? DEFAULT_PEER_URL)
 
 /**
@@ -202,8 +208,8 @@ export const metricsUrlOf = (member: Member, etcd: EtcdCandidate): string | unde
 }
 
 /**
- * Returns the members with their names in the member list, unless `hosts` names them or two would share one.
- * Each also gets the address of its client URL, because its client port is probed there.
+ * Returns the members renamed as in the member list, except those that `hosts` names. None is renamed if two
+ * would share a name. Each `address` becomes the host of the client URL, where the client port is probed.
  */
 export const withListedNames = (
   members: readonly Member[],

@@ -17,8 +17,9 @@ const hasOtherUnit = (host: HostObserved): boolean =>
   host.service.loadState === 'loaded' && !hostHasOurUnit(host)
 
 /**
- * Checks whether another tool's members get our unit without `layout: own`. Their files must be at our places
- * already, and either the inputs describe their unit, or one member has our unit already.
+ * Checks whether another tool's members get our unit although `layout: own` is not set. Their program and
+ * certificate must be at our paths already. Also, one member must have our unit, or an input such as
+ * `service-user` or `bin-dir` must be given.
  */
 const isTakeOverByInputs = (desired: Desired, hosts: readonly HostObserved[]): boolean => {
   const { layout, ownLayout } = desired
@@ -39,7 +40,10 @@ const isTakeOverByInputs = (desired: Desired, hosts: readonly HostObserved[]): b
   )
 }
 
-/** Checks whether a given port belongs to another service than the one that was looked at. */
+/**
+ * Checks whether a port but no `service-name` is given, and an etcd outside the service that was looked at
+ * has a member's address and port.
+ */
 const isOtherServiceMeant = (desired: Desired, observed: Observed, given: GivenPlaces): boolean =>
   given.serviceName === undefined &&
   (given.peerPort ?? given.clientPort) !== undefined &&
@@ -49,7 +53,10 @@ const isOtherServiceMeant = (desired: Desired, observed: Observed, given: GivenP
     ),
   )
 
-/** Returns what to search the hosts for, or undefined if the look has shown all that matters. */
+/**
+ * Returns the service name, ports and directories by which to search the hosts for the members; undefined if
+ * the look shows no need for a search.
+ */
 export const placesToSearchFor = (
   desired: Desired,
   observed: Observed,

@@ -24,9 +24,9 @@ const programPaths = ({ running }: EtcdCandidate, { binDir }: GivenPlaces, tool:
 }
 
 /**
- * Returns the paths of an etcd's server certificate (`served`) and CA for clients (`trusted`), and of the
- * `ca` and key `pairs` with which to query it. Those come from `ca-dir` if it is given, and otherwise from
- * its settings, the server's pair first.
+ * Returns an etcd's TLS paths: its server certificate (`served`), its CA for clients (`trusted`), and the
+ * `ca` and certificate-key `pairs` for querying it. `ca` and `pairs` come from `ca-dir` if given, else from
+ * etcd's settings, the server's pair first.
  */
 const tlsFiles = (etcd: EtcdCandidate, { caDir }: GivenPlaces) => {
   const settings = startSettings(etcd)
@@ -100,7 +100,10 @@ export const decideDiscovery = (
   }
 }
 
-/** Returns the programs, or a clause that says why there is no etcdctl. */
+/**
+ * Returns the first usable path of each of etcd, etcdctl and etcdutl, or a clause that says why there is no
+ * etcdctl.
+ */
 const choosePrograms = (
   etcd: EtcdCandidate,
   given: GivenPlaces,
@@ -117,7 +120,10 @@ const choosePrograms = (
     : `there is no ${paths.join(' or ')} (install etcdctl, or ${given.binDir ? 'omit' : 'set'} bin-dir)`
 }
 
-/** Returns the CA and the first pair that etcd accepts from a client, or why there is none. */
+/**
+ * Returns the CA file and the first certificate and key that etcd would accept from a client, or a clause on
+ * why there are none.
+ */
 const chooseTls = (etcd: EtcdCandidate, given: GivenPlaces, files: Files): Toolkit['tls'] | string => {
   const { trusted, ca, pairs } = tlsFiles(etcd, given)
   // Without a trusted CA, etcd asks for no client certificate.

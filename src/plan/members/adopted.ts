@@ -99,9 +99,9 @@ export const planSetup = (desired: Desired, observed: Observed, joiner: Joiner):
 }
 
 /**
- * Returns the folders that a new member needs: those for its data, those in `more` that exist on the host of
- * `model` (the running member that it is set up like), and their parents. Each gets the owner and mode that
- * it has there, or else a default.
+ * Returns the folders that a new member needs, and their parents: those for its data, and those in `more`
+ * that exist on the host of `model`, the member that it is set up like. Each gets its owner and mode on that
+ * host, or else a default.
  */
 const foldersForNewMember = (
   model: Model | undefined,
@@ -329,9 +329,9 @@ const OWN_FIRST = 'deploy with the old address and ports and with layout set to 
 const NOT_IN_THEIR_LAYOUT = "this cannot be done in another tool's layout"
 
 /**
- * Refuses the run if every host has another tool's member at other URLs than the inputs ask for, so that none
- * was recognised. Returns undefined if an input such as `bin-dir` describes their unit, because the run then
- * takes them over.
+ * Refuses the run if every host has another tool's member at other HTTPS URLs than the inputs ask for.
+ * Returns undefined if `service-user`, `bin-dir`, `ca-dir` or `hardening` is given, because the members then
+ * get this action's unit.
  */
 const refusalOfMovingAll = (desired: Desired, observed: Observed): Plan | undefined => {
   if ((['service-user', 'bin-dir', 'ca-dir', 'hardening'] as const).some((input) => isGiven(desired, input)))

@@ -141,7 +141,7 @@ const rewrittenStartFiles = ({ model: { host }, flags }: CopyRequest): readonly 
 
 /**
  * Plans the users, program, certificates and files that make a blank host like that of a running member of
- * another tool. `folders` are those that it gets, whose owners must exist too.
+ * another tool. The users include the owners of `folders`, which are created on the blank host.
  */
 export const planFilesOfBlankHost = (request: CopyRequest, folders: readonly AdoptedFile[]): Copy => {
   const { model, host, layout, flags } = request

@@ -75,9 +75,9 @@ export const seemsMeantBy = ({ name, peerUrl }: Member, row: MemberListed): bool
   row.name === name || row.peerUrls.map(urlHostname).includes(urlHostname(peerUrl))
 
 /**
- * Returns the remedy for a listed member whose host is in `hosts` with another peer port; undefined if no
- * line has its address. It has no data by which it would be recognised there, so it must be replaced at the
- * port that it has.
+ * Advises to deploy first with a listed member's present peer port; undefined if no line of `hosts` has its
+ * address. It is for a member that `hosts` has at another port: without data, the member is recognised only
+ * by its listed URL.
  */
 export const remedyAtOldPort = (
   desired: Pick<Desired, 'members' | 'leaving'>,

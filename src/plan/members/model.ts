@@ -69,8 +69,9 @@ export const usesDiscovery = (host: AdoptedMember): boolean =>
   )
 
 /**
- * Adapts a file name or common name of the member `from` to the member `to`. `ofSecond`, the same name on a
- * second member, shows which part varies: beside `peer-b.pem`, `peer-a.pem` becomes `peer-NAME.pem`.
+ * Adapts a file name or common name of the member `from` to the member `to`. It replaces only the part that
+ * differs from `ofSecond`, the same name on a second member: beside `peer-b.pem`, `peer-a.pem` becomes
+ * `peer-NAME.pem`.
  */
 export const renamedForMember = (text: string, ofSecond: string, from: Member, to: Member): string => {
   if (text === ofSecond) return text
@@ -98,8 +99,8 @@ type Role = keyof typeof FILE_FLAGS
 const ROLES = Object.keys(FILE_FLAGS) as readonly Role[]
 
 /**
- * Returns the layout of the running member `model` for a new member, with the TLS files named after the new
- * one. The data directories are those of `desired`, which the look has seen to be empty on its host.
+ * Returns the layout of the running member `model` for a new member, with the data directories of `desired`.
+ * TLS files whose names vary between members are named after the new member.
  */
 export const layoutForNewMember = (
   { layout: { dataDir, walDir } }: Desired,
@@ -133,8 +134,8 @@ export type LayoutLike = ReturnType<typeof layoutForNewMember>
 const ON_EVERY_HOST = /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1?\]?)$/
 
 /**
- * Returns the IP addresses at which a new member can be reached: its address, or those that its name has on
- * its host. Loopback ones of a name are left out, because Debian gives a host's name 127.0.1.1.
+ * Returns the IP addresses of a new member: its address if that is one, or else those that its name resolves
+ * to on its host, except loopback. Debian resolves a host's own name to 127.0.1.1.
  */
 export const reachableAddresses = ({ address }: Member, host: HostObserved): readonly string[] =>
   isIpAddress(address) ? [address] : (host.addressesOfName ?? []).filter((one) => !isLoopbackAddress(one))
@@ -178,8 +179,8 @@ const urlsForNewMember = (
 }
 
 /**
- * Returns the settings in which a new member differs from `model`, the running member that it is set up like:
- * name, URLs, directories and TLS files. Those for joining are not among them.
+ * Returns the flags in which a new member differs from `model`, the running member that it is set up like:
+ * name, URLs, directories and TLS files. `initial-cluster` and its state are not included.
  */
 export const flagsDifferingFromModel = (
   model: Model,
@@ -203,8 +204,9 @@ export const flagsDifferingFromModel = (
 }
 
 /**
- * Returns the request for a certificate like that of a running member, with the new member's names and
- * addresses instead of those of any other. Returns undefined if that member's certificate cannot be read.
+ * Returns the request for a new member's certificate, modelled on that of a running member. Names and
+ * addresses of other members are replaced by the new member's. Undefined if the running member's certificate
+ * cannot be read.
  */
 export const certificateRequestForNewMember = (
   desired: Desired,
@@ -265,8 +267,9 @@ const unitPaths = (host: AdoptedMember, key: string): readonly string[] =>
 export const environmentPaths = (host: AdoptedMember): readonly string[] => unitPaths(host, 'EnvironmentFile')
 
 /**
- * Returns the files that configure the start of another tool's member, this action's among them: its config
- * files, and its drop-ins followed by its unit. Drop-ins for all services are left out.
+ * Returns the files that configure the start of another tool's member, including those that this action
+ * added: its `configs`, and as `units` its drop-ins followed by its unit. Drop-ins for all services are left
+ * out.
  */
 export const startFiles = (host: AdoptedMember) => {
   const { units, configs = [] } = startOf(host)
@@ -292,7 +295,10 @@ export const prerequisitePaths = (host: AdoptedMember): readonly string[] => {
   )
 }
 
-/** Returns the folders in which etcd writes. It creates its WAL directory by a rename inside the parent. */
+/**
+ * Returns the data directory and, for a separate WAL directory, its parent: etcd creates the WAL directory by
+ * a rename there.
+ */
 export const dataFolders = ({ dataDir, walDir }: Layout): readonly string[] =>
   walDir === '' ? [dataDir] : [dataDir, folderOf(walDir)]
 
@@ -312,7 +318,10 @@ const copiedPaths = (host: AdoptedMember): readonly string[] => {
   return [...[...configs, ...units].map(({ path }) => path), ...environmentPaths(host)]
 }
 
-/** Returns the folders for a member's files, except those for its data. */
+/**
+ * Returns the folders of a member's program, TLS files, log files, units, config and environment files, and
+ * its working directory.
+ */
 export const fileFolders = (host: AdoptedMember): readonly string[] => {
   const { program, layout } = host.adopted
   const tls = ROLES.map((role) => layout.adopted?.files[role].path ?? '')
@@ -323,7 +332,10 @@ export const fileFolders = (host: AdoptedMember): readonly string[] => {
   ]
 }
 
-/** Returns a question of one kind for each distinct absolute path. Other paths are dropped. */
+/**
+ * Returns a request to inspect each distinct absolute path on a host as this `kind` of file. Other paths are
+ * dropped.
+ */
 const questionsAboutPaths = (kind: PathQuestion['kind'], paths: readonly string[]): readonly PathQuestion[] =>
   [...new Set(paths)].filter((path) => path.startsWith('/')).map((path) => ({ kind, path }))
 

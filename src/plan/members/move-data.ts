@@ -30,8 +30,9 @@ interface Directories {
 }
 
 /**
- * Finds the members whose data must move. If there are any, it adds members that an interrupted run has moved
- * and left stopped. Those must serve before another member is stopped.
+ * Returns the members whose data or WAL must move to the requested directories; none without `move-data`. If
+ * there are any, it adds members that an interrupted run has moved and left stopped, which must serve before
+ * another is stopped.
  */
 export const findDataMoves = (desired: Desired, observed: Observed): readonly Relocated[] => {
   const { cluster } = observed
@@ -50,9 +51,9 @@ export const findDataMoves = (desired: Desired, observed: Observed): readonly Re
 }
 
 /**
- * Refuses the run if running members have their data in other directories, `move-data` is not set, and either
- * a move ended between two members or members are to be added or removed. It names no other problem, because
- * none can be judged until the data is located.
+ * Refuses the run if running members keep their data in other directories than requested, and either the
+ * members' directories differ or the inputs add or remove members. It applies when `move-data` is not set.
+ * Returns undefined if `membershipChange` can work out the change all the same.
  */
 export const refusalWithoutMoveData = (desired: Desired, observed: Observed): Plan | undefined => {
   const { cluster } = observed
@@ -211,7 +212,10 @@ const notInHostsDuringMoveFindings = (
       ...remedyAtOldPort(desired, row),
     }))
 
-/** Finds members whose restart at a new address was taken back. The others cannot connect to them. */
+/**
+ * Reports members that do not listen at their listed peer URL, because their restart at a new address was
+ * reverted. The others cannot connect to them.
+ */
 const listedElsewhereFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
   desired.members
     .filter((member) => listedAt(observed.cluster!, member.peerUrl))
@@ -260,7 +264,9 @@ const moveTargetExistsFindings = (
     }))
 }
 
-/** Finds a member that has no data to move. It must first be replaced, with the old directories. */
+/**
+ * Reports a member that has data in neither its old nor its new directory, so that there is nothing to move.
+ */
 const missingDataFindings = (
   { layout }: Desired,
   { member, hasMemberData, unitHolds }: HostObserved,

@@ -12,7 +12,7 @@ import { when } from '../findings.js'
 import { type Finding, type Plan, aboutMembers } from '../plan.js'
 import { listedAt, seemsMeantBy } from './member-list.js'
 
-/** Makes a member from its row in the member list. Its host is never logged in to. */
+/** Builds a `Member` from its entry in the member list, without a usable SSH login. */
 export const memberOfRow = ({ id, name, peerUrls, clientUrls }: MemberListed): Member => {
   const [peerUrl = ''] = peerUrls
   const host = URL.canParse(peerUrl) ? bareHost(new URL(peerUrl).hostname) : ''
@@ -53,8 +53,9 @@ export const findMovedMembers = (desired: Desired, observed: Observed): readonly
 }
 
 /**
- * Finds the row of a host's member by the ids in its data. Data that is still to be moved was not read. Then
- * the row must have the member's name, and the peer URL at which its service listens.
+ * Returns the member list entry of a host's member, by the IDs in its data. Data outside the requested
+ * directories was not read: then the entry must have the member's name, and a peer URL at which its service
+ * listens.
  */
 const rowOfHost = (
   { layout }: Desired,
@@ -84,9 +85,9 @@ export const hasOldAddress = (observed: Observed, { member, row, up }: Moved): b
 }
 
 /**
- * Refuses new addresses for members that would be cut off, have another name, or are marked to leave. A host
- * that keeps its old address still connects from it. Its peers check that address against its certificate
- * (etcd client/pkg/transport/listener_tls.go, checkCertSAN).
+ * Refuses new addresses if a member has another name in `hosts`, is marked to leave, or keeps an old address
+ * that its new certificate would lack. Its host still connects from the old address, which peers check
+ * against the certificate (etcd client/pkg/transport/listener_tls.go, checkCertSAN).
  */
 export const refusalOfMoving = (
   desired: Desired,
@@ -101,7 +102,10 @@ export const refusalOfMoving = (
   return blockedIfAny('members cannot get other addresses now', findings)
 }
 
-/** Finds members whose hosts keep an address that their new certificates would lack. */
+/**
+ * Reports moved members that still serve at an old IP address that their new certificate would lack. Reports
+ * none in a cluster of one.
+ */
 const oldAddressFindings = (
   { certificates: { sans } }: Desired,
   { cluster }: Observed,

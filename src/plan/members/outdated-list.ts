@@ -32,9 +32,9 @@ const isStillListed = ({ dataOf }: HostObserved, { members }: ClusterObserved): 
   dataOf === undefined || members.some(({ id }) => id === dataOf.memberId)
 
 /**
- * Plans to replace one member whose raft uses an outdated member list, and nothing else; undefined if there
- * is none, or no single bootstrapped cluster answers. A restart would not help, whereas a new member on that
- * host gets its log from a correct leader.
+ * Plans to replace one member whose raft uses an outdated member list, which a restart would not repair. An
+ * interrupted replacement is finished first. Refuses if no correct member answers. Undefined if no member is
+ * affected, or no single bootstrapped cluster answers.
  */
 export const planOutdatedListRepair = (
   asked: Desired,

@@ -85,7 +85,10 @@ export const memberChangeFindings = (
   ]
 }
 
-/** Finds that too few voters are up to remove those that are down, which needs a quorum. */
+/**
+ * Reports the voters that are down and must be removed, if the others are too few for the quorum that a
+ * removal needs.
+ */
 const quorumFindings = (
   { cluster }: Observed,
   change: Pick<MembershipChange, 'joining' | 'leaving'>,
@@ -163,9 +166,9 @@ const trustFindings = (
 }
 
 /**
- * Returns the advice for members that do not trust the CA of new members. They learn a CA by a restart, which
- * is not possible while the member list has one that is lost or does not vote yet: then the previous CA must
- * be deployed once more.
+ * Returns the advice for members that do not trust the CA of new members: deploy that CA first, with the
+ * present members. If a joining member is listed already (lost, or not voting yet), no restart can install a
+ * CA, so the advice is to deploy once with the previous CA.
  */
 const adviceOnNewCa = (old: readonly Member[], joining: readonly Joining[]): Remedy => {
   const listed = joining.filter(({ replaces, added }) => replaces?.listed === true || added !== undefined)
@@ -201,7 +204,10 @@ const takenNameFindings = (
       next: 'give it another name: write name=NAME after its address',
     }))
 
-/** Finds flags and archives that do not fit the running release, with which new members begin. */
+/**
+ * Reports `etcd-args` and an `archive` that do not fit the running release, with which new members begin.
+ * Reports none unless another release is `asked` for.
+ */
 const joinReleaseFindings = (desired: Desired, asked: string): readonly Finding[] => {
   const { archive, version } = desired.release
   if (['', version].includes(asked)) return []
@@ -345,8 +351,8 @@ const planJoinerHost = (
 }
 
 /**
- * Returns the release that the members run, or findings if that is ambiguous. If `version` is set, an upgrade
- * may be under way: then it is the oldest, which the cluster is still at.
+ * Returns the release that the members run. If they differ, it returns the oldest if `version` is set,
+ * because an upgrade may be under way, and otherwise findings.
  */
 const runningRelease = (asked: Desired, observed: Observed): ResolvedRelease => {
   const { release } = asked

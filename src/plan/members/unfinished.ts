@@ -33,10 +33,9 @@ export const planUnfinishedMoves = (desired: Desired, observed: Observed): Plan 
 }
 
 /**
- * Plans to make every entry of the member list a voter that serves: learners are promoted or removed, and
- * members that are lost are replaced or removed. The health checks of a restart pass only after that. Other
- * members join and leave in a later step. Returns undefined if there is nothing to do, or other rules must
- * decide.
+ * Plans to promote or remove learners, and to replace or remove lost members, because a restart's health
+ * checks need every listed member to vote and serve. Other members join and leave later. Undefined if there
+ * is nothing to do, `membershipChange` finds no change, or a running voter is to be pruned.
  */
 export const planLearnersAndLostMembers = (
   asked: Desired,

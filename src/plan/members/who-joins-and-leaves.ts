@@ -47,7 +47,7 @@ export type HostRole = 'taken' | 'unclear' | Joining
 
 /**
  * Decides whether a host has its member in the running cluster (`taken`), or needs one added or replaced (a
- * `Joining`). Returns `unclear` if other rules must decide.
+ * `Joining`). Returns `unclear` if the host has data or an etcd that the member list does not explain.
  */
 export const hostRole = (
   desired: Desired,
@@ -100,8 +100,9 @@ const replacedMember = ({ id, isLearner }: MemberListed): ReplacedMember => ({
 })
 
 /**
- * Decides for a host with data whether it has its member (`taken`), is left to other rules (`unclear`), or
- * needs one to join. A member joins there only if the data is damaged, a learner's, or a removed member's.
+ * Decides for a host with data whether it has its member (`taken`), has data that the member list does not
+ * explain (`unclear`), or needs a member to join. One joins only if the data is damaged, a learner's, or a
+ * removed member's.
  */
 const roleOfHostWithData = (
   host: HostObserved,
@@ -178,8 +179,8 @@ export const removedFirst = ({
 ]
 
 /**
- * Works out which members must be added and removed. Returns undefined if none, or if other rules must
- * decide: no single cluster answers, a bootstrap is unfinished, or the role of a host is unclear.
+ * Works out which members stay, join and leave. Returns undefined if none joins or leaves, no single cluster
+ * answers, a bootstrap is unfinished, or `hostRole` finds a host `unclear`.
  */
 export const membershipChange = (desired: Desired, observed: Observed): MembershipChange | undefined => {
   const { cluster, hosts } = observed
@@ -293,15 +294,15 @@ const listedState = (observed: Observed, row: MemberListed) => ({
   up: isUp(observed, row),
 })
 
-/** Checks whether anything shows that a listed member is up. */
+/** Checks whether a listed member answers, or a host reports a peer connection to it. */
 const isUp = ({ cluster, hosts }: Observed, { id, name }: Row): boolean =>
   cluster?.statuses?.some(({ member }) => member === name) === true ||
   cluster?.answering?.includes(id) === true ||
   hosts.some(({ peers }) => peers?.includes(id) === true)
 
 /**
- * Refuses a bootstrap if `leave` or `prune` implies an existing cluster that just does not answer. A new
- * cluster would serve without any of its keys.
+ * Refuses a bootstrap if `prune` is set, or a host marked `leave` has traces of an etcd. Both imply a cluster
+ * that just does not answer, and a new one would serve without its keys.
  */
 export const refusalOfBootstrap = (desired: Desired, observed: Observed): Plan | undefined => {
   const findings = [...leavingHostFindings(desired, observed), ...when(desired.prune === true, PRUNE)]
@@ -396,8 +397,9 @@ const withoutRepeats = (numbers: readonly number[]): readonly number[] =>
   numbers.filter((number, index) => number !== numbers[index - 1])
 
 /**
- * Narrows the inputs to the present members, if one of them must be restarted before any is added or removed.
- * That is so if it is stopped, moves, or cannot connect until it restarts. Returns undefined otherwise.
+ * Returns the inputs with only the present members, if a staying member must be restarted before any is added
+ * or removed: it is stopped, gets a new address, or cannot connect until it restarts. Otherwise returns
+ * undefined.
  */
 export const withPresentMembersOnly = (
   { leaving, prune, ...desired }: Desired,
@@ -416,9 +418,9 @@ export const withPresentMembersOnly = (
 }
 
 /**
- * Returns the settings of joining members, each with the members that exist at its turn. etcd exits if
- * `--initial-cluster` does not match the member list (server/etcdserver/api/membership/cluster.go,
- * ValidateClusterAndAssignIDs). With the state `existing` it never bootstraps a cluster.
+ * Returns `--initial-cluster` and the state `existing` for each joining member. The list has the members that
+ * exist when it joins, because etcd exits on a mismatch (server/etcdserver/api/membership/cluster.go,
+ * ValidateClusterAndAssignIDs). `existing` keeps it from bootstrapping a cluster.
  */
 export const joiningFlags = (
   present: readonly MemberListed[],

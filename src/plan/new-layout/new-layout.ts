@@ -40,8 +40,8 @@ import { unlikeMemberFindings } from './unlike-members.js'
 
 /**
  * Plans the step that restarts members in a new layout, and returns it with its target; undefined if no
- * member must leave its layout. If it is refused while a change is unconfirmed, the plan settles that change
- * instead.
+ * member gets one. If the step is blocked while an earlier run's change is unconfirmed, it plans to confirm
+ * or revert that change instead.
  */
 export const planNewLayout = (
   desired: Desired,
@@ -97,8 +97,8 @@ interface Move {
 }
 
 /**
- * Plans to fill the new places and to restart the members in the new layout one at a time, or refuses with
- * all that stands in the way.
+ * Plans to create the user, programs and certificates of the new layout, and to restart the members in it one
+ * at a time. Refuses if anything stands in the way.
  */
 const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Plan => {
   const moves = target.members.flatMap((member) => layoutMoveOf(target, observed, member, now) ?? [])

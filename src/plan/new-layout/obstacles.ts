@@ -29,9 +29,9 @@ const SEPARATELY: Remedy = {
 const FINISH_FIRST = 'some members have the new service-name already: first finish that'
 
 /**
- * Returns the advice for a new layout that is asked for together with a change of `members`, or of their
- * `urls`: make them separate runs. If only some members have the new service name, that is finished first,
- * because a run without `service-name` would not find them all.
+ * Returns two pieces of advice, for a new layout that comes with a change of `members` or of their `urls`:
+ * use separate runs. Normally the layout comes last. It comes first if only some members have the new service
+ * name, because a run without `service-name` would not find them all.
  */
 const layoutRemedies = (desired: Desired, observed: Observed): Record<'members' | 'urls', Remedy> => {
   const { statuses = [] } = observed.cluster ?? {}
@@ -121,7 +121,10 @@ export const keepsTlsFiles = ({ layout }: Desired, { files }: HostObserved): boo
     ([role, path]) => files[role as keyof typeof files]?.path === path,
   )
 
-/** Checks whether the CA file at the new place is somebody else's, such as that of Kubernetes. */
+/**
+ * Checks whether the host has a CA file with other CAs than `ca-cert`. In a new `ca-dir`, that file is
+ * somebody else's, such as that of Kubernetes.
+ */
 export const hasOtherCa = ({ certificates }: Desired, { files }: HostObserved): boolean =>
   files.ca !== undefined && !sameCaBundle(files.ca.text, certificates.caPem)
 
@@ -156,8 +159,8 @@ export const memberObstacles = (
 ]
 
 /**
- * Reports units that depend on a member's service, if that gets another name. They would stop with the former
- * service, and could not start again without starting that too.
+ * Reports units that depend on a member's service, if the service is to be renamed. They would stop with the
+ * old service, and could not start again without it.
  */
 const dependentObstacles = (
   { layout }: Desired,
@@ -278,7 +281,10 @@ const takeOverObstacles = ({ layout }: Desired, { adopted }: AdoptedMember): rea
   })
 }
 
-/** Reports settings that cannot simply be copied into our unit, unless `etcd-args` replaces them. */
+/**
+ * Reports settings of another tool's member that cannot be copied into our unit: possible secrets and, with
+ * `hardening`, a log file. Those that `etcd-args` replaces are skipped.
+ */
 const flagObstacles = ({ etcd }: Desired, host: AdoptedMember): readonly HostFinding[] =>
   flagsToInherit(host)
     .filter(({ name }) => !etcd.args.some((flag) => flag.name === name))

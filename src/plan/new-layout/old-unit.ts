@@ -30,12 +30,15 @@ export const staysOurs = ({ layout, ownLayout }: Desired, { units, serviceName }
 }
 
 /**
- * Checks whether this action wrote the member's unit. A member of ours has these facts too while it waits for
- * a new layout.
+ * Checks whether this action wrote the member's unit. Our own members also have an `AdoptedFact` while they
+ * wait for a new layout.
  */
 export const hasOurUnit = ({ units }: AdoptedFact): boolean => isOurUnit(units[0]?.unitText ?? '')
 
-/** Checks whether a drop-in says how etcd is started, which is up to our unit from now on. */
+/**
+ * Checks whether a drop-in sets etcd's command, user, service type, working directory or variables, which our
+ * unit sets in the new layout.
+ */
 const setsStart = ({ unitText }: UnitFile): boolean =>
   parseUnit(unitText).some(
     ({ key, value }) =>
@@ -74,7 +77,10 @@ export const withoutOldUnit = (host: HostObserved, adopted: AdoptedFact, to: Lay
 const REPLACED =
   /^(?:User|Group|Environment(?:File)?|NotifyAccess|PermissionsStartOnly|Alias|Conflicts|StartLimit\w+)$/
 
-/** Warns of what another tool's unit had and `unit` lacks, and of what that tool could still do. */
+/**
+ * Warns of the settings that another tool's unit had and the new `unit` lacks, and that running that tool or
+ * changing its package could still harm the member.
+ */
 export const oldUnitWarnings = (
   host: HostObserved,
   adopted: AdoptedFact,

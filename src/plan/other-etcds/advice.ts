@@ -117,8 +117,8 @@ const advertisedPort = ([url = '']: readonly string[]): number | undefined =>
   /^https?:/.test(url) && URL.canParse(url) ? portOf(url) : undefined
 
 /**
- * Returns the value of `wal-dir` that describes an etcd's WAL directory, which must be its subdirectory
- * `wal`. It is empty if the etcd has no separate one, and undefined if that has another name.
+ * Returns the value of the input `wal-dir` for an etcd whose WAL is in `VALUE/wal`. It is empty if the etcd
+ * has no separate WAL directory, and undefined if that directory is not named `wal`.
  */
 const walInput = ({ walDir }: EtcdPlaces): string | undefined => {
   if (walDir === '') return ''

@@ -48,7 +48,10 @@ const asNeighbour = (start: EtcdStart, unit: string, isOurs: boolean): readonly 
   ]
 }
 
-/** Returns the etcds of a host, except the service that was looked at and units that are no longer used. */
+/**
+ * Returns the etcds of a host, except the service that was looked at, and stopped ones that are not enabled
+ * and have no data.
+ */
 export const etcdsOn = ({ foreignEtcd, dormantEtcd = [] }: HostObserved): readonly Neighbour[] => [
   ...foreignEtcd.flatMap((etcd) => asNeighbour(etcd, etcd.unit, etcd.hasOurUnit === true)),
   ...dormantEtcd
@@ -93,9 +96,9 @@ const destroyedEtcdsOn = ({ destroyed, destroyedOthers = [] }: HostObserved): re
     )
 
 /**
- * Returns the name of this action's service that the inputs mean, if `service-name` is not set and it is not
- * the one that was looked at. A given port chooses among several, otherwise the usual peer port does, and a
- * restore may mean a destroyed one.
+ * Returns the name of another service of this action that fits the inputs' addresses and ports, if exactly
+ * one does and `service-name` is not set. Peer port 2380 is preferred, and a restore may find a destroyed
+ * service. Undefined if the service that was looked at is in use and no port is given.
  */
 export const otherServiceMeant = (asked: Desired, hosts: readonly HostObserved[]): string | undefined => {
   const isPortGiven = isGiven(asked, 'client-port') || isGiven(asked, 'peer-port')
@@ -120,9 +123,9 @@ export const otherServiceMeant = (asked: Desired, hosts: readonly HostObserved[]
 }
 
 /**
- * Returns the peer port of this action's members that run at the requested ports under another name than
- * `service-name`, which therefore renames them; undefined if there are none. With `layout: own` those of
- * other tools count too.
+ * Returns the peer port of the service that `service-name` renames: one of this action that runs under
+ * another name, at the requested ports or at those of members already renamed. With `layout: own`, another
+ * tool's service counts too. Undefined if there is none.
  */
 export const peerPortOfServiceToRename = (
   desired: Desired,
@@ -149,9 +152,9 @@ export const separateCaDir = (serviceName: string): string => `/etc/etcd-deploy/
 type FreePlaces = Pick<Layout, 'binDir' | 'caDir' | 'dataDir'> & { readonly metricsPort: number }
 
 /**
- * Returns the default directories and metrics port, with another for each that a second cluster on the hosts
- * uses: a directory named after the service, or a free port. With `yieldsAll` no default is used beside such
- * a cluster, which may want it later.
+ * Returns `bin-dir`, `ca-dir`, `data-dir` and a metrics port that avoid a second cluster on the hosts. Each
+ * is the default or, if that cluster uses it, a directory named after the service or a free port. With
+ * `yieldsAll`, all defaults are left to that cluster.
  */
 export const freePlaces = (
   defaults: Desired,
@@ -197,7 +200,10 @@ export const freePlaces = (
   }
 }
 
-/** Reports programs and certificates that a member would share with another cluster. */
+/**
+ * Reports a `bin-dir` or `ca-dir` that another cluster on the host uses too. With `ours`, only clusters of
+ * this action count.
+ */
 export const sharedPlaceFindings = (
   desired: Desired,
   host: HostObserved,

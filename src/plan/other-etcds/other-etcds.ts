@@ -58,9 +58,9 @@ export type Relate = (desired: Desired, member: Member, places: EtcdPlaces, call
 const INPUT_DEFAULTS = { clientPort: 2379, peerPort: 2380, serviceName: 'etcd' }
 
 /**
- * Classifies an etcd more strictly, before a bootstrap: one at the member's address is that member, whatever
- * its ports. That does not apply if the inputs set ports or a service name for a second cluster, or if
- * "events" in its name marks it as the events cluster of Kubernetes.
+ * Like `relationOf`, but an etcd at the member's address counts as that member even at other ports.
+ * Exceptions: the inputs have ports or a service name other than the defaults, or "events" in the etcd's name
+ * or data directory marks it as the events cluster of Kubernetes.
  */
 export const relationBeforeBootstrap: Relate = (desired, member, places, called) => {
   const relation = relationOf(desired, member, places)
@@ -205,8 +205,8 @@ const describeRunningEtcd = (
 }
 
 /**
- * Returns a clause on how to set up a second cluster, if an etcd counts as the member only because it has its
- * address, so that both could run. It is empty otherwise.
+ * Returns a clause on how to set up a second cluster, if an etcd counts as the member only by its address,
+ * and shares no port or directory with it. Otherwise returns an empty string.
  */
 const secondClusterAdvice = (
   desired: Desired,
@@ -359,8 +359,8 @@ export const adviceOnMoved = (desired: Desired, host: HostObserved): string =>
   })
 
 /**
- * Returns the advice for an etcd service that has the requested name but another data directory. It may or
- * may not be the member.
+ * Returns the advice for an etcd service that has the requested name but another data directory: to keep its
+ * directories if it is the member, and otherwise to choose other places or another host.
  */
 export const adviceOnSameServiceName = (desired: Desired, member: Member, host: HostObserved): string => {
   const places = ownPlaces(host) ?? UNKNOWN_PLACES

@@ -18,9 +18,9 @@ const hasRequestedPorts = ({ etcd }: Desired, host: HostObserved): boolean => {
 }
 
 /**
- * Reports the other etcds on a host whose directories or ports a member would use; `desired` must have that
- * member's layout. If its service has these ports already, another counts only if it runs or would start on
- * the same data: a new layout leaves the old unit disabled.
+ * Reports the other etcds on a host whose directories or ports a member would use. `desired` must have that
+ * member's layout. If the member's service has its ports already, only a running or enabled etcd with the
+ * same data directory counts, because a new layout leaves the old unit disabled.
  */
 export const otherServiceFindings = (
   desired: Desired,

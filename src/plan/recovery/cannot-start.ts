@@ -10,8 +10,9 @@ import { findSurvivors } from './lost-quorum.js'
 import { stoppedMembersToMove } from './start-elsewhere.js'
 
 /**
- * Returns a blocked plan if members have their data, but a fault on their hosts that only a person can fix
- * keeps them from starting. Call it before other checks: such members look lost, and are not.
+ * Returns a blocked plan if members cannot start because etcd may not write to their data or, without a
+ * quorum, their hosts have lost their addresses. Call it before other checks, which would take such members
+ * for lost.
  */
 export const refusalIfCannotStart = (desired: Desired, observed: Observed): Plan | undefined => {
   const hosts = observed.hosts.filter(({ member }) => desired.members.some(({ name }) => name === member))

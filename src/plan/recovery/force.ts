@@ -16,7 +16,10 @@ import {
   describeLostWrites,
 } from './lost-quorum.js'
 
-/** Refuses a `force-new-cluster` that names no member. Their names are known only after the first look. */
+/**
+ * Returns a blocked plan if `force-new-cluster` is set to a name that no member in `hosts` has. The members'
+ * names are known only after the first look.
+ */
 export const refusalOfUnknownSurvivor = ({ force, members }: Desired): Plan | undefined => {
   const names = members.map(({ name }) => name)
   if (force === undefined || names.includes(force.member)) return undefined
@@ -175,9 +178,9 @@ export const otherMemberFindings = (
 ]
 
 /**
- * Plans `force-new-cluster`; returns undefined if it is not set, or there is a quorum.
- * The other hosts are disabled first. Their members could otherwise form a quorum of the old cluster, and
- * acknowledge writes that are lost later. They rejoin in a later plan of the same run.
+ * Plans `force-new-cluster`, or blocks it if unsafe; undefined if it is not set, or there is a quorum. The
+ * other members are disabled first, or they could form a quorum of the old cluster and acknowledge writes
+ * that are lost later. They rejoin in a later plan of the same run.
  */
 export const planForceNewCluster = (
   asked: Desired,

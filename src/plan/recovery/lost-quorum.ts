@@ -102,8 +102,8 @@ export const findSurvivors = (
 }
 
 /**
- * Returns the hosts that have the data of the voters in `members`, with the quorum of those voters, as a list
- * of one. Returns none if they are too few for it.
+ * Returns one entry, with the hosts and the size of the quorum, if enough hosts have usable data for a quorum
+ * of the voters in `members`. Otherwise returns an empty list.
  */
 const majorityOf = (
   members: readonly MemberListed[],

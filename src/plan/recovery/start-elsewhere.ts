@@ -16,8 +16,8 @@ import { hasDataForQuorum, findSurvivors } from './lost-quorum.js'
 import { unsafeStartFindings } from './stopped.js'
 
 /**
- * Returns stopped members that must get another address or port, if starting one restores a lost quorum.
- * Their hosts may have lost the old address, or a move was interrupted.
+ * Returns the stopped members whose units have another address or port than the inputs, as after a lost
+ * address or an interrupted move. Returns none unless starting one member is safe and restores a lost quorum.
  */
 export const stoppedMembersToMove = (desired: Desired, observed: Observed): readonly Moved[] => {
   const standing = observed.cluster === undefined ? findSurvivors(desired, observed) : undefined
@@ -51,8 +51,8 @@ const listensAtRequestedUrls = (
 ): boolean => listensAt(settings, peerUrl) && listensAt(settings, clientUrl, 'client')
 
 /**
- * Plans to start one member at its new address, to restore the quorum. Its release and all other members are
- * unchanged. Returns undefined if there is no such member, or it has other problems.
+ * Plans to restore the quorum by starting one member at its new address, on its present release. The plan is
+ * blocked if the host is not ready. Returns undefined if there is no such member, or it has other problems.
  */
 export const planStartElsewhere = (asked: Desired, observed: Observed, now: Date): Plan | undefined => {
   const [first] = stoppedMembersToMove(asked, observed)

@@ -62,16 +62,17 @@ export const unsafeStartFindings = (
 }
 
 /**
- * Checks whether this data records that a member has started. etcd 3.5.1 to 3.5.19 writes that only to the
- * log, and 3.6 only to the database.
+ * Checks whether a host's data records that the member `memberId` has ever started. etcd 3.5.1 to 3.5.19
+ * writes that only to the raft log, and 3.6 only to the database.
  */
 const recordsStartOf = ({ members, published = [] }: OfflineData, memberId: string): boolean =>
   published.includes(memberId) ||
   members.some(({ id, clientUrls }) => id === memberId && clientUrls.length > 0)
 
 /**
- * Returns the members that have started according to their own data, but not according to most others. The
- * others then bootstrapped the cluster again, with the same IDs (see change/identity.ts).
+ * Returns the members whose own data says that they have started, while most others' data says that they
+ * never have. This means that the others bootstrapped the cluster again, with the same IDs (see
+ * change/identity.ts).
  */
 const membersUnknownToOthers = ({ holders }: Survivors): readonly string[] =>
   holders
@@ -192,8 +193,8 @@ type Judgement =
   | { readonly kind: 'blocked'; readonly plan: Plan }
 
 /**
- * Plans to start stopped members with the files that they have, if the quorum or the replacement of another
- * member needs them. Returns undefined if none must be started, or if that would not be enough.
+ * Plans to start stopped members with their present files, before any other work. The plan is blocked if that
+ * is unsafe. Returns undefined if none must be started first, or if that would not restore a lost quorum.
  */
 export const planStart = (desired: Desired, observed: Observed, now: Date): Plan | undefined => {
   const judged = decideStart(desired, observed, now)

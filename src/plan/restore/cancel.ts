@@ -53,9 +53,9 @@ export const planUnfinishedRestore = (desired: Desired, observed: Observed): Pla
 }
 
 /**
- * Names an unfinished restore in the plan of an operation that only needs members that serve: as a warning if
- * the plan is ready, since a backup of the old cluster is most valuable then. In a blocked plan it replaces
- * the findings on the stopped members, whose usual advice would be wrong.
+ * Adds an unfinished restore to the plan of an operation such as `backup`. A ready plan only gets a warning,
+ * since a backup of the old cluster is most valuable then. A blocked plan gets a finding in place of those on
+ * the stopped members, whose usual advice would be wrong.
  */
 export const withUnfinishedRestore = (plan: Plan, observed: Observed): Plan => {
   const [finding] = unfinishedRestoreFindings(observed)
@@ -86,8 +86,8 @@ const unfinishedRestoreFindings = ({ hosts }: Observed): readonly Finding[] => {
 }
 
 /**
- * Returns the hosts that have recorded the commit of an unfinished restore, or have gone on to its restored
- * cluster.
+ * Returns the hosts that have committed an unfinished restore: their record says so, or they already have the
+ * restored cluster.
  */
 const committedHosts = (hosts: readonly HostObserved[]): readonly HostObserved[] => {
   const newIds: readonly (string | undefined)[] = unfinishedRestoresOn(hosts).map(
@@ -155,10 +155,9 @@ const cancelRestoreFindingsOn = (host: HostObserved, hosts: readonly HostObserve
 }
 
 /**
- * Reports members of an unfinished restore whose hosts are not in `hosts`, and may have committed it; a
- * listed host that is blank has lost any commit with its data. Reports none if a listed host still has its
- * old data in place, which every host sets aside before a commit, and a majority is listed, so that the
- * others cannot have been restored without them.
+ * Reports members of an unfinished restore that may have committed it on hosts outside `hosts`. A blank
+ * listed host has lost any commit with its data. Reports none if a majority is listed and one listed host has
+ * its old data in place: all hosts set that aside before a commit, and a minority cannot be restored alone.
  */
 const unlistedRestoreHostFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
   const records = unfinishedRestoresOn(observed.hosts)

@@ -65,9 +65,9 @@ export interface SnapshotWanted {
 }
 
 /**
- * Returns the stored snapshot that `restore-from` means, even a damaged one, because an older one would lose
- * more data than the user expects. Only a name can select one of another cluster; throws Failure if none fits
- * or the choice is ambiguous.
+ * Returns the stored snapshot that `restore-from` means, even a damaged one: an older one would lose more
+ * data than the user expects. `latest` and a time never select another cluster's snapshot. Throws Failure if
+ * none fits or the choice is ambiguous.
  */
 export const chooseSnapshot = (
   files: readonly StoredSnapshot[],
@@ -110,8 +110,9 @@ export interface OwnPeers {
 }
 
 /**
- * Returns a member's peer URL if a snapshot is that of another cluster on the same hosts, which share
- * `snapshot-dir`. `inSnapshot` has the peer URLs of its members.
+ * Detects a snapshot of another cluster that shares the hosts and `snapshot-dir`. Returns a peer URL from the
+ * snapshot (`inSnapshot`) that is on one of these hosts; undefined if there is none, or the clusters share a
+ * peer URL.
  */
 const neighbourPeerUrl = (inSnapshot: readonly string[], own: OwnPeers): string | undefined => {
   const parse = (urls: readonly string[]) =>
@@ -155,8 +156,9 @@ export const newestSnapshotsOfLaterClusters = (
 }
 
 /**
- * Throws Failure for a snapshot that is newer than those of the destroyed cluster, because its cluster may
- * have followed that one. It does not if the snapshot is of a cluster that ran beside it on the same hosts.
+ * Throws Failure, unless the snapshot is of a cluster that ran beside the destroyed one on the same hosts.
+ * Call it for a snapshot that is newer than the destroyed cluster's: it may be of a successor, so the user
+ * must choose.
  */
 export const refuseSnapshotOfSuccessor = (
   { name, clusterId }: Pick<StoredSnapshot, 'name' | 'clusterId'>,

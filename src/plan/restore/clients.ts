@@ -21,11 +21,10 @@ const leaseEffect = (clients: Clients, leases: RestoreAsked['leases']): string =
 const MAX_SHOWN_SCOPES = 10
 
 /**
- * Returns what a restore does to Patroni, with advice: a pause carries the primary through the time without
- * etcd, but is stored in the key `config`, so it ends just when the old leader key is back; without that key
- * all nodes race for it, and a replica holds back only if it remembers the primary and reaches it
- * (patroni/ha.py, is_healthiest_node). A cluster that does not serve cannot be paused, and its nodes must
- * compare their logs.
+ * Returns what a restore does to Patroni, with advice on keeping the primary. A pause protects the primary,
+ * but ends when the restore replaces the key `config`. Without a leader key all nodes race, and a replica
+ * holds back only if it remembers and reaches the primary (patroni/ha.py, is_healthiest_node). Unless etcd
+ * serves (`isServing`), Patroni cannot be paused, and its nodes must compare their logs.
  */
 const patroniEffect = ({ patroni }: Clients, isServing: boolean): string => {
   const scopes = listSample({ count: patroni.length, names: patroni.slice(0, MAX_SHOWN_SCOPES) })

@@ -111,8 +111,8 @@ export const settingOn = (host: HostObserved, flag: string): string | undefined 
   unitSettings(host)?.get(flag).value
 
 /**
- * Checks whether a host has only the unit of a member that has left, with other data directories than the
- * inputs: the data of the others was moved since.
+ * Checks whether a host's unit is left over from a removed member, and has other data directories than the
+ * inputs. That happens if the other members' data was moved later.
  */
 const hasOnlyStaleUnit = ({ layout }: Desired, host: HostObserved): boolean =>
   hasRetiredUnit(host) &&
@@ -120,8 +120,8 @@ const hasOnlyStaleUnit = ({ layout }: Desired, host: HostObserved): boolean =>
 
 /**
  * Returns the unit and quota with which a restored member starts, and what its host lacks for that. A restore
- * is about data and often runs with few inputs, so it changes no CA and no file of another tool, and keeps a
- * unit unless that is stale, the member's name or address changes, or `etcd-args` is set.
+ * often has few inputs, so it changes no CA and no file of another tool. The present unit is kept unless it
+ * is a removed member's with other directories, the name or address changes, or `etcd-args` is set.
  */
 export const planRestoredHost = (
   { desired, observed }: RestoreSituation,
@@ -170,8 +170,8 @@ export const planRestoredHost = (
 }
 
 /**
- * Checks whether the host's server or peer certificate has expired. A restore first starts the members
- * without clients on separate certificates, which would not show that.
+ * Checks whether the host's server or peer certificate has expired. The stage `restore-prove` would not
+ * notice, because it uses other certificates.
  */
 const hasExpiredCertificate = ({ files }: HostObserved, now: Date): boolean =>
   [files.serverCertificate, files.peerCertificate].some(
@@ -331,7 +331,10 @@ const restoreFolderFindings = (
   ]
 }
 
-/** Checks that one `data-dir` and `wal-dir` fit all units. After a move that ended early, none does. */
+/**
+ * Checks whether the units in use all have the same `data-dir` and `wal-dir`. They differ after an
+ * interrupted move of data.
+ */
 const haveSameDirectories = (hosts: readonly HostObserved[]): boolean => {
   const inUse = hosts.filter((host) => host.service.unit && !hasRetiredUnit(host))
   return ['data-dir', 'wal-dir'].every((flag) => new Set(inUse.map((host) => settingOn(host, flag))).size < 2)

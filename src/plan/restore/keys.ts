@@ -30,7 +30,10 @@ const PURPOSE = 'restore keys'
 export const writableMembers = (desired: Desired, observed: Observed): readonly Member[] =>
   observed.cluster ? snapshotSources(desired, observed, observed.cluster).map(({ member }) => member) : []
 
-/** Refuses a cluster that accepts no writes, or is not the one that is meant. */
+/**
+ * Returns a blocked plan for `restore-keys` if the cluster accepts no writes, its members' data differs, or
+ * the inputs name another cluster.
+ */
 export const refusalOfWrites = (desired: Desired, observed: Observed): Plan | undefined => {
   const { cluster } = observed
   const refusal = refusalOfOtherCluster(desired, observed) ?? refusalOfDivergence(observed)
@@ -47,7 +50,7 @@ export const refusalOfWrites = (desired: Desired, observed: Observed): Plan | un
   return blockedIfAny(REFUSED, findings)
 }
 
-/** Checks that `confirm`, if it is set, names the cluster on the hosts. */
+/** Reports a `confirm` that is set and does not name the cluster on the hosts. */
 export const confirmFindings = (confirm: string, clusterId: string): readonly Finding[] =>
   when(confirm !== '' && confirm !== clusterId, {
     kind: 'confirm-mismatch',
@@ -200,8 +203,8 @@ const describeKeysToWrite = (line: readonly PrefixSurvey[], overwrite: boolean):
 }
 
 /**
- * Returns a short list of the names of keys in a state, such as `missing`, for each line of the plan that has
- * any.
+ * Returns sample names of the keys in a state, such as `missing`: one text for each prefix with such keys,
+ * and at most `MAX_LINES` texts.
  */
 const keySamplesInState = (surveys: readonly PrefixSurvey[], state: KeyState): readonly string[] =>
   groupIntoPlanLines(surveys.filter((survey) => survey[state].count > 0)).map((line) =>

@@ -46,7 +46,10 @@ export const committedRestore = (situation: RestoreSituation): RestoreRecord | u
   )
 }
 
-/** Checks whether the inputs are those of a recorded restore, rather than a request to replace its result. */
+/**
+ * Checks whether `restore-from` and `confirm` ask for the recorded restore again, and not for a new restore
+ * that replaces its cluster.
+ */
 export const asksForSameRestore = (
   { from, asked: { confirm } }: RestoreSituation,
   record: RestoreRecord,
@@ -59,8 +62,8 @@ export const asksForSameRestore = (
 const REPEAT_WITHIN_MS = 24 * 3_600_000
 
 /**
- * Checks whether this run repeats the job of a restore whose cluster serves by now. `confirm` must be the
- * same. Without it, a later backup than the restore's own gives `latest` another meaning.
+ * Checks whether this run only repeats a recorded restore: it has the same `restore-from` and `confirm`, and
+ * comes within 24 hours. Without `confirm`, `latest` is no repeat once a later backup has been taken.
  */
 const isRepeatOf = (situation: RestoreSituation, record: RestoreRecord): boolean => {
   const { asked, traces } = situation
@@ -101,8 +104,8 @@ export const oldClusterId = (situation: RestoreSituation): string =>
   situation.observed.cluster?.clusterId ?? hostsWithMember(situation).find(({ id }) => id !== '')?.id ?? ''
 
 /**
- * Returns the highest revision that these hosts are known to have served; empty if none is known. Once they
- * have a new cluster, a destroyed one counts only if the snapshot brings it back.
+ * Returns the highest revision that these hosts are known to have served; empty if none is known. A destroyed
+ * cluster's revision counts only if the hosts have no member now, or `snapshot` is of that cluster.
  */
 export const oldRevision = (
   situation: RestoreSituation,
@@ -163,8 +166,8 @@ export const identityFindings = (situation: RestoreSituation): readonly Finding[
 }
 
 /**
- * Returns the old members that this run cannot stop, because their hosts are not listed. If the hosts do not
- * know their members, the list in the snapshot counts, unless none of its members was on these hosts.
+ * Returns the old members that this run cannot stop, because their hosts are not listed. If no host has a
+ * member list, the snapshot's list is used, provided that one of its members was on these hosts.
  */
 export const oldMembersNotInHosts = (
   situation: RestoreSituation,
@@ -197,8 +200,8 @@ export interface Outsider {
 }
 
 /**
- * Checks whether a listed host has had the member of that name, and has no data now. A snapshot of etcd 3.5
- * may list a member at the address from which it has moved.
+ * Checks whether a listed host has no data, but its present or destroyed unit is for the member `name`. Names
+ * are compared because a snapshot of etcd 3.5 may list a member's former address.
  */
 const ranOnHosts = ({ observed }: RestoreSituation, name: string): boolean =>
   observed.hosts.some(

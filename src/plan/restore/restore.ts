@@ -59,8 +59,8 @@ export const refusalOfRestore = (findings: readonly Finding[]): BlockedPlan | un
   blockedIfAny('the snapshot cannot be restored now', findings)
 
 /**
- * Returns its first argument with the release and token of the restored cluster, and the flags that its
- * members keep, in `desired`. A `cluster-token` that is set wins over `token`.
+ * Returns `situation` with `desired` set to the restored cluster's release and token, and the flags that its
+ * members keep. A `cluster-token` that is set wins over `token`.
  */
 export const withRestoreTarget = <S extends RestoreSituation>(
   situation: S,
@@ -177,8 +177,8 @@ const readyRestorePlan = (
 }
 
 /**
- * Reports members whose quota is too small for the snapshot. One with the alarm NOSPACE is always tried,
- * because only dropping its history shows how much is left.
+ * Reports members whose quota is too small for the snapshot. Reports none if the snapshot has the alarm
+ * NOSPACE, because its size is known only after compaction.
  */
 const snapshotQuotaFindings = (
   hosts: readonly RestoredHost[],
@@ -338,7 +338,7 @@ export const newRestoreRecord = (
 
 /**
  * Returns what is needed to undo a restore on a host: the suffix under which its old data is set aside, and
- * whether etcd ran. After an interruption only the host's record still knows that, so it is read from there.
+ * whether etcd ran. After an interrupted restore, both come from the host's record of that restore.
  */
 export const stateBeforeRestore = (
   situation: RestoreSituation,

@@ -96,9 +96,9 @@ export const lateCertificates: StageRecord<'late-certificates'> = {
 }
 
 /**
- * Checks whether renewals of certificates must wait for the rolling restart. A new certificate is tried at
- * every member, so all must be up, connected and at their addresses first; members that are cut off by their
- * certificate never wait.
+ * Checks whether certificates are renewed only after the rolling restart, because a member to restart is
+ * down, lacks peer connections or gets a new address. Each new certificate is tried at every member. Members
+ * whose certificate is rejected never wait.
  */
 const renewalsWaitForRoll = (facts: PlannedWork): boolean =>
   changesWithRestart(facts).some(

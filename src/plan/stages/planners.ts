@@ -120,7 +120,10 @@ export const stagesFor = (facts: PlannedWork): readonly Stage[] => {
   return stages.every(({ kind }) => kind === 'verify') ? [] : stages
 }
 
-/** Returns the members whose hosts a stage changes. The action's own markers and guards do not count. */
+/**
+ * Returns the members whose hosts a stage changes. Bookkeeping, such as the bootstrap marker or the stage
+ * `guard`, does not count.
+ */
 export const touchedBy = (stage: Stage): readonly string[] => membersWithEffect('writes', stage)
 
 /** Returns the members that get a new certificate in these stages, each once. */

@@ -29,8 +29,8 @@ export const REVERSIBLE_STAGES: readonly StageKind[] = [
 ]
 
 /**
- * Returns a stage's `plan` function, which gives one item with this reason to each member in a list of
- * `RestoreFacts`, such as `building`.
+ * Returns a stage's `plan` function. It makes one item with `reason` for each member in the field `group` of
+ * `RestoreFacts`.
  */
 const itemsForGroup =
   (group: Exclude<keyof RestoreFacts, 'sha256' | 'revokesLeases'>, reason: string) =>

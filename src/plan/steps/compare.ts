@@ -69,8 +69,9 @@ export type Comparison =
   | { readonly kind: 'different'; readonly differences: readonly string[] }
 
 /**
- * Compares a step that was planned from the real hosts with the shown steps that are not done yet. It may do
- * less than was shown, because work can turn out to be done already. It may never do more.
+ * Compares a step that was planned from the real hosts with the shown steps that are not done yet. Returns
+ * the shown steps that remain, or else the actions that were not shown. The step may do less than was shown,
+ * never more.
  */
 export const compareWithShown = (step: RunStep, shown: readonly RunStep[]): Comparison => {
   const actions = actionsIn(step)

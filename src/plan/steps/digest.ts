@@ -18,8 +18,8 @@ export const planDigest = (plan: Plan, desired: Desired & Partial<Target>): stri
   plan.kind === 'blocked' ? '' : digestOf(digestedFacts(plan, desired), countSnapshotDeletions(plan))
 
 /**
- * Returns the SHA-256 of a plan's facts and the number of snapshots that it deletes. Those count only by
- * their number, because each backup changes which ones are the oldest.
+ * Returns the SHA-256 of a plan's facts and the number of snapshots that it deletes. Their names are left
+ * out, because each backup changes which ones are the oldest.
  */
 const digestOf = (facts: object, deletions: number): string =>
   sha256(canonicalJson({ ...facts, ...(deletions > 0 && { deletions }) }))
@@ -33,8 +33,8 @@ const countSnapshotDeletions = ({ stages }: ReadyPlan): number =>
 const MAX_DELETIONS = 1000
 
 /**
- * Checks whether `digest` approves a plan. It also does if it is that of the same plan with more snapshots to
- * delete, or with other databases that were too busy to be read.
+ * Checks whether `digest` approves a plan. The approved plan may have had more snapshots to delete, or the
+ * stage `member-rows` for other members (see `plansIfBusy`).
  */
 export const isApprovedBy = (
   digest: string,
@@ -51,8 +51,8 @@ export const isApprovedBy = (
 }
 
 /**
- * Returns the variants that the plan of a minor upgrade has if any of the members' databases are too busy to
- * be read. Such a member gets the stage `member-rows` as a precaution, which rewrites the member list
+ * Returns the variants of a minor upgrade's plan that differ only in who gets the stage `member-rows`. A
+ * member gets it as a precaution if its database is too busy to be read. That rewrites the member list
  * unchanged, and must not void an approval.
  */
 const plansIfBusy = (plan: ReadyPlan, { upgrade, cluster }: Observed): readonly ReadyPlan[] => {
@@ -97,9 +97,8 @@ const digestedFacts = (plan: ReadyPlan, desired: Desired & Partial<Target>): obj
 })
 
 /**
- * Returns what the digest covers of the steps after the first. Steps that only go through the releases of an
- * upgrade path or the phases of a CA change follow from the first one, so release and phase identify them;
- * any other run is covered action by action.
+ * Returns what the digest covers of the steps after the first. For steps that only follow an upgrade path or
+ * a CA change, that is their release and phase. For any other run it is also every action.
  */
 const digestedLaterSteps = ({ steps = [] }: ReadyPlan, waypoints: readonly Desired[]): object => {
   const following = steps.slice(1)

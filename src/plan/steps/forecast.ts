@@ -113,8 +113,8 @@ const statusesAfter = (
 }
 
 /**
- * Returns the hosts with every listed member that is up among their connected peers, as the health checks of
- * a step have ensured. They are unchanged if `serving` is empty, because the step has then checked none.
+ * Forecasts that each host is connected to all other members that are up, as the step's health checks ensure.
+ * The hosts are unchanged if `serving` is empty, because the step then checks no member.
  */
 const withLivePeers = (
   hosts: readonly HostObserved[],
@@ -199,8 +199,8 @@ const hostAfter = (
 }
 
 /**
- * Forecasts a host without its note of the dependent units that an earlier run stopped, which are started by
- * then.
+ * Forecasts a host on which the units that an earlier run stopped together with etcd have been started, so
+ * that its list of them is gone.
  */
 const withoutNotedDependents: Effect = ({ service: { notedDependents, ...service }, ...host }) => ({
   ...host,

@@ -17,8 +17,8 @@ interface ForeseenCertificate extends PlacedFile {
 type Request = Pick<Desired, 'members' | 'certificates'>
 
 /**
- * Returns a stand-in for the certificate that a step with this target will issue to a member. It has the
- * requested names, and the text of its issuer, because the planner cannot sign one.
+ * Returns a stand-in for the certificate that a step will issue to a member, because the planner cannot sign
+ * one. The stand-in has the requested DNS names and addresses, and the issuer's PEM as its text.
  */
 export const foreseenCertificate = (
   target: Desired,

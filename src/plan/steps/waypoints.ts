@@ -10,11 +10,11 @@ import { incompleteMemberListFindings, lowestServedVersion } from '../change/upg
 import { servedVersion } from '../unset-inputs/release-and-token.js'
 
 /**
- * Returns the steps that bring members to the CA in `ca-cert`; undefined if no old CA has to be dropped.
- * Members first trust both CAs, then get new certificates, then trust only the new CA. A single step would
- * not work, because etcd reads its CA file only at the start (client/pkg/transport/listener.go). Clients must
- * trust the new CA before the second step, and only their owner knows when they do. So the change pauses
- * there unless `ca-rotation` is `finish`.
+ * Returns the steps that bring members to the CA in `ca-cert`; undefined if no old CA has to be dropped, or
+ * another tool owns the CA files. Members first trust both CAs, then get new certificates, then trust only
+ * the new CA, because etcd reads its CA file only at the start (client/pkg/transport/listener.go). Clients
+ * must trust the new CA before the second step, so only the first is returned unless `ca-rotation` is
+ * `finish`.
  */
 export const caChangeSteps = (
   { certificates, layouts }: Desired,
@@ -37,9 +37,9 @@ export const caChangeSteps = (
 }
 
 /**
- * Returns the PEM of the CAs that members trust and `ca-cert` lacks. Only a CA in every member's file counts.
- * So a CA on one host is not spread, and once one member has dropped it the others follow. An expired CA
- * counts only while a member still has a certificate from it.
+ * Returns the PEM of the CAs that every member's CA file has and `ca-cert` lacks. A CA that only some members
+ * have is left out, so that it is neither spread nor brought back. An expired CA counts only while a member
+ * still has a certificate from it.
  */
 const oldCas = (caPem: string, hosts: readonly HostObserved[], now: Date): string => {
   if (caPem === '') return ''
@@ -74,8 +74,9 @@ export const waypointsTo = (asked: Desired, observed: Observed, now: Date): Wayp
 }
 
 /**
- * Returns the upgrade path that etcd's rules require (etcd/upgrade-rules.ts). If there is no such path it
- * returns only `asked`, and the plan then explains the refusal.
+ * Returns the upgrade path that etcd's rules require (etcd/upgrade-rules.ts); only `asked` if there is none,
+ * and the plan then explains the refusal. If a member is down and cannot start on 3.6, the path begins with
+ * the others' release.
  */
 const upgradePath = (asked: Desired, observed: Observed): Waypoints => {
   const { version } = asked.release

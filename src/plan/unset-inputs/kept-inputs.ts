@@ -72,9 +72,9 @@ export const guessUnsetInputs = (asked: Desired, unitTexts: readonly string[]): 
 }
 
 /**
- * Returns `asked` with the names, certificate settings and inherited flags of the filled-in inputs, which
- * then stay fixed for the rest of a run. A later look could miss the name of a member that is being replaced,
- * mistake a removed member's address for an extra name, or miss a flag that an upgrade overrides for a while.
+ * Copies the member names, certificate settings and inherited flags from `found` into `asked`, to fix them
+ * for the rest of a run. A later look could miss the name of a member that is being replaced, take a removed
+ * member's address for an extra SAN, or miss a flag that an upgrade overrides for a while.
  */
 export const withSettledInputs = (asked: Desired, found: Desired): Desired => {
   const { certificates, etcd } = found
@@ -94,7 +94,10 @@ export const withNames = (asked: Desired, names: readonly string[]): Desired =>
     stayingAndLeavingMembers(asked).map((member, index) => ({ ...member, name: names[index]! })),
   )
 
-/** Checks whether a look with the first inputs has missed something that the second ones need. */
+/**
+ * Checks whether the hosts must be read again, because `next` has another layout, other members or other
+ * metrics ports than `lookedWith`.
+ */
 export const needsAnotherLook = (lookedWith: Desired, next: Desired): boolean => {
   const scope = (desired: Desired): string =>
     JSON.stringify([
@@ -106,8 +109,8 @@ export const needsAnotherLook = (lookedWith: Desired, next: Desired): boolean =>
 }
 
 /**
- * Gives each member that is marked `leave` the address that it has in the member list, if the unit on its
- * host has its name and no line of `hosts` has that address.
+ * Gives each member marked `leave` its address from etcd's member list. A member is skipped if the unit on
+ * its host is for another name, or a line of `hosts` has that address.
  */
 const withLeavingAsListed = (asked: Desired, { cluster }: Observed, present: readonly Present[]): Desired => {
   const taken = stayingAndLeavingMembers(asked).map(({ peerUrl }) => urlHostname(peerUrl))
@@ -314,8 +317,9 @@ const keptInheritance = (
 const KEYS: readonly CertificateKey[] = ['rsa-2048', 'rsa-3072', 'rsa-4096', 'ecdsa-p256', 'ecdsa-p384']
 
 /**
- * Returns the members' certificates of a role that come from `ca-cert`, or from a CA that all members trust.
- * Otherwise a host could have any subject and name signed, by writing them into a certificate of its own.
+ * Returns the members' server or peer certificates that were issued by `ca-cert`, or by a CA that all members
+ * trust. Others are ignored, or a host could get any subject and name signed by putting them into a
+ * certificate of its own.
  */
 const trustedCertificates = (
   { certificates: { caPem } }: Desired,
@@ -407,8 +411,9 @@ const sansOfAny = (leaves: readonly CertificateFacts[]): readonly string[] =>
   canonicalSans(leaves.flatMap(sansIn))
 
 /**
- * Returns the addresses of the members, and of former ones. The former address of a member that has moved is
- * left out: it is in certificates because its host still connects from there.
+ * Returns the addresses of present and removed members, which are not to be kept as extra names in new
+ * certificates. The old address of a member that has moved is not returned: its host still connects from
+ * there, so certificates must keep it.
  */
 const memberAddresses = (
   asked: Desired,

@@ -29,7 +29,10 @@ export const unitTextOf = ({ adopted, service }: HostObserved): string =>
 /** Flags that are about the old unit: its source of settings, and pairs that our one pair replaces. */
 const LEFT_BEHIND = /^(?:config-file|discovery.*|(?:peer-)?(?:client-(?:cert|key)-file|auto-tls))$/
 
-/** Returns the settings of another tool's member that no input but `etcd-args` could set. */
+/**
+ * Returns the settings that another tool's member can take along into this action's unit: those that
+ * `etcd-args` would accept, except the config file, discovery, auto-TLS and separate client certificates.
+ */
 export const flagsToInherit = (host: AdoptedMember): readonly Setting[] => {
   const { all } = foreignSettings(startOf(host))
   const flags = all.map(({ name, value = '' }) => ({ name, value }))
@@ -84,9 +87,9 @@ export const presentMemberOn = (
 }
 
 /**
- * Returns the members whose units give unset inputs their values: those that run or are enabled, if there are
- * any, because the host of a removed member still has its unit. Without any unit a restore gets the destroyed
- * members, to bring their cluster back where it was, whereas a deploy makes a new one.
+ * Returns the members whose units give unset inputs their values. Members that run or are enabled are
+ * preferred, because the host of a removed member still has its unit. If no host has a unit, a restore gets
+ * the destroyed members, to bring their cluster back where it was.
  */
 export const presentMembers = (
   desired: Pick<Desired, 'ownLayout' | 'operation'>,
@@ -100,7 +103,10 @@ export const presentMembers = (
   return inUse.length > 0 ? inUse : all
 }
 
-/** Describes the members that were destroyed, unless another tool uses their service by now. */
+/**
+ * Reads the destroyed members from the units that they had. Returns none if any host has a unit, a process or
+ * an enabled service by now.
+ */
 const destroyedMembers = (hosts: readonly HostObserved[]): readonly Present[] =>
   hosts.some(({ process, service }) => process ?? service.unit ?? service.unitFileState === 'enabled')
     ? []

@@ -178,7 +178,10 @@ const whyReleaseNotKept = ({ layout }: Desired, host: HostObserved, runs: string
   ]
 }
 
-/** Returns the release that a bootstrap was started with, or else the recommended one. */
+/**
+ * Returns the release that a bootstrap was started with, or else the recommended one. Returns findings if the
+ * hosts started with different releases.
+ */
 const releaseOfBootstrap = (desired: Desired, { hosts }: Observed): ResolvedRelease => {
   const ours = hosts.flatMap(({ member, bootstrapMarker: marker }) => {
     const version =
@@ -240,9 +243,9 @@ export const withToken = (desired: Desired, clusterToken: string): Desired => ({
 })
 
 /**
- * Returns the inputs with the flags that each member of an existing cluster keeps: its token, and the tuning
- * values that this action once set. A member without a unit gets the token of the others, or none: etcd no
- * longer reads it.
+ * Returns the inputs with the flags that each member of an existing cluster keeps: its cluster token, and the
+ * tuning values that this action once set. A member without a unit gets the others' token, or none, since
+ * etcd reads the token only at bootstrap.
  */
 export const withKeptFlags = (
   desired: Desired,

@@ -96,9 +96,9 @@ export const dependentEffects = (
   })
 
 /**
- * Returns a warning for each host whose etcd these stages start, while enabled units that need it stay down.
- * Those may have stopped with an etcd that crashed, was stopped or was destroyed, or else on purpose, so only
- * the user can start them.
+ * Returns a warning for each host on which these stages start etcd, but not the enabled units that need it
+ * and are down. Such a unit may have stopped with etcd, or been stopped on purpose, so starting it is left to
+ * the user.
  */
 export const idleDependentWarnings = (
   stages: readonly Stage[],

@@ -20,8 +20,8 @@ type HostSettings = Pick<HostObserved, 'member' | 'environment' | 'adopted'> & {
 
 /**
  * Warns of flags and variables that expose a member or endanger its data, and of `etcd-args` that a new
- * cluster would not get. They never block a plan, because they are there already. `keepsUnit` is true if
- * no deploy rewrites the member's unit.
+ * cluster would refuse. The member has these settings already, so they never block a plan. `keepsUnit` is
+ * true if no deploy rewrites the member's unit.
  */
 export const riskWarnings = (desired: Desired, host: HostSettings, keepsUnit = false): readonly string[] => [
   ...flagRisks(desired, host).map(
@@ -76,7 +76,7 @@ const variableRisks = (
 
 /**
  * Returns a clause on the risk of a setting; undefined if it has none or is empty, which etcd treats as not
- * set. If it is in `etcd-args` (`isAsked`), a flag that only existing members may keep counts too.
+ * set. With `isAsked` (it is in `etcd-args`), a flag that a new cluster would refuse is a risk too.
  */
 const describeRisk = (flag: EtcdFlag, isAsked = false): string | undefined =>
   flag.value === ''

@@ -38,8 +38,8 @@ const describeV2KeysOutsideDatabase = ({ v2Keys }: Observed): string | undefined
   v2Keys && !v2Keys.areInDatabase ? describeV2KeysAtStake(v2Keys) : undefined
 
 /**
- * Checks whether losing keys of the v2 API still needs `allow-v2-loss`. It does not if that is set, if their
- * API is off already, or if the cluster is down: what cannot be checked must not delay a recovery.
+ * Checks whether the user must still set `allow-v2-loss` before keys of the v2 API are lost. False if it is
+ * set, the v2 API is off, or the cluster is down: keys that cannot be listed must not delay a recovery.
  */
 const v2LossNeedsConsent = ({ allowV2Loss }: Desired, { v2Keys, cluster }: Observed): boolean =>
   !allowV2Loss &&

@@ -9,7 +9,10 @@ import { headline, healthLine } from '../lines.js'
 import { block, escapeMarkdown, type Piece } from '../markdown.js'
 import type { Outcome } from '../outcome.js'
 
-/** Renders the top of the page: the result in one line, and below it what the change cost the clients. */
+/**
+ * Renders the top of the page: the result in one line, and below it the longest pause in writes or the
+ * downtime, if measured.
+ */
 export const summaryHeading = (outcome: Outcome): readonly Piece[] => [
   block(`## ${escapeMarkdown(`${statusIcon(outcome)} etcd ${describeResult(outcome)}`)}`),
   ...writeGapLine(outcome),
@@ -80,8 +83,8 @@ const describeVersionChange = (outcome: Outcome): string | undefined => {
 }
 
 /**
- * Describes a run that passed: the health of the cluster and the kind of change if it made one, and otherwise
- * its `headline`.
+ * Describes a run that passed. After a bootstrap, defragmentation or restart, that is the cluster's health
+ * and what was done; otherwise it is the run's `headline`.
  */
 const describeSuccess = (outcome: Outcome): string => {
   const { operation, plan, verdict, changed, roll, defragmented = [] } = outcome

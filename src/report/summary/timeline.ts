@@ -94,8 +94,8 @@ const groupByTurn = (phases: readonly PhaseSpan[]): readonly Turn[] => {
 }
 
 /**
- * Returns the Gantt bars for consecutive phases of one member: one for all of them, then one for each failed
- * phase and each revert. Phases of the whole cluster get only the latter.
+ * Returns the Gantt bars for consecutive phases of one member: a bar that spans them all, then one for each
+ * failed phase and each revert. Phases of the whole cluster get no spanning bar.
  */
 const turnBars = (turn: Turn): readonly Bar[] => {
   const [{ member, from }] = turn
@@ -115,7 +115,10 @@ const problemBar = ({ phase, ok, from, to }: PhaseSpan): Bar => ({
   to,
 })
 
-/** Keeps at most `MAX_BARS`, in their order: failures with the bar above them, then the longest. */
+/**
+ * Keeps at most `MAX_BARS` Gantt bars, in their order. Each failed bar and the bar before it are preferred,
+ * then the longest bars.
+ */
 const limitBars = (bars: readonly Bar[]): readonly Bar[] =>
   bars
     .map((bar, index) => {

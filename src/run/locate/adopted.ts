@@ -48,8 +48,8 @@ const isUnchosenEventsEtcd = (
 ): boolean => (serviceName ?? peerPort ?? clientPort) === undefined && /events/i.test(etcd.owner)
 
 /**
- * Searches the hosts for the cluster that `given` describes, and observes it at its own places. Returns
- * undefined if no member is another tool's. Changes nothing. Throws Failure.
+ * Searches the hosts for the cluster that `given` describes, and observes it at the places found. Returns
+ * undefined if no member is another tool's or must leave its layout. Changes nothing. Throws Failure.
  */
 export const lookAtAdopted = async (
   run: Looking,
@@ -124,8 +124,9 @@ const withPathFacts = async (found: LocatedAndObserved): Promise<LocatedAndObser
 }
 
 /**
- * Reads the service and files of one host's etcd, and returns its name and, if another tool has set it up,
- * its discovery and facts. A host without etcd, or with this action's unit in place, gets neither.
+ * Reads the service and files of one host's etcd, and returns its name, discovery and facts. A container gets
+ * no facts. A host without etcd, or with this action's unit and no new layout ahead, gets no discovery
+ * either.
  */
 const examineMemberOnHost = async (
   run: Looking,

@@ -71,8 +71,8 @@ const withServiceName = (desired: Desired, serviceName: string): Desired => ({
 })
 
 /**
- * Reads the hosts' units, and returns the inputs with the units' places, ports and names for those that are
- * not set.
+ * Reads the hosts' units, and fills in the inputs that are not set with the places, ports and names in those
+ * units.
  */
 const guessFromUnits = async (asked: Desired, sessions: readonly HostSession[]): Promise<Desired> =>
   guessUnsetInputs(
@@ -81,9 +81,9 @@ const guessFromUnits = async (asked: Desired, sessions: readonly HostSession[]):
   )
 
 /**
- * Glances at the hosts in this action's layout, fills in the inputs that `asked` leaves out, and glances
- * again while that shows other places. Returns those inputs with the last glance. `last` is the result of an
- * earlier look of this run. Throws Failure.
+ * Glances at the hosts in this action's layout, and fills in the inputs that `asked` leaves out. Repeats
+ * that, a few times at most, while it shows other places. Returns the inputs with the last glance. `last`
+ * holds the inputs of this run's previous look. Throws Failure.
  */
 const glanceAtOwnLayout = async (
   asked: Desired,
@@ -119,8 +119,8 @@ const formerPlaces = (desired: Desired, { hosts }: Observed): GivenPlaces | unde
 
 /**
  * Completes a look at members that must leave their layout: fills in the new layout, and reads what each host
- * has at its places. Chooses a separate `ca-dir` if none is given or in use by this action, and the default
- * one is taken.
+ * has at the new places. If the default `ca-dir` is taken, chooses another, unless the input is set or a
+ * member is already this action's.
  */
 const withNewLayoutFacts = async (asked: Desired, found: LocatedAndObserved): Promise<LocatedAndObserved> => {
   const { hosts } = found.observed

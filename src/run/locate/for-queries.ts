@@ -44,9 +44,9 @@ const filesMissingOnAllHosts = (layout: Layout, replies: readonly MissingFiles[]
   NEEDED_FILES.filter(({ fileIn }) => replies.every(({ missing }) => missing.includes(fileIn(layout))))
 
 /**
- * Finds the cluster that the inputs mean, and returns its sites, and the inputs with its real names and
- * places. Throws Failure if there is none, or if it cannot be queried however long one waits. Only tests pass
- * `unitDir`.
+ * Finds the cluster that the inputs mean. Returns its sites, and the inputs with its real names and places.
+ * Throws Failure if there is no such cluster, or if it cannot be queried and waiting would not help. Only
+ * tests pass `unitDir`.
  */
 export const findMembers = async (
   run: Run,
@@ -80,9 +80,9 @@ export const findMembers = async (
 }
 
 /**
- * Returns the layout in the members' units, overridden by the inputs that are set; `bin-dir` is the units'
- * only if the inputs' lacks etcdctl. Throws Failure if a given directory lacks its file on all hosts and the
- * units name another.
+ * Returns the layout in the members' units, overridden by the inputs that are set. The default `bin-dir`
+ * stays unless all hosts lack etcdctl there. Throws Failure if a given directory lacks etcdctl or the
+ * certificate on all hosts, and the units name another.
  */
 const mergeLayout = (
   { ci, inputs: { desired, givenPlaces: given } }: Run,
@@ -110,9 +110,9 @@ const mergeLayout = (
 }
 
 /**
- * Searches the hosts for the cluster, and returns its sites, and the inputs with its names, ports and quota.
- * `hasCopies` says that etcdctl and a certificate are where the inputs say, which are then used if the search
- * finds no access. Throws Failure.
+ * Searches the hosts for the cluster. Returns its sites, and the inputs with its names, ports and quota.
+ * `hasCopies` says that etcdctl and a certificate are where the inputs say; the inputs then count if the
+ * search finds no member to query. Throws Failure.
  */
 const searchHosts = async (
   run: Run,
@@ -173,8 +173,8 @@ const withDataOf = (
 
 /**
  * Asks each site for the member list, and returns the rows of all replies. Throws Failure if a list differs
- * from `hosts`, or if there is none. Only `health` goes on without a list: the cluster may regain its quorum,
- * and the verdict compares the list then.
+ * from `hosts`, or if no site returns one. Only `health` goes on without a list, because the cluster may
+ * regain its quorum before the verdict.
  */
 const requireMemberList = async (
   desired: Desired,

@@ -12,8 +12,8 @@ import type { Run } from '../run.js'
 import { searchHost } from './search.js'
 
 /**
- * Lists the data that this action has set aside for the cluster that the inputs mean, the newest first. It
- * also looks beside `folders`. Warns of hosts that cannot be read.
+ * Lists the data that this action has set aside for the cluster that the inputs mean, the newest first.
+ * `folders` are further data directories to look next to. Warns of hosts that cannot be read.
  */
 export const findOldData = async (
   { ci, inputs: { desired, givenPlaces }, signal, startedAt }: Run,
@@ -61,8 +61,8 @@ export const findOldData = async (
 }
 
 /**
- * Returns the inputs of a located cluster with the layout that was asked for, except for the service name.
- * Its data may have moved away from those directories.
+ * Returns `found` with the layout of `asked`, except for the service name. Old data may lie next to the
+ * directories in `asked`, even if the cluster has moved away from them.
  */
 export const withGivenDirectories = (found: Desired, asked: Desired): Desired => ({
   ...found,

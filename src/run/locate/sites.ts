@@ -39,9 +39,9 @@ export const makeSite = (session: HostSession, desired: Desired, discovery?: Dis
 const NOWHERE = '/dev/null/none'
 
 /**
- * Returns the layout of a member that is known only by its process. Scripts use a layout as root, so it leads
- * to no program, no TLS file and no file of a container. A container stands in for a service as `pid:PID`
- * (sh/lib/show-service.sh).
+ * Returns the layout of a member that is known only by its process. Scripts use a layout as root, so the
+ * directories of programs, TLS files and a container's data are set to a path that cannot exist. A container
+ * gets the service name `pid:PID` (sh/lib/show-service.sh).
  */
 const layoutWithoutFiles = (layout: Layout, { serviceName, process, dataDir }: Discovery): Layout => ({
   ...layout,
@@ -51,7 +51,10 @@ const layoutWithoutFiles = (layout: Layout, { serviceName, process, dataDir }: D
   dataDir: (serviceName && dataDir) || NOWHERE,
 })
 
-/** Returns the sites of all hosts, with the names in `desired`. Both lists are in the order of `hosts`. */
+/**
+ * Returns the sites of all hosts, with the member names in `desired`. `sessions` and `discoveries` must be in
+ * the order of `hosts`.
+ */
 export const makeSites = (
   sessions: readonly HostSession[],
   desired: Desired,
@@ -78,8 +81,8 @@ export const overSessions = (sites: readonly Site[], sessions: readonly HostSess
   })
 
 /**
- * Returns the sites on which a step works. A member that it sets up or hands over has its new places already,
- * which work before and after that. Any other one is where it was found.
+ * Returns the sites on which a step works. A member that the step sets up or hands over gets its new places,
+ * as does one whose hand-over was interrupted. Any other member keeps the places where it was found.
  */
 export const sitesForStep = (
   sites: readonly Site[],
@@ -104,7 +107,10 @@ export interface ServiceLock {
   readonly serviceName: string
 }
 
-/** Returns the locks of a cluster: of each member's service, and of the one that it is renamed to. */
+/**
+ * Returns the locks to take on each host: that of the member's service and, if the service is being renamed,
+ * that of the new name.
+ */
 export const locksOf = ({ desired: { layout, ownLayout }, sites }: Located): readonly ServiceLock[] =>
   sites.flatMap((session) => {
     const names = [session.discovery?.serviceName ?? layout.serviceName, ownLayout ? layout.serviceName : []]

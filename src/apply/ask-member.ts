@@ -1,0 +1,268 @@
+/** The single queries of the engine's look at a member, each by the fastest way that works. */
+import { isIP } from 'node:net'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Answer, HealthEntry, MemberListReply, StatusEntry } from '../cluster/answers.js'
+import { type Member, portOf } from '../cluster/member.js'
+import { mostCompleteList } from '../cluster/raft-members.js'
+import {
+  endpointHealth,
+  endpointStatus,
+  memberList,
+  type EtcdctlCommand,
+  type EtcdctlAccess,
+} from '../etcd/etcdctl.js'
+import { toAnswer, healthAnswer, statusAnswer, parseMemberList } from '../etcd/replies.js'
+import { errorClause } from '../failure.js'
+import { etcdctlOn } from '../host/etcdctl.js'
+import { memberState, type MemberState } from '../host/roll.js'
+import type { Site } from '../host/site.js'
+import type { GatewayReader } from '../observe/gateway.js'
+import {
+  type AskLoopback,
+  askLoopback,
+  isReady,
+  type MemberMetrics,
+  readMetricsPort,
+} from '../observe/loopback.js'
+import { OpenFailure } from '../ssh/port.js'
+
+/** The members to look at, and the connections to them. */
+export interface LookTargets {
+  readonly members: readonly Member[]
+  /** Returns a member's site, if there is a session to its host. */
+  readonly siteOf: (name: string) => Site | undefined
+  /** Returns a member's HTTP gateway, if it can be used. The gateway is faster than etcdctl. */
+  readonly gatewayOf?: (name: string) => GatewayReader | undefined
+  /** Returns open connections to a member's metrics port, if there are any. */
+  readonly loopbackOf?: (name: string) => AskLoopback | undefined
+}
+
+const NO_SESSION = 'there is no SSH connection to its host'
+
+/** A timer that does not keep the process alive. */
+const UNREF = { ref: false } as const
+
+/** Time limits: for etcdctl's request, for its process, and for any answer in a look. */
+const COMMAND_MS = 2000
+const PROCESS_MS = 3000
+const LOOK_MS = 3500
+/** After this time without a status from its own host, a member is also asked from another host. */
+export const SLOW_MS = 1500
+/** After this time without an answer, a second method is tried alongside the first. */
+export const QUICK_MS = 500
+
+/** Reads a member's systemd state, and whether its last change is confirmed. */
+export const readServiceState = ({ siteOf }: LookTargets, { name }: Member): Promise<Answer<MemberState>> => {
+  const site = siteOf(name)
+  return answerInTime(
+    site &&
+      memberState(site, LOOK_MS).then((value) => ({
+        ok: true as const,
+        value,
+      })),
+  )
+}
+
+/** Reads a member's metrics. Returns undefined if they are not available. */
+export const readMetrics = async (hosts: LookTargets, member: Member): Promise<MemberMetrics | undefined> => {
+  const ask = metricsClientFor(hosts, member)
+  return ask && readMetricsPort(ask, COMMAND_MS)
+}
+
+/** Returns a client for a member's metrics port, or undefined without a session to its host. */
+const metricsClientFor = ({ siteOf, loopbackOf }: LookTargets, { name }: Member): AskLoopback | undefined => {
+  const site = siteOf(name)
+  return site && (loopbackOf?.(name) ?? askLoopback(site))
+}
+
+/**
+ * Checks whether a member serves linearizable reads. A learner never does, and a request to it may hang until
+ * its timeout (etcd server/etcdserver/api/v3rpc/interceptor.go). So a status that shows a learner ends the
+ * check at once.
+ */
+export const checkReady = (
+  hosts: LookTargets,
+  member: Member,
+  status: Promise<Answer<StatusEntry>>,
+): Promise<boolean> => {
+  const isLearner = status.then((reported) => reported.ok && reported.value.isLearner)
+  const ready = servesReads(hosts, member, isLearner)
+  return Promise.race([ready, isLearner.then((is) => (is ? false : ready))])
+}
+
+/**
+ * Checks whether a member serves linearizable reads. Asks its metrics port, and etcdctl if that port gives no
+ * verdict or the member's host has no session.
+ */
+const servesReads = async (
+  hosts: LookTargets,
+  member: Member,
+  isLearner: Promise<boolean>,
+): Promise<boolean> => {
+  const site = hosts.siteOf(member.name)
+  const ask = metricsClientFor(hosts, member)
+  if (!site || !ask) {
+    const health = await askFromOtherHosts(hosts, member, endpointHealth, (result) =>
+      healthAnswer(result, member.clientUrl),
+    )
+    return health.ok && readSucceeded(health.value)
+  }
+  const ready = await isReady(ask, COMMAND_MS)
+  if (ready !== undefined) return ready
+  if (await Promise.race([nobodyListens(site, member), sleep(COMMAND_MS, false, UNREF)])) return false
+  if (await Promise.race([isLearner, sleep(QUICK_MS, false, UNREF)])) return false
+  const health = await answerInTime(
+    runEtcdctlFrom(hosts, member, member, endpointHealth, (result) => healthAnswer(result, member.clientUrl)),
+  )
+  return health.ok && readSucceeded(health.value)
+}
+
+/**
+ * Checks whether the test read of `etcdctl endpoint health` succeeded. An alarm counts as success: the
+ * command checks alarms only after its read (etcdctl/ctlv3/command/ep_command.go), and the engine checks them
+ * separately.
+ */
+const readSucceeded = ({ healthy, error }: HealthEntry): boolean =>
+  healthy || error.startsWith('Active Alarm')
+
+/** Runs etcdctl against a member that has no session, from one other host after another until it answers. */
+const askFromOtherHosts = async <T>(
+  hosts: LookTargets,
+  member: Member,
+  command: (access: EtcdctlAccess) => EtcdctlCommand,
+  read: (result: { code: number; stdout: string; stderr: string }) => Answer<T>,
+): Promise<Answer<T>> => {
+  const others = hosts.members.filter(({ name }) => name !== member.name && hosts.siteOf(name))
+  let answer: Answer<T> = { ok: false, reason: NO_SESSION }
+  for (const other of others) {
+    answer = await answerInTime(runEtcdctlFrom(hosts, other, member, command, read))
+    if (answer.ok) return answer
+  }
+  return answer
+}
+
+/** Reads a member's status, through etcd's HTTP gateway or with etcdctl. */
+export const readStatus = (hosts: LookTargets, member: Member): Promise<Answer<StatusEntry>> =>
+  gatewayOrEtcdctl(hosts.gatewayOf?.(member.name)?.status(COMMAND_MS), () => statusByEtcdctl(hosts, member))
+
+/**
+ * Returns `quick`, the answer of etcd's HTTP gateway. If that is missing, fails or is slow, also runs etcdctl
+ * and returns the first good answer. If both fail, the reason is etcdctl's.
+ */
+const gatewayOrEtcdctl = async <T>(
+  quick: Promise<Answer<T>> | undefined,
+  byEtcdctl: () => Promise<Answer<T>>,
+): Promise<Answer<T>> => {
+  if (!quick) return byEtcdctl()
+  const early = await Promise.race([quick, sleep(QUICK_MS, undefined, UNREF)])
+  if (early?.ok) return early
+  return firstGood(byEtcdctl(), quick)
+}
+
+/**
+ * Reads a member's status with etcdctl on its host, and on a second host if that fails or is slow. Checks the
+ * port first, because etcdctl waits for its whole timeout if nothing listens.
+ */
+const statusByEtcdctl = async (hosts: LookTargets, member: Member): Promise<Answer<StatusEntry>> => {
+  const site = hosts.siteOf(member.name)
+  if (!site) {
+    return askFromOtherHosts(hosts, member, endpointStatus, (result) =>
+      statusAnswer(result, member.clientUrl),
+    )
+  }
+  if (await Promise.race([nobodyListens(site, member), sleep(COMMAND_MS, false, UNREF)])) {
+    return { ok: false, reason: `nothing listens on ${member.clientUrl}` }
+  }
+  const ask = (from: Member): Promise<Answer<StatusEntry>> =>
+    answerInTime(
+      runEtcdctlFrom(hosts, from, member, endpointStatus, (result) => statusAnswer(result, member.clientUrl)),
+    )
+  const own = ask(member)
+  const { members } = hosts
+  const index = members.indexOf(member)
+  const other = [...members.slice(index + 1), ...members.slice(0, index)].find(({ name }) =>
+    hosts.siteOf(name),
+  )
+  const early = await Promise.race([own, sleep(SLOW_MS, undefined, UNREF)])
+  if (early?.ok || !other) return own
+  return firstGood(own, ask(other))
+}
+
+/** Returns the first good answer of the two. If both fail, returns the preferred one's reason. */
+const firstGood = <T>(preferred: Promise<Answer<T>>, other: Promise<Answer<T>>): Promise<Answer<T>> =>
+  Promise.any([preferred, other].map(rejectFailedAnswer)).catch(() => preferred)
+
+/** Rejects if the answer is a failure, so that `Promise.any` skips it. */
+const rejectFailedAnswer = async <T>(asked: Promise<Answer<T>>): Promise<Answer<T>> => {
+  const answer = await asked
+  if (!answer.ok) throw new Error(answer.reason)
+  return answer
+}
+
+/** Checks whether a member's client port refuses connections. Returns false if that is unknown. */
+const nobodyListens = async (site: Site, { address, clientUrl }: Member): Promise<boolean> => {
+  // sshd would resolve a name while everything else on the connection waits.
+  if (isIP(address) === 0) return false
+  try {
+    const stream = await site.openTcp(address, portOf(clientUrl), COMMAND_MS)
+    stream.destroy()
+    return false
+  } catch (error) {
+    return error instanceof OpenFailure && error.kind === 'refused'
+  }
+}
+
+/**
+ * Reads the member list from the first member that is ready. Asks the next one if that fails or the list has
+ * a member without client URLs, and in the end returns the most complete list, if any.
+ */
+export const readMemberList = async (
+  hosts: LookTargets,
+  readiness: readonly Promise<boolean>[],
+): Promise<MemberListReply | undefined> => {
+  const asked = new Set<Member>()
+  const lists: MemberListReply[] = []
+  for (;;) {
+    const found = await Promise.any(
+      hosts.members.map(async (member, index) => {
+        if (asked.has(member) || !(await readiness[index]!)) throw new Error('not that one')
+        return member
+      }),
+    ).catch(() => undefined)
+    if (!found) return mostCompleteList(lists)
+    asked.add(found)
+    const listed = await gatewayOrEtcdctl(hosts.gatewayOf?.(found.name)?.members(COMMAND_MS), () =>
+      answerInTime(
+        runEtcdctlFrom(hosts, found, found, memberList, (result) => toAnswer(result, parseMemberList)),
+      ),
+    )
+    // If a member seems never to have started, another member's list may be more complete.
+    if (listed.ok && listed.value.members.every(({ clientUrls }) => clientUrls.length > 0))
+      return listed.value
+    if (listed.ok) lists.push(listed.value)
+  }
+}
+
+/** Runs etcdctl on the host of `from` against `to`. Returns undefined without a session to that host. */
+const runEtcdctlFrom = <T>(
+  { siteOf }: LookTargets,
+  from: Member,
+  to: Member,
+  command: (access: EtcdctlAccess) => EtcdctlCommand,
+  read: (result: { code: number; stdout: string; stderr: string }) => Answer<T>,
+): Promise<Answer<T>> | undefined => {
+  const site = siteOf(from.name)
+  const { argv } = command({ endpoint: to.clientUrl, commandTimeoutMs: COMMAND_MS })
+  return site && etcdctlOn(site)(argv, PROCESS_MS).then(read)
+}
+
+/** Waits for an answer, and turns a timeout, an error or a missing session (undefined) into a reason. */
+const answerInTime = async <T>(work: Promise<Answer<T>> | undefined): Promise<Answer<T>> => {
+  if (!work) return { ok: false, reason: NO_SESSION }
+  const late = sleep(LOOK_MS, { ok: false as const, reason: 'its host does not answer' }, UNREF)
+  try {
+    return await Promise.race([work, late])
+  } catch (error) {
+    return { ok: false, reason: errorClause(error) }
+  }
+}

@@ -1,0 +1,225 @@
+/** Compares the keys of a snapshot with those of a cluster, and counts the clients that they belong to. */
+import { createHash, type Hash } from 'node:crypto'
+import type { Answer } from '../cluster/answers.js'
+import type { ClientCounter } from '../cluster/clients.js'
+import {
+  ALL_KEYS,
+  type Bytes,
+  type KeyRange,
+  type KeySample,
+  type KeyState,
+  type Loss,
+  lossCounter,
+  NO_KEYS,
+  prefixRange,
+  type PrefixSurvey,
+  sampleWithKey,
+  type StoredKey,
+} from '../cluster/keys.js'
+import type { RestoreAsked } from '../cluster/snapshots.js'
+import { compareMinors } from '../cluster/version.js'
+import type { EtcdctlAccess } from '../etcd/etcdctl.js'
+import { errorClause } from '../failure.js'
+import type { Site } from '../host/site.js'
+import {
+  clusterKeys,
+  countKeys,
+  FIRST_PAGE_KEYS,
+  keysIn,
+  type KeyStore,
+  leasesIn,
+  MAX_PAGE_KEYS,
+  readPages,
+  type ScratchMember,
+  statusOf,
+  valueTooLargeFailure,
+} from './keys.js'
+
+/** One key in the snapshot and in the cluster. At least one of them has it. */
+export type KeyPair =
+  | { readonly saved: StoredKey; readonly live: StoredKey | undefined }
+  | { readonly saved: undefined; readonly live: StoredKey }
+
+/**
+ * Merges the sorted keys of a snapshot and of a cluster. Yields each key once, in order, with its entry on
+ * each side that has it.
+ */
+export async function* pairKeys(
+  savedKeys: AsyncIterator<StoredKey, undefined>,
+  liveKeys: AsyncIterator<StoredKey, undefined>,
+): AsyncGenerator<KeyPair> {
+  const next = async (keys: typeof savedKeys) => (await keys.next()).value
+  let [saved, live] = await Promise.all([next(savedKeys), next(liveKeys)])
+  for (;;) {
+    if (live && (!saved || live.key < saved.key)) {
+      yield { saved: undefined, live }
+      live = await next(liveKeys)
+    } else if (!saved) return
+    else if (saved.key === live?.key) {
+      yield { saved, live }
+      ;[saved, live] = await Promise.all([next(savedKeys), next(liveKeys)])
+    } else {
+      yield { saved, live: undefined }
+      saved = await next(savedKeys)
+    }
+  }
+}
+
+/**
+ * Values are compared in databases up to this size. In larger ones a key counts as older if it was written.
+ */
+const MAX_COMPARED_BYTES = 32 * 1024 * 1024
+/**
+ * etcd loads the values of a page even if it returns only the keys. A page should cost it about this much.
+ */
+const LOADED_BYTES = 32 * 1024 * 1024
+
+/**
+ * Returns how many keys one request may read from a store with this many keys and bytes: about 32 MiB of
+ * data, within fixed limits.
+ */
+const keysPerPage = (number: number, bytes: number): number =>
+  Math.min(MAX_PAGE_KEYS, Math.max(FIRST_PAGE_KEYS, Math.ceil((number * LOADED_BYTES) / (bytes + 1))))
+
+/**
+ * Passes each key of a snapshot, and whether it has a lease, to `counter`, which infers the programs that use
+ * the cluster. `version` is that of the temporary etcd that serves the snapshot. Throws Failure.
+ */
+export const countSnapshotClients = async (
+  { contents, keys }: ScratchMember,
+  version: string,
+  counter: ClientCounter,
+): Promise<void> => {
+  const maxKeys = keysPerPage(contents.keys, contents.sizeInUseBytes)
+  // Since 3.7 etcd takes keys without values from its index, which knows no leases, unless it must sort them
+  // by value (server/etcdserver/txn/range.go, FastKeysOnly). So each page is read once more in that way.
+  const hidesLeases = compareMinors(version, '3.7.0') >= 0
+  const withLeases = async (page: readonly StoredKey[]): Promise<readonly StoredKey[]> => {
+    if (!hidesLeases || page.length === 0) return page
+    const range = { from: page[0]!.key, to: `${page.at(-1)!.key}\0` }
+    const read = await readPages(keys, [range], { limit: page.length, withValues: false, isByValue: true })
+    if (read === undefined) throw valueTooLargeFailure(keys)
+    return read.pages[0]!.keys
+  }
+  const page: StoredKey[] = []
+  const countPage = async (): Promise<void> => {
+    for (const { key, lease } of await withLeases(page.splice(0))) counter.add(key, lease !== '')
+  }
+  for await (const key of keysIn(keys, { ranges: [ALL_KEYS], withValues: false, maxKeys }))
+    if (page.push(key) === maxKeys) await countPage()
+  await countPage()
+}
+
+/**
+ * Counts the keys that restoring a snapshot would delete, bring back or set to an older value. Compares with
+ * one member, which needs no quorum; in large databases by each key's revisions instead of its value.
+ * `onGone` gets each key that only the cluster has. Never rejects.
+ */
+export const countRestoreLoss = async (
+  { contents, keys }: ScratchMember,
+  site: Site,
+  access: EtcdctlAccess,
+  onGone?: (key: Bytes) => void,
+): Promise<Answer<Loss>> => {
+  try {
+    const cluster = { ...clusterKeys(site, access), isLocal: true }
+    const [status, total] = await Promise.all([statusOf(cluster), countKeys(cluster)])
+    const liveBytes = status.dbSizeInUse || status.dbSize
+    const withValues = Math.max(contents.sizeInUseBytes, liveBytes) <= MAX_COMPARED_BYTES
+    const read = (store: KeyStore, number: number, bytes: number) =>
+      keysIn(store, { ranges: [ALL_KEYS], withValues, maxKeys: keysPerPage(number, bytes) })
+    const isSame = (a: StoredKey, b: StoredKey): boolean =>
+      withValues
+        ? a.value === b.value
+        : a.modRevision === b.modRevision && a.createRevision === b.createRevision
+    const counter = lossCounter()
+    const pairs = pairKeys(
+      read(keys, contents.keys, contents.sizeInUseBytes),
+      read(cluster, total, liveBytes),
+    )
+    for await (const { saved, live } of pairs) {
+      if (!saved) {
+        counter.add(live.key, 'gone')
+        onGone?.(live.key)
+      } else if (!live) counter.add(saved.key, 'back')
+      else if (!isSame(saved, live)) counter.add(saved.key, 'older')
+    }
+    return { ok: true, value: counter.result(status.revision) }
+  } catch (error) {
+    return { ok: false, reason: errorClause(error) }
+  }
+}
+
+/** The two ends of `restore-keys`. */
+export interface KeyStores {
+  readonly snapshot: KeyStore
+  readonly cluster: KeyStore
+}
+
+/** The survey of a prefix while its keys are read. */
+interface Tally extends Record<KeyState, KeySample> {
+  added: number
+  bytes: number
+  readonly prefix: string
+  readonly range: KeyRange
+  readonly writes: Map<Bytes, string>
+  readonly hash: Hash
+}
+
+/**
+ * Returns the empty counts in which `surveyPrefixes` collects how the keys below one prefix differ between
+ * snapshot and cluster.
+ */
+const newTally = (prefix: string): Tally => ({
+  prefix,
+  range: prefixRange(prefix),
+  same: NO_KEYS,
+  missing: NO_KEYS,
+  different: NO_KEYS,
+  leased: NO_KEYS,
+  expired: NO_KEYS,
+  added: 0,
+  bytes: 0,
+  writes: new Map(),
+  hash: createHash('sha256'),
+})
+
+/**
+ * Compares snapshot and cluster below prefixes that do not overlap. Returns for each prefix, in the order of
+ * etcd's keys, how its keys differ and which ones `restore-keys` must write, but no values. Throws Failure.
+ */
+export const surveyPrefixes = async (
+  { snapshot, cluster }: KeyStores,
+  prefixes: readonly string[],
+  { overwrite, leases }: Pick<RestoreAsked, 'overwrite' | 'leases'>,
+): Promise<readonly PrefixSurvey[]> => {
+  let alive: ReadonlySet<string> | undefined
+  const stateOf = async (saved: StoredKey, live: StoredKey | undefined): Promise<KeyState> => {
+    if (saved.value === live?.value) return 'same'
+    if (live && !overwrite) return 'different'
+    if (saved.lease !== '' && !(alive ??= await leasesIn(cluster)).has(saved.lease)) return 'expired'
+    // A live lease does not show that the key is wanted: a client keeps its lease when it releases a lock.
+    if (leases !== 'keep' && (saved.lease || live?.lease)) return 'leased'
+    return live ? 'different' : 'missing'
+  }
+  const tallies = prefixes.map(newTally).sort((a, b) => (a.range.from < b.range.from ? -1 : 1))
+  const reading = { ranges: tallies.map(({ range }) => range), withValues: true }
+  let at = 0
+  for await (const { saved, live } of pairKeys(keysIn(snapshot, reading), keysIn(cluster, reading))) {
+    while (!(saved ?? live).key.startsWith(tallies[at]!.range.from)) at++
+    const tally = tallies[at]!
+    if (saved === undefined) {
+      tally.added++
+      continue
+    }
+    const state = await stateOf(saved, live)
+    tally[state] = sampleWithKey(tally[state], saved.key)
+    if (state !== 'missing' && !(state === 'different' && overwrite)) continue
+    const ifRevision = live?.modRevision ?? '0'
+    tally.writes.set(saved.key, ifRevision)
+    tally.bytes += saved.key.length + saved.value.length
+    // The digest is published, so it covers no value: a short one could be guessed from it.
+    tally.hash.update(JSON.stringify([saved.key, ifRevision]))
+  }
+  return tallies.map(({ hash, ...found }) => ({ ...found, sha256: hash.digest('hex') }))
+}
