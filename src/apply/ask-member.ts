@@ -122,7 +122,7 @@ const servesReads = async (
  * command checks alarms only after its read (etcdctl/ctlv3/command/ep_command.go), and the engine checks them
  * separately.
  */
-const readSucceeded = ({ healthy, error }: HealthEntry): boolean =>
+export const readSucceeded = ({ healthy, error }: HealthEntry): boolean =>
   healthy || error.startsWith('Active Alarm')
 
 /** Runs etcdctl against a member that has no session, from one other host after another until it answers. */

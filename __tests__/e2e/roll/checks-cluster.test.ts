@@ -63,6 +63,12 @@ describe('what etcd itself has to allow', () => {
       expect(result.failure).toMatch(/NOSPACE.*compact/s)
     }
 
+    // A stopped cluster is started with its alarm, and that is the cause that the run names.
+    await Promise.all(HOSTS.map((host) => lab.on(host, 'systemctl stop etcd')))
+    const started = await go()
+    expect([started.exitCode, kindsOf(started)], started.log).toEqual([1, expect.arrayContaining(['alarm'])])
+    expect(started.log).toContain('serve again')
+
     // The words, in their order.
     await lab.on(
       1,

@@ -9,6 +9,7 @@ import { quorumShortfall } from '../../plan/recovery/stopped.js'
 import type { StageItems } from '../../plan/stage.js'
 import { formatDuration } from '../../time/format.js'
 import { pollUntil } from '../../time/poll.js'
+import { readSucceeded } from '../ask-member.js'
 import { type ApplyContext, type HostContext, itemsWithHosts, namesOfHosts } from '../context.js'
 import { newStartQueue, timeToJoin } from '../start-in-turn.js'
 
@@ -120,9 +121,9 @@ const hasEnded = ({ activeState, subState }: ServiceState): boolean =>
   activeState === 'failed' || activeState === 'inactive' || subState.startsWith('auto-restart')
 
 /**
- * Returns the hosts whose member passes `etcdctl endpoint health`, which proves a quorum; not every unit
- * reports readiness. A host with this action's unit and no etcdctl counts without being asked, because that
- * unit is active only with a quorum.
+ * Returns the hosts whose member serves a read, which proves a quorum; not every unit reports readiness. An
+ * alarm does not matter. A host with this action's unit and no etcdctl counts without being asked, because
+ * that unit is active only with a quorum.
  */
 export const servingHosts = async (
   { observed, hosts: all }: ApplyContext,
@@ -138,7 +139,7 @@ export const servingHosts = async (
         : (all.find((host) => hostOf(observed, host.member).binaries.etcdctl)?.site ?? site)
       const access = { endpoint: member.clientUrl, commandTimeoutMs: ANSWER_MS }
       const answer = await askEndpoint({ run: etcdctlOn(asker), access }, HEALTH)
-      return answer.ok && answer.value.healthy
+      return answer.ok && readSucceeded(answer.value)
     }),
   )
   return hosts.filter((_, index) => serve[index])
