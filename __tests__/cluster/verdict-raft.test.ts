@@ -24,6 +24,11 @@ describe('how the members that a member works with differ from the list', () => 
     expect(mismatch?.says.replace('works with old members: ', '')).toMatch(says)
   })
 
+  it('names a learner that has a vote', () => {
+    const listed = LISTED.map((row) => ({ ...row, isLearner: row.id === C }))
+    expect(findRaftMismatch('a', { now: RIGHT }, listed)?.says).toContain(`it gives ${nameOf(2)} a vote`)
+  })
+
   it('is mismatch of a member that is right until its next restart, and of no other', () => {
     const snapshot = { raft: OLD, listed: RIGHT }
     expect(findRaftMismatch('a', { now: RIGHT, snapshot }, LISTED)).toMatchObject({ works: 'until-restart' })

@@ -1,5 +1,9 @@
 import { execFileSync } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtemp, rm } from 'node:fs/promises'
 import { type AddressInfo, createServer, type Server } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { inspect } from 'node:util'
 import { afterEach, describe, expect, it } from 'vitest'
 import { type OpenOptions, openSession } from '../../src/ssh/session.js'
@@ -131,6 +135,20 @@ describe('login', () => {
     const server = await serve()
     const failure = await failureOf(open(server, { auth: { agentSocket: '/nonexistent/agent' } }))
     expect(failure.facts.why).toMatch(/ssh-agent did not answer/)
+  })
+
+  it('says when the agent lists a key that is cut off', async () => {
+    const folder = await mkdtemp(join(tmpdir(), 'agent-'))
+    const agentSocket = join(folder, 'socket')
+    const cutOff = Buffer.from([0, 0, 0, 9, 12, 0, 0, 0, 1, 0, 0, 1, 0])
+    const agent = createServer((socket) => socket.once('data', () => socket.end(cutOff)))
+    await once(agent.listen(agentSocket), 'listening')
+    cleanups.push(
+      () => rm(folder, { recursive: true }),
+      () => Promise.resolve(agent.close()),
+    )
+    const failure = await failureOf(open(await serve(), { auth: { agentSocket } }))
+    expect(failure.facts.why).toContain('its list of keys is malformed')
   })
 
   it('logs in with the keys of an agent, or names them', async () => {

@@ -97,10 +97,7 @@ export const findRaftMismatch = (
 export const OLD_MEMBERS_ADVICE =
   'run deploy, which repairs it; until then, do not restart, add or remove any member'
 
-/**
- * Describes which listed members a raft configuration lacks, which removed ones it still counts, and which
- * voters it treats as learners.
- */
+/** Describes the members that a raft configuration lacks, still counts, or gives another role than the list. */
 const describeRaftMismatch = (now: RaftMembers, listed: readonly MemberListed[]): string => {
   const joinNames = (rows: readonly MemberListed[]): string =>
     rows.map(({ name, id }) => name || id).join(' and ')
@@ -108,12 +105,14 @@ const describeRaftMismatch = (now: RaftMembers, listed: readonly MemberListed[])
   const missing = listed.filter(({ id }) => !known.includes(id))
   const removed = known.filter((id) => !listed.some((row) => row.id === id))
   const learners = listed.filter(({ id, isLearner }) => !isLearner && now.learners.includes(id))
+  const voters = listed.filter(({ id, isLearner }) => isLearner && now.voters.includes(id))
   return [
     ...(missing.length > 0 ? [`it leaves out ${joinNames(missing)}`] : []),
     ...(removed.length > 0
       ? [`it still counts ${removed.join(' and ')}, which ${removed.length > 1 ? 'were' : 'was'} removed`]
       : []),
     ...(learners.length > 0 ? [`it gives ${joinNames(learners)} no vote`] : []),
+    ...(voters.length > 0 ? [`it gives ${joinNames(voters)} a vote`] : []),
   ].join(', and ')
 }
 

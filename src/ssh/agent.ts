@@ -35,12 +35,16 @@ export const agentIdentities = (socketPath: string): Promise<readonly Buffer[]> 
       socket.destroy()
       const [kind, all] = [answer[4], answer.subarray(9, 4 + answer.readUInt32BE())]
       if (kind !== ANSWER) return reject(new Error('it refuses to list its keys'))
-      // Each is followed by its comment.
-      resolve(
-        fieldReader(all)
-          .rest()
-          .filter((_, index) => index % 2 === 0),
-      )
+      try {
+        // Each is followed by its comment.
+        resolve(
+          fieldReader(all)
+            .rest()
+            .filter((_, index) => index % 2 === 0),
+        )
+      } catch {
+        reject(new Error('its list of keys is malformed'))
+      }
     })
   })
 
