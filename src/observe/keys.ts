@@ -1,4 +1,4 @@
-/** Reads and compares the keys of a snapshot and of a running cluster. Only one page of each is in memory. */
+/** Reads the keys of a snapshot or of a running cluster. Only one page is in memory. */
 import { adviceOnAuthenticationError, type StatusEntry } from '../cluster/answers.js'
 import { ALL_KEYS, type KeyRange, type SnapshotContents, type StoredKey } from '../cluster/keys.js'
 import { parseSnapshotStatus } from '../etcd/data.js'
