@@ -81,9 +81,7 @@ export const errorSentence = (error: unknown): string =>
 /** Removes the final full stop, so that a sentence can be part of another. */
 export const withoutStop = (sentence: string): string => sentence.replace(/\.$/, '')
 
-/**
- * Returns "WHAT: WHY" of an error, without its host, state and advice, for quoting inside another failure.
- */
+/** Returns "WHAT: WHY" of a Failure, or another error's message, for quoting in another failure. */
 export const errorClause = (error: unknown): string => {
   if (!(error instanceof Failure)) return withoutStop(errorSentence(error))
   const { what, why } = error.facts

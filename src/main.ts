@@ -62,7 +62,10 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
 
 type Job = Awaited<ReturnType<typeof openJob>>
 
-/** Opens the log and the inputs of the CI system, and masks every secret before anything is printed. */
+/**
+ * Opens the log, collects the input texts, and masks every secret before anything is printed. Tells the post
+ * step the prefix of this run's unfinished cache files.
+ */
 const openJob = async (commandLine: CommandLine) => {
   const startedAt = new Date()
   const { env, stdout, stderr } = process
@@ -98,8 +101,8 @@ const openJob = async (commandLine: CommandLine) => {
 }
 
 /**
- * Reads the inputs and performs the operation until it ends or a signal cancels it. Returns any error as
- * `failure`: this is the only place that catches them all. `run` is undefined if the inputs were invalid.
+ * Reads the inputs and performs the operation until it ends or is cancelled. Outside GitHub, first deletes
+ * stale runner files. Any error is returned as `failure`. `run` is undefined if inputs were invalid.
  */
 const runOperation = async (job: Job) => {
   const { system, place, startedAt, ci, keepSecret } = job
@@ -122,7 +125,7 @@ const runOperation = async (job: Job) => {
   return { run, failure, signal }
 }
 
-/** Parses the inputs and logs their warnings. Throws Failure with all that is wrong. */
+/** Parses the inputs, and logs warnings and any fallback known_hosts. Throws Failure with all problems. */
 const readJobInputs = ({ system, source, startedAt, ci }: Job): Inputs => {
   if (system !== 'github') for (const warning of source.warnings) ci.warning(warning)
   const inputs = readInputs(source.read, process.env, startedAt, {

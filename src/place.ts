@@ -15,8 +15,8 @@ export interface Place extends RunPlace {
 }
 
 /**
- * Derives the run's URL, user, SSH agent socket and folders (cache, temporary files, results) from the CI
- * system's environment, the requested results folder and the working directory.
+ * Derives the run's URL, user, SSH agent socket and folders (cache, temporary, results) from the environment.
+ * On GitHub, results go to the temporary folder, and the last two arguments are ignored.
  */
 export const detectPlace = (
   system: System,

@@ -73,7 +73,7 @@ export const withoutTail = (text: string, noise: RegExp): string => {
   return text.slice(0, end)
 }
 
-/** Parses a JSON object. Returns an empty object for any other text. */
+/** Parses a JSON object or array. Returns an empty object for any other text. */
 export const jsonFields = (text: string): Record<string, unknown> => {
   try {
     const value: unknown = JSON.parse(text)

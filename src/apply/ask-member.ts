@@ -91,8 +91,8 @@ export const checkReady = (
 }
 
 /**
- * Checks whether a member serves linearizable reads. Asks its metrics port, and etcdctl if that port gives no
- * verdict or the member's host has no session.
+ * Checks whether a member serves linearizable reads. Asks its metrics port. Without a verdict, asks etcdctl,
+ * unless the member is a learner or its port is closed. Without a session, asks from other hosts.
  */
 const servesReads = async (
   hosts: LookTargets,
@@ -160,8 +160,8 @@ const gatewayOrEtcdctl = async <T>(
 }
 
 /**
- * Reads a member's status with etcdctl on its host, and on a second host if that fails or is slow. Checks the
- * port first, because etcdctl waits for its whole timeout if nothing listens.
+ * Reads a member's status with etcdctl on its host, and elsewhere if that host has no session, fails or is
+ * slow. A closed port fails at once, because etcdctl would wait for its whole timeout.
  */
 const statusByEtcdctl = async (hosts: LookTargets, member: Member): Promise<Answer<StatusEntry>> => {
   const site = hosts.siteOf(member.name)
@@ -199,7 +199,7 @@ const rejectFailedAnswer = async <T>(asked: Promise<Answer<T>>): Promise<Answer<
   return answer
 }
 
-/** Checks whether a member's client port refuses connections. Returns false if that is unknown. */
+/** Checks whether a member's client port refuses connections. False if unknown, as for a host name. */
 const nobodyListens = async (site: Site, { address, clientUrl }: Member): Promise<boolean> => {
   // sshd would resolve a name while everything else on the connection waits.
   if (isIP(address) === 0) return false

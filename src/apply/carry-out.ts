@@ -149,8 +149,8 @@ export const removeAbandonedFiles = async ({
 }
 
 /**
- * Carries out the planned stages in the order of their operation, then starts the systemd units that were
- * stopped with etcd. Throws the Failure of the first stage that fails; a later run continues from there.
+ * Carries out the stages in their operation's order, then starts the units that were stopped with etcd. Marks
+ * the run as changed before a stage that touches a member. Throws Failure if a stage fails.
  */
 export const carryOut = async <O extends keyof Contexts>(
   operation: O,

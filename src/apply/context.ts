@@ -174,8 +174,8 @@ export const onAllHosts = async <H>(
 }
 
 /**
- * Waits for all promises, even if one fails. Rethrows a single error, and combines several into one Failure.
- * Rejections by a cancel are left out if there are real failures.
+ * Waits for all promises, even if one fails. Rethrows a single error. Combines several into one Failure, as
+ * failed hosts or, with `where`, as failed steps there. A cancel counts only if nothing else failed.
  */
 export const awaitAll = async (
   works: readonly Promise<void>[],

@@ -11,9 +11,9 @@ import type { ApplyContext, HostContext } from './context.js'
 const SLOW_MS = 10
 
 /**
- * Starts measuring the fsync time of a member's WAL disk in the background. Returns a function that logs the
- * result; call it once nothing else writes to the disk. With `max-fsync`, that function repeats a slow or
- * failed measurement once, and throws Failure if the second is slow or fails too.
+ * Starts measuring the fsync time of a member's WAL disk. Call the returned function once nothing else writes
+ * to the disk: it logs the result and warns if slow. With `max-fsync`, it repeats a slow or failed
+ * measurement once, and throws Failure if the second is no better.
  */
 export const startDiskCheck = (
   { desired, say, warn }: Pick<ApplyContext, 'desired' | 'say' | 'warn'>,

@@ -106,8 +106,8 @@ type Trial =
   | { readonly kind: 'rejected' | 'untried'; readonly why: string }
 
 /**
- * Tries a key and certificate in a temporary etcd on the host, as server and as client. Only a TLS error
- * counts as a rejection.
+ * Tries a certificate in a temporary etcd on the host, as server and as client, with the given key or else
+ * the member's own. Only a TLS error counts as a rejection.
  */
 const tryPair = async (
   site: Site,

@@ -19,9 +19,9 @@ import {
 } from './ask-member.js'
 
 /**
- * Returns the current state of the cluster within a time limit, asking all members at once, each on its own
- * host. If `closely` is given, systemd is asked only about the members that it names and those that do not
- * serve. Throws Failure if no host answers at all.
+ * Returns the cluster's state within a time limit, asking all members at once. Peers may vouch for an
+ * unreachable member. With `closely`, systemd is asked only about those members and any that do not serve.
+ * Throws Failure if no host answers.
  */
 export const lookOverSsh = async (hosts: LookTargets, closely?: readonly string[]): Promise<ClusterView> => {
   const { members } = hosts
@@ -160,7 +160,10 @@ const assumeOrReadServiceState = async (
   return (await isServing) === true ? { ok: true, value: SERVING } : readServiceState(hosts, member)
 }
 
-/** Combines a member's service state, readiness, status and metrics. `close` forces asking systemd. */
+/**
+ * Combines a member's service state, readiness, status and metrics. With `close` and a session, systemd is
+ * asked even if the member serves.
+ */
 const lookAtMemberOnce = async (
   hosts: LookTargets,
   member: Member,

@@ -11,9 +11,8 @@ import { startDiskCheck } from './disk.js'
 import { installRelease } from './release.js'
 
 /**
- * Prepares the host of a joining member in another tool's layout: users, directories, a check of the disk,
- * and either a copy of another member's installation or a drop-in for the first start. Starts nothing. Throws
- * Failure.
+ * Prepares a joining host in another tool's layout: directories and, as `setup` says, users, a disk check, a
+ * copy of a member's installation or a first-start drop-in. Reloads systemd, starts nothing. Throws Failure.
  */
 export const setUpMember = async (
   context: ApplyContext,
@@ -110,8 +109,8 @@ export const issuePairFiles = async (
 }
 
 /**
- * Reads the environment files of the member whose installation is copied, and returns them with the new
- * member's values. Throws Failure if one is gone.
+ * Reads the model member's environment files, and returns them with the new member's values. Writes nothing.
+ * Throws Failure if one is gone or unsafe.
  */
 const copyEnvironmentFiles = async (
   context: ApplyContext,

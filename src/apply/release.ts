@@ -57,7 +57,10 @@ export const sendRelease = async (
   return { version: release.version, sha256 }
 }
 
-/** Sends the release and switches `bin-dir` to it. Throws Failure. */
+/**
+ * Sends the release and switches `bin-dir` to it. In another tool's layout, first creates the member's
+ * directories. Throws Failure.
+ */
 export const installRelease = async (context: ApplyContext, host: HostContext): Promise<void> => {
   const { layout } = host.site
   if (layout.adopted) await ensureDirectories(host.site)

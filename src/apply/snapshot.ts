@@ -56,9 +56,9 @@ export type Age = 'right' | 'unsure' | { readonly wrong: string }
 const UNWRITTEN = 1n
 
 /**
- * Returns `right` if a snapshot's newest revision lies between its member's revisions before and after
- * saving, and otherwise why it is wrong. A lower one is `unsure` if the member has compacted that far,
- * because the newest change may have been a deletion (server/storage/mvcc/index.go, Compact).
+ * Returns `right` if a snapshot's newest revision lies between its member's before and after saving, else why
+ * it is wrong. A lower one is `right` if nothing was written, and `unsure` if the member has compacted that
+ * far: its last change may be a deletion (server/storage/mvcc/index.go, Compact).
  */
 export const judgeSnapshotRevision = async (
   revision: string,
@@ -312,8 +312,8 @@ export interface SnapshotOrder
 }
 
 /**
- * Saves a snapshot of a healthy member on its own host, checks it there, and then deletes the older ones that
- * were planned. Throws Failure, after removing the partial file.
+ * Saves a snapshot of a healthy member on its host, checks it there, if needed by a test restore, and keeps
+ * it with a record. Then deletes those in `deletes`. Throws Failure, after removing the partial file.
  */
 export const takeSnapshot = async (
   { site, cleanupSite, access, scratchPair, status }: SnapshotSource,

@@ -15,7 +15,7 @@ import type { ApplyContext } from './context.js'
 
 type TaskInput = Pick<ApplyContext, 'desired' | 'observed' | 'plan'>
 
-/** Builds the engine's task for the members that the plan restarts. */
+/** Builds the engine's task for a rolling restart: all members, with `roll` on those that restart. */
 export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
   const rolling = membersIn(plan.stages, 'roll')
   const { cluster } = observed
@@ -88,7 +88,7 @@ export const renewalTask = (
   minorUpgrade: false,
 })
 
-/** Builds the engine's task for defragmenting the members of these items. */
+/** Builds the engine's task for a defragmentation: all members, with `roll` on those in `items`. */
 export const defragmentTask = (
   { desired: { members }, observed }: Pick<TaskInput, 'desired' | 'observed'>,
   items: readonly Item[],

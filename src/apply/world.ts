@@ -43,9 +43,9 @@ import { lookOverSsh } from './look.js'
 import { readStatusOn } from './snapshot.js'
 
 /**
- * Defragments a member with etcdctl on its host, and resolves when etcd is done. Checks first that the new
- * file fits next to the old one, because etcd exits on a full disk. Returns a warning if the new file could
- * not be synced into place. Throws Failure.
+ * Defragments a member with etcdctl on its host, and waits until etcd is done or `wake` aborts. First checks
+ * that the new file fits, because etcd exits on a full disk. Returns a warning if that file could not be
+ * synced into place. Throws Failure.
  */
 export const defragmentOn = async (
   site: Site,
@@ -159,7 +159,10 @@ const accessTo = ({ member, requestMs }: MemberAccess) => ({
   commandTimeoutMs: consensusTimeoutMs(requestMs),
 })
 
-/** Runs a command that changes the member list, and returns the new list. Throws Failure unless `isDone`. */
+/**
+ * Runs a command that changes the member list, and returns the new list. Throws Failure if etcd is not ready
+ * for the change, or the list fails `isDone`. Other errors of the command are ignored.
+ */
 const changeMemberList = async (
   through: MemberAccess,
   command: EtcdctlCommand,

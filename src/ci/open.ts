@@ -39,7 +39,7 @@ const OPENERS: Readonly<Record<System, (settings: CiSettings) => Ci | Promise<Ci
   },
 }
 
-/** Returns the settings of a plain log on stdout. */
+/** Returns the settings of a plain log on stdout. The environment can turn debug lines on. */
 const logSettings = ({ redact, env, stdout }: CiSettings): PlainLog => ({
   print: (text) => stdout.write(`${text}\n`),
   redact,

@@ -11,7 +11,7 @@ interface Assignment {
   readonly source: string
 }
 
-/** Returns the assignments in an environment file, in order. `file` names their source. */
+/** Returns an environment file's assignments in order, each with `file` and its line as source. */
 export const assignmentsIn = (text: string, file: string): readonly Assignment[] => {
   const found: Assignment[] = []
   const lineAt = lineCounter(text)

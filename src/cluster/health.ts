@@ -180,8 +180,8 @@ export const describeEndpoint = ({ endpoint, name }: { endpoint: string; name: s
   name === '' ? endpoint : `${name} (${endpoint})`
 
 /**
- * Checks that all answering endpoints agree on leader, cluster and raft term, and that the cluster is the
- * expected one. Returns the agreed IDs and the problems.
+ * Checks that all answering endpoints agree on cluster, raft term and a leader that is in the member list,
+ * and that the cluster is the expected one, if any. Returns the agreed IDs (else empty) and the problems.
  */
 export const checkAgreement = (answers: ClusterAnswers, expectedClusterId: string): Agreement => {
   const seen = answers.endpoints.flatMap((from) =>
@@ -217,7 +217,7 @@ export const checkAgreement = (answers: ClusterAnswers, expectedClusterId: strin
   }
 }
 
-/** Returns a sentence for each alarm, which names the member that raised it. */
+/** Returns a sentence for each alarm that names who raised it; none if the alarms are unknown. */
 export const alarmProblems = ({ alarms }: ClusterAnswers, listed: readonly MemberListed[]): string[] =>
   alarms.ok
     ? alarms.value.map((entry) => `${describeAlarmRaiser(entry, listed)} has raised ${describeAlarm(entry)}`)

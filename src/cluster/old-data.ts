@@ -71,8 +71,8 @@ const DATABASE = '/snap/db'
 export const databaseIn = (folder: string): string => `${folder}${DATABASE}`
 
 /**
- * Returns a name or path without a final `/snap/db` if it is that of a data folder which this action has set
- * aside, otherwise an empty string.
+ * Returns the folder of set-aside data that a text names, directly or as `FOLDER/snap/db`. Returns an empty
+ * string for any other text.
  */
 export const setAsideFolderIn = (text: string): string => {
   const folder = text.endsWith(DATABASE) ? text.slice(0, -DATABASE.length) : text

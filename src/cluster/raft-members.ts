@@ -42,8 +42,8 @@ export interface RaftMembersSeen {
 export type WorksWithListed = 'yes' | 'until-restart' | 'no' | 'unknown'
 
 /**
- * Judges whether a member's raft configuration agrees with the member list: `yes`, `no`, only
- * `until-restart`, or `unknown` if its host gave no evidence.
+ * Judges whether a member's raft agrees with the member list: `no`, `until-restart` if its raft snapshot is
+ * inconsistent, `unknown` without `seen`, and otherwise `yes`.
  */
 export const judgeRaftAgreement = (
   seen: RaftMembersSeen | undefined,
@@ -79,7 +79,8 @@ export interface AtOdds {
 }
 
 /**
- * Describes how a member's raft disagrees with the member list. Returns undefined if it agrees or is unknown.
+ * Describes how a member's raft disagrees with the member list, now or after a restart. Returns undefined if
+ * it agrees or is unknown.
  */
 export const findRaftMismatch = (
   member: string,

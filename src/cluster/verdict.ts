@@ -28,8 +28,8 @@ import { lowestVersion } from './version.js'
 type ExpectedMembers = NonNullable<Expectations['members']>
 
 /**
- * Returns a sentence for each problem of the member list. Every member must be a started voter. With
- * `expected`, the list must have exactly those names and peer URLs, and each member must answer at its own
+ * Returns a sentence for each problem of the member list; none if the list is unread. All must be started
+ * voters. With `expected`, names and peer URLs must match it exactly, and each must answer at its own
  * endpoint.
  */
 export const membershipProblems = (
@@ -187,9 +187,8 @@ export const withDataComparison = (
 }
 
 /**
- * Adds to a verdict the members whose raft configuration disagrees with the member list. A mismatch that
- * exists now makes the verdict unhealthy; one that only a restart would bring does not. It becomes the first
- * problem, because it may be why another member is unhealthy.
+ * Adds to a verdict the members whose raft disagrees with the member list. Only a mismatch that exists now
+ * makes it unhealthy, and becomes its first problem, as it may be why another member is down.
  */
 export const withRaftMismatches = (verdict: HealthVerdict, atOdds: readonly AtOdds[]): HealthVerdict => {
   if (atOdds.length === 0) return verdict

@@ -269,7 +269,7 @@ const completableFlags = (): readonly {
   })),
 ]
 
-/** Returns the first sentence of a description, without characters that are special to a shell. */
+/** Returns a description up to its first `.`, `;` or `:`, without a shell's special characters. */
 const firstSentence = (markdown: string): string =>
   (/^.*?(?:[.;:](?= )|$)/s.exec(markdown)?.[0] ?? '')
     .replace(/[^\w ,./=@-]/g, '')

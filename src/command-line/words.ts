@@ -120,7 +120,7 @@ const commandArgument = (asksFor: CommandLine['asksFor'], first: string, second:
   return asksFor === 'run' || second.startsWith('-') ? '' : second
 }
 
-/** Returns the command that the first word names. Operations, and flags without a command, are a `run`. */
+/** Returns the first word's command. An operation, no word or a flag (not a lone `--version`) is `run`. */
 const commandNamed = (first: string, words: readonly string[]): CommandLine['asksFor'] => {
   const command = OTHER_WORDS.find((word) => word === first)
   if (command !== undefined) return command

@@ -20,9 +20,8 @@ import {
 } from './work.js'
 
 /**
- * Defragments one member that does not lead, and waits until it is healthy. etcd can neither cancel nor
- * revert a defragmentation. So if the outcome is unknown, this waits for the member before it throws
- * RollFailure.
+ * Defragments one member that does not lead, between two health checks, and notes that in its journal. etcd
+ * cannot cancel or revert this, so an unknown outcome throws RollFailure only after a wait for the member.
  */
 export const defragmentMember: Act = async (work, { member }, before) => {
   const { world } = work

@@ -34,9 +34,9 @@ export interface MemberRequirements {
 }
 
 /**
- * Judges whether a member is healthy, and returns the first check that fails: service, process, identity,
- * version, alarms, leader, readiness, progress. An active service is no proof: etcd also sends READY=1 when
- * it stops before it has joined (server/etcdmain/etcd.go).
+ * Returns the first health check that a member fails, or a pass. With `vouchedFor`, only service and process
+ * are checked. Otherwise an active service is no proof: etcd also sends READY=1 when it stops before it has
+ * joined (server/etcdmain/etcd.go).
  */
 export const judgeMember = (view: ClusterView, want: MemberRequirements): Verdict => {
   const refusal = (condition: MemberCondition, reason: string, final: boolean): Verdict => {
@@ -105,9 +105,9 @@ export interface LinkRequirements {
 }
 
 /**
- * Checks that every responding member has an outgoing connection to each other one, unless a coming restart
- * repairs it. Both directions count, as either member may be restarted. `etcd_network_active_peers` is 0 for
- * a peer that the member cannot dial, even while that peer reaches it. Members without metrics pass.
+ * Checks that the responding members outside `except` are connected in both directions, unless a coming
+ * restart repairs that. With `of`, only that member's links count. `etcd_network_active_peers` is 0 for a
+ * peer that a member cannot dial, even while that peer reaches it. Members without metrics pass.
  */
 export const judgeLinks = (view: ClusterView, want: LinkRequirements): Verdict => {
   const up = view.members.filter(({ name, status }) => status !== undefined && !want.except.includes(name))
@@ -205,7 +205,7 @@ interface CurrentRequirements extends ClusterRequirements {
   readonly changing: RollTask['members']
 }
 
-/** Narrows the requirements to the members that are in the cluster now. */
+/** Moves members outside the cluster from `task` to `except`. `changing` has all that join or leave. */
 const forCurrentMembers = ({ task, except, ...want }: ClusterRequirements): CurrentRequirements => {
   const away = task.members.filter((member) => isOutsideCluster(member, want.done))
   const members = task.members.filter((member) => !away.includes(member))
@@ -292,7 +292,7 @@ const judgeEachMember = (
   return PASSED
 }
 
-/** Checks that all members that see a leader see the same one, and that it is in the member list. */
+/** Checks that some member sees a leader, none sees another, and the leader is in the member list. */
 const judgeLeader = ({ members, listed }: ClusterView): Verdict => {
   const answered = members.flatMap(({ status }) => (status ? [status] : []))
   const leaders = new Set(answered.map(({ leader }) => leader).filter((leader) => leader !== ''))
@@ -316,7 +316,7 @@ const judgeAlarms = ({ alarms, members }: ClusterView): Verdict => {
   return finalRefusal(`the alarm ${alarm.alarm} is raised`, raiser?.name)
 }
 
-/** Checks that every database is below 80 % of its quota. */
+/** Checks that every database is below 80 % of the requested quota, or else of its own. */
 const judgeRoomInDatabase = ({ members }: ClusterView, { task }: ClusterRequirements): Verdict => {
   for (const { name, status } of members) {
     // The requested quota takes precedence: the roll may be raising one that is nearly reached.

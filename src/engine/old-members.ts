@@ -37,8 +37,8 @@ export const withMembershipCheck = async (
 }
 
 /**
- * Describes how a restarted member's raft differs from the member list; undefined if it matches or is
- * unknown.
+ * Describes how a member's raft differs from the member list. Undefined if it matches or is unknown, if the
+ * task restarts nothing, or if the member's version lacks the bug.
  */
 const describeOldMembership = async (work: EngineState, member: string): Promise<string | undefined> => {
   const { world, task } = work

@@ -66,9 +66,9 @@ export type Prove = (
 const PROOF_MS = 10_000
 
 /**
- * Replaces the key and certificate of one member under its host's revert timer, and confirms them once they
- * work on new connections. A running etcd is not restarted, and one that has exited is started. On a failure
- * it restores the old pair and throws RollFailure.
+ * After the health gate, replaces one member's key and certificate under its host's revert timer, and
+ * confirms them once they work on new connections. Starts etcd only if it is not running. On a failure,
+ * restores the old pair and throws RollFailure.
  */
 const renewMember = async (work: EngineState, turn: Turn, prove: Prove): Promise<void> => {
   const { member } = turn
@@ -228,10 +228,9 @@ export const RENEW_RULES: RollRules = {
 }
 
 /**
- * Returns the engine that replaces certificates one member at a time, without restarts. `prove` verifies each
- * on new connections; then it is confirmed or reverted. Members whose old certificate is rejected come first
- * and need no healthy cluster. The engine needs `RENEW_RULES` and throws RollFailure; a new run continues
- * from there.
+ * Returns the engine that settles an earlier run's unconfirmed changes, then replaces certificates one member
+ * at a time, without restarts. Each is confirmed or reverted after `prove` has tried it on new connections.
+ * Rejected certificates come first and need no healthy cluster. Needs `RENEW_RULES`; throws RollFailure.
  */
 export const createRenewalEngine = (prove: Prove) =>
   defineEngine<RollResult>(async (work) => {

@@ -355,7 +355,7 @@ const soakAndConfirm = async (
   return confirmLeftover(work, pending)
 }
 
-/** Confirms an earlier run's change. Throws RollFailure if the host does not respond. */
+/** Confirms an earlier run's change, unless its timer has fired. Throws RollFailure without an answer. */
 const confirmLeftover = async (
   work: EngineState,
   pending: PendingChange,
@@ -367,8 +367,8 @@ const confirmLeftover = async (
 }
 
 /**
- * Reverts an earlier run's unconfirmed change. That restarts the member, so if it serves, this first waits
- * until all others are healthy. Throws RollFailure if they are not, or if the revert fails.
+ * Reverts and records an earlier run's unconfirmed change, then waits for the member. A revert restarts it,
+ * so if it serves, all others must be healthy first. Throws RollFailure if not, or if the revert fails.
  */
 const revertWhenSafe = async (work: EngineState, pending: PendingChange): Promise<void> => {
   const { world, policy } = work

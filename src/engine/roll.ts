@@ -224,7 +224,7 @@ export const finishEarlier = defineEngine<readonly string[]>(async (work) => {
 
 /**
  * Confirms or reverts what an earlier run left unconfirmed, then restarts the members that need the change,
- * one at a time. Compares their data before and after. Throws RollFailure.
+ * one at a time, comparing their data before and after. Throws RollFailure, also for unallowed downtime.
  */
 const rollAll = async (work: EngineState): Promise<RollResult> => {
   await settleUnconfirmedMembers(work, 'continue')

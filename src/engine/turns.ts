@@ -25,13 +25,11 @@ import {
 const ATTEMPTS = 3
 
 /**
- * Moves the leadership away from a member, if it leads, and returns the latest view. Doing this before the
- * stop keeps clients connected during the transfer, and shows a failed transfer while nothing is down. Throws
- * RollFailure without touching the member.
- *
- * A transfer can drop a write that a follower was forwarding (about one transfer in ten under load), and the
- * client only notices by its timeout. That also happens when a stopping leader hands over by itself. So the
- * leader is changed last, and the leadership moves only once.
+ * Moves the leadership away from a member that leads, unless it is the only voter, and returns the latest
+ * view. Before the stop, this keeps clients connected and shows a failed transfer while nothing is down.
+ * Throws RollFailure without touching the member. Any transfer, also a stopping leader's own, can drop a
+ * write that a follower was forwarding (about one in ten under load), and the client only notices by its
+ * timeout. So the leader is changed last, and the leadership moves only once.
  */
 export const transferLeadership = async (
   work: EngineState,
@@ -208,9 +206,9 @@ const chooseNext = async (work: EngineState): Promise<Turn | undefined> => {
 export type Act = (work: EngineState, turn: Turn, view: ClusterView) => Promise<void>
 
 /**
- * Runs `act` on one member once the cluster is healthy and the leadership is moved away from it, then checks
- * the cluster and the dependent units. The hooks `before-member` and `after-member` run around that. Only
- * `act` touches the member. Throws RollFailure.
+ * Runs one member's turn: `before-member`, a health check, a move of the leadership away from it, `act`,
+ * checks of the cluster and of its raft's member list, `after-member`, a check of the dependent units. Throws
+ * RollFailure.
  */
 export const changeMemberWithChecks = async (work: EngineState, turn: Turn, act: Act): Promise<void> => {
   const { member } = turn
@@ -242,9 +240,7 @@ const requireDependents = async (work: EngineState, member: string): Promise<voi
   throw rollFailure(work, { ...DEPENDENTS_DOWN, member, why: down.join(', '), shown: true })
 }
 
-/**
- * Waits until the cluster is healthy enough to stop the member, and returns that view. Throws RollFailure.
- */
+/** Waits until the cluster is healthy, apart from `sick`, and returns that view. Throws RollFailure. */
 const gateBefore = async (work: EngineState, { member, sick }: Turn): Promise<ClusterView> => {
   enterPhase(work, member, 'gate')
   const wait = { until: work.world.now() + work.policy.timeoutMs, ...hostsToQuery(work) }
@@ -258,8 +254,8 @@ const gateBefore = async (work: EngineState, { member, sick }: Turn): Promise<Cl
 }
 
 /**
- * Waits until the cluster is healthy after a member's change. Otherwise throws RollFailure but reverts
- * nothing: the member itself is healthy and confirmed.
+ * Waits until the cluster is healthy after a member's change, apart from the others in `sick`. Otherwise
+ * throws RollFailure, and reverts nothing.
  */
 const gateAfter = async (work: EngineState, { member, sick }: Turn): Promise<void> => {
   const { world, policy } = work

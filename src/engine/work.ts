@@ -184,9 +184,9 @@ export interface ViewWithIndex {
 }
 
 /**
- * Returns a view of the cluster, with the leader's raft index at the previous look. `closely` names the
- * members whose hosts are queried too. Reuses the last look if it covers those hosts, and no action or wait
- * has followed it. Throws if nothing can be queried.
+ * Returns a view of the cluster, with the leader's raft index at the previous look. Also queries the hosts in
+ * `closely`, by default all. Reuses the last look if it covers those hosts and no action or wait has
+ * followed. Throws if nothing can be queried.
  */
 export const look = async (work: EngineState, closely?: readonly string[]): Promise<ViewWithIndex> => {
   if (work.cachedLook && coversHosts(work.cachedLook, closely)) return work.cachedLook
@@ -312,7 +312,8 @@ export const unhealthyMembers = (
   })
 
 /**
- * Starts a phase of a member, or of the cluster if `member` is empty. Ends the previous phase as successful.
+ * Starts a phase of a member, or of the cluster if `member` is empty, unless it is the current one. Ends the
+ * previous phase as successful.
  */
 export const enterPhase = (
   work: EngineState,

@@ -94,9 +94,9 @@ export const isNestedTooDeeply = (text: string): boolean => {
 }
 
 /**
- * Returns a YAML map as pairs of name and value, with `group.name` for a nested map. The pairs are sorted as
- * etcd applies them: upper case before lower case. `group` is true for a nested map. Deeper maps are skipped:
- * they are not settings, and may be aliases of their parent.
+ * Returns a YAML map as pairs of lower-case name and text, in etcd's order: keys written in upper case first.
+ * Lists are joined by commas. A nested map (`group`) gives `group.name`. Deeper maps are skipped: they are
+ * not settings, and may be aliases of their parent.
  */
 const flattenSettings = (document: Document, map: YAMLMap, group = false): Entries =>
   map.items

@@ -77,8 +77,8 @@ export interface SnapshotStatus {
 const STATUS_TIMEOUT_MS = 300_000
 
 /**
- * Returns a release's tool for snapshot files: etcdutl from 3.5 on, else etcdctl, which lacks those commands
- * since 3.6.
+ * Returns a release's tool for snapshot files: etcdctl before 3.5, else etcdutl, also for an unknown version.
+ * Since 3.6, etcdctl lacks those commands.
  */
 export const snapshotTool = (version: string): 'etcdctl' | 'etcdutl' => {
   const { major = 3, minor = 5 } = parseVersion(version) ?? {}

@@ -127,10 +127,10 @@ export interface MembersKnown {
 }
 
 /**
- * Reads the members from a database (the output of host/sh/lib/database-pages.sh), or none if it is
- * unreadable. `ownId` is the member that owns the database. Since 3.5, raft's configuration in the database
- * decides who is a member and who votes. A restore does not rewrite that configuration, so it is ignored if
- * it lacks `ownId` or names a member that the bucket `members` lacks.
+ * Reads the members from the output of host/sh/lib/database-pages.sh; none if unreadable. Since 3.5, raft's
+ * configuration decides who is in `members` and who votes; `perhaps` has the other `rows` of the bucket. A
+ * restore does not rewrite that configuration, so it is ignored if it lacks `ownId`, the database's owner, or
+ * names a member without a row.
  */
 export const knownMembers = (lines: readonly string[], ownId: string): MembersKnown => {
   const bucket = readDatabase(lines)

@@ -72,9 +72,9 @@ const requestComments = ({
   )
 
 /**
- * Returns the text of the drop-in: the requested inputs as comments, UnsetEnvironment= for each edited flag,
- * and the other tool's ExecStart= with the flags in `set` appended and those in `removed` left out. An
- * argument with a variable or specifier is not replaced, only overridden.
+ * Returns the drop-in's text: the requests as comments, UnsetEnvironment= for each edited flag, and the other
+ * tool's ExecStart= with any requested program, plus `set`, without `removed`. An argument with a variable or
+ * specifier is not replaced, only overridden.
  */
 export const renderDropIn = (
   start: ForeignStart,

@@ -225,9 +225,9 @@ const withConfigDefaults = (
 }
 
 /**
- * Applies the edits to a copy of the member's config file, because etcd ignores flags if it has such a file.
- * Returns the copy as `config`, if one is needed. `onLine` has the edits that remain for ExecStart=, and
- * findings for edits that the copy cannot hold.
+ * With a config file etcd ignores flags, so the edits go into a copy, returned as `config` if needed.
+ * `onLine` has all findings and the edits for ExecStart=: all without a config file, else the copy's
+ * `--config-file` and the removal of dropped flags.
  */
 const moveEditsToConfigCopy = (
   start: ForeignStart,

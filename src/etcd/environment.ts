@@ -15,7 +15,7 @@ export const variableForFlag = (flag: string): string =>
 export const flagForVariable = (variable: string): string | undefined =>
   variable.startsWith(PREFIX) ? variable.slice(PREFIX.length).toLowerCase().replaceAll('_', '-') : undefined
 
-/** Returns `NAME=VALUE`, or only the name if the value may be secret. */
+/** Returns `NAME=VALUE`, or only the name if the value is unknown or may be secret. */
 export const formatVariable = ({
   name,
   value,
@@ -101,7 +101,7 @@ const parseVariables = (row: EnvironmentRow, specifiers?: Specifiers): readonly 
     }),
   )
 
-/** Splits a row into name and value. Returns nothing if the row is not an assignment. */
+/** Splits a row into name and value, unquoted unless it is a process's. None if it is no assignment. */
 const parseAssignment = (
   row: EnvironmentRow,
   specifiers?: Specifiers,
@@ -111,7 +111,10 @@ const parseAssignment = (
   return equals <= 0 ? [] : [{ name: text.slice(0, equals), value: text.slice(equals + 1) }]
 }
 
-/** Removes quotes and escapes from a row by the rules of its source: systemd's, or the shell's (`$'...'`). */
+/**
+ * Returns a row's `NAME=VALUE` as etcd gets it. systemd's own variables lose the shell's quoting (`$'...'`),
+ * and passed ones stay as they are. Others lose a unit's quoting, and have their specifiers expanded.
+ */
 const unquoteAssignment = ({ kind, text }: EnvironmentRow, specifiers?: Specifiers): string => {
   if (kind === 'manager') {
     const equals = text.indexOf('=') + 1

@@ -169,7 +169,7 @@ export const consensusTimeoutMs = (requestMs: number): number => requestMs + 100
 
 /**
  * Returns etcd's own timeout for a request: 5 s plus two election timeouts (server/config/config.go,
- * ReqTimeout). Election timeouts differ while they are being changed, so the longest running or requested one
+ * ReqTimeout). These differ during a change, so the longest of the running, requested and default ones
  * counts.
  */
 export const requestTimeoutMs = (

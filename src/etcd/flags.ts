@@ -169,9 +169,9 @@ export const TUNING: readonly TuningFlag[] = [
 ]
 
 /**
- * Returns etcd's flags for one member: those of the setup guide of the installer kubeasz in its order, then
- * this action's, then the user's. A user's flag replaces a tuning value in place. If a flag is set twice, the
- * last one counts, as in etcd. Throws Failure if the inputs contradict each other.
+ * Returns a member's flags: those of kubeasz's setup guide in its order, this action's, then the inherited
+ * and the user's, which replace tuning values in place. A member from another tool gets no default tuning.
+ * `options.kept` overrides values. Throws Failure if inputs clash.
  */
 export const memberFlags = (
   desired: Desired,
@@ -272,7 +272,7 @@ export const gatewayIsOff = ({ etcd }: Pick<Desired, 'etcd'>): boolean =>
 const lastFlag = ({ args, inherited }: Desired['etcd'], name: string) =>
   [...(inherited?.[0]?.flags ?? []), ...args].findLast((flag) => flag.name === name)
 
-/** Returns the least quota in bytes that the members have once the inputs are applied; Infinity if none. */
+/** Returns the members' least quota in bytes once the inputs are applied; Infinity if unlimited. */
 export const databaseQuota = ({
   etcd,
   layout,

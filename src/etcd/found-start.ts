@@ -99,7 +99,7 @@ const expandVariables = (word: string, values: ReadonlyMap<string, string>): rea
   return /^\$\w+$/.test(word) ? splitWords(expanded) : [expanded]
 }
 
-/** Returns the directories and URLs of an etcd found on a host. Undefined if its unit starts no etcd. */
+/** Returns a found etcd's directories, URLs and config file. Undefined if its unit starts no etcd. */
 export const findPlaces = (start: EtcdStart): EtcdPlaces | undefined => {
   const settings = startSettings(start)
   if (settings === undefined) return undefined

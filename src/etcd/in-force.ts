@@ -122,7 +122,7 @@ const judgeQuota = (settings: readonly EtcdFlag[], reported: Seen['quotaBytes'])
   return { faults: reported === expected ? [] : [{ kind: 'quota-not-in-force', problem }], unchecked: [] }
 }
 
-/** Judges whether an etcd listens only where its settings say, and has the quota that they name. */
+/** Judges whether an etcd's open sockets and quota match its settings, and names what is unchecked. */
 export const judgeInForce = ({ settings, sockets, quotaBytes }: Seen): InForce => {
   if (settings === undefined) return { faults: [], unchecked: ['whether its settings are in force'] }
   const parts = [judgeSockets(settings, sockets), judgeQuota(settings, quotaBytes)]

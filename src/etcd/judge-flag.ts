@@ -105,7 +105,7 @@ export const explainUnknownFlag = (version: string, flag: EtcdFlag): UnknownFlag
     : undefined
 }
 
-/** Returns a clause for each flag that keeps a release from starting: "does not know --enable-v2 (...)". */
+/** Returns a clause for each flag that `explainUnknownFlag` finds: "does not know --enable-v2 (...)". */
 export const unknownFlags = (version: string, flags: readonly EtcdFlag[]): readonly string[] =>
   flags.flatMap((given) => {
     const unknown = explainUnknownFlag(version, given)

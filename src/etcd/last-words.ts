@@ -86,9 +86,7 @@ const withV2Hint = (said: string): string =>
     ? `${said}: this is data of the old v2 API, see "Before 3.6" in docs/upgrading.md`
     : said
 
-/**
- * Returns the most relevant error in the output of an etcd that ran without a journal, or an empty string.
- */
+/** Returns the fatal error in etcd's own output, else the last error or warning, else an empty string. */
 export const mainLoggedError = (output: string): string => {
   const all = output.split('\n').flatMap(parseLoggedProblem)
   return sanitizeClause(fatalLogText(all) || latestProblemText(all))
@@ -102,8 +100,8 @@ const PREFIX = /^\d{4}-\S+ \S+ ([^\s:]+): (.*)$/
 const UNIT = /^\S+\.service: /
 
 /**
- * Returns how the process ended according to systemd's messages, or an empty string if they do not say.
- * Statuses from 200 on are failures of systemd's own steps before the program runs (systemd.exec(5)).
+ * Returns from systemd's messages how the main process ended, or else a control process; empty if they do not
+ * say. Statuses from 200 on are failures of systemd's own steps (systemd.exec(5)).
  */
 const describeExit = (bySystemd: readonly string[]): string => {
   // The control process is what the unit runs before and after etcd (ExecStartPre= and the like).

@@ -56,8 +56,8 @@ export const expandSpecifiers = (text: string, specifiers?: Specifiers): string 
   text.replace(/%(.)/g, (all, letter: string) => (letter === '%' ? '%' : (specifiers?.get(letter) ?? all)))
 
 /**
- * Returns the argv of a unit's ExecStart=, or undefined if there is none. An empty ExecStart= resets earlier
- * ones, as in systemd. Variables and unknown specifiers stay as written, except `$$`.
+ * Returns the argv of a unit's first ExecStart= after the last empty one, as in systemd; undefined if there
+ * is none. Expands `$$`, `%%` and `specifiers`. Variables and other specifiers stay as written.
  */
 export const parseExecStart = (unitText: string, specifiers?: Specifiers): readonly string[] | undefined => {
   let argv: readonly string[] | undefined
@@ -68,7 +68,7 @@ export const parseExecStart = (unitText: string, specifiers?: Specifiers): reado
   return argv
 }
 
-/** Splits the value of ExecStart= into an argv, without systemd's prefixes before the program. */
+/** Splits an ExecStart= value into an argv without systemd's prefixes. Expands specifiers and `$$`. */
 const parseCommandLine = (line: string, specifiers?: Specifiers): string[] => {
   const words = splitWords(line).map((word) => expandSpecifiers(word, specifiers))
   const [program = '', ...rest] = words

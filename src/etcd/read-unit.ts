@@ -34,9 +34,8 @@ export const settingsIn = (unitText: string): Settings =>
 const serviceLines = (unitText: string) => parseUnit(unitText).filter(({ section }) => section === 'Service')
 
 /**
- * Derives from a member's unit the inputs that would render it: directories, name, address, ports, user,
- * listeners and hardening. A directory, address or port that the unit does not show in this action's form is
- * undefined.
+ * Returns a unit's settings and the inputs that would render it: directories, name, address, ports, user,
+ * listeners, hardening, proxy. A directory, address or port not in this action's form is undefined.
  */
 export const inputsFromUnit = (unitText: string, settings = settingsIn(unitText)) => {
   const lines = serviceLines(unitText)
@@ -64,8 +63,8 @@ export const inputsFromUnit = (unitText: string, settings = settingsIn(unitText)
 export type UnitInputs = ReturnType<typeof inputsFromUnit>
 
 /**
- * Derives from `--listen-metrics-urls` the loopback port for reading metrics, if any, and the input
- * `metrics-urls`. In that input, `{address}` replaces `host`, the member's own address.
+ * Derives from `--listen-metrics-urls` the loopback port for metrics, if any, and the input `metrics-urls`:
+ * without this action's own leading URL, and with `{address}` for `host`, the member's address.
  */
 const metricsInputsFromSettings = (settings: Settings, host: string) => {
   const urls = settings.urls('listen-metrics-urls')
@@ -83,8 +82,8 @@ export const RESOURCE_SETTING =
   /^(?:Nice|Slice|TasksMax|LimitMEMLOCK|LimitNPROC|(?:CPU|IO|NUMA)\w+|Memory(?:Min|Low|High|Max|SwapMax))$/
 
 /**
- * Returns what a member keeps when this action's unit replaces another: the flags in `names`, its listen and
- * client URLs with placeholders for address and port, and systemd's resource settings such as `Nice=`.
+ * Returns what a member keeps when this action's unit replaces another: the flags in `names`, resource
+ * settings such as `Nice=`, and its listen and client URLs as templates, except the local HTTP listener.
  */
 export const inheritFrom = (
   unitText: string,

@@ -69,9 +69,9 @@ export interface Sources {
 }
 
 /**
- * Resolves settings as etcd 3.4 to 3.7 do (server/etcdmain/config.go parse, pkg/flags/flag.go). If there is a
- * config file, only that counts. Otherwise the order is the flag, a variable that is not empty, and the
- * default. etcd does not start if both a flag and its variable are set.
+ * Resolves settings as etcd 3.4 to 3.7 do (server/etcdmain/config.go parse, pkg/flags/flag.go): flag,
+ * non-empty variable, default. With a config file only that counts, unless it is unread and
+ * `ignoresUnreadConfig` is set. etcd does not start with both a flag and its variable.
  */
 export const resolveSettings = (sources: Sources): Settings => {
   const flags = mergeRepeated(sources.flags ?? flagSettings(sources.argv))
@@ -124,8 +124,8 @@ const buildSettings = (
 }
 
 /**
- * Resolves a relative path against a working directory, if that is known. `..` stays, because it may follow a
- * symbolic link.
+ * Resolves a relative path against `folder`, if that is known. An absolute result has no ending slash. `..`
+ * stays, because it may follow a symbolic link.
  */
 const pathFrom = (folder: string | undefined, path: string): string => {
   if (path.startsWith('/')) return withoutEndingSlashes(path) || '/'
@@ -299,9 +299,9 @@ export const knownSettings = (
 const WILDCARD_ADDRESSES = ['0.0.0.0', '::']
 
 /**
- * Checks whether an etcd with these settings listens at a peer or client URL. Also true if that is unknown:
- * the URL has a host name, which may resolve to any address, or the settings show no listen URLs, as with a
- * config file that was not read.
+ * Checks whether an etcd with these settings may listen at a peer or client URL. For a host name, only the
+ * port must match. True if a URL is unreadable or the settings show no listen URLs, as with a config file
+ * that was not read.
  */
 export const listensAt = (settings: Settings, asked: string, to: 'peer' | 'client' = 'peer'): boolean => {
   const urls = settings.urls(`listen-${to}-urls`).map(hostAndPort)
@@ -322,7 +322,10 @@ export const listensAt = (settings: Settings, asked: string, to: 'peer' | 'clien
 export const atCurrentAddress = (member: Member, host: ProcessFacts): Member =>
   atAddressIn(runningSettings(host), member)
 
-/** Returns the member with the address and URLs at which these settings make it respond. */
+/**
+ * Returns the member with the address and URLs that these settings advertise or listen at. Unchanged without
+ * settings, or if they listen at the member's own URLs.
+ */
 export const atAddressIn = (settings: Settings | undefined, member: Member): Member => {
   if (settings === undefined) return member
   if (listensAt(settings, member.peerUrl) && listensAt(settings, member.clientUrl, 'client')) return member

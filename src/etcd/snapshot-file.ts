@@ -89,7 +89,7 @@ export const hasDigestBySize = (size: number, pageSize = 512): boolean =>
 
 /**
  * Returns why a file cannot be restored, with advice, or undefined if it is a whole snapshot. `allowUnhashed`
- * also accepts an etcd database without a digest at its end.
+ * also accepts an etcd database without a digest at its end, but never a wrong digest.
  */
 export const snapshotFileProblem = (
   { head, size, digestMatches, pages }: SnapshotFileFacts,

@@ -31,7 +31,7 @@ export interface PageRequest extends KeyRange {
 /** By default etcd accepts this many operations in a transaction (server/embed/config.go). */
 export const MAX_OPERATIONS = 128
 
-/** Returns the `get` line of `etcdctl txn` that reads the first `limit` keys of a range. */
+/** Returns the `get` line of `etcdctl txn` for a range's first `limit` keys, by key or by value. */
 const rangeRequestLine = ({
   from,
   to,

@@ -46,9 +46,9 @@ export type UpgradeJudgement =
     }
 
 /**
- * Judges a downgrade to an earlier minor. The older binary can read the data only after `etcdctl downgrade
- * enable`, which etcd 3.6 and later support. Every member then writes the older format, and reports it as its
- * storage version (etcd.io docs/v3.6/downgrades).
+ * Judges a downgrade: one minor at a time, never to 3.4 or 3.3, and only after `etcdctl downgrade enable`
+ * (3.6 and later). Every member must then report the older minor as its storage version (etcd.io
+ * docs/v3.6/downgrades).
  */
 export const judgeDowngrade = (members: readonly MemberVersion[], to: string): UpgradeJudgement => {
   const target = minorOf(to)
@@ -136,10 +136,10 @@ export const hasV2DataInStore = ({ kind, reason }: V2Fact): boolean =>
   kind === 'found' && /v2store/.test(reason)
 
 /**
- * Judges whether v2 data blocks the upgrade of `members`, which still run 3.5. etcd 3.6 panics at its start
- * if the v2 store holds anything. It also panics if the log after the latest raft snapshot has a v2 request,
- * even a /health of 3.4 (etcd issues 20809, 21849; docs/v3.6/upgrades/upgrade_3_6). A newer raft snapshot
- * removes such a request.
+ * Refuses the upgrade from 3.5 if v2 data was found. Otherwise its notes name the `members` that were not
+ * fully checked. etcd 3.6 panics at its start if the v2 store holds anything, or if the log after the latest
+ * raft snapshot has a v2 request, even a /health of 3.4 (etcd issues 20809, 21849;
+ * docs/v3.6/upgrades/upgrade_3_6).
  */
 export const judgeV2 = (
   facts: readonly V2Fact[],
@@ -190,9 +190,9 @@ const memberNames = (facts: readonly { readonly member: string }[]): string =>
   facts.map(({ member }) => member).join(', ')
 
 /**
- * Judges whether a rolling restart may bring a cluster to a release. An interrupted upgrade, which leaves
- * members on different releases, may continue. It may also be reverted while one member still runs the old
- * minor, because etcd has not raised the cluster version yet (server/etcdserver/version/monitor.go).
+ * Judges whether a rolling restart may bring a cluster to a release, newer or older, that must know its
+ * flags. An interrupted upgrade may continue. It may also be reverted while one member runs the old minor,
+ * because etcd has not raised the cluster version yet (server/etcdserver/version/monitor.go).
  */
 export const judgeUpgrade = (question: UpgradeQuestion): UpgradeJudgement => {
   const { to, flags } = question

@@ -85,9 +85,9 @@ export const withClientFiles = (
     : argv
 
 /**
- * Rewrites a command line of `etcdctl` or `etcdutl` to use a host's own program, with the member's rights if
- * the host was searched. Adds no TLS flags. On a host without a usable toolkit, the new command prints the
- * reason and exits with 127.
+ * Rewrites an `etcdctl` or `etcdutl` command line to use a host's own program. Adds no TLS flags. On a
+ * searched host it has the member's rights, and a snapshot must be named snapshot.db; without a toolkit it
+ * prints why and exits with 127.
  */
 export const toolCommand = (
   { layout, discovery }: Site,

@@ -23,9 +23,9 @@ export interface ForceRequest {
 const COPY_MS = 900_000
 
 /**
- * Rebuilds a cluster from one member, which keeps its IDs and all its data. Stops the member, copies its data
- * within the same directory, and starts it once with `--force-new-cluster`. No other member of the cluster
- * may come back during this. Returns the paths of the copies. Throws Failure.
+ * Rebuilds a cluster from one member, which keeps its IDs and data. Stops it, copies its data, starts it with
+ * `--force-new-cluster` and enables it. Restarts it unless `members` is set. No other member may come back
+ * meanwhile. Returns the copies' paths. Throws Failure.
  */
 export const forceNewCluster = async (
   site: Site,
@@ -152,11 +152,9 @@ const ENOUGH_WRITES = 100
 const MAX_SECONDS = 2
 
 /**
- * Measures synchronous writes, like etcd's, on the disk that will hold a member's WAL. Returns the
- * milliseconds of each write.
- *
- * The test runs at the lowest CPU priority, for at most two seconds. It ends after a hundred writes. The
- * directory and the service user must exist. Leaves no file behind. Throws Failure.
+ * Measures synchronous writes on the disk of a member's WAL, and returns the milliseconds of each: at most a
+ * hundred, in two seconds, at the lowest CPU priority. The directory and the service user must exist. Leaves
+ * no file. Throws Failure.
  */
 export const measureSyncTimes = async (site: Site): Promise<readonly number[]> => {
   const { layout } = site

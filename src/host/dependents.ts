@@ -12,9 +12,8 @@ export interface UnitState {
 }
 
 /**
- * Starts the units that were stopped with the etcd service, and waits up to `timeoutMs` for those among
- * `units`. Returns the states of the awaited units. Does nothing if etcd's service is not active. Throws
- * Failure.
+ * Starts the units that were stopped with etcd, and deletes the host's list of them. Waits up to `timeoutMs`
+ * for those among `units`, and returns their states. Does nothing if etcd is not active. Throws Failure.
  */
 export const resumeDependents = async (
   site: Site,

@@ -100,8 +100,8 @@ export const inspectServiceAndData = async (session: HostSession, home: MemberHo
 }
 
 /**
- * Records a member's directories, cluster ID and revision on its host for a later restore, then stops and
- * disables its service. Throws Failure.
+ * Records a member's home, cluster ID and revision on its host for a later restore. Then disables and stops
+ * its service, and adds a drop-in that keeps it from starting. Throws Failure.
  */
 export const shutDownMember = async (
   session: HostSession,
@@ -123,8 +123,8 @@ export interface Disposal {
 }
 
 /**
- * Renames a stopped member's data to `member.removed-CLUSTER-TIME`. With `delete`, it then deletes all data
- * that has this cluster's ID in its name. Moves our unit and drop-ins to the state folder. Throws Failure.
+ * Renames a stopped member's data to `member.removed-CLUSTER-TIME`. `delete` then deletes all of that
+ * cluster. Moves our unit and drop-ins away, and deletes what unfinished runs left. Throws Failure.
  */
 export const disposeOfData = async (
   session: HostSession,

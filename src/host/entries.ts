@@ -36,7 +36,10 @@ export type EntryToPut = Pick<PathFact, 'path' | 'mode' | 'owner' | 'group'> &
     | { readonly kind: 'file'; readonly content: string }
   )
 
-/** Creates files and folders in this order, each one whole or not at all. Throws Failure. */
+/**
+ * Creates the entries in order, each whole or not at all. An existing file is replaced, and kept as
+ * PATH.replaced. Existing programs and folders stay, but `data` gets the owner and mode. Throws Failure.
+ */
 export const putEntries = async (session: HostSession, entries: readonly EntryToPut[]): Promise<void> => {
   for (const entry of entries) {
     const { kind, path, mode, owner, group } = entry

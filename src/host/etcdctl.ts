@@ -42,7 +42,7 @@ export const etcdctlAtRest = (
   { argv, timeoutMs }: TimedCommand,
 ): Promise<CommandResult> => runWithTimeout(site, sh['etcdctl-at-rest'], argv, timeoutMs, [database])
 
-/** Runs `argv` through a wrapper script that enforces the timeout on the host. */
+/** Runs etcdctl or etcdutl as `commandAt` rewrites it, through a script that enforces the timeout. */
 const runWithTimeout = async (
   site: Site,
   script: string,

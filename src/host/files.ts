@@ -28,9 +28,9 @@ export interface FileToPut {
 const OLD_KEPT = 'the old files are untouched'
 
 /**
- * Writes files on a host, all or none. Each is written to a private temporary file next to its target, gets
- * its owner and mode, and is synced. Only then are all renamed into place, back to back. Throws a Failure
- * that names the path and the reason, but never the content.
+ * Writes files on a host. Each goes to a private temporary file, gets its owner and mode, and is synced. Only
+ * then are all renamed, so only a failure there leaves a mix of old and new. Throws a Failure that never has
+ * the content.
  */
 export const putFiles = async (session: HostSession, files: readonly FileToPut[]): Promise<void> => {
   if (files.length === 0) return
@@ -74,7 +74,8 @@ export const putFiles = async (session: HostSession, files: readonly FileToPut[]
 }
 
 /**
- * Sets mode and owner of the private key, and enables the service at boot. Restarts nothing. Throws Failure.
+ * Corrects mode and owner of the private key, reloads systemd, and enables the service. Restarts nothing.
+ * Throws Failure.
  */
 export const correctKeyAndEnableService = async (site: Site): Promise<void> => {
   const { layout } = site
@@ -87,9 +88,9 @@ export const correctKeyAndEnableService = async (site: Site): Promise<void> => {
 }
 
 /**
- * Creates the layout's directories, and returns a line for each change. Missing `bin-dir` and `ca-dir` get
- * 0755 and root; existing ones stay. `data-dir` and `wal-dir` get 0700 and the service user, who must exist.
- * Another tool's directories stay as they are. Throws Failure, also if that user cannot reach one.
+ * Creates the layout's directories, and returns a line for each change. `bin-dir` and `ca-dir` get 0755 and
+ * root if missing. `data-dir` and `wal-dir` get 0700 and the service user, who must exist and reach them. An
+ * adopted member gets only `bin-dir` and its drop-in folder. Throws Failure.
  */
 export const ensureDirectories = async (site: Site): Promise<readonly string[]> => {
   const {

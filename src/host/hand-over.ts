@@ -16,8 +16,8 @@ export interface HandOver {
 }
 
 /**
- * Stages the files with which a member's next restart moves it from the service and user in `from` to this
- * action's unit and the layout of `site`. Does not touch the running member. Throws Failure.
+ * Replaces what is staged with the files by which a member's next restart moves it from the service and user
+ * in `from` to our unit and the layout of `site`. Does not touch the running member. Throws Failure.
  */
 export const stageHandOver = async (
   site: Site,

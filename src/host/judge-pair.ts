@@ -20,10 +20,10 @@ export type Judged =
   | { readonly kind: 'untried'; readonly why: string }
 
 /**
- * Returns whether etcd accepts a key and certificate, or why they could not be tried. A temporary etcd on a
- * free port of 127.0.0.1, run as the service user, and its etcdctl both use the pair. Go checks all names in
- * the certificate against the name constraints (crypto/x509/verify.go), and uses the host's clock. Leaves
- * nothing behind, and does not touch the running member. Throws Failure if the session is lost.
+ * Returns whether etcd accepts a key and certificate, or why they could not be tried. Without
+ * `privateKeyPem`, tries the installed key. A temporary etcd on 127.0.0.1, run as the service user, and its
+ * etcdctl both use the pair. So Go checks name constraints (crypto/x509/verify.go) and the host's clock.
+ * Leaves nothing behind. Throws Failure if the session is lost.
  */
 export const tryKeyAndCertificate = async (
   site: Site,

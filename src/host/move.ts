@@ -66,9 +66,9 @@ export const moveData = async (site: Site, move: DataMove, roots = ROOTS): Promi
 }
 
 /**
- * Has the host end a move of a member's data now, after waiting for work in progress. The host keeps the move
- * if the member serves from its new directories, and otherwise brings the data back and starts the member
- * there. Returns whether the move was kept. Throws Failure.
+ * Has the host end a move of a member's data now, after any work in progress. The host keeps the move if the
+ * member serves from its new directories. Otherwise it moves the data back and starts the member. Returns
+ * whether the move was kept. Throws Failure.
  */
 export const settleMove = async (site: Site, limits: MoveLimits, roots = ROOTS): Promise<boolean> => {
   const { layout } = site

@@ -17,8 +17,8 @@ export interface ClientsSeen {
 }
 
 /**
- * Lists the clients connected to etcd's client port. Returns undefined if the host cannot list connections.
- * Throws Failure if it cannot be reached.
+ * Lists the addresses and programs that are connected to etcd's client port. Undefined if the host cannot
+ * list connections. Throws Failure if the host cannot be reached.
  */
 export const readConnectedClients = async (
   session: HostSession,

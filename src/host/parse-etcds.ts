@@ -39,8 +39,8 @@ export const cgroupOwner = (cgroup: string, root = ''): CgroupOwner => {
 }
 
 /**
- * Names a container after the parts of its cgroup path. A pod gives `kubepods/` and the last part, and
- * `lxc/101/system.slice/x.service` gives `lxc/101`.
+ * Names a container by its cgroup path: `kubepods/` and the last part for a pod, else the part with its scope
+ * or name, else the first two parts, such as `lxc/101`.
  */
 const containerName = (parts: readonly string[]): string => {
   if (parts[0]?.startsWith('kubepods')) return `kubepods/${parts.at(-1)}`
@@ -73,7 +73,7 @@ export interface EtcdsFound {
   readonly hiddenUnit?: string
 }
 
-/** Parses the output of sh/facts/etcds.sh: running etcds, stopped ones, and data in the usual places. */
+/** Parses sh/facts/etcds.sh: other etcds, their data, a hidden unit, and searches that timed out. */
 export const parseEtcds = (all: RowsByKey): EtcdsFound => {
   const foreignEtcd = parseRunningEtcds(all)
   const unsearched = [...new Set(all('unsearched').map(([what = '']) => what))]

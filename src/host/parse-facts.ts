@@ -134,7 +134,7 @@ type Space = Partial<Pick<DirectoryFact, 'availableInodes' | 'availableBytes'>>
 
 /**
  * Parses the rows of sh/facts/mount-of.sh and storage.sh into the mount and free space of each directory, by
- * its label. Leaves out values that are missing or malformed.
+ * its label. Leaves out malformed values, and all free space unless each label has its row.
  */
 export const parseStorage = ({ mounts, lines, storage, labels }: StorageRows): Storage => {
   const known = new Map(

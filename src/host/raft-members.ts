@@ -29,7 +29,7 @@ export const readRaftNow = async (site: Site): Promise<RaftNow> => {
 }
 
 /**
- * Reads a member's newest raft snapshot. The result is empty if it has none yet, and undefined if there is no
+ * Reads up to 256 KiB of a member's newest raft snapshot. Empty if it has none yet, undefined if there is no
  * member. Throws Failure if the host cannot be reached.
  */
 export const readRaftSnapshot = async (site: Site): Promise<Buffer | undefined> => {

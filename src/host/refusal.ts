@@ -43,8 +43,8 @@ const DISK_REASONS: readonly (readonly [RegExp, string, string])[] = [
 ]
 
 /**
- * Builds the Failure for a command with a non-zero exit code. An entry for that code in `known` overrides
- * what is derived from stderr.
+ * Builds the Failure for a non-zero exit code from stderr. An entry for that code in `known` overrides it,
+ * except for the code of an unsafe path (`EXPOSED`), which has fixed advice.
  */
 export const commandFailure = (
   session: HostSession,

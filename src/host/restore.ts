@@ -118,14 +118,14 @@ export const parseRestoreTraces = (member: string, stdout: string): RestoreTrace
   }
 }
 
-/** Reads the record of the host's latest restore, and what could hinder a new one. */
+/** Reads the record of the host's latest restore, and what could hinder a new one. Throws Failure. */
 export const readRestoreTraces = async (site: Site): Promise<RestoreTraces> =>
   parseRestoreTraces(
     site.member,
     await runRestoreScript(site, { label: 'look at the places for a restore', script: sh['restore-look'] }),
   )
 
-/** Reads the records of the unfinished restores of all services on a host. */
+/** Reads the unfinished restores of all services on a host. Throws Failure if a record is damaged. */
 export const readUnfinishedRestores = async (session: HostSession): Promise<readonly RestoreRecord[]> => {
   const command = { script: sh['restore-records'], args: [STATE_DIR], timeoutMs: 3000 }
   const { stdout } = await session.run({ label: 'look for an unfinished restore', ...command })
@@ -144,7 +144,8 @@ export interface DataToBuild {
 }
 
 /**
- * Restores a snapshot into new data beside the member's old data, which it does not touch. Throws Failure.
+ * Restores a snapshot into new data beside the member's old data, which it does not touch. Also sends the
+ * host the CA, certificate and key for `whileClosed`. Throws Failure.
  */
 export const buildRestoredData = (
   site: Site,
@@ -258,9 +259,8 @@ export const writeRestoreRecord = (site: Site, record: RestoreRecord): Promise<u
   })
 
 /**
- * Moves a member's restored data into place and starts the service, without waiting. If `how` is `enable`,
- * also enables it at boot. If `how` is `disable`, the host leaves the cluster, and its service is disabled
- * instead. Throws Failure.
+ * Moves a member's restored data into place and starts the service, without waiting; `enable` also enables it
+ * at boot. `disable` is for a host that leaves: its service is disabled instead. Throws Failure.
  */
 export const openRestored = (
   site: Site,

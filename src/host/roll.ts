@@ -39,8 +39,8 @@ export const rollStateDir = ({ serviceName }: Pick<Layout, 'serviceName'>, { sta
   `${stateDir}/${serviceName}`
 
 /**
- * Lists the files that a roll may replace, in the order of replacement. Key and certificate are adjacent,
- * because etcd reads both at each handshake.
+ * Lists the files that a roll may replace, in order: only config and drop-in for an adopted member. Key and
+ * certificate are adjacent, because etcd reads both at each handshake.
  */
 export const rolledFiles = (layout: Layout, { unitDir } = ROOTS): readonly RolledFile[] => {
   if (layout.adopted) {
@@ -184,8 +184,8 @@ export const lockFailures = (state: string) => ({
 const HOST_REVERTS = 'the host reverts any replaced files by itself'
 
 /**
- * Installs the staged files, each with one rename, and reloads systemd if the unit is new. Restarts nothing.
- * The revert timer must be running (`armRevert`). Safe to repeat. Throws Failure.
+ * Installs the staged files and the links to a staged release, each with one rename. Reloads systemd if the
+ * unit is new. Restarts nothing. Needs the revert timer (`armRevert`). Safe to repeat. Throws Failure.
  */
 export const swapStaged = async (site: Site, roots = ROOTS): Promise<void> => {
   const { layout } = site

@@ -28,9 +28,9 @@ const newScratchPath = (parent: string): string =>
   `${parent}/.etcd-deploy-scratch-${randomBytes(8).toString('hex')}`
 
 /**
- * Starts a script on a host, runs `work` once the script is ready, and then ends the script. The script gets
- * heartbeats on stdin, and cleans up after a minute without one (sh/lib/scratch-folder.sh). Throws Failure if
- * the script does not get ready.
+ * Starts a script on a host, runs `work` once it is ready, then ends it. It gets `stdin` as a line, then
+ * heartbeats, and cleans up after a minute without one (sh/lib/scratch-folder.sh). If it does not get ready,
+ * `explain` words the Failure.
  */
 export const whileScriptRuns = async <T>(
   session: HostSession,
@@ -210,8 +210,8 @@ const CONNECTION = [
 ]
 
 /**
- * Returns the command that restores a snapshot into a temporary etcd in `folder`, and the start of an etcdctl
- * command line that connects to that etcd.
+ * Returns the command that restores a snapshot into a temporary etcd in `folder`, with its key and
+ * certificate on stdin. Also returns the start of an etcdctl command line for that etcd.
  */
 const scratchCommands = (
   { path, toolkit: { process, programs }, pair, bump = '0', skipHash }: ScratchRequest,

@@ -103,8 +103,8 @@ export const peersWithOpenStream = async (site: Site, ids: readonly string[]): P
 }
 
 /**
- * Runs a script that prints diagnostic text. Returns an error as text instead of throwing it, so that it
- * cannot replace the failure that is being diagnosed.
+ * Runs a script, and returns its stdout, or else its stderr. Returns an error as text instead of throwing it,
+ * so that it cannot replace the failure that is being diagnosed.
  */
 const readDiagnostic = async (
   session: HostSession,

@@ -112,8 +112,8 @@ const recordLine = ({
     .join(' ')
 
 /**
- * Gives a verified snapshot its final name, with mode 0600 and owner root. After syncing it, deletes the
- * snapshots in `deletes`, and no other file. Returns the deleted paths. Throws Failure.
+ * Gives a verified snapshot its final name, mode 0600 and owner root, and stores `record` beside it. After a
+ * sync, deletes the snapshots in `deletes`, and no others. Returns their paths. Throws Failure.
  */
 export const keepSnapshot = async (
   session: HostSession,
@@ -179,8 +179,8 @@ export interface FileToFetch {
 
 /**
  * Streams a file from a host to `to` on the runner, encrypted if `seal` is given, and readable only by its
- * owner. The copy gets its name only when it is synced and the digest is right. Throws Failure; nothing is
- * left at `to` then.
+ * owner. The copy gets its name only when it is synced and the digest is right. Throws Failure; no partial
+ * copy is left then.
  */
 export const fetchFile = async (session: HostSession, file: FileToFetch): Promise<void> => {
   const { path, to, sha256, size, seal, onProgress } = file
@@ -223,7 +223,7 @@ const requireRunnerSpace = async (folder: string, size: number): Promise<void> =
   )
 }
 
-/** Writes a stream to a new file with mode 0600, and syncs it. */
+/** Writes a stream to a file with mode 0600, and syncs it. Deletes an existing file first. */
 const writePrivateFile = async (path: string, source: Readable): Promise<void> => {
   await rm(path, { force: true })
   const file = await open(path, 'wx', 0o600)

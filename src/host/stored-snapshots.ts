@@ -122,7 +122,7 @@ export const protectSnapshot = async (session: HostSession, dir: string, name: s
   })
 }
 
-/** Undoes `protectSnapshot`, if it was called on this host. Throws Failure. */
+/** Lets later backups delete the protected snapshot in `dir` again, if there is one. Throws Failure. */
 export const unprotectSnapshots = (session: HostSession, dir: string): Promise<void> =>
   protectSnapshot(session, dir, '')
 

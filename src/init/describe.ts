@@ -84,8 +84,8 @@ export const inputsForMembers = (
 }
 
 /**
- * Returns a member's line for the input `hosts`, with the address and name of its existing etcd. A name that
- * the user has given wins.
+ * Returns a member's line for `hosts`: the address and name of its existing etcd, else those in `member`, and
+ * `ssh=` if `login` does not imply it. A name that the user has given wins.
  */
 const hostLine = (
   member: Member,
@@ -135,8 +135,8 @@ const inputsForMember = (
 }
 
 /**
- * Returns `etcd-args` for a member: the flags that no other input sets, and tuning values that are not the
- * default. Flags that may hold a secret, or that the input rejects, are named in `gaps` instead.
+ * Returns a member's `etcd-args`: only `--config-file` if it has one, else the flags that no other input
+ * sets, and changed tuning values. Flags that may hold a secret or are rejected go to `gaps`.
  */
 const etcdArgsInput = (desired: Desired, member: Member, settings: Settings): Description => {
   const plain = { ...desired, etcd: { ...desired.etcd, args: [], localHttpListener: false } }

@@ -49,16 +49,16 @@ export interface InitRequest {
   readonly uses: string
 }
 
-/** Parses inputs as a run does. Throws Failure with all that is wrong. */
+/** Parses inputs as a run does, with defaults for missing ones. Throws Failure with all that is wrong. */
 export const parseInputs = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs =>
   readInputs((name) => (texts[name] ?? DEFAULTS.get(name) ?? '').trim(), env, new Date(), {
     secrets: BY_VARIABLE,
   })
 
 /**
- * Parses the inputs for a first look at the hosts, when the CA and the host keys may still be unknown. It
- * sets `health` and `accept-new` only so that the parser requires neither: `logInConfirmingHostKeys` checks
- * host keys strictly.
+ * Parses inputs for a first look, without `client-certificates` or a `ca-key` that lacks `ca-cert`. Sets
+ * `health` and `accept-new` only so that the parser needs no CA or host keys: the login still checks them
+ * strictly.
  */
 export const parseForLook = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs =>
   parseInputs(
@@ -73,7 +73,8 @@ export const parseForLook = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs 
   )
 
 /**
- * Reads the flags of `init`, and asks the user for what they leave open. Contacts no host. Throws Failure.
+ * Reads the flags and variables of `init`, asks the user for what they leave open, and registers the secrets.
+ * Contacts no host. Throws Failure.
  */
 export const readInitRequest = async (
   commandLine: CommandLine,

@@ -28,8 +28,8 @@ const FILE_NAMES = {
 } as const
 
 /**
- * Returns the names of the inputs that the workflow reads from GitHub's secrets and variables. The user's own
- * SSH key, passphrase and certificate only let `init` log in, and are never stored.
+ * Returns the names of the inputs that the workflow reads from GitHub's secrets and variables. Its
+ * `ssh-private-key` is a separate key: the user's own only lets `init` log in, and is never stored.
  */
 const storedInputs = (inputs: InputTexts): readonly InputName[] => [
   'ssh-private-key',

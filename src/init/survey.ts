@@ -34,9 +34,9 @@ export const NEW_CLUSTER: InputTexts = {
 }
 
 /**
- * Returns the workflow's inputs for these hosts and the plan of a deploy with them, and prints the warnings.
- * Given inputs win over detected ones. Creates a CA if there is neither a cluster nor a given CA. Changes no
- * host. Throws Failure if a deploy would be refused.
+ * Returns the workflow's inputs and the plan of a deploy with them. Prints warnings, and may ask which
+ * service is meant. Given inputs win, except `hosts`. Creates a CA if there is no cluster or given CA.
+ * Changes no host. Throws Failure if a deploy would be refused.
  */
 export const surveyHosts = async (
   given: InputTexts,
@@ -76,9 +76,9 @@ const caForNewCluster = async (given: InputTexts, { keepSecret }: Surroundings):
 }
 
 /**
- * Returns the inputs that describe the cluster on the hosts, or undefined if no host has an etcd service.
- * Asks the user to choose if there are several services, and prints what no input can describe. Throws
- * Failure if there is no CA certificate.
+ * Returns the inputs that describe the hosts' cluster, merged with `given`; undefined if no host has an etcd.
+ * Asks which of several services is meant. Prints what it found, and what no input can describe. Throws
+ * Failure without a CA certificate.
  */
 const detectClusterInputs = async (
   given: InputTexts,

@@ -98,7 +98,7 @@ export interface CertificateInputs {
   readonly client: ClientPair | undefined
 }
 
-/** Reads the settings for certificates, the CA that signs them, and the runner's client certificate. */
+/** Reads the settings for certificates, the CA, `client-certificates`, and the runner's own pair. */
 export const readCertificateInputs = (form: Form, needs: CertificateNeeds): CertificateInputs => {
   const { caPem, authority, issuer } = readCa(form, needs)
   const client = readClientPair(form, needs, caPem ?? '')
@@ -137,7 +137,7 @@ interface Ca {
   readonly issuer?: Issuer
 }
 
-/** Reads `ca-cert`, `ca-key` and `ca-sign-command`, and reports their problems to the form. */
+/** Reads `ca-cert` and its signer (`ca-key` or `ca-sign-command`), and reports problems to the form. */
 const readCa = (form: Form, { asked, tlsEndpoints, now }: CertificateNeeds): Ca => {
   const cert = cleanPem(form.text('ca-cert'))
   const key = cleanPem(form.text('ca-key'))
@@ -217,8 +217,8 @@ export interface CaNames {
 }
 
 /**
- * Reports the names that members' certificates need and the CA may not sign for. etcd checks every name of a
- * certificate, so one forbidden name in `certificate-sans` makes all members reject each other.
+ * Reports the names that members' certificates need and the CA may not sign for, if the operation configures
+ * members. etcd checks every name, so one forbidden name makes all members reject each other.
  */
 export const checkCaNames = (form: Form, { asked, members, certificates, now }: CaNames): void => {
   if (
@@ -249,8 +249,8 @@ export const checkCaNames = (form: Form, { asked, members, certificates, now }: 
 }
 
 /**
- * Returns the name constraints that `sans` violate. Without `ca-key` the signing CA of a bundle is unknown,
- * so one CA that allows all names is enough.
+ * Returns the name constraints that `sans` violate. Without `issuerPem`, one CA of the bundle that allows all
+ * names is enough. CAs with other problems are ignored.
  */
 const violatedConstraints = (
   { caPem, issuerPem }: DesiredCertificates,

@@ -29,8 +29,8 @@ const INPUT = 'metrics-urls'
 const METRICS_URL_EXAMPLE = `http://${OWN_ADDRESS}:2381`
 
 /**
- * Reads `metrics-urls`, and reports and leaves out URLs that etcd cannot listen at. Returns an empty list for
- * `none`, and if the only URL is the default, METRICS_URL.
+ * Reads `metrics-urls`, and reports URLs that a member cannot listen at, or whose ports clash. Returns an
+ * empty list for `none`, and if the only URL is the default, METRICS_URL.
  */
 export const readMetricsUrls = (form: Form, ports: Ports, members: readonly Member[]): readonly string[] => {
   if (saysNone(form, INPUT)) return []
@@ -173,9 +173,9 @@ export const readEtcdInputs = (
 const EXAMPLE = '--heartbeat-interval=200'
 
 /**
- * Reads `etcd-args` and, if the run may write units, checks each flag for `version`, which is empty if it is
- * not known yet. Returns undefined after reporting an invalid or repeated flag. Values may contain commas, so
- * a comma separates flags only before `--`.
+ * Reads `etcd-args`; undefined after reporting an invalid or repeated flag. With `writesUnits`, also judges
+ * each flag for `version` (empty if unknown), which may add warnings and doubts. A comma separates flags only
+ * before `--`.
  */
 const readEtcdArgs = (form: Form, version: string, writesUnits: boolean): readonly EtcdFlag[] | undefined => {
   const { values, faults } = parseList(form.text('etcd-args'), parseEtcdFlag, BETWEEN_FLAGS)
@@ -264,8 +264,8 @@ export const releaseWarning = (text: string): string | undefined => {
 }
 
 /**
- * Reads which release to run and where it comes from. An archive must already exist. If `version` is not set,
- * warnings about the release wait until it is known.
+ * Reads which release to run and where it comes from. An archive must exist. Warns of a download without TLS
+ * or digest, and of a `version` that lacks fixes if the operation configures members.
  */
 export const readRelease = (form: Form, asked: Asked | undefined): DesiredRelease | undefined => {
   const version = form.askOr('version', parseVersionInput, '')

@@ -159,8 +159,8 @@ const EXAMPLES: Readonly<Record<DirectoryInput, string>> = {
 }
 
 /**
- * Reports each directory input that is inside `data-dir` or `wal-dir`, but `wal-dir` only inside
- * `data-dir/member`. A foreign file there keeps etcd from starting, or is lost when the data is wiped.
+ * Reports `bin-dir` or `ca-dir` in `data-dir` or `wal-dir`, `data-dir` in `wal-dir`, and `wal-dir` in
+ * `data-dir/member`. A foreign file there keeps etcd from starting, or is lost with the data.
  */
 const checkNesting = (
   { 'data-dir': data, 'wal-dir': wal, 'bin-dir': bin, 'ca-dir': ca }: Directories,
@@ -185,8 +185,8 @@ const checkNesting = (
 const isInMemberDirectory = (wal: string, data: string): boolean => isWithin(wal, `${data}/member`)
 
 /**
- * Reports a wal-dir inside data-dir. The service user could replace wal-dir with a link to any directory,
- * which root would then hand over to that user.
+ * Reports a wal-dir inside data-dir, except in `member` (see `checkNesting`). The service user could replace
+ * it with a link to any directory, which root would then hand over to that user.
  */
 const reportWalInsideDataDir = (
   { 'data-dir': data, 'wal-dir': wal }: Directories,

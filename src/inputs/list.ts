@@ -254,8 +254,7 @@ export const listParser =
   }
 
 /**
- * Returns the non-empty lines of a list input without their quotes. Does not split at commas, and keeps `#`
- * comments.
+ * Returns a list's non-empty lines or JSON items, without bullets and quotes. Keeps commas and `#` comments.
  */
 export const listLines = (text: string): readonly string[] => {
   const plain = unpackList(text)

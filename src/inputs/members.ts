@@ -101,8 +101,8 @@ const sshTarget = ({ ssh, address }: HostLine): PartialTarget =>
 const EXAMPLE = '192.168.1.1, 192.168.1.2, 192.168.1.3'
 
 /**
- * Reports addresses, names and SSH logins that lines of `hosts` share, and a loopback address among several
- * hosts. Returns true if there is nothing to report.
+ * Reports each address, name and SSH host:port that lines of `hosts` share, and a loopback address among
+ * several hosts. Returns true if there is nothing to report.
  */
 const checkClashes = (form: Form, lines: readonly HostLine[], defaults: SshDefaults): boolean => {
   const addresses = duplicates(lines.map(({ address }) => address))

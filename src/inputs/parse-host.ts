@@ -34,10 +34,7 @@ export const isLoopbackAddressOrName = ({ address, kind }: Address): boolean =>
     ? address.startsWith('127.')
     : address === '::1' || address === 'localhost' || address.endsWith('.localhost')
 
-/**
- * Returns why no other host can connect to an IP address, as a clause. Returns undefined for any other
- * address, loopback included, and for a name.
- */
+/** Returns why a member cannot use an IP address, as a clause. Loopback addresses and names pass. */
 const whyUnreachable = ({ address, kind }: Address): string | undefined => {
   if (kind === 'ipv4') return whyUnreachableIpv4(address)
   if (kind === 'ipv6') return whyUnreachableIpv6(address)

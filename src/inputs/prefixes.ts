@@ -105,8 +105,8 @@ const splitOffComment = (line: string): { readonly body: string; readonly commen
 }
 
 /**
- * Returns what a line may mean other than one literal key prefix: a prefix without its bullet, quotes and
- * comment, or a list of prefixes. Returns undefined if the line holds no prefix at all.
+ * Returns what a line may mean other than one literal key prefix: a prefix without bullet, quotes and
+ * comment, or a list. Empty if the line is unambiguous, undefined if it holds no prefix.
  */
 const otherReadingsOf = (line: string): readonly LineReading[] | undefined => {
   const { body, comment } = splitOffComment(line)
@@ -142,8 +142,8 @@ const contentLines = (text: string): readonly string[] =>
 const STAR = 'ends with a star; a prefix needs none, and one that has it goes into a JSON list'
 
 /**
- * Parses `restore-keys` to key prefixes as they are written, with the other possible meanings of ambiguous
- * lines. Rejects a prefix that ends in `*` outside of JSON. The list may turn out empty.
+ * Parses `restore-keys` to key prefixes as written (maybe none), other readings of ambiguous lines, and
+ * prefixes hidden in the comment of a single line. Rejects a final `*` outside of JSON.
  */
 export const parsePrefixes = (text: string): Parsed<PrefixList> => {
   const all = contentLines(text)

@@ -50,7 +50,7 @@ import {
   renderProblem,
 } from './table.js'
 
-/** Reads which databases are defragmented, and whether a full one may be recovered. */
+/** Reads `defrag-threshold` and `recover-space`. Warns if `recover-space` is true outside of defrag. */
 export const readDefragPolicy = (form: Form, asked: Asked | undefined): DefragPolicy | undefined => {
   const recoverSpace = form.ask('recover-space', parseBoolean)
   if (recoverSpace === true && asked !== undefined && asked.operation !== 'defrag')
@@ -62,8 +62,8 @@ export const readDefragPolicy = (form: Form, asked: Asked | undefined): DefragPo
 }
 
 /**
- * Reads `force-new-cluster` with `confirm` and `gone-members`, none of which has a default. Returns undefined
- * if it is not set, if the operation is not deploy, or if a part is missing or malformed.
+ * Reads `force-new-cluster` with `confirm` and `gone-members`, and reports a member that `hosts` lacks.
+ * Undefined if a part is unset or malformed, or, with a warning, if the operation is not deploy.
  */
 export const readForceNewCluster = (
   form: Form,
@@ -120,8 +120,8 @@ export const readHealthPolicy = (form: Form): HealthPolicy | undefined => {
 }
 
 /**
- * Reads the settings of a rolling restart: `allow-downtime`, `soak`, `canary`, `max-write-gap` and the hooks
- * around each member. Returns undefined if one is malformed.
+ * Reads `allow-downtime`, `soak`, `canary`, `max-write-gap` and the hooks around each member. Undefined if
+ * one is malformed. Reports a `max-write-gap` without the canary.
  */
 export const readRollSettings = (form: Form): RollSettings | undefined => {
   const maxWriteGap = form.askOr('max-write-gap', durationUpTo(HOUR_MS, '2s'), 'none' as const)
@@ -305,7 +305,7 @@ const readOptionalSettings = (
   }
 }
 
-/** Reads everything that the hosts are reached with: logins, host keys, jump hosts and the proxy command. */
+/** Reads logins, host keys, jump hosts and the proxy command. Also checks the SSH certificate at `now`. */
 const readSshAccess = (form: Form, defaults: SshDefaults, needs: SshNeeds, now: Date) => {
   const ssh = readSsh(form, defaults, needs)
   checkSshCertificate(form, now)

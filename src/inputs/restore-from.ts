@@ -35,8 +35,8 @@ const VAGUE_TIME =
   /^(?:now|(?:today|yesterday)(?: .{1,20})?|.{1,20} ago|\d\d?:\d\d(?::\d\d)?(?: ?[a-z]{1,5})?|\d\d?[./]\d\d?[./]\d{2,4}(?: .{1,20})?)$/i
 
 /**
- * Parses a time in `restore-from` to UTC, and rejects one that lacks its date, time of day or zone. Returns
- * undefined for a text that does not look like a time.
+ * Parses a time in `restore-from` to UTC. Rejects one that is invalid, or lacks its date, its time of day, or
+ * an offset or UTC as zone. Undefined for a text that does not look like a time.
  */
 const parseRestoreTime = (text: string): Parsed<RestoreFrom> | undefined => {
   const [, year, month, day, hour, minute, second = '00', half, zone, zoneName] =

@@ -34,7 +34,7 @@ export interface Source {
   readonly warnings: readonly string[]
 }
 
-/** Returns a reader of inputs from a plain record. Values are trimmed, as CI systems do. */
+/** Returns a reader of inputs from a record: trimmed, as in CI systems, and empty if missing. */
 export const inputReaderFor =
   (texts: Readonly<Record<string, string>>): ReadInput =>
   (name) =>

@@ -82,8 +82,8 @@ export const readSshDefaults = (form: Form): SshDefaults => ({
 })
 
 /**
- * Reads the jump hosts, the host keys and how they are checked. Also reports problems of the private key, but
- * does not return it.
+ * Reads the jump hosts, the host keys and how they are checked. Warns of `accept-new`. Also reports problems
+ * of the private key, without returning it.
  */
 export const readSsh = (form: Form, defaults: SshDefaults, needs: SshNeeds): DesiredSsh | undefined => {
   const hostKeyChecking = form.ask('ssh-host-key-checking', oneOf(['strict', 'accept-new']))

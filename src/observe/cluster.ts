@@ -58,8 +58,8 @@ export interface DataSeen {
 }
 
 /**
- * Combines the answers of all running members into one view of the cluster. The cluster ID that most of them
- * report wins; members of other clusters are listed in `elsewhere`.
+ * Combines the members' answers into one view of the cluster, and lists who is `silent` and who is `serving`.
+ * The cluster ID that most report wins; members of other clusters go into `elsewhere`.
  */
 export const observeCluster = (hosts: readonly HostWithResults[]): ClusterSeen => {
   const replies = hosts.flatMap((seen) => {
@@ -126,9 +126,9 @@ export const observeMembersOutsideHosts = async (
 }
 
 /**
- * Compares the data of the serving members. Also returns, as `granted`, members whose own certificate etcd
- * accepted for a hash request. All must have applied their log (see divergenceIn). Their member list proves
- * that: it is linearizable since 3.5, and older releases serve nobody before (server/embed/serve.go).
+ * Compares the members' data. `granted` names members whose own certificate etcd accepted for a hash request.
+ * Each member must have applied its log (see divergenceIn). A returned member list proves that: it is
+ * linearizable since 3.5, and older releases serve nobody before (server/embed/serve.go).
  */
 export const observeData = async (members: readonly Serving[]): Promise<DataSeen> => {
   const hostsByName = new Map(members.map(({ seen }) => [seen.member.name, seen]))

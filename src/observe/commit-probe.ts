@@ -63,9 +63,9 @@ export interface CommitLatencies extends Percentiles {
 }
 
 /**
- * Measures the latency of `count` writes through one member, one at a time. Uses etcd's JSON gateway, or
- * etcdctl if the gateway is unusable. The keys have a lease, which is revoked at the end. Throws Failure if
- * the lease or a write fails. An abort rejects with the signal's reason.
+ * Times `count` leased writes through one member, one at a time, by etcd's JSON gateway or else etcdctl. Then
+ * revokes the lease and destroys `agent`. Throws Failure if the lease or a write fails, or the reason of an
+ * abort.
  */
 export const measureCommitLatency = async (probe: CommitProbe): Promise<CommitLatencies> => {
   const { endpoint, agent, fallback } = probe

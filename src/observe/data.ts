@@ -55,10 +55,9 @@ const HASH_TRIES = 5
 const HASH_PROOFS = 3
 
 /**
- * Checks whether the voters among `members` hold the same data, by their statuses and key hashes. Large
- * databases are hashed only if repeated statuses suggest a difference without proving it, because a member
- * applies nothing while it hashes. Changes nothing, and rejects only if `queries` do. The source of a
- * snapshot is compared at any size (snapshot-source.ts).
+ * Compares the voters' data by statuses and key hashes. Empty also for fewer than two voters, or for several
+ * clusters. Large databases are hashed only if statuses suggest a difference without proving it, because a
+ * member applies nothing while it hashes (but see snapshot-source.ts). Rejects only if `queries` do.
  */
 export const compareData = async (
   members: readonly DataMember[],
@@ -233,12 +232,11 @@ const TRIES = 5
 const COMMAND_TIMEOUT_MS = 60_000
 
 /**
- * Returns the hash of each member's keys at one common revision: `revision`, or if that fails the newest that
- * all have (after etcd tests/robustness/client/kvhash.go). Retries briefly while members lag or their
- * compactions differ; after that, the returned compactions may still differ. Throws Failure if a member does
- * not answer. Retries ask for the newest revision (NEWEST), which etcd always hashes afresh. At its compact
- * revision, a member returns a cached hash unless it was restarted since (server/storage/mvcc/hash.go,
- * HashByRev).
+ * Returns each member's key hash at one common revision: `revision`, or else the newest that all have (after
+ * etcd tests/robustness/client/kvhash.go). Retries briefly; the returned compactions may still differ. Throws
+ * Failure if a member does not answer, or no common revision is reached. Retries start from NEWEST, which
+ * etcd always hashes afresh: at its compact revision, a member returns a cached hash unless it was restarted
+ * since (server/storage/mvcc/hash.go, HashByRev).
  */
 export const queryKeyHashes = async (
   members: readonly HashSource[],
@@ -272,7 +270,7 @@ export const queryKeyHashes = async (
 const countDistinct = (found: readonly HashKvEntry[], field: 'revision' | 'compactRevision'): number =>
   new Set(found.map((row) => row[field])).size
 
-/** Requests one member's hash at a revision. */
+/** Requests a member's hash at a revision. At the pace 'one by one', first preloads its database. */
 const askHash = async (
   { run, access, preloadDatabase }: HashSource,
   revision: string,

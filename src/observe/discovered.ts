@@ -12,8 +12,8 @@ export const hasLayout = ({ discovery }: Site): boolean =>
   discovery === undefined || discovery.layout !== undefined
 
 /**
- * Adds the unit, programs and TLS files of a member that another tool has set up to its host's facts. Removes
- * that unit from the host's list of other, stopped etcds.
+ * Puts the unit, settings, quota, programs and TLS files of an adopted member into its host's facts. Drops
+ * `unitHolds`, and removes that unit from `dormantEtcd`.
  */
 export const withAdoptedFacts = (
   { unitHolds, ...host }: HostObserved,
@@ -33,9 +33,9 @@ export const withAdoptedFacts = (
 }
 
 /**
- * Returns a host's facts with what a search has shown of a member whose layout is unknown: who runs it, its
- * tools, certificates and quota. Also asks the host for the free space of its data directory, and throws
- * Failure if that fails. Without a search the facts stay as they are.
+ * Adds what a search has shown of a member whose layout is unknown: who runs it, unless a service does. With
+ * a toolkit, also sets `hasMemberData`, tools, certificates and quota, and asks the host for its free space,
+ * which may throw Failure.
  */
 export const withDiscoveredFacts = async (site: Site, seen: HostObserved): Promise<HostObserved> => {
   const { discovery } = site

@@ -38,9 +38,9 @@ export interface HealthProbe {
 }
 
 /**
- * Collects health, status and alarms of every endpoint, and the member list, with the first etcdctl in
- * `probe.from`. If that finds no healthy endpoint in time (it is broken, or its host is cut off), the others
- * there ask too, and the best result wins. Errors are part of the answers, not thrown.
+ * Collects health, status and alarms of every endpoint, and the member list, with `probe.prefetch` or the
+ * first etcdctl in `probe.from`. If that finds no healthy endpoint in time, the others ask too, and the best
+ * result wins. Failed queries are answers, not thrown.
  */
 export const probeHealth = async (probe: HealthProbe): Promise<ClusterAnswers> => {
   const [first, ...further] = probe.from

@@ -21,8 +21,8 @@ const WORD_MS = 1000
 type LinkResult = Pick<PeerLink, 'outcome' | 'reason'>
 
 /**
- * Tries a TCP connection from a host to `address:port`, through its SSH server or else with its bash. `word`
- * is the greeting to expect if this run has started a temporary listener there.
+ * Tries a TCP connection from a host to `address:port` through its SSH server, or with bash if forwarding is
+ * prohibited. `word` is the greeting of this run's temporary listener there, if any.
  */
 export const tryConnection = async (
   session: HostSession,
@@ -225,8 +225,8 @@ export const waitForPeerLinks = async (
 export const areAllLinked = (reports: readonly PeerReport[]): boolean => deadLinks(reports).length === 0
 
 /**
- * Checks whether members may be cut off from each other: several run, and either no cluster answers or one
- * reports a missing connection to a peer.
+ * Checks whether members may be cut off from each other: several run, and either no cluster answers or a
+ * member lacks a connection to a peer.
  */
 export const mayBePartitioned = (
   hosts: readonly SeenHost[],

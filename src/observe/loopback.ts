@@ -35,6 +35,7 @@ export type AskLoopback = (request: LoopbackRequest) => Promise<LoopbackReply>
 
 /**
  * Returns an HTTP agent that reaches a member's metrics port through its host, and can keep connections open.
+ * Without `metricsUrl` it refuses every connection.
  */
 export const loopbackAgent = (site: MetricsRoute): Agent => {
   const url = new URL(site.metricsUrl ?? METRICS_URL)
@@ -68,8 +69,8 @@ export interface LoopbackCall {
 }
 
 /**
- * Sends a GET to a member's metrics port through `agent`; the reply never rejects. With `keep`, the rest of
- * the answer is drained so that the connection stays open.
+ * Sends a GET to a member's metrics port through `agent`. The reply never rejects, and its body ends once
+ * `enough` matches. With `keep`, the rest is drained so that the connection stays open.
  */
 export const startMetricsRequest = (
   agent: Agent,

@@ -52,9 +52,8 @@ import { memberRowsOn, observeRejected, observeRaftMembers } from './raft-member
 import { type HostWithRaftSnapshot, observeV2Keys } from './v2-keys.js'
 
 /**
- * Reads the facts that only minor upgrades need. From 3.4 to 3.5, that is whether authentication is on. From
- * 3.5 to 3.6, it is v2 data and the member list in each database. Returns undefined if neither upgrade lies
- * ahead. Changes nothing.
+ * Reads the facts that only minor upgrades need: from 3.4, whether authentication is on; past 3.5, v2 data
+ * and the member list in each database. Undefined if no such fact is needed or found. Changes nothing.
  */
 export const observeUpgrade = async (
   desired: Pick<Desired, 'release'>,
@@ -153,13 +152,13 @@ export const observeOfflineData = async (
   return (await Promise.all(holding.map((seen) => readOfflineData(seen, hosts)))).flat()
 }
 
-/** Checks that no member sees a leader. A member list does not prove a quorum: 3.4 returns it without one. */
+/** Checks that no cluster answers, or no status names a leader. 3.4 lists members without a quorum. */
 const hasNoLeader = (cluster: ClusterObserved | undefined): boolean =>
   cluster === undefined || cluster.statuses?.every(({ raft }) => raft === undefined) === true
 
 /**
- * Reads identity, log position and known members from one host's data. Returns nothing if its WAL is
- * unreadable.
+ * Reads identity, log position, revision and known members from one host's data, and tries to connect to
+ * those members outside `hosts`. Empty if the WAL is unreadable.
  */
 const readOfflineData = async (
   seen: SeenHost,
@@ -213,8 +212,8 @@ export const idIfReachable = async (
 }
 
 /**
- * Reads a member's newest revision from its database file, or else from the metrics. The fallback also covers
- * a stopped member whose database the etcd of another service has open.
+ * Reads a member's revision from its database if it is stopped, or else from the metrics. These also cover a
+ * stopped member whose database the etcd of another service has open.
  */
 const readRevision = async (seen: SeenHost): Promise<string | undefined> =>
   (seen.host.process === undefined ? await revisionFromDatabase(seen) : undefined) ??
@@ -324,9 +323,9 @@ export const observe = async (desired: Desired, sites: readonly Site[]): Promise
   (await glanceAt(desired, sites)).complete()
 
 /**
- * Completes a look after its first round trip: compares the members' data, and reads their rights in etcd,
- * served certificates, peer connections and exit reasons. Connections between hosts are tested only if one
- * has no data, because a bootstrap may follow. Facts for an upgrade are read only if it is requested.
+ * Completes a look after its glance: data comparison, rights in etcd, served certificates, peers, raft
+ * members, v2 keys and exit reasons. Where needed, adds facts for an upgrade, a lost quorum or a partition.
+ * If a host has no data, tests connections with temporary listeners.
  */
 const completeLook = async (
   desired: Desired,
@@ -386,7 +385,10 @@ const completeLook = async (
   }
 }
 
-/** Reads the facts of a member's host, and starts to fetch the member's certificate and peer connections. */
+/**
+ * Reads the facts of a member's host, with member list and status, and starts to fetch its served certificate
+ * and peers. After `retryAtCurrentAddress`, the returned member may have another client URL.
+ */
 const observeHost = async (
   desired: Desired,
   member: Member,

@@ -24,12 +24,11 @@ export interface RaftSource {
 }
 
 /**
- * Returns the member IDs that one etcd's raft works with, which may differ from the member list. Undefined if
- * unknown, and for every minor but 3.6: 3.5 writes no raft snapshot whose members contradict its member list,
- * and 3.7 starts from its database (etcd pull request 21138). The journal is slow to search, so it is read
- * only if the newest snapshot has that contradiction or is unreadable. Raft gets outdated members only from
- * such a snapshot, and all later snapshots inherit the contradiction. Without a snapshot the whole log is
- * replayed, so the result is `{}`.
+ * Returns the member IDs in one etcd's newest raft snapshot and, as `now`, those that its running raft works
+ * with. Raft gets outdated members only from a snapshot that contradicts its own member list, and later
+ * snapshots inherit that. So the journal, slow to search, is read for `now` only if the snapshot does so or
+ * is unreadable. `{}` without a snapshot: the whole log is replayed. Undefined if unknown, and for every
+ * minor but 3.6: 3.5 writes no such snapshot, and 3.7 starts from its database (etcd pull request 21138).
  */
 export const observeRaftMembers = async (
   site: Site,

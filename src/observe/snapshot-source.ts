@@ -27,8 +27,8 @@ export interface Witness {
 const STATUS_TIMEOUT_MS = 3000
 
 /**
- * Returns the queries for one member's status and key hash. They run on the host of `site`, which need not be
- * that member's host.
+ * Returns the queries for one member's status and key hash, run on the host of `site`. If that is the
+ * member's own host, a large database is preloaded before the hash.
  */
 export const memberQueriesAt = (
   { name, clientUrl }: Pick<Member, 'name' | 'clientUrl'>,

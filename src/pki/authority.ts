@@ -41,9 +41,8 @@ export interface AuthorityCheck {
 }
 
 /**
- * Returns the CA that signs certificates, built from `ca-cert` and `ca-key`, or all problems of these inputs.
- * The issuer is the first certificate that matches the key; the bundle keeps its order. Quotes neither input,
- * and never throws.
+ * Returns the signing CA, built from `ca-cert` and `ca-key`, or all their problems, and any warnings. The
+ * issuer is the first certificate that matches the key. Quotes neither input, and never throws.
  */
 export const checkAuthority = (certPem: string, keyPem: string, now: Date): AuthorityCheck => {
   const bundle = readCaBundle(certPem)

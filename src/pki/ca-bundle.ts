@@ -157,7 +157,10 @@ export const checkCaBundle = (certPem: string, now: Date): CaBundleCheck => {
   }
 }
 
-/** Reads all certificates of `ca-cert`, and reports those that are damaged or that etcd cannot parse. */
+/**
+ * Reads all certificates of `ca-cert`, and reports those that etcd cannot parse. Returns only problems if one
+ * is damaged, there is none, or the text has a private key.
+ */
 export const readCaBundle = (text: string): CaBundleRead => {
   if (text.trim() === '')
     return unusableCaBundleResult('is empty; the secret it comes from is probably not set')
@@ -241,7 +244,7 @@ export const problemsOfCa = (certificate: CertificateFacts, now: Date): readonly
   return problems
 }
 
-/** Returns a warning if a CA expires within 30 days. */
+/** Returns a warning if a CA expires within 30 days, but none once it has expired. */
 export const expiryWarnings = ({ notAfter }: CertificateFacts, now: Date): readonly string[] => {
   const left = notAfter.getTime() - now.getTime()
   if (left < 0 || left >= WARN_BEFORE_MS) return []

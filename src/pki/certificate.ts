@@ -144,7 +144,7 @@ export const allowsUsage = (
   usage: ExtendedUsage,
 ): boolean => extendedUsages?.some((id) => id === ANY_EXTENDED_USAGE || id === EXTENDED_USAGE[usage]) ?? true
 
-/** Returns the DER value of the extension with this OID, or undefined if there is none. */
+/** Returns the DER value of the last extension with this OID, or undefined if there is none. */
 export const extensionValue = (extensions: readonly Extension[], oid: string): Buffer | undefined =>
   extensions.findLast(({ id }) => id === oid)?.value
 

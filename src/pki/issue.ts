@@ -256,8 +256,8 @@ export const memberCertificateRequest = ({
 }
 
 /**
- * Generates a key and signs a certificate for it. Throws Failure if the authority cannot sign the request, or
- * if etcd would reject the result.
+ * Generates a key, and signs a certificate for `days`, at most until the CA expires. Appends the intermediate
+ * CAs. Throws Failure if the CA cannot sign the request, or etcd would reject the result.
  */
 export const issueForRequest = async (
   authority: Authority,
@@ -285,9 +285,8 @@ const HOUR_MS = 3_600_000
 export const CLIENT_COMMON_NAME = 'etcd-deploy'
 
 /**
- * Issues the runner's own client certificate, which is valid for a few hours and kept only in memory. The key
- * is ECDSA P-256, which takes a millisecond to generate. Throws Failure if the CA is not valid now, or if
- * etcd would reject the result.
+ * Issues the runner's own client certificate for `hours`, with the intermediate CAs. The key is ECDSA P-256,
+ * which is fast to generate. Throws Failure if the CA is not valid now, or etcd would reject the result.
  */
 export const issueClientCertificate = async (
   authority: Authority,

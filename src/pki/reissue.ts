@@ -15,9 +15,8 @@ export interface Renaming {
 }
 
 /**
- * Returns the request for a certificate with the subject, names, usages and key type of `model`, after
- * replacing and adding the given names. A key type that this action cannot generate becomes rsa-4096 if it is
- * RSA, and otherwise ecdsa-p384.
+ * Returns a request with the subject, names, usages and key type of `model`, plus `add`. `replace` maps names
+ * and the CN; '' drops a name. An unsupported key type becomes rsa-4096 if RSA, else ecdsa-p384.
  */
 export const requestLike = (
   model: CertificateFacts,

@@ -37,9 +37,8 @@ export const issuerIn = (leafPem: string, caPem: string): CertificateFacts | und
 }
 
 /**
- * Checks whether the run's signing CA issued a certificate, or both chain up to the same CA in `trustedPem`.
- * Only then may a renewal copy the certificate's names: a host can write anything into a certificate that it
- * signs itself.
+ * Checks whether `issuerPem`, by default any CA in `caPem`, issued a leaf, or both chain up to one CA in
+ * `trustedPem`. Only then may a renewal copy the leaf's names: a host can self-sign any names.
  */
 export const isFromSameAuthority = (
   leafPem: string,
@@ -110,8 +109,8 @@ export const expiresSoon = (pem: string, now: Date, ms: number): boolean => {
 }
 
 /**
- * Checks whether two PEM texts have the same certificates, ignoring order, line ends and comments. A text
- * without a readable certificate equals nothing.
+ * Checks whether two PEM texts have the same certificates, ignoring order, line ends and comments. False if
+ * either has no certificate, or an unreadable one.
  */
 export const sameCaBundle = (a: string, b: string): boolean => {
   const [left, right] = [fingerprintsOf(a), fingerprintsOf(b)]

@@ -129,9 +129,8 @@ const maySign = ({ isCa, maySignCertificates, extensions }: CertificateFacts): b
 }
 
 /**
- * Returns, for each usage, the problems of the certificate chain that has the fewest: one good chain is
- * enough. Only chains whose CAs are valid at `at` count; if there is none, returns the problems with their
- * dates.
+ * Returns, for each usage, the usage and name problems of the chain that has the fewest. Only chains whose
+ * CAs are valid at `at` count; without one, returns the date problems of all chains.
  */
 const problemsOfBestChain = (
   leaf: Leaf,
@@ -162,8 +161,8 @@ const timeProblems = (
 }
 
 /**
- * Returns a problem for each certificate that lacks an extended key usage. Go requires the usage of every CA
- * in the chain too, and treats an empty list as missing (verify.go, checkChainForKeyUsage).
+ * Returns a problem for the leaf and for each CA whose extended key usages lack `usage`. As in Go, an empty
+ * list allows every usage (verify.go, checkChainForKeyUsage).
  */
 const usageProblems = (leaf: Leaf, chain: Chain, usage: ExtendedUsage): readonly ChainProblem[] => {
   const lacksIt = (certificate: Leaf): boolean =>

@@ -88,9 +88,7 @@ export const blockedFailure = (plan: BlockedPlan, state = describeStateBeforeSte
     member: firstMemberName(plan.findings.find(({ down }) => down === true)?.about),
   })
 
-/**
- * Returns the first member that a finding is about; undefined unless its subject is of the kind `members`.
- */
+/** Returns the first name in a finding's subject; undefined unless that is of the kind `members`. */
 const firstMemberName = (about: About | undefined): string | undefined =>
   about?.kind === 'members' ? about.names[0] : undefined
 
@@ -103,9 +101,7 @@ const TITLES: Partial<Record<Aspect, string>> = {
   directories: 'file modes',
 }
 
-/**
- * Returns the word that messages use for the part of a member that differs, such as "version" for `release`.
- */
+/** Returns the word that messages use for an aspect, such as "version" for `release`. */
 export const aspectTitle = (aspect: Aspect): string => TITLES[aspect] ?? aspect
 
 /** Formats a difference: `etcd-1: version: ...`. */

@@ -129,10 +129,7 @@ export const planNextStep = (asked: Desired, observed: Observed, options: Option
   )
 }
 
-/**
- * Wraps a plan as a step after which the run looks at the hosts again and goes on. Returns undefined for
- * undefined.
- */
+/** Wraps a plan as a step after which the run looks again and goes on. Passes undefined through. */
 const interimStep = (
   planned: { readonly plan: Plan; readonly desired: Desired } | undefined,
 ): PlanFor | undefined => planned && asInterim(finalStep(planned.plan, planned.desired))
@@ -177,8 +174,8 @@ const stepForContainers = ({ asked, observed }: Question): PlanFor | undefined =
 }
 
 /**
- * Plans the next step toward members' new addresses, or refuses them; undefined if no member has one. Data
- * moves and joins come first, at the old addresses.
+ * Plans the next step toward members' new addresses, or refuses them; undefined if no member has one.
+ * Learners, lost members, data moves and joins may come first, at the old addresses.
  */
 const planNewAddresses = ({ asked, desired, observed, ...options }: Question): PlanFor | undefined => {
   const moved = findMovedMembers(desired, observed)
@@ -241,7 +238,7 @@ const planMembershipStep = ({ asked, desired, observed, ...options }: Question):
   return interimStep(whole || planned)
 }
 
-/** Plans a bootstrap, or a change of a cluster whose members stay the same. */
+/** Plans or refuses a bootstrap, or the next change of a cluster whose members stay the same. */
 const planCluster = ({ asked, desired, observed: allHosts, ...options }: Question): PlanFor => {
   const { now, newToken = NEW_TOKEN } = options
   const refuse = (plan: Plan): PlanFor => finalStep(plan, desired)

@@ -33,7 +33,7 @@ export type { PlanFor }
 export const makePlan = (asked: Desired, observed: Observed, options: PlanOptions): Plan =>
   planRun(asked, observed, options).plan
 
-/** Returns the plan of a whole run together with the target of its first step. */
+/** Returns the plan of a whole run, with the target and the log lines of its first step. */
 export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): PlanFor => {
   const observed = withoutOurDowngrade(asked, sortObserved(asked, seen))
   const early =
@@ -136,7 +136,7 @@ const refusalOfLaterStep = (refusal: BlockedPlan, before: Steps): BlockedPlan =>
   summary: `step ${before.length + 1} of this run would be refused: ${refusal.summary}`,
 })
 
-/** Makes one plan of several steps. */
+/** Returns the first step's plan. If more follow, it gets all `steps` and a joint summary. */
 const joinSteps = ([first, ...following]: Steps): ReadyPlan => {
   if (following.length === 0) return first.plan
   const summaries = [first.plan.summary]
@@ -166,8 +166,8 @@ const summaryWithoutClusterId = ({ summary, clusterId }: ReadyPlan): string => {
 }
 
 /**
- * Returns the first step of a plan in the form in which it is shown and compared with a later plan: without
- * unit texts, and with the release and members of `target`.
+ * Returns a plan's first step as it is shown and compared: `steps[0]` if it has steps, else the plan itself
+ * without unit texts and with the release and members of `target`.
  */
 export const firstStep = ({ kind, units, steps, openEnd, ...step }: ReadyPlan, target: Target): RunStep =>
   steps?.[0] ?? {
@@ -176,9 +176,7 @@ export const firstStep = ({ kind, units, steps, openEnd, ...step }: ReadyPlan, t
     members: target.members.map(({ name, peerUrl }) => `${name}=${peerUrl}`),
   }
 
-/**
- * Sorts what was observed, so that the order of answers does not matter: members as in `hosts`, else by id.
- */
+/** Sorts what was observed, so that the order of answers does not matter. Hosts follow the inputs. */
 export const sortObserved = (desired: Pick<Desired, 'members' | 'leaving'>, observed: Observed): Observed => {
   const members = stayingAndLeavingMembers(desired)
   const places = new Map(members.map(({ name }, place) => [name, place]))

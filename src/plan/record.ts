@@ -56,12 +56,14 @@ export const recordedInputs = ({ desired }: Pick<Recorded, 'desired'>): Desired 
   ...operationAndMode(desired.operation, Boolean(desired.restore?.keys.length)),
 })
 
+/** Renames `handshake` to `wire` and `offlineData` to `remains`, as reports have them. */
 const toRecordedWorld = ({ hosts, offlineData, ...others }: Observed): RecordedWorld => ({
   ...others,
   hosts: hosts.map(({ handshake, ...host }) => ({ ...host, ...(handshake && { wire: handshake }) })),
   ...(offlineData && { remains: offlineData }),
 })
 
+/** Turns a report's facts back into `Observed`. */
 export const fromRecordedWorld = ({ hosts, remains, ...others }: RecordedWorld): Observed => ({
   ...others,
   hosts: hosts.map(({ wire, ...host }) => ({ ...host, ...(wire && { handshake: wire }) })),

@@ -14,8 +14,8 @@ export interface Annotations {
 }
 
 /**
- * Returns a collector of messages that shows at most `limit` of them as CI annotations. The last one combines
- * all the rest, and is only shown by `end`.
+ * Returns a collector that drops repeated messages, and shows the first `limit - 1` at once. Each call of
+ * `end` combines those that are not shown yet into one more annotation.
  */
 export const limitedAnnotations = (
   show: (message: string) => void,

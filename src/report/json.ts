@@ -235,8 +235,8 @@ export interface Replayed {
 }
 
 /**
- * Makes the plan of a report again from its recorded facts, without any connection. Throws Failure if the
- * text is not the report of a run that made a plan.
+ * Plans again from a report's recorded facts, without any connection. Returns lines with the plan and its
+ * differences from the reported one. Throws Failure if no plan can be made from the text.
  */
 export const replay = (text: string): Replayed => {
   const report = parseReport(text)

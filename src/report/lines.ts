@@ -48,7 +48,7 @@ const readyPlanLines = (plan: ReadyShown): readonly string[] => [
   ...(plan.openEnd === undefined ? [] : [`  note: ${describeOpenEnd(plan.openEnd)}`]),
 ]
 
-/** Returns each step of a run as a plan of its own, without the notes that an earlier step has. */
+/** Returns each step of a run as its own plan, without repeated notes or later steps in its summary. */
 export const stepsToShow = (plan: ReadyShown): readonly ReadyShown[] =>
   stepsIn(plan).map(({ notes = [], ...step }, index, steps) => {
     const earlier = steps.slice(0, index).flatMap((other) => other.notes ?? [])
@@ -86,7 +86,7 @@ const stepLines = (plan: ReadyShown): readonly string[] => [
   ]),
 ]
 
-/** Renders the verdict as `etcdctl endpoint health` does, followed by problems that those lines lack. */
+/** Renders the verdict as `etcdctl endpoint health` does, followed by its problems and notes. */
 export const verdictLines = (verdict: HealthVerdict): readonly string[] => [
   ...healthLines(verdict),
   ...verdict.problems.map(({ text }) => `problem: ${text}`),
@@ -104,7 +104,7 @@ export const finalSentence = (outcome: Outcome): string => {
 const uncheckedSnapshotSentence = ({ snapshot }: Outcome): string =>
   snapshot?.unchecked?.length ? ` The snapshot is not fully checked: ${snapshot.unchecked.join('; ')}.` : ''
 
-/** Returns the sentence that says how to carry out a plan; empty if there is nothing to do. */
+/** Returns the sentence on how to carry out a plan; empty unless the run only planned, and found work. */
 const howToApplySentence = ({ operation, plan }: Outcome): string =>
   isPlanOnly(operation) && plan?.kind === 'ready' && plan.stages.length > 0
     ? ` Nothing was changed. Run ${operationAndMode(operation).operation}${plan.needsConfirm ? ` with confirm: ${plan.needsConfirm}` : ''} to do this.`

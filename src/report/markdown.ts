@@ -57,7 +57,7 @@ const fitFold = ({ title, pieces }: Fold, maxBytes: number): LaidOut => {
   return { lines: [...head, ...inside.lines, ...tail], isWhole: inside.isWhole }
 }
 
-/** Lays out a block within a size, replacing the rows that do not fit with their number. */
+/** Fits a block into `maxBytes`, counting the rows left out. No lines if even its frame is too large. */
 const fitBlock = ({ before, rows, after }: Block, maxBytes: number): LaidOut => {
   const more = ['', `… and ${rows.length} more.`]
   let bytesLeft = maxBytes - byteSize(['', ...before, ...after, ...more])

@@ -109,7 +109,7 @@ export const describeChosenSnapshot = (snapshot: ChosenSnapshot, now: string): r
   ]
 }
 
-/** Sums up a restore that changed something: "revision 42 restored from NAME". */
+/** Sums up a restore: "revision 42 restored from NAME", or "3 keys restored from NAME". */
 export const restoredLine = ({
   snapshot,
   revision,
@@ -126,7 +126,7 @@ export const snapshotListingSection = ({ operation, snapshots }: Outcome): reado
   return operation === 'snapshots' ? pieces : [{ title: '<b>Snapshots</b>', pieces }]
 }
 
-/** Renders the data that was set aside, and how to undo the run or to delete that data. */
+/** Renders the data that was set aside and, unless the run failed, how to undo it or delete that data. */
 export const oldDataSection = (outcome: Outcome): readonly Piece[] => {
   const advice = undoOrDeleteSentence(outcome).trim()
   return [

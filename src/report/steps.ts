@@ -46,9 +46,7 @@ export const stageLines = (stages: readonly Stage[]): readonly StageLine[] => {
   return stages.flatMap((stage) => linesOfStage(stage, allMembers))
 }
 
-/**
- * Returns the names of all members, from the stages that check each one. Returns none without such a stage.
- */
+/** Returns the names of all members, from the stages `guard` and `verify`; none without those. */
 export const allMemberNames = (stages: readonly Stage[]): readonly string[] => [
   ...new Set(membersIn(stages, 'guard', 'verify')),
 ]
@@ -93,7 +91,10 @@ export interface ShownFile {
   readonly diff: readonly string[]
 }
 
-/** Merges file changes that are the same on several members. `allMembers` are the names in the cluster. */
+/**
+ * Returns titled diffs to show. Changes of one path that differ only in context lines share an entry, which
+ * leaves those lines out. `allMembers` are the names in the cluster.
+ */
 export const mergeFileChanges = (
   files: readonly FileChange[],
   allMembers: readonly string[],

@@ -41,7 +41,7 @@ export const renderSummary = (outcome: Outcome, maxBytes = MAX_BYTES): string =>
     maxBytes,
   )
 
-/** Renders what failed and, below it, what to do. For a refused plan the heading has the reason already. */
+/** Renders what failed, or for a refused plan the state and the obstacles, and then what to do. */
 const failureSection = (outcome: Outcome): readonly Piece[] => {
   const { failure } = outcome
   if (failure === undefined) return []

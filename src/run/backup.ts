@@ -40,8 +40,8 @@ const decideBackup = async (asked: Run, run: Run, sites: readonly Site[]) => {
 }
 
 /**
- * Compares the data of the member chosen for the backup with the other members' data, and returns `observed`
- * with the result. Members on hosts without a session are queried from the chosen member's host.
+ * Compares the data of the backup's source with the others', and returns `observed` with `source`, and with
+ * `cluster.divergence` if they differ. Members without a session are queried from the source's host.
  */
 const withSourceCompared = async (
   run: Run,
@@ -79,11 +79,11 @@ const withSourceCompared = async (
   return { ...observed, cluster: diverged, ...(members && { source: { kind: 'same', members } }) }
 }
 
-/** Shows where `backup` would take its snapshot, and changes nothing. Throws Failure if it could not. */
+/** Prints the plan of `backup`, and changes nothing. Throws Failure if the plan is refused. */
 export const showBackupPlan = (asked: Run): Promise<void> =>
   withLocatedMembers(asked, async (run, sites) => void (await decideBackup(asked, run, sites)))
 
-/** Takes a snapshot of a healthy member, verifies it and keeps it on that host. Throws Failure. */
+/** Takes and verifies a snapshot on a healthy member's host, and deletes as planned. Throws Failure. */
 export const backup = (asked: Run): Promise<void> =>
   withLocatedMembers(asked, async (run, sites, cleanupSites) => {
     const { observed, plan } = await decideBackup(asked, run, sites)

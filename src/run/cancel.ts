@@ -53,8 +53,8 @@ export interface WatchOptions {
 }
 
 /**
- * Turns the first SIGINT or SIGTERM into an abort, and rejects `overdue` if the run then takes longer than
- * `windUpMs`. A second signal ends the process with status 130.
+ * Turns the first SIGINT or SIGTERM, or a call of `abort`, into an abort. Rejects `overdue` if the run
+ * outlasts `windUpMs` (`WIND_UP_UNHURRIED_MS` after `abort`). A second signal exits with status 130.
  */
 export const watchSignals = (
   source: SignalSource,

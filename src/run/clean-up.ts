@@ -19,8 +19,8 @@ export interface MainStep {
 }
 
 /**
- * Removes what a killed main step left on the runner, and warns where it stopped. Hosts need no cleanup:
- * locks end with the connections, and hosts revert unconfirmed changes by themselves.
+ * Removes what the main step left on the runner and, if that step was killed, warns where it stopped. Hosts
+ * need no cleanup: locks end with the connections, and hosts revert unconfirmed changes.
  */
 export const cleanUpAfterMainStep = async (
   ci: Pick<Ci, 'info' | 'warning'>,

@@ -150,8 +150,8 @@ export interface EngineHosts {
 }
 
 /**
- * Runs an engine on the real hosts and records its progress. The canary measures writes meanwhile, unless it
- * is off, there is no quorum, or a database is nearly full. Throws RollFailure.
+ * Runs an engine on the real hosts, with the user's member hooks, and records its progress. The canary
+ * measures writes unless it is off, there is no quorum, or a database is nearly full. Throws RollFailure.
  */
 export const runEngine = async <T>(
   run: Run,

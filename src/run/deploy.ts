@@ -66,8 +66,8 @@ export interface Decision {
 }
 
 /**
- * Plans the next step from a look, and prints it. `done` is the previous step, if any. Throws Failure if the
- * plan is blocked, or if `expect-plan` does not cover the step. Cleaning up after an earlier run needs no
+ * Plans the next step and prints it. Publishes the plan if it is the first, is blocked, or differs from what
+ * the previous step, `done`, showed. Throws Failure if blocked or beyond `expect-plan`. Cleanups need no
  * approval.
  */
 export const decideNextStep = (run: Run, observed: Observed, done?: Decision): Decision => {
@@ -330,8 +330,8 @@ const withStoredSnapshots = async (
 }
 
 /**
- * Plans and prints the next step, and throws Failure if it is blocked or not approved. If the run's first
- * plan changes the CA, also logs the connected clients.
+ * Runs `decideNextStep`, and throws its Failure. Before the run's first plan it lists the stored snapshots if
+ * needed; if that plan changes the CA, it also logs the connected clients.
  */
 const decideAndLogClients = async (
   run: Run,

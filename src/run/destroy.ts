@@ -44,9 +44,9 @@ export const destroy = (asked: Run): Promise<void> => {
 }
 
 /**
- * Searches the hosts for the cluster that the inputs mean, and returns each member's service and directories;
- * none if the hosts have no etcd. A destroyed cluster still counts, so that a repeated run does not pick
- * another one. Throws Failure if the cluster or its directories cannot be determined.
+ * Finds the cluster that the inputs mean, and returns its members' homes; none if the hosts have no etcd. A
+ * destroyed cluster counts, so that a repeated run picks no other. Warns of an unused `data-dir`. Throws
+ * Failure if the cluster or a home is unclear.
  */
 const findMembersToDestroy = async (
   run: Run,
@@ -104,8 +104,8 @@ const inspectMemberToDestroy = async ({ session, home, sharers }: LocatedHome): 
 }
 
 /**
- * Inspects the members, shows the plan and, unless only that was asked for, destroys the cluster. Records for
- * the report which data is still on the hosts. Throws Failure.
+ * Inspects the members, shows the plan and, unless only that was asked for, destroys the cluster. Records how
+ * to undo that or, with `remove-data`, which old data is left. Throws Failure.
  */
 const planAndDestroy = async (
   run: Run,

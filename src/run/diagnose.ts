@@ -46,7 +46,10 @@ export const downMembers = async (sites: readonly Site[]): Promise<readonly Down
   return found.flatMap((one) => (one.status === 'fulfilled' && one.value !== undefined ? [one.value] : []))
 }
 
-/** Finds out why a member's service is not active; returns undefined if it is. */
+/**
+ * Finds out why a member's service is not active; undefined if it is. `why` is empty if the journal gives no
+ * reason, and for the kind `refused`, which means a missing WAL directory.
+ */
 const diagnoseService = async (site: Site): Promise<DownMember | undefined> => {
   const { member, layout, discovery } = site
   const { serviceName } = layout
@@ -108,8 +111,8 @@ export const hasQuorum = ({ endpoints, members }: HealthVerdict): boolean => {
 const JOURNAL_LINES = 50
 
 /**
- * Runs `work`. If it fails because of a member, adds to the failure why members are down. Also shows the
- * service status and journal of the likely culprit, in the log and on the summary page.
+ * Runs `work`. If it fails because of a member, adds to the failure why members are down, and may replace its
+ * advice. Also shows the likely culprit's status and journal, in the log and on the page.
  */
 export const withDiagnosis = async <T>(
   run: Run,
@@ -148,7 +151,7 @@ const memberToShow = (run: Run, member: string, down: readonly DownMember[]): st
   return [member, ...sick].find(isDown) ?? member
 }
 
-/** Returns the failure's reason and advice, extended by why members are down. */
+/** Adds to a failure's reason why members are down. Advice for those members, if any, replaces its own. */
 const withCauses = (
   run: Run,
   { why, next }: FailureFacts,
@@ -204,7 +207,7 @@ const adviceForDown = (
     : `run ${start}: deploy starts no member while an alarm is raised or the members' data differs`
 }
 
-/** Reads the member's service status and last journal lines, and shows them in the log and on the page. */
+/** Shows a member's service status and journal, with the lines of `lastStart`, in the log and page. */
 const showService = async (run: Run, site: Site, lastStart = ''): Promise<void> => {
   const [status, journal] = await Promise.all([serviceStatus(site), serviceJournal(site, JOURNAL_LINES)])
   // journald cannot always attribute a short-lived process to its unit. Its lines are then only in

@@ -64,7 +64,7 @@ export const healthFromRunner = async (run: Run): Promise<void> => {
   }
 }
 
-/** Returns the path of a usable etcdctl on the runner: from PATH, or else from a release archive. */
+/** Returns a usable etcdctl on the runner: from PATH, else from a release it fetches. Throws Failure. */
 const findEtcdctl = async (run: Run): Promise<string> => {
   const path = process.env['PATH']
   await requireTools(['timeout'], path)

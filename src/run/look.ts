@@ -72,9 +72,9 @@ const lockNames = (lockable: Lockable): string =>
     .join()
 
 /**
- * Runs `work` under the locks of the cluster's service, with a diagnosis if it fails. The service name is a
- * guess until the first look. After a wrong guess, changes the locks and looks again; throws Failure if the
- * name differs once more.
+ * Runs `work` under the service's locks, with a diagnosis if it fails. A look checks the guessed service
+ * name, unlocked if the locks are refused and only a port names the cluster. Retries after one wrong guess,
+ * then throws Failure.
  */
 const workLocked = async (
   guess: Lockable,

@@ -99,8 +99,8 @@ export const signAhead = async (
 }
 
 /**
- * Returns the source of certificates and archives for the hosts. Each is created or fetched once, on first
- * use.
+ * Returns the source of certificates and archives for the hosts. Each is made once, on first use, except the
+ * certificate of a temporary etcd, which is new each time.
  */
 export const makeMaterials = (run: Run): Materials => {
   const { desired } = run.inputs

@@ -68,8 +68,8 @@ export const restore = async (asked: Run): Promise<void> => {
 }
 
 /**
- * Returns a look with the inputs of the restore, and with what each host has of earlier restores and old
- * data. Throws Failure if the members cannot be changed.
+ * Adds to a look the inputs of the restore, and what each host has of earlier restores and old data. If the
+ * members cannot be changed, prints a blocked plan and throws Failure.
  */
 const readRestoreSituation = async (look: Look): Promise<LookForRestore> => {
   const {
@@ -128,7 +128,7 @@ const unchangedStateOfRestore = ({ traces }: LookForRestore): string => {
     : `${state} (while no host has committed it, deploy with cancel-restore: true keeps the old cluster)`
 }
 
-/** Prints a plan, and returns it with its digest. Throws Failure if it is blocked. */
+/** Prints and returns a plan with its digest, and drops the facts for a replay. Throws if blocked. */
 const publishRestorePlan = (
   situation: LookForRestore,
   plan: Plan,
@@ -257,8 +257,8 @@ const isSameRestore = (...records: readonly SharedRecord[]): boolean =>
 const suffixHasMemberId = (suffix: string): boolean => !suffix.startsWith('removed-unknown-')
 
 /**
- * Carries out the stages of a restore, then the final checks, and issues any client certificates. A failure
- * before the commit puts the old cluster back. Throws Failure.
+ * Carries out the stages of a restore. A failure before the commit puts the old cluster back. Ends with the
+ * final checks and any client certificates, unless there are stages but no `verify`. Throws Failure.
  */
 const carryOutRestore = async (
   situation: LookForRestore,

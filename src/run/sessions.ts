@@ -77,8 +77,8 @@ export const withReachable = async <T>(run: Run, work: Work<T>): Promise<T> => {
 }
 
 /**
- * Opens the sessions with `open`, in a timed log group. If the run is cancelled meanwhile, rejects at once,
- * and closes the sessions when they arrive.
+ * Opens the sessions with `open`, in a timed log group. In debug mode, the sessions log their commands. If
+ * the run is cancelled meanwhile, rejects at once, and closes the sessions when they arrive.
  */
 const connectToHosts = (
   run: Run,
@@ -121,7 +121,7 @@ const openSessionsWithDebugLog = async (
   return sessions
 }
 
-/** Runs `work` with cancellable sessions, and closes them whatever happens. */
+/** Runs `work` with cancellable sessions, and the plain ones for cleanup. Always closes the sessions. */
 const useAndClose = async <T>(run: Run, sessions: readonly HostSession[], work: Work<T>): Promise<T> => {
   try {
     return await work(
@@ -141,7 +141,7 @@ const closeSessions = async (sessions: readonly HostSession[]): Promise<void> =>
   await Promise.all(sessions.map((session) => session.close()))
 }
 
-/** Returns the SSH credentials, host key policy, jump hosts and proxy from the inputs. */
+/** Returns how to log in: credentials, host key policy, jump hosts, proxy, and the query for the unit. */
 const sshOptions = ({ ci, inputs: { desired, secrets, commands }, place }: Run): OpenOptions => ({
   auth: {
     privateKey: secrets.sshPrivateKey,
@@ -167,8 +167,8 @@ const sshOptions = ({ ci, inputs: { desired, secrets, commands }, place }: Run):
 })
 
 /**
- * Holds these locks during `work`, so that two runs never change one cluster. A lost
- * lock aborts the run like a cancel, because another run may hold it by then.
+ * Holds these locks during `work`, so that two runs never change one cluster. Throws Failure if one cannot be
+ * taken. A lost lock aborts the run like a cancel, because another run may hold it by then.
  */
 export const withLocks = async <T>(
   run: Run,
@@ -221,9 +221,8 @@ const lostLockFailure = ({ session: { member, target }, serviceName }: ServiceLo
 type HostWork = (run: Run, sites: readonly Site[], cleanupSites: readonly Site[]) => Promise<void>
 
 /**
- * Connects to the hosts that the operation needs, finds their members, and runs `work` with their sites.
- * Except in a plan, holds the locks if the operation needs them, and adds a diagnosis to a failure that a
- * member caused.
+ * Connects to the hosts, finds their members, and runs `work` with their sites. Except in a plan, holds any
+ * locks that the operation needs, and diagnoses a failure. A failure may name an unfinished restore.
  */
 export const withLocatedMembers = (asked: Run, work: HostWork): Promise<void> => {
   const { operation, mode } = asked.inputs.desired

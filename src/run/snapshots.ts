@@ -73,7 +73,10 @@ export const listSnapshotsAndOldData = (run: Run): Promise<void> =>
     for (const line of oldDataLines(oldData)) run.ci.info(line)
   })
 
-/** Throws Failure if the cluster of the health verdict has no snapshot within `max-snapshot-age`. */
+/**
+ * If `max-snapshot-age` is set, logs the cluster's newest snapshot, and lists all for the report. Throws
+ * Failure if the cluster of the health verdict has none within that age.
+ */
 export const checkSnapshotAge = async (run: Run, sessions: readonly HostSession[]): Promise<void> => {
   const { maxSnapshotAgeMs: maxAgeMs, snapshot } = run.inputs.desired
   if (maxAgeMs === undefined) return

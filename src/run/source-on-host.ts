@@ -53,8 +53,8 @@ export const findInOldData = async (
 }
 
 /**
- * Finds a snapshot file by its absolute path on the hosts, and reads it. Throws Failure if no host has it, or
- * if several have one and they differ.
+ * Finds a snapshot file by its absolute path on the hosts, and reads it. Throws Failure if several hosts have
+ * one and they differ, or if no host has it, which the run records as an invalid input.
  */
 export const findByPath = async (
   { progress }: Run,

@@ -30,9 +30,8 @@ interface Step {
 }
 
 /**
- * Returns the facts of an adopted member after a step, with the new config file if the step restarted the
- * member with one. Returns undefined if the member is not adopted, or if its config file has changed since
- * its process started.
+ * Returns an adopted member's facts after a step, with the new config file if the step restarted it with one.
+ * Without such a restart, undefined if the file changed since the start. Undefined if not adopted.
  */
 const adoptedFilesAfterStep = ({ plan, observed }: Step, name: string): HostObserved['adopted'] => {
   const adopted = observed.hosts.find(({ member }) => member === name)?.adopted
@@ -43,8 +42,8 @@ const adoptedFilesAfterStep = ({ plan, observed }: Step, name: string): HostObse
 }
 
 /**
- * Compares each member's settings with the sockets and the quota that it really has, asking all at once.
- * Returns each member's faults, warnings and what could not be checked. Never rejects.
+ * Compares each member's settings with the sockets and the quota that it really has. Returns each member's
+ * faults, what could not be checked and, except in a deploy, warnings. Never rejects.
  */
 export const checkSettingsInForce = (
   { inputs: { desired } }: Run,

@@ -157,7 +157,7 @@ export const readPeerLinks = (
     }),
   )
 
-/** Reports missing peer connections: as a Failure if `strict`, otherwise as warnings. */
+/** Throws Failure on missing peer connections if `strict`, else warns. Logs members without metrics. */
 const reportLinks = (run: Run, replies: readonly PeerReport[], strict: boolean): void => {
   const withoutMetrics = replies.filter(({ peers }) => peers === undefined).map(({ name }) => name)
   if (withoutMetrics.length > 0) {
@@ -195,8 +195,8 @@ const rollComparison = ({ progress }: Run, { stages }: ReadyPlan): DataCompared 
 }
 
 /**
- * Starts the reads for the final health check of a deploy that will probably change nothing, so that the
- * hosts answer while the runner plans. Starts nothing unless every member serves the requested release.
+ * Starts the reads of the final health check, so that the hosts answer while the runner plans, and returns
+ * their probe. Undefined unless this is a deploy and every member serves the requested release.
  */
 export const readWhilePlanning = async (
   run: Run,

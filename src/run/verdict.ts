@@ -56,7 +56,7 @@ export interface MemberPems {
   readonly isInContainer?: boolean
 }
 
-/** Reads each member's certificate and CA file from its host. */
+/** Reads each member's certificate and CA file. After a search, reuses the CA that the search read. */
 export const readMemberPems = (sites: readonly Site[]): Promise<readonly MemberPems[]> =>
   Promise.all(
     sites.map(async (site) => {
@@ -207,8 +207,8 @@ export interface GateOptions {
 }
 
 /**
- * Waits until the whole cluster is healthy, compares the members' data, prints the verdict and records it for
- * the report. Throws Failure with every problem if it is not healthy within `health-timeout`.
+ * Waits up to `health-timeout` for a healthy cluster, unless it is stopped. Compares the members' data,
+ * unless `compared` is given. Logs and records the verdict. Throws Failure with every problem.
  */
 export const gateOnHealth = (
   run: Run,

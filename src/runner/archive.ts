@@ -142,9 +142,9 @@ interface ExpectedDigest {
 }
 
 /**
- * Provides the verified release archive for one architecture on the runner: from `archive`, the cache or a
- * download. The expected digest is `archive-sha256`, else the pinned one, else that in the mirror's
- * SHA256SUMS (with a warning). Throws Failure, and keeps nothing of a bad download.
+ * Provides the release archive for one architecture on the runner: from `archive`, the cache or a download.
+ * Checks it against `archive-sha256`, else the pinned digest. Without either, warns, and uses a mirror's
+ * SHA256SUMS or takes `archive` as it is. Throws Failure.
  */
 export const obtainArchive = async (options: ObtainOptions): Promise<ObtainedArchive> =>
   options.release.archive === '' ? obtainFromMirror(options) : verifyLocalArchive(options)
@@ -188,7 +188,7 @@ const verifyLocalArchive = async ({
   return { path, sha256, origin: 'archive' }
 }
 
-/** Returns the archive from the cache, or downloads, verifies and caches it. */
+/** Returns the cached archive, or downloads, verifies and caches it. Fetches an unknown digest first. */
 const obtainFromMirror = async (options: ObtainOptions): Promise<ObtainedArchive> => {
   const { release, arch, cacheDir, signal, onProgress, limits } = options
   const { fileName, url } = releaseArchive(release.downloadBaseUrl, release.version, arch)

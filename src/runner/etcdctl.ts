@@ -72,7 +72,7 @@ const unfinishedFailure = (argv: readonly string[], why: string): Failure =>
 
 const messageOfThrown = (error: unknown): string => (error instanceof Error ? error.message : String(error))
 
-/** Returns the absolute path of a program in a search path, or undefined if it is not found. */
+/** Returns a program's path in the absolute folders of a search path, or undefined if none has it. */
 export const programOnPath = async (
   name: string,
   searchPath: string | undefined,
@@ -117,8 +117,8 @@ export const etcdctlOnPath = (searchPath: string | undefined): Promise<string | 
   programOnPath('etcdctl', searchPath)
 
 /**
- * Runs `etcdctl version`, and returns a clause if that prints no version. The file may be for another
- * architecture, lack libraries, or not be etcdctl. Throws Failure if nothing can be run.
+ * Returns why this file is no usable etcdctl, or undefined if `etcdctl version` prints a version. It may be
+ * for another architecture, or lack libraries. Throws Failure if the call cannot start or finish.
  */
 export const whyNoEtcdctl = async (etcdctl: string): Promise<string | undefined> => {
   const { code, stdout, stderr } = await runEtcdctlHere([etcdctl, 'version'], VERSION_TIMEOUT_MS)

@@ -55,7 +55,7 @@ export const startLocalCommand = async (
 
 type Child = ChildProcessByStdio<Writable, Readable, Readable>
 
-/** Wraps a started shell as a ShellCommand, and registers its group to be killed when this process exits. */
+/** Wraps a started shell as a ShellCommand. Its group is killed if this process exits before the shell. */
 const trackCommand = (child: Child, group: number): ShellCommand => {
   running.add(group)
   child.once('exit', () => running.delete(group))
@@ -71,9 +71,7 @@ const trackCommand = (child: Child, group: number): ShellCommand => {
   return { stdin, stdout, stderr, ended: waitForExit(child), stop }
 }
 
-/**
- * Waits for a child's exit and its remaining output. Resolves with a clause if it failed, otherwise empty.
- */
+/** Waits for a child's exit, and briefly for its last output. Returns a clause if it failed, else ''. */
 const waitForExit = (child: Child): Promise<string> =>
   new Promise((resolve) => {
     child.once('exit', (code, killedBy) => {
@@ -238,8 +236,8 @@ export interface Hook {
 }
 
 /**
- * Runs a hook in the runner's workspace. Throws Failure if it fails or times out, and the signal's reason if
- * the run is cancelled. A timeout or a cancel also ends all processes that the hook started.
+ * Runs a hook in the runner's workspace, and logs its output. Throws Failure if it fails or times out, and
+ * the signal's reason after a cancel. A timeout or a cancel ends the hook's whole process group.
  */
 export const runHook = async (command: string, hook: Hook): Promise<void> => {
   hook.signal?.throwIfAborted()

@@ -44,7 +44,7 @@ const unreadableSnapshotFailure = (path: string, error: unknown): Failure =>
 
 /**
  * Returns `path` if it is a file. For a folder, follows its only entry until that is a file, ignoring hidden
- * entries. Throws Failure if a folder has no entry or several, or if the path cannot be read.
+ * entries. Throws Failure for no entry or several, a pipe, a device, or a path that cannot be read.
  */
 export const findSnapshotFile = async (path: string): Promise<string> => {
   const fail = (error: unknown): Promise<never> => Promise.reject(unreadableSnapshotFailure(path, error))

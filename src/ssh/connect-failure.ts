@@ -173,7 +173,7 @@ const explainTimeout = (
 /** Parts of the names of post-quantum key exchanges. ssh2 supports none of them. */
 const POST_QUANTUM = /mlkem|sntrup|kyber/
 
-/** Returns the reason and the advice for a server that shares no algorithm with ssh2. */
+/** Returns the reason and the advice if ssh2 and the server share no algorithm of some kind. */
 const explainAlgorithms = ({ message, exchanges }: Extract<ConnectTrouble, { kind: 'algorithms' }>) => {
   const found = exchanges.filter((name) => POST_QUANTUM.test(name))
   return /key exchange/.test(message) && found.length > 0

@@ -170,7 +170,7 @@ const connectOnce = async (
   }
 }
 
-/** Runs the SSH handshake and the login on an open socket. Rejects with TroubleError. */
+/** Verifies the host key and logs in, only with `onlyKey` if that is set. Rejects with TroubleError. */
 const handshake = async (
   request: ConnectRequest,
   sock: Duplex,

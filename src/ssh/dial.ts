@@ -87,10 +87,7 @@ export const unknownTokens = (command: string): readonly string[] => [
   ...new Set((command.match(/%[^]?/g) ?? []).filter((token) => !Object.hasOwn(TOKENS, token))),
 ]
 
-/**
- * Returns the values that a proxy command's tokens, such as `%h`, have for `target` and that a shell might
- * not take literally.
- */
+/** Returns those values of a proxy command's tokens, such as `%h`, that are not safe in a shell. */
 export const unsafeTokenValues = (command: string, target: SshTarget): readonly string[] =>
   (command.match(/%[^]?/g) ?? []).flatMap((token) => {
     const word = TOKENS[token]?.(target)
@@ -179,7 +176,7 @@ export const describeProxyFailure = ({
   readonly said: string
 }): string => `ssh-proxy-command failed: ${how}${said === '' ? '' : `; it said: ${said}`}`
 
-/** Joins a proxy command's stdin and stdout into one stream, which fails if the command fails. */
+/** Joins a proxy command's pipes into a stream that fails with the command, and stops it if destroyed. */
 const proxyStream = (
   { stdin, stdout, ended, stop }: ProxyProcess,
   trouble: (how: string) => TroubleError,

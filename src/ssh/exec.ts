@@ -119,8 +119,8 @@ export const startRemoteCommand = async (
 }
 
 /**
- * Opens a channel that runs `line`. Retries while the server refuses the session: an sshd with a low
- * MaxSessions does that until another of ours has ended.
+ * Opens a channel that runs `line`. Retries for up to `timeoutMs` while the server refuses the session: an
+ * sshd with a low MaxSessions does that until another of ours has ended.
  */
 const openChannel = async (
   connection: ExecContext['connection'],

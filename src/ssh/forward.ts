@@ -123,7 +123,7 @@ const toOpenFailure = (error: Error & { reason?: unknown }): OpenFailure => {
 
 /**
  * Wraps a channel in a stream that follows Node's rules. ssh2's own stream never calls back writes after its
- * end, and emits no close when it is destroyed. On a lost connection it ends without an error.
+ * end, emits no close when destroyed, and ends without an error on a lost connection.
  */
 const channelStream = (channel: ClientChannel, connection: Connection): Duplex => {
   let stopListening = (): void => {}

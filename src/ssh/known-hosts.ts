@@ -82,7 +82,10 @@ export const parseKnownHosts = (
   return { entries, authorities, problems }
 }
 
-/** Checks a host's key against known_hosts. A revoked key is rejected even if another line lists it. */
+/**
+ * Checks a host's key against known_hosts. A revoked key is rejected even if another line lists it. An
+ * unlisted key is a mismatch only if another is listed for this very port.
+ */
 export const checkHostKey = (
   entries: readonly KnownHost[],
   host: string,

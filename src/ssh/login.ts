@@ -4,7 +4,7 @@ import { ssh2 } from './library.js'
 import type { LoginAttempt, LoginEnding } from './trouble.js'
 import { describeCertificate, type SshCertificate, nameOfKey, type KeyName } from './wire.js'
 
-/** Returns the reason and the advice for a rejected login with certificates, or undefined if it had none. */
+/** Explains why certificates were rejected, or lack their key. Undefined if the login had none. */
 export const explainCertificateLogin = ({
   user,
   certificates,

@@ -95,7 +95,7 @@ const privateKeysIn = (text: string): readonly string[] =>
     .filter((part) => /^-----BEGIN [A-Z0-9 ]{0,40}PRIVATE KEY-----/.test(part))
     .map((part) => part.trim())
 
-/** Rejects a certificate, a public key or an unsupported PuTTY file. Returns undefined for other text. */
+/** Returns why a certificate, public key or unreadable PuTTY file is unusable. Otherwise undefined. */
 const rejectOtherFormats = (text: string): PrivateKeyCheck | undefined => {
   if (/^\S+-cert-v01@openssh\.com AAAA/.test(text)) {
     return unusableKeyResult(

@@ -225,8 +225,8 @@ export type SessionRequest = Omit<ConnectRequest, 'target' | 'dial'> &
   Pick<OpenOptions, 'firstCommand'> & { readonly jumps: JumpChain }
 
 /**
- * Connects to one member's host, through the jump hosts if there are any, and checks that the login runs
- * commands as root. Throws Failure if either fails.
+ * Connects to a member's host, through any jump hosts, and checks that the login runs commands as root.
+ * Throws Failure. Also runs `firstCommand`, whose result answers the first `run` if that is the same command.
  */
 export const openSessionOver = async (
   member: string,
@@ -331,7 +331,7 @@ export const openReachable = async (
 
 /**
  * Opens a session for each member, in their order. If any fails, closes the others and throws one Failure
- * that names every unreachable host.
+ * that names every host that failed.
  */
 export const openAll = async (
   members: readonly Pick<Member, 'name' | 'ssh'>[],
@@ -352,7 +352,7 @@ export const openSession = async (
   return session
 }
 
-/** Parses the private key and the certificate. Throws Failure if the key is unusable. */
+/** Parses the key and certificate. Keeps the agent only without a key. Throws Failure for a bad key. */
 const parseCredentials = ({
   privateKey = '',
   passphrase,

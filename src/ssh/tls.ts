@@ -15,9 +15,9 @@ export interface TlsClient {
 }
 
 /**
- * Returns the status of a GET request over a new TLS connection from the host of `session`. Only a response
- * proves that the server accepts the client's certificate, because TLS 1.3 rejects it after the handshake.
- * Rejects with OpenFailure or node:tls's error.
+ * Returns the status of a GET over a new TLS connection from the host of `session`. Verifies the server only
+ * with `ca`. Only a response proves that the client's certificate is accepted: TLS 1.3 rejects it after the
+ * handshake. Rejects on any error.
  */
 export const httpsStatus = async (
   session: Pick<HostSession, 'openTcp'>,

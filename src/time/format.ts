@@ -1,4 +1,4 @@
-/** Formats the progress of a transfer: `12.3 of 22.5 MB (54 %)`. */
+/** Formats the progress of a transfer: `12.3 of 22.5 MB (54 %)`, or `12.3 MB` without a total. */
 export const formatByteProgress = (bytes: number, total: number | undefined): string =>
   total === undefined || total === 0
     ? formatMegabytes(bytes)

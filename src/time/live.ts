@@ -20,8 +20,8 @@ interface Entry {
 }
 
 /**
- * Returns a tracker of what a run is doing. While work runs in the tracker's `during`, `report` is called
- * every `everyMs` with the current activities and their duration. The timer does not keep the process alive.
+ * Returns a tracker of what a run is doing. Within its `during`, `report` gets the activities, or else the
+ * title, and their duration every `everyMs`. The end of `during` clears all activities.
  */
 export const makeActivityReporter = (
   report: (text: string, ms: number) => void,

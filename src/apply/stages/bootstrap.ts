@@ -30,11 +30,11 @@ import { installRelease } from '../release.js'
 import { waitUntilActive } from '../serving.js'
 
 /**
- * Starts the members of a new cluster without waiting for readiness, which needs a quorum (etcd
- * server/etcdmain/etcd.go). Throws Failure. The member with the lowest peer URL starts first, and the others
- * once it listens. Members that start at the same instant would lose a second for each peer: each asks its
- * peers, in the order of their URLs, whether it was started before, and answers nobody meanwhile (etcd
- * server/etcdserver/cluster_util.go, isMemberBootstrapped).
+ * Enables and starts the members of a new cluster without waiting for readiness, which needs a quorum (etcd
+ * server/etcdmain/etcd.go). Throws Failure. The lowest peer URL starts first, the others once it listens.
+ * Members that start together lose a second for each peer: each asks its peers, in URL order, whether it was
+ * started before, and answers nobody meanwhile (etcd server/etcdserver/cluster_util.go,
+ * isMemberBootstrapped).
  */
 export const startNewCluster = async (
   items: readonly StageItems['bootstrap'][],
@@ -131,9 +131,9 @@ export const requireWalOnceActive = async (
 const NOTHING_STARTED = 'no member was started by this run'
 
 /**
- * Carries out the planned preparations on all hosts at once: user and directories with a check of the disk,
- * then bootstrap marker, release and unit. Certificates are installed last, and only if etcd has rejected
- * none of them. Throws Failure.
+ * Does what is planned on all hosts at once: user, directories with a disk check, setting a failed start
+ * aside, bootstrap marker, release, unit. Certificates come last, and only if etcd has rejected none. Throws
+ * Failure.
  */
 export const prepareHosts = async (
   items: readonly Pick<StageItems['prepare'], 'member' | 'act'>[],

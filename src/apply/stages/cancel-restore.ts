@@ -50,8 +50,8 @@ export const cancelRestore = async (
 }
 
 /**
- * Returns the layout that an unfinished restore has used, which may differ from the inputs. It is read from
- * this host's unit, or else from another host's. Returns undefined if no host has a unit.
+ * Returns the layout that an unfinished restore has used, which may differ from the inputs: this host's if it
+ * has a unit, else that of the first host with one. Undefined if none has a unit.
  */
 const layoutOfRestore = ({ desired, observed }: ApplyContext, host: HostObserved): Layout | undefined => {
   const model = [host, ...observed.hosts].find(({ service }) => service.unit)
@@ -80,9 +80,9 @@ const mustNotBeCommitted = async ({ unchangedState }: ApplyContext, host: Host):
 }
 
 /**
- * Puts the old data back on these hosts, starts the members that were running, lets backups delete the
- * snapshot again, and runs `after-member`, whose failure is only a warning. Removes the records of the
- * restore last. Throws Failure.
+ * Puts the old data back on `hosts`, and starts the members that were running. Then, on every host,
+ * unprotects the snapshots and runs `after-member`, whose failure only warns. Removes the restore's records
+ * last. Throws Failure.
  */
 const putOldClusterBack = async (context: ApplyContext, hosts: readonly Host[]): Promise<void> => {
   const { desired, signal, warn } = context

@@ -272,8 +272,8 @@ export const stageRestarts = (items: readonly Staged[], context: ApplyContext): 
   )
 
 /**
- * Stages the release and files for the restart of one member, and has the etcd that will run try its flags
- * and certificate. Throws Failure.
+ * Stages a member's new layout, or else its release and files, and has the etcd that will run try the flags.
+ * If the layout is ours and stays, etcd also tries a certificate that the change affects. Throws Failure.
  */
 const stageMember = async ({ parts }: Staged, context: ApplyContext, host: HostContext): Promise<void> => {
   if (parts.includes('layout')) return stageNewLayout(context, host)
@@ -287,7 +287,10 @@ const stageMember = async ({ parts }: Staged, context: ApplyContext, host: HostC
   await awaitAllThenThrowFirst(work)
 }
 
-/** Stages the files that a restart swaps in, once etcd has accepted the flags and any new certificate. */
+/**
+ * Stages the files that a restart swaps in, once etcd has accepted the flags and any new certificate. An
+ * adopted member's certificates are staged untried.
+ */
 const stageFiles = async (
   context: ApplyContext,
   host: HostContext,

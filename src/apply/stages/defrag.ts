@@ -42,7 +42,10 @@ export const compactHistory = async (
   context.say(`the history before revision ${newest} is gone`)
 }
 
-/** Compacts to a revision through one member, and waits until that member is done. Throws Failure. */
+/**
+ * Compacts to a revision through one member, and waits until that member is done. A revision that is already
+ * compacted counts as success. Throws Failure.
+ */
 const compactThrough = async (context: ApplyContext, host: HostContext, revision: string): Promise<void> => {
   const { member, site } = host
   const { observed } = context

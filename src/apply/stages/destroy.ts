@@ -26,7 +26,10 @@ const runDestroyStepOnHosts = <I extends Item>(
   return onAllHosts(hosts, `${state}, and the same inputs continue from there`, report, context.signal)
 }
 
-/** Stops and disables all members. Throws Failure. */
+/**
+ * Stops and disables all members, after each host has recorded its member's directories, cluster ID and
+ * revision for a later restore. Throws Failure.
+ */
 export const shutDownMembers = (
   items: readonly StageItems['shut-down'][],
   context: StageContext,

@@ -82,8 +82,8 @@ const removeFromMemberList = async (
 }
 
 /**
- * Adds new members one at a time: each starts as a learner, and is promoted once it has caught up. Throws
- * Failure.
+ * Adds new members one at a time: each starts as a learner, and is promoted once it has caught up. Also
+ * removes its first-start drop-in or, in our layout, makes its unit require the WAL. Throws Failure.
  */
 export const joinMembers = async (
   items: readonly StageItems['join'][],
@@ -253,7 +253,10 @@ const judgeRaftSnapshotMembers = (
   return snapshot === undefined || sameRaftMembers(snapshot.raft, snapshot.listed) ? 'right' : 'old'
 }
 
-/** Prepares the hosts of new members, after setting aside any data of removed ones. Throws Failure. */
+/**
+ * Prepares the hosts of new members, in our layout or another tool's. First stops and disables any removed
+ * member there, and sets its data aside. Throws Failure.
+ */
 export const prepareJoiningHosts = async (
   items: readonly StageItems['make-ready'][],
   context: ApplyContext,

@@ -38,8 +38,8 @@ export const relocate = async (
 const HOST_GOES_ON = 'its host keeps trying to finish or undo the move, and the next run waits for that'
 
 /**
- * Moves one member's data to other directories and starts it there. If that fails, its host undoes the move,
- * and this throws Failure.
+ * Moves one member's data to other directories and starts it there with its new unit. First checks the disk
+ * if the WAL moves. Throws Failure; the host undoes a move that fails.
  */
 const relocateMemberData = async (
   context: ApplyContext,

@@ -153,16 +153,16 @@ export const prepareRestoreHosts: Executor = (items, context) =>
   })
 
 /**
- * Builds each member's new data from the snapshot, beside the old data. Also opens the snapshot in a
- * temporary etcd, as the reference for the later check. Throws Failure.
+ * Sends each host the snapshot and TLS files for the closed start, and builds its new data beside the old.
+ * Hashes the snapshot in a temporary etcd, for the later check. Throws Failure.
  */
 export const buildRestoreData: Executor = (items, context) =>
   buildRestoreDataOn(context, hostsOfItems(context, items))
 
 /**
- * Copies the snapshot to these hosts, and builds each member's new data from it with a raised revision. Also
- * hashes the snapshot in a temporary etcd, and keeps the result in `context.restore.reference` to check the
- * members against. Throws Failure.
+ * Sends these hosts the snapshot and TLS files for the closed start, and builds their new data with a raised
+ * revision. Also hashes the snapshot in a temporary etcd, and keeps the result in
+ * `context.restore.reference`. Throws Failure.
  */
 const buildRestoreDataOn = async (context: RestoreContext, hosts: readonly HostContext[]): Promise<void> => {
   const [work, { deliver, examine, pems }] = [context.restore, restoreSourceOf(context)]
@@ -198,7 +198,7 @@ const buildRestoreDataOn = async (context: RestoreContext, hosts: readonly HostC
 
 /**
  * Protects the snapshot from deletion, runs `before-member` for all, and records the restore on each host,
- * which keeps etcd from starting. Then stops the members, the leader last. Throws Failure.
+ * which keeps etcd from starting. Then stops or kills the members, the leader last. Throws Failure.
  */
 export const stopOldMembers: Executor = async (items, context) => {
   const [work, hosts] = [context.restore, hostsOfItems(context, items)]
@@ -229,8 +229,8 @@ export const stopOldMembers: Executor = async (items, context) => {
 const LARGEST_DATABASE = 8 * 1024 ** 3
 
 /**
- * Renames the old data on all hosts and reads its revision. Builds the new data again if its revision is not
- * far enough above the old one. Throws Failure.
+ * Renames the old data on all hosts, and keeps its highest revision in `context.restore.record`. Builds the
+ * new data again if it is not far enough above that revision. Throws Failure.
  */
 export const setAllOldDataAside: Executor = async (items, context) => {
   const [work, hosts] = [context.restore, hostsOfItems(context, items)]
@@ -260,8 +260,8 @@ export const setAllOldDataAside: Executor = async (items, context) => {
 }
 
 /**
- * Runs the restored members while no client can reach them, to check their data, clear their alarms and write
- * a key. Throws Failure.
+ * Runs the restored members closed to clients: checks their data and a write, clears alarms and a downgrade,
+ * and revokes leases if asked to. Throws Failure.
  */
 export const runRestoreTrial: Executor = async (items, context) => {
   const { say, signal, desired, observed } = context
@@ -301,8 +301,8 @@ export const commitRestore: Executor = async (items, context) => {
 }
 
 /**
- * Moves the restored data into place, starts the members, and disables etcd on hosts that leave. Waits for
- * the members if the plan checks their health, then runs `after-member` for all. Throws Failure.
+ * Moves the restored data into place, starts the members, and disables etcd on hosts that leave. If the plan
+ * checks health, waits and reports the downtime. Then runs `after-member` for all. Throws Failure.
  */
 export const startRestoredMembers: Executor = async (items, context) => {
   const [{ record }, hosts] = [context.restore, hostsOfItems(context, items)]
@@ -367,8 +367,8 @@ export const finishRestore: Executor = async (items, context) => {
 }
 
 /**
- * Undoes a restore that failed or was cancelled before its commit: puts the old data back, starts the members
- * that ran, and runs `after-member`. Returns `error` with the state of the hosts, for the caller to throw.
+ * Undoes an uncommitted restore: puts the old data back, starts the members that ran, unprotects the
+ * snapshot, runs `after-member`. Failures only warn. Returns `error` with the hosts' state, to be thrown.
  */
 export const undoRestore = async (context: RestoreContext, error: unknown): Promise<unknown> => {
   const { desired, cleanupSites, warn } = context

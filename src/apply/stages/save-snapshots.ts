@@ -51,7 +51,7 @@ export interface SavingMember {
   readonly access: EtcdctlAccess
 }
 
-/** Returns the minor version before the one that the members run, as X.Y.0. */
+/** Returns the minor version before the first member's, as X.Y.0; 3.5.0 if that one is unknown. */
 export const minorBefore = (statuses: readonly StatusEntry[]): string => {
   const { major, minor } = parseVersion(statuses[0]?.version ?? '') ?? { major: 3, minor: 6 }
   return formatVersion({ major, minor: minor - 1, patch: 0 })
@@ -221,8 +221,8 @@ export const saveRaftSnapshots = async (items: readonly Item[], context: ApplyCo
 }
 
 /**
- * Cancels a downgrade that an earlier run has left enabled, unless it leads to the requested minor version.
- * Then removes the files that record it on the hosts. Throws Failure.
+ * Cancels a downgrade that an earlier run has left enabled, unless it leads to the requested minor version,
+ * and waits for the cluster version if all are up. Removes the hosts' notes of it. Throws Failure.
  */
 export const cancelLeftDowngrade = async (_: readonly Item[], context: ApplyContext): Promise<void> => {
   const { desired, observed, hosts } = context

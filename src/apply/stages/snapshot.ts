@@ -120,7 +120,10 @@ const takeAndLogSnapshot = async (
 
 const PROGRESS_KEY = 'snapshot'
 
-/** Copies a snapshot to the runner and returns the path there. Returns undefined if no copy is requested. */
+/**
+ * Copies a snapshot to the runner, encrypted if the inputs ask for that, and returns the path there. Returns
+ * undefined if no copy is requested.
+ */
 const downloadSnapshot = async (
   { desired: { snapshot: policy }, say, live, seal }: ApplyContext,
   { site }: HostContext,

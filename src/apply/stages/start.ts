@@ -106,7 +106,10 @@ const waitUntilServing = async (
   return { serving, others: starting.filter((host) => !serving.includes(host)) }
 }
 
-/** Asks systemd whether a started member is active, still waiting, or has exited. */
+/**
+ * Asks systemd whether a started member is active, waiting or has ended. With `refused`, the error of its
+ * start command, it counts as ended unasked.
+ */
 const readStartState = async (host: HostContext, refused: string | undefined): Promise<Started> => {
   if (refused !== undefined) return { host, is: 'ended', why: refused }
   const state = await serviceState(host.site)

@@ -36,8 +36,8 @@ export interface AdoptedRenewal {
 }
 
 /**
- * Forecasts an adopted member's TLS files after a renewal: marks both certificates as newly issued, by giving
- * them `names`. They keep their old text, because the CA stays the same.
+ * Forecasts an adopted member's TLS files after a renewal: an empty `names` field marks both certificates as
+ * newly issued. Their old text stays, because the CA is the same.
  */
 export const withRenewedInPlace = (files: HostObserved['files']): HostObserved['files'] => {
   const foreseen = (file: PlacedFile | undefined) => file && { ...file, names: '' }
@@ -184,8 +184,8 @@ const keyWarnings = (desired: Desired, pair: FoundPair, isSharedAfter: boolean):
 }
 
 /**
- * Decides whether one key and its certificate are renewed. If they cannot be, a change that an input asks for
- * blocks the plan; a renewal that is only due, or needs another CA, gives a warning.
+ * Decides whether a key and its certificate are renewed, and adds `keyWarnings`. An impossible renewal blocks
+ * the plan if an input asks for it; one that is only due, or needs another CA, gives a warning.
  */
 const decidePairRenewal = (
   desired: Desired,

@@ -24,8 +24,8 @@ import { layoutFindings, overrideRemarks, adoptedUnitWarnings } from './remarks.
 import { type AdoptedMember, pendingEditFindings, startOf } from './start.js'
 
 /**
- * Plans our drop-in for an adopted member twice: as the inputs ask for it (`asked`), and as if no input were
- * set (`unasked`). `runs` is the version that the member runs.
+ * Plans our drop-in for an adopted member twice: as the inputs ask (`asked`), and as if no input were set
+ * (`unasked`). `runs` is the member's running version.
  */
 const planAskedAndUnaskedDropIns = (desired: Desired, member: Member, host: AdoptedMember, runs: string) => {
   const { layout, release, etcd } = desired
@@ -44,9 +44,7 @@ const planAskedAndUnaskedDropIns = (desired: Desired, member: Member, host: Adop
   return { asked, unasked: planDropIn(start, { ...present, version: runs }) }
 }
 
-/**
- * Returns a text that is equal for two planned drop-ins if they have the same changes, findings and program.
- */
+/** Returns a planned drop-in's changes, findings and program as one text, for comparing. */
 const dropInFingerprint = ({ changes, findings, program }: DropInPlan): string =>
   JSON.stringify([changes, findings, program])
 
@@ -126,7 +124,8 @@ const adoptedDataFindings = ({ layout }: Desired, { hasMemberData }: AdoptedMemb
   })
 
 /**
- * Returns the changes to an adopted member, as a `MemberChange`. `desired` must have that member's layout.
+ * Compares an adopted member with the inputs. Returns its `MemberChange`: reasons to restart or renew,
+ * drop-in, findings, warnings and notes. `desired` must have that member's layout.
  */
 export const adoptedChange = (
   desired: Desired,

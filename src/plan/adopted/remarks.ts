@@ -9,9 +9,7 @@ import { unitRequiresWal } from '../../etcd/unit.js'
 import { type HostFinding, when } from '../findings.js'
 import { type AdoptedMember, startOf } from './start.js'
 
-/**
- * Returns the last value that a member's unit and drop-ins give a key, in any section; empty if none does.
- */
+/** Returns a key's last value in a member's unit and drop-ins, in any section; empty if there is none. */
 const unitValue = ({ service }: AdoptedMember, name: string): string =>
   parseUnit(service.unit?.text ?? '').findLast(({ key }) => key === name)?.value ?? ''
 
@@ -19,7 +17,7 @@ const unitValue = ({ service }: AdoptedMember, name: string): string =>
 const hasSandbox = (host: AdoptedMember): boolean =>
   ['strict', 'full'].includes(unitValue(host, 'ProtectSystem'))
 
-/** Reports inputs that contradict the member's layout, which no drop-in changes. */
+/** Reports a `data-dir`, `wal-dir`, `service-user` or `hardening` that no drop-in can give the member. */
 export const layoutFindings = (desired: Desired, host: AdoptedMember): readonly HostFinding[] => {
   const { givenLayout: given = {}, etcd } = desired
   const { layout } = host.adopted
@@ -99,9 +97,9 @@ const ownerNote = ({ adopted: { units, config } }: AdoptedMember): string => {
 }
 
 /**
- * Returns notes and warnings for an adopted member: which tool wrote its unit, and which program and settings
- * of that tool our drop-in overrides. `runs` is the member's version. `unasked` is the drop-in planned as if
- * no input were set; undefined if this run replaces the drop-in.
+ * Returns notes and warnings for an adopted member on version `runs`: which tool wrote its unit, which
+ * program and later edits our drop-in hides, and the findings and unmet inputs of `unasked`. That is the
+ * drop-in planned without inputs; undefined if this run replaces the drop-in.
  */
 export const overrideRemarks = (host: AdoptedMember, runs: string, unasked: DropInPlan | undefined) => {
   const { program, layout } = host.adopted

@@ -31,8 +31,8 @@ export const bootstrapFindings = (desired: Desired, observed: Observed): readonl
 ]
 
 /**
- * Reports what would keep a new member from starting on its host. Its data and log directories must be empty,
- * unless `expectsFiles` says that an interrupted run, or a member that it replaces, has left files there.
+ * Reports what would keep a new member from starting on its host. Its data and WAL directories must be empty,
+ * unless `expectsFiles` says that an interrupted run or a replaced member has left files there.
  */
 export const newMemberFindings = (
   desired: Desired,

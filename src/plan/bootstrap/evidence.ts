@@ -85,7 +85,7 @@ export const layoutInUnit = (desired: Desired, host: HostObserved): Layout => {
   return { ...layout, ...keptDirectories({ ...desired, leftOut: KEPT_INPUTS }, [present]) }
 }
 
-/** Classifies the traces of etcd on a member's host, including whether its peer port answers other hosts. */
+/** Classifies a member's host by its traces of etcd: data, marker, unit, processes and peer port. */
 export const evidenceOf = (desired: Desired, observed: Observed, member: Member): Evidence => {
   const host = hostOf(observed, member)
   const { dataDir } = desired.layout
@@ -216,8 +216,8 @@ export const dormantEvidence = (
 }
 
 /**
- * Reports a peer address that answers although nothing on the host listens there. It may be an etcd in a
- * container, or another machine with that address.
+ * Reports a peer address that answers although nothing on the host listens there: an etcd in a container, or
+ * another machine. Reports nothing while the member of this bootstrap is starting.
  */
 const unexplainedListener = (
   { etcd }: Desired,

@@ -31,7 +31,7 @@ const membersLine = ({ members }: Pick<Desired, 'members'>): string =>
     .sort()
     .join(',')}`
 
-/** Checks whether two markers belong to the same bootstrap, ignoring whitespace and the version. */
+/** Checks whether two markers are equal, apart from the version and whitespace around lines. */
 export const sameMarker = (a: string, b: string): boolean => withoutVersion(a) === withoutVersion(b)
 
 /** Returns a marker on one line, for messages. */

@@ -116,8 +116,8 @@ const membershipClause = (cluster: Observed['cluster'], { listed }: HostState): 
 }
 
 /**
- * Returns the advice for a host that has lost its data. It depends on whether a quorum, a minority or none of
- * the hosts still have data.
+ * Returns the advice for a host without data. It depends on whether its etcd still runs, and on whether a
+ * quorum, a minority or none of the hosts have data.
  */
 const adviceToHostWithoutData = (
   remaining: Remaining,
@@ -245,8 +245,8 @@ export const judgeSituation = (desired: Desired, observed: Observed): Situation 
 }
 
 /**
- * Returns findings for the new hosts whose data or other etcd keeps them from joining a running cluster.
- * Undefined if there are none, no cluster answers, or the host of a listed member has a problem too.
+ * Returns a `mixed` situation if data, a marker or another etcd keeps new hosts from joining a running
+ * cluster. Undefined if no cluster answers, or the host of a listed member has a problem too.
  */
 const unfitNewHosts = (
   desired: Desired,
@@ -320,10 +320,9 @@ const withDormantEtcds = (
 }
 
 /**
- * Returns findings if hosts have the bootstrap marker and no data, although the members once formed a
- * cluster; otherwise undefined. A run that dies late leaves the markers, so hosts that later lose their data
- * seem never to have started. Starting a majority of them empty would destroy every write that the minority
- * has.
+ * Returns a `mixed` situation if hosts have the bootstrap marker and no data, although the members once
+ * formed a cluster. A run that dies late leaves the markers, so hosts that later lose their data seem never
+ * to have started. Starting a majority of them empty would destroy every write that the minority has.
  */
 const lostDataDespiteMarker = (
   desired: Desired,
@@ -386,10 +385,7 @@ const SEVERAL_CLUSTERS_ADVICE: Advice = {
   member: 'list only the members of one cluster in hosts',
 }
 
-/**
- * Builds the verdict that the hosts are in a contradictory state (`mixed`), with one finding for each entry
- * of `evidence`.
- */
+/** Returns a contradictory (`mixed`) situation, with a finding for each entry of `evidence`. */
 const mixedSituation = (summary: string, evidence: readonly Evidence[], advice: Advice): Situation => ({
   kind: 'mixed',
   summary,

@@ -137,9 +137,9 @@ export interface ChangeOptions extends Pick<PlanOptions, 'now'> {
 }
 
 /**
- * Plans the fewest changes that bring an existing cluster to `desired`, with restarts one member at a time.
- * The plan is blocked if a rolling restart cannot do that, or not safely. `waypoints` are the desired states
- * of the run's later steps.
+ * Plans the fewest changes that bring an existing cluster to `desired`, one restart at a time; blocked if
+ * that is impossible or unsafe. Plans no restart if new certificates may restore a lost quorum. `waypoints`
+ * are the run's later targets.
  */
 export const planChange = (
   desired: Desired,
@@ -243,7 +243,7 @@ const deadLinkFindings = (
   return linkFindings(desired, observed, new Map(restored), rejected)
 }
 
-/** Refuses differences that no restart can change, such as a member's name or user. */
+/** Refuses what no restart can change: the member list, a member's identity, or trust in the CA. */
 const refusalOfImpossible = ({ desired, observed, changes, trust }: Assessment): BlockedPlan | undefined =>
   blockedIfAny('the cluster differs from the inputs in ways that restarting its members cannot change', [
     ...membershipFindings(desired, observed),
@@ -251,7 +251,10 @@ const refusalOfImpossible = ({ desired, observed, changes, trust }: Assessment):
     ...trust.findings,
   ])
 
-/** Plans only the certificates and tools that may bring the quorum back; undefined if none are needed. */
+/**
+ * Plans a step without restarts whose certificates and tools may bring the quorum back. Undefined if the
+ * quorum holds, or they cannot help.
+ */
 const planQuorumRepair = (change: Assessment): ReadyPlan | undefined => {
   if (!change.repairsQuorum) return undefined
   const { desired, observed, releases, trust, readiness } = change
@@ -272,7 +275,10 @@ const planQuorumRepair = (change: Assessment): ReadyPlan | undefined => {
 
 const NO_QUORUM = 'the cluster has no quorum until these members are back'
 
-/** Refuses a release that the members cannot be brought to, in this step or a later one of the run. */
+/**
+ * Refuses a release that the members cannot be brought to, in this step or a later one. That includes an
+ * upgrade of a member that is down with an incomplete member list.
+ */
 const refusalOfRelease = (change: Assessment): BlockedPlan | undefined => {
   const { desired, observed, releases, rolling, release, staleAdvice } = change
   const advice = staleAdvice === undefined ? '' : `${staleAdvice}; to downgrade anyway: `

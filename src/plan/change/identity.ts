@@ -70,9 +70,8 @@ const lostDataFindings = (desired: Desired, member: Member, host: HostObserved):
 }
 
 /**
- * Reports a name, directory or peer URL that differs from the inputs, or only that the member uses a config
- * file. The peer URL is skipped if the member list is known (`listed`), or the member listens at the
- * requested URL.
+ * Reports a name, directory or peer URL that differs from the inputs. The peer URL is skipped if the member
+ * list is known (`listed`) or the member listens there. If it uses a config file, reports only that.
  */
 const identityFlagFindings = (
   desired: Desired,
@@ -164,7 +163,7 @@ const IDENTITY_FLAGS = {
 
 type IdentityFlag = keyof typeof IDENTITY_FLAGS
 
-/** Reports a member that runs as another user than `service-user`. */
+/** Reports a member whose unit, or without one its data directory, has another user than requested. */
 const serviceUserFindings = (
   { layout }: Desired,
   { service, dataDir }: HostObserved,
@@ -300,10 +299,7 @@ const highestRaftPosition = ({ statuses = [] }: ClusterObserved) => {
       }
 }
 
-/**
- * Returns the clause "and the cluster is at term T, index I", with the highest values that any member
- * reports.
- */
+/** Returns "and the cluster is at term T, index I", with the highest values that members report. */
 const describeRaftPosition = (cluster: ClusterObserved): string => {
   const raft = highestRaftPosition(cluster)
   return `and the cluster is at term ${raft?.term}, index ${raft?.index}`

@@ -13,9 +13,9 @@ import { when } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
 
 /**
- * Checks whether the member's key or certificate is missing, broken, not valid now by every clock, or trusted
- * by no member. etcd reads both files at each handshake (client/pkg/transport/listener.go), so such a member
- * gets no new connection, and replacing them does no harm. In doubt, returns false.
+ * Checks whether the member's peer key or certificate is missing, broken, out of date on all clocks or
+ * trusted by no member, or its server certificate has expired. etcd reads the files at each handshake
+ * (client/pkg/transport/listener.go), so replacing them then does no harm. False in doubt.
  */
 export const isCutOff = (host: HostObserved, hosts: readonly HostObserved[], now: Date): boolean => {
   const { handshake, pairRefused } = host

@@ -73,10 +73,7 @@ export const memberChange = (
     : changeInOurLayout(forMember, observed, member, context)
 }
 
-/**
- * Compares a member in this action's own layout with `desired`, and groups the differences by how they are
- * fixed.
- */
+/** Does `memberChange` for a member in this action's own layout. */
 const changeInOurLayout = (
   desired: Desired,
   observed: Observed,

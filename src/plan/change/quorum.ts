@@ -15,9 +15,8 @@ import { rejectedSourceCause } from './links.js'
 import type { MemberChange } from './member.js'
 
 /**
- * If the member runs with a CA that no other member has, returns the kind, problem and advice that say so, to
- * replace those of a finding that it is down: starting it again would not help. Otherwise returns an empty
- * object.
+ * If the member runs with a CA that no other member has, returns the kind, problem and advice that replace
+ * those of a finding that it is down: a start would not help. Otherwise returns {}.
  */
 export const differentCaCause = (
   { layout }: Pick<Desired, 'layout'>,
@@ -191,7 +190,7 @@ export const judgeReadiness = (
   }
 }
 
-/** Translates the change of a member into the kinds of work that its host is checked for. */
+/** Returns what `checkHost` needs for a member's change: the kinds of work, and a snapshot's size. */
 const plannedWork = (
   desired: Desired,
   observed: Observed,

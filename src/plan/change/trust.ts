@@ -12,11 +12,10 @@ export interface Trust {
 }
 
 /**
- * Returns whether certificates may be renewed now, and findings for members that would be rejected while
- * `ca-cert` is rolled out. etcd reads its CA file once, and its certificate at every handshake
- * (client/pkg/transport/listener.go). So each certificate must be valid under both the old and the new file:
- * a CA is never removed while certificates from it are in use, and a new CA signs only once every member
- * trusts it.
+ * Returns whether certificates may be renewed now, and findings for members, or else notes on clients, that a
+ * rollout of `ca-cert` would lock out. etcd reads its CA file once, and its certificate at every handshake
+ * (client/pkg/transport/listener.go). So a CA is never removed while members have certificates from it, and a
+ * new CA signs only once every member trusts it.
  */
 export const judgeTrust = (desired: Desired, all: readonly HostObserved[]): Trust => {
   const { certificates } = desired

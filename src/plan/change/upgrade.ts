@@ -92,9 +92,7 @@ export const describeWaypoint = (previous: Desired, target: Target): string => {
 export const laterReleases = (desired: Desired, later: readonly Desired[]): readonly Desired[] =>
   later.filter(({ release }, index) => release.version !== (later[index - 1] ?? desired).release.version)
 
-/**
- * Reports what would block the later releases of an upgrade, as far as that is known before the first change.
- */
+/** Reports what is already known to block the later releases of an upgrade: archive, flags, rules. */
 export const laterFindings = (
   desired: Desired,
   later: readonly Desired[],

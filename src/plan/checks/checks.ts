@@ -79,9 +79,7 @@ export const alarmFindings = (cluster: ClusterObserved | undefined): readonly Fi
 const memberNameOrId = (cluster: ClusterObserved | undefined, memberId: string): string =>
   cluster?.members.find(({ id }) => id === memberId)?.name || memberId
 
-/**
- * Reports databases near the requested quota, which would fail the first health check of a rolling restart.
- */
+/** Reports databases near the requested quota, which would fail a rolling restart's health check. */
 export const quotaFindings = (
   desired: Pick<Desired, 'etcd'>,
   cluster: ClusterObserved | undefined,
@@ -170,16 +168,13 @@ export const clockCheck: Check = {
 const clockDiffersFromRunner = ({ clockSkewMs, clockErrorMs }: HostObserved): boolean =>
   Math.abs(clockSkewMs) - clockErrorMs > MAX_SKEW_MS
 
-/**
- * Checks whether the clocks of two hosts are at most `MAX_SKEW_MS` apart, allowing for the errors of
- * measurement.
- */
+/** Checks whether two hosts' clocks are at most `MAX_SKEW_MS` apart, allowing for measuring errors. */
 const clocksAgree = (a: HostObserved, b: HostObserved): boolean =>
   Math.abs(a.clockSkewMs - b.clockSkewMs) - a.clockErrorMs - b.clockErrorMs <= MAX_SKEW_MS
 
 /**
- * Reports a host whose clock is too far ahead of another host's. Hosts that differ from the runner are
- * skipped, because they have their own finding.
+ * Reports a host whose clock is too far ahead of another host's. It is not compared with hosts whose clocks
+ * differ from the runner's, because those have their own finding.
  */
 const hostSkewFindings = (host: HostObserved, hosts: readonly HostObserved[]): readonly HostFinding[] => {
   const behind = hosts.find(
@@ -196,7 +191,7 @@ const hostSkewFindings = (host: HostObserved, hosts: readonly HostObserved[]): r
   ]
 }
 
-/** Formats a clock difference: "7.0 s behind". */
+/** Formats a clock difference: "7.0 s ahead of" if positive, otherwise "7.0 s behind". */
 const describeSkew = (ms: number): string =>
   `${formatDuration(Math.abs(ms))} ${ms > 0 ? 'ahead of' : 'behind'}`
 

@@ -98,7 +98,7 @@ export const environmentFindings = (
   ]
 }
 
-/** Reports a `force-new-cluster` setting that was left in place after a repair. */
+/** Reports a member whose next start would use `force-new-cluster`, as left over from a repair. */
 export const forceFlagFindings = (desired: Desired, host: HostObserved): readonly HostFinding[] => {
   const start = host.adopted ? undefined : nextStartOf(desired, host)
   // A drop-in may start another command than the unit.
@@ -280,8 +280,8 @@ export interface EnvironmentRemarks {
 const PROXY_SETTINGS: readonly string[] = [...PROXY_VARIABLES, 'NO_PROXY', 'no_proxy']
 
 /**
- * Returns notes on the variables that members inherit, because their units do not show them. Warns of those
- * that differ between members.
+ * Returns notes on the variables that members inherit: in effect, changed by the next start, or ignored.
+ * Warns of those that differ between members, and of harmful GODEBUG settings.
  */
 export const environmentRemarks = (desired: Desired, observed: Observed): EnvironmentRemarks => {
   const members = desired.members.map((member) => {
@@ -327,10 +327,7 @@ export const environmentRemarks = (desired: Desired, observed: Observed): Enviro
   }
 }
 
-/**
- * Returns the variables of the running process, filtered by `relevantVariables`; undefined if they are
- * unknown.
- */
+/** Returns the `relevantVariables` of the running process; undefined if they are unknown. */
 const runningVariables = ({ environment }: HostObserved): readonly Variable[] | undefined => {
   const now = environment && processVariables(environment)
   return now && relevantVariables(now)
@@ -360,7 +357,7 @@ const describeVariable = (variables: readonly Variable[], name: string): string 
   return `${variable.value === undefined ? 'with it' : variable.value} (${variable.source})`
 }
 
-/** Returns where a variable of the process is set, by looking it up among those of the next start. */
+/** Returns a process variable's source: that of an equal one in `next`, or else its own. */
 const variableSource = (variable: Variable, next: readonly Variable[]): string =>
   next.find(({ name, value }) => name === variable.name && value === variable.value)?.source ??
   variable.source

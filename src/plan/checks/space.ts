@@ -179,7 +179,7 @@ const unwritableFinding = ({ path }: SpaceNeed): HostFinding => ({
   next: 'mount its file system read-write, or choose another directory',
 })
 
-/** Groups needs by file system. A directory on an unknown file system forms its own group. */
+/** Groups needs by file system, and drops empty ones. An unknown file system counts as a separate one. */
 const byFileSystem = (places: readonly SpaceNeed[]): readonly (readonly SpaceNeed[])[] => {
   const groups = new Map<string, SpaceNeed[]>()
   for (const place of places) {

@@ -37,9 +37,9 @@ interface SnapshotSource {
 }
 
 /**
- * Plans a backup: a snapshot on a healthy follower, or on the leader if there is none. Neither a member that
- * is down nor the alarm NOSPACE blocks it. If members hold different data, it is taken from the majority,
- * and blocked if there is none.
+ * Plans a snapshot on a healthy follower, else on the leader, and the deletions of `remove-old-data`. Neither
+ * a member that is down nor NOSPACE blocks it. If the members' data differs, it uses the majority's, and is
+ * blocked without one.
  */
 export const planBackup = (desired: Desired, observed: Observed): Plan => {
   const { cluster } = observed
@@ -217,7 +217,7 @@ export const snapshotClusterFindings = (
   ...authenticationFindings(observed, purpose),
 ]
 
-/** Checks that the chosen host can store and verify the snapshot. */
+/** Reports what keeps the chosen host from storing and verifying the snapshot. */
 const snapshotHostFindings = (
   desired: Desired,
   observed: Observed,

@@ -107,8 +107,8 @@ const silentFindings = (
     })
 
 /**
- * Reports a host that has an unconfirmed change. If its member is among the `members` to defragment, it also
- * reports missing data, and too little space for the new database.
+ * Reports a host's first obstacle: an unconfirmed change or, if its member is among the `members` to
+ * defragment, missing data or too little space. A recovery from NOSPACE checks the space later.
  */
 const defragHostFindings = (
   desired: Desired,
@@ -160,7 +160,10 @@ const defragDowntimeFindings = (
     ...ALLOW_DOWNTIME,
   })
 
-/** Plans the defragmentation of databases with enough unused space, or returns all reasons that block it. */
+/**
+ * Plans the defragmentation of databases with enough unused space, or refuses it. With `recover-space`, a
+ * full database is also compacted, and its alarm disarmed.
+ */
 export const planDefrag = (desired: Desired, observed: Observed): Plan => {
   const { cluster, hosts } = observed
   const existing = { ...desired, etcd: { ...desired.etcd, clusterState: 'auto' as const } }

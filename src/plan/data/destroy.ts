@@ -238,9 +238,7 @@ const dependentWarnings = ({ member, home, wantedBy }: MemberToDestroy): readonl
       `${member}: ${visibleLine(unit)} wants ${home.serviceName}.service, and will not be able to start it`,
   )
 
-/**
- * Returns notes on what `destroy` leaves on all hosts and, if `confirm` is empty, on the value that it needs.
- */
+/** Returns notes on what `destroy` leaves on all hosts, and on the value that an empty `confirm` needs. */
 const generalDestroyNotes = (clusterId: string, confirm: string): readonly string[] => [
   'snapshots, certificates, releases and the service user stay on the hosts',
   ...when(

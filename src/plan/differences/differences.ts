@@ -108,7 +108,7 @@ const servedCertificateDifferences = (
   return [{ aspect: 'certificate', detail }]
 }
 
-/** Checks that the private key exists, has mode 0600, and belongs to the service user. */
+/** Returns differences if the private key is missing, or lacks mode 0600 or the service user as owner. */
 const keyDifferences = ({ layout }: Desired, key: FileFact | undefined): readonly HostDifference[] => {
   const path = tlsFilePaths(layout).serverKey
   if (key === undefined) return [{ aspect: 'certificate', detail: `there is no ${path}` }]
@@ -121,7 +121,7 @@ const keyDifferences = ({ layout }: Desired, key: FileFact | undefined): readonl
   ]
 }
 
-/** Checks the existence, mode and owner of the data and log directories. */
+/** Returns differences in the existence, mode and owner of the data and WAL directories. */
 export const directoryDifferences = ({ layout }: Desired, host: HostObserved): readonly HostDifference[] => [
   ...privateDirectoryDifferences(layout.dataDir, host.dataDir, layout.serviceUser),
   ...(host.walDir === undefined
@@ -129,7 +129,7 @@ export const directoryDifferences = ({ layout }: Desired, host: HostObserved): r
     : privateDirectoryDifferences(layout.walDir, host.walDir, layout.serviceUser)),
 ]
 
-/** Checks that a directory exists, has mode 0700, and belongs to `owner`. */
+/** Returns differences if a directory is missing, lacks mode 0700, or does not belong to `owner`. */
 const privateDirectoryDifferences = (
   path: string,
   directory: DirectoryFact,
@@ -331,14 +331,14 @@ export const differencesOf = (
   })
 }
 
-/** Checks that the service user exists. */
+/** Returns a difference if the service user does not exist. */
 const userDifferences = (
   { layout: { serviceUser } }: Desired,
   { userExists }: HostObserved,
 ): readonly HostDifference[] =>
   when(serviceUser !== 'root' && !userExists, { aspect: 'user', detail: `there is no user ${serviceUser}` })
 
-/** Checks that the service is enabled, so that it starts at boot. */
+/** Returns a difference if the service is not enabled to start at boot. */
 const bootDifferences = (
   { layout }: Desired,
   { service: { unitFileState } }: HostObserved,

@@ -25,8 +25,8 @@ const MAX_PAIRS = 1_000_000
 const MAX_LINES = 200
 
 /**
- * Compares two units line by line. `-` marks the old text, `+` the new one, and `...` omitted equal lines.
- * Possible secrets in a hand-written unit are hidden (etcd/hidden.ts).
+ * Compares two units line by line, cut off after `MAX_LINES`. `-` marks old lines, `+` new ones, and `...`
+ * omitted equal ones. Possible secrets are hidden (etcd/hidden.ts).
  */
 export const diffLines = (before: string, after: string): readonly string[] => {
   if (before === after) return []
@@ -57,7 +57,7 @@ const splitAndRedactUnit = (text: string): Side => {
   return { lines, shown: redactUnitLines(lines) }
 }
 
-/** Marks each line as removed, added or equal, by the longest common subsequence. */
+/** Marks each line as removed, added or equal. Above `MAX_PAIRS` pairs of lines, none counts as equal. */
 const markLines = (
   { lines: old, shown: oldShown }: Side,
   { lines: young, shown: youngShown }: Side,

@@ -88,8 +88,8 @@ export interface UnitComparison {
 }
 
 /**
- * Compares the unit on a host with the requested one. Differences only in comments, whitespace, order or
- * `AT_NEXT_START` are marked as needing no restart.
+ * Compares the unit on a host with the requested one. Bootstrap flags count only with `isBootstrap`.
+ * Differences only in comments, whitespace, order or `AT_NEXT_START` are marked as needing no restart.
  */
 export const unitDifferences = (
   layout: Pick<Layout, 'serviceName'>,

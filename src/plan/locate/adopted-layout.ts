@@ -89,9 +89,7 @@ export const wantedConfigs = (examined: Examined): readonly WantedFile[] => {
   return filesToCheck('text', starts.map(configPath))
 }
 
-/**
- * Returns a request to check a file of this kind for each distinct absolute path. Other paths are dropped.
- */
+/** Returns a request of this kind for each distinct absolute path. Other paths are dropped. */
 const filesToCheck = (kind: WantedFile['kind'], paths: readonly string[]): readonly WantedFile[] =>
   [...new Set(paths)].filter((path) => path.startsWith('/')).map((path) => ({ kind, path }))
 
@@ -211,8 +209,8 @@ const isNewerThanProcess = (examined: Examined, path: string): boolean =>
   (usableFileAt(examined, path)?.stat?.modified ?? 0) > (examined.service.born ?? Infinity) + CLOCK_GRAIN_S
 
 /**
- * Collects what plans need to know of an adopted member: the other tool's units, program and config file, our
- * drop-in and copy of that config file, and the CA for peers.
+ * Collects an adopted member's facts: the other tool's units, program and config file, our drop-in and config
+ * copy, whether the config has changed since the start, the CA for peers, and the metrics URL.
  */
 const adoptedFactOf = (examined: Examined, layout: Layout, { metricsUrl }: Discovery): AdoptedFact => {
   const { service } = examined
@@ -234,8 +232,8 @@ const adoptedFactOf = (examined: Examined, layout: Layout, { metricsUrl }: Disco
 }
 
 /**
- * Makes a toolkit prefer the programs that this action has installed in the folder `store`. The other tool's
- * stay as a fallback, because a rolling restart may install or remove ours at any time.
+ * Gives a toolkit the etcd that the service starts, and prefers our etcdctl and etcdutl in `store`. The other
+ * tool's stay as a fallback, because a rolling restart may install or remove ours at any time.
  */
 const preferInstalledPrograms = (
   examined: Examined,

@@ -57,9 +57,9 @@ const matchesGivenPort = (urls: readonly URL[], port: number | undefined): boole
 const hasOwnName = ({ name, address }: Member): boolean => name !== defaultMemberName(address)
 
 /**
- * Returns the layout in the members' units, if they are written like this action's and have the ports and
- * member names of the inputs. Returns `other` if ports or names differ, so that the hosts must be searched,
- * and undefined if no unit is written like ours.
+ * Returns the layout of the first unit that is written like ours and has the inputs' ports; undefined if none
+ * is written like ours. Returns `other`, so that the hosts are searched, if none has the ports, or a member's
+ * default name differs.
  */
 export const layoutInUnits = (
   { layout, etcd }: Pick<Desired, 'layout' | 'etcd'>,
@@ -173,8 +173,8 @@ const describeHosts = (hosts: readonly HostEtcds[]): readonly string[] =>
 const LOCAL_HOSTNAMES = ['0.0.0.0', '[::]', '127.0.0.1', 'localhost']
 
 /**
- * Returns a member with the client and peer URL that its etcd advertises. If it has no etcd, it gets its own
- * address with the schemes and ports of `model`, another member's etcd.
+ * Returns a member with the client and peer URL that its etcd advertises. Without such a URL, or for a local
+ * client URL, it gets its own address with the scheme and port of `model`, another etcd.
  */
 export const withAdvertisedUrls = (
   member: Member,
@@ -197,7 +197,7 @@ export const withAdvertisedUrls = (
 /** The peer URL of an etcd that sets none (server/embed/config.go). */
 const DEFAULT_PEER_URL = 'http://localhost:2380'
 
-/** Returns the URL at which a member's own host can read its metrics without a certificate, if any. */
+/** Returns the member's plain HTTP metrics URL, if it has one and runs in its host's network. */
 export const metricsUrlOf = (member: Member, etcd: EtcdCandidate): string | undefined => {
   if (!etcd.running?.hasHostNetwork) return undefined
   const urls = urlsIn(etcd, 'listen-metrics-urls').filter(({ protocol }) => protocol === 'http:')

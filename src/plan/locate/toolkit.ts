@@ -61,7 +61,10 @@ const isUsable = (files: Files, path: string): boolean =>
   files.some((file) => file.path === path && file.state === 'ok')
 const pemAt = (files: Files, path: string): string => files.find((file) => file.path === path)?.pem ?? ''
 
-/** Returns what is known of a member, from its etcd, the inputs and the checked files of `wantedFiles`. */
+/**
+ * Returns what a member's etcd, the inputs and the checked `wantedFiles` show. If its host cannot query the
+ * cluster, `toolkit` is the reason as text.
+ */
 export const decideDiscovery = (
   member: Member,
   etcd: EtcdCandidate | undefined,

@@ -67,8 +67,8 @@ export interface PlannedSetup {
 }
 
 /**
- * Plans how the host of a joining member is prepared in another tool's layout: with the unit that it has, or
- * with files like those of a running member. Returns undefined if it gets this action's layout.
+ * Plans a joiner's host in another tool's layout: with the unit that it has, or with files like a running
+ * member's. Findings say what prevents that. Undefined if it gets this action's layout.
  */
 export const planSetup = (desired: Desired, observed: Observed, joiner: Joiner): PlannedSetup | undefined => {
   const { member, joinFlags, now } = joiner
@@ -208,8 +208,8 @@ const namesOnlyItself = (settings: ReadonlyMap<string, string>, { name, peerUrl 
   ['', `${name}=${peerUrl}`].includes(settings.get('initial-cluster') ?? '')
 
 /**
- * Lists what the host of a member that joins in another tool's layout gets (users, release, certificates,
- * unit), as the differences from which the plan's items are made.
+ * Lists what a joiner's host gets in another tool's layout: users, release, certificates and unit, or only a
+ * drop-in if it has a unit already.
  */
 export const setupDifferences = (
   { release }: Desired,

@@ -64,8 +64,8 @@ export const isCertificateValidFor = (member: Member, pem: string, caPem: string
 }
 
 /**
- * Returns a new member's certificate, key and CA file for the client port and the peer port, each with the
- * PEM texts of the member that it is set up like. A port without a certificate is left out.
+ * Returns a new member's certificate, key and CA paths for each of its client and peer ports that has a
+ * certificate. `pem` and `caPem` are those of the member that it is set up like.
  */
 const tlsFilesByPort = ({
   model: { host },

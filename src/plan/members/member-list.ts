@@ -70,7 +70,7 @@ const entryDifferences = (
   }),
 ]
 
-/** Checks whether a line of `hosts` has the name or the address of an entry, whatever its ports. */
+/** Checks whether a member has the name or the peer address of a listed entry, whatever the ports. */
 export const seemsMeantBy = ({ name, peerUrl }: Member, row: MemberListed): boolean =>
   row.name === name || row.peerUrls.map(urlHostname).includes(urlHostname(peerUrl))
 

@@ -204,9 +204,8 @@ export const flagsDifferingFromModel = (
 }
 
 /**
- * Returns the request for a new member's certificate, modelled on that of a running member. Names and
- * addresses of other members are replaced by the new member's. Undefined if the running member's certificate
- * cannot be read.
+ * Requests a certificate like a running member's, with the new member's names and addresses. The inputs add
+ * SANs and may set subject and key type. Undefined if the model's certificate is unreadable.
  */
 export const certificateRequestForNewMember = (
   desired: Desired,
@@ -296,8 +295,8 @@ export const prerequisitePaths = (host: AdoptedMember): readonly string[] => {
 }
 
 /**
- * Returns the data directory and, for a separate WAL directory, its parent: etcd creates the WAL directory by
- * a rename there.
+ * Returns the data directory and the parent of a separate WAL directory, which etcd creates there by a
+ * rename.
  */
 export const dataFolders = ({ dataDir, walDir }: Layout): readonly string[] =>
   walDir === '' ? [dataDir] : [dataDir, folderOf(walDir)]

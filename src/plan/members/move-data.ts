@@ -51,9 +51,9 @@ export const findDataMoves = (desired: Desired, observed: Observed): readonly Re
 }
 
 /**
- * Refuses the run if running members keep their data in other directories than requested, and either the
- * members' directories differ or the inputs add or remove members. It applies when `move-data` is not set.
- * Returns undefined if `membershipChange` can work out the change all the same.
+ * Refuses a run without `move-data` (the caller checks that) if running members have other directories than
+ * requested, and these differ between members or members are added or removed. Undefined if
+ * `membershipChange` finds a change all the same.
  */
 export const refusalWithoutMoveData = (desired: Desired, observed: Observed): Plan | undefined => {
   const { cluster } = observed
@@ -95,7 +95,7 @@ const hasOwnData = (
   host.dataOf.memberId === listedAt(cluster, member.peerUrl)?.id &&
   foreignDataFindings(desired, member, host, cluster).length === 0
 
-/** Returns the directories in a member's flags, of its process or else its unit; undefined without flags. */
+/** Returns the directories of a member's process, else its unit; undefined without a `data-dir` flag. */
 const currentDirectories = (host: HostObserved): Directories | undefined => {
   const settings = serviceSettings(host)
   if (settings?.get('data-dir').from !== 'flag') return undefined
@@ -112,7 +112,7 @@ const movesBetween = (from: Directories, to: Directories): readonly FolderMove[]
   ]
 }
 
-/** Plans the step that moves data, one member at a time. Other changes of their units are made with it. */
+/** Plans or refuses the step that moves data, one member at a time. It also applies other unit changes. */
 export const planDataMoves = (
   desired: Desired,
   observed: Observed,

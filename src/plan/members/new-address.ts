@@ -211,7 +211,7 @@ const clonedDataFindings = (desired: Desired, observed: Observed): readonly Find
     ]
   })
 
-/** Explains whose data a host has a copy of, as a clause after its name; undefined if the data is its own. */
+/** Returns a clause on whose data a host has a copy of; undefined unless that member is also elsewhere. */
 const describeClonedData = (
   { cluster, hosts }: Observed,
   member: Member,

@@ -32,9 +32,9 @@ const isStillListed = ({ dataOf }: HostObserved, { members }: ClusterObserved): 
   dataOf === undefined || members.some(({ id }) => id === dataOf.memberId)
 
 /**
- * Plans to replace one member whose raft uses an outdated member list, which a restart would not repair. An
- * interrupted replacement is finished first. Refuses if no correct member answers. Undefined if no member is
- * affected, or no single bootstrapped cluster answers.
+ * Plans or refuses to replace one member whose raft uses an outdated member list, an interrupted replacement
+ * first. `desired` is the inputs for that step alone. Undefined if no member is affected, or no single
+ * bootstrapped cluster answers.
  */
 export const planOutdatedListRepair = (
   asked: Desired,
@@ -101,7 +101,7 @@ const WAIT_ADVICE =
 const hasStatus = ({ statuses = [] }: ClusterObserved, { name }: Member): boolean =>
   statuses.some(({ member }) => member === name)
 
-/** Finds a member that an earlier run removed from the list, and has not brought back as a voter yet. */
+/** Finds a member that was removed from the list, or added to it, and has yet to join as a voter. */
 const unfinishedRepair = (
   desired: Desired,
   observed: Observed,

@@ -230,9 +230,9 @@ export interface Planned {
 }
 
 /**
- * Plans the step that makes the member list match `hosts`, and changes nothing else. Members that are down
- * are removed first, which weakens nothing. Then new members are added, each as a learner until it has caught
- * up. Members that serve are removed last.
+ * Plans or refuses the step that only makes the member list match `hosts`, after a snapshot if wanted.
+ * Members that are down go first, which weakens nothing. New ones then join as learners. Members that serve
+ * go last. `desired` is its target.
  */
 export const planMembers = (
   asked: Desired,
@@ -329,7 +329,7 @@ const planJoiners = (
   })
 }
 
-/** Returns the unit of a joining member, and what its host lacks. */
+/** Returns a joiner's unit, or its `setup` in another tool's layout, and what its host lacks. */
 const planJoinerHost = (
   desired: Desired,
   observed: Observed,

@@ -15,8 +15,8 @@ import { type Planned, planMembers } from './plan-members.js'
 import { membershipChange } from './who-joins-and-leaves.js'
 
 /**
- * Plans to end the moves of data that hosts have on record; undefined if there are none. No other decision
- * can be made before that: the member's unit and its data may be in different places.
+ * Plans to end the moves of data that hosts have on record, or refuses another cluster; undefined without
+ * moves. This comes first, because a member's unit and its data may be in different places.
  */
 export const planUnfinishedMoves = (desired: Desired, observed: Observed): Plan | undefined => {
   const names = observed.hosts.flatMap(({ member, moving }) => (moving ? [member] : []))

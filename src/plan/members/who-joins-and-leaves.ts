@@ -100,9 +100,8 @@ const replacedMember = ({ id, isLearner }: MemberListed): ReplacedMember => ({
 })
 
 /**
- * Decides for a host with data whether it has its member (`taken`), has data that the member list does not
- * explain (`unclear`), or needs a member to join. One joins only if the data is damaged, a learner's, or a
- * removed member's.
+ * Returns a `Joining` for a host whose data is damaged, a learner's or a removed member's, if it may join.
+ * Otherwise `taken` if a voter is listed at its peer URL, even with foreign data, or else `unclear`.
  */
 const roleOfHostWithData = (
   host: HostObserved,
@@ -335,7 +334,7 @@ const leavingHostFindings = (desired: Desired, observed: Observed): readonly Fin
     ]
   })
 
-/** Summarises a change of members, with the number of voters after each step. */
+/** Returns the summary of a change of members, and the quorum when the voters are fewest. */
 export const describeMembershipChange = (
   listed: readonly MemberListed[],
   change: MembershipChange,
@@ -397,9 +396,8 @@ const withoutRepeats = (numbers: readonly number[]): readonly number[] =>
   numbers.filter((number, index) => number !== numbers[index - 1])
 
 /**
- * Returns the inputs with only the present members, if a staying member must be restarted before any is added
- * or removed: it is stopped, gets a new address, or cannot connect until it restarts. Otherwise returns
- * undefined.
+ * Returns the inputs with only the present members and without removals, if a staying member must restart
+ * first: it is stopped, gets a new address, or cannot connect until then. Otherwise undefined.
  */
 export const withPresentMembersOnly = (
   { leaving, prune, ...desired }: Desired,

@@ -39,9 +39,8 @@ import { hasOurUnit, obsoleteFiles, oldUnitWarnings, withoutOldUnit } from './ol
 import { unlikeMemberFindings } from './unlike-members.js'
 
 /**
- * Plans the step that restarts members in a new layout, and returns it with its target; undefined if no
- * member gets one. If the step is blocked while an earlier run's change is unconfirmed, it plans to confirm
- * or revert that change instead.
+ * Plans or refuses the restarts in a new layout, with their target; undefined if no member gets one. If an
+ * obstacle blocks them while an earlier change is unconfirmed, plans to confirm or revert that instead.
  */
 export const planNewLayout = (
   desired: Desired,
@@ -145,8 +144,8 @@ const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Pla
 }
 
 /**
- * Returns the change that brings one member into the new layout, and what its new places still lack;
- * undefined if it keeps its layout.
+ * Returns one member's change to the new layout, with its obstacles, and what its new places lack; undefined
+ * if it keeps its layout.
  */
 const layoutMoveOf = (target: Desired, observed: Observed, member: Member, now: Date): Move | undefined => {
   const host = hostOf(observed, member)

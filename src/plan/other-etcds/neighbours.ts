@@ -48,10 +48,7 @@ const asNeighbour = (start: EtcdStart, unit: string, isOurs: boolean): readonly 
   ]
 }
 
-/**
- * Returns the etcds of a host, except the service that was looked at, and stopped ones that are not enabled
- * and have no data.
- */
+/** Returns a host's etcds that run, are enabled or have data, except the service that was looked at. */
 export const etcdsOn = ({ foreignEtcd, dormantEtcd = [] }: HostObserved): readonly Neighbour[] => [
   ...foreignEtcd.flatMap((etcd) => asNeighbour(etcd, etcd.unit, etcd.hasOurUnit === true)),
   ...dormantEtcd
@@ -96,9 +93,9 @@ const destroyedEtcdsOn = ({ destroyed, destroyedOthers = [] }: HostObserved): re
     )
 
 /**
- * Returns the name of another service of this action that fits the inputs' addresses and ports, if exactly
- * one does and `service-name` is not set. Peer port 2380 is preferred, and a restore may find a destroyed
- * service. Undefined if the service that was looked at is in use and no port is given.
+ * Returns the one other service of this action that fits the inputs' addresses and ports; peer port 2380 is
+ * preferred. A restore may find a destroyed one. Undefined if `service-name` is set. Without a given port,
+ * "events" services are skipped, and a looked-at service in use wins.
  */
 export const otherServiceMeant = (asked: Desired, hosts: readonly HostObserved[]): string | undefined => {
   const isPortGiven = isGiven(asked, 'client-port') || isGiven(asked, 'peer-port')
@@ -152,9 +149,9 @@ export const separateCaDir = (serviceName: string): string => `/etc/etcd-deploy/
 type FreePlaces = Pick<Layout, 'binDir' | 'caDir' | 'dataDir'> & { readonly metricsPort: number }
 
 /**
- * Returns `bin-dir`, `ca-dir`, `data-dir` and a metrics port that avoid a second cluster on the hosts. Each
- * is the default or, if that cluster uses it, a directory named after the service or a free port. With
- * `yieldsAll`, all defaults are left to that cluster.
+ * Returns `bin-dir`, `ca-dir`, `data-dir` and a metrics port: each default, or another if a second cluster
+ * uses it. With `yieldsAll`, that cluster gets all defaults. Another tool's counts only beside adopted
+ * members or a new, named service.
  */
 export const freePlaces = (
   defaults: Desired,

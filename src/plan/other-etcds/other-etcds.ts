@@ -240,7 +240,10 @@ const AT_REST = {
   container: { what: 'container', situation: 'container at rest' },
 } as const
 
-/** Classifies and describes a stopped unit, static pod or container, with advice. */
+/**
+ * Classifies and describes a stopped unit, static pod or container, with advice. One that is disabled and has
+ * no data may count as `beside` despite a clash.
+ */
 const describeDormantEtcd = (
   desired: Desired,
   member: Member,
@@ -359,8 +362,8 @@ export const adviceOnMoved = (desired: Desired, host: HostObserved): string =>
   })
 
 /**
- * Returns the advice for an etcd service that has the requested name but another data directory: to keep its
- * directories if it is the member, and otherwise to choose other places or another host.
+ * Returns the advice for an etcd with the requested service name but other data: keep its directories if it
+ * is the member, else choose other places or another host.
  */
 export const adviceOnSameServiceName = (desired: Desired, member: Member, host: HostObserved): string => {
   const places = ownPlaces(host) ?? UNKNOWN_PLACES

@@ -33,7 +33,7 @@ export const refusalOfUnknownSurvivor = ({ force, members }: Desired): Plan | un
 }
 
 /**
- * Reports why the cluster must not be rebuilt from the chosen member: it is the wrong cluster, a quorum can
+ * Reports the first reason not to rebuild from the chosen member: the cluster is the wrong one, a quorum can
  * still return, the member cannot be used, or another has newer data.
  */
 export const survivorFindings = (

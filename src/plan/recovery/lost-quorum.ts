@@ -218,8 +218,8 @@ export const describeLostWrites = (missing: Survivors['missing']): string =>
   missing.length === 0 ? 'nothing is lost' : `writes that only ${missing.join(' and ')} had are lost`
 
 /**
- * Blocks a deploy after a lost quorum, and adds the recovery options. A plan is left unchanged if
- * `force-new-cluster` is set, or if it may bring members back.
+ * Blocks a deploy whose quorum cannot return, and adds the recovery options. A plan stays as it is if
+ * `force-new-cluster` is set, or if it brings members back.
  */
 export const withRecoveryOptions = (plan: Plan, desired: Desired, observed: Observed): Plan => {
   const options =
@@ -243,7 +243,7 @@ export const describeExtent = ({ last, revision }: OfflineData): string =>
 const describeComparison = (entry: OfflineData, best: OfflineData): string =>
   `, ${hasNewerLog(best, entry) ? 'ahead of' : 'level with'} ${entry.member} (${describeExtent(entry)})`
 
-/** Returns the inputs that rebuild the cluster: "force-new-cluster: etcd-1 and confirm: 8149bcdbc6aad324". */
+/** Words the inputs that rebuild the cluster: `force-new-cluster`, `confirm` and any `gone-members`. */
 const forceInputs = (member: string, { clusterId, missing }: Survivors, { hosts }: Observed): string => {
   const gone = missing.filter((name) => !hosts.some((host) => host.member === name))
   return gone.length === 0

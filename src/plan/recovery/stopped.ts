@@ -149,7 +149,7 @@ const incompleteDataFindings = (
     next: 'bring its disk back (is it mounted?)',
   })
 
-/** Reports voters in an adopted cluster's data that `hosts` lacks, because another cluster may be meant. */
+/** Without `prune`, reports adopted voters that `hosts` lacks, because another cluster may be meant. */
 const unlistedVoterFindings = (
   desired: Desired,
   observed: Observed,

@@ -53,9 +53,9 @@ export const planUnfinishedRestore = (desired: Desired, observed: Observed): Pla
 }
 
 /**
- * Adds an unfinished restore to the plan of an operation such as `backup`. A ready plan only gets a warning,
- * since a backup of the old cluster is most valuable then. A blocked plan gets a finding in place of those on
- * the stopped members, whose usual advice would be wrong.
+ * Adds an unfinished restore to a plan. A ready plan only gets a warning, since a backup of the old cluster
+ * is most valuable then. A blocked plan gets a finding in place of those on stopped members, whose advice
+ * would be wrong, or of all if no cluster answers.
  */
 export const withUnfinishedRestore = (plan: Plan, observed: Observed): Plan => {
   const [finding] = unfinishedRestoreFindings(observed)

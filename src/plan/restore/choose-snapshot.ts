@@ -48,7 +48,7 @@ export const ownSnapshotsNewestFirst = (files: readonly StoredSnapshot[]): reado
         Number(b.complete) - Number(a.complete),
     )
 
-/** Returns a line for each cluster that has snapshots. */
+/** Returns a line for each cluster in `snapshots`, which must be sorted newest first. */
 const describeClusters = (snapshots: readonly StoredSnapshot[]): readonly string[] =>
   [...new Set(snapshots.map(({ clusterId }) => clusterId))].map((id) => {
     const own = snapshots.filter(({ clusterId }) => clusterId === id)
@@ -65,9 +65,9 @@ export interface SnapshotWanted {
 }
 
 /**
- * Returns the stored snapshot that `restore-from` means, even a damaged one: an older one would lose more
- * data than the user expects. `latest` and a time never select another cluster's snapshot. Throws Failure if
- * none fits or the choice is ambiguous.
+ * Returns the snapshot that `restore-from` means, even a damaged one: an older one would lose more data than
+ * expected. `latest` and a time look at the named cluster, else the destroyed or only one. Throws Failure if
+ * none fits or it is ambiguous.
  */
 export const chooseSnapshot = (
   files: readonly StoredSnapshot[],

@@ -119,9 +119,9 @@ const hasOnlyStaleUnit = ({ layout }: Desired, host: HostObserved): boolean =>
   (settingOn(host, 'data-dir') !== layout.dataDir || (settingOn(host, 'wal-dir') ?? '') !== walFolder(layout))
 
 /**
- * Returns the unit and quota with which a restored member starts, and what its host lacks for that. A restore
- * often has few inputs, so it changes no CA and no file of another tool. The present unit is kept unless it
- * is a removed member's with other directories, the name or address changes, or `etcd-args` is set.
+ * Returns the unit and quota with which a restored member starts, and what its host lacks. A restore often
+ * has few inputs, so it changes no CA and no file of another tool. Our unit is kept unless it is a removed
+ * member's with other directories, name, address or a port changes, or `etcd-args` is set.
  */
 export const planRestoredHost = (
   { desired, observed }: RestoreSituation,

@@ -124,7 +124,7 @@ export const oldRevision = (
   ])
 }
 
-/** Reports hosts of several clusters, and a `confirm` or `expect-cluster-id` that does not name theirs. */
+/** Reports hosts of several clusters, a missing or wrong `confirm`, or a wrong `expect-cluster-id`. */
 export const identityFindings = (situation: RestoreSituation): readonly Finding[] => {
   const { desired, asked } = situation
   const [id, holding] = [oldClusterId(situation), hostsWithMember(situation)]

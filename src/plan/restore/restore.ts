@@ -112,7 +112,7 @@ export interface ProvenSnapshot {
   readonly goneKeys?: number | undefined
 }
 
-/** Plans a restore that has passed `preflightFindings`. Pure. */
+/** Plans a restore that has passed `preflightFindings`. What `proven` shows may still block it. */
 export const planRestore = (situation: RestoreSituation, proven: ProvenSnapshot, now: Date): Plan => {
   const { desired } = situation
   const { snapshot, contents } = proven
@@ -240,7 +240,7 @@ const lossNotes = (
   ]
 }
 
-/** Returns notes on inputs that are missing, or that a restore does not apply. */
+/** Returns notes on a missing `confirm`, unapplied settings, an interrupted restore and the new ID. */
 const inputNotes = (situation: RestoreSituation, hosts: readonly RestoredHost[]): readonly string[] => {
   const id = oldClusterId(situation)
   const destroyed = firstDestroyedMember(situation.observed.hosts)
@@ -355,7 +355,7 @@ export const stateBeforeRestore = (
   }
 }
 
-/** Plans what is left of a committed restore, which needs no snapshot. The plan is empty if it is done. */
+/** Plans the rest of a committed restore: empty if it is done, blocked if inputs or hosts do not fit. */
 export const planRestOfRestore = (situation: RestoreSituation, record: RestoreRecord, now: Date): Plan => {
   const { desired } = situation
   const { clusterId, snapshot } = record

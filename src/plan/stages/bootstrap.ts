@@ -92,8 +92,8 @@ const failedStartCleanup = ({
     : [{ member: member.name, act: 'clear-failed-start', reason: `they are damaged (${damaged})` }]
 
 /**
- * Returns the plan's items that prepare a host to start its member, in order: user, directories, release,
- * certificates and unit, each only if needed. `notes` are further items, which precede all files.
+ * Returns the plan's items that prepare a host to start its member, in order: a missing user, the directories
+ * if any file follows, `notes`, and the release, certificates and unit that are needed.
  */
 export const preparations = (
   layout: Layout,
@@ -140,7 +140,7 @@ export const firstStart: StageRecord<'bootstrap'> = {
   },
 }
 
-/** Returns why a member must be started or restarted, or an empty string if it need not be. */
+/** Returns the plan's reason to start or restart a member, worded for a group; empty if there is none. */
 const startReason = ({ host, differences }: FirstStartHost): string => {
   if (host.process === undefined)
     return host.hasMemberData

@@ -36,8 +36,8 @@ export interface DefragGain {
 }
 
 /**
- * Judges whether a database is worth defragmenting: it must reach both limits of the threshold. A member that
- * does not report its sizes is left alone.
+ * Judges whether a database is worth defragmenting, and words its unused space for the plan. That space must
+ * reach both limits of the threshold. A member that reports no sizes is left alone.
  */
 export const estimateDefragGain = (
   { unusedShare, unusedBytes }: DefragThreshold,

@@ -112,7 +112,7 @@ export const STAGES: { readonly [K in StageKind]: StageRecord<K> } = Object.from
     .flatMap(({ stages }) => stages.map((record) => [record.kind, record])),
 ) as RecordsByKind<StageKindOf<Operation>>
 
-/** Plans every stage of the operation, and returns those with work to do. Returns none if nothing changes. */
+/** Plans every stage of the operation, and returns those with work; none if only `verify` has any. */
 export const stagesFor = (facts: PlannedWork): readonly Stage[] => {
   const stages = stageKindsOf(facts.desired.operation)
     .map((kind) => ({ kind, items: STAGES[kind].plan(facts) }) as Stage)

@@ -17,7 +17,7 @@ interface Action {
   readonly text: string
 }
 
-/** Lists everything in a step that needs approval. */
+/** Lists what needs approval in a step: target, stages and files. Empty if no stage needs approval. */
 export const actionsIn = (step: RunStep): readonly Action[] => {
   const { stages, files = [], clusterId = '', version, caStep, members } = step
   const actions = stages.filter(needsApproval).flatMap(actionsInStage)
@@ -38,7 +38,10 @@ export const actionsIn = (step: RunStep): readonly Action[] => {
   ]
 }
 
-/** Lists the actions of a stage: one for each item, and for each part that a restart changes. */
+/**
+ * Lists a stage's actions: one per item, but for `roll` one per restart and per part that it changes, and for
+ * `snapshot` one in all. `late-certificates` counts as `certificates`.
+ */
 const actionsInStage = (stage: Stage): readonly Action[] => {
   // The host of a snapshot depends on who leads.
   if (stage.kind === 'snapshot') return [{ key: 'snapshot', text: 'a snapshot is taken' }]
@@ -69,9 +72,8 @@ export type Comparison =
   | { readonly kind: 'different'; readonly differences: readonly string[] }
 
 /**
- * Compares a step that was planned from the real hosts with the shown steps that are not done yet. Returns
- * the shown steps that remain, or else the actions that were not shown. The step may do less than was shown,
- * never more.
+ * Finds the first shown step that covers all actions of `step`, and returns the shown steps after it; all of
+ * them if `step` has no action. If none covers it, returns the actions that the closest one lacks.
  */
 export const compareWithShown = (step: RunStep, shown: readonly RunStep[]): Comparison => {
   const actions = actionsIn(step)

@@ -124,7 +124,7 @@ const digestedLaterSteps = ({ steps = [] }: ReadyPlan, waypoints: readonly Desir
 export const workFingerprint = (stages: readonly Stage[]): string =>
   canonicalJson(stages.map((stage) => [asReported(stage).kind, ...digestedItems(stage)]))
 
-/** Returns the sorted items of a stage without reasons; none if the digest covers only its kind. */
+/** Returns a stage's items as sorted JSON without short-lived fields; none if only its kind counts. */
 const digestedItems = ({ kind, items }: Stage): readonly string[] =>
   STAGES[kind].digest === 'kind'
     ? []

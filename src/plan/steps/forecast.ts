@@ -132,7 +132,7 @@ const withLivePeers = (
   )
 }
 
-/** Returns the obstacles to a minor upgrade that will outlast the step. */
+/** Forecasts each member's v2 data after a step, and the incomplete member rows that outlast it. */
 const upgradeFactsAfter = (
   facts: UpgradeFacts,
   cluster: ClusterObserved,
@@ -163,8 +163,8 @@ interface HostWork extends StepWork {
 type Effect = (host: HostObserved, work: HostWork) => HostObserved
 
 /**
- * Returns the facts that a host will have after a step, by applying the effect of each stage that works on
- * it.
+ * Forecasts a host's facts after a step, from the stages that work on it, or from the `setup` of its unit if
+ * it has one. Always drops `unconfirmed`, `downgradeNote` and `raftMembers`.
  */
 const hostAfter = (
   { unconfirmed, downgradeNote, raftMembers, ...host }: HostObserved,
@@ -208,8 +208,8 @@ const withoutNotedDependents: Effect = ({ service: { notedDependents, ...service
 })
 
 /**
- * Forecasts a host whose member has changed to a new layout: the old unit is gone, and the new places have
- * the release, CA file, key and unit.
+ * Forecasts a host in its new layout: the old unit is gone, the new places have release, CA file, key, unit
+ * and data, and the service is enabled. Needs `adopted` and `destination`, else only drops facts.
  */
 const withNewLayout: Effect = ({ adopted, destination, account, handshake, quotaBytes, ...host }, work) => {
   if (!adopted || !destination) return host

@@ -31,8 +31,8 @@ const inputChooser =
     isGiven(asked, input) ? value : mostCommon(found, usual)
 
 /**
- * Returns the inputs with each one that is not set filled in from what the cluster has: ports, names, layout,
- * settings and certificates. The hosts in `observed` must be in the order of `hosts`.
+ * Fills in the inputs that are not set from what the cluster has: ports, names, layout, settings and
+ * certificates. Leaving members get their listed address. `observed` must be in the order of `hosts`.
  */
 export const fillUnsetInputs = (asked: Desired, observed: Observed): Desired => {
   const present = presentMembers(asked, observed.hosts)
@@ -229,8 +229,8 @@ const keptLayout = (
 }
 
 /**
- * Returns the data and WAL directories as the inputs set them, or else as most members have them. Even
- * `layout: own` moves them only if an input asks for it.
+ * Returns the data and WAL directories as the inputs set them, or else as most members have them, with the
+ * layout's marks for inherited ones. Even `layout: own` moves them only if an input asks for it.
  */
 export const keptDirectories = (
   asked: Desired,

@@ -112,7 +112,7 @@ const destroyedMembers = (hosts: readonly HostObserved[]): readonly Present[] =>
     ? []
     : hosts.flatMap((host) => memberFromOurUnit(host, host.destroyed?.unitText ?? '') ?? [])
 
-/** Returns the value that occurs most often. A tie goes to `usual`, then to the first. */
+/** Returns the most common defined value, or `usual` if none. A tie goes to `usual`, then to the first. */
 export const mostCommon = <T>(values: readonly (T | undefined)[], usual: T): T => {
   const known = values.filter((value) => value !== undefined)
   const texts = known.map((value) => JSON.stringify(value))

@@ -57,7 +57,7 @@ export const blockNewRisks = (plan: Plan, desired: Desired, observed: Observed):
     : blocked('etcd-args contains flags that cannot be added to a member', { findings })
 }
 
-/** Reports unsafe flags in `etcd-args`, unless all members already have them. */
+/** Reports unsafe flags in `etcd-args`, except those that all members of an existing cluster have. */
 const newRiskFindings = ({ etcd }: Desired, { hosts }: Observed): readonly Finding[] => {
   // A unit on a host without data belongs to no cluster.
   const members = hosts.filter((host) => host.hasMemberData && serviceSettings(host) !== undefined)
@@ -156,10 +156,7 @@ const releaseOfCluster = (desired: Desired, { hosts, cluster }: Observed): Resol
 const describeVersion = ({ process }: HostObserved, version: string): string =>
   process === undefined ? `is down and would start ${version}` : `runs ${version}`
 
-/**
- * Returns why a member cannot stay on its release: its binary has changed or is unusable, or etcdctl is
- * missing.
- */
+/** Returns why a member cannot stay on `runs`: etcd is missing, changed or unusable, or etcdctl missing. */
 const whyReleaseNotKept = ({ layout }: Desired, host: HostObserved, runs: string): readonly string[] => {
   const { etcd, etcdctl } = host.binaries
   const path = toolPath(layout, 'etcd')
@@ -243,9 +240,9 @@ export const withToken = (desired: Desired, clusterToken: string): Desired => ({
 })
 
 /**
- * Returns the inputs with the flags that each member of an existing cluster keeps: its cluster token, and the
- * tuning values that this action once set. A member without a unit gets the others' token, or none, since
- * etcd reads the token only at bootstrap.
+ * Returns `desired` with the flags that each member keeps: its cluster token, and tuning values that this
+ * action once set. `NEW_TOKEN` becomes the first kept token, or empty, since etcd reads the token only at
+ * bootstrap.
  */
 export const withKeptFlags = (
   desired: Desired,

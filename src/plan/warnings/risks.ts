@@ -109,7 +109,7 @@ export const fullDatabases = (observed: Pick<Observed, 'hosts' | 'cluster'>): re
     .filter(({ member, dbSize = 0 }) => isNearQuota(dbSize, quotaOfMember(observed, member)))
     .map(({ member }) => member)
 
-/** Returns the quota that a member runs with, in bytes; Infinity if it has none. */
+/** Returns a member's quota in bytes: etcd's default if none is known, Infinity if it is switched off. */
 export const quotaOfMember = ({ hosts }: Pick<Observed, 'hosts'>, member: string): number => {
   const host = hosts.find((one) => one.member === member)
   const settings = host?.quotaBytes ? undefined : host && runningSettings(host)

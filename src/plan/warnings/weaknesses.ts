@@ -69,8 +69,8 @@ const ownLayoutWarnings = (desired: Desired, observed: Observed, member: Member)
 }
 
 /**
- * Returns warnings on the weaknesses that a member will have after a deploy, whichever tool has set it up.
- * They do not name the member.
+ * Returns warnings on the weaknesses that a member will have after a deploy, without its name. Only this
+ * action's unit is checked for a sandbox. A new member in another tool's layout gets no warning.
  */
 const weaknessesOfMember = (desired: Desired, observed: Observed, member: Member): readonly string[] => {
   const host = hostOf(observed, member)

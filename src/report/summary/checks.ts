@@ -94,7 +94,7 @@ const explainFailedCheck = ({ member, phase, verdict }: PhaseSpan): readonly str
   ]
 }
 
-/** Renders the conditions of the health verdict, each with what was observed. */
+/** Renders four conditions of the verdict with what was observed, and its problems if all four pass. */
 const verdictChecksTable = (verdict: HealthVerdict): Piece => {
   const { endpoints, clusterId, leader, problems } = verdict
   const healthy = endpoints.filter((endpoint) => endpoint.healthy).length

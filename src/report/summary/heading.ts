@@ -72,7 +72,7 @@ const describeProgress = ({ changed, roll }: Outcome): string => {
   ].join(', ')
 }
 
-/** Returns "3.5.33 → 3.6.15, 3 of 3 endpoints healthy", or undefined if the run changed no version. */
+/** Returns "3.5.33 → 3.6.15, 3 of 3 endpoints healthy" if a roll brought all to one new version. */
 const describeVersionChange = (outcome: Outcome): string | undefined => {
   const { before = [], verdict, roll } = outcome
   const to = verdict?.version ?? ''

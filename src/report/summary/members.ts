@@ -118,7 +118,7 @@ const writeGapCell = ({ writeGap }: Outcome, member: string): string => {
   return gaps.length === 0 ? '' : formatDuration(Math.max(...gaps))
 }
 
-/** Describes what was planned for a member and how far that got; empty if nothing was planned. */
+/** Describes what the run did to a member. Of a change that never began, only a restart is named. */
 const describeChange = (
   { plan, roll, defragmented = [], changed, failure }: Outcome,
   name: string,

@@ -20,7 +20,10 @@ const MAX_FILES = 40
 /** A single diff of at most this many lines is shown unfolded. */
 const SHORT_DIFF = 30
 
-/** Renders the plan: unfolded for a run that only plans, else folded. A refusal is shown with the failure. */
+/**
+ * Renders the plan: in full with how to apply it if a run that only plans has passed, else folded; a blocked
+ * plan as its obstacles. Renders nothing for a refusal, which is shown with the failure.
+ */
 export const planSection = (outcome: Outcome): readonly Piece[] => {
   const { plan, operation, changed, failure } = outcome
   if (plan === undefined || refusedPlan(outcome) !== undefined) return []

@@ -105,8 +105,8 @@ const joinedMemberNames = (desired: Desired): string =>
     .join()
 
 /**
- * Reads from the hosts the paths and addresses that are needed to set up a joining member like another tool's
- * members, and returns the cluster with them added.
+ * Returns `found` with the `paths` and `addressesOfName` that a joining member needs to be set up like
+ * another tool's members, read from the hosts.
  */
 const withPathFacts = async (found: LocatedAndObserved): Promise<LocatedAndObserved> => {
   const { desired, sites, observed } = found

@@ -32,7 +32,10 @@ import { lookAtAdopted, type LocatedAndObserved } from './adopted.js'
 import { makeSites, makeSite } from './sites.js'
 import { readUnits } from './units.js'
 
-/** Returns a function that finds and observes the members. It begins where it found them the last time. */
+/**
+ * Returns a function that finds and observes the members, in any tool's layout, and fills in the inputs that
+ * are not set. Each call begins where the last one found the members.
+ */
 export const newMemberFinder = (
   run: Looking,
   sessions: readonly HostSession[],
@@ -81,9 +84,9 @@ const guessFromUnits = async (asked: Desired, sessions: readonly HostSession[]):
   )
 
 /**
- * Glances at the hosts in this action's layout, and fills in the inputs that `asked` leaves out. Repeats
- * that, a few times at most, while it shows other places. Returns the inputs with the last glance. `last`
- * holds the inputs of this run's previous look. Throws Failure.
+ * Glances at the hosts in this action's layout, and fills in the unset inputs, also the service name. Repeats
+ * that a few times while it shows other places. Returns the inputs with the last glance. `last` has the
+ * inputs of the previous look. Throws Failure.
  */
 const glanceAtOwnLayout = async (
   asked: Desired,
@@ -153,8 +156,8 @@ const withNewLayoutFacts = async (asked: Desired, found: LocatedAndObserved): Pr
 }
 
 /**
- * Reads what an adopted member's host has at the places of the new layout, and adds that as `destination`,
- * with any unconfirmed change there. Returns any other host unchanged.
+ * Reads what an adopted member's host has at the places of the new layout, and adds that as `destination`. An
+ * unconfirmed change there also sets the host's `unconfirmed`. Other hosts stay unchanged.
  */
 const withNewLayoutFactsOfHost = async (
   desired: Desired,

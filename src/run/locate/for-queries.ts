@@ -110,9 +110,9 @@ const mergeLayout = (
 }
 
 /**
- * Searches the hosts for the cluster. Returns its sites, and the inputs with its names, ports and quota.
- * `hasCopies` says that etcdctl and a certificate are where the inputs say; the inputs then count if the
- * search finds no member to query. Throws Failure.
+ * Searches for the cluster, and logs how it is queried. Returns its sites, and the inputs with its names,
+ * ports, data directory and quota. With `hasCopies` (etcdctl and a certificate are in place), the inputs
+ * count if none can be queried. Throws Failure.
  */
 const searchHosts = async (
   run: Run,
@@ -157,7 +157,7 @@ const searchHosts = async (
 const describeQueryAccess = ({ owner, toolkit }: Discovery, { clientUrl }: Member): string =>
   typeof toolkit === 'string' ? toolkit : `${owner} at ${clientUrl}, queried with ${toolkit.programs.etcdctl}`
 
-/** Returns the inputs with the data directory and the quota of a running member. */
+/** Returns the inputs with the quota of `model`, and with `dataDir`, by default that of its process. */
 const withDataOf = (
   desired: Desired,
   model: EtcdCandidate,

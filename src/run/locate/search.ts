@@ -30,7 +30,7 @@ export interface SearchedHost extends HostEtcds {
 export const memberOn = (desired: Desired, session: HostSession): Member =>
   stayingAndLeavingMembers(desired).find(({ name }) => name === session.member)!
 
-/** Finds the services and containers on a host that run etcd, or would. Throws Failure. */
+/** Finds a host's etcd services and containers, and on request its destroyed members. Throws Failure. */
 export const searchHost = async (
   session: HostSession,
   member: Member,
@@ -44,8 +44,8 @@ export const searchHost = async (
 }
 
 /**
- * Returns the inputs with the ports of a located cluster, and with the service name that names its lock.
- * `model` is the etcd of one of its members.
+ * Returns the inputs with the peer port of `model`, a member's etcd, and the service name that names its
+ * lock. The client port comes from the first member's URL in `desired`.
  */
 export const withPortsOf = (desired: Desired, model: EtcdCandidate): Desired => {
   const peerPort = peerPortOf(model)
@@ -59,8 +59,8 @@ export const withPortsOf = (desired: Desired, model: EtcdCandidate): Desired => 
 }
 
 /**
- * Checks the files of a host's etcd, and returns the discovery of its member. For a backup, its toolkit must
- * include a program that verifies snapshots. Throws Failure.
+ * Returns the discovery of a host's member, after checking the files of `etcd` if that runs. For a backup,
+ * its toolkit must include a program that verifies snapshots. Throws Failure.
  */
 export const discoverMember = async (
   { inputs: { desired, givenPlaces } }: Looking,
