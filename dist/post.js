@@ -3593,9 +3593,10 @@ const visibleLine = (text, maxLength = 300) => {
     return characters.length <= maxLength ? line : `${characters.slice(0, maxLength).join('')}...`;
 };
 /**
- * Makes text safe for a CI log: applies `visible` and breaks up log commands in the same way. Runners of
- * GitHub, Gitea and Forgejo obey `::` after leading blanks and `##[` anywhere (actions/runner
- * src/Runner.Common/ActionCommand.cs). Other systems obey `##vso[` and `##teamcity[`.
+ * Makes text safe for a CI log: applies `visible`, and replaces one character of each log command with a
+ * label like `{U+003A}`. Runners of GitHub, Gitea and Forgejo obey `::` after leading blanks and `##[`
+ * anywhere (actions/runner src/Runner.Common/ActionCommand.cs). Other systems obey `##vso[` and
+ * `##teamcity[`.
  */
 const text_inert = (text) => text_visible(text)
     .split('\n')
@@ -3623,7 +3624,7 @@ const withoutTail = (text, noise) => {
         end--;
     return text.slice(0, end);
 };
-/** Parses a JSON object. Returns an empty object for any other text. */
+/** Parses a JSON object or array. Returns an empty object for any other text. */
 const jsonFields = (text) => {
     try {
         const value = JSON.parse(text);
@@ -3762,9 +3763,9 @@ const terminalLog = ({ write, width, ...plain }) => {
 /** The length limit of an annotation, in characters. GitHub truncates long ones. */
 const ANNOTATION_LIMIT = 3500;
 /**
- * Returns the `Ci` for GitHub Actions, Gitea and Forgejo. Every log line is redacted, because runners mask
- * only what they know and not all of them mask. Workflow commands in it are then neutralized: a host's text
- * that stops commands would get later keys printed instead of masked.
+ * Returns the `Ci` for GitHub Actions, Gitea and Forgejo. It redacts every log line, because runners mask
+ * only the secrets that they know, if any. It also neutralizes workflow commands in the line: a
+ * `::stop-commands::` from a host would make the runner print later keys instead of masking them.
  */
 const githubCi = (redact) => {
     const sanitize = (text) => text_inert(redact(text));
@@ -3870,7 +3871,7 @@ const kindsAndAdviceOf = (findings) => {
 const failure_errorSentence = (error) => error instanceof Error ? error.message : `unexpected failure: ${String(error)}`;
 /** Removes the final full stop, so that a sentence can be part of another. */
 const withoutStop = (sentence) => sentence.replace(/\.$/, '');
-/** Returns what failed and why, as a clause for another failure that has its own place, state and advice. */
+/** Returns "WHAT: WHY" of a Failure, or another error's message, for quoting in another failure. */
 const failure_errorClause = (error) => {
     if (!(error instanceof failure_Failure))
         return withoutStop(failure_errorSentence(error));
@@ -3972,8 +3973,9 @@ const FILES = {
     testReport: 'etcd-deploy-junit.xml',
 };
 /**
- * Returns a `Ci` that reports through files and the exit status. It cannot mask, so its input must be
- * redacted. It first removes the files of an earlier run, which could be mistaken for this one's.
+ * Returns a `Ci` that reports through files and the exit status. It cannot mask secrets, so callers must
+ * redact their texts. It first removes the result files of an earlier run, which could be mistaken for this
+ * run's.
  */
 const fileCi = (log, { folder, form, setFailed }) => {
     if (folder !== undefined)
@@ -4021,8 +4023,8 @@ const fileCi = (log, { folder, form, setFailed }) => {
 /** Returns the file name of the JSON report, which includes the run's ISO 8601 start time. */
 const reportName = (startedAt) => `etcd-deploy-report-${startedAt.replace(/[^0-9]/g, '')}.json`;
 /**
- * Checks whether a folder has result files that each run overwrites, and that a script may be reading. JSON
- * reports do not count: one may have been copied there for inspection.
+ * Checks whether a folder has an earlier run's outputs, summary or JUnit file, which this run should then
+ * replace. JSON reports do not count: one may have been copied there for inspection.
  */
 const holdsResults = (folder) => Object.values(FILES).some((name) => (0,external_node_fs_namespaceObject.existsSync)((0,external_node_path_namespaceObject.join)(folder, name)));
 /** Checks whether a file name is one that this program writes results to, in this run or any other. */
@@ -4041,7 +4043,7 @@ const removeEarlierResults = (folder) => {
 ;// CONCATENATED MODULE: external "node:crypto"
 var external_node_crypto_namespaceObject = require("node:crypto");
 ;// CONCATENATED MODULE: ./src/time/format.ts
-/** Formats the progress of a transfer: `12.3 of 22.5 MB (54 %)`. */
+/** Formats the progress of a transfer: `12.3 of 22.5 MB (54 %)`, or `12.3 MB` without a total. */
 const format_formatByteProgress = (bytes, total) => total === undefined || total === 0
     ? formatMegabytes(bytes)
     : `${(bytes / 1e6).toFixed(1)} of ${formatMegabytes(total)} (${Math.floor((100 * bytes) / total)} %)`;
@@ -4322,7 +4324,10 @@ const known_hosts_parseKnownHosts = (text) => {
     }
     return { entries, authorities, problems };
 };
-/** Checks a host's key against known_hosts. A revoked key is rejected even if another line lists it. */
+/**
+ * Checks a host's key against known_hosts. A revoked key is rejected even if another line lists it. An
+ * unlisted key is a mismatch only if another is listed for this very port.
+ */
 const checkHostKey = (entries, host, port, blob) => {
     const ours = entriesForHost(entries, host, port);
     const same = ours.filter((entry) => entry.blob.equals(blob));
@@ -4448,7 +4453,7 @@ const DEFAULT_PLACES = {
 };
 /** Returns the default of an input, or an empty string if it has none. */
 const defaultOf = (name) => DEFAULT_PLACES[name] ?? table_DEFAULTS.get(name) ?? '';
-/** Returns a successful parse result. As a parser, it accepts any text. */
+/** Wraps a value in a successful parse result. Also serves as a parser that accepts any text. */
 const good = (value) => ({ ok: true, value });
 /** Returns a failed parse result whose value is a secret and must not be shown. */
 const badSecret = (value, rule, example) => ({
@@ -4532,11 +4537,11 @@ const quoted = (text) => {
 
 
 
-/** Returns a reader of inputs from a plain record. Values are trimmed, as CI systems do. */
+/** Returns a reader of inputs from a record: trimmed, as in CI systems, and empty if missing. */
 const inputReaderFor = (texts) => (name) => (Object.hasOwn(texts, name) ? (texts[name] ?? '') : '').trim();
 /**
- * Replaces a leading `~` with the user's home directory. YAML never does that, and a shell not after `=` or
- * `@`.
+ * Replaces a leading `~` with the user's home directory. YAML never expands it, and a shell does not after
+ * `=` or `@`.
  */
 const expandTilde = (path, env = process.env) => path.replace(/^~(?=\/|$)/, () => env.HOME || (0,external_node_os_namespaceObject.homedir)());
 /** The inputs whose whole text may be a path on the runner. */
@@ -4730,8 +4735,8 @@ const userKnownHosts = (env, readFile) => {
 
 
 /**
- * Derives the run's URL, user, SSH agent socket and folders (cache, temporary files, results) from the CI
- * system's environment, the requested results folder and the working directory.
+ * Derives the run's URL, user, SSH agent socket and folders (cache, temporary, results) from the environment.
+ * On GitHub, results go to the temporary folder, and the last two arguments are ignored.
  */
 const detectPlace = (system, env, resultsDir = '', startedIn = process.cwd()) => {
     const agentSocket = env['SSH_AUTH_SOCK'];
@@ -4843,8 +4848,8 @@ const RECOMMENDED = '3.6.15';
 
 const live_EVERY_MS = 1000;
 /**
- * Returns a tracker of what a run is doing. While its `during` runs, it calls `report` every `everyMs` with
- * the current activities and their duration. Its timer does not keep the process alive.
+ * Returns a tracker of what a run is doing. Within its `during`, `report` gets the activities, or else the
+ * title, and their duration every `everyMs`. The end of `during` clears all activities.
  */
 const makeActivityReporter = (report, { now = () => performance.now(), everyMs = live_EVERY_MS } = {}) => {
     const entries = new Map();
@@ -5192,7 +5197,7 @@ const archive_PARTIALS = '.partial-';
 const PARTIAL = (/* unused pure expression or super */ null && (`${archive_PARTIALS}${randomUUID()}-`));
 /**
  * Removes the unfinished files that an ended process left in the cache, and returns their names. `partial` is
- * the prefix of their names, that process's `PARTIAL`; any other form of prefix removes nothing.
+ * the prefix that this process gave those files (see `PARTIAL`). A prefix of any other form removes nothing.
  */
 const removeUnfinishedCacheFiles = async (cacheDir, partial) => {
     // An empty or shorter prefix would match the files of other processes.
@@ -5204,8 +5209,9 @@ const removeUnfinishedCacheFiles = async (cacheDir, partial) => {
     return left;
 };
 /**
- * Runs `work` with a unique path in the cache, and removes that path afterwards. `keep` renames the file (or
- * the file `inside` that folder) to its final place, so that a cached file is always complete.
+ * Runs `work` with a unique temporary path in the cache, and removes that path afterwards. `work` calls
+ * `keep` to rename its finished file, at that path or `inside` it, to its final place. So a cached file is
+ * always complete.
  */
 const withPartialFile = async (cacheDir, work) => {
     await makeCacheFolder(cacheDir);
@@ -5238,9 +5244,9 @@ const makeCacheFolder = async (folder) => {
     }
 };
 /**
- * Provides the verified release archive for one architecture on the runner: from `archive`, the cache or a
- * download. The expected digest is `archive-sha256`, else the pinned one, else that in the mirror's
- * SHA256SUMS (with a warning). Throws Failure, and keeps nothing of a bad download.
+ * Provides the release archive for one architecture on the runner: from `archive`, the cache or a download.
+ * Checks it against `archive-sha256`, else the pinned digest. Without either, warns, and uses a mirror's
+ * SHA256SUMS or takes `archive` as it is. Throws Failure.
  */
 const obtainArchive = async (options) => options.release.archive === '' ? obtainFromMirror(options) : verifyLocalArchive(options);
 /**
@@ -5275,7 +5281,7 @@ const verifyLocalArchive = async ({ release, arch, warn, signal, }) => {
     }
     return { path, sha256, origin: 'archive' };
 };
-/** Returns the archive from the cache, or downloads, verifies and caches it. */
+/** Returns the cached archive, or downloads, verifies and caches it. Fetches an unknown digest first. */
 const obtainFromMirror = async (options) => {
     const { release, arch, cacheDir, signal, onProgress, limits } = options;
     const { fileName, url } = releaseArchive(release.downloadBaseUrl, release.version, arch);
@@ -5352,8 +5358,8 @@ const digestFailure = (what, sha256, expected, why) => new Failure({
 /** The name prefix of temporary folders for certificates. They hold no secrets. */
 const PUBLIC_FOLDER = 'etcd-deploy-public-';
 /**
- * Removes what a killed main step left on the runner, and warns where it stopped. Hosts need no cleanup:
- * locks end with the connections, and hosts revert unconfirmed changes by themselves.
+ * Removes what the main step left on the runner and, if that step was killed, warns where it stopped. Hosts
+ * need no cleanup: locks end with the connections, and hosts revert unconfirmed changes.
  */
 const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { at, partial, finished }) => {
     if (!finished) {
