@@ -31,7 +31,6 @@ import {
   type SnapshotToKeep,
 } from '../host/snapshot.js'
 import { NEWEST } from '../observe/ask.js'
-import type { Materials } from './context.js'
 
 /** The revisions of a member around the saving of its snapshot, in decimal. */
 export interface RevisionsAround {
@@ -81,7 +80,8 @@ export interface SnapshotToProve {
   readonly site: Site
   /** Access to the member that the snapshot came from. */
   readonly access: EtcdctlAccess
-  readonly scratchPair: Materials['scratchPair']
+  /** Makes the certificate and key of the scratch member. */
+  readonly scratchPair: () => Promise<() => string>
   /** The temporary path of the snapshot. */
   readonly saved: string
   /** The newest revision in the snapshot, in decimal. */
@@ -229,7 +229,8 @@ export interface SnapshotSource {
   readonly cleanupSite: Site
 
   readonly access: EtcdctlAccess
-  readonly scratchPair: Materials['scratchPair']
+  /** Makes the certificate and key of the scratch member. */
+  readonly scratchPair: () => Promise<() => string>
   /** The status that the member has just reported. */
   readonly status: Pick<StatusEntry, 'clusterId' | 'dbSize' | 'revision' | 'version'>
 }

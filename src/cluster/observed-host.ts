@@ -328,8 +328,8 @@ export interface HostObserved extends HostHistory {
   /** The host's IP addresses; absent if its member serves or has no data, or they could not be read. */
   readonly addresses?: readonly string[]
   /**
-   * The members that its raft works with, for `judgeRaftAgreement`. Absent if it is not on 3.6, has no data, or
-   * they are unknown.
+   * The members that its raft works with, for `judgeRaftAgreement`. Absent if it is not on 3.6, has no data,
+   * or they are unknown.
    */
   readonly raftMembers?: RaftMembersSeen
   /** undefined if `wal-dir` is not set. */

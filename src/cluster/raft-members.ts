@@ -98,7 +98,7 @@ export const findRaftMismatch = (
 export const OLD_MEMBERS_ADVICE =
   'run deploy, which repairs it; until then, do not restart, add or remove any member'
 
-/** Describes the members that a raft configuration lacks, still counts, or gives another role than the list. */
+/** Describes the members that a raft configuration lacks, still counts, or gives the wrong role. */
 const describeRaftMismatch = (now: RaftMembers, listed: readonly MemberListed[]): string => {
   const joinNames = (rows: readonly MemberListed[]): string =>
     rows.map(({ name, id }) => name || id).join(' and ')

@@ -84,8 +84,9 @@ export const inputsForMembers = (
 }
 
 /**
- * Returns a member's line for `hosts`: the address and name of its existing etcd, else those in `member`, and
- * `ssh=` if `login` does not imply it. A name that the user has given wins.
+ * Returns a member's line for the input `hosts`, with the address and name of its etcd, if it has one: the
+ * client address in our unit, else the peer address. A name that the user has chosen wins. `name=` and `ssh=`
+ * are left out where they equal the default.
  */
 const hostLine = (
   member: Member,

@@ -15,8 +15,9 @@ export interface Renaming {
 }
 
 /**
- * Returns a request with the subject, names, usages and key type of `model`, plus `add`. `replace` maps names
- * and the CN; '' drops a name. An unsupported key type becomes rsa-4096 if RSA, else ecdsa-p384.
+ * Returns a request with the subject, key type, DNS and IP names, and server and client usages of `model`.
+ * `add` has more names, and `replace` maps names and the CN ('' drops a name). An unsupported key type
+ * becomes rsa-4096 if RSA, else ecdsa-p384.
  */
 export const requestLike = (
   model: CertificateFacts,

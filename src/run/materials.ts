@@ -119,8 +119,8 @@ export const makeMaterials = (run: Run): Materials => {
       (machine, version) => archiveFor(run, machine, version),
     ),
     scratchPair: async () => {
-      // etcd takes the user from a client's certificate. If authentication is on, the user root exists and may
-      // read everything (server/auth/store.go, AuthEnable). Only the temporary etcd trusts this certificate.
+      // etcd takes the user from a client's certificate. If authentication is on, the user root exists and
+      // may read everything (server/auth/store.go, AuthEnable). Only the temporary etcd trusts this one.
       const { certificatePem, privateKeyPem } = await createCa(new Date(), 'root', 'ecdsa-p256')
       return () => certificatePem + privateKeyPem()
     },

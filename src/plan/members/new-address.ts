@@ -53,9 +53,9 @@ export const findMovedMembers = (desired: Desired, observed: Observed): readonly
 }
 
 /**
- * Returns the member list entry of a host's member, by the IDs in its data. Data outside the requested
- * directories was not read: then the entry must have the member's name, and a peer URL at which its service
- * listens.
+ * Returns the member list entry of a host's member, by the IDs in its data. If its service has other
+ * directories than the inputs, no IDs are known, so name and peer URL must match. A host that has lost its
+ * data has no entry.
  */
 const rowOfHost = (
   { layout }: Desired,
