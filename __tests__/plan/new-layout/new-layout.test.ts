@@ -243,13 +243,14 @@ describe('members that have our unit', () => {
     ).toBeUndefined()
   })
 
-  it('keep their name while a unit depends on it', () => {
+  it('keep their name while a unit depends on it', async () => {
     const hosts = w.members.map(w.butService(hasOldName, { dependents: ['patroni.service'] }))
     const { plan } = planNewLayout(renamed, withMembers(w.members, hosts), w.now)!
     expect(findingsOf(plan)[0]).toMatchObject({
       kind: 'dependent-of-former-service',
       next: expect.stringContaining('Wants=other.service') as string,
     })
+    await expectWording('former-service', findingsOf(plan))
   })
 
   it('get a new CA in a run before that of the new places', () => {
