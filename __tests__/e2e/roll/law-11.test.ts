@@ -7,7 +7,7 @@ import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 
 /** Commands that leave nothing that lasts, but for lines in the journal. */
 const LOOKS =
-  /^(look |list |read |test the restore |lock |check |have etcd |write a line into the journal|run etcdctl (member list|endpoint)|run etcdutl snapshot status)/
+  /^(look |list |read |lock |check |have etcd |write a line into the journal|run etcdctl (member list|endpoint)|run etcdutl snapshot status)/
 
 /** The stages that each command may belong to. What is in neither list is a write that nobody has thought of. */
 const WRITES: Readonly<Record<string, readonly ReportedStage['kind'][]>> = {
@@ -25,6 +25,7 @@ const WRITES: Readonly<Record<string, readonly ReportedStage['kind'][]>> = {
   'correct modes, owners and the start at boot': ['correct'],
   'prepare a snapshot': ['snapshot'],
   'run etcdctl snapshot save': ['snapshot'],
+  'open the snapshot in a temporary etcd': ['snapshot'],
   'keep the snapshot': ['snapshot'],
   'prepare the change of the member': ['certificates', 'staging'],
   'write etcd-key.pem, etcd.pem': ['certificates', 'staging'],
