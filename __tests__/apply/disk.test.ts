@@ -46,7 +46,7 @@ describe('the disk of a new member', () => {
   })
 
   it('may be unknown where nobody set a limit', async () => {
-    const unknown = await ask(undefined, "dd: error writing './.etcd-deploy-sync': No space left on device")
+    const unknown = await ask(undefined, "dd: error writing '/proc/self/fd/3': No space left on device")
     expect(unknown).toMatchObject({ failure: '', said: expect.stringContaining('no space left on the disk') })
     expect((await ask(20)).failure).toContain('cannot measure the speed of its disk')
   })

@@ -41,6 +41,21 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('how fast a disk is, told
     expect(readdirSync(join(folder, 'data'))).toEqual([])
   })
 
+  it('leaves no file if the host loses power meanwhile', async () => {
+    // Nothing of the script runs after its first write.
+    const script = sh['sync-times']
+      .replace('nice -n 19 ', '')
+      .replace('at=$((at + 1))', 'kill -KILL $WHOLE; exit')
+    const asked = localSession(argv).run({
+      label: 'check how fast its disk is',
+      script: `export WHOLE=$$\n${script}`,
+      args: ['root', join(folder, 'data'), '3', String(PATIENT_SECONDS)],
+      timeoutMs: 55_000,
+    })
+    await expect(asked).rejects.toThrow('killed by SIGKILL')
+    expect(readdirSync(join(folder, 'data'))).toEqual([])
+  })
+
   it('is asked only as often as requested', async () => {
     const { stdout } = await patient().run({
       label: 'check how fast its disk is',
@@ -63,7 +78,7 @@ it('is read off what dd says, of any length', () => {
     '1+0 records out',
     '8192 bytes (8.2 kB, 8.0 KiB) copied, 0.0041 s, 2.0 MB/s',
     '8192 bytes (8.2 kB, 8.0 KiB) copied, 6.9815e-05 s, 117 MB/s',
-    "dd: error writing './.etcd-deploy-sync': No space left on device",
+    "dd: error writing '/proc/self/fd/3': No space left on device",
   ]
   expect(parseSyncTimes(said.join('\n')).map((ms) => Number(ms.toFixed(4)))).toEqual([4.1, 0.0698])
 })

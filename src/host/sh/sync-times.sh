@@ -3,7 +3,7 @@
 # layout.
 #
 # The writes run as the service user, so that a link in the folder cannot lead to root's files. dd's times
-# exclude opening the file. An unnamed file would not work, because btrfs does not sync those.
+# exclude opening the file.
 
 . lib/private-way.sh
 . lib/pin.sh
@@ -12,21 +12,25 @@
 as_user "$1" || { echo 'the host has neither setpriv nor runuser' >&2; exit 21; }
 if [ -n "${5-}" ]; then pin "$2/."; else approach "$2"; fi || { [ $? -ne 29 ] || not_private; exit 28; }
 cd -P "./$last" || exit 28
-# The fixed name lets this run remove a file that a power loss left behind.
+# The file loses its name at once, so that a loss of power leaves nothing. But btrfs and ZFS do not sync a
+# file without a name. So elsewhere it keeps a fixed one, by which the next measurement removes it.
 file=./.etcd-deploy-sync
+case $(stat -f -c %T .) in ext* | xfs | overlay* | tmpfs) unname=rm ;; *) unname=: ;; esac
 sweep() { rm -f -- "$file"; }
 trap 'sweep; exit 143' HUP INT TERM
 sweep
 # shellcheck disable=SC2016,SC2086 # expanded by that shell; word splitting is intended
-timeout "$4" nice -n 19 $as sh -c '
+timeout "$4" $as sh -c '
+  exec 3>"$1"
+  $3 "$1"
   # etcd preallocates its WAL too.
+  fallocate -l $(($2 * 8192)) /proc/self/fd/3 2>/dev/null
   at=0
-  fallocate -l $(($2 * 8192)) "$1" 2>/dev/null
   while [ $at -lt "$2" ]; do
-    dd if=/dev/zero of="$1" bs=8192 count=1 seek=$at conv=notrunc oflag=dsync || exit
+    nice -n 19 dd if=/dev/zero of=/proc/self/fd/3 bs=8192 count=1 seek=$at conv=notrunc oflag=dsync || exit
     at=$((at + 1))
   done
-' sh "$file" "$3" </dev/null 2>&1
+' sh "$file" "$3" "$unname" </dev/null 2>&1
 ended=$?
 sweep
 [ $ended -eq 124 ] || exit $ended
