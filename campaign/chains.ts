@@ -29,7 +29,7 @@ export interface Chain {
   /** The minor release of etcd that it begins with. Absent: that of the other tools' forms. */
   readonly minor?: string
   /** What is done to its bootstrap. */
-  readonly founding?: Pick<Step, 'fault' | 'point'>
+  readonly atBootstrap?: Pick<Step, 'fault' | 'point'>
   readonly steps: readonly Step[]
 }
 
@@ -89,7 +89,7 @@ const setUpOf = (random: Random, only: readonly string[]): Omit<Chain, 'name' | 
     members: random.pick('members', [1, 2, 3, 3, 3, 4, 5]),
     hasAuthentication: isOwn && random.share('authentication') < 0.5,
     ballastMb: random.share('ballast') < 0.1 ? 200 : 0,
-    ...(isOwn && { founding: faultOf(random, only), minor: random.pick('minor', among(MINORS, only)) }),
+    ...(isOwn && { atBootstrap: faultOf(random, only), minor: random.pick('minor', among(MINORS, only)) }),
   }
 }
 

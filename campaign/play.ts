@@ -34,11 +34,15 @@ const ALWAYS = {
   'snapshot-keep': String(SNAPSHOTS_KEPT),
 }
 
-const bootstrap = async (cluster: Cluster, { name, founding = {} }: Chain, played: Played): Promise<void> => {
-  const { fault } = founding
+const bootstrap = async (
+  cluster: Cluster,
+  { name, atBootstrap = {} }: Chain,
+  played: Played,
+): Promise<void> => {
+  const { fault } = atBootstrap
   const disturbed =
     fault &&
-    (await disturbJob(cluster, DEPLOY, { name: fault, random: randomOf(name), point: founding.point }))
+    (await disturbJob(cluster, DEPLOY, { name: fault, random: randomOf(name), point: atBootstrap.point }))
   const { point } = disturbed ?? {}
   if (point !== undefined) Object.assign(played, { fault, point })
   if (disturbed?.result.exitCode !== 0) await finishJob(cluster, DEPLOY, { isShaken: point !== undefined })
@@ -138,10 +142,10 @@ export const playChain = async (
 /** Returns a chain as far as it was played, with the commands that its faults have hit, and no other faults. */
 export const asPlayed = (chain: Chain, { steps }: Outcome): Chain => {
   const faultOf = ({ fault, point }: Played) => (fault && point ? { fault, point } : {})
-  const [founding, ...later] = chain.form === 'own' ? steps : [undefined, ...steps]
+  const [atBootstrap, ...later] = chain.form === 'own' ? steps : [undefined, ...steps]
   return {
     ...chain,
-    ...(founding && { founding: faultOf(founding) }),
+    ...(atBootstrap && { atBootstrap: faultOf(atBootstrap) }),
     steps: later.map((played, at) => {
       const { fault: _, ...step } = chain.steps[at]!
       return { ...step, ...faultOf(played!) }

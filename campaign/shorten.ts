@@ -12,7 +12,7 @@ const smallerThan = (chain: Chain): readonly Chain[] => {
     ...(steps.length > 2 ? [withSteps(steps.slice(-1))] : []),
     ...(steps.length > 3 ? [withSteps(steps.slice(steps.length >> 1))] : []),
     ...(chain.ballastMb > 0 ? [{ ...chain, ballastMb: 0 }] : []),
-    ...(chain.founding?.fault && steps.length > 0 ? [{ ...chain, founding: {} }] : []),
+    ...(chain.atBootstrap?.fault && steps.length > 0 ? [{ ...chain, atBootstrap: {} }] : []),
     ...steps.slice(0, -1).map((_, at) => withSteps(steps.toSpliced(at, 1))),
     ...without('fault'),
     ...without('also'),

@@ -110,12 +110,12 @@ describe('a chain that does harm', () => {
     const given = {
       ...chain,
       form: 'own',
-      founding: { fault: 'all-off' },
+      atBootstrap: { fault: 'all-off' },
       steps: [step, step, step],
     } as const
     expect(asPlayed(given, { chain: '', steps })).toEqual({
       ...given,
-      founding: {},
+      atBootstrap: {},
       steps: [
         { ...step, fault: undefined },
         { ...step, ...hit },
