@@ -5,7 +5,7 @@ import { endpoint, verdict } from '../report/samples.js'
 
 const MIB = 2 ** 20
 const OF: WarningContext = {
-  quotaBytes: 100 * MIB,
+  quotaOf: () => 100 * MIB,
   releaseWarning: (version) => (version.startsWith('3.4.') ? `etcd ${version} is old` : undefined),
 }
 
@@ -29,7 +29,7 @@ const CASES: readonly Case[] = [
     warning: /is at 90 % .* 10 MiB/,
   },
   { name: 'one whose own quota is larger', more: { dbSize: 90 * MIB, dbSizeQuota: 1000 * MIB } },
-  { name: 'one whose quota nobody knows', more: { dbSize: 90 * MIB }, of: { quotaBytes: undefined } },
+  { name: 'one whose quota nobody knows', more: { dbSize: 90 * MIB }, of: { quotaOf: () => undefined } },
   {
     name: 'a full one, once',
     more: { dbSize: 100 * MIB, alarms: ['NOSPACE'] },

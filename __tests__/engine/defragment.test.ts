@@ -17,7 +17,6 @@ const defragmenting = () => {
     members: cluster.hosts.map(({ name }) => ({ name, votes: true, version: '', roll: true })),
     act: 'defragment',
     clusterId: CLUSTER_ID,
-    quotaBytes: undefined,
     minorUpgrade: false,
   }
   const go = (world: Partial<RollWorld> = {}, signal = run.signal, listener: RollListener = {}) =>

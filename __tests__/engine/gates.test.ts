@@ -10,6 +10,11 @@ import {
 import type { ClusterView, MemberView } from '../../src/engine/port.js'
 import { IDS, memberOf, statusOf, taskOf, viewOf } from './views.fixture.js'
 
+const taskWithQuota = (quotaOf: (name: string) => number) => {
+  const task = taskOf('3.5.30')
+  return { ...task, members: task.members.map((member) => ({ ...member, quotaBytes: quotaOf(member.name) })) }
+}
+
 const WANT: ClusterRequirements = { task: taskOf('3.5.30'), ids: IDS, done: [], except: [], index: '500' }
 const [rowA, rowB, rowC] = viewOf().listed!
 const DOWN = { activeState: 'failed', status: undefined, ready: false }
@@ -134,7 +139,7 @@ const CASES: readonly Case[] = [
   },
   {
     name: 'a database near the quota of the task',
-    want: { task: { ...taskOf('3.5.30'), quotaBytes: 1250 } },
+    want: { task: taskWithQuota(() => 1250) },
     member: 'a',
     condition: 'room in the database',
     reason: /quota of 1250/,
@@ -187,15 +192,20 @@ describe('judgeCluster', () => {
   })
 
   it('passes a database with room', () =>
-    expect(judgeCluster(viewOf(), { ...WANT, task: { ...taskOf('3.5.30'), quotaBytes: 1251 } }).ok).toBe(
-      true,
-    ))
+    expect(judgeCluster(viewOf(), { ...WANT, task: taskWithQuota(() => 1251) }).ok).toBe(true))
+
+  it('holds each database against the quota of its own member', () => {
+    const view = viewOf([memberOf('b', { status: statusOf('b', { dbSize: 5000 }) })])
+    const judge = (ofB: number, ofOthers: number) =>
+      judgeCluster(view, { ...WANT, task: taskWithQuota((name) => (name === 'b' ? ofB : ofOthers)) }).ok
+    expect([judge(10_000, 2000), judge(2000, 10_000)]).toEqual([true, false])
+  })
 
   it('judges by the quota that is asked for, not by the one that the roll replaces', () =>
     expect(
       judgeCluster(viewOf([memberOf('b', { status: statusOf('b', { dbSize: 990, dbSizeQuota: 1000 }) })]), {
         ...WANT,
-        task: { ...taskOf('3.5.30'), quotaBytes: 10_000 },
+        task: taskWithQuota(() => 10_000),
       }),
     ).toEqual({ ok: true }))
 

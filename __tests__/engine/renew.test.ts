@@ -23,7 +23,6 @@ const renewing = (members: Members = {}, clusterId = CLUSTER_ID) => {
     })),
     act: 'renew',
     clusterId,
-    quotaBytes: undefined,
     minorUpgrade: false,
   }
   const taken: Prove = (member, { beside, serves }) => {

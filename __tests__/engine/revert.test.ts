@@ -22,7 +22,6 @@ const killed = async (left: Left | Error, clusterId = CLUSTER_ID) => {
       unconfirmed: name === 'etcd-2',
     })),
     clusterId,
-    quotaBytes: undefined,
     minorUpgrade: false,
     ...(clusterId === '' ? { act: 'renew' as const } : {}),
   }

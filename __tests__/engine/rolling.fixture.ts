@@ -39,7 +39,6 @@ export const setUp = (behaviours: readonly Behaviour[], version = '3.5.30', hook
   const task: RollTask = {
     members: cluster.hosts.map(({ name }) => ({ name, votes: true, version, roll: true })),
     clusterId: CLUSTER_ID,
-    quotaBytes: undefined,
     minorUpgrade: version.startsWith('3.6'),
   }
   const go = (

@@ -14,7 +14,7 @@ const member = (name: string, unconfirmed: boolean, roll = true) => ({
 
 const workOn = (...members: readonly ReturnType<typeof member>[]) =>
   createState(
-    { members, clusterId: 'abc', quotaBytes: undefined, minorUpgrade: false },
+    { members, clusterId: 'abc', minorUpgrade: false },
     {} as RollPolicy,
     { now: () => 0 } as RollWorld,
     new AbortController().signal,

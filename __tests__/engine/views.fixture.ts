@@ -58,6 +58,5 @@ export const viewOf = (
 export const taskOf = (version: string, rolling: readonly string[] = NAMES): RollTask => ({
   members: NAMES.map((name) => ({ name, votes: true, version, roll: rolling.includes(name) })),
   clusterId: 'c1',
-  quotaBytes: undefined,
   minorUpgrade: false,
 })

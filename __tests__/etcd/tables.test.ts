@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { compareVersions, minorOf, parseVersion } from '../../src/cluster/version.js'
-import { databaseQuota, TUNING } from '../../src/etcd/flags.js'
+import { databaseQuota, gatewayIsOff, TUNING } from '../../src/etcd/flags.js'
 import digests from '../../src/etcd/release-digests.json'
 import { pinnedDigest, RECOMMENDED } from '../../src/etcd/release.js'
 import { BEST_PATCH } from '../../src/etcd/upgrade-rules.js'
@@ -70,13 +70,26 @@ describe('the quota of members that keep an older one', () => {
     { member: 'a', flags: [{ name, value: '3000' }] },
     { member: 'b', flags: [{ name, value: '2000' }] },
   ]
-  it('is the least of them', () => expect(databaseQuota({ etcd: { ...desired.etcd, kept } })).toBe(2000))
-  it('is that of etcd-args where they have one', () => {
-    const args = [{ name, value: '5000' }]
-    expect(databaseQuota({ etcd: { ...desired.etcd, kept, args } })).toBe(5000)
-  })
+  const quotasWith = (more: object) =>
+    ['a', 'b'].map((member) => databaseQuota({ ...desired, etcd: { ...desired.etcd, ...more } }, member))
+  it('is the one that each keeps', () => expect(quotasWith({ kept })).toEqual([3000, 2000]))
+  it('is the one that each has from another tool', () =>
+    expect(quotasWith({ inherited: kept })).toEqual([3000, 2000]))
+  it('is that of etcd-args where they have one', () =>
+    expect(quotasWith({ kept, args: [{ name, value: '5000' }] })).toEqual([5000, 5000]))
   it('is none, and not unknown, if etcd-args switch it off', () =>
-    expect(databaseQuota({ etcd: { ...desired.etcd, kept, args: [{ name, value: '-1' }] } })).toBe(Infinity))
-  it('is the one of the action where no member keeps one', () =>
-    expect(databaseQuota(desired)).toBe(8589934592))
+    expect(quotasWith({ kept, args: [{ name, value: '-1' }] })).toEqual([Infinity, Infinity]))
+  it('is the one of the action where a member keeps none', () =>
+    expect(quotasWith({ kept: kept.slice(1) })).toEqual([8589934592, 2000]))
+})
+
+it('takes the JSON gateway for off if any member has that from another tool, and etcd-args do not say otherwise', () => {
+  const { etcd } = desiredOf({ addresses: ['10.0.0.1', '10.0.0.2'] })
+  const gateway = (value: string) => [{ name: 'enable-grpc-gateway', value }]
+  const inherited = [
+    { member: 'a', flags: [] },
+    { member: 'b', flags: gateway('false') },
+  ] as never
+  expect(gatewayIsOff({ etcd: { ...etcd, inherited } })).toBe(true)
+  expect(gatewayIsOff({ etcd: { ...etcd, inherited, args: gateway('true') } })).toBe(false)
 })

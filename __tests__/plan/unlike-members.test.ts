@@ -1,8 +1,8 @@
 /** Members that another tool has set up may differ in everything. A plan must speak of each one's own. */
 import { expect, test } from 'vitest'
 import type { Desired } from '../../src/cluster/desired.js'
-import { databaseQuota } from '../../src/etcd/flags.js'
 import { judgeQuorum } from '../../src/plan/change/quorum.js'
+import { quotaFindings } from '../../src/plan/checks/checks.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { findingsOf } from './acts.js'
 import { changed, cluster, down, statuses } from './change/worlds.js'
@@ -38,8 +38,14 @@ test('the advice to start members names the service of each', () => {
   expect(findings.map(({ next }) => /systemctl start (\w+)/.exec(next)?.[1])).toEqual(['kv1', 'kv2'])
 })
 
-test('the least quota of all members counts', () => {
-  const withQuota = (quotaBytes: string) => ({ ...w.desired.layout, adopted: { quotaBytes } }) as never
-  const [large, small] = [withQuota('8000'), withQuota('2000')]
-  expect(databaseQuota({ ...w.desired, layout: large, layouts: { a: large, b: small } })).toBe(2000)
+test('each database is held against the quota of its own member', () => {
+  const quotas = ['8000', '2000', '2000']
+  const withQuotas = Object.fromEntries(
+    w.names.map((name, index) => [name, { ...w.desired.layout, adopted: { quotaBytes: quotas[index] } }]),
+  ) as Desired['layouts'] & object
+  const sized = statuses(0).map((status, index) => ({ ...status, dbSize: [5000, 100, 1900][index]! }))
+  const desired = { ...w.desired, layout: withQuotas[w.names[0]!]!, layouts: withQuotas }
+  expect(quotaFindings(desired, { ...cluster, statuses: sized }).map(({ problem }) => problem)).toEqual([
+    'its database holds 1900 bytes, 80 % or more of the quota of 2000 bytes',
+  ])
 })

@@ -98,6 +98,5 @@ const taskOf = ({ hosts }: Cluster): RollTask | undefined =>
         })),
         act: 'defragment',
         clusterId: CLUSTER_ID,
-        quotaBytes: undefined,
         minorUpgrade: false,
       }

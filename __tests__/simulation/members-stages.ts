@@ -84,7 +84,7 @@ export const carryOut = async (
         ...(act === 'join' ? { joins: peerUrlOf(host.name) } : { leaves: host.memberId }),
       })),
     ]
-    const task: RollTask = { members, act, clusterId: CLUSTER_ID, quotaBytes: undefined, minorUpgrade: false }
+    const task: RollTask = { members, act, clusterId: CLUSTER_ID, minorUpgrade: false }
     await engine(task, POLICY, world, signal, MEMBER_RULES)
   }
   /** Law 5, for data that is set aside. */

@@ -196,7 +196,6 @@ const taskOf = ({ hosts, leader }: Cluster): RollTask => {
     })),
     act: 'renew',
     clusterId: (repairs || isLeft) && !leader ? '' : CLUSTER_ID,
-    quotaBytes: undefined,
     minorUpgrade: false,
   }
 }

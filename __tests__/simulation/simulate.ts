@@ -125,7 +125,7 @@ const taskOf = (cluster: Cluster, { to }: Scenario): RollTask | undefined => {
   const left = cluster.hosts.filter((_, index) => members[index]!.roll)
   if (left.length === 0 && cluster.hosts.every(({ timerAt }) => timerAt === undefined)) return undefined
   const minorUpgrade = left.some(({ files }) => minorOf(files.version) !== minorOf(to))
-  return { members, clusterId: CLUSTER_ID, quotaBytes: undefined, minorUpgrade }
+  return { members, clusterId: CLUSTER_ID, minorUpgrade }
 }
 
 /** The user mends what was wrong: a good build, disks, members started, strangers removed; and time for timers to have fired. */

@@ -35,12 +35,12 @@ export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
       votes: isVoter(observed, member),
       mendsLinks: linksMendedBy(desired, observed, member),
       version: desired.release.version,
+      quotaBytes: databaseQuota(desired, member.name),
       roll: rolling.includes(member.name),
       unconfirmed: hasUnconfirmedChangeOn(observed, member.name),
       ...outdatedListField(observed, member.name),
     })),
     clusterId: cluster?.clusterId ?? '',
-    quotaBytes: databaseQuota(desired),
     full: fullDatabases(observed),
     minorUpgrade: plan.upgrade?.minor ?? false,
   }
@@ -83,7 +83,6 @@ export const renewalTask = (
   }),
   act: 'renew',
   clusterId: observed.cluster?.clusterId ?? '',
-  quotaBytes: undefined,
   full: fullDatabases(observed),
   minorUpgrade: false,
 })
@@ -102,7 +101,6 @@ export const defragmentTask = (
   })),
   act: 'defragment',
   clusterId: observed.cluster?.clusterId ?? '',
-  quotaBytes: undefined,
   full: fullDatabases(observed),
   minorUpgrade: false,
 })
@@ -143,7 +141,6 @@ export const memberTask = (
     ],
     act,
     clusterId: observed.cluster?.clusterId ?? '',
-    quotaBytes: undefined,
     full: fullDatabases(observed),
     minorUpgrade: false,
   }

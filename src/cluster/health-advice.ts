@@ -80,8 +80,8 @@ export const healthAdvice = (verdict: HealthVerdict, { askedFrom }: AdviceContex
 
 /** The facts that warnings need in addition to the verdict. */
 export interface WarningContext {
-  /** `--quota-backend-bytes`, for members that do not report it (before 3.6); undefined if unknown. */
-  readonly quotaBytes: number | undefined
+  /** Returns `--quota-backend-bytes` of a member that does not report it (before 3.6); undefined if unknown. */
+  readonly quotaOf: (member: string) => number | undefined
   /** The members' listeners are warned of elsewhere, from their settings. */
   readonly knowsListeners?: boolean
   /** Returns a warning about a release, or undefined if there is none. */
@@ -107,9 +107,9 @@ const alarmWarnings = (verdict: HealthVerdict): readonly string[] =>
   )
 
 /** Warns of each database that is near its quota, unless it has already raised NOSPACE. */
-const quotaWarnings = ({ endpoints }: HealthVerdict, { quotaBytes }: WarningContext): readonly string[] =>
+const quotaWarnings = ({ endpoints }: HealthVerdict, { quotaOf }: WarningContext): readonly string[] =>
   endpoints.flatMap(({ name, endpoint, dbSize, dbSizeQuota, alarms: raised }) => {
-    const quota = dbSizeQuota ?? quotaBytes
+    const quota = dbSizeQuota ?? quotaOf(name)
     if (quota === undefined || !isNearQuota(dbSize, quota) || raised.includes('NOSPACE')) return []
     const percent = Math.floor((100 * dbSize) / quota)
     return [

@@ -320,7 +320,7 @@ const judgeAlarms = ({ alarms, members }: ClusterView): Verdict => {
 const judgeRoomInDatabase = ({ members }: ClusterView, { task }: ClusterRequirements): Verdict => {
   for (const { name, status } of members) {
     // The requested quota takes precedence: the roll may be raising one that is nearly reached.
-    const quota = task.quotaBytes ?? status?.dbSizeQuota
+    const quota = task.members.find((member) => member.name === name)?.quotaBytes ?? status?.dbSizeQuota
     if (status && quota !== undefined && quota > 0 && isNearQuota(status.dbSize, quota)) {
       return finalRefusal(
         `its database holds ${status.dbSize} bytes, 80 % or more of the quota of ${quota} bytes`,

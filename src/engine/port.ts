@@ -212,6 +212,8 @@ export interface RollTask {
     readonly moves?: { readonly id: string; readonly from: string; readonly to: string }
     /** The peer URL of a member that is to be added. */
     readonly joins?: string
+    /** Its `--quota-backend-bytes` after the change. Absent: the quota that it reports, as of 3.6. */
+    readonly quotaBytes?: number
     /** The ID of a member that is to be removed. */
     readonly leaves?: string
     /** Set if its raft has an outdated membership. It must not lead, because it would ignore new members. */
@@ -223,8 +225,6 @@ export interface RollTask {
   readonly undone?: readonly string[]
   /** The cluster ID; empty if it is unknown because there is no quorum. */
   readonly clusterId: string
-  /** `--quota-backend-bytes`, which members before 3.6 do not report; undefined if unknown. */
-  readonly quotaBytes: number | undefined
   /** Members whose database is so near its quota that the action must not write. */
   readonly full?: readonly string[]
   /** True if the roll changes the minor version. The last member is then the point of no return. */

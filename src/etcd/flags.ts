@@ -1,4 +1,4 @@
-import { type Desired, type EtcdFlag, type Inherited } from '../cluster/desired.js'
+import { type Desired, type EtcdFlag, type Inherited, layoutOf } from '../cluster/desired.js'
 import { type Member, bareHost, isIpAddress } from '../cluster/member.js'
 import { tlsFilePaths, walFolder } from '../cluster/places.js'
 import { Failure } from '../failure.js'
@@ -259,31 +259,28 @@ const splitUrl = (url: string): { hostname: string; port: string } => {
 }
 
 /**
- * Checks whether `etcd-args`, or a flag kept from another tool's unit, turns off the JSON gateway, which is
- * on by default.
+ * Checks whether `etcd-args`, or a flag kept from another tool's unit, turns off any member's JSON gateway,
+ * which is on by default.
  */
 export const gatewayIsOff = ({ etcd }: Pick<Desired, 'etcd'>): boolean =>
-  isGoFalse(lastFlag(etcd, 'enable-grpc-gateway')?.value ?? '')
+  (etcd.inherited ?? [undefined]).some((inherited) =>
+    isGoFalse(lastFlag([...(inherited?.flags ?? []), ...etcd.args], 'enable-grpc-gateway') ?? ''),
+  )
 
-/**
- * Returns the last flag with this name in `etcd-args`, or else the one that the first member keeps from
- * another tool's unit.
- */
-const lastFlag = ({ args, inherited }: Desired['etcd'], name: string) =>
-  [...(inherited?.[0]?.flags ?? []), ...args].findLast((flag) => flag.name === name)
+/** Returns the value that counts if a flag is given several times. */
+const lastFlag = (flags: readonly EtcdFlag[], name: string): string | undefined =>
+  flags.findLast((flag) => flag.name === name)?.value
 
-/** Returns the members' least quota in bytes once the inputs are applied; Infinity if unlimited. */
-export const databaseQuota = ({
-  etcd,
-  layout,
-  layouts = {},
-}: Pick<Desired, 'etcd'> & Partial<Desired>): number => {
-  const asked = lastFlag(etcd, QUOTA_FLAG)
-  if (asked) return quotaFor(asked.value)
-  const adopted = [layout, ...Object.values(layouts)].flatMap((one) => one?.adopted ?? [])
-  if (layout?.adopted) return Math.min(...adopted.map(({ quotaBytes }) => quotaFor(quotaBytes)))
-  const isQuota = ({ name }: EtcdFlag): boolean => name === QUOTA_FLAG
-  const kept = (etcd.kept ?? []).flatMap(({ flags }) => flags.filter(isQuota))
-  if (kept.length > 0) return Math.min(...kept.map(({ value }) => quotaFor(value)))
-  return quotaFor(etcd.inherited ? undefined : TUNING.find(isQuota)?.value)
+/** Returns a member's quota in bytes once the inputs are applied; Infinity if unlimited. */
+export const databaseQuota = (
+  desired: Pick<Desired, 'etcd' | 'layout' | 'layouts'>,
+  name: string,
+): number => {
+  const { inherited, args } = desired.etcd
+  const { adopted } = layoutOf(desired, { name })
+  const carriedOver = inherited?.find(({ member }) => member === name)?.flags
+  const asked = lastFlag([...(carriedOver ?? []), ...args], QUOTA_FLAG)
+  if (asked !== undefined) return quotaFor(asked)
+  if (adopted) return quotaFor(adopted.quotaBytes)
+  return quotaFor(lastFlag([...(carriedOver ? [] : TUNING), ...keptFlags(desired, name)], QUOTA_FLAG))
 }

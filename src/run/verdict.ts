@@ -263,7 +263,7 @@ export const gateOnHealth = (
 const logWarnings = ({ ci, inputs: { desired } }: Run, verdict: HealthVerdict): void => {
   const warnings = healthWarnings(verdict, {
     // The flags of a cluster that is checked only through `endpoints` are unknown.
-    quotaBytes: desired.members.length > 0 ? databaseQuota(desired) : undefined,
+    quotaOf: (member) => (desired.members.length > 0 ? databaseQuota(desired, member) : undefined),
     knowsListeners: desired.members.length > 0 && ['deploy', 'health'].includes(desired.operation),
     // A deploy gives this advice for the requested release instead.
     releaseWarning: !OPERATIONS[desired.operation].configuresMembers ? releaseWarning : () => undefined,

@@ -80,20 +80,16 @@ const memberNameOrId = (cluster: ClusterObserved | undefined, memberId: string):
   cluster?.members.find(({ id }) => id === memberId)?.name || memberId
 
 /** Reports databases near the requested quota, which would fail a rolling restart's health check. */
-export const quotaFindings = (
-  desired: Pick<Desired, 'etcd'>,
-  cluster: ClusterObserved | undefined,
-): readonly Finding[] => {
-  const quota = databaseQuota(desired)
-  return (cluster?.statuses ?? [])
-    .filter(({ dbSize = 0 }) => isNearQuota(dbSize, quota))
-    .map(({ member, dbSize }) => ({
+export const quotaFindings = (desired: Desired, cluster: ClusterObserved | undefined): readonly Finding[] =>
+  (cluster?.statuses ?? []).flatMap(({ member, dbSize = 0 }) => {
+    const quota = databaseQuota(desired, member)
+    return when(isNearQuota(dbSize, quota), {
       kind: 'near-quota',
       about: aboutMembers(member),
       problem: `its database holds ${dbSize} bytes, 80 % or more of the quota of ${quota} bytes`,
       next: 'compact and defragment it, or raise --quota-backend-bytes in etcd-args',
-    }))
-}
+    })
+  })
 
 /**
  * Reports members whose authentication rejects our certificate. Hashes, snapshots and moving the leadership
