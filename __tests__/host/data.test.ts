@@ -41,19 +41,15 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('how fast a disk is, told
     expect(readdirSync(join(folder, 'data'))).toEqual([])
   })
 
-  it('leaves no file if the host loses power meanwhile', async () => {
-    // Nothing of the script runs after its first write.
-    const script = sh['sync-times']
-      .replace('nice -n 19 ', '')
-      .replace('at=$((at + 1))', 'kill -KILL $WHOLE; exit')
-    const asked = localSession(argv).run({
+  it('has no file by name that a loss of power could leave behind', async () => {
+    const { stdout } = await patient().run({
       label: 'check how fast its disk is',
-      script: `export WHOLE=$$\n${script}`,
-      args: ['root', join(folder, 'data'), '3', String(PATIENT_SECONDS)],
+      script: sh['sync-times'].replace('at=$((at + 1))', 'echo "files: [$(ls -A)]"; exit'),
+      args: ['root', join(folder, 'data'), '3', '2'],
       timeoutMs: 55_000,
     })
-    await expect(asked).rejects.toThrow('killed by SIGKILL')
-    expect(readdirSync(join(folder, 'data'))).toEqual([])
+    expect(parseSyncTimes(stdout)).toHaveLength(1)
+    expect(stdout).toContain('files: []')
   })
 
   it('is asked only as often as requested', async () => {
