@@ -80,7 +80,7 @@ export const healthAdvice = (verdict: HealthVerdict, { askedFrom }: AdviceContex
 
 /** The facts that warnings need in addition to the verdict. */
 export interface WarningContext {
-  /** Returns `--quota-backend-bytes` of a member that does not report it (before 3.6); undefined if unknown. */
+  /** Returns the quota of a member that does not report it (before 3.6); undefined if unknown. */
   readonly quotaOf: (member: string) => number | undefined
   /** The members' listeners are warned of elsewhere, from their settings. */
   readonly knowsListeners?: boolean

@@ -118,6 +118,14 @@ describe('etcds that others have on the hosts', () => {
     expect(result.log).toContain('the network without TLS')
   })
 
+  test('a backup of it is proven by a restore, although it has no certificate', async () => {
+    const asked = { operation: 'backup', 'snapshot-verify': 'restore', version: '', 'archive-sha256': '' }
+    const result = await run({ ...inputs, ...asked, 'ca-cert': '', 'ca-key': '', 'certificate-key': '' })
+    onTestFinished(async () => void (await all('rm -rf /var/backups/etcd /var/lib/etcd-deploy')))
+    expect(result.exitCode, shownLog(result)).toBe(0)
+    expect(result.log).toContain('had the same data')
+  })
+
   test('it is named and left running if the inputs ask for another service', async () => {
     expect(await refuse({ ...inputs, 'service-name': 'etcd' })).toEqual(
       otherEtcdOnAll(...KV_MAIN, 'leave it running'),
