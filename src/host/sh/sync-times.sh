@@ -15,7 +15,7 @@ cd -P "./$last" || exit 28
 # The file loses its name at once, so that a loss of power leaves nothing. But btrfs and ZFS do not sync a
 # file without a name. So elsewhere it keeps a fixed one, by which the next measurement removes it.
 file=./.etcd-deploy-sync
-case $(stat -f -c %T .) in ext* | xfs | overlay* | tmpfs) unname=rm ;; *) unname=: ;; esac
+case $(stat -f -c %T .) in ext* | xfs | overlay* | tmpfs) unname='rm' ;; *) unname=: ;; esac
 sweep() { rm -f -- "$file"; }
 trap 'sweep; exit 143' HUP INT TERM
 sweep
