@@ -30,6 +30,15 @@ describe('members that a database knows', () => {
     expect(perhaps).toEqual([])
   })
 
+  it('are at the peer URLs that the log gave them last, but not at those of another member', () => {
+    const moves = [at(SECOND, '', 1), at(SECOND, '', 2), at(THIRD, '', 2), at('7', '', 3)]
+    expect([...knownMembers(pagesIn(GROWN), FIRST, moves).members].sort(byId)).toEqual([
+      at(SECOND, '127.0.0.1', 2),
+      at(THIRD, '127.0.0.1', 29103),
+      at(FIRST, 'etcd-1', 29101),
+    ])
+  })
+
   it('are those of the restore, and not of the cluster that the snapshot was taken of', () => {
     // With the token of before, the member has its old id.
     for (const own of ['2ac02c86b9a2a951', FIRST]) {

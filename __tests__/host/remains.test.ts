@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { knownMembers } from '../../src/etcd/database.js'
-import { lastWalEntry } from '../../src/etcd/wal.js'
+import { lastWalEntry, peerUrlsInLogEntry } from '../../src/etcd/wal.js'
 import { readDataExcerpts } from '../../src/host/data.js'
 import { GROWN } from '../etcd/database.fixture.js'
 import { desiredOf } from '../etcd/desired.fixture.js'
@@ -43,12 +43,27 @@ describe.each(SHELLS)('what is left of a member, read by $name', ({ name, argv }
     expect(rows.map(({ name }) => name).sort()).toEqual(['', '', 'etcd-1'])
   })
 
+  it('the peer URLs that members were given, in the order of the log', async () => {
+    const entries = [
+      '{"id":18446744073709551615,"peerURLs":["https://[::1]:2","https://b:2"]}',
+      '{"id":10,"peerURLs":["https://in-a-value:2"],"name":"a"}',
+      '{"id":10,"peerURLs":["https://a:2"]}',
+    ]
+    const layout = memberIn(`${name} moved`, Buffer.from(entries.join('\u0018')))
+    const { moves } = await readDataExcerpts(siteOf(localSession(argv), layout))
+    expect(moves.flatMap(peerUrlsInLogEntry)).toEqual([
+      { id: 'ffffffffffffffff', peerUrls: ['https://[::1]:2', 'https://b:2'] },
+      { id: 'a', peerUrls: ['https://a:2'] },
+    ])
+  })
+
   it('nothing', async () => {
     const layout = { ...desiredOf().layout, dataDir: join(folder, 'none'), walDir: '' }
     expect(await readDataExcerpts(siteOf(localSession(argv), layout))).toEqual({
       head: Buffer.alloc(0),
       end: Buffer.alloc(0),
       published: [],
+      moves: [],
       database: [],
     })
   })

@@ -3,6 +3,7 @@ import type { Access, Accounts } from '../cluster/access.js'
 import type { MemberListed } from '../cluster/answers.js'
 import { hasPeerUrl, quorumOf } from '../cluster/member.js'
 import { asFields, asHexId, parseExactJson, asString, asStrings } from './replies.js'
+import type { PeerUrlsSet } from './wal.js'
 
 /** The rows of one bucket, by their keys. */
 type Bucket = ReadonlyMap<string, Buffer>
@@ -130,11 +131,15 @@ export interface MembersKnown {
  * Reads the members from the output of host/sh/lib/database-pages.sh; none if unreadable. Since 3.5, raft's
  * configuration decides who is in `members` and who votes; `perhaps` has the other `rows` of the bucket. A
  * restore does not rewrite that configuration, so it is ignored if it lacks `ownId`, the database's owner, or
- * names a member without a row.
+ * names a member without a row. `moves` are peer URLs that the rows may lack, the oldest first.
  */
-export const knownMembers = (lines: readonly string[], ownId: string): MembersKnown => {
+export const knownMembers = (
+  lines: readonly string[],
+  ownId: string,
+  moves: readonly PeerUrlsSet[] = [],
+): MembersKnown => {
   const bucket = readDatabase(lines)
-  const rows = [...(bucket('members')?.values() ?? [])].flatMap(parseMemberRow)
+  const rows = moves.reduce(withMove, [...(bucket('members')?.values() ?? [])].flatMap(parseMemberRow))
   const state = bucket('meta')?.get('confState')
   const configuration = state === undefined ? [] : parseConfState(state)
   const members = configuration.flatMap((entry) => {
@@ -147,6 +152,12 @@ export const knownMembers = (lines: readonly string[], ownId: string): MembersKn
     members.some(({ id, peerUrls }) => id === row.id || peerUrls.some((url) => hasPeerUrl(row, url)))
   return { rows, members: nameStartedMembers(members, rows), perhaps: rows.filter((row) => !isKnown(row)) }
 }
+
+/** Returns the rows with one member's new peer URLs, unless another has one: etcd logs that, and refuses it. */
+const withMove = (rows: readonly MemberListed[], { id, peerUrls }: PeerUrlsSet): readonly MemberListed[] =>
+  rows.some((row) => row.id !== id && peerUrls.some((url) => hasPeerUrl(row, url)))
+    ? rows
+    : rows.map((row) => (row.id === id ? { ...row, peerUrls } : row))
 
 /**
  * Returns the members with a fallback name for each nameless voter that must have started before, so that it

@@ -1,6 +1,7 @@
+import type { MemberListed } from '../cluster/answers.js'
 import type { DataIdentity } from '../cluster/observed-host.js'
 import { type RaftMembers, raftMembersOf } from '../cluster/raft-members.js'
-import { type Fields, asFields, parseExactJson, asString } from './replies.js'
+import { type Fields, asFields, asHexId, parseExactJson, asString, asStrings } from './replies.js'
 
 /** A field of a protocol buffer: its number, and its value, a number or octets. */
 export type ProtobufField = readonly [number, bigint | Buffer]
@@ -99,16 +100,39 @@ export const snapshotIndex = (file: Buffer): bigint | undefined => {
 
 /** Returns the voters and learners in the JSON of a v2 store. Undefined if it is damaged or has none. */
 const membersInV2Store = (store: Buffer | undefined): RaftMembers | undefined => {
+  const listed = rowsInV2Store(store)
+  return listed.length === 0 ? undefined : raftMembersOf(listed)
+}
+
+/** Returns the member list in the JSON of a v2 store, without names; empty if it is damaged. */
+const rowsInV2Store = (store: Buffer | undefined) => {
   try {
     const root = asFields(parseExactJson(store?.toString() ?? '', 'raft snapshot'))['Root']
     const members = v2Children(v2Children(v2Children(root)['0'])['members'])
-    const listed = Object.entries(members).map(([id, member]) => {
+    return Object.entries(members).map(([id, member]) => {
       const attributes = asString(asFields(v2Children(member)['raftAttributes'])['Value'])
-      return { id, isLearner: asFields(parseExactJson(attributes, 'member'))['isLearner'] === true }
+      const { isLearner, peerURLs } = asFields(parseExactJson(attributes, 'member'))
+      return { id, isLearner: isLearner === true, peerUrls: asStrings(peerURLs) }
     })
-    return listed.length === 0 ? undefined : raftMembersOf(listed)
   } catch {
-    return undefined
+    return []
+  }
+}
+
+/** The peer URLs that a member had at some time. */
+export type PeerUrlsSet = Pick<MemberListed, 'id' | 'peerUrls'>
+
+/** Returns the members' peer URLs in a raft snapshot file; none if it is missing or damaged. */
+export const peerUrlsInSnapshot = (file: Buffer | undefined): readonly PeerUrlsSet[] =>
+  rowsInV2Store(bytesField(bytesField(file, 2), 1))
+
+/** Returns the member and peer URLs in the JSON of a log entry that adds or moves one; none if damaged. */
+export const peerUrlsInLogEntry = (json: string): readonly PeerUrlsSet[] => {
+  try {
+    const { id, peerURLs } = asFields(parseExactJson(json, 'member'))
+    return [{ id: asHexId(id), peerUrls: asStrings(peerURLs) }]
+  } catch {
+    return []
   }
 }
 

@@ -77,6 +77,8 @@ export interface DataExcerpts {
   readonly end: Buffer
   /** IDs of members that have been up, according to the WAL. Empty if etcd 3.6 wrote it. */
   readonly published: readonly string[]
+  /** The JSON of the newest log entries that give a member its peer URLs, in the order of the log. */
+  readonly moves: readonly string[]
   /** Database pages, in the form that readDatabase parses. */
   readonly database: readonly string[]
 }
@@ -111,11 +113,12 @@ export const readDataExcerpts = async (site: Site): Promise<DataExcerpts> => {
     timeoutMs: 120_000,
     mostBytes: 4 * 1024 * 1024,
   })
-  const [head = '', end = '', published = '', ...database] = stdout.split('\n')
+  const [head = '', end = '', published = '', moves = '', ...database] = stdout.split('\n')
   return {
     head: Buffer.from(head, 'hex'),
     end: Buffer.from(end, 'base64'),
     published: published.split(' ').flatMap((path) => path.split('/')[3] ?? []),
+    moves: moves.split(' ').filter((entry) => entry !== ''),
     database: database.filter((line) => line !== ''),
   }
 }

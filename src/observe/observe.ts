@@ -1,33 +1,23 @@
-import type { MemberListed } from '../cluster/answers.js'
 import { type Desired, stayingAndLeavingMembers } from '../cluster/desired.js'
-import { bareHost, hasPeerUrl, type Member, portOf, urlHostname } from '../cluster/member.js'
+import { type Member, portOf } from '../cluster/member.js'
 import type { AdoptedHost, HostObserved, HandshakeFact } from '../cluster/observed-host.js'
-import type { ClusterObserved, UpgradeFacts, V2Fact, OfflineData, Observed } from '../cluster/observed.js'
+import type { ClusterObserved, UpgradeFacts, V2Fact, Observed } from '../cluster/observed.js'
 import { walFolder } from '../cluster/places.js'
 import type { V2Keys } from '../cluster/v2-keys.js'
 import { compareMinors, minorOf } from '../cluster/version.js'
-import {
-  checkV2Store,
-  parseV2Check,
-  parseSnapshotStatus,
-  snapshotStatus,
-  showsDamagedData,
-} from '../etcd/data.js'
-import { knownMembers } from '../etcd/database.js'
+import { checkV2Store, parseV2Check, showsDamagedData } from '../etcd/data.js'
 import { statusAsStranger } from '../etcd/etcdctl.js'
 import { metricsPorts } from '../etcd/flags.js'
 import { exitReasonInJournal, whyKeyPairRejected } from '../etcd/last-words.js'
 import { parseAuthenticationStatus } from '../etcd/replies.js'
 import { atCurrentAddress } from '../etcd/settings.js'
 import { describeV2Keys, hasV2Content } from '../etcd/v2-keys.js'
-import { lastWalEntry, walIdentity } from '../etcd/wal.js'
+import { walIdentity } from '../etcd/wal.js'
 import { errorSentence, withoutStop } from '../failure.js'
-import { databasePath, readDataExcerpts } from '../host/data.js'
-import { etcdctlAtRest, runEtcdctl } from '../host/etcdctl.js'
+import { runEtcdctl } from '../host/etcdctl.js'
 import { type FactsReply, readFacts } from '../host/facts.js'
 import { lastStartJournal } from '../host/service.js'
 import type { Site } from '../host/site.js'
-import type { HostSession } from '../ssh/port.js'
 import { isInternalErrorAlert, servedSerial } from '../ssh/tls.js'
 import {
   memberCommands,
@@ -39,15 +29,8 @@ import {
   type ClusterSeen,
 } from './cluster.js'
 import { hasLayout, withAdoptedFacts, withDiscoveredFacts } from './discovered.js'
-import {
-  type SeenHost,
-  tryConnection,
-  observeLinks,
-  mayBePartitioned,
-  readPeers,
-  waitForPeerLinks,
-} from './links.js'
-import { askLoopback } from './loopback.js'
+import { mayBePartitioned, observeLinks, readPeers, type SeenHost, waitForPeerLinks } from './links.js'
+import { observeOfflineData } from './offline-data.js'
 import { memberRowsOn, observeRejected, observeRaftMembers } from './raft-members.js'
 import { type HostWithRaftSnapshot, observeV2Keys } from './v2-keys.js'
 
@@ -136,106 +119,6 @@ const runV2Check = async ({ member, site }: SeenHost): Promise<V2Fact> => {
   } catch (error) {
     return { member: member.name, kind: 'unknown', reason: withoutStop(errorSentence(error)) }
   }
-}
-
-/**
- * Reads from disk what each member still holds of a cluster without a quorum. Returns undefined if there is a
- * quorum, an unfinished bootstrap, or no data at all. Changes nothing.
- */
-export const observeOfflineData = async (
-  hosts: readonly SeenHost[],
-  cluster: ClusterObserved | undefined,
-): Promise<readonly OfflineData[] | undefined> => {
-  const holding = hosts.filter(({ host, site }) => host.hasMemberData && hasLayout(site))
-  const begun = hosts.some(({ host }) => host.bootstrapMarker !== undefined)
-  if (begun || holding.length === 0 || !hasNoLeader(cluster)) return undefined
-  return (await Promise.all(holding.map((seen) => readOfflineData(seen, hosts)))).flat()
-}
-
-/** Checks that no cluster answers, or no status names a leader. 3.4 lists members without a quorum. */
-const hasNoLeader = (cluster: ClusterObserved | undefined): boolean =>
-  cluster === undefined || cluster.statuses?.every(({ raft }) => raft === undefined) === true
-
-/**
- * Reads identity, log position, revision and known members from one host's data, and tries to connect to
- * those members outside `hosts`. Empty if the WAL is unreadable.
- */
-const readOfflineData = async (
-  seen: SeenHost,
-  hosts: readonly SeenHost[],
-): Promise<readonly OfflineData[]> => {
-  const { site, host } = seen
-  const [excerpts, revision] = await Promise.all([
-    readDataExcerpts(site).catch(() => undefined),
-    readRevision(seen).catch(() => undefined),
-  ])
-  const identity = excerpts && walIdentity(excerpts.head)
-  if (identity === undefined) return []
-  const last = lastWalEntry(excerpts!.end) ?? host.raftSnapshot
-  const { members, perhaps } = knownMembers(excerpts!.database, identity.memberId)
-  // The ID identifies a member on one of our hosts even if its address or port is about to change.
-  const elsewhere = [...members, ...perhaps].filter(
-    ({ id, peerUrls }) =>
-      !hosts.some(
-        ({ host, member }) => host.dataOf?.memberId === id || hasPeerUrl({ peerUrls }, member.peerUrl),
-      ),
-  )
-  const answering = (await Promise.all(elsewhere.map((row) => idIfReachable(site, row)))).flat()
-  return [
-    {
-      member: host.member,
-      of: identity,
-      members,
-      ...(excerpts!.published.length === 0 ? {} : { published: excerpts!.published }),
-      ...(perhaps.length === 0 ? {} : { perhaps }),
-      ...(last === undefined ? {} : { last }),
-      ...(revision === undefined ? {} : { revision }),
-      ...(answering.length === 0 ? {} : { answering }),
-    },
-  ]
-}
-
-/**
- * Returns a member's ID if one of its peer URLs accepts a connection from this host, or else nothing. Such a
- * member may still be serving together with others.
- */
-export const idIfReachable = async (
-  session: HostSession,
-  { id, peerUrls }: MemberListed,
-): Promise<readonly string[]> => {
-  const found = await Promise.all(
-    peerUrls
-      .filter((text) => URL.canParse(text))
-      .map((url) => tryConnection(session, bareHost(urlHostname(url)), portOf(url), undefined)),
-  )
-  return found.some(({ outcome }) => outcome === 'reached') ? [id] : []
-}
-
-/**
- * Reads a member's revision from its database if it is stopped, or else from the metrics. These also cover a
- * stopped member whose database the etcd of another service has open.
- */
-const readRevision = async (seen: SeenHost): Promise<string | undefined> =>
-  (seen.host.process === undefined ? await revisionFromDatabase(seen) : undefined) ??
-  revisionFromMetrics(seen)
-
-/** Reads the revision in a stopped member's database, which may lack the last commits of the WAL. */
-const revisionFromDatabase = async ({ site, host }: SeenHost): Promise<string | undefined> => {
-  const version = host.binaries.etcd?.version ?? ''
-  const database = databasePath(site.layout)
-  const { code, stdout } = await etcdctlAtRest(site, database, snapshotStatus(version, database))
-  return code === 0 ? parseSnapshotStatus(stdout).revision : undefined
-}
-
-const METRICS_MS = 3000
-const REVISION = /^etcd_debugging_mvcc_current_revision (\d{1,19})$/m
-
-/**
- * Reads the revision from the metrics. A member without a quorum answers no client, and locks its database.
- */
-const revisionFromMetrics = async ({ site }: SeenHost): Promise<string | undefined> => {
-  const reply = await askLoopback(site)({ path: '/metrics', timeoutMs: METRICS_MS, enough: REVISION })
-  return reply.kind === 'answered' ? REVISION.exec(reply.body)?.[1] : undefined
 }
 
 /**

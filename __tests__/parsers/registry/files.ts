@@ -15,7 +15,14 @@ import {
 } from '../../../src/etcd/parse-unit.js'
 import { renderFirstStart, replaceFlagValues } from '../../../src/etcd/rewrite-start.js'
 import { renderUnit } from '../../../src/etcd/unit.js'
-import { lastWalEntry, membersInSnapshot, membersSwitchedTo, walIdentity } from '../../../src/etcd/wal.js'
+import {
+  lastWalEntry,
+  membersInSnapshot,
+  membersSwitchedTo,
+  peerUrlsInLogEntry,
+  peerUrlsInSnapshot,
+  walIdentity,
+} from '../../../src/etcd/wal.js'
 import { extractRaftSnapshot } from '../../../src/host/raft-members.js'
 import { pagesIn } from '../../etcd/database-pages.js'
 import { GROWN } from '../../etcd/database.fixture.js'
@@ -176,6 +183,8 @@ export const FILES: readonly Parser[] = [
         walIdentity(octets),
         knownMembers(text.split('\n'), '12'),
         membersInSnapshot(octets),
+        peerUrlsInSnapshot(octets),
+        peerUrlsInLogEntry(text),
         membersSwitchedTo(text),
         extractRaftSnapshot(text),
       ]

@@ -2,7 +2,8 @@
 # 1. The first bytes of the newest WAL file, in hex.
 # 2. The last 256 KiB written to it, in base64, from a multiple of eight. etcd preallocates 64 MiB.
 # 3. The entries of the WAL and the raft snapshots which show that a member was up, on one line.
-# 4. The database pages that hold the member list.
+# 4. The newest entries of the WAL that give a member its peer URLs, on one line.
+# 5. The database pages that hold the member list.
 
 . lib/database-pages.sh
 last=
@@ -25,9 +26,13 @@ tail -c +$((from + 1)) -- "$last" | head -c $((to - from)) | base64 -w0
 echo
 # A member publishes its client URLs through the log once it is up (server/etcdserver/server.go, publish).
 # Releases up to 3.5 use this path.
-published=$(cat -- "$1"/*.wal "${2%/*}"/*.snap 2>/dev/null | tr -d '\0' | LC_ALL=C timeout 60 grep -aoE '/0/members/[0-9a-f]{1,16}/attributes')
+published='/0/members/[0-9a-f]{1,16}/attributes'
+moved='[{]"id":[0-9]+,"peerURLs":\[("[^" ]+",?)+][}]'
+found=$(cat -- "$1"/*.wal "${2%/*}"/*.snap 2>/dev/null | tr -d '\0' | LC_ALL=C timeout 60 grep -aoE "$published|$moved")
 # A member that is missing from the list would pass for one that never ran.
 [ $? -ne 124 ] || { echo 'reading its log took more than a minute' >&2; exit 1; }
-printf %s "$published" | sort -u | tr '\n' ' '
+printf '%s\n' "$found" | grep -a '^/' | sort -u | tr '\n' ' '
+echo
+printf '%s\n' "$found" | grep -a '^{' | tail -n 500 | cut -b 1-1000 | tr '\n' ' '
 echo
 database_pages "$2"
