@@ -176,8 +176,10 @@ export const requestTimeoutMs = (
   { etcd }: { readonly etcd: Pick<Desired['etcd'], 'args'> },
   hosts: readonly Parameters<typeof runningSettings>[0][],
 ): number => {
-  const running = hosts.map((host) => runningSettings(host)?.value(ELECTION_FLAG))
-  const asked = etcd.args.findLast(({ name }) => name === ELECTION_FLAG)?.value
-  const given = [asked, ...running].map(Number).filter((ms) => ms > 0)
-  return 5000 + 2 * Math.max(DEFAULT_ELECTION_MS, ...given)
+  const asked = Number(etcd.args.findLast(({ name }) => name === ELECTION_FLAG)?.value) || 0
+  return 5000 + 2 * Math.max(DEFAULT_ELECTION_MS, asked, ...hosts.map(electionTimeoutMs))
 }
+
+/** Returns the election timeout that a member runs with. It waits up to twice that for its leader. */
+export const electionTimeoutMs = (host: Parameters<typeof runningSettings>[0]): number =>
+  Number(runningSettings(host)?.value(ELECTION_FLAG)) || DEFAULT_ELECTION_MS

@@ -9,10 +9,11 @@ import { parseAlarms } from '../cluster/health.js'
 import { hasPeerUrl, type Member } from '../cluster/member.js'
 import type { ClusterObserved, MemberStatus, SilentMember, AccessRefused } from '../cluster/observed.js'
 import { mostCompleteList } from '../cluster/raft-members.js'
-import { memberList, type EtcdctlCommand, endpointHashKv } from '../etcd/etcdctl.js'
+import { electionTimeoutMs, memberList, type EtcdctlCommand, endpointHashKv } from '../etcd/etcdctl.js'
 import { toAnswer, parseMemberList } from '../etcd/replies.js'
 import { etcdctlOn, runEtcdctl } from '../host/etcdctl.js'
 import type { CommandResult } from '../ssh/port.js'
+import { pollUntil } from '../time/poll.js'
 import { askTogether, type EndpointRoute, hashAt, type Question, STATUS } from './ask.js'
 import { compareData, type DataMember } from './data.js'
 import type { SeenHost } from './links.js'
@@ -33,6 +34,23 @@ export const memberCommands = ({ clientUrl }: Pick<Member, 'clientUrl'>): readon
   const access = { endpoint: clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS }
   return [memberList(access), STATUS.command(access)]
 }
+
+/**
+ * Returns the results of `memberCommands`, asked again while the member has no leader and an election may still
+ * bring one. The first try has outlasted an election already, unless the member has a long timeout for that.
+ */
+export const resultsAfterElection = async (seen: HostWithResults): Promise<readonly CommandResult[]> => {
+  const timeoutMs = 2 * electionTimeoutMs(seen.host) - COMMAND_TIMEOUT_MS
+  if (timeoutMs <= 0 || !isWithoutLeader(seen.results)) return seen.results
+  const ask = () => Promise.all(memberCommands(seen.member).map((command) => runEtcdctl(seen.site, command)))
+  const last = await pollUntil(ask, (results) => !isWithoutLeader(results), { timeoutMs, everyMs: 200 })
+  // A status that was taken while the list waited names the leader that is gone.
+  return isWithoutLeader(last) ? last : ask()
+}
+
+/** Checks whether a member has answered the status, while the member list waited for a leader in vain. */
+const isWithoutLeader = ([list, status]: readonly CommandResult[]): boolean =>
+  status?.code === 0 && list?.code !== 0 && /deadline exceeded|no leader|leader changed/.test(list!.stderr)
 
 export interface ClusterSeen {
   /** Undefined if no member runs or none answers. */

@@ -27,6 +27,7 @@ import {
   observeData,
   observeMembersOutsideHosts,
   type ClusterSeen,
+  resultsAfterElection,
 } from './cluster.js'
 import { hasLayout, withAdoptedFacts, withDiscoveredFacts } from './discovered.js'
 import { mayBePartitioned, observeLinks, readPeers, type SeenHost, waitForPeerLinks } from './links.js'
@@ -289,7 +290,7 @@ const observeHost = async (
   const [handshake, peers] = [observeServedCertificate(site, member), readPeers(site)]
   const commands = memberCommands(member)
   const facts = withIdentity(await readFacts(site, { ports, snapshotDir, commands }))
-  return {
+  const seen = {
     member,
     site,
     handshake,
@@ -298,6 +299,7 @@ const observeHost = async (
     host: adopted ? withAdoptedFacts(facts.host, adopted) : await withDiscoveredFacts(site, facts.host),
     ...(await retryAtCurrentAddress(member, site, facts)),
   }
+  return { ...seen, results: await resultsAfterElection(seen) }
 }
 
 interface HostWithTlsCheck extends SeenHost {
