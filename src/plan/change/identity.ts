@@ -30,10 +30,11 @@ export const memberIdentityFindings = (
   ...lostDataFindings(desired, member, host),
   ...identityFlagFindings(desired, member, host, listed),
   ...serviceUserFindings(desired, host),
-  ...conflictingEtcds(desired, member, host).map(({ clause, next }) => ({
+  ...conflictingEtcds(desired, member, host).map(({ clause, next, advice }) => ({
     kind: 'other-etcd',
     problem: clause,
     next,
+    ...(advice && { advice }),
   })),
 ]
 

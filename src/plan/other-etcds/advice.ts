@@ -1,6 +1,7 @@
-import type { Desired } from '../../cluster/desired.js'
+import { type Desired, isGiven } from '../../cluster/desired.js'
 import { portOf } from '../../cluster/member.js'
 import type { EtcdPlaces } from '../../etcd/found-start.js'
+import type { AdvisedRun } from '../../failure.js'
 import { when } from '../findings.js'
 
 /**
@@ -93,7 +94,7 @@ const ADVICE: Readonly<Record<OtherEtcdSituation, Advice>> = {
 const inputChanges = ({ layout, etcd }: Desired, { places, unit }: OtherEtcdFacts): string => {
   const name = unit.replace(/\.service$/, '')
   const wal = walInput(places)
-  const [clientPort, peerPort] = [advertisedPort(places.clientUrls), advertisedPort(places.peerUrls)]
+  const [clientPort, peerPort] = presentPorts(places)
   const sets = [
     ...when(name !== '' && name !== layout.serviceName, `service-name to ${name}`),
     ...when(places.dataDir !== '' && places.dataDir !== layout.dataDir, `data-dir to ${places.dataDir}`),
@@ -112,9 +113,26 @@ const inputChanges = ({ layout, etcd }: Desired, { places, unit }: OtherEtcdFact
 const inputAdvice = (desired: Desired, facts: OtherEtcdFacts): string =>
   `${inputChanges(desired, facts) || 'check service-name, data-dir and wal-dir'},`
 
-/** Returns the port of the first URL, which is the advertised one; undefined if it has none. */
-const advertisedPort = ([url = '']: readonly string[]): number | undefined =>
-  /^https?:/.test(url) && URL.canParse(url) ? portOf(url) : undefined
+/**
+ * Returns the run that must come first if the inputs give a service another name and other ports at once. Only
+ * its ports show which service is to be renamed.
+ */
+export const renamingFirst = (desired: Desired, places: EtcdPlaces): AdvisedRun | undefined => {
+  const { clientPort, peerPort } = desired.etcd
+  const [client, peer] = presentPorts(places)
+  if (!isGiven(desired, 'service-name') || !client || !peer) return undefined
+  if (client === clientPort && peer === peerPort) return undefined
+  return { set: { 'client-port': String(client), 'peer-port': String(peer) }, isFirst: true }
+}
+
+/**
+ * Returns the client port that an etcd advertises and the peer port at which it listens, where they are known.
+ * A member that has moved still has its first peer URL among its flags.
+ */
+const presentPorts = ({ clientUrls, peerUrls }: EtcdPlaces): readonly (number | undefined)[] =>
+  [clientUrls[0], peerUrls.at(-1)].map((url = '') =>
+    /^https?:/.test(url) && URL.canParse(url) ? portOf(url) : undefined,
+  )
 
 /**
  * Returns the value of the input `wal-dir` for an etcd whose WAL is in `VALUE/wal`. It is empty if the etcd

@@ -11,7 +11,8 @@ import { nextStartVariables, processVariables, type Variable } from '../../etcd/
 import { metricsPorts } from '../../etcd/flags.js'
 import { type EtcdPlaces, UNKNOWN_PLACES, findPlaces } from '../../etcd/found-start.js'
 import { isOurUnit } from '../../etcd/unit.js'
-import { adviceOnOtherEtcd, type OtherEtcdSituation } from './advice.js'
+import type { AdvisedRun } from '../../failure.js'
+import { adviceOnOtherEtcd, type OtherEtcdSituation, renamingFirst } from './advice.js'
 
 /**
  * The relation between an etcd that was found and the requested member.
@@ -93,6 +94,7 @@ export interface OtherEtcd {
   readonly clause: string
   /** Advice in one clause, from `adviceOnOtherEtcd`. */
   readonly next: string
+  readonly advice?: AdvisedRun
   /** A short description: "etcd-events.service (pid 99), data in /var/lib/etcd-events". */
   readonly name: string
 }
@@ -193,13 +195,16 @@ const describeRunningEtcd = (
           : ` in ${unit}`
   const data = `data in ${places.dataDir || DEFAULT_PLACE}`
   const what = relation === 'member' ? "an etcd at this member's address" : 'another etcd'
+  const advice = relation === 'member' && fact.hasOurUnit ? renamingFirst(desired, places) : undefined
   return {
     relation,
     inUse: true,
     clause: `runs ${what} (pid ${pid}${where}) with ${data}${configFileClause(places)}`,
     next:
       adviceOnOtherEtcd(desired, { situation: runningSituation(relation, fact, places), places, unit }) +
-      secondClusterAdvice(desired, member, places, relation),
+      secondClusterAdvice(desired, member, places, relation) +
+      (advice ? '; to rename it, first deploy the new service-name with its present ports' : ''),
+    ...(advice && { advice }),
     name: `${container ?? (unit === '' || byHand === true ? 'an etcd' : unit)} (pid ${pid}), ${data}`,
   }
 }
