@@ -1,6 +1,6 @@
-import { onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { clusterAtWork } from '../support/cluster-at-work.js'
-import { loseDisks, putKeys, settledDown } from '../support/lost-disks.js'
+import { loseDisks, putKeys } from '../support/lost-disks.js'
 import { passed } from '../support/shape.js'
 
 /** Its database keeps the peer URL with which a member joined, and no name. */
@@ -13,14 +13,14 @@ test('members that joined and then moved are known to be on their hosts when the
   passed(moved)
   await putKeys(cluster, 'kept/', 30)
   await loseDisks(cluster, [2, 3])
-  await settledDown(cluster, [1], [2, 3])
   const force = { 'force-new-cluster': cluster.name(1), confirm: moved.outputs['cluster-id'] ?? '' }
   // Once the log is purged, only the raft snapshot tells. This hides the entries, and is undone.
   const replace = (one: string, other: string) =>
     cluster.lab.on(1, `LC_ALL=C sed -i 's/"${one}":/"${other}":/g' /var/lib/etcd/member/wal/*.wal`)
   await cluster.lab.on(1, 'systemctl stop etcd')
   await replace('peerURLs', 'peerURLz')
-  passed(await cluster.go(RELEASE, { ...force, operation: 'plan' }))
+  const plan = await cluster.go(RELEASE, { ...force, operation: 'plan' })
+  expect(plan.exitCode, plan.outputs['failure']).toBe(0)
   await replace('peerURLz', 'peerURLs')
   passed(await cluster.go(RELEASE, force))
 }, 300_000)

@@ -1,16 +1,15 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { clusterAtWork } from '../support/cluster-at-work.js'
 import { VERSION } from '../support/lab.js'
-import { passed } from '../support/shape.js'
 
 test('a run that begins during a long election finds the cluster, and not a lost quorum', async () => {
   const cluster = await clusterAtWork(3, VERSION, {
-    'etcd-args': '--election-timeout=8000 --heartbeat-interval=250',
+    'etcd-args': '--election-timeout=8000\n--heartbeat-interval=250',
   })
   onTestFinished(() => cluster.leave())
   const leader = await cluster.leaderNow()
   await cluster.lab.on(leader, 'systemctl kill -s KILL etcd; systemctl stop etcd')
   const plan = await cluster.go(VERSION, { operation: 'plan' })
-  passed(plan)
+  expect(plan.outputs['failure'] ?? '').toBe('')
   expect(plan.log).toMatch(/^cluster [0-9a-f]+ answers$/m)
 }, 300_000)
