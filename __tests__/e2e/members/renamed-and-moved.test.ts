@@ -11,8 +11,8 @@ test('law 25: a new service-name with a new port is refused, and the advice lead
   const both = { 'service-name': 'other', 'client-port': '2379', 'peer-port': '2580' }
   const set = { 'client-port': '2379', 'peer-port': '2480' }
   const refusal = await cluster.go(VERSION, both)
-  expect(reportOf(refusal).failed?.advice).toEqual([{ set, isFirst: true }])
-  expect(refusal.outputs['failure']).toContain('set service-name to etcd, peer-port to 2480')
+  expect(reportOf(refusal).failed?.advice, refusal.outputs['failure']).toEqual([{ set, isFirst: true }])
+  expect(refusal.outputs['failure']).toContain('peer-port to 2480')
   passed(await cluster.go(VERSION, { ...both, ...set }))
   passed(await cluster.go(VERSION, both))
   expect(await cluster.lab.on(1, 'systemctl cat other')).toMatch(/--listen-peer-urls=\S+:2580 /)

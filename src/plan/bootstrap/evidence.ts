@@ -15,6 +15,7 @@ import {
   adviceOnSameServiceName,
   ownPlaces,
 } from '../other-etcds/other-etcds.js'
+import type { Finding } from '../plan.js'
 import { keptDirectories } from '../unset-inputs/kept-inputs.js'
 import { presentMemberOn } from '../unset-inputs/present.js'
 import { bootstrapMarker, describeMarker, sameMarker } from './marker.js'
@@ -38,6 +39,7 @@ export interface Evidence {
   readonly clause: string
   /** Advice in one clause; absent if it depends on the other hosts. */
   readonly next?: string | undefined
+  readonly advice?: Finding['advice'] | undefined
   /** The kind of its finding, if more is known than `FINDING_KINDS` says. */
   readonly findingKind?: string
 }
@@ -135,7 +137,7 @@ export const evidenceOf = (desired: Desired, observed: Observed, member: Member)
     runningOtherEtcds(desired, member, host, hasOurMarker ? 'strangers' : 'all').find(conflictsWithMember) ??
     (hasLeft ? undefined : serviceWithDataElsewhere(desired, member, host, hasOurMarker)) ??
     unexplainedListener(desired, observed, member, host, hasOurMarker)
-  if (etcd !== undefined) return evidence('foreign', etcd.clause, etcd.next)
+  if (etcd !== undefined) return { ...evidence('foreign', etcd.clause, etcd.next), advice: etcd.advice }
   if (hasOurMarker) return evidence('marked', 'was prepared for this bootstrap and holds no data')
   return evidence('bare', `holds no data in ${dataDir}`)
 }
@@ -159,7 +161,7 @@ const describeLostLog = (desired: Desired, member: Member, host: HostObserved): 
 }
 
 /** The description of an unexpected etcd, and the advice for it. */
-type UnexpectedEtcd = Pick<Evidence, 'clause' | 'next'>
+type UnexpectedEtcd = Pick<Evidence, 'clause' | 'next' | 'advice'>
 
 /**
  * Returns a clause and advice if a host's service has the requested name, but uses other directories than

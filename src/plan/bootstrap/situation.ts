@@ -389,11 +389,12 @@ const SEVERAL_CLUSTERS_ADVICE: Advice = {
 const mixedSituation = (summary: string, evidence: readonly Evidence[], advice: Advice): Situation => ({
   kind: 'mixed',
   summary,
-  findings: evidence.map(({ member, kind, clause, next, findingKind }) => ({
+  findings: evidence.map(({ member, kind, clause, next, findingKind, advice: run }) => ({
     kind: findingKind ?? FINDING_KINDS[kind],
     about: aboutMembers(member),
     problem: clause,
     next: next ?? advice[kind],
+    ...(run && { advice: run }),
   })),
 })
 
