@@ -123,7 +123,7 @@ const rowsInV2Store = (store: Buffer | undefined) => {
 export type PeerUrlsSet = Pick<MemberListed, 'id' | 'peerUrls'>
 
 /** Returns the members' peer URLs in a raft snapshot file; none if it is missing or damaged. */
-export const peerUrlsInSnapshot = (file: Buffer | undefined): readonly PeerUrlsSet[] =>
+export const peerUrlsInRaftSnapshot = (file: Buffer | undefined): readonly PeerUrlsSet[] =>
   rowsInV2Store(bytesField(bytesField(file, 2), 1))
 
 /** Returns the member and peer URLs in the JSON of a log entry that adds or moves one; none if damaged. */

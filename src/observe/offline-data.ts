@@ -8,7 +8,7 @@ import { knownMembers } from '../etcd/database.js'
 import {
   lastWalEntry,
   peerUrlsInLogEntry,
-  peerUrlsInSnapshot,
+  peerUrlsInRaftSnapshot,
   type PeerUrlsSet,
   walIdentity,
 } from '../etcd/wal.js'
@@ -86,7 +86,7 @@ const movesOf = (
   { moves }: DataExcerpts,
 ): readonly PeerUrlsSet[] =>
   minorOf(host.binaries.etcd?.version ?? '') === '3.5'
-    ? [...peerUrlsInSnapshot(raftSnapshot), ...moves.flatMap(peerUrlsInLogEntry)]
+    ? [...peerUrlsInRaftSnapshot(raftSnapshot), ...moves.flatMap(peerUrlsInLogEntry)]
     : []
 
 /**

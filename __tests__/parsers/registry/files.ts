@@ -20,7 +20,7 @@ import {
   membersInSnapshot,
   membersSwitchedTo,
   peerUrlsInLogEntry,
-  peerUrlsInSnapshot,
+  peerUrlsInRaftSnapshot,
   walIdentity,
 } from '../../../src/etcd/wal.js'
 import { extractRaftSnapshot } from '../../../src/host/raft-members.js'
@@ -183,7 +183,7 @@ export const FILES: readonly Parser[] = [
         walIdentity(octets),
         knownMembers(text.split('\n'), '12'),
         membersInSnapshot(octets),
-        peerUrlsInSnapshot(octets),
+        peerUrlsInRaftSnapshot(octets),
         peerUrlsInLogEntry(text),
         membersSwitchedTo(text),
         extractRaftSnapshot(text),
