@@ -153,7 +153,7 @@ export const knownMembers = (
   return { rows, members: nameStartedMembers(members, rows), perhaps: rows.filter((row) => !isKnown(row)) }
 }
 
-/** Returns the rows with one member's new peer URLs, unless another has one: etcd logs that, and refuses it. */
+/** Returns the rows with one member's new peer URLs, unless another has one: etcd refuses such a move. */
 const withMove = (rows: readonly MemberListed[], { id, peerUrls }: PeerUrlsSet): readonly MemberListed[] =>
   rows.some((row) => row.id !== id && peerUrls.some((url) => hasPeerUrl(row, url)))
     ? rows

@@ -36,8 +36,8 @@ export const memberCommands = ({ clientUrl }: Pick<Member, 'clientUrl'>): readon
 }
 
 /**
- * Returns the results of `memberCommands`, asked again while the member has no leader and an election may still
- * bring one. The first try has outlasted an election already, unless the member has a long timeout for that.
+ * Returns the results of `memberCommands`, asked again while the member has no leader and an election may
+ * still bring one. The first try has outlasted an election already, unless its timeout is a long one.
  */
 export const resultsAfterElection = async (seen: HostWithResults): Promise<readonly CommandResult[]> => {
   const timeoutMs = 2 * electionTimeoutMs(seen.host) - COMMAND_TIMEOUT_MS

@@ -79,7 +79,7 @@ const readOfflineData = async (
 
 /**
  * Returns the peer URLs in a member's raft snapshot and then in its log, if its database may have older ones.
- * etcd 3.5.1 to 3.5.19 never updates a member's row there (etcd issue 19557), and later patches keep that row.
+ * etcd 3.5.1 to 3.5.19 never updates a member's row there (etcd issue 19557), and later patches keep it.
  */
 const movesOf = (
   { host, raftSnapshot }: HostWithRaftSnapshot,

@@ -386,15 +386,15 @@ const SEVERAL_CLUSTERS_ADVICE: Advice = {
 }
 
 /** Returns a contradictory (`mixed`) situation, with a finding for each entry of `evidence`. */
-const mixedSituation = (summary: string, evidence: readonly Evidence[], advice: Advice): Situation => ({
+const mixedSituation = (summary: string, evidence: readonly Evidence[], defaults: Advice): Situation => ({
   kind: 'mixed',
   summary,
-  findings: evidence.map(({ member, kind, clause, next, findingKind, advice: run }) => ({
+  findings: evidence.map(({ member, kind, clause, next, findingKind, advice }) => ({
     kind: findingKind ?? FINDING_KINDS[kind],
     about: aboutMembers(member),
     problem: clause,
-    next: next ?? advice[kind],
-    ...(run && { advice: run }),
+    next: next ?? defaults[kind],
+    ...(advice && { advice }),
   })),
 })
 

@@ -114,8 +114,8 @@ const inputAdvice = (desired: Desired, facts: OtherEtcdFacts): string =>
   `${inputChanges(desired, facts) || 'check service-name, data-dir and wal-dir'},`
 
 /**
- * Returns the run that must come first if the inputs give a service another name and other ports at once. Only
- * its ports show which service is to be renamed.
+ * Returns the run that must come first if the inputs give a service another name and other ports at once.
+ * Only its ports show which service is to be renamed.
  */
 export const renamingFirst = (desired: Desired, places: EtcdPlaces): AdvisedRun | undefined => {
   const { clientPort, peerPort } = desired.etcd
@@ -126,7 +126,7 @@ export const renamingFirst = (desired: Desired, places: EtcdPlaces): AdvisedRun 
 }
 
 /**
- * Returns the client port that an etcd advertises and the peer port at which it listens, where they are known.
+ * Returns the client port that an etcd advertises and the peer port at which it listens, if they are known.
  * A member that has moved still has its first peer URL among its flags.
  */
 const presentPorts = ({ clientUrls, peerUrls }: EtcdPlaces): readonly (number | undefined)[] =>
