@@ -25,6 +25,7 @@ const WRITES = [
   'ensureUser',
   'fenceForRestore',
   'forceNewCluster',
+  'stopSurvivor',
   'forgetDependents',
   'keepSnapshot',
   'deliverSnapshot',

@@ -62,6 +62,7 @@ describe.each(SHELLS)('what is left of a member, read by $name', ({ name, argv }
     expect(await readDataExcerpts(siteOf(localSession(argv), layout))).toEqual({
       head: Buffer.alloc(0),
       end: Buffer.alloc(0),
+      endOffset: 0,
       published: [],
       moves: [],
       database: [],

@@ -163,14 +163,23 @@ export interface LogPosition {
 const ENTRY = 2n
 const KINDS = [1n, 2n, 3n, 4n, 5n]
 
+/** A record of a WAL file. */
+export interface WalRecord {
+  readonly kind: bigint
+  /** The checksum of the data of all records up to this one. */
+  readonly checksum: number
+  readonly data: Buffer | undefined
+  /** The offset at which the next record begins. */
+  readonly next: number
+}
+
 /**
- * Returns the term and index of the last raft entry in the tail of a WAL file, if there is one. The tail must
- * start at a multiple of eight bytes, and may end in zeros. Nothing marks the start of a record, so this
- * looks for a chain of valid records that reaches the end.
+ * Returns the records in the tail of a WAL file. The tail must start at a multiple of eight bytes, and may
+ * end in zeros. Nothing marks the start of a record, so this looks for a chain that reaches the end.
  */
-export const lastWalEntry = (end: Buffer): LogPosition | undefined => {
+export const recordsInWalTail = (end: Buffer): readonly WalRecord[] => {
   /** The records from which a chain leads to the end, by offset. */
-  const leading = new Map<number, { readonly next: number; readonly entry?: LogPosition }>()
+  const leading = new Map<number, WalRecord>()
   const last = end.length - (end.length % 8)
   let first = last
   for (let at = last - 8; at >= 0; at -= 8) {
@@ -184,14 +193,22 @@ export const lastWalEntry = (end: Buffer): LogPosition | undefined => {
     leading.set(at, { next, ...record })
     first = at
   }
-  let found: LogPosition | undefined
-  for (let at = first; ;) {
-    const record = leading.get(at)
-    if (record === undefined) return found
-    found = record.entry ?? found
-    at = record.next
-  }
+  const records: WalRecord[] = []
+  for (let record = leading.get(first); record; record = leading.get(record.next)) records.push(record)
+  return records
 }
+
+/** Returns the term and index of the last raft entry in the tail of a WAL file, if there is one. */
+export const lastWalEntry = (end: Buffer): LogPosition | undefined =>
+  recordsInWalTail(end)
+    .flatMap(({ kind, data }) => {
+      const entry = kind === ENTRY && data ? protobufFieldsByNumber(data) : undefined
+      const [term, index] = [entry?.get(2), entry?.get(3)]
+      return typeof term === 'bigint' && typeof index === 'bigint'
+        ? [{ term: term.toString(), index: index.toString() }]
+        : []
+    })
+    .at(-1)
 
 /**
  * Returns the size of the WAL record at an offset, or -1 if none can start there. The last byte of the length
@@ -203,21 +220,12 @@ const recordSizeAt = (octets: Buffer, at: number): number => {
   return high === (filled === 0 ? 0 : (0x80 | filled) << 8) ? size : -1
 }
 
-/**
- * Returns the term and index in a WAL record that is a log entry, `{}` for another record, and undefined for
- * bytes that are no record.
- */
-const decodeRecord = (octets: Buffer): { readonly entry?: LogPosition } | undefined => {
+/** Decodes a WAL record. Returns undefined for bytes that are none. */
+const decodeRecord = (octets: Buffer): Omit<WalRecord, 'next'> | undefined => {
   const record = protobufFieldsByNumber(octets)
-  const kind = record?.get(1)
-  if (record === undefined || typeof kind !== 'bigint' || !KINDS.includes(kind) || !record.has(2))
-    return undefined
-  const data = record.get(3)
-  const entry = kind === ENTRY && Buffer.isBuffer(data) ? protobufFieldsByNumber(data) : undefined
-  const [term, index] = [entry?.get(2), entry?.get(3)]
-  return typeof term === 'bigint' && typeof index === 'bigint'
-    ? { entry: { term: term.toString(), index: index.toString() } }
-    : {}
+  const [kind, checksum, data] = [record?.get(1), record?.get(2), record?.get(3)]
+  if (typeof kind !== 'bigint' || !KINDS.includes(kind) || typeof checksum !== 'bigint') return undefined
+  return { kind, checksum: Number(checksum), data: Buffer.isBuffer(data) ? data : undefined }
 }
 
 /** The record type of a log's metadata (etcd server/storage/wal/walpb). */

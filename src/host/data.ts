@@ -17,6 +17,8 @@ export interface ForceRequest {
    * keeps running as the forced start left it: it must save a new raft snapshot before any restart.
    */
   readonly members?: 'right' | 'old' | undefined
+  /** Bytes to write into the unused space of its newest WAL file, once its data is copied. */
+  readonly mark?: { readonly offset: number; readonly record: Buffer } | undefined
 }
 
 /** Time limit for copying a large database on a slow disk. */
@@ -29,7 +31,7 @@ const COPY_MS = 900_000
  */
 export const forceNewCluster = async (
   site: Site,
-  { id, at, timeoutMs, members }: ForceRequest,
+  { id, at, timeoutMs, members, mark }: ForceRequest,
 ): Promise<readonly string[]> => {
   const { serviceName, serviceUser, dataDir, ...layout } = site.layout
   const afterStart = {
@@ -49,6 +51,8 @@ export const forceNewCluster = async (
       `kept-${id}-${fileTimestamp(at)}`,
       String(Math.ceil(timeoutMs / 1000)),
       members ?? '',
+      String(mark?.offset ?? ''),
+      mark?.record.toString('base64') ?? '',
       ...(layout.inheritsDirectories ? ['inherited'] : []),
     ],
     timeoutMs: COPY_MS + 2 * timeoutMs,
@@ -57,6 +61,11 @@ export const forceNewCluster = async (
         why: `its data could not be copied first: ${stderr.trim()}`,
         state: 'the member is unchanged',
         next: 'free some space on that disk, then run again',
+      },
+      24: {
+        why: 'its log has changed since it was read, or cannot be written',
+        ...afterStart,
+        next: 'run again',
       },
       22: { why: 'etcd did not start as a single-member cluster', ...afterStart },
       23: {
@@ -68,6 +77,15 @@ export const forceNewCluster = async (
   return linesIn(stdout)
 }
 
+/** Stops the member that a cluster is to be rebuilt from, so that its log is complete. Throws Failure. */
+export const stopSurvivor = (site: Site): Promise<unknown> =>
+  runScript(site, {
+    label: 'stop the member to rebuild from',
+    script: sh['stop-survivor'],
+    args: [site.layout.serviceName],
+    timeoutMs: COPY_MS,
+  })
+
 /** Raw excerpts of a member's WAL and database. */
 export interface DataExcerpts {
   /**
@@ -75,6 +93,8 @@ export interface DataExcerpts {
    */
   readonly head: Buffer
   readonly end: Buffer
+  /** The offset of `end` in that file. */
+  readonly endOffset: number
   /** IDs of members that have been up, according to the WAL. Empty if etcd 3.6 wrote it. */
   readonly published: readonly string[]
   /** The JSON of the newest log entries that give a member its peer URLs, in the order of the log. */
@@ -113,8 +133,10 @@ export const readDataExcerpts = async (site: Site): Promise<DataExcerpts> => {
     timeoutMs: 120_000,
     mostBytes: 4 * 1024 * 1024,
   })
-  const [head = '', end = '', published = '', moves = '', ...database] = stdout.split('\n')
+  const [head = '', tail = '', published = '', moves = '', ...database] = stdout.split('\n')
+  const [endOffset, end = ''] = tail.split(' ')
   return {
+    endOffset: Number(endOffset),
     head: Buffer.from(head, 'hex'),
     end: Buffer.from(end, 'base64'),
     published: published.split(' ').flatMap((path) => path.split('/')[3] ?? []),

@@ -1,5 +1,6 @@
 import { configFile } from '../../../src/etcd/config-file.js'
 import { canonicalValue, flagsInConfig, editConfigText } from '../../../src/etcd/config-keys.js'
+import { missingCommitMark } from '../../../src/etcd/commit-mark.js'
 import { knownMembers } from '../../../src/etcd/database.js'
 import { readDropIn } from '../../../src/etcd/drop-in-text.js'
 import { planDropIn } from '../../../src/etcd/drop-in.js'
@@ -185,6 +186,7 @@ export const FILES: readonly Parser[] = [
         membersInSnapshot(octets),
         peerUrlsInRaftSnapshot(octets),
         peerUrlsInLogEntry(text),
+        missingCommitMark(octets, 6n),
         membersSwitchedTo(text),
         extractRaftSnapshot(text),
       ]

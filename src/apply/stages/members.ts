@@ -4,7 +4,14 @@ import { hasPeerUrl, type Member } from '../../cluster/member.js'
 import { sameRaftMembers, canLoseMembers } from '../../cluster/raft-members.js'
 import { createJoinEngine, removeEngine, MEMBER_RULES } from '../../engine/members.js'
 import { requestTimeoutMs } from '../../etcd/etcdctl.js'
-import { retireRemovedMember, forceNewCluster } from '../../host/data.js'
+import {
+  appliedIndex,
+  type CommitMark,
+  dropsAppliedEntries,
+  missingCommitMark,
+} from '../../etcd/commit-mark.js'
+import { retireRemovedMember, forceNewCluster, readDataExcerpts, stopSurvivor } from '../../host/data.js'
+import type { Site } from '../../host/site.js'
 import { removeJoinDropIn } from '../../host/entries.js'
 import { putUnit } from '../../host/files.js'
 import { restartService } from '../../host/service.js'
@@ -217,12 +224,15 @@ export const rebuildFromOneMember = async (
   const { desired, startedAt, say, notice } = context
   for (const { item, host } of itemsWithHosts(context, items)) {
     const members = judgeRaftSnapshotMembers(context, item)
+    const mark = await findMissingMark(context, host.site)
     const kept = await forceNewCluster(host.site, {
       id: item.id,
       at: startedAt,
       timeoutMs: desired.health.timeoutMs,
       members,
+      mark,
     })
+    if (mark) say(`${host.member.name}: the last log entries that it had applied were marked as committed`)
     for (const path of kept) say(`${host.member.name}: a copy of its original data is in ${path}`)
     if (members !== undefined) {
       // Without a new raft snapshot, the next start would bring back the old members and wait for them.
@@ -236,6 +246,22 @@ export const rebuildFromOneMember = async (
     )
     notice(`the cluster runs again from ${host.member.name}, with all of its data; adding the other members`)
   }
+}
+
+/**
+ * Returns the record that a member's log needs so that `--force-new-cluster` keeps all that it has applied.
+ * If there is one, the member is stopped: only then is it certain where the log ends. Throws Failure.
+ */
+const findMissingMark = async ({ observed }: ApplyContext, site: Site): Promise<CommitMark | undefined> => {
+  const read = async (): Promise<CommitMark | undefined> => {
+    const { end, endOffset, database } = await readDataExcerpts(site)
+    const mark = missingCommitMark(end, appliedIndex(database))
+    return mark && { ...mark, offset: endOffset + mark.offset }
+  }
+  const { binaries } = observed.hosts.find(({ member }) => member === site.member)!
+  if (!dropsAppliedEntries(binaries.etcd?.version ?? '') || (await read()) === undefined) return undefined
+  await stopSurvivor(site)
+  return read()
 }
 
 /**

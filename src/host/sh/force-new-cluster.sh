@@ -1,11 +1,12 @@
 # Copies a member's data and starts it once with force-new-cluster. Then restarts it normally, except on etcd
 # 3.6. Prints the paths of the copies.
 # Arguments: service, service user, data-dir, log folder or '', suffix of the copies, seconds for a start, and
-# for etcd 3.6 whether the members in its newest raft snapshot are `right` or `old`, else ''. Then
+# for etcd 3.6 whether the members in its newest raft snapshot are `right` or `old`, else ''. Then an offset and, in
+# base64, a record to write there into its newest WAL file, else two empty ones (src/etcd/commit-mark.ts). Then
 # `inherited` if another tool chose the directories, whose parents may belong to the service user.
-# Exit codes: 21 the copy failed, 22 the member exited, 23 it was not ready in time.
+# Exit codes: 21 the copy failed, 22 the member exited, 23 it was not ready in time, 24 the record was not written.
 
-service=$1 user=$2 data=$3 wal=$4 tail=$5 seconds=$6 members=$7 inherited=${8-} newest=
+service=$1 user=$2 data=$3 wal=$4 tail=$5 seconds=$6 members=$7 offset=$8 record=$9 inherited=${10-} newest=
 . lib/private-way.sh
 . lib/pin.sh
 . lib/as-user.sh
@@ -54,6 +55,14 @@ if ! copy_all; then
   exit 21
 fi
 cd / || exit
+
+# shellcheck disable=SC2086 # word splitting is intended
+if [ -n "$record" ]; then
+  for log in "${wal:-$data/member/wal}"/*.wal; do :; done
+  # Nothing may be overwritten.
+  [ -z "$($as od -An -v -tx1 -j "$offset" -N 64 -- "$log" | tr -d ' \n0')" ] &&
+    printf %s "$record" | base64 -d | $as dd of="$log" bs=1 seek="$offset" conv=notrunc,fsync 2>/dev/null || stop 24
+fi
 
 # A member with old members would never become leader. Without this snapshot it starts from the previous one,
 # or replays its whole log. The copy still has the snapshot.

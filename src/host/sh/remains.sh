@@ -1,6 +1,7 @@
 # Prints excerpts of a member's data. Arguments: its WAL directory, its database.
 # 1. The first bytes of the newest WAL file, in hex.
-# 2. The last 256 KiB written to it, in base64, from a multiple of eight. etcd preallocates 64 MiB.
+# 2. An offset that is a multiple of eight, and in base64 the last 256 KiB written to the file from there.
+#    etcd preallocates 64 MiB.
 # 3. The entries of the WAL and the raft snapshots which show that a member was up, on one line.
 # 4. The newest entries of the WAL that give a member its peer URLs, on one line.
 # 5. The database pages that hold the member list.
@@ -22,6 +23,7 @@ while [ $((to - from)) -gt 4096 ]; do
   fi
 done
 from=$((to > 262144 ? (to - 262144) / 8 * 8 : 0))
+printf '%s ' "$from"
 tail -c +$((from + 1)) -- "$last" | head -c $((to - from)) | base64 -w0
 echo
 # A member publishes its client URLs through the log once it is up (server/etcdserver/server.go, publish).

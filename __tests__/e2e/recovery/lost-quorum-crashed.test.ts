@@ -1,0 +1,23 @@
+import { expect, onTestFinished, test } from 'vitest'
+import { clusterAtWork } from '../support/cluster-at-work.js'
+import { loseDisks, putKeys } from '../support/lost-disks.js'
+import { passed } from '../support/shape.js'
+import { readBack } from '../support/writers.js'
+
+/** With `--force-new-cluster` it drops what its log does not call committed, even if it has applied that. */
+const RELEASE = '3.5.16'
+
+test('all members of a cluster that is rebuilt from a crashed one have its last write', async () => {
+  const cluster = await clusterAtWork(3, RELEASE)
+  onTestFinished(() => cluster.leave())
+  const confirm = (await cluster.go(RELEASE)).outputs['cluster-id'] ?? ''
+  await putKeys(cluster, 'kept/', 5)
+  // The database has the last entry within 100 ms. The log calls it committed only with the next one.
+  await cluster.onAll('sleep 0.5; systemctl kill -s KILL etcd; systemctl stop etcd')
+  await loseDisks(cluster, [2, 3])
+  const rebuilt = await cluster.go(RELEASE, { 'force-new-cluster': cluster.name(1), confirm })
+  passed(rebuilt)
+  for (const address of cluster.addresses)
+    expect((await readBack(address, cluster.client, 'kept/')).size).toBe(5)
+  expect(rebuilt.log).toContain('marked as committed')
+}, 300_000)
