@@ -56,7 +56,7 @@ if ! copy_all; then
 fi
 cd / || exit
 
-# shellcheck disable=SC2086 # word splitting is intended
+# shellcheck disable=SC2086,SC2015 # word splitting is intended, and either failure stops
 if [ -n "$record" ]; then
   for log in "${wal:-$data/member/wal}"/*.wal; do :; done
   # Nothing may be overwritten.
