@@ -93,16 +93,30 @@ describe('inputs that are left out', () => {
       expectKept(hosts.with(1, copy), {}, {})
   })
 
-  it('keep the first address of a member that has moved in a shared certificate', async () => {
+  it('do not keep the addresses in shared certificates that were issued one after the other', async () => {
+    const texts = { 'certificate-mode': 'shared' }
+    const [first, second] = await Promise.all([deployed(texts), deployed(texts)])
+    expectKept([first[0]!, second[1]!, w.bareHost(w.members[2]!)], texts, texts)
+  })
+
+  it('keep the same names before and after a cluster shrinks to one member', async () => {
+    const texts = { 'certificate-sans': '10.0.0.2\n10.0.0.3' }
+    const last = { hosts: '10.0.0.1' }
+    expectKept((await deployed(texts)).slice(0, 1), last, { ...texts, ...last })
+  })
+
+  it('keep the first address of a member that has moved in a shared certificate, until it leaves', async () => {
     const texts = { 'certificate-mode': 'shared', 'certificate-sans': '10.0.0.9' }
     const hosts = (await deployed(texts)).map(({ service, ...host }) => {
       const text = service.unit!.text.replace(
-        'etcd-10.0.0.1=https://10.0.0.1:',
-        'etcd-10.0.0.1=https://10.0.0.9:',
+        'etcd-10.0.0.3=https://10.0.0.3:',
+        'etcd-10.0.0.3=https://10.0.0.9:',
       )
       return { ...host, service: { ...service, unit: w.publicFile(text) } }
     })
     expectKept(hosts, {}, texts)
+    const leaving = asked({ hosts: '10.0.0.1\n10.0.0.2\n10.0.0.3 leave', 'allow-even-members': 'true' })
+    expect(fillUnsetInputs(leaving, w.world(hosts)).certificates.sans).toEqual([])
   })
 
   it('keep the name of a member that is being replaced for the rest of the run', async () => {

@@ -359,20 +359,22 @@ const keptCertificates = (
     .map(({ subject }) => subject)
     .filter((subject) => subject.length > 0 && checkSubject(subject).length === 0)
   const isTakenOver = present.some(({ isOurs }) => !isOurs)
-  // Each member's own address is in a minority of the certificates, unless they share one.
+  const mode = keep('certificate-mode', certificates.mode, isShared ? (['shared'] as const) : [])
+  const coverOthers =
+    isTakenOver || mode === 'shared' || new Set(leaves.map(({ pem }) => pem)).size < leaves.length
+  // Otherwise a member's own address is in a minority of the certificates, unless there is only one.
+  const own = leaves.length < 2 ? present.flatMap(({ address }) => address ?? []) : []
   const implied = [
     '127.0.0.1',
     'localhost',
-    ...(isTakenOver || leaves.length < 2 || new Set(leaves.map(({ pem }) => pem)).size < leaves.length
-      ? memberAddresses(asked, observed, present)
-      : []),
+    ...(coverOthers ? memberAddresses(asked, observed, present) : own),
   ]
   const names = isTakenOver
     ? sansOfAny([...trustedCertificates(asked, present, 'serverCertificate'), ...leaves])
     : sansOfMajority(leaves)
   return {
     ...certificates,
-    mode: keep('certificate-mode', certificates.mode, isShared ? ['shared'] : []),
+    mode,
     subject: keep('certificate-subject', certificates.subject, subjects),
     key: keep(
       'certificate-key',
@@ -412,20 +414,21 @@ const sansOfAny = (leaves: readonly CertificateFacts[]): readonly string[] =>
 
 /**
  * Returns the addresses of present and removed members, which are not to be kept as extra names in new
- * certificates. The old address of a member that has moved is not returned: its host still connects from
- * there, so certificates must keep it.
+ * certificates. The old address of a member that has moved and stays is not returned: its host still
+ * connects from there, so certificates must keep it.
  */
 const memberAddresses = (
   asked: Desired,
-  { cluster }: Observed,
+  { cluster, hosts }: Observed,
   present: readonly Present[],
 ): readonly string[] => {
+  const staying = present.filter(({ host }) => hosts.indexOf(host) < asked.members.length)
   const urls = [
     ...(cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls),
     ...present
       .flatMap(({ settings }) => settings.value('initial-cluster').split(','))
       .map((entry) => entry.split('='))
-      .flatMap(([name, url = '']) => (present.some((one) => one.name === name) ? [] : url)),
+      .flatMap(([name, url = '']) => (staying.some((one) => one.name === name) ? [] : url)),
   ]
   return [
     ...stayingAndLeavingMembers(asked).map(({ address }) => address),
