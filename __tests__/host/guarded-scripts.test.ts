@@ -7,7 +7,10 @@ describe('each script that changes something by its path', () => {
   const scripts = readdirSync(folder)
     .filter((name) => name.endsWith('.sh'))
     .map((script) => ({ script, text: readFileSync(join(folder, script), 'utf8').replace(/^#.*$/gm, '') }))
-    .filter(({ text }) => /\b(?:mkdir|chown|chmod|mv|rm|cp|ln|tee|install|tar)\b|[^&2<]>"/.test(text))
+    // Only root can write in /run itself, so a file there needs no look.
+    .filter(({ text }) =>
+      /\b(?:mkdir|chown|chmod|mv|rm|cp|ln|tee|install|tar)\b|[^&2<]>"(?!\/run\/[^/"]+")/.test(text),
+    )
 
   it('is found', () => expect(scripts.length).toBeGreaterThan(15))
 
