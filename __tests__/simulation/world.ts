@@ -145,6 +145,8 @@ export const startRun = (
 
   const world: RollWorld = {
     now: () => cluster.now,
+    // Simulated members are reached by their names.
+    noteRestart: () => undefined,
     sleep: async (ms, wake) => {
       if (wake?.aborted) return
       const kinds = faults.filter((fault) => fault.call === calls + 1).map(({ kind }) => kind)

@@ -289,6 +289,7 @@ export const sshWorld = ({
     arm: (name, seconds) => armRevert(siteOf(name), Math.ceil(seconds)),
     swap: (name) => swapStaged(siteOf(name)),
     restart: (name) => restartService(siteOf(name)).finally(() => onRestarted(name)),
+    noteRestart: onRestarted,
     disarm: async (name, done) => {
       const site = siteOf(name)
       const line = done === undefined ? '' : auditLine(site, auditEntry(done))

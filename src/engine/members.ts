@@ -270,6 +270,7 @@ export const createMoveEngine = (move: Move) =>
             cause,
           })
         }
+        work.world.noteRestart(member)
         work.rolled.push(member)
       }),
     )

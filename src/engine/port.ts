@@ -111,6 +111,8 @@ export interface RollWorld {
    * earlier failure, and the restart counter is reset.
    */
   restart(member: string): Promise<void>
+  /** Tells that a member was started with its new unit in another way, and so answers at its new URLs. */
+  noteRestart(member: string): void
   /**
    * Confirms the change: stops the timer, makes the swap final and writes `done` to the host's journal.
    * Returns `reverted` if the host has reverted the member since `arm`. Otherwise returns `confirmed`, even

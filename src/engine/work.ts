@@ -148,6 +148,7 @@ const watchActions = (world: RollWorld, onAction: () => void): RollWorld => {
     now: () => world.now(),
     say: (line) => world.say(line),
     writeGap: () => world.writeGap(),
+    noteRestart: (member) => world.noteRestart(member),
     look: (closely) => world.look(closely),
     hook: (when, member) => world.hook(when, member),
     sleep: action(world.sleep),

@@ -107,6 +107,16 @@ describe('logs that get a disk of their own', () => {
     await moved({ 'wal-dir': 'none' })
   })
 
+  test('are moved in the run that gives the members another client port', { tags: ['long'] }, async () => {
+    for (const more of [
+      { 'wal-dir': '/srv/other', 'client-port': '2479' },
+      { 'wal-dir': 'none', 'client-port': '2379' },
+    ]) {
+      passed(await cluster.go(VERSION, { 'move-data': 'true', ...more }))
+      expect((await cluster.go(VERSION, more)).outputs['plan-kind']).toBe('none')
+    }
+  })
+
   test('are put back where a member does not start with them', { tags: ['long'] }, async () => {
     const { lab } = cluster
     const dropIn = '/etc/systemd/system/etcd.service.d'
