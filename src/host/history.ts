@@ -1,5 +1,6 @@
 /** Reads the notes that `destroy` and `restore` have left in the state folder. Damaged ones say nothing. */
 import type { DestroyedFact, HostHistory } from '../cluster/history.js'
+import type { HostObserved } from '../cluster/observed-host.js'
 import { timeSetAside } from '../cluster/old-data.js'
 import { STATE_DIR } from '../cluster/places.js'
 import {
@@ -125,4 +126,22 @@ export const sinceRestore = async (
   const { stdout } = await runScript(session, { label, script: sh['since-restore'], args, timeoutMs: 30_000 })
   const [seconds, later] = linesIn(stdout)
   return { ms: (Number(seconds) || 0) * 1000, hasBackup: later !== undefined }
+}
+
+/**
+ * Leaves out a package's unit that only shows because `destroy` has removed ours, as long as destroy's
+ * drop-in keeps it from starting and it has no data. The cluster was not that package's any more, so the
+ * host counts as one without the service, and the next unit of ours hides it again.
+ */
+export const withoutUncoveredUnit = (host: HostObserved): HostObserved => {
+  const { destroyed, service, process, dormantEtcd = [] } = host
+  if (!destroyed?.unitText || service.loadState !== 'loaded' || service.unit || process) return host
+  const isFenced = service.dropIns?.some((path) => path.endsWith('/etcd-deploy-destroyed.conf'))
+  const uncovered = dormantEtcd.find(({ name }) => name === `${destroyed.serviceName}.service`)
+  if (!isFenced || uncovered?.dataIn.length) return host
+  return {
+    ...host,
+    service: { ...service, loadState: 'not-found' },
+    dormantEtcd: dormantEtcd.filter((etcd) => etcd !== uncovered),
+  }
 }

@@ -15,7 +15,7 @@ import type {
 import { tlsFilePaths, type FileRole, STATE_DIR, unitName, unitPath, UNIT_DIR } from '../cluster/places.js'
 import { Failure } from '../failure.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
-import { parseHostHistory } from './history.js'
+import { parseHostHistory, withoutUncoveredUnit } from './history.js'
 import { parseEtcds } from './parse-etcds.js'
 import { parseServiceState } from './service.js'
 
@@ -220,7 +220,7 @@ export const parseFacts = (input: FactsText): HostObserved => {
   const account = parseAccount(first('user'))
   const hasStoppedUnit = process === undefined && output.texts.has('unit')
   const unitHolds = all('holds').flatMap(([unit, dir = '']) => (unit === unitName(layout) ? [dir] : []))
-  return {
+  return withoutUncoveredUnit({
     member,
     init: first('init')?.[0] ?? '',
     machine: first('machine')?.[0] ?? '',
@@ -250,7 +250,7 @@ export const parseFacts = (input: FactsText): HostObserved => {
     ...(first('restoring') === undefined ? {} : { restoring: true as const }),
     ...(first('downgrade') === undefined ? {} : { downgradeNote: true as const }),
     environment: parseEnvironment(all('env')),
-  }
+  })
 }
 
 /** The script's output, ready for look-ups. A row is a line of tab-separated fields after a key. */

@@ -159,6 +159,22 @@ for (const name of ['debian', 'config-file'] as const) {
 }
 
 test(
+  "a destroyed cluster comes back in our layout, although its unit had hidden a package's",
+  { tags: ['long'], timeout: MINUTES },
+  async () => {
+    const cluster = await adopt(lab, 'debian')
+    await cluster.succeed('deploy', OWN)
+    await cluster.succeed('backup')
+    const before = await settings()
+    await cluster.succeed('destroy', { confirm: cluster.clusterId })
+    await cluster.succeed('restore', { 'restore-from': 'latest' })
+    expect(await runsAs()).toEqual(thrice('etcd /opt/kube/bin/etcd'))
+    expect(await settings()).toEqual(before)
+    await expectEmptyPlan(cluster, OWN)
+  },
+)
+
+test(
   "members keep another tool's names in our layout: beside one that has left, and for force-new-cluster",
   { timeout: MINUTES },
   async () => {
