@@ -30,8 +30,8 @@ const unitFile = join(folder, 'etcd.service')
 beforeEach(() => writeFileSync(unitFile, unit))
 
 /** Returns the directories for these inputs, and the round trips. Rejects instead of searching this machine. */
-const found = async (givenPlaces: Partial<Layout>) => {
-  const desired = { ...w.desired, layout: { ...w.desired.layout, ...givenPlaces } }
+const found = async (givenPlaces: Partial<Layout>, defaults: Partial<Layout> = {}) => {
+  const desired = { ...w.desired, layout: { ...w.desired.layout, ...defaults, ...givenPlaces } }
   const part = (title: string) => Promise.reject(new Error(title))
   const run = { ci: { info: () => {} }, part, inputs: { desired, givenPlaces } } as unknown as Run
   const local = localSession()
@@ -51,6 +51,16 @@ const found = async (givenPlaces: Partial<Layout>) => {
 describe('an operation that leaves members as they are', () => {
   it('takes the directories that the members have, where the inputs leave them out', async () => {
     expect(await found({})).toEqual({ binDir: bin, caDir: pki, trips: 2 })
+  })
+
+  it('does not use the programs that an earlier bin-dir has left at the default place', async () => {
+    expect(await found({}, { binDir: own, caDir: pki })).toEqual({ binDir: bin, caDir: pki, trips: 2 })
+    expect(await found({}, { binDir: bin, caDir: pki })).toEqual({ binDir: bin, caDir: pki, trips: 1 })
+  })
+
+  it('uses those at the default place if there is no etcdctl beside etcd', async () => {
+    writeFileSync(unitFile, unit.replaceAll(bin, '/no/such'))
+    expect(await found({}, { binDir: own })).toMatchObject({ binDir: own, caDir: pki })
   })
 
   it('goes by the inputs where they have what it takes', async () => {

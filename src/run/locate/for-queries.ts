@@ -68,8 +68,13 @@ export const findMembers = async (
     : layoutInUnits(desired, units)
   if (typeof inUnits === 'object') {
     const layout = mergeLayout(run, inUnits, missing)
-    if (missing.length === 0 || filesMissingOnAllHosts(layout, await unitsIn(layout)).length === 0)
-      return locatedByInputs({ ...desired, layout }, sessions)
+    // The default `bin-dir` comes last: it may have an older release, from before the programs were moved.
+    for (const binDir of new Set([layout.binDir, desired.layout.binDir])) {
+      const tried = { ...layout, binDir }
+      const isChecked = missing.length === 0 && binDir === desired.layout.binDir
+      if (isChecked || filesMissingOnAllHosts(tried, await unitsIn(tried)).length === 0)
+        return locatedByInputs({ ...desired, layout: tried }, sessions)
+    }
   }
   // People have copied the files of another tool's cluster to our names, and set the inputs for them.
   const hasCopies = inUnits === undefined && missing.length === 0
@@ -80,9 +85,8 @@ export const findMembers = async (
 }
 
 /**
- * Returns the layout in the members' units, overridden by the inputs that are set. The default `bin-dir`
- * stays unless all hosts lack etcdctl there. Throws Failure if a given directory lacks etcdctl or the
- * certificate on all hosts, and the units name another.
+ * Returns the layout in the members' units, overridden by the inputs that are set. Throws Failure if a given
+ * directory lacks etcdctl or the certificate on all hosts, and the units name another.
  */
 const mergeLayout = (
   { ci, inputs: { desired, givenPlaces: given } }: Run,
@@ -100,13 +104,7 @@ const mergeLayout = (
   }
   if (elsewhere.length > 0)
     ci.info(`the members have ${elsewhere.map(({ input, key }) => `${input} ${inUnits[key]}`).join(' and ')}`)
-  // Any etcdctl will do, whereas certificates in the default directory may be another cluster's.
-  const { binDir } = missing.some(({ key }) => key === 'binDir') ? inUnits : desired.layout
-  return {
-    ...inUnits,
-    binDir,
-    ...Object.fromEntries(Object.entries(given).filter(([key]) => key in inUnits)),
-  }
+  return { ...inUnits, ...Object.fromEntries(Object.entries(given).filter(([key]) => key in inUnits)) }
 }
 
 /**
