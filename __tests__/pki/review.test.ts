@@ -101,6 +101,7 @@ describe('reviewCertificate tells', () => {
       ['was issued by another CA (CN=root)'],
     ],
     ['the CA under another name', made(), { caPem: renamed.certPem }, ['was issued by another CA (CN=root)']],
+    ['a shared one', made({ isShared: true }), {}, ['is for all members, expected one of its own']],
     ['that no CA is known', made(), { caPem: '' }, ['was issued by another CA (CN=root)']],
     [
       'missing names',

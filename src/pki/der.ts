@@ -211,6 +211,8 @@ export const EXTENSION = {
   nameConstraints: '2.5.29.30',
   authorityKeyIdentifier: '2.5.29.35',
   extendedKeyUsage: '2.5.29.37',
+  /** Netscape's, which `openssl x509 -text` shows and no TLS library acts on. */
+  comment: '2.16.840.1.113730.1.13',
 } as const
 
 /** Extended key usages that etcd's listeners and clients look at. */

@@ -5,7 +5,7 @@ import type { Member } from '../cluster/member.js'
 import { Failure } from '../failure.js'
 import { formatTimestamp } from '../time/format.js'
 import { type Authority, signatureScheme } from './authority.js'
-import { keyIdentifierOf, writePem } from './certificate.js'
+import { type CertificateFacts, extensionValue, keyIdentifierOf, writePem } from './certificate.js'
 import {
   type Der,
   bits,
@@ -13,6 +13,7 @@ import {
   decodeDer,
   encodeDer,
   explicit,
+  ia5,
   implicit,
   derInteger,
   octets,
@@ -41,6 +42,7 @@ export interface CertificateTemplate {
   readonly publicKey: KeyObject
   /** Both by default: etcd's peers and its gateway are server and client at once (etcd issue 9785). */
   readonly usages?: readonly ExtendedUsage[]
+  readonly isShared?: boolean | undefined
 }
 
 /**
@@ -68,7 +70,17 @@ export const issueCertificate = (authority: Authority, template: CertificateTemp
   )
 }
 
-/** Returns all extensions of a new certificate: the requested ones and both key identifiers. */
+/**
+ * The comment in a certificate for all members. Nothing else shows that mode if each member got its copy at
+ * another time, as the new one of two does.
+ */
+const SHARED_COMMENT = ia5('etcd-deploy: certificate-mode shared')
+
+/** Checks whether a certificate has the comment that it is for all members. */
+export const saysShared = ({ extensions }: CertificateFacts): boolean =>
+  extensionValue(extensions, EXTENSION.comment)?.equals(encodeDer(SHARED_COMMENT)) ?? false
+
+/** Returns all extensions of a new certificate: the requested ones, both key identifiers and the comment. */
 const allExtensions = (authority: Authority, template: CertificateTemplate): readonly Der[] => [
   ...requestedExtensions(template),
   encodeExtension(EXTENSION.subjectKeyIdentifier, false, octets(keyIdentifierOf(template.publicKey))),
@@ -77,6 +89,7 @@ const allExtensions = (authority: Authority, template: CertificateTemplate): rea
     false,
     sequence(implicit(0, authority.issuer.keyIdentifier)),
   ),
+  ...(template.isShared ? [encodeExtension(EXTENSION.comment, false, SHARED_COMMENT)] : []),
 ]
 
 /** Returns the extensions that do not depend on the signer, for certificates and signing requests. */
@@ -216,6 +229,8 @@ export interface CertificateRequest {
   readonly key: CertificateKey
   /** The default is both usages, because a member is both server and client. */
   readonly usages?: readonly ExtendedUsage[]
+  /** Set if all members get this certificate. A signing request does not pass it on. */
+  readonly isShared?: true
 }
 
 export const MEMBER_USAGES: readonly ExtendedUsage[] = ['serverAuth', 'clientAuth']
@@ -246,12 +261,13 @@ export const memberCertificateRequest = ({
   members,
   certificates,
 }: MemberRequestOptions): CertificateRequest => {
-  const holders = certificates.mode === 'shared' ? members : [member]
-  const addresses = holders.map(({ address }) => address)
+  const isShared = certificates.mode === 'shared'
+  const addresses = (isShared ? members : [member]).map(({ address }) => address)
   return {
     subject: certificates.subject,
     sans: splitSansByKind([...addresses, '127.0.0.1', 'localhost', ...certificates.sans]),
     key: certificates.key,
+    ...(isShared && { isShared }),
   }
 }
 
@@ -272,6 +288,7 @@ export const issueForRequest = async (
     sans: request.sans,
     publicKey,
     usages,
+    isShared: request.isShared,
     ...validity,
   })
   const certificatePem = certificate + authority.intermediatesPem

@@ -11,7 +11,7 @@ import {
   readPem,
 } from './certificate.js'
 import { formatName, sameName, type ExtendedUsage, type SubjectAltNames, splitSansByKind } from './der.js'
-import { type CertificateRequest, MEMBER_USAGES, DAY_MS } from './issue.js'
+import { type CertificateRequest, MEMBER_USAGES, DAY_MS, saysShared } from './issue.js'
 import type { Issuer } from './issuer.js'
 import { hasIssued } from './trust.js'
 import { type ChainToVerify, verifyChain, whyGoCannotParse } from './verify.js'
@@ -50,6 +50,7 @@ export const reviewCertificate = ({
     ...reviewValidity(found, issuer, now, renewBeforeMs),
     ...(found.isCa === true ? ['is a CA certificate, which no member may use'] : []),
     ...reviewSans(found.sans, wanted),
+    ...(saysShared(found) && !wanted.isShared ? ['is for all members, expected one of its own'] : []),
     ...reviewUsages(found, usages),
     ...encodingOrConstraintProblems(found, { certificatePem: pem, caPem: trustedPem, at: now, usages }),
     ...reviewSubjectAndKey(found, wanted),

@@ -34,13 +34,16 @@ const deployed = async (texts: Texts): Promise<HostObserved[]> => {
       }),
     ),
   )
-  return w.members.map(w.runningHost).map((host, index) => ({
-    ...host,
-    ...w.files({
-      certificate: w.publicFile(pairs[desired.certificates.mode === 'shared' ? 0 : index]!.certificatePem),
-    })(host),
-    service: { ...host.service, unit: w.publicFile(wantedUnit(desired, desired.members[index]!)) },
-  }))
+  return w.members
+    .slice(0, pairs.length)
+    .map(w.runningHost)
+    .map((host, index) => ({
+      ...host,
+      ...w.files({
+        certificate: w.publicFile(pairs[desired.certificates.mode === 'shared' ? 0 : index]!.certificatePem),
+      })(host),
+      service: { ...host.service, unit: w.publicFile(wantedUnit(desired, desired.members[index]!)) },
+    }))
 }
 
 const expectKept = (hosts: readonly HostObserved[], given: Texts, expected: Texts): void =>
@@ -97,6 +100,25 @@ describe('inputs that are left out', () => {
     const texts = { 'certificate-mode': 'shared' }
     const [first, second] = await Promise.all([deployed(texts), deployed(texts)])
     expectKept([first[0]!, second[1]!, w.bareHost(w.members[2]!)], texts, texts)
+  })
+
+  it('keep the shared mode of two members whose certificates were issued one after the other', async () => {
+    const given = {
+      hosts: '10.0.0.1,10.0.0.2',
+      'allow-even-members': 'true',
+      'certificate-sans': 'lb.example',
+    }
+    const texts = { ...given, 'certificate-mode': 'shared' }
+    const [first, second] = await Promise.all([deployed(texts), deployed(texts)])
+    expectKept([first[0]!, second[1]!], given, texts)
+  })
+
+  it('keep the shared mode of a single member, and of certificates that do not say so', async () => {
+    const texts = { hosts: '10.0.0.1', 'certificate-mode': 'shared' }
+    expectKept(await deployed(texts), { hosts: '10.0.0.1' }, texts)
+    const hosts = await deployed({ 'certificate-sans': '10.0.0.2\n10.0.0.3' })
+    const copies = hosts.map((host) => ({ ...host, files: hosts[0]!.files }))
+    expectKept(copies, {}, { 'certificate-mode': 'shared' })
   })
 
   it('keep the same names before and after a cluster shrinks to one member', async () => {

@@ -16,6 +16,7 @@ import type { Observed } from '../../cluster/observed.js'
 import { METRICS_PORT, metricsPorts } from '../../etcd/flags.js'
 import { type CertificateFacts, readCertificate } from '../../pki/certificate.js'
 import { checkSubject, splitSansByKind } from '../../pki/der.js'
+import { saysShared } from '../../pki/issue.js'
 import { isTrustedBy, otherCasInAll } from '../../pki/trust.js'
 import { USUAL_PEER_PORT } from '../locate/places.js'
 import { freePlaces } from '../other-etcds/neighbours.js'
@@ -352,16 +353,16 @@ const keptCertificates = (
     const leaf = readCertificate(host.files.peerCertificate?.text ?? '')
     return leaf && sansIn(leaf).includes(canonicalSans([address])[0] ?? '') ? { pem: leaf.pem, address } : []
   })
-  const isShared = fitting.some((one) =>
-    fitting.some(({ pem, address }) => pem === one.pem && address !== one.address),
-  )
+  const isShared =
+    2 * leaves.filter(saysShared).length >= Math.max(leaves.length, 1) ||
+    fitting.some((one) => fitting.some(({ pem, address }) => pem === one.pem && address !== one.address))
   const subjects = leaves
     .map(({ subject }) => subject)
     .filter((subject) => subject.length > 0 && checkSubject(subject).length === 0)
   const isTakenOver = present.some(({ isOurs }) => !isOurs)
   const mode = keep('certificate-mode', certificates.mode, isShared ? (['shared'] as const) : [])
   const coverOthers =
-    isTakenOver || mode === 'shared' || new Set(leaves.map(({ pem }) => pem)).size < leaves.length
+    isTakenOver || isShared || mode === 'shared' || new Set(leaves.map(({ pem }) => pem)).size < leaves.length
   // Otherwise a member's own address is in a minority of the certificates, unless there is only one.
   const own = leaves.length < 2 ? present.flatMap(({ address }) => address ?? []) : []
   const implied = [
