@@ -3,9 +3,11 @@ import { existsSync } from 'node:fs'
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net'
 import { afterEach, describe, expect, it } from 'vitest'
 import { holdProbeListener } from '../../src/host/network.js'
-import { tryConnection } from '../../src/observe/links.js'
+import { tryConnection, withoutDeadPeers } from '../../src/observe/links.js'
 import { type HostSession, OpenFailure } from '../../src/ssh/port.js'
 import { localSession, SHELLS } from '../host/local-session.js'
+import { siteOf } from '../host/site.js'
+import { members, runningHost } from '../plan/world.js'
 
 const servers: Server[] = []
 afterEach(() => servers.splice(0).forEach((server) => server.close()))
@@ -94,6 +96,38 @@ describe('tryConnection', () => {
   it('lets a lost session be an error', async () => {
     const lost = { ...session, openTcp: () => Promise.reject(new Error('gone')) }
     await expect(tryConnection(lost, '127.0.0.1', 1, undefined)).rejects.toThrow('gone')
+  })
+})
+
+describe('the peers that the metrics count', () => {
+  const member = members[0]!
+  const row = (id: string, url: string) => ({
+    id,
+    name: id,
+    peerUrls: [url],
+    clientUrls: [],
+    isLearner: false,
+  })
+  const kept = async (from: HostSession, answering: string[] = []) => {
+    const rows = [
+      row('own', member.peerUrl),
+      row('live', `https://127.0.0.1:${await serve(() => undefined)}`),
+      row('dead', `https://127.0.0.1:${await freePort()}`),
+    ]
+    const seen = { member, host: runningHost(member), site: siteOf(from) }
+    const cluster = { clusterId: 'c', members: rows, answering }
+    return withoutDeadPeers([seen, seen], cluster, [['live', 'dead'], undefined])
+  }
+
+  it('lose one that cannot be connected to', async () => {
+    expect(await kept(session)).toEqual([['live'], undefined])
+    expect(await kept(failing('timeout', 'no answer'))).toEqual([[], undefined])
+  })
+
+  it('keep one that answers clients, or cannot be tried', async () => {
+    const bare = prohibited(localSession(['/bin/sh'], { PATH: '/nonexistent' }))
+    expect(await kept(session, ['dead'])).toEqual([['live', 'dead'], undefined])
+    expect(await kept(bare)).toEqual([['live', 'dead'], undefined])
   })
 })
 

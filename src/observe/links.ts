@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { isIP } from 'node:net'
 import type { Duplex } from 'node:stream'
 import type { Desired } from '../cluster/desired.js'
-import { hasPeerUrl, type Member } from '../cluster/member.js'
+import { bareHost, hasPeerUrl, type Member, portOf, urlHostname } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import type { PeerLink, ClusterObserved } from '../cluster/observed.js'
 import { deadLinks, type PeerReport } from '../cluster/verdict.js'
@@ -219,6 +219,39 @@ export const waitForPeerLinks = async (
     withOpenStreams(peerReports(hosts, cluster, unused.pop() ?? (await readAll())), siteOf)
   const reports = await pollUntil(look, areAllLinked, { timeoutMs: patienceMs, everyMs: LOOK_EVERY_MS })
   return reports.map((report) => report.peers)
+}
+
+/**
+ * Returns each host's connected peers without those that show no other sign of life, and to whose peer URL
+ * the host cannot connect. The metrics can go on counting a dead peer: a member that catches up from a
+ * snapshot may count a connection that it never takes back (etcd rafthttp/transport.go, AddRemote).
+ */
+export const withoutDeadPeers = (
+  hosts: readonly SeenHost[],
+  cluster: ClusterObserved | undefined,
+  peers: readonly Peers[],
+): Promise<readonly Peers[]> => {
+  const doubtful = (cluster?.members ?? []).filter(
+    (row) =>
+      cluster?.answering?.includes(row.id) !== true &&
+      !hosts.some(
+        ({ member, host }) =>
+          host.process && (host.dataOf?.memberId === row.id || hasPeerUrl(row, member.peerUrl)),
+      ),
+  )
+  const mayBeUp = async (site: Site, id: string): Promise<boolean> => {
+    const urls = doubtful.find((row) => row.id === id)?.peerUrls.filter((url) => URL.canParse(url)) ?? []
+    const tried = await Promise.all(
+      urls.map((url) => tryConnection(site, bareHost(urlHostname(url)), portOf(url), undefined)),
+    )
+    return urls.length === 0 || tried.some(({ outcome }) => outcome !== 'refused' && outcome !== 'failed')
+  }
+  return Promise.all(
+    hosts.map(async ({ site }, index) => {
+      const up = await Promise.all((peers[index] ?? []).map((id) => mayBeUp(site, id)))
+      return peers[index]?.filter((_, at) => up[at])
+    }),
+  )
 }
 
 /** Checks that no member reports a missing connection to a peer. */

@@ -30,7 +30,14 @@ import {
   resultsAfterElection,
 } from './cluster.js'
 import { hasLayout, withAdoptedFacts, withDiscoveredFacts } from './discovered.js'
-import { mayBePartitioned, observeLinks, readPeers, type SeenHost, waitForPeerLinks } from './links.js'
+import {
+  mayBePartitioned,
+  observeLinks,
+  readPeers,
+  type SeenHost,
+  waitForPeerLinks,
+  withoutDeadPeers,
+} from './links.js'
 import { observeOfflineData } from './offline-data.js'
 import { memberRowsOn, observeRejected, observeRaftMembers } from './raft-members.js'
 import { type HostWithRaftSnapshot, observeV2Keys } from './v2-keys.js'
@@ -218,7 +225,7 @@ const completeLook = async (
 ): Promise<Observed> => {
   const comparing = observeData(serving)
   const listing = observeV2Keys(desired, hosts, reported)
-  const [{ data }, answering, refused, upgrade, links, handshake, exitReasons, peers, raftMembers] =
+  const [{ data }, answering, refused, upgrade, links, handshake, exitReasons, counted, raftMembers] =
     await Promise.all([
       comparing,
       observeMembersOutsideHosts(hosts, { cluster: reported, serving }),
@@ -247,6 +254,8 @@ const completeLook = async (
       ),
     ])
   const cluster = reported && { ...reported, ...data, ...(answering.length > 0 ? { answering } : {}) }
+  // Only now, because a temporary listener would pass for a peer.
+  const peers = await withoutDeadPeers(hosts, cluster, counted)
   const v2Keys = await listing
   const offlineData = await observeOfflineData(hosts, reported)
   const rejected = mayBePartitioned(hosts, reported, peers) ? await observeRejected(hosts) : []
