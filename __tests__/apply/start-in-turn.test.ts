@@ -15,9 +15,9 @@ const withFlag = (context: ApplyContext, flag: string): ApplyContext => {
 }
 
 describe('members that start together', () => {
-  const order = async (flag: string, broken = -1): Promise<string> => {
+  const order = async (flag: string, broken = -1, prepare = withFlag): Promise<string> => {
     const { context, ran } = hostsThat()
-    const inTurn = newStartQueue(withFlag(context, flag))
+    const inTurn = newStartQueue(prepare(context, flag))
     const start = async (index: number): Promise<void> => {
       ran.push('start')
       await nextTurn()
@@ -34,6 +34,29 @@ describe('members that start together', () => {
     ['--experimental-initial-corrupt-check=False', 'start start start'],
     ['--feature-gates=InitialCorruptCheck=false', 'start start start'],
   ])('with %s: %s', async (flag, expected) => expect(await order(flag)).toBe(expected))
+
+  it('take turns if only one host has a unit yet, which the others copy', async () => {
+    const onFirst = (context: ApplyContext, flag: string) => ({
+      ...context,
+      observed: changed({ 0: unit('--name=', `${flag} --name=`) }),
+    })
+    expect(await order('--experimental-initial-corrupt-check', -1, onFirst)).toBe(
+      'start wait start wait start',
+    )
+  })
+
+  it('go by the flags that new units keep from another tool, as in a restore after a destroy', async () => {
+    const inheriting = (context: ApplyContext): ApplyContext => {
+      const flags = [
+        { name: 'experimental-initial-corrupt-check', value: 'True' },
+        { name: 'election-timeout', value: '5000' },
+      ]
+      const inherited = names.map((member) => ({ member, flags, urls: [], lines: [] }))
+      return { ...context, desired: { ...context.desired, etcd: { ...context.desired.etcd, inherited } } }
+    }
+    expect(await order('', -1, inheriting)).toBe('start wait start wait start')
+    expect(timeToJoin(inheriting(hostsThat().context))).toBe(90_000)
+  })
 
   it('go on after one that fails', async () =>
     expect(await order('--experimental-initial-corrupt-check', 0)).toBe('start start wait start'))

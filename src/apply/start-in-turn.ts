@@ -14,7 +14,7 @@ export type InTurn = <T>(site: Site, start: () => Promise<T>) => Promise<T>
 /**
  * Returns a function that starts members which run etcd's initial corruption check one after another. Each
  * waits until the previous one is past its check, for at most `health-timeout`, so that every peer either
- * answers or refuses the connection. Other members start at once, and so do all after a cancel.
+ * answers or refuses the connection. Without that check, or after a cancel, all start at once.
  */
 export const newStartQueue = ({
   desired,
@@ -24,8 +24,7 @@ export const newStartQueue = ({
   const { timeoutMs } = desired.health
   let afterPrevious = (): Promise<unknown> => Promise.resolve()
   return (site, start) => {
-    const host = observed.hosts.find(({ member }) => member === site.member)
-    if (signal.aborted || !host || !runsInitialCorruptCheck(desired, host)) return start()
+    if (signal.aborted || !runsInitialCorruptCheck(desired, observed.hosts)) return start()
     const turn = afterPrevious()
     const started = turn.then(start)
 
@@ -44,7 +43,7 @@ export const newStartQueue = ({
  * gone.
  */
 export const timeToJoin = ({ desired, observed }: Cluster): number => {
-  const peers = observed.hosts.some((host) => runsInitialCorruptCheck(desired, host))
+  const peers = runsInitialCorruptCheck(desired, observed.hosts)
     ? Math.max(desired.members.length, observed.offlineData?.[0]?.members.length ?? 0) - 1
     : 0
   return desired.health.timeoutMs + peers * requestTimeoutMs(desired, observed.hosts)

@@ -71,6 +71,15 @@ export interface Inherited {
   readonly lines: readonly string[]
 }
 
+/** Returns each member's value of a flag: from `etcd-args`, or else kept from another tool's unit. */
+export const valuesAskedFor = (
+  { args, inherited }: Pick<Desired['etcd'], 'args' | 'inherited'>,
+  flag: string,
+): readonly string[] =>
+  (inherited ?? [{ flags: [] }]).flatMap(
+    ({ flags }) => [...flags, ...args].findLast(({ name }) => name === flag)?.value ?? [],
+  )
+
 /** The places and names on a host. Paths are absolute, without trailing slash. */
 export interface Layout {
   readonly binDir: string

@@ -1,4 +1,4 @@
-import type { Desired } from '../cluster/desired.js'
+import { type Desired, valuesAskedFor } from '../cluster/desired.js'
 import { runningSettings } from './settings.js'
 
 /** The result of a finished etcdctl process, in the same shape as that of a command over SSH. */
@@ -173,11 +173,11 @@ export const consensusTimeoutMs = (requestMs: number): number => requestMs + 100
  * counts.
  */
 export const requestTimeoutMs = (
-  { etcd }: { readonly etcd: Pick<Desired['etcd'], 'args'> },
+  { etcd }: { readonly etcd: Pick<Desired['etcd'], 'args' | 'inherited'> },
   hosts: readonly Parameters<typeof runningSettings>[0][],
 ): number => {
-  const asked = Number(etcd.args.findLast(({ name }) => name === ELECTION_FLAG)?.value) || 0
-  return 5000 + 2 * Math.max(DEFAULT_ELECTION_MS, asked, ...hosts.map(electionTimeoutMs))
+  const asked = valuesAskedFor(etcd, ELECTION_FLAG).map((value) => Number(value) || 0)
+  return 5000 + 2 * Math.max(DEFAULT_ELECTION_MS, ...asked, ...hosts.map(electionTimeoutMs))
 }
 
 /** Returns the election timeout that a member runs with. It waits up to twice that for its leader. */

@@ -1,4 +1,4 @@
-import { type Desired, type EtcdFlag, type Inherited, layoutOf } from '../cluster/desired.js'
+import { type Desired, type EtcdFlag, type Inherited, layoutOf, valuesAskedFor } from '../cluster/desired.js'
 import { type Member, bareHost, isIpAddress } from '../cluster/member.js'
 import { tlsFilePaths, walFolder } from '../cluster/places.js'
 import { Failure } from '../failure.js'
@@ -263,9 +263,7 @@ const splitUrl = (url: string): { hostname: string; port: string } => {
  * which is on by default.
  */
 export const gatewayIsOff = ({ etcd }: Pick<Desired, 'etcd'>): boolean =>
-  (etcd.inherited ?? [undefined]).some((inherited) =>
-    isGoFalse(lastFlag([...(inherited?.flags ?? []), ...etcd.args], 'enable-grpc-gateway') ?? ''),
-  )
+  valuesAskedFor(etcd, 'enable-grpc-gateway').some(isGoFalse)
 
 /** Returns the value that counts if a flag is given several times. */
 const lastFlag = (flags: readonly EtcdFlag[], name: string): string | undefined =>

@@ -3,7 +3,7 @@
  * peer port and before it answers there (server/embed/etcd.go, StartEtcd). So members that start together
  * wait for each other, one request timeout for each peer. kubespray switches the check on.
  */
-import type { Desired } from '../cluster/desired.js'
+import { type Desired, valuesAskedFor } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { unitSettings } from './settings.js'
 
@@ -12,14 +12,16 @@ const isSetAndNotFalse = (value: string | undefined): boolean =>
   value !== undefined && !/^(?:0|f|false)$/i.test(value)
 
 /**
- * Checks whether a member's unit or `etcd-args` turns on etcd's check for corruption at its next start, by
- * flag or by feature gate.
+ * Checks whether the inputs or any host's unit turn on etcd's check for corruption at the next start, by flag
+ * or by feature gate. One unit is enough, because a host without one gets the settings of another.
  */
-export const runsInitialCorruptCheck = ({ etcd }: Pick<Desired, 'etcd'>, host: HostObserved): boolean => {
-  const settings = unitSettings(host)
+export const runsInitialCorruptCheck = (
+  { etcd }: Pick<Desired, 'etcd'>,
+  hosts: readonly HostObserved[],
+): boolean => {
   const valuesOf = (flag: string): readonly (string | undefined)[] => [
-    settings?.get(flag).value,
-    etcd.args.findLast(({ name }) => name === flag)?.value,
+    ...hosts.map((host) => unitSettings(host)?.get(flag).value),
+    ...valuesAskedFor(etcd, flag),
   ]
   return (
     valuesOf('experimental-initial-corrupt-check').some(isSetAndNotFalse) ||
