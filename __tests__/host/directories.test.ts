@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { chmodSync, lstatSync, mkdirSync, rmSync, statSync, symlinkSync } from 'node:fs'
+import { chmodSync, lstatSync, mkdirSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { ensureDirectories } from '../../src/host/files.js'
@@ -47,6 +47,20 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('ensureDirectories under 
     const before = [binDir, dataDir].map((path) => statSync(path).ctimeMs)
     expect(await ensureDirectories(siteOf(session, layout('ssd/wal')))).toEqual([])
     expect([binDir, dataDir].map((path) => statSync(path).ctimeMs)).toEqual(before)
+  })
+
+  it.each(['chmod', 'chown'])('finishes after a run that ended before its first %s', async (program) => {
+    const places = { ...layout('ssd/log/wal'), inheritsDirectories: true, isLogInWalDir: true } as const
+    mkdirSync(join(folder, 'ending'))
+    writeFileSync(join(folder, 'ending', program), '#!/bin/sh\nkill -9 $PPID\n', { mode: 0o755 })
+    const ending = localSession(argv, { PATH: `${join(folder, 'ending')}:${process.env.PATH}` })
+    await ensureDirectories(siteOf(ending, places)).catch(() => undefined)
+    await ensureDirectories(siteOf(session, places))
+    expect([places.binDir, join(folder, 'ssd/log'), places.walDir].map(look)).toEqual([
+      '755 root',
+      `700 ${USER}`,
+      `700 ${USER}`,
+    ])
   })
 
   it('goes through links of root, and gives away the directory, never the link', async () => {

@@ -13,6 +13,8 @@ shift
 stop() { [ "$1" -ne 29 ] || not_private; echo "cannot create $path: it, or one of its parents, is not a directory" >&2; exit "$1"; }
 say() { [ $made = yes ] || echo "$1"; }
 reaches() { setpriv --reuid="$id" --regid="$group" --init-groups test -x "$1" 2>/dev/null; }
+# A run may have ended before it gave the new directory its owner.
+is_half_made() { [ "$(stat -c '%u %a' -- "$path")" = '0 700' ] && [ -z "$(ls -A -- "$path")" ]; }
 can_check=no
 if [ "$user" != root ] && command -v setpriv >/dev/null; then
   id=$(id -u -- "$user") group=$(id -g -- "$user") can_check=yes
@@ -23,7 +25,7 @@ ahead "$@"
 while [ $# -ge 4 ]; do
   claim=$1 mode=$2 owner=$3 path=$4
   shift 4
-  [ "$claim" != parent ] || [ ! -d "$path" ] || continue
+  [ "$claim" != parent ] || [ ! -d "$path" ] || is_half_made || continue
   made=no making=yes found=0
   approach "$path" || found=$?
   making=no
@@ -38,8 +40,8 @@ while [ $# -ge 4 ]; do
     *) stop $found ;;
   esac
   if [ ! -e "./$last" ]; then
-    # The directory stays closed until it has its owner.
-    mkdir -m 0700 -- "./$last"
+    # It gets its mode in the same step, because a later run would leave a shared directory as it is.
+    ( umask 022; mkdir -m "$mode" -- "./$last" )
     made=yes
     echo "made $path"
   fi

@@ -67,7 +67,7 @@ approach() {
       continue
     fi
     [ -n "$_rest" ] || return 0
-    [ $making = no ] || [ -e "./$last" ] || mkdir -m 0755 -- "./$last" || return 28
+    [ $making = no ] || [ -e "./$last" ] || ( umask 022; mkdir -m 0755 -- "./$last" ) || return 28
     [ -d "./$last" ] && cd -P "./$last" || return 28
     private || return
   done
