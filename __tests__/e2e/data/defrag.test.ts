@@ -82,6 +82,8 @@ describe('databases with unused room', () => {
     const leader = cluster.name(await cluster.leaderNow())
     const watched = await watch(cluster, () => defrag({ 'expect-plan': plan.outputs['plan-digest'] ?? '' }), {
       patienceMs: 10_000,
+      // The run can end within two seconds, in which the usual pace gives too few writes to judge.
+      calm: 0.4,
     })
     const { result, free, restarted } = watched
     passed(result)

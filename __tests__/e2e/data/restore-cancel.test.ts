@@ -60,6 +60,8 @@ describe('an interrupted restore', () => {
       await lab.on(1, 'systemctl stop client; rm /run/systemd/system/client.service; systemctl daemon-reload')
     })
     await killAt(ALL_ASIDE)
+    // Another host may have got the command before the kill, and its temporary etcd logs until it ends.
+    await cluster.onAll('flock -w 60 /run/etcd-deploy/etcd.restore true')
     const before = await worldOf(lab, hosts)
     for (const operation of ['deploy', 'health', 'backup', 'defrag']) {
       const refusal = await cluster.go('', { operation, 'health-timeout': '1s' })
