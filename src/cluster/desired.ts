@@ -71,14 +71,16 @@ export interface Inherited {
   readonly lines: readonly string[]
 }
 
+/** Returns the value that counts if a flag is given several times. */
+export const lastFlag = (flags: readonly EtcdFlag[], name: string): string | undefined =>
+  flags.findLast((flag) => flag.name === name)?.value
+
 /** Returns each member's value of a flag: from `etcd-args`, or else kept from another tool's unit. */
 export const valuesAskedFor = (
   { args, inherited }: Pick<Desired['etcd'], 'args' | 'inherited'>,
   flag: string,
 ): readonly string[] =>
-  (inherited ?? [{ flags: [] }]).flatMap(
-    ({ flags }) => [...flags, ...args].findLast(({ name }) => name === flag)?.value ?? [],
-  )
+  (inherited ?? [{ flags: [] }]).flatMap(({ flags }) => lastFlag([...flags, ...args], flag) ?? [])
 
 /** The places and names on a host. Paths are absolute, without trailing slash. */
 export interface Layout {

@@ -1,4 +1,11 @@
-import { type Desired, type EtcdFlag, type Inherited, layoutOf, valuesAskedFor } from '../cluster/desired.js'
+import {
+  type Desired,
+  type EtcdFlag,
+  type Inherited,
+  lastFlag,
+  layoutOf,
+  valuesAskedFor,
+} from '../cluster/desired.js'
 import { type Member, bareHost, isIpAddress } from '../cluster/member.js'
 import { tlsFilePaths, walFolder } from '../cluster/places.js'
 import { Failure } from '../failure.js'
@@ -264,10 +271,6 @@ const splitUrl = (url: string): { hostname: string; port: string } => {
  */
 export const gatewayIsOff = ({ etcd }: Pick<Desired, 'etcd'>): boolean =>
   valuesAskedFor(etcd, 'enable-grpc-gateway').some(isGoFalse)
-
-/** Returns the value that counts if a flag is given several times. */
-const lastFlag = (flags: readonly EtcdFlag[], name: string): string | undefined =>
-  flags.findLast((flag) => flag.name === name)?.value
 
 /** Returns a member's quota in bytes once the inputs are applied; Infinity if unlimited. */
 export const databaseQuota = (

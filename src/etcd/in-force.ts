@@ -1,5 +1,5 @@
 /** Compares the settings of a running etcd with what the kernel and etcd itself report about it. */
-import type { EtcdFlag } from '../cluster/desired.js'
+import { type EtcdFlag, lastFlag } from '../cluster/desired.js'
 import { bareHost, canonicalAddress, isIpAddress, type Socket } from '../cluster/member.js'
 import { QUOTA_FLAG, quotaFor } from './quota.js'
 
@@ -31,10 +31,6 @@ const LISTENERS = {
 
 export type Listener = keyof typeof LISTENERS
 
-/** Returns the last value of a flag among the settings, or an empty string if it is not set. */
-const lastFlagValue = (settings: readonly EtcdFlag[], flag: string): string =>
-  settings.findLast(({ name }) => name === flag)?.value ?? ''
-
 /** Returns the TCP sockets that a list of URLs names. An address may be a host name; a bad port is NaN. */
 export const socketsIn = (urls: string): readonly (Socket & { readonly isPlain: boolean })[] =>
   urls
@@ -55,7 +51,7 @@ export const socketsIn = (urls: string): readonly (Socket & { readonly isPlain: 
  * etcd may then use a default.
  */
 export const socketsOf = (settings: readonly EtcdFlag[], flag: Listener) =>
-  socketsIn(lastFlagValue(settings, flag))
+  socketsIn(lastFlag(settings, flag) ?? '')
 
 /**
  * Checks whether an address stands for every interface: empty, `0.0.0.0` or `::`. In Go, each covers IPv4 and
@@ -87,7 +83,7 @@ const describeSocket = ({ address, port }: Socket): string =>
  */
 const judgeSockets = (settings: readonly EtcdFlag[], sockets: Seen['sockets']): InForce => {
   const named = Object.entries(LISTENERS).flatMap(([flag, usual]) =>
-    socketsIn(lastFlagValue(settings, flag) || usual).map((socket) => ({ ...socket, flag })),
+    socketsIn((lastFlag(settings, flag) ?? '') || usual).map((socket) => ({ ...socket, flag })),
   )
   // The kernel chooses a port for 0.
   if (sockets === undefined || named.some(({ port }) => !port))
@@ -112,7 +108,7 @@ const judgeSockets = (settings: readonly EtcdFlag[], sockets: Seen['sockets']): 
  * set but cannot be compared is reported as unchecked.
  */
 const judgeQuota = (settings: readonly EtcdFlag[], reported: Seen['quotaBytes']): InForce => {
-  const value = lastFlagValue(settings, QUOTA_FLAG)
+  const value = lastFlag(settings, QUOTA_FLAG) ?? ''
   // Go also reads octal and hex numbers. Without a quota there is nothing to report.
   const isDecimal = /^(?:[1-9]\d{0,14}|0|)$/.test(value)
   if (reported === undefined || !isDecimal)

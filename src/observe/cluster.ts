@@ -6,7 +6,7 @@ import {
   authenticationRefusal,
 } from '../cluster/answers.js'
 import { parseAlarms } from '../cluster/health.js'
-import { hasPeerUrl, type Member } from '../cluster/member.js'
+import type { Member } from '../cluster/member.js'
 import type { ClusterObserved, MemberStatus, SilentMember, AccessRefused } from '../cluster/observed.js'
 import { mostCompleteList } from '../cluster/raft-members.js'
 import { electionTimeoutMs, memberList, type EtcdctlCommand, endpointHashKv } from '../etcd/etcdctl.js'
@@ -16,7 +16,7 @@ import type { CommandResult } from '../ssh/port.js'
 import { pollUntil } from '../time/poll.js'
 import { askTogether, type EndpointRoute, hashAt, type Question, STATUS } from './ask.js'
 import { compareData, type DataMember } from './data.js'
-import type { SeenHost } from './links.js'
+import { isHostOf, type SeenHost } from './links.js'
 
 /** A short limit: a live member answers in milliseconds, and a dead one must not hold up the others. */
 const COMMAND_TIMEOUT_MS = 3000
@@ -128,8 +128,6 @@ export const observeMembersOutsideHosts = async (
   hosts: readonly SeenHost[],
   { cluster, serving }: Pick<ClusterSeen, 'cluster' | 'serving'>,
 ): Promise<readonly string[]> => {
-  const isOnKnownHost = ({ id, peerUrls }: MemberListed): boolean =>
-    hosts.some(({ host, member }) => host.dataOf?.memberId === id || hasPeerUrl({ peerUrls }, member.peerUrl))
   const responds = async ({ clientUrls: [clientUrl = ''] }: MemberListed): Promise<boolean> => {
     const command = STATUS.command({ endpoint: clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS })
     // All hosts ask in parallel, because a dead member costs each of them the full timeout.
@@ -138,7 +136,9 @@ export const observeMembersOutsideHosts = async (
     )
     return results.some((result) => result !== undefined && STATUS.read(result, clientUrl).ok)
   }
-  const others = (cluster?.members ?? []).filter((row) => row.clientUrls.length > 0 && !isOnKnownHost(row))
+  const others = (cluster?.members ?? []).filter(
+    (row) => row.clientUrls.length > 0 && !hosts.some((seen) => isHostOf(seen, row)),
+  )
   const found = await Promise.all(others.map(async (row) => ((await responds(row)) ? [row.id] : [])))
   return found.flat()
 }

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { isIP } from 'node:net'
 import type { Duplex } from 'node:stream'
+import type { MemberListed } from '../cluster/answers.js'
 import type { Desired } from '../cluster/desired.js'
 import { bareHost, hasPeerUrl, type Member, portOf, urlHostname } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
@@ -102,6 +103,10 @@ export interface SeenHost {
   readonly site: Site
   readonly host: HostObserved
 }
+
+/** Checks whether a host has the data or the peer URL of a listed member. */
+export const isHostOf = ({ host, member }: SeenHost, row: MemberListed): boolean =>
+  host.dataOf?.memberId === row.id || hasPeerUrl(row, member.peerUrl)
 
 /** A probe listener, and the random greeting that identifies it. */
 interface Listener {
@@ -234,10 +239,7 @@ export const withoutDeadPeers = (
   const doubtful = (cluster?.members ?? []).filter(
     (row) =>
       cluster?.answering?.includes(row.id) !== true &&
-      !hosts.some(
-        ({ member, host }) =>
-          host.process && (host.dataOf?.memberId === row.id || hasPeerUrl(row, member.peerUrl)),
-      ),
+      !hosts.some((seen) => seen.host.process && isHostOf(seen, row)),
   )
   const mayBeUp = async (site: Site, id: string): Promise<boolean> => {
     const urls = doubtful.find((row) => row.id === id)?.peerUrls.filter((url) => URL.canParse(url)) ?? []
