@@ -12,13 +12,16 @@ import { siteOf } from './site.js'
 const TEMPORARY = [
   'var/.etcd-deploy-scratch-1/snapshot.db',
   'var/.etcd-deploy-judge-etcd/etcd-key.pem',
+  'var/.etcd-deploy-judge-renamed/etcd-key.pem',
+  'var/state/renamed/next/etcd-key.pem',
   'opt/.etcd-deploy-scratch-2/etcd',
   'opt/bin/.etcd/.upload-7/archive',
   'pki/.etcd-key.pem.etcd-deploy-7',
   'snapshots/.etcd-deploy-snapshot-7/snapshot.db',
 ]
 const LASTING = [
-  'var/.etcd-deploy-judge-events/etcd-key.pem',
+  'var/state/unconfirmed/next/unit',
+  'var/state/unconfirmed/previous/unit',
   'opt/bin/.etcd/v3.5.30-0123456789ab/etcd',
   'pki/etcd-key.pem',
   'snapshots/etcd-1-20261201T030000Z.db',
@@ -51,7 +54,7 @@ describe.each(SHELLS)('temporary files under $name', ({ argv }) => {
     return work().finally(() => holder.stdin.end())
   }
 
-  it('are deleted under the lock of their service, and nothing else is', async () => {
+  it('are deleted, also under a service name that only a dead run has given, and nothing else is', async () => {
     expect(await whileLocked('etcd', leftAfterRemoval)).toEqual(LASTING)
   })
 

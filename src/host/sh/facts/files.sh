@@ -19,7 +19,6 @@ text ca "$ca/ca.pem"
 text certificate "$ca/etcd.pem"
 text marker "$marker"
 [ ! -d "${marker%/*}/previous" ] || say unconfirmed yes
-[ -d "$state/previous" ] || [ ! -d "$state/next" ] || say abandoned yes
 . lib/temporary.sh
 abandoned() { say abandoned yes; }
 each_temporary abandoned
