@@ -34,8 +34,8 @@ export interface Chain {
 }
 
 export const CHAIN_LENGTH = 12
-/** A run may end before the command of its fault comes, so this is more than the two in three that get one. */
-const FAULT_SHARE = 0.75
+/** One run in four ends before the command of its fault comes, so two operations in three get one. */
+const FAULT_SHARE = 0.88
 
 const WISH_NAMES = Object.keys(WISHES) as readonly WishName[]
 /** These need no cluster that serves, or else may be refused. */
