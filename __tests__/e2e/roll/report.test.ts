@@ -36,7 +36,8 @@ describe('log and summary', () => {
     await blankHosts(lab)
     const sampler = sampleSecrets(lab, HOSTS)
     deployed = await run(await lab.inputs(HOSTS, FROM), { env: { RUNNER_DEBUG: '1' } })
-    rolled = await run({ ...(await lab.inputs(HOSTS, VERSION)), soak: '2s' }, { env: { RUNNER_DEBUG: '1' } })
+    // Progress is logged every ten seconds, so only a longer wait is sure to get a line.
+    rolled = await run({ ...(await lab.inputs(HOSTS, VERSION)), soak: '12s' }, { env: { RUNNER_DEBUG: '1' } })
     await sampler.stop()
     found = await secretsSeen(lab, sampler, deployed.log + rolled.log, HOSTS)
     for (const result of [deployed, rolled]) passed(result)
@@ -99,11 +100,11 @@ describe('log and summary', () => {
     }
     for (const host of HOSTS) {
       const bars = tasks.filter(({ name }) => name.startsWith(`${nameOf(host)} `))
-      expect(Math.max(...bars.map(({ ms }) => ms))).toBeGreaterThanOrEqual(2000)
+      expect(Math.max(...bars.map(({ ms }) => ms))).toBeGreaterThanOrEqual(12_000)
       expect(rolled.summary).toMatch(new RegExp(`^\\| ${nameOf(host)} \\|.* MiB \\| [\\d.]+ m?s \\|$`, 'm'))
       const own = phases.filter(({ member }) => member === nameOf(host))
       const soak = own.find(({ phase }) => phase === 'soak')
-      expect(soak && soak.to - soak.from).toBeGreaterThanOrEqual(2000)
+      expect(soak && soak.to - soak.from).toBeGreaterThanOrEqual(12_000)
       expect(own.map(({ phase }) => phase)).toEqual(
         expect.arrayContaining(['arm', 'swap', 'restart', 'confirm']),
       )
