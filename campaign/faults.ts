@@ -83,6 +83,8 @@ const COMMANDS: Readonly<Record<string, number>> = {
   defrag: 3,
   destroy: 3,
 }
+/** A plan that says this sends so many more, which set a host up and make its member a voter. */
+const JOINING = { words: 'a new member votes once it has caught up', commands: 12 }
 
 /** How a run with a fault has ended. */
 export interface Disturbed {
@@ -111,9 +113,11 @@ export const disturbJob = async (
   // Most commands come once for each member, and some only once.
   const wantedTurn = random.pick('turn', [...hosts.map(() => 1), ...hosts.map((_, at) => at + 1)])
   // With a rising chance, late commands are hit as often as early ones.
-  let left = (COMMANDS[job.operation] ?? 1) + 1
-  const chanceOf = (command: string): number =>
-    READING.test(command) ? 0.4 / Math.max(left, 2) : 1 / Math.max(--left, 2)
+  let left: number | undefined
+  const chanceOf = (command: string): number => {
+    left ??= (COMMANDS[job.operation] ?? 1) + 1 + (run.log().includes(JOINING.words) ? JOINING.commands : 0)
+    return READING.test(command) ? 0.4 / Math.max(left, 2) : 1 / Math.max(--left, 2)
+  }
   const isChosen = (command: string, turn: number): boolean =>
     named === undefined
       ? turn === wantedTurn && random.share(command) < chanceOf(command)
