@@ -83,7 +83,7 @@ const COMMANDS: Readonly<Record<string, number>> = {
   defrag: 3,
   destroy: 3,
 }
-/** A plan that says this sends so many more, which set a host up and make its member a voter. */
+/** A run that adds members has these words in its plan, and sends this many more commands to a new host. */
 const JOINING = { words: 'a new member votes once it has caught up', commands: 12 }
 
 /** How a run with a fault has ended. */
