@@ -6,6 +6,7 @@ import { makeSecretRegistry } from '../report/redact.js'
 import { count, inert } from '../text.js'
 import { Cancelled, terminalPrompt } from './dialog.js'
 import { writeNewFiles } from './files.js'
+import { writeKeyNote } from './key-notes.js'
 import { logInConfirmingHostKeys } from './log-in.js'
 import { type InitRequest, parseForLook, readInitRequest, type Surroundings } from './request.js'
 import { keyFiles, nextSteps, renderWorkflow } from './results.js'
@@ -62,6 +63,8 @@ const surveyAndWriteFiles = async (request: InitRequest, around: Surroundings): 
   }
   const files = [workflow, ...keyFiles(request, survey, keyType)]
   writeNewFiles(files)
+  const hosts = inputs.desired.members.map(({ address }) => address)
+  writeKeyNote({ hosts, folder: request.keysDir, files: request.inputFiles }, env, dialog.print)
   return [
     '',
     ...firstRunLines(survey),
