@@ -5,8 +5,9 @@ branding:
   icon: database
   color: blue
 
-# Every default is here and nowhere else. script/generate makes docs/inputs.md from this file, and docs/inputs.zh-CN.md with the
-# Chinese texts in docs/action.zh-CN.yml.
+# A runner hands `default:` over as if it had been typed, which would beat etcd-clusters.yml. So an input that can stand in that
+# file names its default in the last sentence of its description. script/generate makes the program's defaults and docs/inputs.md
+# from this file, and docs/inputs.zh-CN.md with the Chinese texts in docs/action.zh-CN.yml.
 inputs:
   # What to do, and where
   operation:
@@ -20,6 +21,13 @@ inputs:
       cluster. `destroy` stops and disables all members, and sets their data aside. `plan-backup`, `plan-defrag`,
       `plan-restore`, `plan-restore-keys` and `plan-destroy` show what these would do.
     default: deploy
+  cluster:
+    description: >-
+      The name of a cluster in `etcd-clusters.yml`, which then gives every input that is not set here. Check out the
+      repository first. May be omitted if `config` is set and that file has one cluster.
+  config:
+    description: >-
+      The path of the file that describes the clusters. If only `cluster` is set, it is `etcd-clusters.yml`.
   hosts:
     description: >-
       The members, one per line: `ADDRESS [name=NAME] [ssh=[USER@]HOST[:PORT]] [leave]`. ADDRESS is what etcd listens
@@ -33,13 +41,11 @@ inputs:
   allow-even-members:
     description: >-
       `true` allows an even number of hosts. An even number tolerates no more failures than one host fewer (4 members
-      tolerate one, as 3 do), so `deploy` refuses it by default.
-    default: 'false'
+      tolerate one, as 3 do), so `deploy` refuses it by default. Default: `false`.
   prune:
     description: >-
       `true` removes members that are not listed in `hosts`, for example because their hosts no longer exist.
-      Otherwise `deploy` lists them and changes nothing.
-    default: 'false'
+      Otherwise `deploy` lists them and changes nothing. Default: `false`.
   expect-cluster-id:
     description: >-
       Refuses to change or report on any cluster other than this one. Cluster ID in hexadecimal, as in the `cluster-id`
@@ -49,11 +55,10 @@ inputs:
   ssh-user:
     description: >-
       SSH user for lines of `hosts` and `ssh-jump` that do not name one. A non-root user works through `sudo -n` and
-      needs a passwordless sudo rule. Only `health` also works without, through the metrics port.
-    default: root
+      needs a passwordless sudo rule. Only `health` also works without, through the metrics port. Default: `root`.
   ssh-port:
-    description: SSH port for lines of `hosts` and `ssh-jump` that do not name one.
-    default: '22'
+    description: >-
+      SSH port for lines of `hosts` and `ssh-jump` that do not name one. Default: `22`.
   ssh-private-key:
     description: >-
       Secret. Private key for the SSH login: the whole file, including its BEGIN and END lines (base64-encoded is also
@@ -72,8 +77,7 @@ inputs:
   ssh-host-key-checking:
     description: >-
       `strict`: only keys in `ssh-known-hosts`. `accept-new`: accepts the key of an unlisted host and logs it, so the
-      first connection is open to impersonation; a key that differs is still refused.
-    default: strict
+      first connection is open to impersonation; a key that differs is still refused. Default: `strict`.
   ssh-jump:
     description: 'Jump hosts, in order, one per line: `[USER@]HOST[:PORT]`.'
   ssh-proxy-command:
@@ -103,7 +107,7 @@ inputs:
       How far `deploy` goes when `ca-cert` replaces the cluster's CA. `pause`: every member trusts both the old
       and the new CA, and nothing changes for clients. `finish`: members get certificates from the new CA, then
       trust only that one. Before that, every client must trust the new CA and have a certificate from it.
-    default: pause
+      Default: `pause`.
   client-cert:
     description: PEM of a client certificate, for runs without `ca-key`. Required with https `endpoints`, unless `etcd-user` is set.
   client-key:
@@ -140,11 +144,11 @@ inputs:
       Key type for the members' certificates: `rsa-2048`, `rsa-3072`, `rsa-4096`, `ecdsa-p256` or `ecdsa-p384`.
       If omitted, a cluster keeps what it has, and a new one gets `rsa-2048`.
   certificate-days:
-    description: Validity of the members' certificates in days; never beyond the CA's own expiry.
-    default: '3650'
+    description: >-
+      Validity of the members' certificates in days; never beyond the CA's own expiry. Default: `3650`.
   renew-before:
-    description: Renews a member's certificate when it expires within this time, for example `30d`.
-    default: 30d
+    description: >-
+      Renews a member's certificate when it expires within this time, for example `30d`. Default: `30d`.
 
   # Release
   version:
@@ -157,7 +161,7 @@ inputs:
       Where the runner downloads releases from, through `HTTPS_PROXY` if that is set. A mirror needs the upstream
       layout: `BASE/vX.Y.Z/etcd-vX.Y.Z-linux-ARCH.tar.gz` and `BASE/vX.Y.Z/SHA256SUMS`. The digests of known
       releases are built into the action, so a mirror cannot alter them.
-    default: https://github.com/etcd-io/etcd/releases/download
+      Default: `https://github.com/etcd-io/etcd/releases/download`.
   archive:
     description: >-
       Path of a release archive on the runner, used instead of a download (air gap). `{arch}` in the name is replaced
@@ -194,8 +198,7 @@ inputs:
   move-data:
     description: >-
       `true` moves the members' data to a changed `data-dir` or `wal-dir`, one member at a time, each stopped
-      while its data is moved. Otherwise `deploy` refuses and says where the data is.
-    default: 'false'
+      while its data is moved. Otherwise `deploy` refuses and says where the data is. Default: `false`.
   service-name:
     description: >-
       Name of the systemd unit, without `.service`.
@@ -226,8 +229,7 @@ inputs:
   cluster-state:
     description: >-
       `auto`: bootstraps only if no host has data and no peer port answers. `new`: fails if a cluster exists.
-      `existing`: never bootstraps.
-    default: auto
+      `existing`: never bootstraps. Default: `auto`.
   local-http-listener:
     description: >-
       `true` adds `http://127.0.0.1:CLIENT-PORT` without TLS. Every local user of the host can then read and write
@@ -242,8 +244,7 @@ inputs:
   keep-proxy:
     description: >-
       `true` lets etcd inherit proxy variables (`HTTPS_PROXY` and the like) from systemd or a drop-in, and connect to
-      the other members through that proxy. By default the unit removes them (`UnsetEnvironment=`).
-    default: 'false'
+      the other members through that proxy. By default the unit removes them (`UnsetEnvironment=`). Default: `false`.
   etcd-args:
     description: >-
       Additional etcd flags, one per line, `--flag=value`. They override the default tuning (`--snapshot-count=50000`,
@@ -253,15 +254,14 @@ inputs:
 
   # Health
   health-timeout:
-    description: How long members may take to become healthy, for example `60s`.
-    default: 60s
+    description: >-
+      How long members may take to become healthy, for example `60s`. Default: `60s`.
   max-latency:
     description: 'The health check fails if an endpoint takes longer than this, for example `100ms`. Default: no limit.'
   commit-probe:
     description: >-
       Number of keys that `health` writes through each endpoint to report the real commit latency in `commit-latencies`.
-      A lease removes them. 0 writes nothing.
-    default: '0'
+      A lease removes them. 0 writes nothing. Default: `0`.
   max-fsync:
     description: >-
       Refuses to put a member on a disk that takes longer than this to sync a write of etcd's log (p99), such as `20ms`.
@@ -271,11 +271,10 @@ inputs:
   allow-downtime:
     description: >-
       `true` allows `deploy` to restart a member, and `defrag` to defragment it, even if that interrupts
-      writes. Required to restart, defragment or move a member of a cluster with one or two members.
-    default: 'false'
+      writes. Required to restart, defragment or move a member of a cluster with one or two members. Default: `false`.
   soak:
-    description: How long each member must stay healthy before the next one is changed, for example `5s`.
-    default: 5s
+    description: >-
+      How long each member must stay healthy before the next one is changed, for example `5s`. Default: `5s`.
   max-write-gap:
     description: >-
       Stops a rolling restart before the next member if no write succeeded for longer than this, for example `2s`.
@@ -283,7 +282,7 @@ inputs:
   canary:
     description: >-
       `true` writes a leased key throughout a rolling restart and measures the longest interval without a successful write.
-    default: 'true'
+      Default: `true`.
   before-member:
     description: >-
       Shell command to run on the runner before each member is restarted, defragmented, added, removed or moved,
@@ -300,11 +299,10 @@ inputs:
   snapshot:
     description: >-
       When `deploy` takes a snapshot. `auto`: before it changes the version, and before it adds or removes
-      members. `always`: also before every other rolling restart. `never`: none.
-    default: auto
+      members. `always`: also before every other rolling restart. `never`: none. Default: `auto`.
   snapshot-dir:
-    description: Directory on the host for snapshots.
-    default: /var/backups/etcd
+    description: >-
+      Directory on the host for snapshots. Default: `/var/backups/etcd`.
   snapshot-keep:
     description: >-
       Number of snapshots of the cluster to keep there. Older ones are deleted once the new one is verified. If omitted,
@@ -322,8 +320,7 @@ inputs:
     description: >-
       `digest`: verifies that the snapshot arrived complete. `restore`: also restores it into a scratch member on its
       host, at low priority, and compares the data with the member it came from. This needs space for another copy of
-      the database.
-    default: digest
+      the database. Default: `digest`.
   max-snapshot-age:
     description: >-
       `health` fails if the cluster's newest complete snapshot in `snapshot-dir` is older than this, for example `26h`.
@@ -343,15 +340,14 @@ inputs:
   allow-unhashed-snapshot:
     description: >-
       `true` allows `restore` from a database without etcd's digest at its end, such as a copy of `member/snap/db`.
-      Damage in such a file can go unnoticed.
-    default: 'false'
+      Damage in such a file can go unnoticed. Default: `false`.
   restore-keys:
     description: >-
       Key prefixes for the operation `restore-keys`, one per line or as a JSON list. It writes the keys with these
       prefixes that the snapshot has and the cluster lacks. `restore` does the same if this is set.
   restore-overwrite:
-    description: '`true` makes `restore-keys` also replace values that differ from those in the snapshot.'
-    default: 'false'
+    description: >-
+      `true` makes `restore-keys` also replace values that differ from those in the snapshot. Default: `false`.
   restore-leases:
     description: >-
       What happens to the snapshot's keys that have a lease, such as locks and leader keys. `keep` brings them back,
@@ -360,11 +356,11 @@ inputs:
   allow-v2-loss:
     description: >-
       `true` allows a run that makes keys of etcd's v2 API unreachable: a `restore`, because no snapshot has them, or a
-      `deploy` that switches that API off.
-    default: 'false'
+      `deploy` that switches that API off. Default: `false`.
   cancel-restore:
-    description: '`true` lets `deploy` put the old cluster back after an interrupted restore that has not committed.'
-    default: 'false'
+    description: >-
+      `true` lets `deploy` put the old cluster back after an interrupted restore that has not committed.
+      Default: `false`.
   remove-data:
     description: '`true` makes `destroy` delete the data of the members instead of setting it aside.'
     default: 'false'
@@ -377,13 +373,11 @@ inputs:
   defrag-threshold:
     description: >-
       `defrag` skips a database with less unused space than this share of the file, or less than 100 MiB. `40% 10MiB`
-      sets the minimum size too.
-    default: 40%
+      sets the minimum size too. Default: `40%`.
   recover-space:
     description: >-
       `true` allows `defrag` to recover a database that has reached its quota (alarm NOSPACE): it compacts the history,
-      defragments every member, disarms the alarm and writes a key. Every key keeps its latest value.
-    default: 'false'
+      defragments every member, disarms the alarm and writes a key. Every key keeps its latest value. Default: `false`.
 
   # Lost quorum
   force-new-cluster:
@@ -402,8 +396,8 @@ inputs:
 
   # Results
   summary:
-    description: '`false` adds no page to the job summary. The log, outputs and JSON report are unaffected.'
-    default: 'true'
+    description: >-
+      `false` adds no page to the job summary. The log, outputs and JSON report are unaffected. Default: `true`.
 
 outputs:
   # Verdict

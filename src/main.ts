@@ -1,12 +1,12 @@
 import { flushStreams, openCi } from './ci/open.js'
-import { detectSystem, STATE } from './ci/port.js'
+import { detectSystem, isInCi, STATE } from './ci/port.js'
 import { isPlanOnly } from './cluster/operations.js'
 import type { CommandLine } from './command-line/words.js'
 import { Failure } from './failure.js'
 import { type Inputs, readInputs, wantsSummary } from './inputs/read.js'
 import { secretTexts } from './inputs/secrets.js'
 import { userKnownHosts, collectInputTexts, readTextFile } from './inputs/source.js'
-import { BY_VARIABLE, BY_WORKFLOW } from './inputs/table.js'
+import { BY_VARIABLE, BY_WORKFLOW, inputFailure } from './inputs/table.js'
 import { detectPlace } from './place.js'
 import { planKind } from './plan/plan-kind.js'
 import { renderReportJson } from './report/json.js'
@@ -45,6 +45,7 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
     cancelled: isCancelled(signal),
     warnings: annotations.warnings,
     operation: source.read('operation'),
+    clusterName: source.cluster?.name,
   })
   const redacted = redactAll(outcome, job.keeper)
   await publishOutcome(ci, redacted, { folder: place.resultsDir, withSummary: wantsSummary(source.read) })
@@ -92,6 +93,7 @@ const openJob = async (commandLine: CommandLine) => {
     commandLine,
     plugin: system === 'woodpecker',
     readFile: readTextFile,
+    where: isInCi(env) ? 'ci' : 'terminal',
     ...(system === 'command-line' && {
       fallbacks: { 'ssh-known-hosts': () => userKnownHosts(env, readTextFile) },
     }),
@@ -128,6 +130,8 @@ const runOperation = async (job: Job) => {
 /** Parses the inputs, and logs warnings and any fallback known_hosts. Throws Failure with all problems. */
 const readJobInputs = ({ system, source, startedAt, ci }: Job): Inputs => {
   if (system !== 'github') for (const warning of source.warnings) ci.warning(warning)
+  // Without its cluster, every input that the file was to give would be reported as missing.
+  if (source.file && !source.cluster) throw inputFailure(source.problems)
   const inputs = readInputs(source.read, process.env, startedAt, {
     ...source,
     secrets: system === 'github' ? BY_WORKFLOW : BY_VARIABLE,

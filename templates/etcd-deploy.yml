@@ -23,6 +23,9 @@ spec:
     resource-group:
       description: Jobs of one group run one after the other; give each cluster its own.
       default: etcd-deploy
+    git-strategy:
+      description: GIT_STRATEGY of the job. Set it to fetch with cluster or config, which read a file of the repository.
+      default: none
     operation:
       description: "`deploy` bootstraps a new cluster or updates an existing one, changes only what differs, and finishes with
         a health check of every endpoint. `plan` shows what `deploy` would do, with a digest for `expect-plan`, and
@@ -33,6 +36,13 @@ spec:
         of a snapshot into the running cluster. `destroy` stops and disables all members, and sets their data aside.
         `plan-backup`, `plan-defrag`, `plan-restore`, `plan-restore-keys` and `plan-destroy` show what these would do."
       default: deploy
+    cluster:
+      description: The name of a cluster in `etcd-clusters.yml`, which then gives every input that is not set here. Check out
+        the repository first. May be omitted if `config` is set and that file has one cluster.
+      default: ""
+    config:
+      description: The path of the file that describes the clusters. If only `cluster` is set, it is `etcd-clusters.yml`.
+      default: ""
     hosts:
       description: "The members, one per line: `ADDRESS [name=NAME] [ssh=[USER@]HOST[:PORT]] [leave]`. ADDRESS is what etcd
         listens on and advertises (IPv4, IPv6 or DNS name). NAME defaults to `etcd-ADDRESS`. `ssh=` is needed only if
@@ -45,27 +55,28 @@ spec:
       default: ""
     allow-even-members:
       description: "`true` allows an even number of hosts. An even number tolerates no more failures than one host fewer (4
-        members tolerate one, as 3 do), so `deploy` refuses it by default."
-      default: "false"
+        members tolerate one, as 3 do), so `deploy` refuses it by default. Default: `false`."
+      default: ""
     prune:
       description: "`true` removes members that are not listed in `hosts`, for example because their hosts no longer exist.
-        Otherwise `deploy` lists them and changes nothing."
-      default: "false"
+        Otherwise `deploy` lists them and changes nothing. Default: `false`."
+      default: ""
     expect-cluster-id:
       description: Refuses to change or report on any cluster other than this one. Cluster ID in hexadecimal, as in the
         `cluster-id` output.
       default: ""
     ssh-user:
-      description: SSH user for lines of `hosts` and `ssh-jump` that do not name one. A non-root user works through `sudo -n`
-        and needs a passwordless sudo rule. Only `health` also works without, through the metrics port.
-      default: root
+      description: "SSH user for lines of `hosts` and `ssh-jump` that do not name one. A non-root user works through `sudo -n`
+        and needs a passwordless sudo rule. Only `health` also works without, through the metrics port. Default:
+        `root`."
+      default: ""
     ssh-port:
-      description: SSH port for lines of `hosts` and `ssh-jump` that do not name one.
-      default: "22"
+      description: "SSH port for lines of `hosts` and `ssh-jump` that do not name one. Default: `22`."
+      default: ""
     ssh-host-key-checking:
       description: "`strict`: only keys in `ssh-known-hosts`. `accept-new`: accepts the key of an unlisted host and logs it,
-        so the first connection is open to impersonation; a key that differs is still refused."
-      default: strict
+        so the first connection is open to impersonation; a key that differs is still refused. Default: `strict`."
+      default: ""
     ssh-jump:
       description: "Jump hosts, in order, one per line: `[USER@]HOST[:PORT]`."
       default: ""
@@ -82,8 +93,9 @@ spec:
     ca-rotation:
       description: "How far `deploy` goes when `ca-cert` replaces the cluster's CA. `pause`: every member trusts both the old
         and the new CA, and nothing changes for clients. `finish`: members get certificates from the new CA, then trust
-        only that one. Before that, every client must trust the new CA and have a certificate from it."
-      default: pause
+        only that one. Before that, every client must trust the new CA and have a certificate from it. Default:
+        `pause`."
+      default: ""
     etcd-user:
       description: The user that this action logs in to etcd as, if authentication is on and works with passwords. It needs
         the role root. If omitted, etcd knows the action by the name (CN) in the members' certificates, or in
@@ -115,11 +127,11 @@ spec:
         If omitted, a cluster keeps what it has, and a new one gets `rsa-2048`."
       default: ""
     certificate-days:
-      description: Validity of the members' certificates in days; never beyond the CA's own expiry.
-      default: "3650"
+      description: "Validity of the members' certificates in days; never beyond the CA's own expiry. Default: `3650`."
+      default: ""
     renew-before:
-      description: Renews a member's certificate when it expires within this time, for example `30d`.
-      default: 30d
+      description: "Renews a member's certificate when it expires within this time, for example `30d`. Default: `30d`."
+      default: ""
     version:
       description: etcd version to run, `X.Y.Z`, 3.4.0 or later. If it is several minors ahead, the same run upgrades minor by
         minor. If omitted, an existing cluster keeps the version its members run, and a new one gets the release that
@@ -128,8 +140,9 @@ spec:
     download-base-url:
       description: "Where the runner downloads releases from, through `HTTPS_PROXY` if that is set. A mirror needs the
         upstream layout: `BASE/vX.Y.Z/etcd-vX.Y.Z-linux-ARCH.tar.gz` and `BASE/vX.Y.Z/SHA256SUMS`. The digests of known
-        releases are built into the action, so a mirror cannot alter them."
-      default: https://github.com/etcd-io/etcd/releases/download
+        releases are built into the action, so a mirror cannot alter them. Default:
+        `https://github.com/etcd-io/etcd/releases/download`."
+      default: ""
     archive:
       description: Path of a release archive on the runner, used instead of a download (air gap). `{arch}` in the name is
         replaced per host (amd64, arm64, ppc64le or s390x), and `{version}` by X.Y.Z, for a run that goes through
@@ -163,8 +176,8 @@ spec:
       default: ""
     move-data:
       description: "`true` moves the members' data to a changed `data-dir` or `wal-dir`, one member at a time, each stopped
-        while its data is moved. Otherwise `deploy` refuses and says where the data is."
-      default: "false"
+        while its data is moved. Otherwise `deploy` refuses and says where the data is. Default: `false`."
+      default: ""
     service-name:
       description: Name of the systemd unit, without `.service`. If omitted, a cluster keeps what it has, and a new one gets `etcd`.
       default: ""
@@ -190,8 +203,8 @@ spec:
       default: ""
     cluster-state:
       description: "`auto`: bootstraps only if no host has data and no peer port answers. `new`: fails if a cluster exists.
-        `existing`: never bootstraps."
-      default: auto
+        `existing`: never bootstraps. Default: `auto`."
+      default: ""
     local-http-listener:
       description: "`true` adds `http://127.0.0.1:CLIENT-PORT` without TLS. Every local user of the host can then read and
         write everything. If omitted, a cluster keeps what it has, and a new one gets `false`."
@@ -204,8 +217,9 @@ spec:
       default: ""
     keep-proxy:
       description: "`true` lets etcd inherit proxy variables (`HTTPS_PROXY` and the like) from systemd or a drop-in, and
-        connect to the other members through that proxy. By default the unit removes them (`UnsetEnvironment=`)."
-      default: "false"
+        connect to the other members through that proxy. By default the unit removes them (`UnsetEnvironment=`).
+        Default: `false`."
+      default: ""
     etcd-args:
       description: Additional etcd flags, one per line, `--flag=value`. They override the default tuning
         (`--snapshot-count=50000`, `--auto-compaction-mode=periodic`, `--auto-compaction-retention=1`,
@@ -214,15 +228,15 @@ spec:
         with a risky flag may keep it.
       default: ""
     health-timeout:
-      description: How long members may take to become healthy, for example `60s`.
-      default: 60s
+      description: "How long members may take to become healthy, for example `60s`. Default: `60s`."
+      default: ""
     max-latency:
       description: "The health check fails if an endpoint takes longer than this, for example `100ms`. Default: no limit."
       default: ""
     commit-probe:
-      description: Number of keys that `health` writes through each endpoint to report the real commit latency in
-        `commit-latencies`. A lease removes them. 0 writes nothing.
-      default: "0"
+      description: "Number of keys that `health` writes through each endpoint to report the real commit latency in
+        `commit-latencies`. A lease removes them. 0 writes nothing. Default: `0`."
+      default: ""
     max-fsync:
       description: Refuses to put a member on a disk that takes longer than this to sync a write of etcd's log (p99), such as
         `20ms`. Each new member's disk is measured while its release is sent, with a warning above 10 ms. No limit by
@@ -230,19 +244,19 @@ spec:
       default: ""
     allow-downtime:
       description: "`true` allows `deploy` to restart a member, and `defrag` to defragment it, even if that interrupts writes.
-        Required to restart, defragment or move a member of a cluster with one or two members."
-      default: "false"
+        Required to restart, defragment or move a member of a cluster with one or two members. Default: `false`."
+      default: ""
     soak:
-      description: How long each member must stay healthy before the next one is changed, for example `5s`.
-      default: 5s
+      description: "How long each member must stay healthy before the next one is changed, for example `5s`. Default: `5s`."
+      default: ""
     max-write-gap:
       description: "Stops a rolling restart before the next member if no write succeeded for longer than this, for example
         `2s`. Needs `canary`. Default: no limit."
       default: ""
     canary:
       description: "`true` writes a leased key throughout a rolling restart and measures the longest interval without a
-        successful write."
-      default: "true"
+        successful write. Default: `true`."
+      default: ""
     before-member:
       description: Shell command to run on the runner before each member is restarted, defragmented, added, removed or moved,
         for example to drain a load balancer. `ETCD_DEPLOY_MEMBER`, `ETCD_DEPLOY_ENDPOINT` and `ETCD_DEPLOY_STEP`
@@ -257,11 +271,11 @@ spec:
       default: ""
     snapshot:
       description: "When `deploy` takes a snapshot. `auto`: before it changes the version, and before it adds or removes
-        members. `always`: also before every other rolling restart. `never`: none."
-      default: auto
+        members. `always`: also before every other rolling restart. `never`: none. Default: `auto`."
+      default: ""
     snapshot-dir:
-      description: Directory on the host for snapshots.
-      default: /var/backups/etcd
+      description: "Directory on the host for snapshots. Default: `/var/backups/etcd`."
+      default: ""
     snapshot-keep:
       description: Number of snapshots of the cluster to keep there. Older ones are deleted once the new one is verified. If
         omitted, the number that was last given for this cluster counts. If there is none, `backup` keeps 5, and other
@@ -279,8 +293,8 @@ spec:
     snapshot-verify:
       description: "`digest`: verifies that the snapshot arrived complete. `restore`: also restores it into a scratch member
         on its host, at low priority, and compares the data with the member it came from. This needs space for another
-        copy of the database."
-      default: digest
+        copy of the database. Default: `digest`."
+      default: ""
     max-snapshot-age:
       description: "`health` fails if the cluster's newest complete snapshot in `snapshot-dir` is older than this, for example
         `26h`. Default: no limit."
@@ -293,15 +307,15 @@ spec:
       default: ""
     allow-unhashed-snapshot:
       description: "`true` allows `restore` from a database without etcd's digest at its end, such as a copy of
-        `member/snap/db`. Damage in such a file can go unnoticed."
-      default: "false"
+        `member/snap/db`. Damage in such a file can go unnoticed. Default: `false`."
+      default: ""
     restore-keys:
       description: Key prefixes for the operation `restore-keys`, one per line or as a JSON list. It writes the keys with
         these prefixes that the snapshot has and the cluster lacks. `restore` does the same if this is set.
       default: ""
     restore-overwrite:
-      description: "`true` makes `restore-keys` also replace values that differ from those in the snapshot."
-      default: "false"
+      description: "`true` makes `restore-keys` also replace values that differ from those in the snapshot. Default: `false`."
+      default: ""
     restore-leases:
       description: "What happens to the snapshot's keys that have a lease, such as locks and leader keys. `keep` brings them
         back, single keys only if their lease still exists. `revoke` leaves them out: `restore` revokes their leases
@@ -309,11 +323,12 @@ spec:
       default: ""
     allow-v2-loss:
       description: "`true` allows a run that makes keys of etcd's v2 API unreachable: a `restore`, because no snapshot has
-        them, or a `deploy` that switches that API off."
-      default: "false"
+        them, or a `deploy` that switches that API off. Default: `false`."
+      default: ""
     cancel-restore:
-      description: "`true` lets `deploy` put the old cluster back after an interrupted restore that has not committed."
-      default: "false"
+      description: "`true` lets `deploy` put the old cluster back after an interrupted restore that has not committed.
+        Default: `false`."
+      default: ""
     remove-data:
       description: "`true` makes `destroy` delete the data of the members instead of setting it aside."
       default: "false"
@@ -323,12 +338,13 @@ spec:
       default: ""
     defrag-threshold:
       description: "`defrag` skips a database with less unused space than this share of the file, or less than 100 MiB. `40%
-        10MiB` sets the minimum size too."
-      default: 40%
+        10MiB` sets the minimum size too. Default: `40%`."
+      default: ""
     recover-space:
       description: "`true` allows `defrag` to recover a database that has reached its quota (alarm NOSPACE): it compacts the
-        history, defragments every member, disarms the alarm and writes a key. Every key keeps its latest value."
-      default: "false"
+        history, defragments every member, disarms the alarm and writes a key. Every key keeps its latest value.
+        Default: `false`."
+      default: ""
     force-new-cluster:
       description: "After a permanent loss of quorum: name of the member whose data `deploy` rebuilds the cluster from. The
         other hosts rejoin with empty data; writes that only the lost members had are lost. `plan` and `health` say
@@ -343,8 +359,8 @@ spec:
         not listed in `hosts`. If one came back with its data, it could revive the old cluster alongside the new one.
       default: ""
     summary:
-      description: "`false` adds no page to the job summary. The log, outputs and JSON report are unaffected."
-      default: "true"
+      description: "`false` adds no page to the job summary. The log, outputs and JSON report are unaffected. Default: `true`."
+      default: ""
 ---
 '$[[ inputs.job-name ]]':
   stage: '$[[ inputs.stage ]]'
@@ -353,9 +369,11 @@ spec:
     entrypoint: ['']
   resource_group: '$[[ inputs.resource-group ]]'
   variables:
-    GIT_STRATEGY: 'none'
+    GIT_STRATEGY: '$[[ inputs.git-strategy ]]'
     XDG_CACHE_HOME: '$CI_PROJECT_DIR/.cache'
     ETCD_DEPLOY_OPERATION: '$[[ inputs.operation ]]'
+    ETCD_DEPLOY_CLUSTER: '$[[ inputs.cluster ]]'
+    ETCD_DEPLOY_CONFIG: '$[[ inputs.config ]]'
     ETCD_DEPLOY_HOSTS: '$[[ inputs.hosts ]]'
     ETCD_DEPLOY_ENDPOINTS: '$[[ inputs.endpoints ]]'
     ETCD_DEPLOY_ALLOW_EVEN_MEMBERS: '$[[ inputs.allow-even-members ]]'

@@ -87,7 +87,7 @@ describe('what is wrong', () => {
     [['-hosts=a'], 'has a flag with one dash: did you mean --hosts?'],
     [['health', '192.168.1.1'], `${STRAY}; put addresses after --hosts`],
     [['--'], STRAY],
-    [['health', 'now'], STRAY],
+    [['health', 'production', 'now'], STRAY],
     [['plan', '--operation=deploy'], '--operation is not plan, the operation in the first word'],
     [['--no-canary=true'], '--no-canary takes no value: it means that canary is false'],
   ])('%j', (words, fault) => {

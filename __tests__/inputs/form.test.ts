@@ -1,6 +1,6 @@
 import { createPrivateKey } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
-import { holdsPrivateKey } from '../../src/inputs/form.js'
+import { holdsPrivateKey } from '../../src/inputs/looks-secret.js'
 import { secretTexts } from '../../src/inputs/secrets.js'
 import { inputReaderFor } from '../../src/inputs/source.js'
 import { INPUT_NAMES, SECRET_INPUTS } from '../../src/inputs/table.js'

@@ -34,7 +34,11 @@ describe('an input', () => {
   const cases: readonly [name: string, given: Given, port: string][] = [
     ['has the default of action.yml', {}, '22'],
     ['comes from the runner of GitHub', { env: { 'INPUT_SSH-PORT': ' 23\n' } }, '23'],
-    ['is empty where the runner says so', { env: { 'INPUT_SSH-PORT': '', ETCD_DEPLOY_SSH_PORT: '1' } }, ''],
+    [
+      'has its default where the runner leaves it empty',
+      { env: { 'INPUT_SSH-PORT': '', ETCD_DEPLOY_SSH_PORT: '1' } },
+      '22',
+    ],
     ['comes from a variable of ours', { env: { ETCD_DEPLOY_SSH_PORT: '23' } }, '23'],
     ['has its default where that variable is empty', { env: { ETCD_DEPLOY_SSH_PORT: '' } }, '22'],
     ['comes from a setting of the plugin', { plugin: true, env: { PLUGIN_SSH_PORT: '23' } }, '23'],
@@ -110,7 +114,7 @@ describe('what is wrong with how inputs are handed over', () => {
     ['a flag without value', { words: ['--hosts'] }, ['--hosts has no value']],
     [
       'a word that is no flag',
-      { words: ['deploy', 'hunter22'] },
+      { words: ['deploy', 'production', 'hunter22'] },
       ['the command line has a word that is neither a flag, --name=value, nor the value of one'],
     ],
     [

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parse, parseAllDocuments } from 'yaml'
-import { readAction } from '../../script/generators/action-tables.js'
+import { readActionAsRunner } from '../../script/generators/action-tables.js'
 import { SECRET_INPUTS, variableOf } from '../../src/inputs/table.js'
 
 const file = (name: string): string => readFileSync(new URL(`../../${name}`, import.meta.url), 'utf8')
 const yaml = file('action.yml')
-const { inputs, outputs } = readAction(yaml)
+const { inputs, outputs } = readActionAsRunner(yaml)
 
 describe('node24/action.yml', () => {
   it('differs from action.yml in the runtime and the way to the programs, and in nothing else', () => {

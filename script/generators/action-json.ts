@@ -1,4 +1,4 @@
-import { type Described, readAction, readGroups } from './action-tables.js'
+import { type Described, readAction, readActionAsRunner, readGroups } from './action-tables.js'
 
 /** src/inputs/action.json: what the bundle has to know of action.yml where no runner reads that file for it. */
 export const actionJson = (yaml: string): string => {
@@ -12,5 +12,9 @@ export const actionJson = (yaml: string): string => {
     name,
     description: text,
   }))
-  return `${JSON.stringify({ description, names, inputs: listed, outputs: described }, undefined, 2)}\n`
+  const defaultedByRunner = Object.entries(readActionAsRunner(yaml).inputs)
+    .filter(([, input]) => input.default !== undefined)
+    .map(([name]) => name)
+  const made = { description, names, defaultedByRunner, inputs: listed, outputs: described }
+  return `${JSON.stringify(made, undefined, 2)}\n`
 }

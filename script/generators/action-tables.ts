@@ -33,7 +33,18 @@ const ENGLISH: Translation = {
   outputs: {},
 }
 
-export const readAction = (yaml: string): ActionFile => parse(yaml) as ActionFile
+/** action.yml as a runner reads it: only inputs with `default:` have a default. */
+export const readActionAsRunner = (yaml: string): ActionFile => parse(yaml) as ActionFile
+
+/** action.yml with every default, also those that the last sentence of a description names. */
+export const readAction = (yaml: string): ActionFile => {
+  const action = readActionAsRunner(yaml)
+  const inputs = Object.entries({ ...action.inputs }).map(([name, input]) => {
+    const [, description, text] = /^([^]*) Default: `([^`]+)`\.$/.exec(input.description) ?? []
+    return [name, description && text ? { description, default: text } : input] as const
+  })
+  return { ...action, inputs: Object.fromEntries(inputs) }
+}
 
 export const readTranslation = (yaml: string): Translation => parse(yaml) as Translation
 

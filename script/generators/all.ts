@@ -3,6 +3,7 @@ import { dirname } from 'node:path'
 import type { Result } from '../../bench/result.js'
 import { actionJson } from './action-json.js'
 import { readTranslation, withTables } from './action-tables.js'
+import { clustersSchema } from './clusters-schema.js'
 import { withContents } from './contents-table.js'
 import { gitlabTemplate } from './gitlab-template.js'
 import { node24Action } from './node24.js'
@@ -20,6 +21,7 @@ const found = JSON.parse(readFileSync('docs/performance.json', 'utf8')) as Resul
 const MADE: Readonly<Record<string, (present: string) => string>> = {
   'README.md': (page) => withHeadline(page, found, 'en'),
   'README.zh-CN.md': (page) => withHeadline(page, found, 'zh'),
+  'docs/clusters.schema.json': () => clustersSchema(yaml),
   'docs/develop/architecture.md': withContents,
   'docs/develop/upgrade-rules.md': withUpgradeRules,
   'docs/inputs.md': (page) => withTables(page, yaml),

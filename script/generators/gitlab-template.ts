@@ -1,6 +1,6 @@
 import { stringify } from 'yaml'
 import { HIDDEN_INPUTS, SECRET_INPUTS, type InputName, variableOf } from '../../src/inputs/table.js'
-import { type Described, readAction } from './action-tables.js'
+import { type Described, readActionAsRunner } from './action-tables.js'
 
 /** Inputs of a job in GitLab that no other system has. `image` has no default: it has to be given. */
 const JOB: Readonly<Record<string, Described>> = {
@@ -10,6 +10,11 @@ const JOB: Readonly<Record<string, Described>> = {
   'resource-group': {
     description: 'Jobs of one group run one after the other; give each cluster its own.',
     default: 'etcd-deploy',
+  },
+  'git-strategy': {
+    description:
+      'GIT_STRATEGY of the job. Set it to fetch with cluster or config, which read a file of the repository.',
+    default: 'none',
   },
 }
 
@@ -27,7 +32,7 @@ const VERBATIM: readonly string[] = [
 
 /** templates/etcd-deploy.yml: the GitLab component, with the inputs of action.yml. */
 export const gitlabTemplate = (yaml: string): string => {
-  const { inputs } = readAction(yaml)
+  const { inputs } = readActionAsRunner(yaml)
   const handed = Object.entries(inputs).filter(([name]) => !FROM_VARIABLES.includes(name as InputName))
   // GitLab before 18.10 rejects a `description` beside the inputs.
   const spec = {
@@ -61,7 +66,7 @@ const job = (variables: readonly string[]): readonly string[] => [
   "    entrypoint: ['']",
   "  resource_group: '$[[ inputs.resource-group ]]'",
   '  variables:',
-  "    GIT_STRATEGY: 'none'",
+  "    GIT_STRATEGY: '$[[ inputs.git-strategy ]]'",
   "    XDG_CACHE_HOME: '$CI_PROJECT_DIR/.cache'",
   ...variables,
   '  script:',

@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util'
 import { OPERATION_WORDS, isOperationWord } from '../cluster/operations.js'
 import action from '../inputs/action.json'
-import { type GivenFlags, closestWord, defaultOf, INPUT_NAMES } from '../inputs/table.js'
+import { type GivenFlags, CLUSTER_NAME, closestWord, defaultOf, INPUT_NAMES } from '../inputs/table.js'
 
 /** Inputs that are true or false: as flags, `--canary` and `--no-canary`. */
 export const SWITCHES: ReadonlySet<string> = new Set([
@@ -61,7 +61,7 @@ export interface CommandLine extends GivenFlags {
 }
 
 /**
- * Parses `COMMAND`, `--name=value`, `--name value`, and for switches `--name` and `--no-name`.
+ * Parses `COMMAND [CLUSTER]`, `--name=value`, `--name value`, and for switches `--name` and `--no-name`.
  * A value that begins with `--` must be written with `=`, unless it is a flag for `etcd-args`.
  * A bare `--version` asks for this program's version. With a value, it is the input of that name.
  */
@@ -76,7 +76,9 @@ export const parseProgramArguments = (words: readonly string[]): CommandLine => 
   const hasOperation = isOperationWord(first)
   const takesInputs = hasOperation || asksFor === 'init'
   const takesArgument = asksFor !== 'run' && !first.startsWith('-')
-  const flagsStart = takesInputs || asksFor === 'unknown' ? 1 : takesArgument ? 2 : 0
+  const hasCluster = takesInputs && namesCluster(second)
+  if (hasCluster) addValue('cluster', second)
+  const flagsStart = takesInputs || asksFor === 'unknown' ? 1 + Number(hasCluster) : takesArgument ? 2 : 0
   readFlags(words.slice(flagsStart), { addValue, addFault: (word, rule) => void faults.push({ word, rule }) })
   if (asksFor === 'init') faults.push(...initFaults(flags))
   if (hasOperation) {
@@ -107,6 +109,9 @@ export const parseProgramArguments = (words: readonly string[]): CommandLine => 
     ? { flags, faults, ...options, asksFor: 'help', about: takesInputs ? first : '' }
     : { flags, faults, ...options, asksFor, about: commandArgument(asksFor, first, second) }
 }
+
+/** Checks whether the second word can be a cluster's name. An address that lost its `--hosts` is none. */
+const namesCluster = (word: string): boolean => CLUSTER_NAME.test(word) && !/^\d+(?:\.\d+){3}/.test(word)
 
 /** Returns a fault for each flag of `init` that has no value. */
 const initFaults = (flags: GivenFlags['flags']): GivenFlags['faults'] =>

@@ -135,7 +135,7 @@ export const readInputsLeftToCluster = (
   const leftOut = KEPT_INPUTS.filter((input) => !form.isSet(input))
   if (form.askOr('layout', oneOf(['own']), '') !== 'own') return { leftOut }
   if (asked === undefined || asked.operation === 'deploy') return { leftOut, ownLayout: true }
-  form.warn('layout does nothing here: only operation deploy changes the layout of members')
+  form.warnUnused('layout', 'only operation deploy changes the layout of members')
   return { leftOut }
 }
 

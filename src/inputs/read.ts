@@ -55,7 +55,7 @@ import {
 export const readDefragPolicy = (form: Form, asked: Asked | undefined): DefragPolicy | undefined => {
   const recoverSpace = form.ask('recover-space', parseBoolean)
   if (recoverSpace === true && asked !== undefined && asked.operation !== 'defrag')
-    form.warn('recover-space does nothing here: only operation defrag recovers a full database')
+    form.warnUnused('recover-space', 'only operation defrag recovers a full database')
   return ifComplete<DefragPolicy>({
     threshold: form.ask('defrag-threshold', parseDefragThreshold),
     recoverSpace,
@@ -76,7 +76,7 @@ export const readForceNewCluster = (
   form.askList('gone-members', parseMemberName)
   if (member === '' || members === undefined) return undefined
   if (asked?.operation !== 'deploy') {
-    form.warn('force-new-cluster does nothing here: only operation deploy rebuilds a cluster from a member')
+    form.warnUnused('force-new-cluster', 'only operation deploy rebuilds a cluster from a member')
     return undefined
   }
   const names = members.map(({ name }) => name)
@@ -142,7 +142,7 @@ export const readRollSettings = (form: Form): RollSettings | undefined => {
   return { ...settings, maxWriteGapMs: maxWriteGap === 'none' ? undefined : maxWriteGap }
 }
 
-/** action.yml has no default for `snapshot-keep`, because a runner would pass it as if it had been typed. */
+/** `snapshot-keep` has no default as an input, because the hosts may have recorded an earlier value. */
 const DEFAULT_KEEP = 5
 
 /**
@@ -171,7 +171,8 @@ export const readSnapshotPolicy = (form: Form): SnapshotPolicy | undefined => {
       'mixes post-quantum keys with classic ones, which would make the copy only as safe as a classic key; use keys of one kind'
     form.fault('snapshot-encrypt-to', { value: '', rule, example: '' })
   }
-  if (form.text('snapshot-encrypt-to') !== '' && form.text('snapshot-download') === '') {
+  const isAskedFor = form.isSet('snapshot-encrypt-to') && !form.isStanding('snapshot-encrypt-to')
+  if (isAskedFor && !form.isSet('snapshot-download')) {
     const rule = 'is for the copy on the runner, and there is none without snapshot-download'
     form.fault('snapshot-encrypt-to', { value: '', rule, example: 'snapshot-download: backups' })
   }
@@ -273,6 +274,8 @@ export interface InputOrigins {
   readonly variables?: Readonly<Partial<Record<string, string>>>
   /** The inputs that a flag or a file gives without any text. */
   readonly empty?: Source['empty']
+  /** The places of the inputs that came from etcd-clusters.yml. */
+  readonly origins?: Readonly<Partial<Record<string, string>>>
 }
 
 /**
@@ -382,9 +385,9 @@ export const readInputs = (
   read: ReadInput,
   env: RunnerEnvironment,
   now: Date,
-  { problems: handedOver = [], secrets, from = {}, variables = {}, empty }: InputOrigins = {},
+  { problems: handedOver = [], secrets, from = {}, variables = {}, empty, origins = {} }: InputOrigins = {},
 ): Inputs => {
-  const form = openForm(read, secrets, empty)
+  const form = openForm(read, secrets, empty, Object.keys(origins))
   const { desired, sshProxy, authority, issuer, client } = readDesired(form, env, now)
   // This only validates it. `wantsSummary` reads the value, which is needed even if other inputs are invalid.
   form.ask('summary', parseBoolean)
@@ -393,11 +396,13 @@ export const readInputs = (
   const problems = [...handedOver, ...form.problems]
   if (desired === undefined || problems.length > 0) {
     throw inputFailure(
-      [...problems, ...form.doubts].map((problem) =>
-        from[problem.input] === undefined
-          ? problem
-          : { ...problem, input: `${problem.input}, which is ${from[problem.input]},` },
-      ),
+      [...problems, ...form.doubts].map(({ input, ...problem }) => {
+        const placed = origins[input] === undefined ? input : `${origins[input]}: ${input}`
+        return {
+          ...problem,
+          input: from[input] === undefined ? placed : `${input}, which is ${from[input]},`,
+        }
+      }),
     )
   }
   const [missingCa, missingKey] = ['ca-cert', 'ca-key'].map((name) =>

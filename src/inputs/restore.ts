@@ -134,7 +134,7 @@ const checkBackupByEndpoints = (form: Form): void => {
     form.fault('snapshot-verify', { value: 'restore', rule, example: 'digest' })
   }
   for (const input of ['snapshot-keep', 'remove-old-data'] as const)
-    if (form.isSet(input)) form.warn(`${input} does nothing here: a backup with endpoints deletes nothing`)
+    if (form.isSet(input)) form.warnUnused(input, 'a backup with endpoints deletes nothing')
 }
 
 /** The inputs that only one operation uses. */
@@ -168,7 +168,7 @@ export const readOperationSpecificInputs = (
   for (const [input, user, isSwitch] of USED_BY) {
     const isUsed = user === operation || (user === 'restore-keys' && operation === 'restore')
     if (!isUsed && (isSwitch ? form.ask(input, parseBoolean) : form.isSet(input)))
-      form.warn(`${input} does nothing here: only operation ${user} uses it`)
+      form.warnUnused(input, `only operation ${user} uses it`)
   }
   if (operation === 'backup' && form.isSet('endpoints')) checkBackupByEndpoints(form)
   const restore = operation === 'restore' && readRestore(form, asked, members)

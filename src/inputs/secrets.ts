@@ -1,6 +1,6 @@
 import { inspect } from 'node:util'
 import type { ClientPair } from './client-pair.js'
-import { holdsPrivateKey } from './form.js'
+import { holdsPrivateKey } from './looks-secret.js'
 import { ageIdentitiesIn } from './restore.js'
 import { cleanPem, pemLayers } from './secret-text.js'
 import type { ReadInput } from './source.js'

@@ -1,8 +1,17 @@
 import { closeSync, openSync, readSync } from 'node:fs'
 import { homedir } from 'node:os'
-import { basename, isAbsolute } from 'node:path'
+import { basename, dirname, isAbsolute, join } from 'node:path'
 import { parseKnownHosts } from '../ssh/known-hosts.js'
 import {
+  chooseCluster,
+  filesNamedBy,
+  isForPullRequest,
+  leavesCheckout,
+  openClustersFile,
+} from './chosen-cluster.js'
+import type { ClustersFile, DescribedCluster } from './clusters-file.js'
+import {
+  DEFAULTED_BY_RUNNER,
   DEFAULTS,
   type GivenFlags,
   didYouMean,
@@ -32,11 +41,19 @@ export interface Source {
   readonly empty: readonly InputName[]
   /** Sentences about empty flags and files, and about variables with our prefix that belong to no input. */
   readonly warnings: readonly string[]
+  /** The file that describes the cluster, if the run uses one. Its problems are in `problems` too. */
+  readonly file: ClustersFile | undefined
+  /** The cluster of that file. Undefined also if the run names none, or one that the file lacks. */
+  readonly cluster: DescribedCluster | undefined
+  /** The places of the inputs that came from that file, such as `etcd-clusters.yml:12`. */
+  readonly origins: Readonly<Partial<Record<InputName, string>>>
+  /** The inputs that the run itself sets: by a flag, an input of the step or a variable. */
+  readonly given: readonly InputName[]
 }
 
 /** Returns a reader of inputs from a record: trimmed, as in CI systems, and empty if missing. */
 export const inputReaderFor =
-  (texts: Readonly<Record<string, string>>): ReadInput =>
+  (texts: Readonly<Partial<Record<string, string>>>): ReadInput =>
   (name) =>
     (Object.hasOwn(texts, name) ? (texts[name] ?? '') : '').trim()
 
@@ -54,7 +71,19 @@ export interface SourceOptions {
   /** Returns the text of a file. Throws if it cannot be read. */
   readonly readFile: (path: string) => string
   /** Look-ups for inputs that are not set. They take precedence over the defaults. */
-  readonly fallbacks?: Readonly<Partial<Record<InputName, () => FallbackFile | undefined>>>
+  readonly fallbacks?: Readonly<Partial<Record<InputName, (known: KnownInputs) => FallbackFile | undefined>>>
+  /** Where the run is, which decides how etcd-clusters.yml is found. Without it, none is looked for. */
+  readonly where?: 'ci' | 'terminal'
+  /** A file that is already parsed, and the cluster to take from it. */
+  readonly file?: ClustersFile
+  readonly cluster?: DescribedCluster
+}
+
+/** What is known before any fallback is looked up. */
+export interface KnownInputs {
+  /** Reads an input as the run or the file sets it. Empty if neither does. */
+  readonly read: ReadInput
+  readonly cluster: DescribedCluster | undefined
 }
 
 /**
@@ -71,6 +100,7 @@ const RUNNER_PATHS: ReadonlySet<InputName> = new Set([
   'archive',
   'snapshot-download',
   'restore-from',
+  'config',
 ] as const)
 
 /** The prefix of the variables that hold a plugin's settings. */
@@ -81,35 +111,88 @@ const PLUGIN = 'PLUGIN_'
  */
 const NO_INPUT = /^ETCD_DEPLOY_(?:RESULTS_DIR|DEBUG|MEMBER|ENDPOINT|STEP|OUTPUT_\w+)$/
 
+/** The texts that one place gives for inputs. An input that it does not set has no key. */
+type Texts = Readonly<Partial<Record<InputName, string>>>
+
+/** What is noticed while texts are collected. */
+interface Noticed {
+  readonly problems: InputProblem[]
+  /** What was to fill a file or a shell's variable may have failed, which would silently drop a setting. */
+  readonly blanks: { readonly name: InputName; readonly warning: string }[]
+  /** Returns the text of a file for an input, or an empty string after recording why it cannot be read. */
+  readonly fileText: (name: InputName, label: string, path: string) => string
+}
+
 /**
- * Collects the text of each input, with the problems and warnings on the way: from the command line, else
- * INPUT_NAME (GitHub, Gitea, Forgejo), PLUGIN_NAME (Woodpecker, Drone), ETCD_DEPLOY_NAME, its fallback file
- * or the default of action.yml. An empty INPUT_NAME is a value, because the runner sets all of them; other
- * empty variables count as not set.
+ * Collects the text of each input, with the problems and warnings on the way: from the run itself, else from
+ * its cluster in etcd-clusters.yml, that file's `defaults`, a fallback file, or the built-in default.
  */
-export const collectInputTexts = ({
-  env,
-  commandLine,
-  plugin,
-  readFile,
-  fallbacks = {},
-}: SourceOptions): Source => {
-  const problems: InputProblem[] = commandLine.faults.map(({ word, rule }) =>
+export const collectInputTexts = (options: SourceOptions): Source => {
+  const { env, fallbacks = {} } = options
+  const noticed = startNoticing(options)
+  const { problems, blanks } = noticed
+  const { texts: given, variables } = textsOfRun(options, noticed)
+  const { file, cluster } = fileAndCluster(options, inputReaderFor(given), problems)
+  const { texts: described, origins } = textsOfCluster({ file, cluster, given, env }, noticed)
+  const known = { read: inputReaderFor({ ...described, ...given }), cluster }
+  const from: Partial<Record<string, string>> = {}
+  const foundText = (name: InputName): string | undefined => {
+    const found = fallbacks[name]?.(known)
+    if (found !== undefined) from[name] = found.path
+    return found?.text
+  }
+  const texts = Object.fromEntries(
+    INPUT_NAMES.map((name) => {
+      const text = given[name] ?? described[name] ?? foundText(name) ?? DEFAULTS.get(name) ?? ''
+      return [name, RUNNER_PATHS.has(name) ? expandTilde(text.trim(), env) : text]
+    }),
+  )
+  const read = inputReaderFor(texts)
+  return {
+    read,
+    problems: [...problems, ...unknownFlagsAndSettings(options)],
+    from,
+    variables,
+    empty: blanks.map(({ name }) => name).filter((name) => read(name) === ''),
+    warnings: [
+      ...blanks.map(({ warning }) => warning),
+      ...unknownVariables(env, VARIABLE_PREFIX)
+        .filter((name) => !NO_INPUT.test(name))
+        .map((name) => `${name} matches no input and is ignored${suggestVariable(name) || '.'}`),
+    ],
+    file,
+    cluster,
+    origins,
+    given: INPUT_NAMES.filter((name) => name in given),
+  }
+}
+
+/** Begins a collection with the faults of the command line. */
+const startNoticing = ({ commandLine, readFile }: SourceOptions): Noticed => {
+  const problems = commandLine.faults.map(({ word, rule }) =>
     problemWithoutValue(word || 'the command line', rule),
   )
-  // What was to fill a file or a shell's variable may have failed, which would silently drop a setting.
-  const blanks: { readonly name: InputName; readonly warning: string }[] = []
-  const fileText = (name: InputName, input: string, path: string): string => {
+  const blanks: Noticed['blanks'] = []
+  const fileText: Noticed['fileText'] = (name, label, path) => {
     try {
       const text = readFile(path)
-      if (text.trim() === '') blanks.push({ name, warning: `${input} names a file that is empty: ${path}` })
+      if (text.trim() === '') blanks.push({ name, warning: `${label} names a file that is empty: ${path}` })
       return text
     } catch (error) {
       const { code = String(error) } = error as NodeJS.ErrnoException
-      problems.push(problemWithoutValue(input, `names a file that cannot be read: ${path}: ${code}`))
+      problems.push(problemWithoutValue(label, `names a file that cannot be read: ${path}: ${code}`))
       return ''
     }
   }
+  return { problems, blanks, fileText }
+}
+
+/**
+ * Returns the texts that a run sets itself: on the command line, else in INPUT_NAME (GitHub, Gitea, Forgejo),
+ * PLUGIN_NAME (Woodpecker, Drone) or ETCD_DEPLOY_NAME. An empty variable counts as not set. A runner sets
+ * every INPUT_NAME, so behind an empty one no other variable is read.
+ */
+const textsOfRun = ({ env, commandLine, plugin }: SourceOptions, { problems, blanks, fileText }: Noticed) => {
   const flagText = (name: InputName, value: string): string => {
     if (value.startsWith('@')) return fileText(name, `--${name}`, expandTilde(value.slice(1), env))
     if (value.trim() === '') blanks.push({ name, warning: `--${name} is given, but empty` })
@@ -130,58 +213,95 @@ export const collectInputTexts = ({
     if (text) variables[name] = variableOf(name)
     return text || undefined
   }
-  const given = (name: InputName): string | undefined =>
-    commandLine.flags
-      .get(name)
-      ?.map((value) => flagText(name, value))
-      .join('\n') ??
-    env[`INPUT_${name.toUpperCase()}`] ??
-    ((plugin && variableText(name, PLUGIN)) || ownVariable(name))
-
-  const from: Partial<Record<string, string>> = {}
-  const foundText = (name: InputName): string | undefined => {
-    const found = fallbacks[name]?.()
-    if (found !== undefined) from[name] = found.path
-    return found?.text
+  const textOf = (name: InputName): string | undefined => {
+    const flags = commandLine.flags.get(name)
+    if (flags !== undefined) return flags.map((value) => flagText(name, value)).join('\n')
+    const input = env[`INPUT_${name.toUpperCase()}`]
+    if (input === undefined) return (plugin && variableText(name, PLUGIN)) || ownVariable(name)
+    return input.trim() !== '' || DEFAULTED_BY_RUNNER.has(name) ? input : undefined
   }
-  const texts = Object.fromEntries(
-    INPUT_NAMES.map((name) => {
-      const text = given(name) ?? foundText(name) ?? DEFAULTS.get(name) ?? ''
-      return [name, RUNNER_PATHS.has(name) ? expandTilde(text.trim(), env) : text]
-    }),
+  const texts: Texts = Object.fromEntries(
+    INPUT_NAMES.map((name) => [name, textOf(name)] as const).filter(([, text]) => text !== undefined),
   )
-  const read = inputReaderFor(texts)
-  const unknown = (prefix: string): string[] =>
-    Object.keys(env).filter((name) => name.startsWith(prefix) && !isInputVariable(name, prefix))
-  for (const name of commandLine.flags.keys()) {
-    if (isInputName(name)) continue
-    const suggestion = didYouMean(name, INPUT_NAMES, '--')
-    problems.push(
+  return { texts, variables }
+}
+
+/** Opens the file of a run, if it uses one, and chooses the cluster. Records the problems of both. */
+const fileAndCluster = (
+  { env, readFile, where, ...chosen }: SourceOptions,
+  read: ReadInput,
+  problems: InputProblem[],
+): Pick<Source, 'file' | 'cluster'> => {
+  if (chosen.cluster !== undefined) return { file: chosen.file, cluster: chosen.cluster }
+  const wish = {
+    config: expandTilde(read('config'), env),
+    cluster: read('cluster'),
+    hasHosts: read('hosts') !== '' || read('endpoints') !== '',
+    isTerminal: where === 'terminal',
+  }
+  const file = where && openClustersFile({ ...wish, env, readFile })
+  problems.push(...(file?.problems ?? []))
+  if (file === undefined || file.clusters.length === 0) return { file, cluster: undefined }
+  const choice = chooseCluster(file, wish.cluster)
+  if ('problem' in choice) problems.push(choice.problem)
+  return { file, cluster: 'cluster' in choice ? choice.cluster : undefined }
+}
+
+/** `hosts` and `endpoints` exclude each other, so one that the run sets replaces the other in the file too. */
+const ALTERNATIVE: Readonly<Partial<Record<InputName, InputName>>> = {
+  hosts: 'endpoints',
+  endpoints: 'hosts',
+}
+
+/**
+ * Returns the texts of a cluster that the run does not set itself, with their places. Paths are relative to
+ * the file, and `@path` is read. An empty value counts as not set, and so drops that of `defaults`.
+ */
+const textsOfCluster = (
+  { file, cluster, given, env }: Pick<Source, 'file' | 'cluster'> & { given: Texts; env: NodeJS.ProcessEnv },
+  { problems, fileText }: Noticed,
+) => {
+  const texts: Partial<Record<InputName, string>> = {}
+  const origins: Partial<Record<InputName, string>> = {}
+  if (file === undefined || cluster === undefined) return { texts, origins }
+  const besideFile = (written: string): string => {
+    const path = expandTilde(written.trim(), env)
+    return isAbsolute(path) ? path : join(dirname(file.path), path)
+  }
+  for (const [name, { text, line }] of cluster.values) {
+    if (name in given || given[ALTERNATIVE[name] ?? name] || text.trim() === '') continue
+    origins[name] = `${file.path}:${line}`
+    const label = `${origins[name]}: ${name}`
+    const paths = filesNamedBy(text).map(besideFile)
+    if (isForPullRequest(env) && paths.some(leavesCheckout))
+      problems.push(
+        problemWithoutValue(label, 'names a file outside the checkout, which a pull request may not'),
+      )
+    else if (paths.length > 0) texts[name] = paths.map((path) => fileText(name, label, path)).join('\n')
+    else texts[name] = RUNNER_PATHS.has(name) ? besideFile(text) : text
+  }
+  return { texts, origins }
+}
+
+/** Returns a problem for each flag, and each setting of a plugin, that is not an input. */
+const unknownFlagsAndSettings = ({ env, commandLine, plugin }: SourceOptions): readonly InputProblem[] => [
+  ...[...commandLine.flags.keys()]
+    .filter((name) => !isInputName(name))
+    .map((name) =>
       problemWithoutValue(
         `--${name}`,
-        `is not an input${suggestion === '' ? '; --help lists all of them' : suggestion}`,
+        `is not an input${didYouMean(name, INPUT_NAMES, '--') || '; --help lists all of them'}`,
       ),
-    )
-  }
-  for (const name of plugin ? unknown(PLUGIN) : []) {
-    const setting = pluginSettingName(name)
+    ),
+  ...(plugin ? unknownVariables(env, PLUGIN) : []).map(pluginSettingName).map((setting) => {
     const rule = `is not a setting of this plugin; its settings are the inputs${didYouMean(setting, INPUT_NAMES)}`
-    problems.push(problemWithoutValue(setting, rule))
-  }
-  return {
-    read,
-    problems,
-    from,
-    variables,
-    empty: blanks.map(({ name }) => name).filter((name) => read(name) === ''),
-    warnings: [
-      ...blanks.map(({ warning }) => warning),
-      ...unknown(VARIABLE_PREFIX)
-        .filter((name) => !NO_INPUT.test(name))
-        .map((name) => `${name} matches no input and is ignored${suggestVariable(name) || '.'}`),
-    ],
-  }
-}
+    return problemWithoutValue(setting, rule)
+  }),
+]
+
+/** Returns the names of the variables that have a prefix of inputs, but belong to none. */
+const unknownVariables = (env: NodeJS.ProcessEnv, prefix: string): readonly string[] =>
+  Object.keys(env).filter((name) => name.startsWith(prefix) && !isInputVariable(name, prefix))
 
 const isInputName = (name: string): boolean => DEFAULTS.has(name)
 

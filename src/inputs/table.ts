@@ -32,15 +32,18 @@ export const VARIABLE_PREFIX = 'ETCD_DEPLOY_'
 export const variableOf = (name: string, prefix = VARIABLE_PREFIX): string =>
   `${prefix}${name.toUpperCase().replaceAll('-', '_')}`
 
-/** The default of each input in action.yml, or an empty string. */
+/** The built-in default of each input, or an empty string. */
 export const DEFAULTS: ReadonlyMap<string, string> = new Map(
   action.inputs.map(({ name, default: text }) => [name, text ?? '']),
 )
 
 /**
- * The places and settings of a new cluster. action.yml has no default for them, because a runner would pass
- * it as if it had been typed, and an existing cluster keeps those that were left out.
+ * The inputs whose default a runner fills in, so that an empty one was written empty, which is an error. They
+ * cannot stand in etcd-clusters.yml, whose values such a default would beat.
  */
+export const DEFAULTED_BY_RUNNER: ReadonlySet<string> = new Set(action.defaultedByRunner)
+
+/** The places and settings of a new cluster. An existing cluster keeps those that were left out. */
 export const DEFAULT_PLACES: Readonly<Partial<Record<InputName, string>>> = {
   'bin-dir': '/opt/kube/bin',
   'ca-dir': '/etc/kubernetes/ssl',
@@ -59,6 +62,9 @@ export const DEFAULT_PLACES: Readonly<Partial<Record<InputName, string>>> = {
 
 /** Returns the default of an input, or an empty string if it has none. */
 export const defaultOf = (name: InputName): string => DEFAULT_PLACES[name] ?? DEFAULTS.get(name) ?? ''
+
+/** A cluster's name in etcd-clusters.yml. It is also that of a folder, an environment and an artifact. */
+export const CLUSTER_NAME = /^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/
 
 /** The inputs on a command line. */
 export interface GivenFlags {

@@ -143,6 +143,8 @@ export const REPORT_SCHEMA = 3
 export interface ReportDocument {
   readonly schema: typeof REPORT_SCHEMA
   readonly operation: Outcome['operation']
+  /** The cluster's name in etcd-clusters.yml; absent if the run used no such file. */
+  readonly clusterName?: string
   /** ISO 8601. */
   readonly startedAt: string
   /** Page of the run. */
@@ -193,6 +195,7 @@ type VerdictDocument = Omit<HealthVerdict, 'problems'> & { readonly problems: re
 export const reportDocument = (outcome: Outcome): ReportDocument => ({
   schema: REPORT_SCHEMA,
   operation: outcome.operation,
+  ...(outcome.clusterName !== undefined && { clusterName: outcome.clusterName }),
   startedAt: outcome.startedAt,
   runUrl: outcome.runUrl ?? null,
   healthy: outcome.healthy,

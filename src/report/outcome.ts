@@ -112,6 +112,8 @@ export interface RunResults {
 /** The result of a run, and the only input of every renderer. Holds no secret. */
 export interface Outcome extends RunResults {
   readonly operation: OperationWord
+  /** The cluster's name in etcd-clusters.yml; absent if the run used no such file. */
+  readonly clusterName?: string | undefined
   /** Every endpoint is healthy and everything asked for is done. */
   readonly healthy: boolean
   /** True if a signal ended the run. */

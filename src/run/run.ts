@@ -119,6 +119,8 @@ export interface RunEnd {
   readonly warnings: readonly string[]
   /** The input `operation` as it was given. */
   readonly operation: string
+  /** The cluster's name in etcd-clusters.yml, if it came from there. */
+  readonly clusterName?: string | undefined
 }
 
 /** Collects the results of a run for the renderers. */
@@ -130,9 +132,11 @@ export const outcomeOf = ({
   cancelled,
   warnings,
   operation,
+  clusterName,
 }: RunEnd): Outcome => ({
   ...(run?.progress ?? NO_RESULTS),
   operation: isOperationWord(operation) ? operation : 'deploy',
+  ...(clusterName !== undefined && { clusterName }),
   healthy: failure === undefined && run?.progress.verdict?.healthy === true,
   destroy: run?.inputs.desired.destroy,
   failure: failure === undefined ? undefined : failureFacts(failure),

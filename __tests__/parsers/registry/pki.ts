@@ -1,6 +1,6 @@
 import { generateKeyPairSync } from 'node:crypto'
 import { commonNameOf } from '../../../src/cluster/access.js'
-import { holdsPem, holdsPrivateKey, looksSecret } from '../../../src/inputs/form.js'
+import { holdsPem, holdsPrivateKey, looksSecret } from '../../../src/inputs/looks-secret.js'
 import { cleanPem, pemLayers } from '../../../src/inputs/secret-text.js'
 import { secretTexts } from '../../../src/inputs/secrets.js'
 import { checkAuthority } from '../../../src/pki/authority.js'
@@ -126,7 +126,7 @@ export const PKI: readonly Parser[] = [
   },
   {
     name: 'holdsPem, holdsPrivateKey, looksSecret',
-    files: ['inputs/form.ts'],
+    files: ['inputs/looks-secret.ts'],
     read: (text) => [holdsPem(text), holdsPrivateKey(text), looksSecret(text)],
     samples: [...PEM, 'https://user:pw@host', '%2d%2d', Buffer.from(KEY).toString('hex')],
     attacks: [...AGAINST_PEM, ['', '://', ''], ['', '%2', ''], ['', 'A=', ''], ['', 'aA1', '']],

@@ -1,4 +1,6 @@
 import { readClientCertificateRequests } from '../../../src/inputs/certificates.js'
+import { filesNamedBy } from '../../../src/inputs/chosen-cluster.js'
+import { parseClustersFile } from '../../../src/inputs/clusters-file.js'
 import { readEtcdInputs } from '../../../src/inputs/etcd.js'
 import { openForm, rejectInvalidUtf8, rejectMisplacedSecrets } from '../../../src/inputs/form.js'
 import { listParser, parseList } from '../../../src/inputs/list.js'
@@ -38,6 +40,22 @@ export const WHOLE_INPUTS: readonly Parser[] = [
       )
     },
     share: 0.5,
+  },
+  {
+    name: 'parseClustersFile, readYamlTree, filesNamedBy',
+    files: ['inputs/clusters-file.ts', 'inputs/yaml-tree.ts', 'inputs/chosen-cluster.ts'],
+    read: (text) => [parseClustersFile('f', text), filesNamedBy(text)],
+    samples: [
+      "x-a: &a [--pre-vote]\ndefaults: &d { version: 3.6 }\nclusters:\n  a:\n    <<: *d\n    wave: 2\n    hosts:\n      - 10.0.0.1\n    etcd-args: [*a, '--a=b']\n    ca-cert: '@a/ca.pem'\n",
+    ],
+    law: (text) =>
+      differs(
+        'on Windows',
+        parseClustersFile('f', text.replace(/\r\n?|\n/g, '\r\n')),
+        parseClustersFile('f', text),
+      ),
+    most: 64 * 1024,
+    share: 0.2,
   },
   {
     name: 'archiveDigestParser',

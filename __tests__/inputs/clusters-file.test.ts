@@ -1,0 +1,263 @@
+import { chownSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { readActionAsRunner } from '../../script/generators/action-tables.js'
+import { parseProgramArguments } from '../../src/command-line/words.js'
+import { isFileKey, parseClustersFile } from '../../src/inputs/clusters-file.js'
+import { readInputs } from '../../src/inputs/read.js'
+import { collectInputTexts, readTextFile } from '../../src/inputs/source.js'
+import { HIDDEN_INPUTS, renderProblem } from '../../src/inputs/table.js'
+import { ACTION_YML, now } from './setting.js'
+
+const problemsOf = (text: string, isPullRequest = false): readonly string[] =>
+  parseClustersFile('f', text, { isPullRequest }).problems.map(renderProblem)
+
+/** The texts of the first cluster, of a file without problems. */
+const valuesOf = (text: string): Record<string, string> => {
+  expect(problemsOf(text)).toEqual([])
+  const [cluster] = parseClustersFile('f', text).clusters
+  return Object.fromEntries([...(cluster?.values ?? [])].map(([name, value]) => [name, value.text]))
+}
+
+const cluster = (...lines: string[]): string => `clusters:\n  a:\n${lines.map((l) => `    ${l}\n`).join('')}`
+
+describe('a value of the file', () => {
+  it.each([
+    ['version', '3.6', '3.6'],
+    ['version', '3.10', '3.10'],
+    ['expect-cluster-id', '12345678e9012345', '12345678e9012345'],
+    ['expect-cluster-id', '0123456789012345', '0123456789012345'],
+    ['expect-cluster-id', '0x1F', '0x1F'],
+    ['service-user', 'no', 'no'],
+    ['service-user', "'null'", 'null'],
+    ['canary', 'False', 'False'],
+    ['hosts', '[10.0.0.1, fd00::1, 10.0.0.3 name=c]', '10.0.0.1\nfd00::1\n10.0.0.3 name=c'],
+    ['hosts', '\n    - 10.0.0.1 # one\n    - "10.0.0.2"', '10.0.0.1\n10.0.0.2'],
+    ['hosts', '|\n      10.0.0.1\n      10.0.0.2', '10.0.0.1\n10.0.0.2\n'],
+    ['etcd-args', '[]', ''],
+  ])('%s: %j is read as written', (key, written, text) =>
+    expect(valuesOf(cluster(`${key}: ${written}`))).toEqual({ [key]: text }),
+  )
+
+  it('may come from an anchor, be merged, or include a list', () => {
+    const anchors = 'x-args: &args [--pre-vote]\nx-site: &site { ssh-user: ops, ssh-port: 23 }\n'
+    expect(valuesOf(anchors + cluster('ssh-port: 24', '<<: *site', 'etcd-args: [*args, --a=b]'))).toEqual({
+      'ssh-user': 'ops',
+      'ssh-port': '24',
+      'etcd-args': '--pre-vote\n--a=b',
+    })
+  })
+
+  it('replaces the whole value of defaults, and knows its line', () => {
+    const text = `defaults:\n  etcd-args: [--a, --b]\n  soak: 1s\n  wave: 3\n${cluster('etcd-args: [--c]')}`
+    expect(parseClustersFile('f', text).clusters).toEqual([
+      {
+        name: 'a',
+        line: 6,
+        wave: 3,
+        values: new Map([
+          ['etcd-args', { text: '--c', line: 7, inDefaults: false }],
+          ['soak', { text: '1s', line: 3, inDefaults: true }],
+        ]),
+      },
+    ])
+  })
+})
+
+describe('a problem of the file', () => {
+  const laughs = Array.from({ length: 30 }, (_, n) => `x-${n + 1}: &a${n + 1} [*a${n}, *a${n}, *a${n}]\n`)
+  it.each([
+    ['nothing', '', 'f:1: clusters is missing'],
+    ['no cluster', 'clusters:\n', 'f:1: clusters must have from 1 to 10000 names'],
+    ['a list of clusters', 'clusters:\n  - name: a\n', 'f:1: clusters must have from 1 to 10000 names'],
+    ['an input at the top', `soak: 1s\n${cluster('wave: 1')}`, 'f:1: soak cannot stand at the top'],
+    ['a typo at the top', `Defaults: {}\n${cluster('wave: 1')}`, 'did you mean defaults?'],
+    ['a key in capitals', cluster('Hosts: a'), 'f:3: Hosts is not an input: did you mean hosts?'],
+    ['an underscore', cluster('ssh_user: a'), 'f:3: ssh_user is not an input: did you mean ssh-user?'],
+    ['a key twice', cluster('soak: 1s', 'soak: 2s'), 'f:4 repeats the key of line 3'],
+    ['a name twice', `${cluster('wave: 1')}  A: {}\n`, 'f:4: A differs from the name in line 2 only in'],
+    ['a name with a blank', 'clusters:\n  a b: {}\n', 'f:2: "a b" is not a name for a cluster'],
+    ['an input beside its cluster', `${cluster('wave: 1')}  soak: 1s\n`, 'f:4: soak must have inputs below'],
+    ['a cluster in a cluster', cluster('b:', '  soak: 1s'), 'f:3: b is not an input; if it is a cluster'],
+    ['defaults among clusters', `${cluster('wave: 1')}  defaults: {}\n`, 'f:4: defaults would be a cluster'],
+    ['no value', cluster('etcd-args:'), "f:3: etcd-args has no value; delete the line, or write ''"],
+    ['an empty item', cluster('hosts:', '- a', '-'), 'f:5: hosts has an empty item'],
+    ['flags as keys', cluster('etcd-args: { pre-vote: true }'), 'f:3: etcd-args has keys in it'],
+    ['a wave of nothing', cluster('wave: 0'), 'f:3: wave is not a whole number from 1 to 1000'],
+    ['@ without quotes', cluster('ca-cert: @ca.pem'), 'f:3 has a value that YAML accepts only in quotes'],
+    ['a tab', 'clusters:\n\ta: {}\n', 'f:2 is indented with a tab'],
+    ['a tag', cluster('soak: !env SOAK'), 'f:3 has a tag'],
+    ['two documents', `${cluster('wave: 1')}---\n${cluster('wave: 1')}`, 'f:4 begins a second document'],
+    ['a star', cluster('certificate-sans: *.a.example'), 'f:3 has an alias without an anchor'],
+    ['an alias in its anchor', cluster('hosts: &a [*a]'), 'f:3 has an alias without an anchor'],
+    ['aliases without end', `x-0: &a0 a\n${laughs.join('')}`, 'stands for more than 16 MiB, the limit'],
+    [
+      'brackets without end',
+      cluster(`hosts: ${'['.repeat(30)}${']'.repeat(30)}`),
+      'nested more than 20 deep',
+    ],
+    ...['operation', 'confirm', 'force-new-cluster', 'restore-from', 'remove-data', 'expect-plan'].map(
+      (key) => [key, cluster(`${key}: a`), `f:3: ${key} is for one run`],
+    ),
+  ])('%s', (_, text, problem) => expect(problemsOf(text)[0]).toContain(problem))
+
+  it.each([...HIDDEN_INPUTS])('%s is refused, and not shown', (key) => {
+    expect(problemsOf(cluster(`${key}: hunter22`))).toEqual([expect.stringContaining(`f:3: ${key} must not`)])
+    for (const value of ['hunter22', '@hunter22', '!hunter22', '*hunter22', '|hunter22', '"hunter22'])
+      expect(problemsOf(cluster(`${key}: ${value}`)).join()).not.toContain('hunter22')
+  })
+
+  it.each(['before-member', 'after-member', 'ca-sign-command', 'ssh-proxy-command'])(
+    '%s is refused only in a pull request',
+    (key) => {
+      expect(problemsOf(cluster(`${key}: id`))).toEqual([])
+      expect(problemsOf(cluster(`${key}: id`), true)).toEqual([expect.stringContaining('is a command')])
+    },
+  )
+
+  it('comes with all others, in the order of lines, and once for an anchor', () => {
+    const text = 'x: &s { sok: 1s }\nclusters:\n  a: *s\n  b: *s\n  c: { wave: x, confirm: a }\n'
+    expect(problemsOf(text).map((problem) => problem.split(' ', 2).join(' '))).toEqual([
+      'f:1: x',
+      'f:1: sok',
+      'f:5: wave',
+      'f:5: confirm',
+    ])
+  })
+})
+
+it('action.yml has no default that would beat the file', () => {
+  const { inputs } = readActionAsRunner(ACTION_YML)
+  expect(Object.keys(inputs).filter((name) => isFileKey(name) && 'default' in inputs[name]!)).toEqual([])
+})
+
+describe('a run', () => {
+  const FILE = [
+    'defaults: { ssh-user: ops, ssh-port: 23, soak: 1s, ssh-known-hosts: "@keys/known" }',
+    'clusters:',
+    '  staging: { hosts: 10.0.1.1, ssh-port: 24, soak: "", archive: etcd.tgz }',
+    '  production: { hosts: 10.0.2.1 }',
+  ].join('\n')
+  const start = process.cwd()
+  let folder: string
+  const write = (path: string, text: string | Buffer): void => {
+    mkdirSync(dirname(join(folder, path)), { recursive: true })
+    writeFileSync(join(folder, path), text)
+  }
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), 'clusters-'))
+    write('etcd-clusters.yml', FILE)
+    write('keys/known', 'the keys')
+    process.chdir(folder)
+  })
+  afterEach(() => {
+    process.chdir(start)
+    rmSync(folder, { recursive: true })
+  })
+  const sourceOf = (line: string, env: Record<string, string> = {}, where: 'ci' | 'terminal' = 'terminal') =>
+    collectInputTexts({
+      env,
+      commandLine: parseProgramArguments(line.split(' ').filter(Boolean)),
+      plugin: false,
+      readFile: readTextFile,
+      where,
+    })
+  const problemsOfRun = (...given: Parameters<typeof sourceOf>) =>
+    sourceOf(...given).problems.map(renderProblem)
+
+  it('takes an input, then the cluster, then defaults, then what is built in', () => {
+    const env = { INPUT_CLUSTER: 'staging', 'INPUT_SSH-USER': 'me', 'INPUT_SSH-PORT': '', INPUT_SOAK: '' }
+    const { read, origins, problems } = sourceOf('', env, 'ci')
+    const names = ['ssh-user', 'ssh-port', 'ssh-known-hosts', 'soak'] as const
+    expect([names.map(read), problems]).toEqual([['me', '24', 'the keys', '5s'], []])
+    expect(names.map((name) => origins[name])).toEqual([
+      undefined,
+      'etcd-clusters.yml:3',
+      'etcd-clusters.yml:1',
+      undefined,
+    ])
+  })
+
+  it('at a terminal finds the file above, and takes paths from there', () => {
+    process.chdir('keys')
+    const { read } = sourceOf('health staging')
+    expect([read('ssh-known-hosts'), read('archive')]).toEqual(['the keys', '../etcd.tgz'])
+  })
+
+  it.runIf(process.getuid?.() === 0)('does not trust a file above that is of another user', () => {
+    chownSync('etcd-clusters.yml', 4711, 4711)
+    process.chdir('keys')
+    expect(problemsOfRun('health staging')).toEqual([expect.stringContaining('name it with --config')])
+    expect(problemsOfRun('health staging --config ../etcd-clusters.yml')).toEqual([])
+  })
+
+  it('uses no file that it does not ask for', () => {
+    expect(sourceOf('health --hosts a').file).toBeUndefined()
+    expect(sourceOf('health', { ETCD_DEPLOY_ENDPOINTS: 'a' }).file).toBeUndefined()
+    expect(sourceOf('health', {}, 'ci').file).toBeUndefined()
+  })
+
+  it('needs no name for the only cluster', () => {
+    write('one.yml', cluster('hosts: b'))
+    expect(sourceOf('health --config one.yml', {}, 'ci').read('hosts')).toBe('b')
+  })
+
+  it('replaces hosts by its own endpoints', () =>
+    expect(sourceOf('health staging --endpoints http://a:1').read('hosts')).toBe(''))
+
+  it.each([
+    ['health', 'cluster is not set, and etcd-clusters.yml has several; name one of staging, production'],
+    ['health prod', 'cluster is not a name in etcd-clusters.yml: did you mean production?'],
+    ['health hunter22', 'cluster is not a name in etcd-clusters.yml, which has staging, production'],
+    ['health --config none.yml', 'none.yml does not exist'],
+    ['health --config keys', 'keys cannot be read: EISDIR'],
+  ])('%s is told what is wrong', (line, problem) => expect(problemsOfRun(line)).toEqual([problem]))
+
+  it('takes a marker of known_hosts for no path', () => {
+    write('etcd-clusters.yml', cluster('ssh-known-hosts: "@cert-authority * k"'))
+    expect(sourceOf('health').read('ssh-known-hosts')).toBe('@cert-authority * k')
+  })
+
+  it.each(['/etc/passwd', 'link', '.git/config'])('of a pull request does not read %s', (path) => {
+    symlinkSync('/etc/passwd', 'link')
+    write('.git/config', 'token')
+    write('etcd-clusters.yml', cluster(`hosts: '@${path}'`))
+    const source = sourceOf('plan a', { GITHUB_EVENT_NAME: 'pull_request_target' }, 'ci')
+    expect([source.read('hosts'), source.problems]).toMatchObject([
+      '',
+      [{ input: 'etcd-clusters.yml:3: hosts' }],
+    ])
+  })
+
+  it.each([
+    ['CRLF', (text: string) => text.replaceAll('\n', '\r\n')],
+    ['CR', (text: string) => text.replaceAll('\n', '\r')],
+    ['a byte order mark', (text: string) => `\ufeff${text}`],
+    ['UTF-16', (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le')],
+  ])('reads the same file saved with %s', (_, save) => {
+    const plain = sourceOf('health staging').file
+    write('etcd-clusters.yml', save(FILE))
+    expect(sourceOf('health staging').file).toEqual(plain)
+  })
+
+  const inputsOf = (line: string) => {
+    const source = sourceOf(line)
+    return readInputs(source.read, {}, now, source)
+  }
+
+  it('names the line of a wrong value, beside the problems of the file', () => {
+    write('etcd-clusters.yml', cluster('endpoints: http://a:1', 'sok: 1s', 'canary: yes'))
+    expect(() => inputsOf('health')).toThrow(
+      /- etcd-clusters.yml:4: sok is not an input.*\n- etcd-clusters.yml:5: canary "yes" is neither/,
+    )
+  })
+
+  it('says nothing of values in the file that are for other operations', () => {
+    const recipient = 'age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p'
+    const others = ['layout: own', 'remove-old-data: 30d', `snapshot-encrypt-to: ${recipient}`]
+    write('etcd-clusters.yml', cluster('endpoints: http://a:1', ...others))
+    expect(inputsOf('health').warnings).toEqual([])
+    expect(inputsOf('health --layout own').warnings).toEqual([expect.stringContaining('does nothing here')])
+  })
+})

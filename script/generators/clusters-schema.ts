@@ -1,0 +1,77 @@
+import { FILE_KEYS, MAX_CLUSTERS, MAX_WAVE } from '../../src/inputs/clusters-file.js'
+import { CLUSTER_NAME, DEFAULT_PLACES, type InputName } from '../../src/inputs/table.js'
+import { type Described, readAction } from './action-tables.js'
+
+/** The inputs that take one of a few words. A test holds these against the program's parsers. */
+export const WORDS_OF_INPUTS: Readonly<Partial<Record<InputName, readonly string[]>>> = {
+  'ssh-host-key-checking': ['strict', 'accept-new'],
+  'ca-rotation': ['pause', 'finish'],
+  'certificate-mode': ['per-member', 'shared'],
+  'certificate-key': ['rsa-2048', 'rsa-3072', 'rsa-4096', 'ecdsa-p256', 'ecdsa-p384'],
+  layout: ['own'],
+  'cluster-state': ['auto', 'new', 'existing'],
+  snapshot: ['auto', 'always', 'never'],
+  'snapshot-verify': ['digest', 'restore'],
+  'restore-leases': ['keep', 'revoke'],
+}
+
+/** docs/clusters.schema.json: what an editor needs to complete and check etcd-clusters.yml. */
+export const clustersSchema = (yaml: string): string => {
+  const { inputs } = readAction(yaml)
+  const section = { $ref: '#/definitions/inputs' }
+  const schema = {
+    $schema: 'http://json-schema.org/draft-07/schema#',
+    $comment: 'Made from action.yml by script/generate.',
+    title: 'etcd-clusters.yml',
+    description:
+      'The clusters that etcd-deploy operates. The keys of a cluster are the inputs of the action.',
+    type: 'object',
+    required: ['clusters'],
+    properties: {
+      defaults: {
+        description: 'The inputs of every cluster that does not set them itself.',
+        allOf: [section],
+      },
+      clusters: {
+        description: 'The clusters by their names.',
+        type: 'object',
+        minProperties: 1,
+        maxProperties: MAX_CLUSTERS,
+        propertyNames: { pattern: CLUSTER_NAME.source },
+        additionalProperties: section,
+      },
+    },
+    patternProperties: { '^x-': { description: 'Ignored. A place for YAML anchors.' } },
+    additionalProperties: false,
+    definitions: {
+      // An editor reads `3.6` or `2379` as a number. The program reads every value as it was written.
+      value: { type: ['string', 'number', 'boolean', 'array'], items: { $ref: '#/definitions/value' } },
+      inputs: {
+        type: 'object',
+        properties: {
+          wave: {
+            description: 'A change of all clusters goes wave by wave, from the lowest number.',
+            type: 'integer',
+            minimum: 1,
+            maximum: MAX_WAVE,
+            default: 1,
+          },
+          ...Object.fromEntries(FILE_KEYS.map((name) => [name, schemaOfInput(name, inputs[name]!)])),
+        },
+        additionalProperties: false,
+      },
+    },
+  }
+  return `${JSON.stringify(schema, undefined, 2)}\n`
+}
+
+/** An empty text is always allowed, because it drops the value of `defaults`. */
+const schemaOfInput = (name: InputName, { description, default: text }: Described): object => {
+  const isSwitch = ['true', 'false'].includes(text ?? DEFAULT_PLACES[name] ?? '')
+  const words = isSwitch ? [true, false, 'true', 'false'] : WORDS_OF_INPUTS[name]
+  return {
+    description,
+    ...(words ? { enum: [...words, ''] } : { allOf: [{ $ref: '#/definitions/value' }] }),
+    ...(text !== undefined && { default: isSwitch ? text === 'true' : text }),
+  }
+}

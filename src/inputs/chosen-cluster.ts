@@ -1,0 +1,121 @@
+import { existsSync, realpathSync, statSync } from 'node:fs'
+import { dirname, join, relative, resolve, sep } from 'node:path'
+import {
+  CLUSTERS_FILE,
+  type ClustersFile,
+  type DescribedCluster,
+  parseClustersFile,
+} from './clusters-file.js'
+import { looksSecret } from './looks-secret.js'
+import { didYouMean, type InputProblem } from './table.js'
+
+/** What a run says about the file that describes its cluster. */
+export interface FileWish {
+  /** The inputs `config`, with `~` expanded, and `cluster`. */
+  readonly config: string
+  readonly cluster: string
+  /** True if `hosts` or `endpoints` is given as an input. */
+  readonly hasHosts: boolean
+  /** True outside CI, where the file is also looked for in the folders above, and without being named. */
+  readonly isTerminal: boolean
+  readonly env: NodeJS.ProcessEnv
+  readonly readFile: (path: string) => string
+}
+
+/** Checks whether a CI system runs this for a pull or merge request, whose author has written the file. */
+export const isForPullRequest = (env: NodeJS.ProcessEnv): boolean =>
+  ['GITHUB_EVENT_NAME', 'CI_PIPELINE_EVENT', 'DRONE_BUILD_EVENT'].some((name) =>
+    env[name]?.startsWith('pull_request'),
+  ) ||
+  // GitLab, for its own and for GitHub's; then Jenkins.
+  ['CI_MERGE_REQUEST_IID', 'CI_EXTERNAL_PULL_REQUEST_IID', 'CHANGE_ID'].some((name) => Boolean(env[name]))
+
+/**
+ * Finds and parses the file of a run. Undefined if the run uses none. A file that is named but cannot be read
+ * has that as its problem.
+ */
+export const openClustersFile = (wish: FileWish): ClustersFile | undefined => {
+  const { config, cluster, hasHosts, isTerminal, env, readFile } = wish
+  const found = config === '' && isTerminal && (cluster !== '' || !hasHosts) ? findUpwards() : undefined
+  if (config === '' && cluster === '' && found === undefined) return undefined
+  const path = config || (found ?? CLUSTERS_FILE)
+  const unusable = (rule: string): ClustersFile => ({
+    path,
+    clusters: [],
+    problems: [{ input: looksSecret(path) ? 'config' : path, value: '', rule, example: '' }],
+  })
+  if (found?.startsWith('..') && isOfAnotherUser(found, env))
+    return unusable(
+      'belongs to another user, and could name commands; if you trust it, name it with --config',
+    )
+  let text: string
+  try {
+    text = readFile(path)
+  } catch (error) {
+    const { code = String(error) } = error as NodeJS.ErrnoException
+    if (code !== 'ENOENT') return unusable(`cannot be read: ${code}`)
+    if (!isTerminal)
+      return unusable('does not exist; check out the repository first, or set config to its path')
+    return unusable(
+      config
+        ? 'does not exist'
+        : 'is neither in this folder nor above, so no cluster has a name; etcd-deploy init writes it',
+    )
+  }
+  return parseClustersFile(path, text, { isPullRequest: isForPullRequest(env) })
+}
+
+/** Returns the relative path of the nearest file in the working directory or above it, or undefined. */
+const findUpwards = (): string | undefined => {
+  for (let folder = process.cwd(); ; folder = dirname(folder)) {
+    const path = join(folder, CLUSTERS_FILE)
+    if (existsSync(path)) return relative('.', path)
+    if (dirname(folder) === folder) return undefined
+  }
+}
+
+/** Checks whether a file belongs neither to root, nor to this user, nor to the one who called sudo. */
+const isOfAnotherUser = (path: string, env: NodeJS.ProcessEnv): boolean =>
+  ![0, process.getuid?.(), Number(env['SUDO_UID'])].includes(statSync(path).uid)
+
+/** A message lists the clusters of a file only up to this number. */
+const NAMES_SHOWN = 12
+
+/**
+ * Returns the cluster of a name, or the only one if the name is empty. Otherwise returns the problem, without
+ * the name: the second word of a command line may be a secret that lost its flag.
+ */
+export const chooseCluster = (
+  { path, clusters }: ClustersFile,
+  name: string,
+): { readonly cluster: DescribedCluster } | { readonly problem: InputProblem } => {
+  const cluster = clusters.find((one) => (name === '' ? clusters.length === 1 : one.name === name))
+  if (cluster !== undefined) return { cluster }
+  const names = clusters.map((one) => one.name)
+  const more = names.length > NAMES_SHOWN ? ` and ${names.length - NAMES_SHOWN} more` : ''
+  const listed = `${names.slice(0, NAMES_SHOWN).join(', ')}${more}`
+  const rule =
+    name === ''
+      ? `is not set, and ${path} has several; name one of ${listed}`
+      : `is not a name in ${path}${didYouMean(name, names) || `, which has ${listed}`}`
+  return { problem: { input: 'cluster', value: '', rule, example: '' } }
+}
+
+/**
+ * Returns the paths of a value that consists of `@path` lines, as written. Empty for any other value, also
+ * for the lines of known_hosts that begin with a marker.
+ */
+export const filesNamedBy = (text: string): readonly string[] => {
+  const lines = text.trim().split('\n')
+  const areFiles = lines.every((line) => /^@(?!cert-authority\s|revoked\s)/.test(line))
+  return areFiles ? lines.map((line) => line.slice(1)) : []
+}
+
+/**
+ * Checks whether a path, with links followed, leaves the files of the checkout. A pull request could have such
+ * a file quoted in the log.
+ */
+export const leavesCheckout = (path: string): boolean => {
+  const parts = relative(realpathSync('.'), existsSync(path) ? realpathSync(path) : resolve(path)).split(sep)
+  return parts.includes('..') || parts.includes('.git')
+}

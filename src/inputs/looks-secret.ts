@@ -1,0 +1,101 @@
+import { repeatUntilStable, decodePercentEscapes } from './secret-text.js'
+
+/** The number of encodings to look through. A Kubernetes secret in a variable is already base64 twice. */
+const MAX_LAYERS = 3
+
+/** Beginnings of private keys, also without their blanks. */
+const PRIVATE = /PRIVATE KEY|PRIVATEKEY---|---- BEGIN SSH2 ENC|PuTTY-User-Key-File|openssh-key-v1/i
+
+/** The beginning of any PEM block. */
+const PEM = /-----BEGIN/
+
+/** Checks whether a text has a URL with credentials. The user name in an `ssh://` URL does not count. */
+const holdsUserInUrl = (text: string): boolean =>
+  text.split(/\s/).some((word) => {
+    const slashes = word.indexOf('://')
+    return slashes >= 0 && word.lastIndexOf('@') > slashes && !/ssh:\/\/[^:@]*@[^@]*$/.test(word)
+  })
+
+/** DER of a private key: a SEQUENCE that begins with its version 0 or 1 (PKCS#1, PKCS#8, SEC 1). */
+// eslint-disable-next-line no-control-regex -- the bytes are meant
+const DER_KEY = /^\x30(?:\x82[\s\S]{2}|\x81[\s\S]|[\x20-\x7f])\x02\x01[\x00\x01][\x02\x04\x30]/
+
+/** A line of a key on its own. */
+const KEY_LINE = /^(?=.*[A-Z])(?=.*[a-z])(?=.*\d)[A-Za-z0-9+/]{40,}={0,2}$/
+
+/** A piece of a key's line between slashes, which are one in 64 characters. Path segments look plainer. */
+const KEY_PART = /^(?=.*[A-Z])(?=.*[a-z])(?=.*\d)[A-Za-z0-9+]{20,}$/
+
+/** A line of a key in base64url or in hexadecimal. */
+const OTHER_LINE =
+  /^(?![/.])(?=.*[A-Z])(?=.*[a-z])(?=.*\d)[\w-]{40,}={0,2}$|^(?:[0-9a-f]{2}){32,}$|^(?:[0-9A-F]{2}){32,}$/
+
+/**
+ * Checks whether a text contains a private key. It may be encoded, even repeatedly, as base64, base64url or
+ * hexadecimal, and may be folded, quoted, escaped or percent-encoded.
+ */
+export const holdsPrivateKey = (text: string): boolean =>
+  matchesAnyLayer(text, (inside) => PRIVATE.test(inside) || DER_KEY.test(inside), MAX_LAYERS)
+
+/** Checks whether a text contains a private key or any other PEM, in the encodings of `holdsPrivateKey`. */
+export const holdsPem = (text: string): boolean =>
+  matchesAnyLayer(
+    text,
+    (inside) => PRIVATE.test(inside) || PEM.test(inside) || DER_KEY.test(inside),
+    MAX_LAYERS,
+  )
+
+/**
+ * Checks whether a predicate is true for a text, or for anything that it decodes to in up to `layers` rounds
+ * of base64 or hexadecimal. Each is also tried without blanks, quotes and percent-encoding.
+ */
+const matchesAnyLayer = (text: string, found: (inside: string) => boolean, layers: number): boolean => {
+  if (found(text)) return true
+  const whole = joinAndPercentDecode(text)
+  return (
+    found(whole) ||
+    (layers > 0 &&
+      possibleDecodings(text, whole).some((inside) => matchesAnyLayer(inside, found, layers - 1)))
+  )
+}
+
+/** Blanks, line ends and quotes, escaped or not. They interrupt encoded text and are not part of it. */
+const SEPARATORS = /\\{1,16}[nrt]|[\s"'`\\]+/g
+
+/**
+ * Removes blanks, line ends, quotes and backslashes from a text and percent-decodes it, even if a line ended
+ * in the middle of `%0A`.
+ */
+const joinAndPercentDecode = (given: string): string =>
+  repeatUntilStable(given, (text) => decodePercentEscapes(text.replace(SEPARATORS, '')))
+
+/**
+ * Returns the decoded text (Latin-1) of each stretch of base64 or hex in `text` that is long enough for a
+ * key. `whole` is `text` after `joinAndPercentDecode`.
+ */
+const possibleDecodings = (text: string, whole: string): readonly string[] => {
+  // A blank may also be what separates the encoded text from a word before it.
+  const texts = [whole, decodePercentEscapes(text)]
+  const runs = [...new Set(texts.flatMap((each) => each.match(/[A-Za-z0-9+/_=-]{32,}/g) ?? []))]
+  return runs.flatMap((run) => [
+    ...base64Candidates(run).map((code) => Buffer.from(code, 'base64').toString('latin1')),
+    ...(/^[0-9a-f]+$/i.test(run) ? [Buffer.from(run, 'hex').toString('latin1')] : []),
+  ])
+}
+
+/**
+ * Returns the parts of a text that may be base64: the whole text and, for an assignment such as `KEY=LS0t`,
+ * also the value.
+ */
+const base64Candidates = (run: string): readonly string[] => {
+  const valueStart = run.search(/=(?=[^=])/) + 1
+  return valueStart > 0 ? [run, run.slice(valueStart)] : [run]
+}
+
+/** Checks whether a value must be kept out of messages, because it may hold a password or part of a key. */
+export const looksSecret = (text: string): boolean =>
+  holdsUserInUrl(text) || holdsPem(text) || looksLikeKeyLine(text) || OTHER_LINE.test(text)
+
+/** Checks whether a text looks like a line of a key, or a key without BEGIN and END, rather than a path. */
+export const looksLikeKeyLine = (text: string): boolean =>
+  KEY_LINE.test(text) && (!text.startsWith('/') || text.split('/').some((part) => KEY_PART.test(part)))

@@ -1,0 +1,147 @@
+import type { Alias, Node, YAMLError, YAMLMap } from 'yaml'
+import { yaml } from '../etcd/yaml.js'
+
+/** A YAML value as it was written. Every scalar is text, so that `3.10` or `0123e4` stays what it is. */
+export type Tree = { readonly line: number } & (
+  | { readonly kind: 'nothing' }
+  | { readonly kind: 'text'; readonly text: string }
+  | { readonly kind: 'list'; readonly items: readonly Tree[] }
+  | { readonly kind: 'mapping'; readonly entries: readonly TreeEntry[] }
+)
+
+/** A key of a mapping, with the key's line. */
+export interface TreeEntry {
+  readonly key: string
+  readonly line: number
+  readonly value: Tree
+}
+
+/** A fault of the YAML itself. `rule` is a clause that follows the line's number, and quotes no value. */
+export interface LineFault {
+  readonly line: number
+  readonly rule: string
+}
+
+/** The most that a file may stand for once its aliases are written out, in characters. */
+export const MAX_EXPANDED = 16 * 1024 * 1024
+
+/** What each value counts beside its characters, so that a flood of empty ones is bounded too. */
+const COST_OF_VALUE = 16
+
+const MAX_DEPTH = 20
+
+/** YAML's own words for these would quote the text, which may be a secret, or not tell what to do. */
+const RULES: Readonly<Partial<Record<YAMLError['code'], string>>> = {
+  BAD_SCALAR_START: "has a value that YAML accepts only in quotes, such as '@ca.pem'",
+  TAB_AS_INDENT: 'is indented with a tab, and YAML accepts only spaces',
+  MULTIPLE_DOCS: 'begins a second document; remove the line with ---',
+  TAG_RESOLVE_FAILED: 'has a tag, a word that begins with !; put the value in quotes',
+  BAD_INDENT: 'is not indented like the lines that it belongs to, or a bracket above it is not closed',
+  BLOCK_AS_IMPLICIT_KEY:
+    'has a key inside a value: check the indentation, or put a value with ": " in quotes',
+  MULTILINE_IMPLICIT_KEY: 'is not "key: value": check the indentation, the colon and the space after it',
+  BAD_DQ_ESCAPE: 'has a backslash in double quotes; use single quotes',
+  RESOURCE_EXHAUSTION: `is nested more than ${MAX_DEPTH} deep`,
+}
+
+/**
+ * Reads one YAML document with its aliases and `<<` resolved. The tree is undefined if the text is not YAML
+ * or exceeds a limit. Time grows linearly with the text, which the library's own checks of keys and aliases
+ * would not give.
+ */
+export const readYamlTree = (text: string): { tree: Tree | undefined; faults: readonly LineFault[] } => {
+  const { LineCounter, parseDocument } = yaml()
+  const lineCounter = new LineCounter()
+  const options = { schema: 'failsafe', uniqueKeys: false, prettyErrors: false, lineCounter } as const
+  const document = parseDocument(text.replace(/^\ufeff+/, '').replace(/\r\n?/g, '\n'), options)
+  const lineAt = (offset: number): number => Math.max(1, lineCounter.linePos(offset).line)
+  const tags = document.warnings.filter(({ code }) => code === 'TAG_RESOLVE_FAILED')
+  // One slip often gives several errors, and the first in a line is the telling one.
+  const errors = new Map(
+    [...document.errors, ...tags].reverse().map((error) => [lineAt(error.pos[0]), error]),
+  )
+  if (errors.size > 0) {
+    const faults = [...errors].map(([line, error]) => ({ line, rule: describeYamlError(error) }))
+    return { tree: undefined, faults: faults.sort((a, b) => a.line - b.line) }
+  }
+  const walk: Walk = { lineAt, anchors: new Map(), faults: [], size: 0 }
+  const tree = treeOfNode(document.contents, 1, 0, walk)
+  return { tree: walk.size > MAX_EXPANDED ? undefined : tree, faults: walk.faults }
+}
+
+const describeYamlError = ({ code, message }: YAMLError): string =>
+  RULES[code] ?? `is not valid YAML: ${message.replace(/: [^]*/, '')}`
+
+/** The state of one pass through a document. */
+interface Walk {
+  readonly lineAt: (offset: number) => number
+  /** The anchors so far, each with the size that an alias of it adds. */
+  readonly anchors: Map<string, { readonly tree: Tree; readonly size: number }>
+  readonly faults: LineFault[]
+  size: number
+}
+
+/** Converts a node, and remembers its anchor. `lineAbove` is the line of a value that is left out. */
+const treeOfNode = (node: Node | null, lineAbove: number, depth: number, walk: Walk): Tree => {
+  const { isAlias, isMap, isSeq } = yaml()
+  const line = node?.range ? walk.lineAt(node.range[0]) : lineAbove
+  if (node === null || walk.size > MAX_EXPANDED) return { kind: 'nothing', line }
+  if (isAlias(node)) return treeOfAlias(node, line, walk)
+  const sizeBefore = walk.size
+  walk.size += COST_OF_VALUE
+  let tree: Tree = { kind: 'nothing', line }
+  if (depth > MAX_DEPTH) {
+    walk.faults.push({ line, rule: `is nested more than ${MAX_DEPTH} deep` })
+  } else if (isMap(node)) {
+    tree = { kind: 'mapping', line, entries: entriesOfMap(node, line, depth, walk) }
+  } else if (isSeq(node)) {
+    const items = node.items.map((item) => treeOfNode(item as Node | null, line, depth + 1, walk))
+    tree = { kind: 'list', line, items }
+  } else {
+    const text = String(node.value ?? '')
+    walk.size += text.length
+    if (node.type !== 'PLAIN' || !/^(?:~|null|Null|NULL|)$/.test(text)) tree = { kind: 'text', line, text }
+  }
+  if (node.anchor) walk.anchors.set(node.anchor, { tree, size: walk.size - sizeBefore })
+  return tree
+}
+
+/** Returns what an alias stands for, and counts its size. Reports one that has no anchor or passes the limit. */
+const treeOfAlias = ({ source }: Alias, line: number, walk: Walk): Tree => {
+  const anchor = walk.anchors.get(source)
+  walk.size += anchor?.size ?? 0
+  if (anchor === undefined) {
+    walk.faults.push({ line, rule: 'has an alias without an anchor above it; put a value with * in quotes' })
+  } else if (walk.size > MAX_EXPANDED) {
+    walk.faults.push({
+      line,
+      rule: 'has an alias with which the file stands for more than 16 MiB, the limit',
+    })
+  }
+  return anchor?.tree ?? { kind: 'text', line, text: '' }
+}
+
+/** Returns a mapping's own entries, then those that only `<<` gives it. Reports a key that is repeated. */
+const entriesOfMap = (map: YAMLMap, lineAbove: number, depth: number, walk: Walk): readonly TreeEntry[] => {
+  const entries = new Map<string, TreeEntry>()
+  const merged: Tree[] = []
+  for (const pair of map.items) {
+    const key = treeOfNode(pair.key as Node | null, lineAbove, depth + 1, walk)
+    const { line } = key
+    const value = treeOfNode(pair.value as Node | null, line, depth + 1, walk)
+    const earlier = key.kind === 'text' ? entries.get(key.text) : undefined
+    if (key.kind !== 'text') {
+      if (walk.size <= MAX_EXPANDED) walk.faults.push({ line, rule: 'has a key that is not a word' })
+    } else if (key.text === '<<') merged.push(...(value.kind === 'list' ? value.items : [value]))
+    else if (earlier) walk.faults.push({ line, rule: `repeats the key of line ${earlier.line}; keep one` })
+    else entries.set(key.text, { key: key.text, line, value })
+  }
+  for (const source of merged) {
+    if (source.kind === 'mapping') {
+      for (const entry of source.entries) if (!entries.has(entry.key)) entries.set(entry.key, entry)
+    } else if (walk.size <= MAX_EXPANDED) {
+      walk.faults.push({ line: source.line, rule: 'is given to <<, which takes only mappings' })
+    }
+  }
+  return [...entries.values()]
+}
