@@ -375,6 +375,24 @@ describe('client-certificates', () => {
     ])
   })
 
+  it('takes a folder in quotes', () => {
+    expect(readWith(asking(`patroni="${to} 2" login=password`)).desired.certificates.clients).toEqual([
+      { name: 'patroni', folder: `${to} 2`, usesPassword: true },
+    ])
+  })
+
+  it.each([
+    ', login=password',
+    '\n  login=password',
+    ' login = password',
+    ' login: password',
+    ' login password',
+  ])('takes %j neither for a part of the folder nor for a client', (login) =>
+    expect(problemsIn(asking(`a=${to}${login}`))).toEqual([
+      expect.stringMatching(/has a login that does not follow its folder.*example: \S+ login=password/),
+    ]),
+  )
+
   it.each<[string, Texts, RunnerEnvironment, RegExp]>([
     ['another login', asking(`a=${to} login=token`), {}, /neither password nor certificate/],
     ['no folder', asking('backup'), {}, /"backup" is not NAME=FOLDER \(example: backup=/],

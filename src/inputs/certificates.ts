@@ -12,6 +12,7 @@ import { checkIssuer, type Issuer } from '../pki/issuer.js'
 import { type ChainProblem, verifyBeforeSigning } from '../pki/verify.js'
 import { checkClientPair, type ClientPair } from './client-pair.js'
 import { type Form, ifComplete } from './form.js'
+import { withoutPaddingAndQuotes } from './list.js'
 import { saysNone } from './layout.js'
 import { oneOf, integerParser, durationUpTo, parseSan, parseSubject } from './parse.js'
 import { whyNoPem, cleanPem } from './secret-text.js'
@@ -71,8 +72,18 @@ const parseClientCertificateLine = (text: string): Parsed<ClientAsked> => {
   if (!usesPassword && login.toLowerCase() !== 'certificate')
     return bad(text, 'has a login that is neither password nor certificate', `${EXAMPLE} login=password`)
   const pair = text.slice(0, text.length - option.length)
+  // It would become a part of the folder or a client of its own, and the certificate would get a CN.
+  if (/(?:^|\s)login[\s:=：＝]+(?:password|certificate)$/i.test(pair))
+    return bad(
+      text,
+      'has a login that does not follow its folder after a blank, as one word with =',
+      `${EXAMPLE} login=password`,
+    )
   const equals = pair.indexOf('=')
-  const [name, folder] = [pair.slice(0, Math.max(0, equals)).trim(), pair.slice(equals + 1).trim()]
+  const [name, folder] = [
+    pair.slice(0, Math.max(0, equals)).trim(),
+    withoutPaddingAndQuotes(pair.slice(equals + 1)),
+  ]
   if (name === '' || folder === '') return bad(text, 'is not NAME=FOLDER', EXAMPLE)
   if (/\s[^\s=/]+=/.test(folder))
     return bad(text, 'contains more than one NAME=FOLDER; each goes on a line of its own', EXAMPLE)

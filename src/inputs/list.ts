@@ -286,7 +286,7 @@ const splitItems = (line: string, between: RegExp): readonly string[] =>
     .filter((item) => item !== '')
 
 /** Removes the blanks, separators and quotes around a text, including a word processor's curly quotes. */
-const withoutPaddingAndQuotes = (text: string): string => {
+export const withoutPaddingAndQuotes = (text: string): string => {
   const bare = withoutEnds(text, PADDING)
   const inside = /^(["'`])([^"'`]*)\1$|^[“”„]([^“”]*)[“”]$|^[‘’]([^‘’]*)[‘’]$/.exec(bare)
   return inside === null ? bare : withoutEnds(inside[2] ?? inside[3] ?? inside[4] ?? '', PADDING)
