@@ -27,7 +27,13 @@ const [TO_36, TO_37] = [upgrade('3.5.30', '3.6.14'), upgrade('3.6.14', '3.7.1')]
 const COUNT = args({ 'snapshot-count': '7' })
 
 const plan = (start: ForeignStart, wish: Wish = {}) =>
-  planDropIn(start, { folder, runs: '3.5.30', version: '3.5.30', ...wish })
+  planDropIn(start, {
+    folder,
+    runs: '3.5.30',
+    version: '3.5.30',
+    orElse: ', or set layout to own',
+    ...wish,
+  })
 const applied = (start: ForeignStart, wish: Wish): ForeignStart => {
   const { files, findings } = plan(start, wish)
   expect(findings).toEqual([])

@@ -51,6 +51,8 @@ export interface DropInWish extends DropInRequests {
   /** The release that the member runs, and the one that it must run. */
   readonly runs: string
   readonly version: string
+  /** A clause that ends the advice on each obstacle that only a drop-in has. Absent: there is no other way. */
+  readonly orElse?: string
 }
 
 export interface DropInFiles {
@@ -100,9 +102,6 @@ const mergeWithRecordedRequests = ({ units }: ForeignStart, wish: DropInWish): R
   }
 }
 
-/** Ends advice that `layout: own` would follow too. */
-export const OR_OWN = ', or set layout to own'
-
 /** The differences from the other tool's settings. */
 interface Edits {
   readonly set: readonly EtcdFlag[]
@@ -115,7 +114,7 @@ interface Edits {
  * asks; none if nothing changes. Returns a finding instead if no other client port is known, or loopback is
  * already in use at that port.
  */
-const listenerEdits = (flags: readonly Setting[], wanted: boolean | undefined): Omit<Edits, 'removed'> => {
+const listenerEdits = (flags: readonly Setting[], wanted?: boolean, orElse = ''): Omit<Edits, 'removed'> => {
   const name = 'listen-client-urls'
   const urls = flags.find((flag) => flag.name === name)?.value?.split(',') ?? []
   const others = urls.filter((url) => !/^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\]):/.test(url))
@@ -127,7 +126,7 @@ const listenerEdits = (flags: readonly Setting[], wanted: boolean | undefined): 
   if (port === undefined || (wanted && taken !== undefined)) {
     const why = taken ? `it already listens at ${taken}` : 'no other client port of it is known'
     const problem = `local-http-listener cannot be applied, because ${why}`
-    return { set: [], findings: [{ kind: 'listener-taken', problem, next: `leave it out${OR_OWN}` }] }
+    return { set: [], findings: [{ kind: 'listener-taken', problem, next: `leave it out${orElse}` }] }
   }
   const value = [...others, ...(wanted ? [`http://127.0.0.1:${port}`] : [])].join(',')
   return { set: [{ name, value }], findings: [] }
@@ -142,7 +141,7 @@ const settingAsFlag = ({ name, value = '' }: Setting): EtcdFlag => ({ name, valu
  * a listener that cannot be applied, is a finding.
  */
 const dropInFlagEdits = (theirs: readonly Setting[], requests: RecordedRequests, wish: DropInWish): Edits => {
-  const listener = listenerEdits(theirs, requests.localHttpListener)
+  const listener = listenerEdits(theirs, requests.localHttpListener, wish.orElse)
   const { args = [], peers = [], metricsUrls } = requests
   const asked = [
     ...args,
@@ -236,7 +235,7 @@ const moveEditsToConfigCopy = (
   start: ForeignStart,
   theirs: ForeignSettings,
   edits: Edits,
-  { version, folder }: DropInWish,
+  { version, folder, orElse = '' }: DropInWish,
 ) => {
   if (theirs.config === undefined) return { onLine: edits }
   const { path, text } = theirs.config
@@ -249,7 +248,7 @@ const moveEditsToConfigCopy = (
   const keyless = edits.set.flatMap((flag) => {
     const why = whyNotInConfigFile(flag)
     const problem = `it reads only ${path}, and --${flag.name} ${why}`
-    return why === undefined ? [] : [{ kind: 'flag-has-no-key', problem, next: `change etcd-args${OR_OWN}` }]
+    return why === undefined ? [] : [{ kind: 'flag-has-no-key', problem, next: `change etcd-args${orElse}` }]
   })
   const unreadable = {
     kind: 'config-file-unreadable',
@@ -269,10 +268,11 @@ const execStartFindings = (
   start: ForeignStart,
   { line }: ForeignSettings,
   { removed }: Edits,
+  { orElse = '' }: DropInWish,
 ): Obstacle[] => {
   if (line.program === '') {
     const problem = `ExecStart= in ${line.path} starts etcd through a script, or a shell that does more than set variables, which a drop-in cannot change`
-    return [{ kind: 'start-wrapped', problem, next: `start etcd directly there${OR_OWN}` }]
+    return [{ kind: 'start-wrapped', problem, next: `start etcd directly there${orElse}` }]
   }
   if (line.path.endsWith('.conf') && line.path.slice(line.path.lastIndexOf('/') + 1) > DROP_IN) {
     const problem = `${line.path} sets ExecStart=, and would override ${DROP_IN}`
@@ -404,7 +404,7 @@ export const planDropIn = (start: ForeignStart, wish: DropInWish): DropInPlan =>
 
   const { onLine, config } = moveEditsToConfigCopy(start, theirs, edits, wish)
   const obstacles = [
-    ...execStartFindings(start, theirs, onLine),
+    ...execStartFindings(start, theirs, onLine, wish),
     ...dropInUnknownFlagFindings(edits, wish),
     ...onLine.findings,
   ]

@@ -2,7 +2,6 @@
  * Decides on the certificates of another tool's member. They are renewed where they are and as they are, and
  * only if the run can sign them and they are due, or if an input asks for a change. CA files never change.
  */
-import { OR_OWN } from '../../etcd/drop-in.js'
 import { type Desired, isGiven } from '../../cluster/desired.js'
 import type { HostObserved, PlacedFile } from '../../cluster/observed-host.js'
 import { type CertificateFacts, certificatesIn, isSameCa, readCertificate } from '../../pki/certificate.js'
@@ -12,6 +11,7 @@ import { requestLike, whyNotReissuable } from '../../pki/reissue.js'
 import { differencesFromRequest, reviewValidity } from '../../pki/review.js'
 import { isFromSameAuthority, issuerIn, isTrustedBy } from '../../pki/trust.js'
 import { type HostFinding, when } from '../findings.js'
+import { orOwnLayout } from './start.js'
 
 /** The key and certificate of the client port (`server`) or of the peer port. Both may be the same files. */
 interface FoundPair {
@@ -165,13 +165,18 @@ const unrelatedCaFindings = (
  * Warns of a private key that every user can read or that other members have too, and of a `certificate-mode:
  * shared` that has no effect. `isSharedAfter` is whether the key is shared after this run.
  */
-const keyWarnings = (desired: Desired, pair: FoundPair, isSharedAfter: boolean): readonly string[] => {
+const keyWarnings = (
+  desired: Desired,
+  host: HostObserved,
+  pair: FoundPair,
+  isSharedAfter: boolean,
+): readonly string[] => {
   const { path, mode } = pair.key
   const wantsShared = isGiven(desired, 'certificate-mode') && desired.certificates.mode === 'shared'
   return [
     ...when(
       /[4-7]$/.test(mode),
-      `${path} has mode 0${mode}, which lets every user read it; change that${OR_OWN}`,
+      `${path} has mode 0${mode}, which lets every user read it; change that${orOwnLayout(host)}`,
     ),
     ...when(
       isSharedAfter && !wantsShared,
@@ -199,7 +204,7 @@ const decidePairRenewal = (
   const reasons = [...due, ...asked].map((clause) => `${pair.certificate.path} ${clause}`)
   const obstacle = reasons.length === 0 ? undefined : renewalObstacle(desired, pair, host, asked.length > 0)
   const renews = reasons.length > 0 && obstacle === undefined
-  const warnings = keyWarnings(desired, pair, !renews && sharesKeyWithOthers(pair, others))
+  const warnings = keyWarnings(desired, host, pair, !renews && sharesKeyWithOthers(pair, others))
   const kept = { pairs: [], renew: [], findings: [], warnings }
   if (renews)
     return { ...kept, pairs: [{ ...pair, request: renewalRequestFor(desired, pair) }], renew: reasons }

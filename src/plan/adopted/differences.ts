@@ -7,7 +7,7 @@ import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { folderOf, overridePaths, unitName } from '../../cluster/places.js'
 import { snapshotTool } from '../../etcd/data.js'
-import { type DropInPlan, OR_OWN, planDropIn, startAfterDropIn } from '../../etcd/drop-in.js'
+import { type DropInPlan, planDropIn, startAfterDropIn } from '../../etcd/drop-in.js'
 import { memberFlags } from '../../etcd/flags.js'
 import { foreignSettings } from '../../etcd/foreign-start.js'
 import { runningSettings } from '../../etcd/settings.js'
@@ -21,7 +21,7 @@ import type { Restarted } from '../stage.js'
 import { servedVersion } from '../unset-inputs/release-and-token.js'
 import { adoptedRenewal } from './certificates.js'
 import { layoutFindings, overrideRemarks, adoptedUnitWarnings } from './remarks.js'
-import { type AdoptedMember, fitsOwnLayout, flagsForPeers, pendingEditFindings, startOf } from './start.js'
+import { type AdoptedMember, flagsForPeers, orOwnLayout, pendingEditFindings, startOf } from './start.js'
 
 /**
  * Plans our drop-in for an adopted member twice: as the inputs ask (`asked`), and as if no input were set
@@ -30,7 +30,7 @@ import { type AdoptedMember, fitsOwnLayout, flagsForPeers, pendingEditFindings, 
 const planAskedAndUnaskedDropIns = (desired: Desired, member: Member, host: AdoptedMember, runs: string) => {
   const { layout, release, etcd } = desired
   const start = startOf(host)
-  const present = { folder: folderOf(overridePaths(layout).dropIn), runs }
+  const present = { folder: folderOf(overridePaths(layout).dropIn), runs, orElse: orOwnLayout(host) }
   const metricsUrls = () =>
     memberFlags(desired, member).find(({ name }) => name === 'listen-metrics-urls')?.value
   const asked = planDropIn(start, {
@@ -154,8 +154,7 @@ export const adoptedChange = (
   if (!isActive && cutOff) parts.delete('process')
   if (!isActive && !cutOff && renewal.renew.length > 0) parts.set('certificate', renewal.renew)
   const tool = snapshotTool(release.version)
-  const followable = (text: string): string => (fitsOwnLayout(host) ? text : text.replace(OR_OWN, ''))
-  const about = (text: string): string => `${member.name}: ${followable(text)}`
+  const about = (text: string): string => `${member.name}: ${text}`
   return {
     member,
     host,
@@ -175,7 +174,7 @@ export const adoptedChange = (
       ...renewal.findings,
       ...(dropIn?.findings ?? []),
       ...(parts.size > 0 ? pending : []),
-    ].map((finding) => ({ ...finding, next: followable(finding.next) })),
+    ],
     unit: dropIn?.files?.dropIn ?? host.adopted.override.unitText ?? '',
     override: { flags: asked.flags, config: dropIn?.files?.config },
     rewritten: parts.has('unit'),

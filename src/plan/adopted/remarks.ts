@@ -3,12 +3,12 @@ import { type Desired, isGiven } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { folderOf, overridePaths, unitName } from '../../cluster/places.js'
 import { isDowngrade } from '../../cluster/version.js'
-import { type DropInPlan, OR_OWN } from '../../etcd/drop-in.js'
+import type { DropInPlan } from '../../etcd/drop-in.js'
 import { foreignSettings, startLine } from '../../etcd/foreign-start.js'
 import { parseUnit } from '../../etcd/parse-unit.js'
 import { unitRequiresWal } from '../../etcd/unit.js'
 import { type HostFinding, when } from '../findings.js'
-import { type AdoptedMember, fitsOwnLayout, startOf } from './start.js'
+import { type AdoptedMember, fitsOwnLayout, orOwnLayout, startOf } from './start.js'
 
 /** Returns a key's last value in a member's unit and drop-ins, in any section; empty if there is none. */
 const unitValue = ({ service }: AdoptedMember, name: string): string =>
@@ -63,7 +63,7 @@ export const layoutFindings = (desired: Desired, host: AdoptedMember): readonly 
     .map(([input, asked, found]) => ({
       kind: 'needs-own-layout',
       problem: `another tool has set it up with ${input} ${found || 'none'}, and the inputs ask for ${asked || 'none'}`,
-      next: `leave ${input} out${OR_OWN}`,
+      next: `leave ${input} out${orOwnLayout(host)}`,
     }))
 }
 

@@ -164,5 +164,9 @@ export const runsWithoutCa = (hosts: readonly HostObserved[]): boolean =>
  * Checks whether a member has what `layout: own` needs and no input can give it: TLS with the same CAs for
  * clients and peers. Advice names that input only then.
  */
-export const fitsOwnLayout = ({ files, adopted }: AdoptedMember): boolean =>
-  Boolean(files.ca?.text) && sameCaBundle(files.ca?.text ?? '', adopted.peerCaPem)
+export const fitsOwnLayout = ({ files, adopted }: HostObserved): boolean =>
+  Boolean(files.ca?.text) && sameCaBundle(files.ca?.text ?? '', adopted?.peerCaPem ?? '')
+
+/** Returns the end of advice that `layout: own` would follow too; empty if the member cannot get it. */
+export const orOwnLayout = (host: HostObserved): string =>
+  fitsOwnLayout(host) ? ', or set layout to own' : ''
