@@ -77,6 +77,9 @@ export type Settings = Readonly<Record<string, string | number | boolean>>
 
 export const USUAL_PORTS: Ports = { client: 2379, peer: 2380 }
 
+/** The owner of files that belong to the service's user. */
+export const ETCD_USER = 'etcd:etcd'
+
 export const quote = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`
 
 export const file = (

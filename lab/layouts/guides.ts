@@ -8,6 +8,7 @@ import { SERVER_AND_CLIENT } from './authority.js'
 import {
   asVariables,
   type Entry,
+  ETCD_USER,
   file,
   folder,
   type Form,
@@ -24,7 +25,6 @@ import {
   USUAL_PORTS,
 } from './form.js'
 
-const ETCD_USER = 'etcd:etcd'
 const VARIABLES = '/etc/etcd/etcd.conf'
 
 const placesOn = () => ({ service: 'etcd', dataDir: '/var/lib/etcd', ports: USUAL_PORTS })

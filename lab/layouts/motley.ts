@@ -8,6 +8,7 @@ import { type Pair, SERVER_AND_CLIENT } from './authority.js'
 import {
   asVariables,
   type Entry,
+  ETCD_USER,
   file,
   folder,
   type Form,
@@ -142,7 +143,7 @@ const instance: Style = {
 const plain: Style = {
   places: (host) => ({ service: 'etcd', dataDir: `/var/lib/etcd/${nameOf(host)}.etcd`, ports: USUAL_PORTS }),
   async install(context) {
-    const [owner, tls] = ['etcd:etcd', '/etc/etcd/pki']
+    const [owner, tls] = [ETCD_USER, '/etc/etcd/pki']
     const home = dirname(context.dataDir)
     const config = {
       ...commonSettings(context),

@@ -6,6 +6,7 @@ import { type Pair, SERVER_AND_CLIENT } from './authority.js'
 import {
   asVariables,
   type Entry,
+  ETCD_USER,
   file,
   folder,
   type Form,
@@ -24,7 +25,6 @@ import {
 } from './form.js'
 
 const ADD_USER = 'useradd --system --user-group --shell /sbin/nologin etcd'
-const ETCD_USER = 'etcd:etcd'
 
 const hostName = ({ name }: LabHost): string => name
 

@@ -132,7 +132,7 @@ export const loggedIn = ({ user }: EtcdLogin, when: 'always' | 'if-refused'): re
 ]
 
 /** Returns the start of stdin for a script that runs `commandAt`: the line with the password, if any. */
-export const passwordLine = ({ login }: Site): string => (login ? `${login.password()}\n` : '')
+export const passwordLine = ({ login }: Pick<Site, 'login'>): string => (login ? `${login.password()}\n` : '')
 
 /**
  * Rewrites a command line of `etcdctl` or `etcdutl` to use a host's own program, rights, TLS files and login.

@@ -10,7 +10,7 @@ import { isDamagedSnapshotError, withoutQuotedRecord } from '../cluster/snapshot
 import { Failure } from '../failure.js'
 import type { Command, CommandResult, HostSession } from '../ssh/port.js'
 import { visibleLine } from '../text.js'
-import { loggedIn, memberPrefix, toolkitOf } from './as-member.js'
+import { loggedIn, memberPrefix, passwordLine, toolkitOf } from './as-member.js'
 import { linesIn } from './etcdctl.js'
 import { explainStderr, runScript } from './refusal.js'
 import { type ReleaseArchive, releasePath, uploadArchive } from './release.js'
@@ -265,7 +265,7 @@ export const withScratchEtcd = <T>(
       tryLogin: (login) =>
         dataEtcdctl(session, [...loggedIn(login, 'always'), ...client])(
           ['role', 'list'],
-          `${login.password()}\n`,
+          passwordLine({ login }),
         ),
       status,
       pages,

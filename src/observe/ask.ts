@@ -1,10 +1,11 @@
-import type {
-  AlarmEntry,
-  Answer,
-  HashKvEntry,
-  HealthEntry,
-  MemberListReply,
-  StatusEntry,
+import {
+  type AlarmEntry,
+  type Answer,
+  authenticationRefusal,
+  type HashKvEntry,
+  type HealthEntry,
+  type MemberListReply,
+  type StatusEntry,
 } from '../cluster/answers.js'
 import {
   alarmList,
@@ -171,4 +172,26 @@ export const runAndParse = async <T>(
   } catch (error) {
     return { ok: false, reason: withoutStop(errorSentence(error)) }
   }
+}
+
+/**
+ * A revision that no cluster reaches. etcd first checks the user, and then rejects the revision before it
+ * reads any key (server/storage/mvcc/kvstore.go hashByRev). So a hash request at this revision is a harmless
+ * test of authentication.
+ */
+const UNREACHABLE_REVISION = '9223372036854775807'
+
+/** The probe reads nothing, so a live member answers in milliseconds. */
+const PROBE_TIMEOUT_MS = 3000
+
+/**
+ * Returns etcd's error if authentication denies the client a call that needs the role root; undefined if it
+ * does not, or the endpoint gives no answer.
+ */
+export const probeRootAccess = async (run: RunEtcdctl, endpoint: string): Promise<string | undefined> => {
+  const access = { endpoint, commandTimeoutMs: PROBE_TIMEOUT_MS }
+  const { argv, timeoutMs } = endpointHashKv(access, UNREACHABLE_REVISION)
+  const result = await run(argv, timeoutMs).catch(() => undefined)
+  const refusal = authenticationRefusal(result?.stderr ?? '')
+  return refusal && `etcdserver: ${refusal.said}`
 }

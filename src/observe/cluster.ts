@@ -1,20 +1,15 @@
 import { commonNameOf } from '../cluster/access.js'
-import {
-  type Answer,
-  type MemberListed,
-  type StatusEntry,
-  authenticationRefusal,
-} from '../cluster/answers.js'
+import { type Answer, type MemberListed, type StatusEntry } from '../cluster/answers.js'
 import { parseAlarms } from '../cluster/health.js'
 import type { Member } from '../cluster/member.js'
 import type { ClusterObserved, MemberStatus, SilentMember, AccessRefused } from '../cluster/observed.js'
 import { mostCompleteList } from '../cluster/raft-members.js'
-import { electionTimeoutMs, memberList, type EtcdctlCommand, endpointHashKv } from '../etcd/etcdctl.js'
+import { electionTimeoutMs, memberList, type EtcdctlCommand } from '../etcd/etcdctl.js'
 import { toAnswer, parseMemberList } from '../etcd/replies.js'
 import { etcdctlOn, runEtcdctl } from '../host/etcdctl.js'
 import type { CommandResult } from '../ssh/port.js'
 import { pollUntil } from '../time/poll.js'
-import { askTogether, type EndpointRoute, hashAt, type Question, STATUS } from './ask.js'
+import { askTogether, type EndpointRoute, hashAt, probeRootAccess, type Question, STATUS } from './ask.js'
 import { compareData, type DataMember } from './data.js'
 import { isHostOf, type SeenHost } from './links.js'
 
@@ -198,13 +193,6 @@ const routeFromOwnHost = ({ member, site }: SeenHost): EndpointRoute => ({
 })
 
 /**
- * A revision that no cluster reaches. etcd first checks the user, and then rejects the revision before it
- * reads any key (server/storage/mvcc/kvstore.go hashByRev). So a hash request at this revision is a harmless
- * test of authentication.
- */
-const UNREACHABLE_REVISION = '9223372036854775807'
-
-/**
  * Finds the active members on which the action lacks the role root in etcd's authentication. Tests one member
  * for each user name, unless a member with that name is in `granted`, and so known to have the role. A
  * member that does not answer is not reported.
@@ -221,20 +209,10 @@ export const observeAccess = async (
   const asked = await Promise.all(
     [...byName].map(async ([user, group]): Promise<readonly AccessRefused[]> => {
       if (group.some(({ member }) => granted.includes(member.name))) return []
-      const reason = await probeRootAccess(group[0]!)
+      const { member: first, site } = group[0]!
+      const reason = await probeRootAccess(etcdctlOn(site), first.clientUrl)
       return reason === undefined ? [] : [{ members: group.map(({ member }) => member.name), user, reason }]
     }),
   )
   return asked.flat()
-}
-
-/** Returns etcd's error if authentication denies this host's certificate a call that needs the role root. */
-const probeRootAccess = async ({ member, site }: SeenHost): Promise<string | undefined> => {
-  const access = { endpoint: member.clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS }
-  const stderr = await runEtcdctl(site, endpointHashKv(access, UNREACHABLE_REVISION)).then(
-    (result) => result.stderr,
-    () => '',
-  )
-  const refusal = authenticationRefusal(stderr)
-  return refusal && `etcdserver: ${refusal.said}`
 }

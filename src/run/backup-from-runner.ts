@@ -4,7 +4,7 @@ import { mkdir, open, symlink, unlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import { DAMAGED, DAMAGED_NEXT, judgeSnapshotRevision, MIN_SAVE_RATE } from '../apply/snapshot.js'
-import { adviceOnAuthenticationError, type Answer, authenticationRefusal } from '../cluster/answers.js'
+import { adviceOnAuthenticationError, type Answer } from '../cluster/answers.js'
 import type { EndpointHealth } from '../cluster/health.js'
 import { timeForBytes, timeForDatabase } from '../cluster/sizes.js'
 import { isDamagedSnapshotError, withoutQuotedRecord } from '../cluster/snapshots.js'
@@ -15,7 +15,7 @@ import { hashKvAnswer, toAnswer } from '../etcd/replies.js'
 import { snapshotFileProblem } from '../etcd/snapshot-file.js'
 import { errorClause, Failure } from '../failure.js'
 import { requireRunnerSpace, storeOnRunner } from '../host/snapshot.js'
-import { askEndpoint, hashAt, NEWEST, runAndParse, STATUS } from '../observe/ask.js'
+import { askEndpoint, NEWEST, probeRootAccess, runAndParse, STATUS } from '../observe/ask.js'
 import { compareData } from '../observe/data.js'
 import { comparableMembers, dataQueries, probeHealth } from '../observe/health.js'
 import { compareSnapshotSource, type Witness } from '../observe/snapshot-source.js'
@@ -58,9 +58,6 @@ export const backupFromRunner = (run: Run): Promise<void> =>
     )
   })
 
-/** A revision that no cluster reaches. etcd checks the role before it finds that out, and hashes nothing. */
-const FAR_FUTURE = String(2n ** 62n)
-
 /** Asks the endpoints for their state, tests the client's role, and compares the data of the source. */
 const lookAtEndpoints = async ({ inputs: { desired } }: Run, run: RunEtcdctl): Promise<BackupAtEndpoints> => {
   const probe = { endpoints: desired.endpoints.map((endpoint) => ({ endpoint, name: '' })), from: [run] }
@@ -68,8 +65,8 @@ const lookAtEndpoints = async ({ inputs: { desired } }: Run, run: RunEtcdctl): P
   const first = seenAtEndpoints(answers, desired.health.expectClusterId)
   const { endpoint } = sourceEndpoint(first) ?? {}
   if (endpoint === undefined || first.cluster.clusterId === '') return first
-  const tried = await askEndpoint({ run, access: { endpoint } }, hashAt(FAR_FUTURE))
-  if (!tried.ok && authenticationRefusal(tried.reason)) return { ...first, denial: tried.reason }
+  const denial = await probeRootAccess(run, endpoint)
+  if (denial !== undefined) return { ...first, denial }
 
   const { divergence } = await compareData(comparableMembers(answers), dataQueries(probe))
   const seen = { ...first, cluster: { ...first.cluster, ...(divergence && { divergence }) } }
