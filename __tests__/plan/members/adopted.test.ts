@@ -190,6 +190,20 @@ it('says what the other tool does not know', () => {
   `)
 })
 
+it.each<[Partial<Layout>, boolean]>([
+  [{ dataDir: `/var/lib/${first.name}` }, true],
+  [{ serviceName: first.name }, true],
+  [{}, false],
+])("warns if a new member would get places with another one's name: %j", (places, isWarned) => {
+  const named: Build = (member) => {
+    const host = theirs()(member)
+    return { ...host, adopted: { ...host.adopted!, layout: { ...layoutFor(member), ...places } } }
+  }
+  const warningsFor = (observed: Observed) => (ready(plan(observed)).warnings ?? []).join()
+  expect(warningsFor(adding(w.bareHost, named)).includes("have that member's name in them")).toBe(isWarned)
+  expect(warningsFor(worldOf(rows, named, theirs(), lost()))).not.toContain("that member's name")
+})
+
 it.each([
   ['one beside a quorum', listing(stopped()), '3'],
   ['all', withoutQuorum(stopped(), stopped(), stopped()), '1 2 3'],
