@@ -2,13 +2,17 @@ import { execFileSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
 import { readAction, readGroups } from '../../script/generators/action-tables.js'
 import { OPERATION_WORDS } from '../../src/cluster/operations.js'
-import { helpText, answerWithoutRun } from '../../src/command-line/help.js'
+import { answerWithoutRun } from '../../src/command-line/help.js'
+import { inputsUsedBy } from '../../src/command-line/inputs-used.js'
 import { COMMANDS, INIT_FLAGS, parseProgramArguments } from '../../src/command-line/words.js'
-import { HIDDEN_INPUTS } from '../../src/inputs/table.js'
+import { HIDDEN_INPUTS, INPUT_NAMES } from '../../src/inputs/table.js'
 import { ACTION_YML } from '../inputs/setting.js'
 
+const tell = (words: readonly string[], env: NodeJS.ProcessEnv = {}, bare = words.length === 0) =>
+  answerWithoutRun(parseProgramArguments(words), { bare, atTerminal: false, env, version: '1.2.3' })
+
 describe('the help text', () => {
-  const help = helpText()
+  const help = tell(['help', 'inputs']).text
   const flow = help.replace(/\s+/g, ' ')
 
   it('has every input in the words, the groups and the order of action.yml', () => {
@@ -18,12 +22,13 @@ describe('the help text', () => {
       ...names,
     ])
     const shown = help
-      .slice(help.indexOf('What to do, and where:'), help.indexOf('Outputs, in'))
+      .slice(help.indexOf('What to do, and where:'), help.indexOf('Flags:'))
       .split('\n')
       .flatMap((line) => /^\S.*:$|^ {2}--\S+/.exec(line) ?? [])
     expect(shown.map((text) => text.replace(/^ {2}--(?:\[no-\])?/, ''))).toEqual(titles)
     for (const { description } of Object.values(inputs)) {
-      expect(flow).toContain(description.replaceAll('`', '').replace(/\s+/g, ' ').trim())
+      const words = description.replaceAll('`', '').replace(/\s+/g, ' ').trim()
+      for (const part of words.split(/the runner|^Secret\. /)) expect(flow).toContain(part)
     }
     expect(flow).toContain('--ssh-port VALUE (default: 22)')
     expect(flow).toContain('--[no-]canary (default: true)')
@@ -31,29 +36,55 @@ describe('the help text', () => {
 
   it('has every output', () => {
     const { outputs } = readAction(ACTION_YML)
-    for (const name of Object.keys(outputs))
-      expect(help.slice(help.indexOf('Outputs, in'))).toContain(`\n  ${name}\n`)
+    for (const name of Object.keys(outputs)) expect(tell(['help', 'outputs']).text).toContain(`\n  ${name}\n`)
   })
 
   it('never tells to put a secret on the command line', () => {
     for (const name of HIDDEN_INPUTS) expect(help).toContain(`  --${name} @FILE\n`)
   })
 
-  it('fits a terminal, but for what cannot be broken', () => {
-    const long = help.split('\n').filter((line) => line.length > 100 && line.trim().includes(' '))
-    expect(long).toEqual([])
+  it('fits on a screen of 24 lines with the prompt, and names every operation', () => {
+    const { text } = tell(['--help'])
+    expect(text.split('\n').length).toBeLessThanOrEqual(24)
+    for (const word of ['init', ...OPERATION_WORDS.filter((name) => !name.startsWith('plan-'))])
+      expect(text).toContain(`\n  ${word} `)
+  })
+
+  it.each([...COMMANDS, 'inputs', 'outputs'])(
+    'of %s fits 80 columns, but for what cannot be broken',
+    (word) => {
+      const { text, code } = tell(['help', word])
+      expect(code).toBe(0)
+      expect(text.split('\n').filter((line) => line.length > 80 && line.trim().includes(' '))).toEqual([])
+    },
+  )
+
+  it('of an operation explains its own inputs, names those for access, and has no others', () => {
+    const { text } = tell(['defrag', '--help'])
+    expect(text).toContain('\n  --defrag-threshold VALUE   (default: 40%)\n      defrag skips')
+    expect(text).toContain(' --ssh-jump')
+    expect(text).not.toMatch(/--(?:restore-from|snapshot-keep|etcd-args|exit-code)/)
+    expect(tell(['plan-defrag', '--help']).text).toContain('--exit-code')
+  })
+
+  it('of an input has its variable, and the operations that use it', () => {
+    expect(tell(['help', 'remove-data']).text).toMatchInlineSnapshot(`
+      "  --[no-]remove-data   (default: false)
+            true makes destroy delete the data of the members instead of setting it
+            aside.
+
+      As a variable: ETCD_DEPLOY_REMOVE_DATA. Used by destroy, plan-destroy.
+      "
+    `)
+    for (const name of INPUT_NAMES) expect(tell(['help', name]).text).toContain(name)
   })
 })
-
-const tell = (words: readonly string[], env: NodeJS.ProcessEnv = {}, bare = words.length === 0) =>
-  answerWithoutRun(parseProgramArguments(words), { bare, atTerminal: false, env, version: '1.2.3' })
 
 describe('what is told without a run', () => {
   it('is how to go on, in a few lines, where there is not a word, and the exit status says that nothing was done', () => {
     const { text, code } = tell([])
     expect(code).toBe(2)
-    expect(text).toContain('Usage: etcd-deploy OPERATION')
-    expect(text.split('\n').length).toBeLessThan(20)
+    expect(text).toBe(tell(['--help']).text)
   })
 
   it.each([[{ ETCD_DEPLOY_HOSTS: 'a' }], [{ INPUT_HOSTS: 'a' }]])(
@@ -89,24 +120,24 @@ describe('what is told without a run', () => {
   it.each(OPERATION_WORDS)('is what %s is about, with an example that its own reader takes', (operation) => {
     const { text, code } = tell([operation, '--help'])
     expect(code).toBe(0)
-    const [, call = ''] = /^ {2}etcd-deploy (.*)$/m.exec(text.replace('\\\n', '')) ?? []
-    const read = parseProgramArguments(call.split(/\s+/))
-    expect(read.faults).toEqual([])
-    expect(read.flags.get('operation')).toEqual([operation])
+    const calls = [...text.matchAll(/^ {2}etcd-deploy (.*)$/gm)]
+    expect(calls).not.toEqual([])
+    for (const [, call] of calls) {
+      const { faults, flags } = parseProgramArguments(call!.split(' '))
+      expect(faults).toEqual([])
+      expect(flags.get('operation')).toEqual([operation])
+      expect(['operation', ...Object.values(inputsUsedBy(operation)).flat()]).toEqual(
+        expect.arrayContaining([...flags.keys()]),
+      )
+    }
     expect(tell(['help', operation]).text).toBe(text)
   })
 
   it.each([
-    [['help', 'helth'], 'error: unknown operation: did you mean health?\n'],
-    [
-      ['help', 'frobnicate'],
-      `error: unknown operation; the operations are ${OPERATION_WORDS.join(', ')}, and etcd-deploy --help lists the flags\n`,
-    ],
+    [['help', 'helth'], 'error: there is no help on that: did you mean health?\n'],
+    [['help', 'frobnicate'], 'error: there is no help on that; etcd-deploy --help lists the operations\n'],
     [['helth'], 'error: unknown operation: did you mean health?\n'],
-    [
-      ['hunter22', '--hosts', 'a'],
-      `error: unknown operation; the operations are ${OPERATION_WORDS.join(', ')}, and etcd-deploy --help lists the flags\n`,
-    ],
+    [['hunter22', '--hosts', 'a'], 'error: unknown operation; etcd-deploy --help lists the operations\n'],
     [['completion'], 'error: completion needs the name of a shell: bash, zsh, fish\n'],
     [['completion', 'csh'], 'error: completion needs the name of a shell: bash, zsh, fish\n'],
   ])('%j is wrong', (words, text) => {

@@ -23,6 +23,7 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   'host/lock.ts': 'who holds the lock: its script cuts that off after 4096 bytes',
   'host/network.ts': 'the first line of what timeout says: what stands between two colons is gone over once',
   'command-line/help.ts': 'our own action.yml',
+  'command-line/completion.ts': 'our own action.yml',
   'init/describe.ts': 'names, paths and URLs of a unit, each anchored, one run',
   'init/request.ts': 'answers that somebody types at a terminal of their own, each anchored',
   'init/results.ts': 'a word of a command, anchored, one run',

@@ -1,82 +1,67 @@
-import { isPlanOnly, type OperationWord, OPERATION_WORDS } from '../cluster/operations.js'
-import action from '../inputs/action.json'
-import { HIDDEN_INPUTS, type InputName, variableOf, didYouMean, INPUT_NAMES } from '../inputs/table.js'
 import {
-  INIT_FLAGS,
-  OWN_FLAGS,
-  RESULTS_DIR,
-  SWITCHES,
-  COMMANDS,
-  needsNoValue,
-  type CommandLine,
-} from './words.js'
+  isOperationWord,
+  isPlanOnly,
+  type Operation,
+  operationAndMode,
+  type OperationWord,
+  OPERATION_WORDS,
+} from '../cluster/operations.js'
+import action from '../inputs/action.json'
+import {
+  DEFAULTS,
+  didYouMean,
+  HIDDEN_INPUTS,
+  INPUT_NAMES,
+  type InputName,
+  variableOf,
+} from '../inputs/table.js'
+import { completionScript, SHELL_NAMES } from './completion.js'
+import { inputsUsedBy } from './inputs-used.js'
+import { type CommandLine, INIT_FLAGS, OWN_FLAGS, RESULTS_DIR, SWITCHES } from './words.js'
 
-const HOSTS = '--hosts 192.168.1.1,192.168.1.2,192.168.1.3'
+interface Entry {
+  /** What it does, for its one line in the main help: at most 64 characters. */
+  readonly does: string
+  /** The words after the operation in each example. */
+  readonly examples: readonly string[]
+}
 
-/** A one-line description and an example call of each operation. */
-export const EXAMPLES: Readonly<Record<OperationWord, { readonly does: string; readonly call: string }>> = {
-  deploy: {
-    does: 'bootstraps or updates the cluster, one member at a time, and checks its health',
-    call: `etcd-deploy deploy ${HOSTS} \\\n      --ca-cert @ca.pem --ca-key @ca-key.pem`,
-  },
-  plan: {
-    does: 'shows what deploy would do, and changes nothing',
-    call: `etcd-deploy plan ${HOSTS} \\\n      --ca-cert @ca.pem --ca-key @ca-key.pem`,
-  },
+/** The operations in the order of the main help. Their inputs are in inputs-used.ts. */
+const ENTRIES: Readonly<Record<Operation, Entry>> = {
   health: {
-    does: 'checks every endpoint, and changes nothing',
-    call: `etcd-deploy health ${HOSTS}`,
+    does: 'checks every member, and fails unless all are healthy',
+    examples: ['', 'production --max-snapshot-age 26h', '--hosts 192.168.1.1,192.168.1.2,192.168.1.3'],
+  },
+  deploy: {
+    does: 'creates, changes or upgrades the cluster, one member at a time',
+    examples: ['', 'production --version 3.6.15'],
   },
   backup: {
-    does: 'takes a snapshot, checks it, and keeps the newest ones; restarts nothing',
-    call: `etcd-deploy backup ${HOSTS} \\\n      --snapshot-download backups`,
+    does: 'takes a snapshot, checks it, and keeps the newest ones',
+    examples: ['', 'production --snapshot-download ~/backups'],
   },
-  'plan-backup': {
-    does: 'shows where backup would take its snapshot, and changes nothing',
-    call: `etcd-deploy plan-backup ${HOSTS}`,
-  },
-  defrag: {
-    does: 'reclaims unused space in the databases, one member at a time, the leader last',
-    call: `etcd-deploy defrag ${HOSTS}`,
-  },
-  'plan-defrag': {
-    does: 'shows what defrag would do, and changes nothing',
-    call: `etcd-deploy plan-defrag ${HOSTS}`,
-  },
-  snapshots: {
-    does: 'lists the snapshots on all hosts, and changes nothing',
-    call: `etcd-deploy snapshots ${HOSTS}`,
+  snapshots: { does: 'lists the snapshots and the old data on all hosts', examples: [''] },
+  'restore-keys': {
+    does: 'writes keys of a snapshot into the running cluster',
+    examples: ['--restore-from latest --restore-keys /shop/'],
   },
   restore: {
     does: 'makes the hosts a cluster with the data of a snapshot',
-    call: `etcd-deploy restore ${HOSTS} \\\n      --ca-cert @ca.pem --ca-key @ca-key.pem --restore-from latest --confirm cdf818194e3a8c32`,
+    examples: ['--restore-from latest --confirm cdf818194e3a8c32'],
   },
-  'plan-restore': {
-    does: 'shows what restore would do, and what would be lost',
-    call: `etcd-deploy plan-restore ${HOSTS} \\\n      --ca-cert @ca.pem --restore-from latest`,
-  },
-  'restore-keys': {
-    does: 'writes keys of a snapshot that the running cluster lacks; stops nothing',
-    call: `etcd-deploy restore-keys ${HOSTS} \\\n      --restore-from latest --restore-keys /registry/secrets/shop/`,
-  },
-  'plan-restore-keys': {
-    does: 'shows which keys restore-keys would write, and changes nothing',
-    call: `etcd-deploy plan-restore-keys ${HOSTS} \\\n      --restore-from latest --restore-keys /registry/secrets/shop/`,
-  },
+  defrag: { does: 'reclaims unused space in the databases, one member at a time', examples: [''] },
   destroy: {
     does: 'stops and disables all members, and sets their data aside',
-    call: `etcd-deploy destroy ${HOSTS} --confirm cdf818194e3a8c32`,
-  },
-  'plan-destroy': {
-    does: 'shows what destroy would do, and changes nothing',
-    call: `etcd-deploy plan-destroy ${HOSTS}`,
+    examples: ['staging --confirm cdf818194e3a8c32'],
   },
 }
 
-const WIDTH = 100
+/** The columns of the smallest usual terminal. */
+const WIDTH = 80
+const INDENT = 6
 
-/** Breaks a text between words into lines of at most 100 columns, each indented by `indent` blanks. */
-export const wrapText = (text: string, indent = 0): readonly string[] => {
+/** Breaks a text between words into lines that fit a terminal, each indented by `indent` blanks. */
+const wrapText = (text: string, indent = 0): readonly string[] => {
   const lines: string[] = []
   let line = ''
   for (const word of text.split(/\s+/)) {
@@ -89,52 +74,52 @@ export const wrapText = (text: string, indent = 0): readonly string[] => {
   return [...lines, line].map((each) => ' '.repeat(indent) + each)
 }
 
-const INDENT = 6
+/** Joins blocks of lines into a page, with an empty line between them. Leaves out blocks without lines. */
+const helpPage = (...blocks: readonly (readonly string[])[]): string =>
+  `${blocks
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.join('\n'))
+    .join('\n\n')}\n`
 
-/** Returns the short help that a call without arguments prints. */
-export const usageText = (): string =>
-  [
-    ...usageLines(),
-    '',
-    'To write a workflow for new hosts or for a running cluster: etcd-deploy init',
-    'To look at a cluster, which changes nothing:',
-    `  ${EXAMPLES.health.call}`,
-    'etcd-deploy --help lists every input, etcd-deploy health --help is about that operation.',
-    '',
-  ].join('\n')
+const listedWord = (word: string, does: string): string => `  ${word.padEnd(14)}${does}`
 
-/** Returns the text of `--help`: usage, examples, and the inputs and outputs of action.yml. */
-export const helpText = (): string => {
-  const groups = new Map<string, typeof action.inputs>()
-  for (const input of action.inputs) groups.set(input.group, [...(groups.get(input.group) ?? []), input])
-  const inputs = [...groups].flatMap(([title, list]) => ['', `${title}:`, ...list.flatMap(inputLines)])
-  const outputs = action.outputs.flatMap(({ name, description }) => [
-    `  ${name}`,
-    ...wrapText(withoutBackticks(description), INDENT),
-  ])
-  return [
-    ...introLines(),
-    ...inputs,
-    '',
-    'Outputs, in etcd-deploy.env and the JSON report:',
-    ...outputs,
-    '',
-  ].join('\n')
+/** Returns the text of `--help`, and of a call without arguments. It fits on a screen of 24 lines. */
+const mainHelp = (): string =>
+  helpPage(
+    ['Usage: etcd-deploy OPERATION [CLUSTER] [--INPUT VALUE]...'],
+    [
+      listedWord('init', 'looks at hosts, and writes the files that describe the cluster'),
+      ...Object.entries(ENTRIES).map(([word, { does }]) => listedWord(word, does)),
+      listedWord('plan', 'shows what deploy would do; likewise plan-restore and so on'),
+    ],
+    wrapText('CLUSTER is a name in etcd-clusters.yml. With only one there, leave it out.'),
+    [
+      'etcd-deploy OPERATION --help   the inputs of one operation, and examples',
+      'etcd-deploy help WORD          inputs, outputs, replay, completion, or an input',
+    ],
+  )
+
+/** Returns the text of `OPERATION --help`: examples, and the inputs and flags that it uses. */
+const operationHelp = (word: OperationWord): string => {
+  const { operation } = operationAndMode(word)
+  const { does, examples } = ENTRIES[operation]
+  const plan = OPERATION_WORDS.find(
+    (other) => isPlanOnly(other) && operationAndMode(other).operation === operation,
+  )
+  const { own, access } = inputsUsedBy(word)
+  const preview = plan ? ` ${plan} shows what it would do, and changes nothing.` : ''
+  return helpPage(
+    [`Usage: etcd-deploy ${word} [CLUSTER] [--INPUT VALUE]...`],
+    wrapText(`${operation} ${does}.${preview}`),
+    ['Examples:', ...examples.map((words) => `  etcd-deploy ${word} ${words}`.trimEnd())],
+    ['Inputs:', ...inputsNamed(own).flatMap(inputLines)],
+    [
+      'It also uses these; etcd-deploy help INPUT explains each:',
+      ...wrapText(access.map((name) => `--${name}`).join(' '), 2),
+    ],
+    ownFlagLines(Object.keys(OWN_FLAGS).filter((name) => name !== 'exit-code' || isPlanOnly(word))),
+  )
 }
-
-/** Returns the text of `OPERATION --help`. */
-export const operationHelp = (operation: OperationWord): string =>
-  [
-    ...wrapText(`etcd-deploy ${operation} ${EXAMPLES[operation].does}.`),
-    '',
-    'Example:',
-    `  ${EXAMPLES[operation].call}`,
-    '',
-    ...ownFlagLines(),
-    '',
-    'etcd-deploy --help lists every input and output.',
-    '',
-  ].join('\n')
 
 /** Returns the text of `init --help`. */
 const initHelp = (): string =>
@@ -150,7 +135,7 @@ const initHelp = (): string =>
     '',
     'Examples:',
     '  etcd-deploy init',
-    `  etcd-deploy init ${HOSTS} \\\n      --ssh-private-key @id_ed25519 --ssh-known-hosts @known_hosts`,
+    `  etcd-deploy init --hosts 192.168.1.1,192.168.1.2,192.168.1.3 \\\n      --ssh-private-key @id_ed25519 --ssh-known-hosts @known_hosts`,
     '',
     'Flags:',
     ...Object.entries(INIT_FLAGS).flatMap(([name, flag]) => [
@@ -159,161 +144,107 @@ const initHelp = (): string =>
     ]),
     '',
     ...wrapText(
-      'Inputs such as --ssh-jump or --data-dir are flags too, and go into the workflow. etcd-deploy --help lists them.',
+      'Inputs such as --ssh-jump or --data-dir are flags too, and go into the workflow. etcd-deploy help inputs lists them.',
     ),
     '',
   ].join('\n')
 
-/** Returns the synopsis and the list of operations, which both the short and the full help show. */
-const usageLines = (): readonly string[] => [
-  'Usage: etcd-deploy OPERATION [--INPUT VALUE]...',
-  '       etcd-deploy init | replay REPORT | completion bash|zsh|fish | help [OPERATION] | version',
-  '',
-  ...wrapText(`Operations (${OPERATION_WORDS.filter(isPlanOnly).join(', ')} show what they would do):`),
-  ...OPERATION_WORDS.filter((name) => !isPlanOnly(name)).map(
-    (name) => `  ${name.padEnd(14)}${EXAMPLES[name].does}`,
-  ),
-]
+type Input = (typeof action.inputs)[number]
 
-/**
- * Returns the part of `--help` before the list of inputs: usage, examples, how inputs and results are passed,
- * and exit statuses.
- */
-const introLines = (): readonly string[] => [
-  ...wrapText(action.description),
-  '',
-  ...usageLines(),
-  '',
-  'Examples:',
-  ...OPERATION_WORDS.map((name) => `  ${EXAMPLES[name].call}`),
-  '',
-  ...wrapText(
-    `Every input below is a flag, --name=VALUE or --name VALUE; --name=@FILE reads the value from a file, and a repeated flag makes a list. ` +
-      `Inputs that are true or false can be written --name or --no-name. ` +
-      `A variable works too: ${variableOf('ssh-port')} is --ssh-port. ` +
-      `Secrets must come from a variable or a file: ${[...HIDDEN_INPUTS].map((name) => variableOf(name)).join(', ')}, or @FILE. ` +
-      'Host keys are checked against ~/.ssh/known_hosts, unless ssh-known-hosts is set.',
-  ),
-  '',
-  ...wrapText(
-    'Results are written to files only if --results-dir or ETCD_DEPLOY_RESULTS_DIR is set, or the variable CI, as CI systems do, or if an earlier run has left them: ' +
-      'etcd-deploy.env (outputs, for a shell), etcd-deploy-summary.md, etcd-deploy-junit.xml and a JSON report, in that folder or else in the ' +
-      'current folder. ETCD_DEPLOY_DEBUG=true prints more, NO_COLOR=1 without colour.',
-  ),
-  '',
-  ...wrapText(
-    'init writes a workflow for new hosts or for a running cluster: see etcd-deploy init --help. ' +
-      'replay makes the plan of a JSON report again, without a connection, and shows where it differs: so anyone who has the report can examine ' +
-      'what a run decided. completion prints the completions of a shell: eval "$(etcd-deploy completion bash)".',
-  ),
-  '',
-  ...ownFlagLines(),
-  '',
-  'Exit status: 0 when all is done and healthy, 1 when not, 2 when an input is invalid.',
-]
+const inputsNamed = (names: readonly string[]): readonly Input[] =>
+  action.inputs.filter(({ name }) => names.includes(name))
 
-/** Returns the help for the flags that are not inputs, such as `--json`. */
-const ownFlagLines = (): readonly string[] => [
+/** Returns the text of `help inputs`: how inputs are given, and all of them in the groups of action.yml. */
+const inputsHelp = (): string =>
+  helpPage(
+    wrapText(
+      'Every input is a flag, --name=VALUE or --name VALUE; --name=@FILE reads the value from a file, and a repeated flag makes a list. ' +
+        'Inputs that are true or false can be written --name or --no-name. ' +
+        `A variable works too: ${variableOf('ssh-port')} is --ssh-port. ` +
+        'Keys and passwords must come from @FILE or from a variable.',
+    ),
+    ...[...new Set(action.inputs.map(({ group }) => group))].map((title) => [
+      `${title}:`,
+      ...action.inputs.filter(({ group }) => group === title).flatMap(inputLines),
+    ]),
+    ownFlagLines(Object.keys(OWN_FLAGS)),
+  )
+
+/** Returns the text of `help INPUT`: what it means, its variable, and the operations that use it. */
+const inputHelp = (input: Input): string => {
+  const users = OPERATION_WORDS.filter((word) =>
+    Object.values(inputsUsedBy(word)).flat().includes(input.name),
+  )
+  const usedBy = users.length === 0 ? '' : ` Used by ${users.join(', ')}.`
+  return helpPage(inputLines(input), wrapText(`As a variable: ${variableOf(input.name)}.${usedBy}`))
+}
+
+/** Returns the text of `help outputs`: exit statuses, the files with results, and every output. */
+const outputsHelp = (): string =>
+  helpPage(
+    wrapText('Exit status: 0 when all is done and healthy, 1 when not, 2 when an input is invalid.'),
+    wrapText(
+      'Results are written to files only if --results-dir or ETCD_DEPLOY_RESULTS_DIR is set, or the variable CI, as CI systems do, or if an earlier run has left them: ' +
+        'etcd-deploy.env (outputs, for a shell), etcd-deploy-summary.md, etcd-deploy-junit.xml and a JSON report, in that folder or else in the ' +
+        'current folder. ETCD_DEPLOY_DEBUG=true prints more, NO_COLOR=1 without colour.',
+    ),
+    [
+      'Outputs, in etcd-deploy.env and the JSON report:',
+      ...action.outputs.flatMap(({ name, description }) => [`  ${name}`, ...descriptionLines(description)]),
+    ],
+  )
+
+const replayHelp = (): string =>
+  helpPage(
+    ['Usage: etcd-deploy replay REPORT'],
+    wrapText(
+      'replay makes the plan of a JSON report again, without a connection, and shows where it differs. So anyone who has the report can examine what a run decided.',
+    ),
+  )
+
+const completionHelp = (): string =>
+  helpPage(
+    [`Usage: etcd-deploy completion ${SHELL_NAMES.join('|')}`],
+    wrapText("completion prints a script that lets a shell complete words. In the shell's start-up file:"),
+    [
+      '  eval "$(etcd-deploy completion bash)"',
+      '  eval "$(etcd-deploy completion zsh)"',
+      '  etcd-deploy completion fish | source',
+    ],
+  )
+
+/** Returns the help for those of the flags that are not inputs, such as `--json`, which are named. */
+const ownFlagLines = (names: readonly string[]): readonly string[] => [
   'Flags:',
-  ...Object.entries(OWN_FLAGS).flatMap(([name, does]) => [
-    `  --${name}${name === RESULTS_DIR ? ' FOLDER' : name === 'help' ? ', -h' : ''}`,
-    ...wrapText(does, INDENT),
-  ]),
+  ...Object.entries(OWN_FLAGS)
+    .filter(([name]) => name !== 'help' && names.includes(name))
+    .flatMap(([name, does]) => [
+      `  --${name}${name === RESULTS_DIR ? ' FOLDER' : ''}`,
+      ...wrapText(does, INDENT),
+    ]),
 ]
 
 /** Returns the help for one input: its flag, default and description. */
-const inputLines = ({
-  name,
-  description,
-  default: text,
-}: (typeof action.inputs)[number]): readonly string[] => {
+const inputLines = ({ name, description }: Input): readonly string[] => {
   const note = HIDDEN_INPUTS.has(name as InputName) ? ' @FILE' : SWITCHES.has(name) ? '' : ' VALUE'
+  const text = DEFAULTS.get(name)
+  const flag = `  --${SWITCHES.has(name) ? '[no-]' : ''}${name}${note}`
+  const line = text ? `${flag}   (default: ${text})` : flag
   return [
-    `  --${SWITCHES.has(name) ? '[no-]' : ''}${name}${note}${text === undefined ? '' : `   (default: ${text})`}`,
-    ...wrapText(withoutBackticks(description), INDENT),
+    ...(line.length <= WIDTH ? [line] : [flag, ...wrapText(`(default: ${text})`, INDENT)]),
+    ...descriptionLines(description),
   ]
 }
 
-const withoutBackticks = (markdown: string): string => markdown.replaceAll('`', '')
-
-/** The generator of each shell's completion script. */
-const SHELLS: Readonly<Record<string, () => string>> = {
-  bash: () => bashCompletionScript(),
-  zsh: () => zshCompletionScript(),
-  fish: () => fishCompletionScript(),
-}
-
-export const SHELL_NAMES: readonly string[] = Object.keys(SHELLS)
-
-/** Returns the completion script for a shell, or undefined if the shell is not supported. */
-export const completionScript = (shell: string): string | undefined =>
-  Object.hasOwn(SHELLS, shell) ? SHELLS[shell]?.() : undefined
-
-/** Returns every flag that a shell can complete. */
-const completableFlags = (): readonly {
-  readonly name: string
-  readonly summary: string
-  readonly takesValue: boolean
-}[] => [
-  ...action.inputs.map(({ name, description }) => ({
-    name,
-    summary: firstSentence(description),
-    takesValue: !needsNoValue(name),
-  })),
-  ...[...SWITCHES].map((name) => ({ name: `no-${name}`, summary: `${name} is false`, takesValue: false })),
-  ...Object.entries(OWN_FLAGS).map(([name, summary]) => ({ name, summary, takesValue: !needsNoValue(name) })),
-  ...Object.entries(INIT_FLAGS).map(([name, { description }]) => ({
-    name,
-    summary: `For init. ${description}`,
-    takesValue: true,
-  })),
-]
-
-/** Returns a description up to its first `.`, `;` or `:`, without a shell's special characters. */
-const firstSentence = (markdown: string): string =>
-  (/^.*?(?:[.;:](?= )|$)/s.exec(markdown)?.[0] ?? '')
-    .replace(/[^\w ,./=@-]/g, '')
-    .replace(/\s+/g, ' ')
-    .trim()
-
-/** Returns every flag that a shell can complete, as `--name` words separated by blanks. */
-const completableFlagWords = (): string =>
-  completableFlags()
-    .map(({ name }) => `--${name}`)
-    .join(' ')
-
-const bashCompletionScript = (): string => `_etcd_deploy() {
-  local word=\${COMP_WORDS[COMP_CWORD]}
-  COMPREPLY=()
-  if [ "$COMP_CWORD" = 1 ] && [ "\${word#-}" = "$word" ]; then COMPREPLY=($(compgen -W '${COMMANDS.join(' ')}' -- "$word"))
-  elif [ "\${word#--}" != "$word" ]; then COMPREPLY=($(compgen -W '${completableFlagWords()}' -- "$word"))
-  elif [ "\${COMP_WORDS[1]}" = completion ]; then COMPREPLY=($(compgen -W '${SHELL_NAMES.join(' ')}' -- "$word"))
-  elif [ "\${word#@}" != "$word" ]; then COMPREPLY=($(compgen -f -P @ -- "\${word#@}"))
-  else COMPREPLY=($(compgen -f -- "$word")); fi
-}
-complete -F _etcd_deploy etcd-deploy
-`
-
-const zshCompletionScript = (): string => `#compdef etcd-deploy
-_etcd_deploy() {
-  _arguments '1:operation:(${COMMANDS.join(' ')})' \\
-${completableFlags()
-  .map(({ name, summary, takesValue }) => `    '*--${name}[${summary}]${takesValue ? ':value:_files' : ''}'`)
-  .join(' \\\n')}
-}
-compdef _etcd_deploy etcd-deploy
-`
-
-const fishCompletionScript = (): string =>
-  [
-    `complete -c etcd-deploy -n __fish_use_subcommand -f -a '${COMMANDS.join(' ')}'`,
-    `complete -c etcd-deploy -n '__fish_seen_subcommand_from completion' -f -a '${SHELL_NAMES.join(' ')}'`,
-    ...completableFlags().map(
-      ({ name, summary, takesValue }) =>
-        `complete -c etcd-deploy -l ${name} -d '${summary}'${takesValue ? ' -r' : ' -f'}`,
-    ),
-    '',
-  ].join('\n')
+/** Returns a description of action.yml as lines for a terminal, where nobody thinks of a runner. */
+const descriptionLines = (markdown: string): readonly string[] =>
+  wrapText(
+    markdown
+      .replaceAll('`', '')
+      .replaceAll('the runner', 'this machine')
+      .replace(/^Secret\. /, ''),
+    INDENT,
+  )
 
 /** An answer that needs no run. Its text is empty if the command line asks for more than that. */
 export interface Answer {
@@ -359,22 +290,30 @@ export const answerWithoutRun = (
     commandLine.flags.has(name) || Boolean(env[variableOf(name)] || env[`INPUT_${name.toUpperCase()}`])
   // In a pipeline, inputs without an operation are a deploy. A person who types that wants to know more.
   const namesNoWork = atTerminal ? !isSet('operation') : bare && !INPUT_NAMES.some(isSet)
-  return asksFor === 'run' && namesNoWork ? { text: usageText(), code: 2 } : successAnswer('')
+  return asksFor === 'run' && namesNoWork ? { text: mainHelp(), code: 2 } : successAnswer('')
 }
 
-const OPERATIONS_HINT = `the operations are ${OPERATION_WORDS.join(', ')}, and etcd-deploy --help lists the flags`
+const OPERATIONS_HINT = 'etcd-deploy --help lists the operations'
 
-/**
- * Returns the help for `init` or an operation, all help if `about` is empty, and a usage error for any other
- * word.
- */
+/** The pages of help that are not about an operation or an input, by the word after `help`. */
+const TOPICS: ReadonlyMap<string, () => string> = new Map([
+  ['', mainHelp],
+  ['help', mainHelp],
+  ['init', initHelp],
+  ['inputs', inputsHelp],
+  ['outputs', outputsHelp],
+  ['replay', replayHelp],
+  ['completion', completionHelp],
+])
+
+/** Returns the help for an operation, a topic or an input, and a usage error for any other word. */
 const helpAbout = (about: string): Answer => {
-  if (about === 'init') return successAnswer(initHelp())
-  const operation = OPERATION_WORDS.find((name) => name === about)
-  if (operation !== undefined) return successAnswer(operationHelp(operation))
-  if (about === '') return successAnswer(helpText())
-  const suggestion = didYouMean(about, OPERATION_WORDS)
-  return usageError(`unknown operation${suggestion || `; ${OPERATIONS_HINT}`}`)
+  if (isOperationWord(about)) return successAnswer(operationHelp(about))
+  const input = action.inputs.find(({ name }) => name === about)
+  const text = TOPICS.get(about)?.() ?? (input && inputHelp(input))
+  if (text !== undefined) return successAnswer(text)
+  const suggestion = didYouMean(about, [...OPERATION_WORDS, ...TOPICS.keys(), ...INPUT_NAMES])
+  return usageError(`there is no help on that${suggestion || `; ${OPERATIONS_HINT}`}`)
 }
 
 /** Returns an answer that prints the text and exits with status 0. */

@@ -33,9 +33,9 @@ const health = (): string[] => [
 ]
 
 test('helps, and tells its version', async () => {
-  const help = await startElsewhere({ words: ['--help'] })
+  const help = await startElsewhere({ words: ['deploy', '--help'] })
   expect(help.exitCode).toBe(0)
-  expect(help.log).toContain('Usage: etcd-deploy OPERATION [--INPUT VALUE]...')
+  expect(help.log).toContain('Usage: etcd-deploy deploy [CLUSTER] [--INPUT VALUE]...')
   expect(help.log).toContain('  --renew-before VALUE   (default: 30d)')
   const version = await startElsewhere({ words: ['--version'] })
   const { version: expected } = JSON.parse(

@@ -1,0 +1,57 @@
+import { describe, expect, it } from 'vitest'
+import { OPERATION_WORDS, type OperationWord } from '../../src/cluster/operations.js'
+import { inputsUsedBy } from '../../src/command-line/inputs-used.js'
+import { INPUT_NAMES, type InputName } from '../../src/inputs/table.js'
+import { deploy, problemsIn, readWith, type Texts } from '../inputs/setting.js'
+
+const usedBy = (word: OperationWord): readonly InputName[] => Object.values(inputsUsedBy(word)).flat()
+
+/** A value of each input that the reader of inputs takes for some operations only. */
+const VALUES: Partial<Record<InputName, string>> = {
+  'client-certificates': 'app=/nowhere/app',
+  layout: 'own',
+  'max-snapshot-age': '26h',
+  'restore-from': 'latest',
+  'allow-unhashed-snapshot': 'true',
+  'restore-leases': 'keep',
+  'cancel-restore': 'true',
+  'remove-data': 'true',
+  'remove-old-data': '30d',
+  'recover-space': 'true',
+  'force-new-cluster': 'etcd-192.168.1.1',
+}
+
+/** Returns inputs that are enough for an operation. */
+const enoughFor = (operation: OperationWord): Texts => ({
+  ...deploy,
+  operation,
+  confirm: 'cdf818194e3a8c32',
+  ...(operation.includes('restore') && { 'restore-from': 'latest' }),
+  ...(operation.includes('restore-keys') && { 'restore-keys': '/a/' }),
+})
+
+/** Checks whether the reader of inputs refuses an input, or says that it does nothing. */
+const isTurnedDown = (texts: Texts, name: InputName): boolean => {
+  const problems = problemsIn(texts)
+  return (problems.length > 0 ? problems : readWith(texts).warnings).some((line) =>
+    line.startsWith(`${name} `),
+  )
+}
+
+describe('the table of the inputs that each operation uses', () => {
+  it('has every input', () =>
+    expect(INPUT_NAMES.filter((name) => !OPERATION_WORDS.flatMap(usedBy).includes(name))).toEqual([
+      'operation',
+    ]))
+
+  it.each(OPERATION_WORDS)('agrees with the reader of inputs on %s', (word) => {
+    const names = Object.keys(VALUES) as InputName[]
+    const taken = names.filter((name) => !isTurnedDown({ ...enoughFor(word), [name]: VALUES[name]! }, name))
+    expect(names.filter((name) => usedBy(word).includes(name))).toEqual(taken)
+  })
+
+  it.each(OPERATION_WORDS)('has every input that %s asks for', (word) => {
+    const asked = problemsIn({ ...deploy, operation: word, hosts: '', 'ca-cert': '', 'ca-key': '' })
+    expect(usedBy(word)).toEqual(expect.arrayContaining(asked.map((line) => line.split(' ')[0])))
+  })
+})
