@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest'
 import { unitDifferences, wantedUnit } from '../../../src/plan/differences/unit.js'
+import { planKind } from '../../../src/plan/plan-kind.js'
+import { readyOf } from '../acts.js'
 import * as w from '../world.js'
+import { changed, planOf } from './worlds.js'
 
 const member = w.members[1]!
 const guarded = wantedUnit(w.desired, member)
@@ -21,4 +24,19 @@ it.each([
   expect(unitDifferences(w.desired.layout, unit, wanted, { isBootstrap: false })).toEqual([
     { aspect: 'unit', needsNoRestart: 'next-start', detail: `its unit: [Unit] AssertPathExists: ${said}` },
   ])
+})
+
+it.each([
+  ['666', 'root', true],
+  ['644', 'etcd', true],
+  ['644', 'root', false],
+  ['600', 'root', false],
+])('a unit with mode %s and owner %s changes nothing, and is warned of: %s', (mode, owner, isWarned) => {
+  const plan = planOf(
+    changed({ 1: ({ service }) => ({ service: { ...service, unit: { ...service.unit!, mode, owner } } }) }),
+  )
+  const path = '/etc/systemd/system/etcd.service'
+  const warning = `${member.name}: ${path} has mode 0${mode} and belongs to ${owner}, so another user could have systemd run anything as root; run chown root ${path} and chmod go-w ${path}; etcd need not be restarted`
+  expect(planKind(plan)).toBe('none')
+  expect(readyOf(plan).warnings ?? []).toEqual(isWarned ? [warning] : [])
 })

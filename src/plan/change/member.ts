@@ -2,6 +2,7 @@ import { type Desired, desiredFor } from '../../cluster/desired.js'
 import { type Member, hasPeerUrl } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
+import { unitPath } from '../../cluster/places.js'
 import type { MendsLinks } from '../../cluster/verdict.js'
 import { atCurrentAddress } from '../../etcd/settings.js'
 import { memberCertificateRequest } from '../../pki/issue.js'
@@ -148,14 +149,26 @@ const changeInOurLayout = (
     ],
     unit,
     rewritten: differences.some(({ aspect }) => aspect === 'unit'),
-    warnings: restarts
-      ? []
-      : inherited.map(
-          ({ problem, next }) =>
-            `${member.name} would not come back from its next restart: ${problem}; ${next}`,
-        ),
+    warnings: [
+      ...(restarts ? [] : inherited).map(
+        ({ problem, next }) =>
+          `${member.name} would not come back from its next restart: ${problem}; ${next}`,
+      ),
+      ...openUnitWarnings(desired, host).map((warning) => `${member.name}: ${warning}`),
+    ],
     notes: [...renewal.notes, ...dropInNotes(host)].map((note) => `${member.name}: ${note}`),
   }
+}
+
+/** Warns of a unit file that every user can write to, or that belongs to another user than root. */
+const openUnitWarnings = ({ layout }: Desired, { service }: HostObserved): readonly string[] => {
+  // The unit of a masked service is a link to /dev/null.
+  if (service.unit === undefined || service.loadState === 'masked') return []
+  const [{ mode, owner }, path] = [service.unit, unitPath(layout)]
+  return when(
+    owner !== 'root' || (Number.parseInt(mode, 8) & 0o002) !== 0,
+    `${path} has mode 0${mode} and belongs to ${owner}, so another user could have systemd run anything as root; run chown root ${path} and chmod go-w ${path}; etcd need not be restarted`,
+  )
 }
 
 /** Returns a reason to restart a member whose entry in the member list has another peer URL. */
