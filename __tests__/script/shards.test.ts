@@ -39,7 +39,7 @@ describe('the shards', () => {
       ['src/pki/issue.ts', 'src/runner/download.ts'],
       ['access', 'slow', 'tls-health'],
     ],
-    [['action.yml'], ['bootstrap', 'compat']],
+    [['action.yml'], ['bootstrap', 'compat', 'fleet']],
     [['docs/backup.md'], ['recovery']],
     [['docs/hosts.md', '__tests__/plan/checks/checks.test.ts'], []],
     [['__tests__/e2e/roll/cancel.test.ts'], ['roll']],

@@ -7,6 +7,7 @@ export const SHARDS = [
   'bootstrap',
   'compat',
   'data',
+  'fleet',
   'hosts',
   'kinds',
   'lab',
@@ -44,8 +45,9 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
   [/^src\/(pki\/|observe\/|cluster\/(health|verdict)|run\/verdict)/, ['tls-health']],
   [
     /^(src\/(inputs|command-line|ci|init|report)\/|action\.yml|node24\/|templates\/)/,
-    ['bootstrap', 'compat'],
+    ['bootstrap', 'compat', 'fleet'],
   ],
+  [/^src\/(fleet\/|terminal\/|.*clusters-file)|^\.github\/workflows\/fleet\.yml/, ['fleet']],
   [/^src\/runner\//, ['access']],
 
   [/^lab\/(kinds\/|lib\/virtual)/, ['kinds']],

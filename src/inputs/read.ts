@@ -251,8 +251,8 @@ export interface Inputs {
   readonly missingCa?: string
   /** The problem to report if the hosts show that this deploy needs `ca-key`; absent if it can sign. */
   readonly missingKey?: string
-  /** The variable that `version` came from, if it is known to come from one. */
-  readonly versionFrom?: string
+  /** Where each input that is set was set. Absent if all are the run's own inputs or flags. */
+  readonly origins?: Readonly<Partial<Record<string, string>>>
   /** Sentences the user should see though the run goes on. */
   readonly warnings: readonly string[]
 }
@@ -276,6 +276,8 @@ export interface InputOrigins {
   readonly empty?: Source['empty']
   /** The places of the inputs that came from etcd-clusters.yml. */
   readonly origins?: Readonly<Partial<Record<string, string>>>
+  /** The inputs that the run itself sets. */
+  readonly given?: Source['given']
 }
 
 /**
@@ -385,7 +387,15 @@ export const readInputs = (
   read: ReadInput,
   env: RunnerEnvironment,
   now: Date,
-  { problems: handedOver = [], secrets, from = {}, variables = {}, empty, origins = {} }: InputOrigins = {},
+  {
+    problems: handedOver = [],
+    secrets,
+    from = {},
+    variables = {},
+    empty,
+    origins = {},
+    given = [],
+  }: InputOrigins = {},
 ): Inputs => {
   const form = openForm(read, secrets, empty, Object.keys(origins))
   const { desired, sshProxy, authority, issuer, client } = readDesired(form, env, now)
@@ -417,7 +427,13 @@ export const readInputs = (
     commands: Object.freeze({ sshProxy, caSign: form.text('ca-sign-command').trim() }),
     ...(authority === undefined ? {} : { authority }),
     ...(issuer === undefined ? {} : { issuer }),
-    ...(variables['version'] === undefined ? {} : { versionFrom: variables['version'] }),
+    ...(Object.keys({ ...variables, ...origins }).length > 0 && {
+      origins: {
+        ...Object.fromEntries(given.map((name) => [name, 'an input of this run'])),
+        ...variables,
+        ...origins,
+      },
+    }),
     warnings: Object.freeze([...form.warnings]),
   })
 }

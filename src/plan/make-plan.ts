@@ -24,6 +24,7 @@ import { membersIn } from './stage.js'
 import { workFingerprint } from './steps/digest.js'
 import { observedAfter } from './steps/forecast.js'
 import { blockNewRisks } from './unset-inputs/release-and-token.js'
+import { withDroppedFlags } from './warnings/dropped-flags.js'
 import { withV2KeyChecks } from './warnings/v2-keys.js'
 import { withWeaknesses } from './warnings/weaknesses.js'
 
@@ -45,7 +46,7 @@ export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): P
   const plan = withUnfinishedRestore(checked, observed)
   if (plan.kind === 'blocked') return { ...first, plan }
   const step = {
-    plan: withClientNotes(withWeaknesses(plan, asked, observed), asked),
+    plan: withClientNotes(withWeaknesses(withDroppedFlags(plan, asked, observed), asked, observed), asked),
     target: first.target,
     observed,
   }

@@ -24,6 +24,7 @@ import { membersIn, stagesBeforeNextLook, type Stage } from '../plan/stage.js'
 import { certifiedIn } from '../plan/stages/planners.js'
 import { compareWithShown } from '../plan/steps/compare.js'
 import { planDigest, workFingerprint, isApprovedBy } from '../plan/steps/digest.js'
+import { withOrigins } from '../plan/unset-inputs/origins.js'
 import { withDependentEffects } from '../plan/warnings/dependents.js'
 import { planLines } from '../report/lines.js'
 import { mergeSentences, stageLines } from '../report/steps.js'
@@ -123,14 +124,14 @@ export const publishPlan = (
   observed: Observed,
   planned: PlanFor,
 ): string => {
-  const [{ target }, plan] = [planned, withDependentEffects(planned.plan, observed.hosts)]
-  const asked = inputs.desired
+  const [{ target }, { desired: asked, origins }] = [planned, inputs]
+  const plan = withOrigins(withDependentEffects(planned.plan, observed.hosts), { asked, observed, origins })
   progress.plan = shownPlan(plan)
   progress.recorded = recordFacts(asked, observed, startedAt)
   for (const line of planned.logLines) ci.info(line)
   const running = observed.cluster?.statuses?.map(({ version }) => version) ?? []
-  if (inputs.versionFrom !== undefined && staleVersionAdvice(asked.release.version, running) !== undefined)
-    ci.info(`version ${asked.release.version} comes from ${inputs.versionFrom}`)
+  if (plan.kind === 'blocked' && origins?.['version'] && staleVersionAdvice(asked.release.version, running))
+    ci.info(`version comes from ${origins['version']}`)
   const advice = asked.release.version === '' ? releaseWarning(target.release.version) : undefined
   if (advice !== undefined) ci.warning(advice)
   for (const line of planLines(plan)) ci.info(line)
