@@ -83,6 +83,7 @@ const hasThree = ({ wanted }: Cluster): boolean => wanted.members.length >= 3
 const EVENTS = {
   nothing: { runs: ['deploy'], allows: 'others', begin: () => [DEPLOY] },
   health: { runs: ['health'], allows: 'others', begin: () => [{ operation: 'health' }] },
+  status: { runs: ['status'], allows: 'others', begin: () => [{ operation: 'status' }] },
   snapshots: { runs: ['snapshots'], allows: 'others', begin: () => [{ operation: 'snapshots' }] },
   backup: {
     runs: ['backup'],

@@ -29,7 +29,7 @@ inputs:
   # 操作与目标
   operation: >-
     `deploy`：新建或更新集群，只修改有差异的部分，最后检查每个 endpoint。`plan`：显示 `deploy` 将要做什么，并给出供 `expect-plan` 使用的
-    SHA-256，不做任何修改。`health`：检查每个 endpoint，不做任何修改；只要有一个不健康就失败。`backup`：在一个健康的成员上创建快照，校验后保留，不重启任何成员。`defrag`：逐个成员回收数据库中未使用的空间，leader
+    SHA-256，不做任何修改。`health`：检查每个 endpoint，不做任何修改；只要有一个不健康就失败。`status`：与 `health` 相同，但不等待，只输出一张成员表格。`backup`：在一个健康的成员上创建快照，校验后保留，不重启任何成员。`defrag`：逐个成员回收数据库中未使用的空间，leader
     最后。`snapshots`：列出所有主机上的快照和旧数据。`restore`：用快照中的数据在这些主机上建立集群。`restore-keys`：把快照中的部分 key 写回运行中的集群。`destroy`：停止并禁用所有成员，把数据移到一旁保留。`plan-backup`、`plan-defrag`、`plan-restore`、`plan-restore-keys` 和 `plan-destroy` 只显示将要做什么。
   cluster: '`etcd-clusters.yml` 中某个集群的名称；此处未设置的输入都取自该文件。请先检出仓库。若设置了 `config` 且文件中只有一个集群，可以省略。'
   config: '描述各集群的文件的路径。只设置 `cluster` 时为 `etcd-clusters.yml`。'
@@ -38,7 +38,7 @@ inputs:
     或域名）。NAME 默认为 `etcd-ADDRESS`。只有 SSH 的地址、用户或端口不同时才需要 `ssh=`。对运行中的集群，新增一行即增加一个成员；行尾写 `leave`
     则移除该成员，并停止该主机上的 etcd。`#` 之后是注释。
   endpoints: >-
-    仅用于不经 SSH 的 `health` 和 `backup`，代替 `hosts`：客户端 URL，如 `https://192.168.1.1:2379`，每行一个，由 runner 使用
+    仅用于不经 SSH 的 `health`、`status` 和 `backup`，代替 `hosts`：客户端 URL，如 `https://192.168.1.1:2379`，每行一个，由 runner 使用
     `ca-cert`、`client-cert` 和 `client-key` 直接访问。
   allow-even-members: >-
     `true`：允许偶数个成员。偶数个成员的容错能力并不比少一个时更强（4 个和 3 个都只能容忍 1 个故障），所以 `deploy` 默认拒绝。

@@ -14,7 +14,8 @@ inputs:
     description: >-
       `deploy` bootstraps a new cluster or updates an existing one, changes only what differs, and finishes with a
       health check of every endpoint. `plan` shows what `deploy` would do, with a digest for `expect-plan`, and changes
-      nothing. `health` checks every endpoint, changes nothing, and fails unless all are healthy. `backup` takes a
+      nothing. `health` checks every endpoint, changes nothing, and fails unless all are healthy. `status` does the same
+      without waiting, and prints only a table of the members. `backup` takes a
       snapshot of a healthy member, verifies and keeps it, and restarts nothing. `defrag` reclaims unused space in the
       databases, one member at a time, the leader last. `snapshots` lists the snapshots and the old data on all hosts. `restore` makes the
       hosts a cluster with the data of a snapshot. `restore-keys` writes single keys of a snapshot into the running
@@ -36,7 +37,7 @@ inputs:
       member of its line and stops etcd there. `#` starts a comment.
   endpoints:
     description: >-
-      For `health` and `backup` without SSH, instead of `hosts`: client URLs such as `https://192.168.1.1:2379`, one
+      For `health`, `status` and `backup` without SSH, instead of `hosts`: client URLs such as `https://192.168.1.1:2379`, one
       per line, asked from the runner with `ca-cert`, `client-cert` and `client-key`.
   allow-even-members:
     description: >-

@@ -88,3 +88,9 @@ export const splitOnce = (line: string, separator: string): readonly [string, st
   const at = line.indexOf(separator)
   return at < 0 ? [line, ''] : [line.slice(0, at), line.slice(at + separator.length)]
 }
+
+/** A piece of a line, with the emphasis that it gets where there are colours. */
+export interface Toned {
+  readonly text: string
+  readonly tone?: 'strong' | 'faint' | 'good' | 'warning' | 'bad'
+}

@@ -29,12 +29,13 @@ spec:
     operation:
       description: "`deploy` bootstraps a new cluster or updates an existing one, changes only what differs, and finishes with
         a health check of every endpoint. `plan` shows what `deploy` would do, with a digest for `expect-plan`, and
-        changes nothing. `health` checks every endpoint, changes nothing, and fails unless all are healthy. `backup`
-        takes a snapshot of a healthy member, verifies and keeps it, and restarts nothing. `defrag` reclaims unused
-        space in the databases, one member at a time, the leader last. `snapshots` lists the snapshots and the old data
-        on all hosts. `restore` makes the hosts a cluster with the data of a snapshot. `restore-keys` writes single keys
-        of a snapshot into the running cluster. `destroy` stops and disables all members, and sets their data aside.
-        `plan-backup`, `plan-defrag`, `plan-restore`, `plan-restore-keys` and `plan-destroy` show what these would do."
+        changes nothing. `health` checks every endpoint, changes nothing, and fails unless all are healthy. `status`
+        does the same without waiting, and prints only a table of the members. `backup` takes a snapshot of a healthy
+        member, verifies and keeps it, and restarts nothing. `defrag` reclaims unused space in the databases, one member
+        at a time, the leader last. `snapshots` lists the snapshots and the old data on all hosts. `restore` makes the
+        hosts a cluster with the data of a snapshot. `restore-keys` writes single keys of a snapshot into the running
+        cluster. `destroy` stops and disables all members, and sets their data aside. `plan-backup`, `plan-defrag`,
+        `plan-restore`, `plan-restore-keys` and `plan-destroy` show what these would do."
       default: deploy
     cluster:
       description: The name of a cluster in `etcd-clusters.yml`, which then gives every input that is not set here. Check out
@@ -50,8 +51,8 @@ spec:
         removes the member of its line and stops etcd there. `#` starts a comment."
       default: ""
     endpoints:
-      description: "For `health` and `backup` without SSH, instead of `hosts`: client URLs such as `https://192.168.1.1:2379`,
-        one per line, asked from the runner with `ca-cert`, `client-cert` and `client-key`."
+      description: "For `health`, `status` and `backup` without SSH, instead of `hosts`: client URLs such as
+        `https://192.168.1.1:2379`, one per line, asked from the runner with `ca-cert`, `client-cert` and `client-key`."
       default: ""
     allow-even-members:
       description: "`true` allows an even number of hosts. An even number tolerates no more failures than one host fewer (4

@@ -1,4 +1,4 @@
-import { inert } from '../text.js'
+import { inert, type Toned } from '../text.js'
 import type { ErrorLog } from './port.js'
 
 const EVERY_MS = 10_000
@@ -38,6 +38,8 @@ export interface Style {
   readonly line: (text: string) => string
   readonly warning: (text: string) => string
   readonly error: (text: string) => string
+  /** Absent: the pieces of a line are printed as they are. */
+  readonly tones?: Readonly<Record<NonNullable<Toned['tone']>, (text: string) => string>>
 }
 
 const unstyled = (text: string): string => text
@@ -62,6 +64,10 @@ export const plainLog = ({
       return work()
     },
     info,
+    toned: (pieces) =>
+      print(
+        pieces.map(({ text, tone }) => ((tone && style.tones?.[tone]) ?? unstyled)(sanitize(text))).join(''),
+      ),
     progress: throttleLines(info),
     debugging,
     debug: (line) => {
@@ -89,6 +95,7 @@ export const COLOURS: Style = {
   line: (text) => (MARKS[/^ +([-+~])/.exec(text)?.[1] ?? ''] ?? String)(text),
   warning: yellow,
   error: (text) => bold(red(text)),
+  tones: { strong: bold, faint: ansiStyle(2, 22), good: green, warning: yellow, bad: red },
 }
 
 /**

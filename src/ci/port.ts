@@ -1,3 +1,5 @@
+import type { Toned } from '../text.js'
+
 /**
  * The values that the main step saves for the post step. The runner stores them in a file, so none may be a
  * secret.
@@ -19,6 +21,8 @@ export interface Log {
   group<T>(title: string, work: () => Promise<T>): Promise<T>
   /** Prints one line. */
   info(line: string): void
+  /** Prints one line from its pieces, in their colours. Absent in a log that never has colours. */
+  readonly toned?: (pieces: readonly Toned[]) => void
   /** Shows progress: updated in place on a terminal, printed now and then elsewhere. */
   progress(line: string): void
   /** True if debug output is on. */

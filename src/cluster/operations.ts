@@ -4,6 +4,8 @@
 export interface Modes {
   readonly deploy: 'plan' | 'do'
   readonly health: 'do'
+  /** `health` that does not wait, and prints only its table. */
+  readonly status: 'do'
   readonly backup: 'plan' | 'do'
   readonly defrag: 'plan' | 'do'
   readonly snapshots: 'do'
@@ -34,6 +36,19 @@ export interface OperationNeeds {
   readonly judgesHealth: boolean
 }
 
+const HEALTH_CHECK: OperationNeeds = {
+  hosts: 'reachable',
+  endpoints: true,
+  locks: false,
+  ca: false,
+  configuresMembers: false,
+  reportsChange: false,
+  judgesHealth: true,
+}
+
+/** Checks whether an operation does nothing but check the health: `health` and `status`. */
+export const isHealthCheck = (operation: Operation): boolean => OPERATIONS[operation] === HEALTH_CHECK
+
 export const OPERATIONS: Readonly<Record<Operation, OperationNeeds>> = {
   deploy: {
     hosts: 'all',
@@ -44,15 +59,8 @@ export const OPERATIONS: Readonly<Record<Operation, OperationNeeds>> = {
     reportsChange: true,
     judgesHealth: true,
   },
-  health: {
-    hosts: 'reachable',
-    endpoints: true,
-    locks: false,
-    ca: false,
-    configuresMembers: false,
-    reportsChange: false,
-    judgesHealth: true,
-  },
+  health: HEALTH_CHECK,
+  status: HEALTH_CHECK,
   // A backup matters even more when a member is down.
   backup: {
     hosts: 'reachable',
@@ -122,6 +130,7 @@ export const OPERATION_WORDS = [
   'deploy',
   'plan',
   'health',
+  'status',
   'backup',
   'plan-backup',
   'defrag',
@@ -140,6 +149,7 @@ const WORDS: Readonly<Record<OperationWord, Asked>> = {
   deploy: { operation: 'deploy', mode: 'do' },
   plan: { operation: 'deploy', mode: 'plan' },
   health: { operation: 'health', mode: 'do' },
+  status: { operation: 'status', mode: 'do' },
   backup: { operation: 'backup', mode: 'do' },
   'plan-backup': { operation: 'backup', mode: 'plan' },
   defrag: { operation: 'defrag', mode: 'do' },

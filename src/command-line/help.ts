@@ -28,6 +28,7 @@ interface Entry {
 
 /** The operations in the order of the main help. Their inputs are in inputs-used.ts. */
 const ENTRIES: Readonly<Record<Operation, Entry>> = {
+  status: { does: 'shows the members in a table, without waiting for them', examples: ['', 'production'] },
   health: {
     does: 'checks every member, and fails unless all are healthy',
     examples: ['', 'production --max-snapshot-age 26h', '--hosts 192.168.1.1,192.168.1.2,192.168.1.3'],

@@ -102,6 +102,10 @@ const USED: Readonly<Record<Operation, InputsUsed>> = {
     own: [...VERDICT, 'expect-cluster-id', 'commit-probe', 'max-snapshot-age', 'client-certificates'],
     access: [...ON_HOSTS, ...LOGIN, ...CLIENT, ...SIGNER, ...RELEASE, 'renew-before', 'snapshot-dir'],
   },
+  status: {
+    own: ['max-latency', 'expect-cluster-id', 'commit-probe', 'max-snapshot-age'],
+    access: [...ON_HOSTS, ...LOGIN, ...CLIENT, ...RELEASE, 'renew-before', 'snapshot-dir'],
+  },
   backup: {
     own: [...NEW_SNAPSHOT, ...APPROVAL, 'remove-old-data'],
     access: [...ON_HOSTS, ...LOGIN, ...CLIENT, ...RELEASE],

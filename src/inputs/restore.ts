@@ -137,6 +137,9 @@ const checkBackupByEndpoints = (form: Form): void => {
     if (form.isSet(input)) form.warnUnused(input, 'a backup with endpoints deletes nothing')
 }
 
+/** The operations that take the inputs of another one. */
+const SAME_INPUTS_AS: Partial<Record<Operation, Operation>> = { 'restore-keys': 'restore', status: 'health' }
+
 /** The inputs that only one operation uses. */
 const USED_BY: readonly (readonly [InputName, Operation, 'switch'?])[] = [
   ['restore-from', 'restore'],
@@ -164,7 +167,7 @@ export const readOperationSpecificInputs = (
   'restore' | 'destroy' | 'maxSnapshotAgeMs' | 'allowV2Loss' | 'cancelRestore' | 'removeOldDataMs'
 > => {
   if (asked === undefined) return {}
-  const operation = asked.operation === 'restore-keys' ? 'restore' : asked.operation
+  const operation = SAME_INPUTS_AS[asked.operation] ?? asked.operation
   for (const [input, user, isSwitch] of USED_BY) {
     const isUsed = user === operation || (user === 'restore-keys' && operation === 'restore')
     if (!isUsed && (isSwitch ? form.ask(input, parseBoolean) : form.isSet(input)))

@@ -161,6 +161,7 @@ const OPERATION_PLANNERS: Readonly<
 > = {
   deploy: undefined,
   health: undefined,
+  status: undefined,
   backup: planBackup,
   defrag: planDefrag,
   snapshots: undefined,

@@ -1,5 +1,6 @@
 import type { CaStep } from '../cluster/desired.js'
 import { type HealthVerdict, problemTexts } from '../cluster/health.js'
+import type { ClusterStatus } from '../cluster/status.js'
 import { type ReportedFailure, failureText, errorClause, Failure } from '../failure.js'
 import { aspectTitle } from '../plan/blocked.js'
 import { planRun } from '../plan/make-plan.js'
@@ -21,6 +22,7 @@ import { planDigest } from '../plan/steps/digest.js'
 import { withDependentEffects } from '../plan/warnings/dependents.js'
 import { planLines } from './lines.js'
 import type { Outcome, RunResults } from './outcome.js'
+import { statusAtAGlance } from './status-table.js'
 
 /**
  * A plan in the report and the output `plan`. `summary` and `steps` cover the run, the rest its first step.
@@ -170,6 +172,8 @@ export interface ReportDocument {
   readonly defragmented: RunResults['defragmented'] | null
   readonly phases: RunResults['phases'] | null
   readonly verdict: VerdictDocument | null
+  /** What the table of `health` and `status` shows. Only these have it, and only with a verdict. */
+  readonly status?: ClusterStatus | undefined
   readonly plan: PlanDocument | null
   readonly planDigest: string | null
   readonly writeGap: RunResults['writeGap'] | null
@@ -211,6 +215,7 @@ export const reportDocument = (outcome: Outcome): ReportDocument => ({
   defragmented: outcome.defragmented ?? null,
   phases: outcome.phases ?? null,
   verdict: outcome.verdict ? { ...outcome.verdict, problems: problemTexts(outcome.verdict.problems) } : null,
+  ...(outcome.readings && { status: statusAtAGlance(outcome) }),
   plan: outcome.plan ? planJson(outcome.plan) : null,
   planDigest: outcome.planDigest ?? null,
   writeGap: outcome.writeGap ?? null,

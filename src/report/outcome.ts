@@ -5,6 +5,7 @@ import type { OperationWord } from '../cluster/operations.js'
 import type { MemberSeen, PhaseSpan, RollProgress } from '../cluster/roll-phase.js'
 import type { Defragmented } from '../cluster/sizes.js'
 import type { DestroyAsked, Restored, SnapshotListing } from '../cluster/snapshots.js'
+import type { Readings } from '../cluster/status.js'
 import type { ReportedFailure } from '../failure.js'
 import type { ShownPlan } from '../plan/plan.js'
 import type { Recorded } from '../plan/record.js'
@@ -81,6 +82,8 @@ export interface RunResults {
   readonly phases?: readonly PhaseSpan[] | undefined
   /** The health verdict; absent if the run stopped before it. */
   readonly verdict?: HealthVerdict | undefined
+  /** What `health` or `status` has read besides etcd's answers; absent for other operations. */
+  readonly readings?: Readings | undefined
   /** The plan; absent for `health`, and if the run stopped before planning. */
   readonly plan?: ShownPlan | undefined
   /** The data that the plan was made from. */

@@ -9,6 +9,7 @@ import { renderJunit } from '../report/junit.js'
 import { finalSentence } from '../report/lines.js'
 import type { Outcome } from '../report/outcome.js'
 import { renderOutputs } from '../report/outputs.js'
+import { statusLines } from '../report/status-table.js'
 import { renderSummary } from '../report/summary.js'
 
 /** The destinations of a run's results. */
@@ -42,6 +43,10 @@ export const publishOutcome = async (
   if (withSummary)
     await writeOrWarn(ci, 'the job summary', () => ci.summary(renderSummary({ ...outcome, reportPath })))
   await writeOrWarn(ci, 'the JUnit report', () => ci.testReport(renderJunit(outcome)))
+  for (const pieces of statusLines(outcome)) {
+    if (ci.toned) ci.toned(pieces)
+    else ci.info(pieces.map(({ text }) => text).join(''))
+  }
   if (outcome.failure === undefined) ci.info(finalSentence(outcome))
   else ci.fail(finalSentence(outcome))
 }

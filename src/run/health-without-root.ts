@@ -62,6 +62,7 @@ export const healthWithoutRoot = async (run: Run, sessions: readonly HostSession
       onWaiting: (text) => run.ci.info(`waiting up to ${formatDuration(desired.health.timeoutMs)}: ${text}`),
     }).finally(() => ports.forEach((port) => port.close()))
     run.progress.verdict = verdict
+    run.progress.readings = { from: 'metrics', members: [] }
     for (const line of verdictLines(verdict)) run.ci.info(line)
     logWarnings(run, verdict)
     if (!verdict.healthy) throw failureByMetrics(run, verdict, { metricsUrl, refusals })

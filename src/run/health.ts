@@ -1,11 +1,12 @@
 import type { HealthVerdict } from '../cluster/health.js'
 import type { Site } from '../host/site.js'
+import { daysLeft } from '../pki/trust.js'
 import { healthWithoutRoot } from './health-without-root.js'
 import { issueClientCertificates } from './materials.js'
-import type { Run } from './run.js'
+import { type Run, runFor } from './run.js'
 import { withRunnerTools } from './runner-tools.js'
 import { withLocatedMembers } from './sessions.js'
-import { checkSnapshotAge } from './snapshots.js'
+import { checkSnapshotAge, findNewestSnapshot, startSnapshotLists } from './snapshots.js'
 import { isClusterStopped } from './stopped.js'
 import { unfinishedRestoreWarning } from './unfinished-restore.js'
 import {
@@ -28,9 +29,15 @@ import {
  * `commit-probe` is set. Throws Failure if the cluster is not healthy.
  */
 export const healthFromRunner = (run: Run): Promise<void> =>
-  withRunnerTools(run, async ({ etcdctl }) => {
+  withRunnerTools(run, async ({ etcdctl, served }) => {
     const endpoints = run.inputs.desired.endpoints.map((endpoint) => ({ endpoint, name: '' }))
-    await gateOnHealth(run, { endpoints, from: [etcdctl], mayLackRights: true })
+    await gateOnHealth(run, { endpoints, from: [etcdctl], mayLackRights: true }).finally(async () => {
+      const members = (await served).map((pem, index) => ({
+        of: endpoints[index]!.endpoint,
+        certificateDaysLeft: daysLeft(pem, run.startedAt),
+      }))
+      run.progress.readings = { from: 'endpoints', members }
+    })
     await probeCommitsFromRunner(run, etcdctl)
   })
 
@@ -44,10 +51,17 @@ export const health = (asked: Run): Promise<void> =>
     ? healthFromRunner(asked).then(() => issueClientCertificates(asked, []))
     : withLocatedMembers(asked, healthFromHosts, (sessions) => healthWithoutRoot(asked, sessions))
 
+/** Runs the operation `status`: `health` with one look, whatever `health-timeout` says. */
+export const healthWithoutWaiting = (run: Run): Promise<void> => {
+  const { desired } = run.inputs
+  return health(runFor(run, { ...desired, health: { ...desired.health, timeoutMs: 0 } }))
+}
+
 /** Checks the health with etcdctl on the hosts, as root. Throws Failure if the cluster is not healthy. */
 const healthFromHosts = async (run: Run, sites: readonly Site[]): Promise<void> => {
   const running = inspectRunningMembers(run, sites)
   const unfinished = unfinishedRestoreWarning(sites)
+  const lists = startSnapshotLists(run, sites)
   let first: ReturnType<typeof readPeerLinks> | undefined
   const whileComparing = ({ endpoints }: HealthVerdict): void => {
     first = readPeerLinks(endpoints, sites)
@@ -58,13 +72,15 @@ const healthFromHosts = async (run: Run, sites: readonly Site[]): Promise<void> 
       isStopped: () => isClusterStopped(run, sites),
       checkRaft: raftMembershipCheck(sites),
     }).finally(async () => {
-      noteCertificateDays(run, (await running).certificates)
+      const { certificates, readings: members } = await running
+      noteCertificateDays(run, certificates)
+      run.progress.readings = { from: 'hosts', members, snapshots: await findNewestSnapshot(run, lists) }
     }),
   )
   const warning = await unfinished
   if (warning !== undefined) run.ci.warning(warning)
   await checkLinks(run, sites, { strict: false, first })
   await probeCommits(run, sites, (await running).requestMs)
-  await checkSnapshotAge(run, sites)
+  await checkSnapshotAge(run, lists)
   await issueClientCertificates(run, sites)
 }

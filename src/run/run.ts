@@ -62,8 +62,14 @@ export interface NewRun {
 
 const NO_RESULTS: RunResults = { changed: false, commitLatencies: [] }
 
+/** Returns a log whose ordinary lines and titles appear only in debug output. */
+const withoutRoutineLines = (ci: Ci): Ci =>
+  ci.debugging ? ci : { ...ci, info: () => undefined, group: (_, work) => work() }
+
 /** Creates a run that has not done anything yet. */
-export const newRun = ({ ci, inputs, place, startedAt, signal, abort, keepSecret }: NewRun): Run => {
+export const newRun = ({ ci: log, inputs, place, startedAt, signal, abort, keepSecret }: NewRun): Run => {
+  // `status` has its table to say what it found.
+  const ci = inputs.desired.operation === 'status' ? withoutRoutineLines(log) : log
   const phases = new Phases()
   const progress: Progress = { ...NO_RESULTS, at: 'before its first part' }
   const live = makeActivityReporter((text, ms) => ci.progress(`${text} (${formatDuration(ms)} so far)`))

@@ -26,6 +26,8 @@ export interface RunnerTools {
   readonly etcdctl: RunEtcdctl
   /** A private temporary folder, which is removed after the work. */
   readonly folder: string
+  /** The certificate that each endpoint serves, as PEM; empty if it showed none. Never rejects. */
+  readonly served: Promise<readonly string[]>
 }
 
 /**
@@ -52,7 +54,7 @@ export const withRunnerTools = async (
       const files = { ca: caFile, certificate: secrets.clientCert && certFile, key: keyFile }
       const etcdctl: RunEtcdctl = ([, ...words], timeoutMs) =>
         runEtcdctlHere(withClientFiles([program, ...words], files), timeoutMs, etcdLoginOf(run.inputs))
-      return work({ etcdctl, folder })
+      return work({ etcdctl, folder, served })
     })
     noteCertificateDays(
       run,

@@ -1,6 +1,6 @@
 import { stayingAndLeavingMembers } from '../cluster/desired.js'
 import { groupBy } from '../cluster/group-by.js'
-import { type Operation, OPERATIONS } from '../cluster/operations.js'
+import { isHealthCheck, type Operation, OPERATIONS } from '../cluster/operations.js'
 import { Failure, errorSentence } from '../failure.js'
 import { isOutputSafeToLog } from '../host/harmless.js'
 import { holdLock } from '../host/lock.js'
@@ -92,7 +92,7 @@ const isRootSession = ({ whyNotRoot }: HostSession): boolean => whyNotRoot === u
 
 /** Warns of the hosts on which sudo records the streams of commands, unless no secret passes there. */
 const warnOfSudoLogs = ({ ci, inputs }: Run, sessions: readonly HostSession[]): void => {
-  if (['health', 'snapshots'].includes(inputs.desired.operation) && !inputs.desired.etcdUser) return
+  if (['health', 'status', 'snapshots'].includes(inputs.desired.operation) && !inputs.desired.etcdUser) return
   const recording = stayingAndLeavingMembers(inputs.desired).flatMap(({ name, ssh: { user } }) => {
     const streams = sessions.find(({ member }) => member === name)?.sudoRecords
     return streams ? { name, user, streams } : []
@@ -266,7 +266,7 @@ export const withLocatedMembers = (asked: Run, work: HostWork, withoutRoot?: Wor
   const findAndWork: Work<void> = async (opened, openedForCleanup) => {
     const located = await findMembers(asked, opened).catch(async (error: unknown) => {
       // Any failure of `health` is explained below.
-      throw operation === 'health' ? error : await explainUnfinishedRestore(asked, opened, error)
+      throw isHealthCheck(operation) ? error : await explainUnfinishedRestore(asked, opened, error)
     })
     const [run, { sites }] = [runFor(asked, located.desired), located]
     const doWork = (): Promise<void> => work(run, sites, overSessions(sites, openedForCleanup))
@@ -276,7 +276,7 @@ export const withLocatedMembers = (asked: Run, work: HostWork, withoutRoot?: Wor
   }
   const explained: Work<void> = (opened, openedForCleanup) =>
     findAndWork(opened, openedForCleanup).catch(async (error: unknown) => {
-      throw operation === 'health' ? await explainUnfinishedRestore(asked, opened, error) : error
+      throw isHealthCheck(operation) ? await explainUnfinishedRestore(asked, opened, error) : error
     })
   return hosts === 'all' ? withSessions(asked, explained) : withReachable(asked, explained, withoutRoot)
 }

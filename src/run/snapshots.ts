@@ -1,15 +1,18 @@
 /** The operation `snapshots`, and the check of `max-snapshot-age`. Neither needs a running etcd. */
 import { stayingAndLeavingMembers } from '../cluster/desired.js'
 import { ageAt, type SnapshotListing, type StoredSnapshot } from '../cluster/snapshots.js'
+import type { SnapshotSearch } from '../cluster/status.js'
 import { errorSentence } from '../failure.js'
 import { listSnapshots } from '../host/stored-snapshots.js'
 import {
+  newestCompleteSnapshot,
   ownSnapshotsNewestFirst,
   requireRecentSnapshot,
   storedSnapshot,
 } from '../plan/restore/choose-snapshot.js'
 import { oldDataLines, snapshotLines } from '../report/snapshots.js'
 import type { HostSession } from '../ssh/port.js'
+import { undefinedIfLate } from '../time/abort.js'
 import { formatAge } from '../time/format.js'
 import { findOldData } from './locate/old-data.js'
 import type { Run } from './run.js'
@@ -40,14 +43,59 @@ export const snapshotsForPlan = async (
   }
 }
 
+/** The snapshots of each host, or why it could not list them. None rejects. */
+type SnapshotLists = readonly Promise<PromiseSettledResult<readonly StoredSnapshot[]>>[]
+
+/** Asks each host for its snapshots, and does not wait for the answers. */
+export const startSnapshotLists = (
+  { inputs: { desired } }: Run,
+  sessions: readonly HostSession[],
+): SnapshotLists =>
+  sessions.map(
+    async (session) => (await Promise.allSettled([storedSnapshotsOn(session, desired.snapshot.dir)]))[0],
+  )
+
+/** How long a health check that has its verdict waits for a list: a network file system may hang. */
+const LIST_PATIENCE_MS = 2000
+
+/**
+ * Finds the newest complete snapshot of the cluster in the health verdict, or of any if that has no ID. A host
+ * that fails or is late counts as not read. Never rejects.
+ */
+export const findNewestSnapshot = async (
+  { inputs: { desired }, progress, startedAt, signal }: Run,
+  lists: SnapshotLists,
+): Promise<SnapshotSearch> => {
+  const patienceMs = signal.aborted ? 0 : LIST_PATIENCE_MS
+  const answers = await Promise.all(lists.map((list) => undefinedIfLate(list, patienceMs)))
+  const read = answers.flatMap((answer) => (answer?.status === 'fulfilled' ? [answer.value] : []))
+  const found = newestCompleteSnapshot(
+    read.flat(),
+    progress.verdict?.clusterId ?? '',
+    startedAt.toISOString(),
+  )
+  return {
+    dir: desired.snapshot.dir,
+    hosts: desired.members.length,
+    hostsRead: read.length,
+    newest: found
+      ? {
+          time: found.time,
+          member: found.member,
+          path: found.path,
+          size: found.size,
+          clusterId: found.clusterId,
+        }
+      : null,
+  }
+}
+
 /** Lists the snapshots for the report. Warns of hosts that cannot be read, and throws Failure if none can. */
 const collectSnapshots = async (
   { ci, inputs: { desired }, progress, signal }: Run,
-  sessions: readonly HostSession[],
+  asked: SnapshotLists,
 ): Promise<readonly StoredSnapshot[]> => {
-  const answers = await Promise.allSettled(
-    sessions.map((session) => storedSnapshotsOn(session, desired.snapshot.dir)),
-  )
+  const answers = await Promise.all(asked)
   signal.throwIfAborted()
   const lists = answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []))
   for (const answer of answers) {
@@ -66,7 +114,9 @@ const collectSnapshots = async (
  */
 export const listSnapshotsAndOldData = (run: Run): Promise<void> =>
   withReachable(run, async (sessions) => {
-    const found = await run.part('List the snapshots', () => collectSnapshots(run, sessions))
+    const found = await run.part('List the snapshots', () =>
+      collectSnapshots(run, startSnapshotLists(run, sessions)),
+    )
     for (const line of snapshotLines(found)) run.ci.info(line)
     const { found: oldData } = await run.part('List the old data', () => findOldData(run, sessions))
     run.progress.oldData = oldData
@@ -77,13 +127,13 @@ export const listSnapshotsAndOldData = (run: Run): Promise<void> =>
  * If `max-snapshot-age` is set, logs the cluster's newest snapshot, and lists all for the report. Throws
  * Failure if the cluster of the health verdict has none within that age.
  */
-export const checkSnapshotAge = async (run: Run, sessions: readonly HostSession[]): Promise<void> => {
+export const checkSnapshotAge = async (run: Run, lists: SnapshotLists): Promise<void> => {
   const { maxSnapshotAgeMs: maxAgeMs, snapshot } = run.inputs.desired
   if (maxAgeMs === undefined) return
   await run.part('Check the age of the snapshots', async () => {
     const now = run.startedAt.toISOString()
     const wanted = { clusterId: run.progress.verdict?.clusterId ?? '', dir: snapshot.dir, maxAgeMs, now }
-    const newest = requireRecentSnapshot(await collectSnapshots(run, sessions), wanted)
+    const newest = requireRecentSnapshot(await collectSnapshots(run, lists), wanted)
     run.ci.info(
       `the newest snapshot is ${formatAge(ageAt(newest, now))} old: ${newest.path} on ${newest.member}`,
     )

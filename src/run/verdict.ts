@@ -12,10 +12,12 @@ import { type Member, portOf } from '../cluster/member.js'
 import { OPERATIONS } from '../cluster/operations.js'
 import { type Discovery, tlsFilePaths } from '../cluster/places.js'
 import type { AtOdds } from '../cluster/raft-members.js'
+import type { MemberReading } from '../cluster/status.js'
 import { judgeClusterHealth, withDataComparison, withRaftMismatches } from '../cluster/verdict.js'
 import { requestTimeoutMs } from '../etcd/etcdctl.js'
 import { databaseQuota } from '../etcd/flags.js'
 import { judgeInForce } from '../etcd/in-force.js'
+import { quotaInSettings } from '../etcd/quota.js'
 import { knownSettings } from '../etcd/settings.js'
 import { isOurUnit } from '../etcd/unit.js'
 import { errorClause, Failure, type FailureFacts, kindsOf } from '../failure.js'
@@ -276,7 +278,7 @@ export const logWarnings = ({ ci, inputs: { desired } }: Run, verdict: HealthVer
   const warnings = healthWarnings(verdict, {
     // The flags of a cluster that is checked only through `endpoints` are unknown.
     quotaOf: (member) => (desired.members.length > 0 ? databaseQuota(desired, member) : undefined),
-    knowsListeners: desired.members.length > 0 && ['deploy', 'health'].includes(desired.operation),
+    knowsListeners: desired.members.length > 0 && ['deploy', 'health', 'status'].includes(desired.operation),
     // A deploy gives this advice for the requested release instead.
     releaseWarning: !OPERATIONS[desired.operation].configuresMembers ? releaseWarning : () => undefined,
   })
@@ -291,7 +293,7 @@ export const unhealthyFailure = ({ inputs: { desired } }: Run, verdict: HealthVe
   const failure = new Failure({
     // Waiting heals neither different data nor an outdated membership.
     what:
-      divergence === undefined && !isOld
+      divergence === undefined && !isOld && desired.health.timeoutMs > 0
         ? `the cluster is not healthy after ${formatDuration(desired.health.timeoutMs)}`
         : 'the cluster is not healthy',
     why: problemTexts(problems).join('; '),
@@ -369,6 +371,7 @@ export interface Running {
   readonly certificates: readonly MemberPems[]
   /** etcd's own request timeout, in milliseconds. */
   readonly requestMs: number
+  readonly readings: readonly MemberReading[]
 }
 
 /**
@@ -400,7 +403,7 @@ const runningWarnings = (
  * request timeout. A host that does not respond is only logged. Never rejects.
  */
 export const inspectRunningMembers = async (
-  { ci, inputs: { desired } }: Run,
+  { ci, inputs: { desired }, startedAt }: Run,
   sites: readonly Site[],
 ): Promise<Running> => {
   const replies = await Promise.all(
@@ -410,11 +413,13 @@ export const inspectRunningMembers = async (
           ...host,
           pems: site.discovery?.pems ?? host.pems,
           warnings: runningWarnings(desired, host, site.discovery),
+          quota: quotaInSettings(knownSettings(host, site.discovery?.config)),
           silent: '',
         }),
         (error: unknown) => ({
           pems: { certificate: '', ca: '' },
           process: undefined,
+          quota: undefined,
           warnings: [],
           silent: `${site.member}: ${errorClause(error)}`,
         }),
@@ -427,5 +432,10 @@ export const inspectRunningMembers = async (
   return {
     certificates: replies.map(({ pems }) => pems),
     requestMs: requestTimeoutMs(desired, replies),
+    readings: replies.map(({ pems, quota }, index) => ({
+      of: sites[index]!.member,
+      certificateDaysLeft: daysLeft(pems.certificate, startedAt),
+      quota,
+    })),
   }
 }

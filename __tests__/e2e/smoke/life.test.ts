@@ -114,6 +114,12 @@ step('backup takes a snapshot and proves it, and snapshots lists it', async () =
   backup = { name: basename(path), revision }
 })
 
+step('status shows the members and that snapshot', async () => {
+  const { log } = await cluster.look('status')
+  expect(log.match(new RegExp(` ok +(leader|follower) +${FROM} .* GiB .* ms +\\d+ d$`, 'gm'))).toHaveLength(3)
+  expect(log).toMatch(/^Newest snapshot +\d.* old /m)
+})
+
 step('an upgrade needs the digest of its own plan, and restarts the leader last', async () => {
   cluster.edit(release(lab, VERSION))
   const plan = await cluster.look('plan')

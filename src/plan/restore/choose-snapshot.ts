@@ -181,9 +181,7 @@ export const requireRecentSnapshot = (
   files: readonly StoredSnapshot[],
   { clusterId, dir, maxAgeMs, now }: { clusterId: string; dir: string; maxAgeMs: number; now: string },
 ): StoredSnapshot => {
-  const newest = ownSnapshotsNewestFirst(files)
-    .filter(({ time }) => Date.parse(time) <= Date.parse(now) + CLOCK_TOLERANCE_MS)
-    .find((snapshot) => snapshot.clusterId === clusterId && snapshot.complete)
+  const newest = clusterId === '' ? undefined : newestCompleteSnapshot(files, clusterId, now)
   if (newest && ageAt(newest, now) <= maxAgeMs) return newest
   throw new Failure({
     what: `cluster ${clusterId} has no recent snapshot`,
@@ -195,3 +193,16 @@ export const requireRecentSnapshot = (
     isDiagnosed: true,
   })
 }
+
+/**
+ * Returns the newest complete snapshot of a cluster, or of any if `clusterId` is empty. One whose name is
+ * from the future does not count.
+ */
+export const newestCompleteSnapshot = (
+  files: readonly StoredSnapshot[],
+  clusterId: string,
+  now: string,
+): StoredSnapshot | undefined =>
+  ownSnapshotsNewestFirst(files)
+    .filter(({ time }) => Date.parse(time) <= Date.parse(now) + CLOCK_TOLERANCE_MS)
+    .find((snapshot) => ['', snapshot.clusterId].includes(clusterId) && snapshot.complete)

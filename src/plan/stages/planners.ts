@@ -72,6 +72,7 @@ const CONTENTS = {
     { stages: [change.verify, bootstrap.confirm] },
   ],
   health: [],
+  status: [],
   backup: [
     { title: () => 'Take a snapshot', stages: [change.snapshot] },
     { title: () => 'Remove old data', stages: [removeOldData] },

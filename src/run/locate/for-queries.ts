@@ -6,6 +6,7 @@ import type { MemberListed } from '../../cluster/answers.js'
 import type { Desired, Layout } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
+import { isHealthCheck } from '../../cluster/operations.js'
 import { type Discovery, UNIT_DIR, overridePaths } from '../../cluster/places.js'
 import { memberList } from '../../etcd/etcdctl.js'
 import { parseMemberList, toAnswer } from '../../etcd/replies.js'
@@ -193,7 +194,7 @@ const requireMemberList = async (
       each,
     })
   }
-  if (lists.length > 0 || desired.operation === 'health') return lists.flat()
+  if (lists.length > 0 || isHealthCheck(desired.operation)) return lists.flat()
   throw failureBeforeAnyChange({
     what: 'no member returned the member list',
     next: 'run operation: health, which shows the state of each member',

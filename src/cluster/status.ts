@@ -1,0 +1,149 @@
+/** A cluster at a glance: what the table of `status` and `health` shows, and their reports hold. */
+import { isLockedOut, type MemberListed } from './answers.js'
+import type { EndpointHealth, HealthVerdict } from './health.js'
+import { isUnasked } from './metrics-verdict.js'
+import type { StoredSnapshot } from './snapshots.js'
+
+/** What a health check has read about a member besides etcd's answers. */
+export interface MemberReading {
+  /** The member's name, or its URL in `endpoints`. */
+  readonly of: string
+  readonly certificateDaysLeft?: number | undefined
+  /** The quota in the settings of its process, in bytes; 0 if it is switched off. */
+  readonly quota?: number | undefined
+}
+
+/** The result of looking for a cluster's newest complete snapshot on its hosts. */
+export interface SnapshotSearch {
+  /** The value of `snapshot-dir`. */
+  readonly dir: string
+  /** The number of hosts, and of those whose snapshots could be listed. */
+  readonly hosts: number
+  readonly hostsRead: number
+  /** Null if the hosts that were read have none. */
+  readonly newest: Pick<StoredSnapshot, 'time' | 'member' | 'path' | 'size' | 'clusterId'> | null
+}
+
+/** What a health check has read besides etcd's answers. */
+export interface Readings {
+  /** Where it has read: on the hosts as root, at their metrics ports only, or at `endpoints`. */
+  readonly from: 'hosts' | 'metrics' | 'endpoints'
+  readonly members: readonly MemberReading[]
+  readonly snapshots?: SnapshotSearch | undefined
+}
+
+/** One member at a glance. Null stands for what is not known. */
+export interface MemberAtAGlance {
+  /** Its name; its URL or ID if it has none. */
+  readonly name: string
+  /**
+   * `alarm`: it serves, but the cluster has an alarm. `failing`: it tells its status, but serves no read, as
+   * without a quorum. `down`: it does not answer. `learner`: it runs, and cannot serve such a read yet.
+   */
+  readonly health: 'ok' | 'alarm' | 'failing' | 'down' | 'learner' | null
+  readonly role: 'leader' | 'follower' | 'learner' | null
+  readonly version: string | null
+  /** Bytes. */
+  readonly dbSize: number | null
+  /** Bytes; 0 if the quota is switched off. */
+  readonly quota: number | null
+  /** The time that a read through the leader took. */
+  readonly latencyMs: number | null
+  /** False if it serves its clients without TLS. */
+  readonly hasCertificate: boolean | null
+  /** Whole days; negative if the certificate has expired. */
+  readonly certificateDaysLeft: number | null
+}
+
+/** A cluster at a glance. */
+export interface ClusterStatus {
+  /** Where the facts were read: on the hosts as root, at their metrics ports only, or at `endpoints`. */
+  readonly from: Readings['from']
+  readonly clusterId: string | null
+  /** Those that were checked, in the order of the inputs, and then any others in the member list. */
+  readonly members: readonly MemberAtAGlance[]
+  /** Null if the hosts were not read, as with `endpoints` or without root. */
+  readonly snapshots: SnapshotSearch | null
+}
+
+/** Combines a health verdict with what was read besides. */
+export const clusterStatus = (verdict: HealthVerdict, readings: Readings): ClusterStatus => {
+  const listed = verdict.endpoints.map((seen) => listedAs(seen, verdict.members))
+  return {
+    from: readings.from,
+    clusterId: verdict.clusterId || null,
+    members: [
+      ...verdict.endpoints.map((seen, index) => checkedMember(seen, listed[index], readings)),
+      ...verdict.members.filter((one) => !listed.includes(one)).map((one) => uncheckedMember(one, verdict)),
+    ],
+    snapshots: readings.snapshots ?? null,
+  }
+}
+
+/** Finds an endpoint's member in the member list: by its ID or, if it did not answer, its name or URL. */
+const listedAs = (
+  { memberId, name, endpoint }: EndpointHealth,
+  members: readonly MemberListed[],
+): MemberListed | undefined =>
+  members.find(({ id }) => id === memberId) ??
+  members.find((one) => (name !== '' && one.name === name) || one.clientUrls.includes(endpoint))
+
+/** Describes a member whose endpoint was checked. */
+const checkedMember = (
+  seen: EndpointHealth,
+  listed: MemberListed | undefined,
+  { from, members }: Readings,
+): MemberAtAGlance => {
+  const read = members.find(({ of }) => of === (from === 'endpoints' ? seen.endpoint : seen.name))
+  const hasStatus = seen.version !== ''
+  const isLearner = seen.isLearner || listed?.isLearner === true
+  // The URL of a metrics port says nothing about the client port.
+  const hasCertificate = from === 'metrics' ? null : !seen.endpoint.startsWith('http:')
+  return {
+    name: seen.name || listed?.name || seen.endpoint,
+    health: healthWord(seen),
+    role: isLearner ? 'learner' : !hasStatus ? null : seen.isLeader ? 'leader' : 'follower',
+    version: seen.version || null,
+    dbSize: hasStatus ? seen.dbSize : null,
+    quota: hasStatus ? quotaOrNull(seen.dbSizeQuota || read?.quota) : null,
+    // The duration of a failed read is only its timeout.
+    latencyMs: seen.down || isLockedOut(seen.error) ? null : (seen.tookMs ?? null),
+    hasCertificate,
+    certificateDaysLeft: hasCertificate ? (read?.certificateDaysLeft ?? null) : null,
+  }
+}
+
+/** etcd reports a quota that is switched off as a negative number. */
+const quotaOrNull = (bytes: number | undefined): number | null =>
+  bytes === undefined ? null : Math.max(0, bytes)
+
+/** Sums up the health of an endpoint; null if the run was not able or allowed to ask it. */
+const healthWord = ({
+  healthy,
+  down,
+  error,
+  version,
+  isLearner,
+}: EndpointHealth): MemberAtAGlance['health'] => {
+  if (isLockedOut(error) || isUnasked(error)) return null
+  if (isLearner) return 'learner'
+  if (healthy) return 'ok'
+  if (!down) return 'alarm'
+  return version === '' ? 'down' : 'failing'
+}
+
+/** Describes a member that only the member list shows. */
+const uncheckedMember = (
+  { name, id, isLearner }: MemberListed,
+  { leader }: HealthVerdict,
+): MemberAtAGlance => ({
+  name: name || id,
+  health: null,
+  role: isLearner ? 'learner' : id === leader ? 'leader' : null,
+  version: null,
+  dbSize: null,
+  quota: null,
+  latencyMs: null,
+  hasCertificate: null,
+  certificateDaysLeft: null,
+})

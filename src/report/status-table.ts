@@ -1,0 +1,193 @@
+/** The table that ends `status` and `health`. It fits into 80 columns. */
+import { isNearQuota } from '../cluster/sizes.js'
+import { type ClusterStatus, clusterStatus, type MemberAtAGlance } from '../cluster/status.js'
+import { count, type Toned } from '../text.js'
+import { formatAge } from '../time/format.js'
+import type { Outcome } from './outcome.js'
+
+const WIDTH = 80
+/** The default of `renew-before`. */
+const FEW_DAYS = 30
+
+/** Returns the cluster at a glance; undefined unless the run is a health check that has reached a verdict. */
+export const statusAtAGlance = ({ verdict, readings }: Outcome): ClusterStatus | undefined =>
+  verdict && readings && clusterStatus(verdict, readings)
+
+/** Renders the table and the lines below it, each line in its pieces. None if the run has no status. */
+export const statusLines = (outcome: Outcome): readonly (readonly Toned[])[] => {
+  const status = statusAtAGlance(outcome)
+  if (status === undefined) return []
+  // `health` has logged these with its verdict.
+  const { notes = [], unchecked = [] } = (outcome.operation === 'status' && outcome.verdict) || {}
+  return [
+    [],
+    ...memberLines(status.members),
+    [],
+    ...labelled('Cluster ID', status.clusterId === null ? UNKNOWN : { text: status.clusterId }),
+    ...labelled('Newest snapshot', snapshotCell(status, outcome.startedAt)),
+    ...footnotes('Unknown (?)', reasonsForUnknowns(status)),
+    ...footnotes('Note', notes),
+    ...footnotes(
+      'Not checked',
+      unchecked.map(({ text }) => text),
+    ),
+    [],
+  ]
+}
+
+const UNKNOWN: Toned = { text: '?', tone: 'faint' }
+/** Stands where a member that is down has nothing to show. */
+const NOTHING: Toned = { text: '-', tone: 'faint' }
+
+interface StatusColumn {
+  readonly title: string
+  readonly isNumber?: true
+  readonly cell: (member: MemberAtAGlance) => Toned
+}
+
+const HEALTH_CELLS: Readonly<Record<NonNullable<MemberAtAGlance['health']>, Toned>> = {
+  ok: { text: 'ok', tone: 'good' },
+  learner: { text: 'joining', tone: 'warning' },
+  alarm: { text: 'alarm', tone: 'bad' },
+  failing: { text: 'failing', tone: 'bad' },
+  down: { text: 'down', tone: 'bad' },
+}
+
+/** Returns the cell for something that a member did not tell. */
+const untold = ({ health }: MemberAtAGlance): Toned => (health === 'down' ? NOTHING : UNKNOWN)
+
+const COLUMNS: readonly StatusColumn[] = [
+  { title: 'MEMBER', cell: ({ name }) => ({ text: name }) },
+  { title: 'HEALTH', cell: ({ health }) => (health === null ? UNKNOWN : HEALTH_CELLS[health]) },
+  {
+    title: 'ROLE',
+    cell: (one) =>
+      one.role === null ? untold(one) : { text: one.role, ...(one.role === 'leader' && { tone: 'strong' }) },
+  },
+  { title: 'VERSION', cell: (one) => (one.version === null ? untold(one) : { text: one.version }) },
+  { title: 'SIZE / QUOTA', isNumber: true, cell: (one) => sizeCell(one) },
+  { title: 'LATENCY', isNumber: true, cell: (one) => latencyCell(one) },
+  { title: 'CERT', isNumber: true, cell: (one) => certificateCell(one) },
+]
+
+/** Returns "20 KiB / 2 GiB", highlighted if the database is nearly full. */
+const sizeCell = (member: MemberAtAGlance): Toned => {
+  const { dbSize, quota } = member
+  if (dbSize === null) return untold(member)
+  const text = `${shortSize(dbSize)} / ${quota === null ? '?' : quota === 0 ? 'none' : shortSize(quota)}`
+  return quota && isNearQuota(dbSize, quota) ? { text, tone: dbSize < quota ? 'warning' : 'bad' } : { text }
+}
+
+const SIZE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB']
+
+/** Formats bytes with two or three digits: "20 KiB", "1.5 GiB", "512 MiB". */
+export const shortSize = (bytes: number): string => {
+  const power = SIZE_UNITS.findLastIndex((_, at) => at === 0 || bytes / 1024 ** (at - 1) >= 999.5)
+  const number = bytes / 1024 ** power
+  return `${Number(number.toFixed(number < 10 ? 1 : 0))} ${SIZE_UNITS[power]}`
+}
+
+/** Returns "2.1 ms", "340 ms" or "1.2 s". */
+const latencyCell = ({ latencyMs: ms, health }: MemberAtAGlance): Toned => {
+  if (ms === null) return health === null || health === 'ok' ? UNKNOWN : NOTHING
+  return { text: ms >= 999.5 ? `${(ms / 1000).toFixed(1)} s` : `${ms.toFixed(ms < 99.95 ? 1 : 0)} ms` }
+}
+
+/** Returns the days that a certificate has left, highlighted if they are few. */
+const certificateCell = ({ hasCertificate, certificateDaysLeft: days }: MemberAtAGlance): Toned => {
+  if (hasCertificate === false) return { text: 'no TLS', tone: 'warning' }
+  if (days === null) return UNKNOWN
+  if (days < 0) return { text: 'expired', tone: 'bad' }
+  return { text: `${days} d`, ...(days < FEW_DAYS && { tone: 'warning' }) }
+}
+
+/**
+ * Renders the heading and a row for each member. If that is too wide, the columns move closer, and then a
+ * name that is too long gets a line of its own.
+ */
+const memberLines = (members: readonly MemberAtAGlance[]): readonly (readonly Toned[])[] => {
+  const heading = COLUMNS.map(({ title }): Toned => ({ text: title, tone: 'strong' }))
+  const rows = [heading, ...members.map((member) => COLUMNS.map(({ cell }) => cell(member)))]
+  const [longestName = 0, ...widths] = COLUMNS.map((_, at) =>
+    Math.max(...rows.map((row) => row[at]!.text.length)),
+  )
+  const roomForNames = (gap: number): number => widths.reduce((left, width) => left - gap - width, WIDTH)
+  const gap = longestName > roomForNames(2) && longestName <= roomForNames(1) ? 1 : 2
+  const nameWidth = Math.min(longestName, roomForNames(gap))
+  return rows.flatMap(([name = UNKNOWN, ...cells]) => {
+    const rest = cells.map((cell, at) => {
+      const text = COLUMNS[at + 1]!.isNumber ? cell.text.padStart(widths[at]!) : cell.text.padEnd(widths[at]!)
+      return { ...cell, text: ' '.repeat(gap) + text }
+    })
+    return name.text.length > nameWidth
+      ? [[name], [{ text: ' '.repeat(nameWidth) }, ...rest]]
+      : [[{ ...name, text: name.text.padEnd(nameWidth) }, ...rest]]
+  })
+}
+
+const LABEL_WIDTH = 'Newest snapshot  '.length
+
+/** Renders a text beside its label, wrapped at blanks. */
+const labelled = (label: string, { text, ...look }: Toned): readonly (readonly Toned[])[] => {
+  const lines: string[] = []
+  for (const word of text.split(' ')) {
+    const last = lines.at(-1)
+    if (last === undefined) lines.push(word)
+    else if (LABEL_WIDTH + last.length + 1 + word.length > WIDTH) lines.push(`  ${word}`)
+    else lines[lines.length - 1] = `${last} ${word}`
+  }
+  return lines.map((line, at) => [
+    { text: (at === 0 ? label : '').padEnd(LABEL_WIDTH), tone: 'strong' },
+    { text: line, ...look },
+  ])
+}
+
+/** Renders texts one below the other, with the label beside the first. */
+const footnotes = (label: string, texts: readonly string[]): readonly (readonly Toned[])[] =>
+  texts.flatMap((text, at) => labelled(at === 0 ? label : '', { text, tone: 'faint' }))
+
+/** Describes the newest snapshot: "2 h 5 min old (2026-12-19T00:50:07Z), on etcd-1". */
+const snapshotCell = ({ snapshots, clusterId }: ClusterStatus, now: string): Toned => {
+  if (snapshots === null || snapshots.hostsRead === 0) return UNKNOWN
+  const { newest, dir, hosts, hostsRead } = snapshots
+  const unread = hostsRead < hosts ? `; ${count(hosts - hostsRead, 'host')} could not be read` : ''
+  if (newest === null) return { text: `none in ${dir}${unread}`, tone: 'warning' }
+  const age = formatAge(Math.max(0, Date.parse(now) - Date.parse(newest.time)))
+  const whose = newest.clusterId === clusterId ? '' : `, of cluster ${newest.clusterId}`
+  return { text: `${age} old (${newest.time}), on ${newest.member}${whose}${unread}` }
+}
+
+/** Returns a sentence for each reason why the table has a question mark. */
+const reasonsForUnknowns = ({ from, members, snapshots, clusterId }: ClusterStatus): readonly string[] => {
+  const about = (isMeant: (one: MemberAtAGlance) => boolean, sentence: (names: string) => string) => {
+    const names = members.filter(isMeant).map(({ name }) => name)
+    if (names.length === 0) return []
+    return [sentence(names.length === members.length ? 'the members' : names.join(', '))]
+  }
+  return [
+    ...about(
+      ({ health }) => health === null,
+      (names) => `This run could not ask ${names}.`,
+    ),
+    ...about(
+      ({ health, version }) => health !== null && health !== 'down' && version === null,
+      (names) => `etcd did not tell the status of ${names}.`,
+    ),
+    ...about(
+      ({ dbSize, quota }) => dbSize !== null && quota === null,
+      (names) => `The quota of ${names} could not be read: etcd tells it since 3.6.`,
+    ),
+    ...about(
+      ({ health, latencyMs }) => health === 'ok' && latencyMs === null,
+      (names) => `No read through ${names} was timed.`,
+    ),
+    ...about(
+      (one) => one.health !== null && one.hasCertificate === true && one.certificateDaysLeft === null,
+      (names) => `The certificate of ${names} could not be read.`,
+    ),
+    ...(from === 'metrics' ? ["Certificates, snapshots and the cluster's ID need root."] : []),
+    ...(from !== 'metrics' && clusterId === null ? ['The members named no cluster, or several.'] : []),
+    ...(from === 'endpoints' ? ['Snapshots are on the hosts, which endpoints do not reach.'] : []),
+    ...(snapshots?.hostsRead === 0 ? [`No host listed its snapshots in ${snapshots.dir}.`] : []),
+  ]
+}
