@@ -6,4 +6,4 @@ export const whyNodeTooOld = (version: string, hasCanParse: boolean): string | u
   hasCanParse
     ? undefined
     : `etcd-deploy needs Node.js 20 or newer, and this is ${version}; no host was contacted. ` +
-      'Install a newer one, or run the job in a container that has one.'
+      'Install a newer one, or run this in a container that has one.'

@@ -17,7 +17,7 @@ const post = async (): Promise<void> => {
       finished: savedState(STATE.finished) !== '',
     })
   } catch (error) {
-    ci.warning(`The runner could not be cleaned: ${errorSentence(error)}`)
+    ci.warning(`Temporary files could not be removed from this machine: ${errorSentence(error)}`)
   }
 }
 

@@ -54,7 +54,7 @@ describe.each(SHELLS)('fetchFile under $name', ({ argv }) => {
     await expect(
       fetchFile(breaking, { path, to, sha256: digest(bytes), size: bytes.length }),
     ).rejects.toThrow(
-      /cannot copy .*from to the runner: could not read it: the SSH connection was lost while it ran; the file on the host is untouched, and nothing is left at .*to; run again/,
+      /cannot copy .*from to this machine: could not read it: the SSH connection was lost while it ran; the file on the host is untouched, and nothing is left at .*to; run again/,
     )
     expect(readdirSync(folder)).toEqual(['from'])
   })
@@ -66,7 +66,7 @@ describe.each(SHELLS)('fetchFile under $name', ({ argv }) => {
     const failing = { ...session, run: (command: Command) => session.run({ ...command, script }) }
     const to = join(folder, 'to')
     await expect(fetchFile(failing, { path, to, sha256: 'a'.repeat(64), size: 10 * MIB })).rejects.toThrow(
-      /cannot copy .*from to the runner: .*Input\/output error/,
+      /cannot copy .*from to this machine: .*Input\/output error/,
     )
     expect(readdirSync(folder)).toEqual(['from'])
   })
@@ -82,7 +82,7 @@ describe.each(SHELLS)('fetchFile under $name', ({ argv }) => {
     }
     const file = { path, to: join(folder, 'to'), sha256: 'a'.repeat(64), size: 40 * MIB, seal: stuck }
     await expect(fetchFile(session, { ...file, onProgress: (bytes) => void (come = bytes) })).rejects.toThrow(
-      /runner: (?:0|[4-8]\d{6}) bytes had come/,
+      /machine: (?:0|[4-8]\d{6}) bytes had come/,
     )
     await expect.poll(() => session.running.size, { timeout: 30_000 }).toBe(0)
   })
@@ -103,7 +103,7 @@ describe.each(SHELLS)('fetchFile under $name', ({ argv }) => {
     expect(seen.length).toBeGreaterThan(1)
     expect(seen.at(-1)).toBe(5 * MIB)
     await expect(fetchFile(session, { ...file, size: 1e16 })).rejects.toThrow(
-      /the runner has .* MB free in .*free some space on the runner/,
+      /this machine has .* MB free in .*free some space on this machine/,
     )
   })
 

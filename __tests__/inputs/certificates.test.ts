@@ -406,7 +406,7 @@ describe('client-certificates', () => {
       'the workspace',
       asking('backup=out'),
       { GITHUB_WORKSPACE: process.cwd() },
-      /is inside the job's workspace/,
+      /is inside the CI system's workspace/,
     ],
     ['the same folder twice', asking(`a=${to}, b=${to}/`), {}, /same folder as another client/],
     [

@@ -271,12 +271,12 @@ describe('releases that are none', () => {
     ],
     [
       { archive: `${folder}/none.tar.gz` },
-      `archive "${folder}/none.tar.gz" is not on the runner; a step before this one must put it there ${ARCHIVE}`,
+      `archive "${folder}/none.tar.gz" is not on this machine; put it there first ${ARCHIVE}`,
     ],
     [{ archive: folder }, `archive "${folder}" is not a file but a directory or something else ${ARCHIVE}`],
     [
       { archive: `${folder}/x-{arch}.tar.gz` },
-      `archive "${folder}/x-{arch}.tar.gz" is not on the runner for any of amd64, arm64, ppc64le, s390x ${ARCHIVE}`,
+      `archive "${folder}/x-{arch}.tar.gz" is not on this machine for any of amd64, arm64, ppc64le, s390x ${ARCHIVE}`,
     ],
     [
       { archive: `${folder}/{release}` },
@@ -284,7 +284,7 @@ describe('releases that are none', () => {
     ],
     [
       { archive: `${folder}/{version}`, version: '3.6.14' },
-      `archive "${folder}/{version}" is not on the runner; a step before this one must put it there ${ARCHIVE}`,
+      `archive "${folder}/{version}" is not on this machine; put it there first ${ARCHIVE}`,
     ],
     [
       { 'archive-sha256': 'sha256:abc' },

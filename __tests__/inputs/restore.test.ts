@@ -52,7 +52,7 @@ describe('the inputs of a restore', () => {
     [{ confirm: '14841639068965178418' }, 'cdf818194e3a8c32'],
     [{ confirm: '14841639068965178418' }, 'is decimal'],
     [{ 'restore-from': 's3://bucket/a.db' }, 'is a URL; download the file'],
-    [{ 'restore-from': '../missing/a.db' }, 'is not a file on the runner'],
+    [{ 'restore-from': '../missing/a.db' }, 'is not a file on this machine'],
     [{ 'restore-from': 'a.db\nb.db' }, 'has more than one line'],
     [{ 'restore-keys': '[]' }, 'restore-keys has no prefix'],
     [{ 'restore-keys': '[""]' }, 'restore-keys has no prefix'],

@@ -110,7 +110,7 @@ describe('measureCommitLatency', () => {
     expect([method, /ECONNREFUSED/.test(reason)]).toEqual(['etcdctl', true])
     expect(await measureCommitLatency(probe(endpoint, { agent: undefined }))).toMatchObject({
       method: 'etcdctl',
-      reason: 'the runner has no client certificate that every member accepts',
+      reason: 'this machine has no client certificate that every member accepts',
     })
   })
 

@@ -108,7 +108,7 @@ describe('leftovers', () => {
   it('is content with folders that are not there', async () => {
     await rm(folder, { recursive: true })
     await cleanUpAfterMainStep(ci, place(), { at: '', partial: PARTIAL, finished: true })
-    expect(said).toEqual(['Nothing was left on the runner.'])
+    expect(said).toEqual(['Nothing was left on this machine.'])
     await mkdir(folder)
   })
 

@@ -157,7 +157,7 @@ describe.each(SHELLS)('with hosts under $name', ({ argv }) => {
   })
 
   it('counts a path that nobody has as an invalid input', async () => {
-    await expect(open(join(folder, 'no', 'such.db'))).rejects.toThrow('no such file on the runner, nor on')
+    await expect(open(join(folder, 'no', 'such.db'))).rejects.toThrow('no such file on this machine, nor on')
     expect(run.progress.hasInvalidInput).toBe(true)
   })
 

@@ -214,7 +214,7 @@ describe('from the runner', () => {
     {
       title: 'a file that is not there',
       prepare: (folder) => ({ archive: join(folder, 'none-{arch}.tar.gz') }),
-      error: /archive: there is no file .*none-amd64\.tar\.gz on the runner; give the path/,
+      error: /archive: there is no file .*none-amd64\.tar\.gz on this machine; give the path/,
     },
     {
       title: 'a folder',

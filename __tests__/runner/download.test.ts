@@ -186,7 +186,7 @@ describe('a server that does not give it', () => {
   it('500 again and again ends', async () => {
     const { error, requests } = await download((_, response) => response.writeHead(503).end())
     expect(error).toBeInstanceOf(Failure)
-    expect(String(error)).toMatch(/the server answers 503 \(tried 3 times\); check that the runner reaches/)
+    expect(String(error)).toMatch(/the server answers 503 \(tried 3 times\); check that this machine reaches/)
     expect(requests).toHaveLength(3)
   })
 

@@ -40,7 +40,7 @@ const forward = (kind: OpenFailure['kind'], message = ''): ConnectTrouble => ({
 
 describe('connectFailure', () => {
   it.each<[string, ConnectTrouble, RegExp]>([
-    ['DNS', socket('ENOTFOUND'), /name fd00::7 cannot be resolved on the runner.*spelling/],
+    ['DNS', socket('ENOTFOUND'), /name fd00::7 cannot be resolved on this machine.*spelling/],
     ['DNS server down', socket('EAI_AGAIN'), /cannot be resolved.*EAI_AGAIN/],
     [
       'refused',

@@ -38,7 +38,7 @@ export const lookOverSsh = async (hosts: LookTargets, closely?: readonly string[
     throw new Failure({
       what: 'no host reports the state of its member',
       each: seen.map(({ view, why }) => `${view.name}: ${why}`),
-      next: 'check the network between the runner and the hosts, then run again',
+      next: 'check the network between this machine and the hosts, then run again',
     })
   }
   const clusterVersion = highestVersion(seen.map((each) => each.clusterVersion))

@@ -73,7 +73,7 @@ const OTHER_FILES: readonly (readonly [sign: string, kind: string, next: string]
 const explainOtherFile = (head: Buffer): FileProblem => {
   if (head.length === 0) return { why: 'it is empty', next: 'check the step that wrote it' }
   const packing = packingOf(head)
-  if (packing) return { why: `it is ${describePacking(packing)}`, next: 'give it as a file on the runner' }
+  if (packing) return { why: `it is ${describePacking(packing)}`, next: 'give it as a file on this machine' }
   const text = head.toString('latin1')
   const [, kind = 'not an etcd snapshot', next = 'give a file from backup or from etcdctl snapshot save'] =
     OTHER_FILES.find(([sign]) => text.startsWith(sign)) ?? []

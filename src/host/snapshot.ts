@@ -211,19 +211,19 @@ export const fetchFile = async (session: HostSession, file: FileToFetch): Promis
   } catch (error) {
     const why = errorClause(error)
     throw new Failure({
-      what: `cannot copy ${path} to the runner`,
+      what: `cannot copy ${path} to this machine`,
       where: describeHost(session),
       why,
       state: `the file on the host is untouched, and nothing is left at ${to}`,
       next: RUNNER_ERROR.test(why)
-        ? 'free some space on the runner, or choose another folder'
+        ? 'free some space on this machine, or choose another folder'
         : (explainStderr(why)?.next ?? 'run again'),
       cause: error,
     })
   }
 }
 
-const RUNNER_ERROR = /^(?:E[A-Z]{1,20}: |the runner has )/
+const RUNNER_ERROR = /^(?:E[A-Z]{1,20}: |this machine has )/
 
 /** Throws unless a folder on the runner has space for `size` bytes, plus a margin for encryption. */
 export const requireRunnerSpace = async (folder: string, size: number): Promise<void> => {
@@ -231,7 +231,7 @@ export const requireRunnerSpace = async (folder: string, size: number): Promise<
   const need = Math.ceil(size * 1.001) + MIB
   if (bavail * bsize >= need) return
   throw new Error(
-    `the runner has ${formatByteProgress(bavail * bsize, undefined)} free in ${folder}, and ${formatByteProgress(need, undefined)} are needed`,
+    `this machine has ${formatByteProgress(bavail * bsize, undefined)} free in ${folder}, and ${formatByteProgress(need, undefined)} are needed`,
   )
 }
 

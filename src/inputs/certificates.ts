@@ -49,7 +49,7 @@ export const readClientCertificateRequests = (
   if (form.text('ca-cert').trim() === '') fault('', 'needs ca-cert, the CA that signs')
   const workspaces = [env.GITHUB_WORKSPACE, env.CI_PROJECT_DIR, env.CI_WORKSPACE, env.WORKSPACE]
   const places = [
-    ...workspaces.map((folder) => ({ folder: folder ?? '', is: "the job's workspace" })),
+    ...workspaces.map((folder) => ({ folder: folder ?? '', is: "the CI system's workspace" })),
     { folder: form.text('snapshot-download'), is: 'snapshot-download' },
   ].filter(({ folder }) => folder !== '')
   clients.forEach(({ name, folder }, index) => {

@@ -19,10 +19,7 @@ export const readEtcdUser = (form: Form): Pick<Desired, 'etcdUser'> => {
   else if (user.includes(':') && password === '')
     reject('etcd-user', 'is only the name: the password goes into etcd-password', 'root')
   else if (user !== '' && password === '')
-    reject(
-      'etcd-password',
-      'is empty, but etcd-user is set: the secret that it comes from is probably missing',
-    )
+    reject('etcd-password', 'is empty, but etcd-user is set: what it comes from is probably not set')
   if (CONTROL.test(password)) reject('etcd-password', 'has more than one line, or a control character')
   return user === '' ? {} : { etcdUser: user }
 }

@@ -316,11 +316,11 @@ const checkArchive = (form: Form, archive: string, version: string): void => {
   const named = archive.replaceAll('{version}', version)
   if (named.includes('{arch}')) {
     const found = ARCHITECTURES.filter((arch) => pathKind(named.replaceAll('{arch}', arch)) === 'file')
-    if (found.length === 0) note(`is not on the runner for any of ${ARCHITECTURES.join(', ')}`)
+    if (found.length === 0) note(`is not on this machine for any of ${ARCHITECTURES.join(', ')}`)
     return
   }
   const kind = pathKind(named)
-  if (kind === 'none') note('is not on the runner; a step before this one must put it there')
+  if (kind === 'none') note('is not on this machine; put it there first')
   if (kind === 'other') note('is not a file but a directory or something else')
 }
 

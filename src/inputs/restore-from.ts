@@ -92,6 +92,6 @@ export const parseRestoreFrom = (
   const [, member, path] = ON_HOST.exec(text) ?? []
   if (path) return good({ kind: 'path', path: withoutEndingSlashes(path), ...(member && { member }) })
   return text.includes('/')
-    ? bad(text, 'is not a file on the runner; a file on a host needs its absolute path', '/root/etcd.db')
-    : bad(text, 'is not a file on the runner, latest, a time or a name in snapshot-dir', TIME_EXAMPLE)
+    ? bad(text, 'is not a file on this machine; a file on a host needs its absolute path', '/root/etcd.db')
+    : bad(text, 'is not a file on this machine, latest, a time or a name in snapshot-dir', TIME_EXAMPLE)
 }

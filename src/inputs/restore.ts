@@ -75,7 +75,7 @@ const readKeyPrefixes = (form: Form, { operation }: Asked, overwrite: boolean | 
  */
 const readRestore = (form: Form, asked: Asked, members: readonly Member[]): RestoreAsked | undefined => {
   if (!form.isSet('restore-from')) {
-    const rule = 'is empty: a restore needs a file on the runner, latest, a time or the name of a snapshot'
+    const rule = 'is empty: a restore needs a file on this machine, latest, a time or the name of a snapshot'
     form.fault('restore-from', { value: '', rule, example: 'latest' })
   }
   const dir = withoutEndingSlashes(form.text('snapshot-dir'))
@@ -126,7 +126,7 @@ const readMaxSnapshotAge = (form: Form): number | undefined => {
 /** Reports what a backup with `endpoints` lacks, and what it is asked for that only hosts can do. */
 const checkBackupByEndpoints = (form: Form): void => {
   if (!form.isSet('snapshot-download')) {
-    const rule = 'is empty: with endpoints, the snapshot is kept only in that folder on the runner'
+    const rule = 'is empty: with endpoints, the snapshot is kept only in that folder on this machine'
     form.fault('snapshot-download', { value: '', rule, example: 'backups' })
   }
   if (form.text('snapshot-verify').trim() === 'restore') {

@@ -79,7 +79,7 @@ export const measureCommitLatency = async (probe: CommitProbe): Promise<CommitLa
     })
     return { endpoint, method: 'etcdctl', reason, ...(await timeWrites(probe, writer, lease)) }
   }
-  if (!agent) return viaEtcdctl('the runner has no client certificate that every member accepts')
+  if (!agent) return viaEtcdctl('this machine has no client certificate that every member accepts')
 
   try {
     const writer = gatewayWriter(agent, endpoint, probe.requestMs, probe.login)

@@ -49,7 +49,7 @@ export const isPrivateKeyLabel = (label: string): boolean => label.endsWith('PRI
 
 /** Reads `ca-key`: unencrypted PKCS#8, PKCS#1 or SEC1, with RSA, ECDSA on a NIST curve, or Ed25519. */
 export const readCaKey = (text: string): CaKeyRead => {
-  if (text.trim() === '') return unusableCaKeyResult('is empty; the secret it comes from is probably not set')
+  if (text.trim() === '') return unusableCaKeyResult('is empty; what it comes from is probably not set')
   const blocks = readPem(text)
   const keys = blocks.filter(({ label }) => isPrivateKeyLabel(label))
   const [block] = keys
@@ -64,7 +64,7 @@ const readKeyBlock = (block: PemBlock): CaKeyRead => {
   if (block.encrypted || block.label === 'ENCRYPTED PRIVATE KEY') {
     return unusableCaKeyResult(
       'is encrypted with a passphrase, which is not supported; decrypt it with ' +
-        '"openssl pkey -in ca-key.pem -out ca-key-plain.pem" and store the result as the secret',
+        '"openssl pkey -in ca-key.pem -out ca-key-plain.pem" and give the result instead',
     )
   }
   if (block.damage !== undefined)
@@ -162,8 +162,7 @@ export const checkCaBundle = (certPem: string, now: Date): CaBundleCheck => {
  * is damaged, there is none, or the text has a private key.
  */
 export const readCaBundle = (text: string): CaBundleRead => {
-  if (text.trim() === '')
-    return unusableCaBundleResult('is empty; the secret it comes from is probably not set')
+  if (text.trim() === '') return unusableCaBundleResult('is empty; what it comes from is probably not set')
   const blocks = readPem(text)
   const candidates = blocks.filter(({ label }) => isCertificateLabel(label))
   const hasKey = blocks.some(({ label }) => isPrivateKeyLabel(label))
@@ -215,7 +214,7 @@ export const problemsOfCa = (certificate: CertificateFacts, now: Date): readonly
   }
   if (notBefore > now) {
     problems.push(
-      `is not valid before ${formatTimestamp(notBefore)}; check the runner's clock, which shows ${formatTimestamp(now)}`,
+      `is not valid before ${formatTimestamp(notBefore)}; check the clock of this machine, which shows ${formatTimestamp(now)}`,
     )
   }
   if (isCa !== true) {

@@ -213,7 +213,7 @@ export const validityWithin = ({ issuer }: Authority, lifetimeMs: number, now: D
     throw new Failure({
       what: 'cannot issue a certificate',
       why: `the CA is valid from ${formatTimestamp(issuer.notBefore)} to ${formatTimestamp(issuer.notAfter)}, and now it is ${formatTimestamp(now)}`,
-      next: 'use a CA that is valid today, or correct the clock of the runner',
+      next: 'use a CA that is valid today, or correct the clock of this machine',
     })
   }
   return {

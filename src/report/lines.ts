@@ -145,7 +145,7 @@ const snapshotLine = ({ snapshot }: Outcome): string =>
 
 /** Names where a snapshot is kept: "etcd-1: PATH", or else "the runner, from etcd-1: PATH". */
 export const snapshotPlace = ({ member, path, copy }: SnapshotTaken): string =>
-  path === '' ? `the runner, from ${member}: ${copy}` : `${member}: ${path}`
+  path === '' ? `this machine, from ${member}: ${copy}` : `${member}: ${path}`
 
 /** Counts the healthy endpoints: "3 of 3 endpoints healthy". */
 export const healthLine = ({ healthy, verdict }: Pick<Outcome, 'healthy' | 'verdict'>): string => {

@@ -100,7 +100,7 @@ export const describeChosenSnapshot = (snapshot: ChosenSnapshot, now: string): r
   const { path, member, size, sha256, time, clusterId } = snapshot
   const version = snapshot.release || snapshot.minor
   return [
-    `${path} on ${member || 'the runner'}: ${inMebibytes(size)}${version && `, etcd ${version}`}, SHA-256 ${sha256}`,
+    `${path} on ${member || 'this machine'}: ${inMebibytes(size)}${version && `, etcd ${version}`}, SHA-256 ${sha256}`,
     snapshot.isOldData
       ? `Data of ${clusterNamed(clusterId)} at revision ${snapshot.revision}, set aside at ${time}, ${formatAge(ageAt(snapshot, now))} ago`
       : time === ''

@@ -51,7 +51,7 @@ const startGatewayCanary = async (
   if (!tls)
     return {
       kind: 'unusable',
-      reason: 'the runner has no client certificate that every member accepts',
+      reason: 'this machine has no client certificate that every member accepts',
     }
   const endpoints = members.map(({ member, site }): CanaryEndpoint => {
     const agent = memberAgent(site, member, tls)

@@ -38,7 +38,7 @@ export const cleanUpAfterMainStep = async (
     ...(await removeUnfinishedCacheFiles(cacheDir, partial)),
     ...(await removePublicFolders(tempDir)),
   ]
-  ci.info(removed.length === 0 ? 'Nothing was left on the runner.' : `Removed ${removed.join(', ')}.`)
+  ci.info(removed.length === 0 ? 'Nothing was left on this machine.' : `Removed ${removed.join(', ')}.`)
 }
 
 /** Removes the temporary certificate folders and returns their names. */

@@ -89,7 +89,7 @@ const findTool = (run: Run, tool: EtcdTool): Promise<string> =>
     run.ci.info(`${why}: using the one from etcd ${release.version}`)
     const archive = await obtainArchive({
       release,
-      arch: archOfMachine(MACHINES[process.arch] ?? process.arch, 'the runner'),
+      arch: archOfMachine(MACHINES[process.arch] ?? process.arch, 'this machine'),
       cacheDir: run.place.cacheDir,
       onProgress: (line) => run.ci.info(line),
       warn: (message) => run.ci.warning(message),

@@ -71,7 +71,7 @@ export const findByPath = async (
   const [first] = copies
   if (first === undefined) {
     progress.hasInvalidInput = true
-    const why = `there is no such file on the runner, nor on ${sessions.map(({ member }) => member).join(', ')}`
+    const why = `there is no such file on this machine, nor on ${sessions.map(({ member }) => member).join(', ')}`
     throw unusableSnapshotFailure(path, {
       why,
       next: 'check the path, and the step that should have written the file',

@@ -105,9 +105,9 @@ const makeCacheFolder = async (folder: string): Promise<void> => {
     await mkdir(folder, { recursive: true, mode: 0o700 })
   } catch (cause) {
     throw new Failure({
-      what: `cannot create the cache folder ${folder} on the runner`,
+      what: `cannot create the cache folder ${folder} on this machine`,
       why: (cause as NodeJS.ErrnoException).code ?? String(cause),
-      next: 'point RUNNER_TOOL_CACHE or XDG_CACHE_HOME to a folder that the runner may write',
+      next: 'point RUNNER_TOOL_CACHE or XDG_CACHE_HOME to a folder that this user may write',
       cause,
     })
   }
@@ -163,7 +163,7 @@ const verifyLocalArchive = async ({
   const file = await stat(path).catch(() => undefined)
   if (!file?.isFile()) {
     throw new Failure({
-      what: `archive: there is no file ${path} on the runner`,
+      what: `archive: there is no file ${path} on this machine`,
       next: 'give the path of a release archive; {version} in it stands for X.Y.Z, {arch} for amd64, arm64, ppc64le or s390x',
     })
   }

@@ -144,7 +144,7 @@ export const downloadFile = async (
         throw new Failure({
           what: `cannot download ${publicUrl(url)}`,
           why: `${why} (tried ${attempt} times)`,
-          next: 'check that the runner reaches that address (a proxy is taken from HTTPS_PROXY), or set download-base-url or archive',
+          next: 'check that this machine reaches that address (a proxy is taken from HTTPS_PROXY), or set download-base-url or archive',
           cause: error,
         })
       }
@@ -239,7 +239,7 @@ const checkStatus = (response: IncomingMessage, url: string, ifMissing: string):
     next:
       status === 404 || status === 410
         ? ifMissing
-        : 'check download-base-url, and that the runner may read it',
+        : 'check download-base-url, and that this machine may read it',
   })
 }
 
@@ -260,7 +260,7 @@ const isDiskError = (error: unknown): error is NodeJS.ErrnoException =>
 /** Returns the Failure for a download that cannot be written to the runner's disk. */
 const diskFailure = (url: string, path: string, cause: NodeJS.ErrnoException): Failure =>
   new Failure({
-    what: `cannot keep the download of ${publicUrl(url)} on the runner`,
+    what: `cannot keep the download of ${publicUrl(url)} on this machine`,
     why: `writing ${path} fails with ${cause.code}`,
     next: 'free some space there, or point RUNNER_TOOL_CACHE to another folder',
     cause,

@@ -33,9 +33,9 @@ export const writePrivately = async (
   } catch (cause) {
     for (const path of made) await rm(path, { force: true }).catch(() => undefined)
     throw new Failure({
-      what: `cannot write to ${folder} on the runner`,
+      what: `cannot write to ${folder} on this machine`,
       why: errorClause(cause),
-      next: 'choose a folder that belongs to the user of the job, or one that does not exist yet',
+      next: 'choose a folder that belongs to the user who runs this, or one that does not exist yet',
       cause,
     })
   } finally {
@@ -106,7 +106,7 @@ export const withSecretFile = async <T>(
     throw new Failure({
       what: 'cannot pass a private key to etcdctl',
       why: `on ${process.platform} there is no way to do so without leaving the key in a file; this runs only on Linux`,
-      next: 'use a Linux runner',
+      next: 'run this on Linux',
     })
   }
   const handle = await openUnlinkedFile(['/dev/shm', fallbackFolder])
@@ -145,6 +145,6 @@ const openUnlinkedFile = async (folders: readonly string[]): Promise<FileHandle>
   throw new Failure({
     what: 'cannot pass a private key to etcdctl',
     why: `no temporary file could be created in ${reasons.join(' or ')}`,
-    next: 'make /dev/shm or RUNNER_TEMP writable on the runner',
+    next: 'make /dev/shm or RUNNER_TEMP writable on this machine',
   })
 }

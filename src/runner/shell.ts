@@ -346,5 +346,5 @@ export const signerFailure = (name: string, why: string, next?: string): Failure
     what: 'ca-sign-command returned no usable certificate',
     where: name,
     why,
-    next: next ?? 'run it on the runner by itself, with a request on its stdin and its credentials',
+    next: next ?? 'run it on this machine by itself, with a request on its stdin and its credentials',
   })

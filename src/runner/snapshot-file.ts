@@ -40,7 +40,10 @@ export const unusableSnapshotFailure = (path: string, problem: FileProblem): Fai
   new Failure({ what: `cannot restore from ${path}`, ...problem })
 
 const unreadableSnapshotFailure = (path: string, error: unknown): Failure =>
-  unusableSnapshotFailure(path, { why: errorClause(error), next: 'make it readable for the user of the job' })
+  unusableSnapshotFailure(path, {
+    why: errorClause(error),
+    next: 'make it readable for the user who runs this',
+  })
 
 /**
  * Returns `path` if it is a file. For a folder, follows its only entry until that is a file, ignoring hidden

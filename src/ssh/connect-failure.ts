@@ -60,7 +60,7 @@ const explainFailedConnection = (
     case 'proxy':
       return {
         why: describeProxyFailure(trouble),
-        next: `run it on the runner by itself, with its credentials: it must connect its stdin and stdout to the SSH server at ${address}`,
+        next: `run it on this machine by itself, with its credentials: it must connect its stdin and stdout to the SSH server at ${address}`,
       }
     case 'timeout':
       return explainTimeout(trouble, address)
@@ -88,25 +88,25 @@ const explainSocketError = (code: string, message: string, { host, port }: SshTa
     case 'EAI_AGAIN':
     case 'EAI_NONAME':
       return {
-        why: `the name ${host} cannot be resolved on the runner (${code})`,
-        next: 'check the spelling, or use the IP address, or a name that the DNS servers of the runner know',
+        why: `the name ${host} cannot be resolved on this machine (${code})`,
+        next: 'check the spelling, or use the IP address, or a name that the DNS servers of this machine know',
       }
     case 'ECONNREFUSED':
       return {
         why: `connection refused by ${address}`,
-        next: `check that sshd runs there and listens on port ${port}, and that no firewall rejects the runner`,
+        next: `check that sshd runs there and listens on port ${port}, and that no firewall rejects this machine`,
       }
     case 'EHOSTUNREACH':
     case 'ENETUNREACH':
     case 'ENETDOWN':
       return {
         why: `there is no route to ${address} (${code})`,
-        next: 'check that the host is up and that the runner is in a network that reaches it, or set ssh-jump',
+        next: 'check that the host is up and that this machine is in a network that reaches it, or set ssh-jump',
       }
     case 'ETIMEDOUT':
       return explainNoAnswer(address, '')
     default:
-      return { why: `${message}`, next: `check that ${address} can be reached from the runner` }
+      return { why: `${message}`, next: `check that ${address} can be reached from this machine` }
   }
 }
 
@@ -145,7 +145,7 @@ const explainForwardFailure = (
  */
 const explainNoAnswer = (address: string, after: string) => ({
   why: `${address} did not answer${after}`,
-  next: 'check that the host is up, that the address is right, and that its SSH port is open for the runner (firewall, security group), or set ssh-jump',
+  next: 'check that the host is up, that the address is right, and that its SSH port is open for this machine (firewall, security group), or set ssh-jump',
 })
 
 /** Returns the reason and the advice for a timeout, by the stage that was reached. */
@@ -181,8 +181,8 @@ const explainAlgorithms = ({
 }: Extract<ConnectTrouble, { kind: 'algorithms' }>) => {
   if (lacksChaCha && message.includes('cipher')) {
     return {
-      why: `no cipher in common (${message}), and the runner has too little address space for ChaCha20, which needs WebAssembly`,
-      next: 'raise ulimit -v on the runner to 12 GB or more, or add aes256-gcm@openssh.com to Ciphers in the sshd_config of that host',
+      why: `no cipher in common (${message}), and this machine has too little address space for ChaCha20, which needs WebAssembly`,
+      next: 'raise ulimit -v on this machine to 12 GB or more, or add aes256-gcm@openssh.com to Ciphers in the sshd_config of that host',
     }
   }
   const found = exchanges.filter((name) => POST_QUANTUM.test(name))
@@ -217,7 +217,7 @@ const explainThrottling = (said: string, address: string) =>
     : {
         why: `sshd at ${address} refuses connections from here for now (it said: ${said}), as it does after failed logins (PerSourcePenalties) and when too many logins are pending (MaxStartups)`,
         next:
-          'if logins were refused before, correct the key or the user first; then run again in a few minutes, or add the address of the runner to ' +
+          'if logins were refused before, correct the key or the user first; then run again in a few minutes, or add the address of this machine to ' +
           'PerSourcePenaltyExemptList in the sshd_config of that host, whose log has the reason',
       }
 

@@ -38,7 +38,7 @@ export interface ExecContext {
 
 const UNKNOWN_STATE = 'it is not known whether it took effect'
 const NOT_STARTED_STATE = 'it was not started'
-const NEXT = 'check the host and its network, then run the job again: it looks at the host first'
+const NEXT = 'check the host and its network, then run again: it looks at the host first'
 
 /** Returns the failure of a command that was started and whose outcome is unknown. */
 export const unknownOutcomeFailure = (

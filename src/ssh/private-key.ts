@@ -61,8 +61,7 @@ export type PrivateKeyProblem =
  */
 export const checkPrivateKey = (given: string, passphrase = ''): PrivateKeyCheck => {
   const text = given.trim()
-  if (text === '')
-    return unusableKeyResult('empty', 'it is empty', 'check that the secret it comes from is set')
+  if (text === '') return unusableKeyResult('empty', 'it is empty', 'check that what it comes from is set')
   const keys = privateKeysIn(text)
   if (keys.length > 1) {
     return unusableKeyResult(

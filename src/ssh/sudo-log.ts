@@ -28,7 +28,7 @@ export const recordedIn = (words: readonly string[]): RecordedStreams =>
 
 const EXPOSED: Readonly<Record<RecordedStreams[number], string>> = {
   input: "the members' private keys, etcd-password and the snapshot of a restore",
-  output: 'the snapshots and keys that the runner reads',
+  output: 'the snapshots and keys that this machine reads',
 }
 
 /** Returns the warning for hosts on which sudo records streams of the commands of `user`. */

@@ -43,7 +43,7 @@ test('deploys under ulimit -v, and says nothing of it', async () => {
 test('names ulimit -v if a host has only the cipher that needs more, and both ways out work', async () => {
   const plan = { operation: 'plan' }
   await allowCiphers('chacha20-poly1305@openssh.com')
-  expect((await runWithin(4, plan)).outputs['failure']).toContain('raise ulimit -v on the runner to 12 GB')
+  expect((await runWithin(4, plan)).outputs['failure']).toContain('raise ulimit -v on this machine to 12 GB')
   expect((await runWithin(12, plan)).outputs['failure']).toBe('')
   await allowCiphers('chacha20-poly1305@openssh.com,aes256-gcm@openssh.com')
   expect((await runWithin(4, plan)).outputs['failure']).toBe('')

@@ -40,7 +40,7 @@ describe('three bare hosts', () => {
     expect(first.outputs['changed']).toBe('true')
     expect(first.outputs['failure']).toBe('')
     expect(first.outputs['version']).toBe(VERSION)
-    expect(first.post).toEqual({ exitCode: 0, log: 'Nothing was left on the runner.\n' })
+    expect(first.post).toEqual({ exitCode: 0, log: 'Nothing was left on this machine.\n' })
   })
 
   test('the log has the lines of the document, in the order of hosts', () => {

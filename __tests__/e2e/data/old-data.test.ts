@@ -57,7 +57,7 @@ test('a file on a host is restored by its path, and the data that it replaces is
   const second = `${lab.hosts[1]!.address}:${ON_HOST}`
   expect((await action.refusal('restore', { 'restore-from': ON_HOST, confirm })).failure).toContain('differ')
   const mistyped = await action.refusal('plan-restore', { 'restore-from': '/root/missing.db' })
-  expect(mistyped.failure).toContain('no such file on the runner')
+  expect(mistyped.failure).toContain('no such file on this machine')
   wayBack = advised(await restore({ 'restore-from': second, confirm }))
   expect(await ctl("get '' --from-key")).toBe('a\n2\n')
   expect((await listed()).map((one) => [one.name.split('.')[0], one.clusterId, one.revision])).toEqual(

@@ -69,7 +69,7 @@ test('a file that is cut, altered, empty or wrongly named changes nothing', asyn
   expect(await refusalOf(await fileWith(whole.subarray(0, -4096)))).toMatch(/cut off.*no host was contacted/)
   expect(await refusalOf(await fileWith(altered(whole, 9000)))).toMatch(/altered.*no host was contacted/)
   expect(await refusalOf(await fileWith(''))).toMatch(/is empty.*no host was contacted/)
-  expect(await refusalOf(`${onRunner}x`)).toContain('no such file on the runner')
+  expect(await refusalOf(`${onRunner}x`)).toContain('no such file on this machine')
   expect(await refusalOf('etcd.db')).toContain(`the newest is ${basename(onHost)}`)
   await at.lab.on(1, `truncate -s -4096 ${onHost}`)
   expect(await refusalOf('latest')).toMatch(new RegExp(`${onHost}.*cut off`))

@@ -176,7 +176,7 @@ describe('clocks', () => {
         [60_100, 5],
         [59_900, 5],
       ],
-      Array(3).fill('^runner-clock-skew:.*runner'),
+      Array(3).fill('^runner-clock-skew:.*that of this machine'),
     ],
   ] as const)('%s', (_, skews, expected) => {
     expect(said(...skews)).toEqual(expected.map((text) => (text === '' ? [] : [expect.stringMatching(text)])))

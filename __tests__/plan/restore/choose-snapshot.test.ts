@@ -53,7 +53,7 @@ describe('chooseSnapshot', () => {
   it.each<[SnapshotWanted['from'], string, string]>([
     [LATEST, '', 'the hosts have snapshots of several clusters'],
     [at('2025-12-31T00:00:00Z'), 'c1', 'of cluster c1 from 2025-12-31T00:00:00Z or earlier'],
-    [named('lates'), 'c1', 'lates is neither a file on the runner nor in /backups on any host'],
+    [named('lates'), 'c1', 'lates is neither a file on this machine nor in /backups on any host'],
     [named('cron.db'), 'c1', '2 hosts have a file cron.db'],
   ])('refuses %j for cluster "%s"', (from, clusterId, why) => {
     expect(() => chooseSnapshot(FILES, { from, clusterId, dir })).toThrow(why)

@@ -116,7 +116,7 @@ const archiveFindings = ({ release }: Desired, later: readonly Desired[]): reado
       kind: 'archive-has-one-release',
       about: aboutInput('archive'),
       problem: `holds one release, but the upgrade needs ${versions.join(', ')}`,
-      next: 'put the archives of all of them on the runner, and write {version} where their names differ',
+      next: 'put the archives of all of them on this machine, and write {version} where their names differ',
     },
   ]
 }

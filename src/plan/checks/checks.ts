@@ -110,13 +110,13 @@ export const clockCheck: Check = {
       hosts.length > 1 &&
       hosts.every(clockDiffersFromRunner) &&
       hosts.every((other) => clocksAgree(host, other))
-    const problem = `its clock is ${describeSkew(host.clockSkewMs)} the runner's`
+    const problem = `its clock is ${describeSkew(host.clockSkewMs)} this machine's`
     return [
       all
         ? {
             kind: 'runner-clock-skew',
-            problem: `${problem}, and so are those of all hosts: the runner's own may be wrong`,
-            next: "synchronise the runner's clock (NTP)",
+            problem: `${problem}, and so are those of all hosts: that of this machine may be wrong`,
+            next: 'synchronise the clock of this machine (NTP)',
           }
         : { kind: 'clock-skew', problem, next: CLOCK_ADVICE },
     ]

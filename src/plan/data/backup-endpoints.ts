@@ -87,7 +87,7 @@ export const planBackupFromEndpoints = (seen: BackupAtEndpoints, folder: string)
   return {
     kind: 'ready',
     stages: [{ kind: 'snapshot', items: [{ member: source.name, reason }] }],
-    summary: `stream a snapshot of ${clusterNamed(cluster.clusterId)} from ${describeEndpoint(source)} to ${folder} on the runner`,
+    summary: `stream a snapshot of ${clusterNamed(cluster.clusterId)} from ${describeEndpoint(source)} to ${folder} on this machine`,
     units: [],
     clusterId: cluster.clusterId,
     notes: [

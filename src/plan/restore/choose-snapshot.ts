@@ -77,7 +77,7 @@ export const chooseSnapshot = (
   const clusterId = named || (snapshots.find((one) => one.clusterId === destroyedId)?.clusterId ?? '')
   const usual =
     snapshots.length === 0
-      ? 'check snapshot-dir, or set restore-from to a file on the runner, or to old data that operation snapshots lists'
+      ? 'check snapshot-dir, or set restore-from to a file on this machine, or to old data that operation snapshots lists'
       : 'set restore-from to one of the names that operation snapshots lists'
   const refuse = (why: string, next = usual): never => {
     throw new Failure({ what: 'cannot choose a snapshot', why, next, each: describeClusters(snapshots) })
@@ -91,7 +91,7 @@ export const chooseSnapshot = (
         `say which one is meant, as in restore-from: ${copies[0]!.member}:${copies[0]!.path}`,
       )
     const found = copies.find(({ complete }) => complete) ?? copies[0]
-    return found ?? refuse(`${from.name} is neither a file on the runner nor in ${dir} on any host`)
+    return found ?? refuse(`${from.name} is neither a file on this machine nor in ${dir} on any host`)
   }
   const own = snapshots.filter((snapshot) => clusterId === '' || snapshot.clusterId === clusterId)
   if (own.some((snapshot) => snapshot.clusterId !== own[0]!.clusterId))

@@ -19,7 +19,7 @@ declare module '../stage.js' {
 /** The releases of later steps are fetched too, so that a bad archive fails before any host is changed. */
 export const fetch: StageRecord<'fetch'> = {
   kind: 'fetch',
-  description: 'Downloads the release to the runner and checks it.',
+  description: 'Downloads the release to this machine and checks it.',
   words: { mark: ' ', action: ({ version }) => `fetch etcd ${version}` },
   writes: false,
   incidental: true,
@@ -35,7 +35,7 @@ export const fetch: StageRecord<'fetch'> = {
     return [
       ...getting.map(({ member }) => ({ member: member.name, version: desired.release.version })),
       ...following,
-    ].map((item) => ({ ...item, reason: 'to the runner, where it is checked before anything is changed' }))
+    ].map((item) => ({ ...item, reason: 'to this machine, where it is checked before anything is changed' }))
   },
 }
 
