@@ -5,16 +5,18 @@ import { delimiter, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { checkAuthority } from '../../src/pki/authority.js'
 import { defaults, knownHost, problemsIn } from '../inputs/setting.js'
-import { type Context, inputsOf, namesUsed, ourSteps } from '../workflows/workflow.js'
+import { newRepository } from '../init/setting.js'
+import { describedInputs } from '../workflows/described.js'
+import { type Context, example, inputsOf, namesUsed, ourSteps } from '../workflows/workflow.js'
 import { projectPages, textOf } from './pages.js'
-import { blocksOf, commandsOf, firstJob, hostsOf } from './quick-start.js'
+import { addFiles, commandsOf, firstCluster, firstFile } from './quick-start.js'
 
 /** Folders with other programs named openssl, such as LibreSSL's and 1.1.1's, to be tried as well; separated by colons. */
 const OTHER_OPENSSL = (process.env['ETCD_DEPLOY_OPENSSL'] ?? '')
   .split(delimiter)
   .filter((folder) => folder !== '')
 
-/** Pages with the commands that create the secrets, and with the first workflow that uses them. */
+/** Pages with the commands that create the secrets, and with the first file that uses them. */
 const PAGES = [
   ['docs/secrets.md', 'README.md'],
   ['docs/secrets.zh-CN.md', 'README.zh-CN.md'],
@@ -71,21 +73,24 @@ describe.each(cases)(
         expect((statSync(join(folder, name)).mode & 0o777).toString(8)).toBe('600')
     })
 
-    it('set all that the first workflow uses, in the environment that it names', () => {
-      const job = firstJob(readme)
+    it.each(['plan', 'deploy'])('set all that the job %s uses, in the environment that it names', (id) => {
+      const job = example('deploy').jobs[id]!
       const there = join(github, job.environment ?? '.repository')
-      const names = [...namesUsed(job, 'secrets'), ...namesUsed(job, 'vars')]
-      const folderName = (name: string): string => name.replace(/^vars\./, 'variables.')
-      expect(readdirSync(there).sort()).toEqual(names.map(folderName).sort())
-      const context: Context = Object.fromEntries(
-        names.map((name) => [name, readFileSync(join(there, folderName(name)), 'utf8')]),
-      )
+      const names = namesUsed(job, 'secrets')
+      expect(readdirSync(there).sort()).toEqual(names.toSorted())
+      const context: Context = {
+        ...Object.fromEntries(names.map((name) => [name, readFileSync(join(there, name), 'utf8')])),
+        'needs.plan.outputs.digest': '',
+      }
+      const described = describedInputs(addFiles(folder, firstFile(readme)))
       const [step] = ourSteps(job)
-      expect(problemsIn({ ...defaults, ...inputsOf(step!, context) }, {}, new Date())).toEqual([])
+      expect(problemsIn({ ...defaults, ...described, ...inputsOf(step!, context) }, {}, new Date())).toEqual(
+        [],
+      )
     })
 
-    it('go to the hosts of the first workflow', () => {
-      const hosts = hostsOf(firstJob(readme))
+    it('go to the hosts of the first file', () => {
+      const hosts = firstCluster(readme)['hosts']!.split('\n')
       expect(calls()).toEqual([
         ...hosts.map((host) => `ssh-copy-id -i etcd-deploy.pub root@${host}`),
         `ssh-keyscan ${hosts.join(' ')}`,
@@ -107,13 +112,18 @@ describe('the commands of the quick start', () => {
     }
   })
 
-  it('are the same in both languages, and so is the first workflow', () => {
+  it('are the same in both languages, and so is the first file', () => {
     const [english, chinese] = PAGES.map(([path]) => commandsOf(path))
     expect(chinese).toBe(english)
-    const [first, other] = PAGES.map(([, readme]) =>
-      (blocksOf(readme, 'yaml')[0] ?? '').replace(/ #.*$/gm, ''),
-    )
+    const [first, other] = PAGES.map(([, readme]) => firstFile(readme).replace(/ #.*$/gm, ''))
     expect(other).toBe(first)
+  })
+
+  it('end in the file that init writes for blank hosts', async () => {
+    const { root, init } = newRepository()
+    await init(['production'])
+    const written = describedInputs(join(root, 'etcd-clusters.yml'), 'production', (path) => `@${path}`)
+    expect(written).toEqual(firstCluster('README.md'))
   })
 
   it('run on a runner that can reach the hosts, and no page sends anybody to one that cannot', () => {

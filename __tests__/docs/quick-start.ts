@@ -1,25 +1,34 @@
-import { parse } from 'yaml'
+import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { parseClustersFile } from '../../src/inputs/clusters-file.js'
 import { readPage } from './markdown.js'
-import type { Job, Workflow } from '../workflows/workflow.js'
 import { textOf } from './pages.js'
 
 /** Texts in fences of that language, in the order of the page. */
 export const blocksOf = (path: string, language: string): readonly string[] =>
   readPage(textOf(path)).blocks.flatMap((block) => (block.language === language ? [block.text] : []))
 
-/** Every command from the first to the last one that hands something to GitHub, as somebody would paste them. */
+/** Every command from the first one for GitHub to the one that fetches the host keys, as somebody would paste them. */
 export const commandsOf = (path: string): string => {
   const blocks = blocksOf(path, 'sh')
-  const forGitHub = (text: string): boolean => /^gh /m.test(text)
-  return blocks.slice(blocks.findIndex(forGitHub), blocks.findLastIndex(forGitHub) + 1).join('\n')
+  const first = blocks.findIndex((text) => /^gh /m.test(text))
+  return blocks.slice(first, blocks.findIndex((text) => /^ssh-keyscan /m.test(text)) + 1).join('\n')
 }
 
-/** Addresses of the hosts of a job that uses this action. */
-export const hostsOf = (job: Job): readonly string[] =>
-  (job.steps.find((step) => step.with?.['hosts'] !== undefined)?.with?.['hosts'] ?? '').trim().split(/[\s,]+/)
+/** The etcd-clusters.yml on a page: its first piece of YAML. */
+export const firstFile = (path: string): string => blocksOf(path, 'yaml')[0] ?? ''
 
-/** The job of the first workflow on the page. */
-export const firstJob = (path: string): Job => {
-  const workflow = parse(blocksOf(path, 'yaml')[0] ?? '') as Workflow
-  return Object.values(workflow.jobs)[0]!
+/** The inputs of the cluster in that file, as they are written. */
+export const firstCluster = (path: string): Readonly<Record<string, string>> => {
+  const [cluster] = parseClustersFile(path, firstFile(path)).clusters
+  return Object.fromEntries([...cluster!.values].map(([name, { text }]) => [name, text]))
+}
+
+/** Does step 5 of docs/secrets.md in the folder where the commands ran. Returns the path of the file. */
+export const addFiles = (folder: string, text: string): string => {
+  mkdirSync(join(folder, 'production'), { recursive: true })
+  for (const name of ['ca.pem', 'known_hosts'])
+    copyFileSync(join(folder, name), join(folder, 'production', name))
+  writeFileSync(join(folder, 'etcd-clusters.yml'), text)
+  return join(folder, 'etcd-clusters.yml')
 }

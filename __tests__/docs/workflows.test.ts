@@ -23,6 +23,7 @@ const problemsOf = (text: string, inputs: ReadonlySet<string>): readonly string[
     ...stepsOf(document.toJS()).flatMap((step) => {
       const given = Object.keys((step['with'] ?? {}) as object)
       const operation = ((step['with'] ?? {}) as Record<string, unknown>)['operation'] ?? 'deploy'
+      const known = given.includes('cluster') ? [...given, 'hosts', 'ca-cert'] : given
       const needed =
         operation === 'deploy'
           ? ['hosts', 'ca-cert', 'ca-key']
@@ -34,8 +35,8 @@ const problemsOf = (text: string, inputs: ReadonlySet<string>): readonly string[
           ? []
           : [`uses ${String(step['uses'])}, not ${USES}`]),
         ...given.filter((name) => !inputs.has(name)).map((name) => `${name} is no input`),
-        ...needed.filter((name) => !given.includes(name)).map((name) => `${name} is missing`),
-        ...(given.includes('hosts') || given.includes('endpoints') ? [] : ['neither hosts nor endpoints']),
+        ...needed.filter((name) => !known.includes(name)).map((name) => `${name} is missing`),
+        ...(known.includes('hosts') || given.includes('endpoints') ? [] : ['neither hosts nor endpoints']),
       ]
     }),
   ])

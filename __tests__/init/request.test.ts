@@ -41,13 +41,24 @@ describe('readInitRequest', () => {
 
   it("suggests the repository's own workflows, and an unused folder for keys", async () => {
     expect(await request(FLAGS)).toMatchObject({
-      workflowPath: join(home, 'repo/.github/workflows/etcd.yml'),
+      workflowPath: join(home, 'repo/.github/workflows/etcd-main.yml'),
+      configPath: join(home, 'repo/etcd-clusters.yml'),
       keysDir: join(home, '.config/etcd-deploy/192.0.2.1-2'),
     })
   })
 
   it('asks only for what flags leave open, and again after a wrong answer', async () => {
-    const dialog = answering(['', '192.0.2.300', '192.0.2.2', '~/none', '~/key', 'keys', '~/keys'])
+    const dialog = answering([
+      'a b',
+      'eu',
+      '',
+      '192.0.2.300',
+      '192.0.2.2',
+      '~/none',
+      '~/key',
+      'keys',
+      '~/keys',
+    ])
     const flags = [
       '--ssh-user=root',
       '--uses=a/b@v1',
@@ -61,6 +72,7 @@ describe('readInitRequest', () => {
       inputFiles: { 'ssh-private-key': join(home, 'key') },
       keysDir: join(home, 'keys'),
       environment: 'y',
+      cluster: 'eu',
     })
   })
 
@@ -68,7 +80,7 @@ describe('readInitRequest', () => {
     writeFileSync(join(home, 'my key'), openSshKey('ed25519'))
     const hosts = ['192.0.2.1-3', '192.0.2.1, 192.0.2.1', '192.0.2.1\n192.0.2.2\n192.0.2.3']
     for (const dragged of [`'${home}/my key'`, `${home}/my\\ key`]) {
-      const answers = [...hosts, 'root\nroot', '', dragged, '', 'self-hosted, linux', '', 'etcd-staging', '']
+      const answers = ['staging', ...hosts, 'root\nroot', '', dragged, '', 'self-hosted, linux', '']
       expect(await request([], answering(answers))).toMatchObject({
         given: { hosts: hosts[2], 'ssh-user': 'root' },
         inputFiles: { 'ssh-private-key': join(home, 'my key') },

@@ -3,15 +3,13 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import { parse } from 'yaml'
 import { writeNewFiles } from '../../src/init/files.js'
-import { type InputTexts, parseForLook } from '../../src/init/request.js'
-import { keyFiles, nextSteps, renderWorkflow } from '../../src/init/results.js'
+import type { InputTexts } from '../../src/init/decisions.js'
+import { parseForLook } from '../../src/init/request.js'
+import { keyFiles, nextSteps, terminalSteps } from '../../src/init/results.js'
 import { NEW_CLUSTER } from '../../src/init/survey.js'
 import { createCa } from '../../src/pki/new-ca.js'
-import { firstJob } from '../docs/quick-start.js'
 import { userKey } from '../ssh/server.js'
-import type { Workflow } from '../workflows/workflow.js'
 
 const keysDir = mkdtempSync(join(tmpdir(), 'etcd-deploy-init-'))
 afterAll(() => rmSync(keysDir, { recursive: true }))
@@ -22,6 +20,12 @@ const request = {
   given,
   inputFiles: {},
   keysDir,
+  cluster: 'eu',
+  inherited: {},
+  cwd: '/repo/sub',
+  root: '/repo',
+  branches: ['main'],
+  configPath: '/repo/etcd-clusters.yml',
   workflowPath: '',
   environment: 'etcd',
   runsOn: 'self-hosted',
@@ -38,14 +42,23 @@ const findings = (more: InputTexts = {}) => {
   return { inputs, isNewCluster: true, desired: parseForLook(inputs, {}).desired }
 }
 
-it("writes README's job for a new cluster, which the examples fit", () => {
-  const { jobs } = parse(renderWorkflow(request, findings().inputs)) as Workflow
-  expect(jobs['etcd']).toEqual(firstJob('README.md'))
+it('stores only secrets, and the key of the CA in one environment', () => {
+  const steps = nextSteps(request, findings(), [])
+  expect(steps.match(/(?<=gh \w+ set )\w+ --env \S+/g)).toEqual([
+    'SSH_PRIVATE_KEY --env etcd',
+    'CA_KEY --env etcd',
+    'SSH_PRIVATE_KEY --env etcd-read',
+  ])
 })
 
-it('asks for no CA key if a command signs', () => {
-  const { inputs } = findings({ 'ca-key': '', 'ca-sign-command': 'sign' })
-  expect(renderWorkflow(request, inputs)).not.toContain('ca-key')
+it('ends with what to type, and says what deleting the keys costs', () => {
+  expect(terminalSteps(request, findings(), 1)).toMatch(
+    /If you delete them, you have to pass them with flags\.[^]*\n {2}etcd-deploy deploy\n {2}etcd-deploy status$/,
+  )
+  const elsewhere = { ...request, configPath: '/repo/all.yml', given: { 'ssh-proxy-command': 'nc %h %p' } }
+  expect(terminalSteps(elsewhere, { ...findings(), isNewCluster: false }, 2)).toBe(
+    "To see how the cluster is:\n  etcd-deploy status eu --config=../all.yml '--ssh-proxy-command=nc %h %p'",
+  )
 })
 
 it.each(['ed25519', 'ecdsa'] as const)('creates keys that OpenSSH and OpenSSL accept: %s', (type) => {

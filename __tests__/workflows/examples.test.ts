@@ -2,36 +2,38 @@ import { generateIdentity } from 'age-encryption'
 import { spawnSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
 import { readAction } from '../../script/generators/action-tables.js'
+import { newRepository } from '../init/setting.js'
 import { ACTION_YML, anyHost, ca, client, defaults, problemsIn, sshKey } from '../inputs/setting.js'
+import { describedInputs } from './described.js'
 import {
   type Context,
   example,
-  filledIn,
   inputsOf,
   type Job,
   namesUsed,
   OUR_ACTION,
   ourSteps,
+  pathOf,
   textOf,
   type Workflow,
   workflowsIn,
 } from './workflow.js'
 
 const action = readAction(ACTION_YML)
-const examples = Object.entries(workflowsIn('docs/examples/'))
+/** fleet.yml only calls another workflow, and has tests of its own. */
+const examples = Object.entries(workflowsIn('docs/examples/')).filter(
+  ([path]) => !path.endsWith('/fleet.yml'),
+)
 const jobs = examples.flatMap(([path, workflow]) =>
   Object.entries(workflow.jobs).map(([id, job]) => [`${path} ${id}`, job, workflow] as const),
 )
 
 /** What somebody who copied an example has set up. */
 const SET_UP: Context = {
-  'vars.ETCD_HOSTS': '192.168.1.1\n192.168.1.2\n192.168.1.3',
   'vars.ETCD_ENDPOINTS': 'https://192.168.1.1:2379',
-  'vars.ETCD_VERSION': '3.6.14',
-  'vars.SSH_KNOWN_HOSTS': anyHost,
   'vars.SNAPSHOT_ENCRYPT_TO': 'age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p',
   'secrets.SSH_PRIVATE_KEY': sshKey,
-  'secrets.CA_CERT': ca.certPem,
+  'secrets.HEALTH_SSH_PRIVATE_KEY': sshKey,
   'secrets.CA_KEY': ca.keyPem,
   'secrets.CLIENT_CERT': client.certPem,
   'secrets.CLIENT_KEY': client.keyPem,
@@ -41,23 +43,36 @@ const SET_UP: Context = {
   'inputs.confirm': 'cdf818194e3a8c32',
   'steps.restore.outputs.cluster-id': 'cdf818194e3a8c32',
   'inputs.digest': 'a'.repeat(64),
-  'inputs.version': '3.6.14',
-  'matrix.cluster': 'staging',
   'needs.plan.outputs.digest': 'a'.repeat(64),
-  'steps.proposed.outputs.version': '3.6.14',
-  'steps.approved.outputs.version': '3.6.14',
   'steps.approved.outputs.digest': 'a'.repeat(64),
 }
+
+const PRODUCTION = describedInputs(pathOf('docs/examples/etcd-clusters.yml'), 'production', (path) =>
+  path.endsWith('.pem') ? ca.certPem : anyHost,
+)
 
 const PINNED = /^(?:actions|aws-actions|google-github-actions|azure)\/[\w-]+@[0-9a-f]{40}$/
 
 describe('the examples', () => {
   it('are those that the documentation names', () => {
     const names =
-      'azure backup defrag deploy drill fleet gcs health nightly renovate restore s3 two-runs upgrade'.split(
-        ' ',
-      )
+      'azure backup defrag deploy drill gcs health nightly plan renovate restore s3 two-runs'.split(' ')
     expect(examples.map(([path]) => path).sort()).toEqual(names.map((name) => `docs/examples/${name}.yml`))
+  })
+
+  it('deploy and plan are what init writes', async () => {
+    const [deploy, plan] = await newRepository().init(['production'])
+    expect([deploy?.text, plan?.text]).toEqual(
+      ['deploy', 'plan'].map((name) => textOf(`docs/examples/${name}.yml`)),
+    )
+  })
+
+  it.each(jobs)('%s checks the file out first, and repeats nothing of it', (_, job) => {
+    expect(job.steps[0]?.uses).toMatch(/^actions\/checkout@/)
+    for (const step of ourSteps(job)) {
+      expect(step.with).toHaveProperty('cluster')
+      expect(Object.keys(step.with ?? {}).filter((name) => name in PRODUCTION)).toEqual([])
+    }
   })
 
   it.each(jobs)('%s gives the action inputs that it has, and all that it needs', (_, job) => {
@@ -65,7 +80,9 @@ describe('the examples', () => {
     expect(steps).toHaveLength(job.environment === 'etcd-drill' ? 3 : 1)
     for (const step of steps) {
       expect(Object.keys(action.inputs)).toEqual(expect.arrayContaining(Object.keys(step.with ?? {})))
-      expect(problemsIn({ ...defaults, ...inputsOf(step, SET_UP) })).toEqual([])
+      const given = inputsOf(step, SET_UP)
+      const instead = 'endpoints' in given && { hosts: '' }
+      expect(problemsIn({ ...defaults, ...PRODUCTION, ...instead, ...given })).toEqual([])
     }
   })
 
@@ -82,21 +99,22 @@ describe('the examples', () => {
       for (const [input, value] of Object.entries(step.with ?? {})) {
         const [, name] = /\$\{\{ (?:secrets|vars)\.(\w+) \}\}/.exec(value) ?? []
         if (name !== undefined)
-          expect(name.replace(/^ETCD_/, '')).toBe(input.toUpperCase().replaceAll('-', '_'))
+          expect(name.replace(/^(?:ETCD|HEALTH)_/, '')).toBe(input.toUpperCase().replaceAll('-', '_'))
       }
   })
 
-  it.each(examples)('%s says at its top which secrets and variables to set', (path, workflow) => {
+  it.each(examples)('%s says at its top which further secrets and variables to set', (path, workflow) => {
     const head = textOf(path).split('\nname: ')[0]
     for (const name of [...namesUsed(workflow, 'secrets'), ...namesUsed(workflow, 'vars')])
-      expect(head).toMatch(new RegExp(`\\b${name.split('.')[1]}\\b`))
+      if (!['secrets.SSH_PRIVATE_KEY', 'secrets.CA_KEY'].includes(name))
+        expect(head).toMatch(new RegExp(`\\b${name.split('.')[1]}\\b`))
   })
 
   it.each(examples)(
     "%s takes no permission that it does not use, and nobody else's action but GitHub's and the stores' own, by their hash",
     (_, workflow) => {
-      expect(workflow.permissions).toEqual({})
-      for (const job of Object.values(workflow.jobs)) expect(job.permissions ?? {}).toEqual(usedBy(job))
+      for (const job of Object.values(workflow.jobs))
+        expect(job.permissions ?? workflow.permissions).toEqual(usedBy(job))
       const used = Object.values(workflow.jobs).flatMap((job) => job.steps.flatMap(({ uses }) => uses ?? []))
       expect(used).toContain(OUR_ACTION)
       expect(used.filter((name) => name !== OUR_ACTION && !PINNED.test(name))).toEqual([])
@@ -107,25 +125,20 @@ describe('the examples', () => {
     '%s ends by itself, waits for its turn, and is not broken off by the next run',
     (_, job, workflow) => {
       expect(job['timeout-minutes']).toBeGreaterThan(0)
-      expect(job.environment).toMatch(/^etcd-/)
+      expect(job.environment).toMatch(/^etcd-(?:production|production-read|drill)$/)
       const concurrency = job.concurrency ?? workflow.concurrency
       expect(concurrency).toMatchObject({ 'cancel-in-progress': false })
     },
   )
 
-  it('no job that may wait for an approval shares its group, and the scheduled changes share one', () => {
-    const all = jobs.map(([name, job, workflow]) => ({
-      name,
-      environment: filledIn(job.environment ?? '', { 'matrix.cluster': 'production' }),
-      group: (job.concurrency ?? workflow.concurrency)?.group.replace('${{ matrix.cluster }}', 'production'),
+  it('no job that may wait for an approval shares its group with another workflow', () => {
+    const groups = jobs.map(([, job, workflow]) => ({
+      job,
+      workflow,
+      ...(job.concurrency ?? workflow.concurrency),
     }))
-    const namesIn = (wanted?: string) => all.filter(({ group }) => group === wanted).map(({ name }) => name)
-    for (const { name, group } of all.filter(({ environment }) => environment === 'etcd-production'))
-      expect(namesIn(group)).toEqual([name])
-    expect(namesIn('etcd-production')).toEqual([
-      'docs/examples/defrag.yml defrag',
-      'docs/examples/nightly.yml deploy',
-    ])
+    for (const { group, workflow } of groups.filter(({ job }) => job.environment === 'etcd-production'))
+      expect(groups.filter((other) => other.group === group && other.workflow !== workflow)).toEqual([])
   })
 
   it.each([
@@ -135,19 +148,18 @@ describe('the examples', () => {
     ['restore', ' ', 1],
     ['restore', 'a'.repeat(64), 0],
   ])('two-runs: the check of %s with the digest "%s" ends with %i', (OPERATION, DIGEST, status) => {
-    const [guard] = example('two-runs').jobs['run']!.steps
+    const [, guard] = example('two-runs').jobs['run']!.steps
     expect(spawnSync('bash', ['--norc', '-ec', guard!.run!], { env: { OPERATION, DIGEST } }).status).toBe(
       status,
     )
   })
 
-  it.each(['upgrade', 'renovate', 'restore'])(
+  it.each(['deploy', 'plan', 'renovate', 'restore'])(
     '%s keeps the key of the CA from whatever runs before the approval',
     (name) => {
       expect(namesUsed(example(name).jobs['plan'], 'secrets')).toEqual([
         ...(name === 'restore' ? ['secrets.SNAPSHOT_IDENTITY'] : []),
         'secrets.SSH_PRIVATE_KEY',
-        'secrets.CA_CERT',
       ])
     },
   )
@@ -166,23 +178,42 @@ describe('the examples', () => {
   it('renovate starts nothing for forks, and runs nothing that a pull request brings', () => {
     const { plan } = example('renovate').jobs
     expect(plan?.if).toContain('github.event.pull_request.head.repo.full_name == github.repository')
-    expect(JSON.stringify(plan)).not.toMatch(/checkout|git (?:clone|fetch)/)
+    expect(plan?.steps[0]?.with).toMatchObject({ path: 'proposed' })
     // Text of others reaches a shell in variables alone.
-    for (const { run = '' } of plan?.steps ?? []) expect(run).not.toContain('${{')
+    for (const { run = '' } of plan?.steps ?? []) expect(run).not.toMatch(/\$\{\{|proposed/)
   })
 })
 
 describe('docs/examples/renovate.json', () => {
   const [manager] = (JSON.parse(textOf('docs/examples/renovate.json')) as RenovateConfig).customManagers
 
-  it('finds the release in the file that the workflow reads, and no other file', () => {
+  const found = (text: string) =>
+    [...text.matchAll(new RegExp(manager!.matchStrings[0]!, 'g'))].map(
+      ({ groups }) => groups?.['currentValue'],
+    )
+
+  it('reads etcd-clusters.yml in any folder, and no other file', () => {
     const [pattern = ''] = manager!.managerFilePatterns
-    const paths = new RegExp(pattern.slice(1, -1))
-    expect(
-      ['etcd-version', 'docs/etcd-version', 'etcd-version.md'].filter((path) => paths.test(path)),
-    ).toEqual(['etcd-version'])
-    expect(textOf('docs/examples/renovate.yml')).toContain('/contents/etcd-version?ref=')
-    expect(new RegExp(manager!.matchStrings[0]!).exec('3.6.14\n')?.groups).toEqual({ currentValue: '3.6.14' })
+    const paths = [
+      'etcd-clusters.yml',
+      'etcd/etcd-clusters.yml',
+      'my-etcd-clusters.yml',
+      'etcd-clusters.yml.new',
+    ]
+    expect(paths.filter((path) => new RegExp(pattern.slice(1, -1)).test(path))).toEqual(paths.slice(0, 2))
+  })
+
+  it.each([
+    ['a new file', '', []],
+    ['defaults', 'defaults:\n  version: 3.5.1 # old\n', ['3.5.1']],
+    ['quotes and CRLF', "defaults:\r\n  version: '3.5.1'\r\n", ['3.5.1']],
+    ['braces and an anchor', 'defaults: {version: &v "v3.5.1"}\n', ['3.5.1']],
+    ['JSON', '{"defaults":{"version":"3.5.1"}}', ['3.5.1']],
+    ['a flag of that name', 'defaults:\n  etcd-args: [--a-version=1.2.3]\nx-version: 1.2.3\n', []],
+  ])('finds each release after init has written to %s', async (_, text, before) => {
+    const { init, read } = newRepository({ 'etcd-clusters.yml': text })
+    await init([], { version: '3.6.14' })
+    expect(found(read('etcd-clusters.yml'))).toEqual([...before, '3.6.14'])
   })
 
   it("takes etcd's own tags for releases without the v", () => {
@@ -210,7 +241,7 @@ function usedBy(job: Job): Readonly<Record<string, string>> {
       ? { 'id-token': 'write' }
       : {}),
     ...(commands.includes('gh issue') ? { issues: 'write' } : {}),
-    ...(commands.includes('/contents/') ? { contents: 'read' } : {}),
+    ...(commands.includes('actions/checkout') ? { contents: 'read' } : {}),
     ...(commands.includes('/comments')
       ? { 'pull-requests': commands.includes('--method') ? 'write' : 'read' }
       : {}),
@@ -218,25 +249,17 @@ function usedBy(job: Job): Readonly<Record<string, string>> {
 }
 
 describe('outputsNotThere', () => {
-  const [, upgrade] = examples.find(([path]) => path.includes('upgrade')) as [string, Workflow]
+  const deploy = example('deploy')
   const wrong = (from: string, to: string): readonly string[] => {
-    const changed = JSON.parse(JSON.stringify(upgrade).replaceAll(from, to)) as Workflow
+    const changed = JSON.parse(JSON.stringify(deploy).replaceAll(from, to)) as Workflow
     return Object.values(changed.jobs).flatMap((job) => outputsNotThere(job, changed))
   }
 
   it.each([
     ['etcd.outputs.plan-digest', 'etcd.outputs.plan-hash', ['steps.etcd.outputs.plan-hash']],
-    [
-      'steps.etcd.outputs.plan-summary',
-      'steps.plan.outputs.plan-summary',
-      ['steps.plan.outputs.plan-summary'],
-    ],
+    ['steps.etcd.outputs.plan-kind', 'steps.plan.outputs.plan-kind', ['steps.plan.outputs.plan-kind']],
     ['needs.plan.outputs.digest', 'needs.plan.outputs.sha', ['needs.plan.outputs.sha']],
-    [
-      '"needs":"plan"',
-      '"needs":[]',
-      ['needs.plan.outputs.kind', 'needs.plan.outputs.digest', 'needs.plan.outputs.summary'],
-    ],
+    ['"needs":"plan"', '"needs":[]', ['needs.plan.outputs.kind', 'needs.plan.outputs.digest']],
   ])('sees %s written as %s', (from, to, names) => {
     expect(wrong(from, to)).toEqual(names)
   })

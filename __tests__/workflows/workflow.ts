@@ -48,7 +48,7 @@ export const pathOf = (path: string): string => fileURLToPath(new URL(path, ROOT
 export const workflowsIn = (folder: string): Readonly<Record<string, Workflow>> =>
   Object.fromEntries(
     readdirSync(new URL(folder, ROOT))
-      .filter((name) => /\.ya?ml$/.test(name))
+      .filter((name) => /\.ya?ml$/.test(name) && name !== 'etcd-clusters.yml')
       .map((name) => [`${folder}${name}`, parse(textOf(`${folder}${name}`)) as Workflow]),
   )
 

@@ -1,11 +1,11 @@
 # Every night: uploads an encrypted snapshot to Azure Blob Storage (container `etcd`). By hand: downloads one, and plans or does a restore (docs/backup.md).
 # The login needs no stored key: give each environment its own managed identity that trusts GitHub's OIDC token for that environment.
-# The one for etcd-backup must be able to upload, and the one for etcd-production to download. Delete old copies with a lifecycle rule.
+# The one for etcd-production-read must be able to upload, and the one for etcd-production to download. Delete old copies with a lifecycle rule.
 #
-# Settings -> Environments, both limited to the default branch:
-#   both             variables ETCD_HOSTS, SSH_KNOWN_HOSTS, AZURE_CLIENT_ID, AZURE_TENANT_ID, AZURE_SUBSCRIPTION_ID, STORAGE_ACCOUNT; secret SSH_PRIVATE_KEY
-#   etcd-backup      variable SNAPSHOT_ENCRYPT_TO (the public key from `age-keygen`)
-#   etcd-production  secrets CA_CERT, CA_KEY, SNAPSHOT_IDENTITY (the file from `age-keygen`), and the required reviewers
+# It needs etcd-clusters.yml and the environments of docs/secrets.md, and in them:
+#   both                  variables AZURE_CLIENT_ID, AZURE_TENANT_ID, AZURE_SUBSCRIPTION_ID, STORAGE_ACCOUNT
+#   etcd-production-read  variable SNAPSHOT_ENCRYPT_TO (the public key from `age-keygen`)
+#   etcd-production       secret SNAPSHOT_IDENTITY (the file from `age-keygen`)
 #
 # Private repositories have required reviewers only with GitHub Enterprise. Without them, a restore starts at once: run plan-restore first.
 name: etcd snapshots in Azure Blob Storage
@@ -36,21 +36,24 @@ jobs:
     # A runner that reaches the hosts, with the Azure CLI. GitHub's own (ubuntu-latest) reach public addresses only.
     runs-on: self-hosted
     timeout-minutes: 60
-    environment: etcd-backup
+    environment: etcd-production-read
     concurrency:
-      group: etcd-production-backup
+      group: etcd-production/backup
       cancel-in-progress: false
     permissions:
+      contents: read # to check out etcd-clusters.yml
       id-token: write # to log in without a stored key
     steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
       - name: Take a snapshot
         id: etcd
         uses: your-org/etcd-deploy@main
         with:
           operation: backup
-          hosts: ${{ vars.ETCD_HOSTS }}
+          cluster: production
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
-          ssh-known-hosts: ${{ vars.SSH_KNOWN_HOSTS }}
           snapshot-verify: restore
           snapshot-download: etcd-backup
           snapshot-encrypt-to: ${{ vars.SNAPSHOT_ENCRYPT_TO }}
@@ -80,11 +83,15 @@ jobs:
     environment: etcd-production
     # A job that waits for approval holds its group, so no other workflow has this one.
     concurrency:
-      group: etcd-production-azure
+      group: etcd-production/azure
       cancel-in-progress: false
     permissions:
+      contents: read # to check out etcd-clusters.yml
       id-token: write # to log in without a stored key
     steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
       - name: Log in to Azure
         uses: azure/login@f5d393ae46f8fde4be8b75f32e3fc50e654ad0ca # v3.0.1
         with:
@@ -107,14 +114,8 @@ jobs:
           restore-from: etcd-backup
           snapshot-identity: ${{ secrets.SNAPSHOT_IDENTITY }}
           confirm: ${{ inputs.confirm }}
-          # The paths of the first deploy. Leave them out for a cluster made by kubeasz.
-          bin-dir: /usr/local/bin
-          ca-dir: /etc/etcd/pki
-          certificate-subject: CN=etcd
-          hosts: ${{ vars.ETCD_HOSTS }}
+          cluster: production
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
-          ssh-known-hosts: ${{ vars.SSH_KNOWN_HOSTS }}
-          ca-cert: ${{ secrets.CA_CERT }}
           ca-key: ${{ secrets.CA_KEY }}
 
       - name: Leave no copy on the runner

@@ -5,9 +5,9 @@
 # docs/least-rights.md says what a backup over SSH adds.
 #
 # Create the key pair with `age-keygen -o backup-key.txt`, and keep that file away from GitHub: it decrypts the artifacts.
-# Settings -> Environments -> etcd-backup, limited to the default branch:
+# It needs etcd-clusters.yml and the environments of docs/secrets.md, and in etcd-production-read:
 #   variables  ETCD_ENDPOINTS (each member's client URL), SNAPSHOT_ENCRYPT_TO (the public key, age1...)
-#   secrets    CA_CERT, CLIENT_CERT, CLIENT_KEY (client-certificates issues all three)
+#   secrets    CLIENT_CERT, CLIENT_KEY (client-certificates issues both)
 name: etcd backup
 
 on:
@@ -19,7 +19,7 @@ permissions: {}
 
 # Its own group, because GitHub keeps only one waiting run, and a backup must not replace a waiting deploy.
 concurrency:
-  group: etcd-production-backup
+  group: etcd-production/backup
   cancel-in-progress: false
 
 jobs:
@@ -28,15 +28,20 @@ jobs:
     # A runner that reaches the client port. GitHub's own (ubuntu-latest) reach public addresses only.
     runs-on: self-hosted
     timeout-minutes: 60
-    environment: etcd-backup
+    environment: etcd-production-read
+    permissions:
+      contents: read # to check out etcd-clusters.yml
     steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
       - name: Take a snapshot
         id: etcd
         uses: your-org/etcd-deploy@main
         with:
           operation: backup
+          cluster: production
           endpoints: ${{ vars.ETCD_ENDPOINTS }}
-          ca-cert: ${{ secrets.CA_CERT }}
           client-cert: ${{ secrets.CLIENT_CERT }}
           client-key: ${{ secrets.CLIENT_KEY }}
           snapshot-download: etcd-backup

@@ -1,9 +1,7 @@
 # Every Sunday: reclaims unused space in the databases, one member at a time, the leader last. If little is unused, nothing is changed.
 # A full database is not recovered here, because that deletes history: see docs/defragmentation.md
 #
-# Settings -> Environments -> etcd-defrag, limited to the default branch, without reviewers:
-#   variables  ETCD_HOSTS, SSH_KNOWN_HOSTS
-#   secrets    SSH_PRIVATE_KEY
+# It needs etcd-clusters.yml and the environments of docs/secrets.md. It runs in the one without reviewers, because nobody watches on Sunday.
 name: etcd defragmentation
 
 on:
@@ -13,9 +11,8 @@ on:
 
 permissions: {}
 
-# The group of every workflow that changes this cluster without an approval.
 concurrency:
-  group: etcd-production
+  group: etcd-production/defrag
   cancel-in-progress: false
 
 jobs:
@@ -24,13 +21,17 @@ jobs:
     # A runner that reaches the hosts. GitHub's own (ubuntu-latest) reach public addresses only.
     runs-on: self-hosted
     timeout-minutes: 120
-    environment: etcd-defrag
+    environment: etcd-production-read
+    permissions:
+      contents: read # to check out etcd-clusters.yml
     steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
       - name: Reclaim unused space
         uses: your-org/etcd-deploy@main
         with:
           operation: defrag
           max-write-gap: 10s
-          hosts: ${{ vars.ETCD_HOSTS }}
+          cluster: production
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
-          ssh-known-hosts: ${{ vars.SSH_KNOWN_HOSTS }}

@@ -3,9 +3,9 @@
 #
 # The spare hosts hold all production data for a while: protect them as well as production. Give them their own SSH key and CA, and add a
 # second key from `age-keygen` to SNAPSHOT_ENCRYPT_TO in backup.yml.
-# Settings -> Environments -> etcd-drill, limited to the default branch:
-#   variables  ETCD_HOSTS (the spare hosts), ETCD_VERSION (the release of production), SSH_KNOWN_HOSTS
-#   secrets    SSH_PRIVATE_KEY, CA_CERT, CA_KEY, SNAPSHOT_IDENTITY (the file of that second key)
+# Describe them as the cluster drill, with the version of production, in etcd-drill.yml. That file has the form of etcd-clusters.yml, and is
+# apart so that runs over all clusters leave the spare hosts alone.
+# Settings -> Environments -> etcd-drill, limited to the default branch: secrets SSH_PRIVATE_KEY, CA_KEY, SNAPSHOT_IDENTITY (that second key).
 name: etcd restore drill
 
 on:
@@ -26,8 +26,12 @@ jobs:
       group: etcd-drill
       cancel-in-progress: false
     permissions:
+      contents: read # to check out etcd-clusters.yml
       actions: read # to download the artifact
     steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
       - name: Download the newest backup
         env:
           GH_TOKEN: ${{ github.token }}
@@ -44,11 +48,9 @@ jobs:
           restore-from: etcd-backup
           snapshot-identity: ${{ secrets.SNAPSHOT_IDENTITY }}
           snapshot: never
-          version: ${{ vars.ETCD_VERSION }}
-          hosts: ${{ vars.ETCD_HOSTS }}
+          config: etcd-drill.yml
+          cluster: drill
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
-          ssh-known-hosts: ${{ vars.SSH_KNOWN_HOSTS }}
-          ca-cert: ${{ secrets.CA_CERT }}
           ca-key: ${{ secrets.CA_KEY }}
 
       # Add your own checks of the data after this step.
@@ -57,9 +59,9 @@ jobs:
         with:
           operation: health
           commit-probe: '10'
-          hosts: ${{ vars.ETCD_HOSTS }}
+          config: etcd-drill.yml
+          cluster: drill
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
-          ssh-known-hosts: ${{ vars.SSH_KNOWN_HOSTS }}
 
       - name: Destroy the cluster on the spare hosts
         if: always() && steps.restore.outcome == 'success'
@@ -68,9 +70,9 @@ jobs:
           operation: destroy
           confirm: ${{ steps.restore.outputs.cluster-id }}
           remove-data: 'true'
-          hosts: ${{ vars.ETCD_HOSTS }}
+          config: etcd-drill.yml
+          cluster: drill
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
-          ssh-known-hosts: ${{ vars.SSH_KNOWN_HOSTS }}
 
       - name: Report the time, and fail if the backup is older than two days
         env:

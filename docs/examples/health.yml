@@ -2,11 +2,11 @@
 # check opens it, later ones add a comment if the reason has changed, and the next good check closes it.
 #
 # Its key needs no root and opens no data: it may only forward to etcd's metrics port. docs/least-rights.md creates the user
-# etcd-health, and lists what such a check cannot see, such as certificates that are about to expire.
+# etcd-health, and lists what such a check cannot see, such as certificates that are about to expire. It cannot see the cluster's ID
+# either, so it fails if the file has expect-cluster-id or max-snapshot-age.
 #
-# Settings -> Environments -> etcd-health, limited to the default branch:
-#   variables  ETCD_HOSTS, SSH_KNOWN_HOSTS
-#   secrets    SSH_PRIVATE_KEY (the key of etcd-health, not the one that deploys)
+# It needs etcd-clusters.yml and the environments of docs/secrets.md, and in etcd-production-read:
+#   secrets  HEALTH_SSH_PRIVATE_KEY (the key of etcd-health, not the one that deploys)
 name: etcd health
 
 on:
@@ -19,7 +19,7 @@ permissions: {}
 # Its own group, because GitHub keeps only one waiting run, and a check must not replace a waiting deploy. A check during a rolling
 # restart is fine, because health-timeout is longer than a member takes to restart.
 concurrency:
-  group: etcd-production-health
+  group: etcd-production/health
   cancel-in-progress: false
 
 jobs:
@@ -28,19 +28,22 @@ jobs:
     # A runner that reaches the hosts, with gh. GitHub's own (ubuntu-latest) reach public addresses only.
     runs-on: self-hosted
     timeout-minutes: 10
-    environment: etcd-health
+    environment: etcd-production-read
     permissions:
+      contents: read # to check out etcd-clusters.yml
       issues: write # to open, comment and close the one issue
     steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
       - name: Check every member
         id: etcd
         uses: your-org/etcd-deploy@main
         with:
           operation: health
-          hosts: ${{ vars.ETCD_HOSTS }}
+          cluster: production
           ssh-user: etcd-health
-          ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
-          ssh-known-hosts: ${{ vars.SSH_KNOWN_HOSTS }}
+          ssh-private-key: ${{ secrets.HEALTH_SSH_PRIVATE_KEY }}
 
       - name: Open, update or close the issue
         if: ${{ !cancelled() }}

@@ -1,9 +1,8 @@
 # Every night: reverts what was changed on the hosts by hand, and renews certificates that are about to expire. If nothing differs,
 # nothing is written and nothing restarts.
 #
-# Settings -> Environments -> etcd-nightly, limited to the default branch, without reviewers:
-#   variables  ETCD_HOSTS, SSH_KNOWN_HOSTS
-#   secrets    SSH_PRIVATE_KEY, CA_CERT, CA_KEY
+# It needs etcd-clusters.yml and the environments of docs/secrets.md. It deploys all of the file, also a version that is merged and not yet
+# deployed. If etcd-production has required reviewers, each run waits for them.
 name: etcd nightly
 
 on:
@@ -14,7 +13,7 @@ on:
 permissions: {}
 
 concurrency:
-  group: etcd-production
+  group: etcd-production/nightly
   cancel-in-progress: false
 
 jobs:
@@ -23,8 +22,13 @@ jobs:
     # A runner that reaches the hosts. GitHub's own (ubuntu-latest) reach public addresses only.
     runs-on: self-hosted
     timeout-minutes: 60
-    environment: etcd-nightly
+    environment: etcd-production
+    permissions:
+      contents: read # to check out etcd-clusters.yml
     steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
       - name: Make the hosts match the settings
         id: etcd
         uses: your-org/etcd-deploy@main
@@ -32,15 +36,8 @@ jobs:
           # A nightly run corrects a cluster. Creating one again needs a person.
           cluster-state: existing
           renew-before: 60d
-          hosts: ${{ vars.ETCD_HOSTS }}
-          # No version: the release that runs stays, because nobody watches at night.
-          # The paths of the first deploy. Leave them out for a cluster made by kubeasz.
-          bin-dir: /usr/local/bin
-          ca-dir: /etc/etcd/pki
-          certificate-subject: CN=etcd
+          cluster: production
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
-          ssh-known-hosts: ${{ vars.SSH_KNOWN_HOSTS }}
-          ca-cert: ${{ secrets.CA_CERT }}
           ca-key: ${{ secrets.CA_KEY }}
 
       - name: Point out what was corrected

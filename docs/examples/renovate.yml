@@ -1,25 +1,20 @@
-# Renovate proposes each new release of etcd in a pull request, which shows the plan in one comment. Merging it
-# approves that plan: the merge deploys exactly that, or refuses if the cluster has changed since. After a refusal, review
-# the new plan and deploy it with docs/examples/upgrade.yml.
+# A pull request that changes the cluster, such as Renovate's for a new release, shows the plan in one comment. Merging it approves
+# that plan: the merge deploys exactly that, or refuses if the cluster has changed since. After a refusal, use two-runs.yml.
+# It replaces plan.yml and deploy.yml, and needs no required reviewers.
 #
-# In the repository:
-#   etcd-version   a file that contains only the release, such as 3.6.15
-#   renovate.json  with the customManagers of docs/examples/renovate.json
-# Settings -> Environments, both limited to the default branch:
-#   etcd-plan        variables ETCD_HOSTS, SSH_KNOWN_HOSTS; secrets SSH_PRIVATE_KEY, CA_CERT
-#   etcd-production  the same, and the secret CA_KEY
+# It needs etcd-clusters.yml and the environments of docs/secrets.md, and for Renovate the customManagers of renovate.json.
 #
-# A pull request from a fork starts no job. For the others, this file comes from the default branch, and only the
-# version is read from the pull request: nobody can get a secret by proposing something.
+# A pull request from a fork starts no job. For the others, this file comes from the default branch, and the pull request is only read:
+# never run anything in proposed/.
 name: etcd version
 
 on:
-  pull_request_target: # zizmor: ignore[dangerous-triggers] nothing of the pull request is checked out or run
+  pull_request_target: # zizmor: ignore[dangerous-triggers] nothing of the pull request is run
     branches: [main]
-    paths: [etcd-version]
+    paths: [etcd-clusters.yml, production/**]
   push:
     branches: [main]
-    paths: [etcd-version]
+    paths: [etcd-clusters.yml, production/**]
 
 permissions: {}
 
@@ -30,38 +25,27 @@ jobs:
     # A runner that reaches the hosts, with gh. GitHub's own (ubuntu-latest) reach public addresses only.
     runs-on: self-hosted
     timeout-minutes: 10
-    environment: etcd-plan
+    environment: etcd-production-read
     permissions:
-      contents: read # to read the proposed version
+      contents: read # to check out etcd-clusters.yml
       pull-requests: write # to write the comment
     concurrency:
-      group: etcd-production-plan-${{ github.event.pull_request.number }}
+      group: etcd-production/plan/${{ github.event.pull_request.number }}
       cancel-in-progress: false
     steps:
-      - name: Read the proposed version
-        id: proposed
-        shell: bash
-        env:
-          GH_TOKEN: ${{ github.token }}
-          FILE: repos/${{ github.repository }}/contents/etcd-version?ref=${{ github.event.pull_request.head.sha }}
-        run: |
-          version=$(gh api --header 'Accept: application/vnd.github.raw' "$FILE" | grep -xE '[0-9]+\.[0-9]+\.[0-9]+' | tail -n 1)
-          echo "version=$version" >>"$GITHUB_OUTPUT"
-
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+          ref: ${{ github.event.pull_request.head.sha }}
+          path: proposed
       - name: Plan the change
         id: etcd
         uses: your-org/etcd-deploy@main
         with:
           operation: plan
-          hosts: ${{ vars.ETCD_HOSTS }}
-          version: ${{ steps.proposed.outputs.version }}
-          # The paths of the first deploy. Leave them out for a cluster made by kubeasz.
-          bin-dir: /usr/local/bin
-          ca-dir: /etc/etcd/pki
-          certificate-subject: CN=etcd
+          config: proposed/etcd-clusters.yml
+          cluster: production
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
-          ssh-known-hosts: ${{ vars.SSH_KNOWN_HOSTS }}
-          ca-cert: ${{ secrets.CA_CERT }}
 
       # The digest is at the end, where the merge looks for it. A refused plan has none.
       - name: Write the plan to the pull request, or update it there
@@ -74,9 +58,9 @@ jobs:
           PLAN: ${{ steps.etcd.outputs.plan-markdown }}
           DIGEST: ${{ steps.etcd.outputs.plan-digest }}
         run: |
-          body=$(printf '%s\n\n<!-- etcd-plan:%s -->' "$PLAN" "$DIGEST")
+          body=$(printf '%s\n\n<!-- etcd-production-plan:%s -->' "$PLAN" "$DIGEST")
           comment=$(gh api --paginate "$ISSUES/$NUMBER/comments" \
-            --jq '.[] | select(.user.login == "github-actions[bot]" and (.body | contains("<!-- etcd-plan:"))) | .id' | tail -n 1)
+            --jq '.[] | select(.user.login == "github-actions[bot]" and (.body | contains("<!-- etcd-production-plan:"))) | .id' | tail -n 1)
           if [ -z "$comment" ]; then
             gh api --silent --method POST "$ISSUES/$NUMBER/comments" --raw-field body="$body"
           else
@@ -90,13 +74,16 @@ jobs:
     timeout-minutes: 60
     environment: etcd-production
     permissions:
-      contents: read # to read the merged version
+      contents: read # to check out etcd-clusters.yml
       pull-requests: read # to read the comment
     # A job that waits for approval holds its group, so no other workflow has this one.
     concurrency:
-      group: etcd-production-renovate
+      group: etcd-production/renovate
       cancel-in-progress: false
     steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
       - name: Find the plan that was approved
         id: approved
         shell: bash
@@ -104,28 +91,20 @@ jobs:
           GH_TOKEN: ${{ github.token }}
           REPO: repos/${{ github.repository }}
         run: |
-          version=$(gh api --header 'Accept: application/vnd.github.raw' "$REPO/contents/etcd-version?ref=$GITHUB_SHA" | grep -xE '[0-9]+\.[0-9]+\.[0-9]+' | tail -n 1)
           number=$(gh api "$REPO/commits/$GITHUB_SHA/pulls" --jq '.[0].number // empty')
           digest=$([ -z "$number" ] || gh api --paginate "$REPO/issues/$number/comments" \
-            --jq '.[] | select(.user.login == "github-actions[bot]") | .body | split("<!-- etcd-plan:") | select(length > 1) | last | .[:64]' | tail -n 1)
+            --jq '.[] | select(.user.login == "github-actions[bot]") | .body | split("<!-- etcd-production-plan:") | select(length > 1) | last | .[:64]' | tail -n 1)
           if ! echo "$digest" | grep -qxE '[0-9a-f]{64}'; then
             echo "::error::No approved plan was found for this commit. Merge a pull request that shows one, or deploy by hand."
             exit 1
           fi
-          printf '%s\n' "version=$version" "digest=$digest" >>"$GITHUB_OUTPUT"
+          echo "digest=$digest" >>"$GITHUB_OUTPUT"
 
       - name: Do what was approved
         id: etcd
         uses: your-org/etcd-deploy@main
         with:
           expect-plan: ${{ steps.approved.outputs.digest }}
-          hosts: ${{ vars.ETCD_HOSTS }}
-          version: ${{ steps.approved.outputs.version }}
-          # The paths of the first deploy. Leave them out for a cluster made by kubeasz.
-          bin-dir: /usr/local/bin
-          ca-dir: /etc/etcd/pki
-          certificate-subject: CN=etcd
+          cluster: production
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
-          ssh-known-hosts: ${{ vars.SSH_KNOWN_HOSTS }}
-          ca-cert: ${{ secrets.CA_CERT }}
           ca-key: ${{ secrets.CA_KEY }}

@@ -1,9 +1,7 @@
 # A restore with approval: the first job tests the snapshot and shows what would be lost, a person reads it and approves the second job,
 # which restores exactly that snapshot or refuses. Read docs/backup.md first.
 #
-# Settings -> Environments, both limited to the default branch:
-#   etcd-plan        variables ETCD_HOSTS, SSH_KNOWN_HOSTS; secrets SSH_PRIVATE_KEY, CA_CERT, SNAPSHOT_IDENTITY (the key of the backups)
-#   etcd-production  the same, the secret CA_KEY and the required reviewers
+# It needs etcd-clusters.yml and the environments of docs/secrets.md, and in both the secret SNAPSHOT_IDENTITY (the key of the backups).
 #
 # Without required reviewers, the second job starts at once. Private repositories have them only with GitHub Enterprise: see two-runs.yml.
 name: etcd restore
@@ -30,15 +28,19 @@ jobs:
     # A runner that reaches the hosts, with gh. GitHub's own (ubuntu-latest) reach public addresses only.
     runs-on: self-hosted
     timeout-minutes: 60
-    environment: etcd-plan
+    environment: etcd-production-read
     concurrency:
-      group: etcd-production-plan
+      group: etcd-production/plan
       cancel-in-progress: false
     outputs:
       digest: ${{ steps.etcd.outputs.plan-digest }}
     permissions:
+      contents: read # to check out etcd-clusters.yml
       actions: read # to download the artifact
     steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
       - name: Download the backup
         if: inputs.restore-from == 'etcd-backup'
         env:
@@ -58,14 +60,8 @@ jobs:
           restore-from: ${{ inputs.restore-from }}
           snapshot-identity: ${{ secrets.SNAPSHOT_IDENTITY }}
           confirm: ${{ inputs.confirm }}
-          # The paths of the first deploy. Leave them out for a cluster made by kubeasz.
-          bin-dir: /usr/local/bin
-          ca-dir: /etc/etcd/pki
-          certificate-subject: CN=etcd
-          hosts: ${{ vars.ETCD_HOSTS }}
+          cluster: production
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
-          ssh-known-hosts: ${{ vars.SSH_KNOWN_HOSTS }}
-          ca-cert: ${{ secrets.CA_CERT }}
 
   restore:
     name: Restore
@@ -75,11 +71,15 @@ jobs:
     environment: etcd-production
     # A job that waits for approval holds its group, so no other workflow has this one.
     concurrency:
-      group: etcd-production-restore
+      group: etcd-production/restore
       cancel-in-progress: false
     permissions:
+      contents: read # to check out etcd-clusters.yml
       actions: read # to download the artifact
     steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
       - name: Download the backup
         if: inputs.restore-from == 'etcd-backup'
         env:
@@ -100,12 +100,6 @@ jobs:
           restore-from: ${{ inputs.restore-from }}
           snapshot-identity: ${{ secrets.SNAPSHOT_IDENTITY }}
           confirm: ${{ inputs.confirm }}
-          # The paths of the first deploy. Leave them out for a cluster made by kubeasz.
-          bin-dir: /usr/local/bin
-          ca-dir: /etc/etcd/pki
-          certificate-subject: CN=etcd
-          hosts: ${{ vars.ETCD_HOSTS }}
+          cluster: production
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
-          ssh-known-hosts: ${{ vars.SSH_KNOWN_HOSTS }}
-          ca-cert: ${{ secrets.CA_CERT }}
           ca-key: ${{ secrets.CA_KEY }}

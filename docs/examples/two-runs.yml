@@ -1,10 +1,8 @@
-# An upgrade or a restore with approval, for repositories without required reviewers: GitHub offers those to private repositories only with
+# A deploy or a restore with approval, for repositories without required reviewers: GitHub offers those to private repositories only with
 # Enterprise. Run `plan` or `plan-restore`, and read its summary page. Then run `deploy` or `restore` with the same inputs and the digest
 # from that page. It does exactly what the plan showed, or refuses. Whoever may start the first run may start the second one too.
 #
-# Settings -> Environments -> etcd-production, limited to the default branch:
-#   variables  ETCD_HOSTS, SSH_KNOWN_HOSTS
-#   secrets    SSH_PRIVATE_KEY, CA_CERT, CA_KEY
+# It needs etcd-clusters.yml and the environments of docs/secrets.md. It replaces deploy.yml.
 name: etcd in two runs
 
 on:
@@ -16,9 +14,6 @@ on:
         options: [plan, deploy, plan-restore, restore]
       digest:
         description: For deploy and restore, the digest of the plan that you approve
-        type: string
-      version:
-        description: etcd release to upgrade to, such as 3.6.15; empty keeps the one that runs
         type: string
       restore-from:
         description: For a restore, latest, a time such as 2026-12-24T03:00Z, or the name of a snapshot on the hosts
@@ -37,9 +32,14 @@ jobs:
     timeout-minutes: 60
     environment: etcd-production
     concurrency:
-      group: etcd-production-two-runs
+      group: etcd-production/two-runs
       cancel-in-progress: false
+    permissions:
+      contents: read # to check out etcd-clusters.yml
     steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
       - name: Insist on an approved plan
         env:
           OPERATION: ${{ inputs.operation }}
@@ -55,15 +55,8 @@ jobs:
         with:
           operation: ${{ inputs.operation }}
           expect-plan: ${{ inputs.digest }}
-          version: ${{ inputs.version }}
           restore-from: ${{ inputs.restore-from }}
           confirm: ${{ inputs.confirm }}
-          # The paths of the first deploy. Leave them out for a cluster made by kubeasz.
-          bin-dir: /usr/local/bin
-          ca-dir: /etc/etcd/pki
-          certificate-subject: CN=etcd
-          hosts: ${{ vars.ETCD_HOSTS }}
+          cluster: production
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
-          ssh-known-hosts: ${{ vars.SSH_KNOWN_HOSTS }}
-          ca-cert: ${{ secrets.CA_CERT }}
           ca-key: ${{ secrets.CA_KEY }}

@@ -24,12 +24,19 @@ export const OWN_FLAGS = {
 
 /** Flags that only `init` has. Each takes a value. */
 export const INIT_FLAGS = {
-  workflow: { description: 'The workflow file to write.', default: '.github/workflows/etcd.yml' },
+  workflow: {
+    description: 'The workflow that deploys. Those for plan, health and backup are named after it.',
+    default: '.github/workflows/etcd-NAME.yml',
+  },
   'keys-dir': {
     description: 'The folder for keys and known_hosts, outside any repository.',
     default: '~/.config/etcd-deploy/FIRST-ADDRESS',
   },
-  environment: { description: 'The GitHub environment that holds the secrets.', default: 'etcd' },
+  environment: {
+    description:
+      'The GitHub environment of jobs that change the cluster. The others use one with -read added.',
+    default: 'etcd-NAME',
+  },
   'runs-on': { description: 'The label of a runner that reaches the hosts.', default: 'self-hosted' },
   uses: { description: 'The repository and version of this action.', default: 'your-org/etcd-deploy@main' },
 } as const

@@ -17,7 +17,7 @@ import { readCertificate } from '../pki/certificate.js'
 import { DAY_MS } from '../pki/issue.js'
 import { unitTextOf } from '../plan/unset-inputs/present.js'
 import { formatTarget } from '../ssh/known-hosts.js'
-import type { InputTexts } from './request.js'
+import type { InputTexts } from './decisions.js'
 
 export interface Description {
   readonly inputs: InputTexts

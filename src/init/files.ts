@@ -1,4 +1,14 @@
-import { existsSync, lstatSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { Failure, errorSentence } from '../failure.js'
 
@@ -7,6 +17,13 @@ export interface NewFile {
   readonly text: string
   /** A private file gets mode 0600, and the folders that are created for it 0700. */
   readonly isPrivate: boolean
+}
+
+/** A file that may exist, with its whole new text. */
+export interface ChangedFile {
+  readonly path: string
+  readonly text: string
+  readonly encoding: 'utf8' | 'utf16le'
 }
 
 /** Checks whether anything has this name. A symbolic link that points nowhere counts too. */
@@ -31,36 +48,51 @@ export const repositoryRoot = (path: string): string | undefined => {
   }
 }
 
-/** Returns the first of `PATH`, `PATH-2`, `PATH-3`, ... that does not exist. */
-export const unusedPath = (path: string): string => {
+/** Returns the first of `NAME`, `NAME-2`, `NAME-3`, ... that is not in use: by default, as a path. */
+export const firstUnused = (name: string, isUsed = isTaken): string => {
   for (let number = 1; ; number++) {
-    const candidate = number === 1 ? path : `${path}-${number}`
-    if (!isTaken(candidate)) return candidate
+    const candidate = number === 1 ? name : `${name}-${number}`
+    if (!isUsed(candidate)) return candidate
   }
 }
 
 /**
- * Writes all of the files or none, and never replaces one. A file that already has its text is left alone.
- * Throws Failure.
+ * Writes all of the files or none, and replaces none but `changed`. A file that already has its text is left
+ * alone. Throws Failure.
  */
-export const writeNewFiles = (files: readonly NewFile[]): void => {
+export const writeNewFiles = (files: readonly NewFile[], changed?: ChangedFile): void => {
   const created: string[] = []
+  const create = (path: string, content: string | Buffer, mode: number): void => {
+    // The file is noted before it is filled, so that a full disk leaves no half of a key behind.
+    writeFileSync(path, '', { flag: 'wx', mode })
+    created.push(path)
+    writeFileSync(path, content, { flag: 'r+' })
+  }
+  const undo = (path: string, why: string, next: string, cause: unknown): Failure => {
+    for (const file of created) rmSync(file, { force: true })
+    return new Failure({ what: `cannot write ${path}`, why, next, cause })
+  }
   for (const { path, text, isPrivate } of files) {
     try {
       if (existsSync(path) && readFileSync(path, 'utf8') === text) continue
       mkdirSync(dirname(path), { recursive: true, mode: isPrivate ? 0o700 : 0o777 })
-      // The file is noted before it is filled, so that a full disk leaves no half of a key behind.
-      writeFileSync(path, '', { flag: 'wx', mode: isPrivate ? 0o600 : 0o666 })
-      created.push(path)
-      writeFileSync(path, text, { flag: 'r+' })
+      create(path, text, isPrivate ? 0o600 : 0o666)
     } catch (cause) {
-      for (const file of created) rmSync(file, { force: true })
-      throw new Failure({
-        what: `cannot write ${path}`,
-        why: isTaken(path) ? 'it exists, and init overwrites no file' : errorSentence(cause),
-        next: `choose another place with ${isPrivate ? '--keys-dir' : '--workflow'}`,
-        cause,
-      })
+      const isInTheWay = isTaken(path) && !created.includes(path)
+      const why = isInTheWay ? 'it exists, and init overwrites no file' : errorSentence(cause)
+      const flags = isPrivate ? '--keys-dir' : '--cluster or --workflow'
+      throw undo(path, why, `choose another place with ${flags}`, cause)
     }
+  }
+  if (changed === undefined) return
+  try {
+    // It gets its new text in one step, and a symbolic link to it stays one.
+    const path = realPath(changed.path)
+    const draft = firstUnused(`${path}.new`)
+    mkdirSync(dirname(path), { recursive: true })
+    create(draft, Buffer.from(changed.text, changed.encoding), existsSync(path) ? statSync(path).mode : 0o666)
+    renameSync(draft, path)
+  } catch (cause) {
+    throw undo(changed.path, errorSentence(cause), 'choose another file with --config', cause)
   }
 }

@@ -1,4 +1,5 @@
 /** `etcd-deploy init`: ask, log in, look at the hosts, write the files, and say what is left to do. */
+import { relative } from 'node:path'
 import type { CommandLine } from '../command-line/words.js'
 import { Failure } from '../failure.js'
 import { planLines } from '../report/lines.js'
@@ -8,9 +9,12 @@ import { Cancelled, terminalPrompt } from './dialog.js'
 import { writeNewFiles } from './files.js'
 import { writeKeyNote } from './key-notes.js'
 import { logInConfirmingHostKeys } from './log-in.js'
-import { type InitRequest, parseForLook, readInitRequest, type Surroundings } from './request.js'
-import { keyFiles, nextSteps, renderWorkflow } from './results.js'
+import { clusterNamesIn, describeInRepository } from './repository.js'
+import type { InitRequest } from './decisions.js'
+import { forLogin, parseForLook, readInitRequest, type Surroundings } from './request.js'
+import { keyFiles, nextSteps, terminalSteps } from './results.js'
 import { type Survey, surveyHosts } from './survey.js'
+import { workflowFiles } from './workflows.js'
 
 const EXIT = { done: 0, failed: 1, badInput: 2, cancelled: 130 } as const
 
@@ -42,47 +46,53 @@ export const init = async (commandLine: CommandLine): Promise<number> => {
 }
 
 /**
- * Logs in to the hosts, looks at them, and writes the workflow and key files. Returns the text that sums this
- * up and lists the next steps. Throws Failure.
+ * Logs in to the hosts, looks at them, and writes all files. Returns the text that sums this up and
+ * lists the next steps. Throws Failure.
  */
 const surveyAndWriteFiles = async (request: InitRequest, around: Surroundings): Promise<string> => {
   const { env, dialog } = around
-  const inputs = parseForLook(request.given, env)
+  const inputs = parseForLook(forLogin(request.given, request.inherited), env)
   dialog.print(`Looking at ${count(inputs.desired.members.length, 'host')}. Nothing is changed there.`)
   const { sessions, knownHosts, keyType } = await logInConfirmingHostKeys(inputs, env, dialog)
   let survey: Survey
   try {
-    survey = await surveyHosts({ ...request.given, 'ssh-known-hosts': knownHosts }, sessions, around)
+    survey = await surveyHosts(
+      { ...request, given: { ...request.given, 'ssh-known-hosts': knownHosts } },
+      sessions,
+      around,
+    )
   } finally {
     await Promise.all(sessions.map((session) => session.close()))
   }
-  const workflow = {
-    path: request.workflowPath,
-    text: renderWorkflow(request, survey.inputs),
-    isPrivate: false,
-  }
-  const files = [workflow, ...keyFiles(request, survey, keyType)]
-  writeNewFiles(files)
+  const { config, files: publicFiles } = describeInRepository(request, survey.inputs)
+  const toCommit = [...publicFiles, ...workflowFiles(request, survey.inputs)]
+  const keys = keyFiles(request, survey, keyType)
+  writeNewFiles([...toCommit, ...keys], config)
   const hosts = inputs.desired.members.map(({ address }) => address)
   writeKeyNote({ hosts, folder: request.keysDir, files: request.inputFiles }, env, dialog.print)
   return [
     '',
     ...firstRunLines(survey),
     '',
-    'Files:',
-    ...files.map(({ path }) => `  ${path}`),
+    'Files to commit:',
+    ...[config, ...toCommit].map(({ path }) => `  ${relative(request.cwd, path)}`),
+    'Files that stay on this machine:',
+    ...keys.map(({ path }) => `  ${path}`),
     '',
-    'Next:',
-    nextSteps(request, survey, files),
+    'For the workflows:',
+    nextSteps(request, survey, keys),
+    '',
+    terminalSteps(request, survey, clusterNamesIn(config.path).length),
   ].join('\n')
 }
 
-/** Says what the first run of the workflow will do. */
+/** Says what the first deploy will do. */
 const firstRunLines = ({ isNewCluster, plan }: Survey): readonly string[] => {
-  if (isNewCluster) return [`The hosts are ready for a new cluster. The first run's plan: ${plan.summary}.`]
-  if (plan.stages.length === 0) return ['The workflow describes the cluster as it runs: its plan is empty.']
+  if (isNewCluster)
+    return [`The hosts are ready for a new cluster. The first deploy's plan: ${plan.summary}.`]
+  if (plan.stages.length === 0) return ['The file describes the cluster as it runs: its plan is empty.']
   return [
-    'The workflow does not describe the cluster exactly. Its first run would CHANGE the cluster:',
+    'The file does not describe the cluster exactly. The first deploy would CHANGE the cluster:',
     ...planLines(plan),
   ]
 }

@@ -1,9 +1,10 @@
 import { existsSync } from 'node:fs'
-import { dirname, join, relative, resolve } from 'node:path'
+import { basename, dirname, join, relative, resolve } from 'node:path'
 import { isWithin } from '../cluster/places.js'
 import { type CommandLine, INIT_FLAGS } from '../command-line/words.js'
 import { Failure, errorSentence } from '../failure.js'
 import { looksSecret } from '../inputs/looks-secret.js'
+import { isFileKey } from '../inputs/clusters-file.js'
 import { parseList } from '../inputs/list.js'
 import { parseHostLine, parseLoginName } from '../inputs/parse-host.js'
 import { type Inputs, readInputs } from '../inputs/read.js'
@@ -13,6 +14,7 @@ import {
   BY_VARIABLE,
   defaultOf,
   type Fault,
+  HIDDEN_INPUTS,
   INPUT_NAMES,
   inputFailure,
   type InputName,
@@ -22,11 +24,17 @@ import {
   DEFAULTS,
 } from '../inputs/table.js'
 import { checkPrivateKey } from '../ssh/private-key.js'
+import type { InitRequest, InputTexts } from './decisions.js'
 import { askQuestion, type Dialog } from './dialog.js'
-import { isTaken, realPath, repositoryRoot, unusedPath } from './files.js'
-
-/** Texts of inputs, by name. An input that is absent has its default. */
-export type InputTexts = Readonly<Partial<Record<InputName, string>>>
+import { firstUnused, isTaken, realPath, repositoryRoot } from './files.js'
+import {
+  checkNewName,
+  clusterNamesIn,
+  defaultBranches,
+  inheritedInputs,
+  usualConfigPath,
+} from './repository.js'
+import { workflowPaths } from './workflows.js'
 
 /** The machine and the terminal that `init` runs on. */
 export interface Surroundings {
@@ -35,18 +43,6 @@ export interface Surroundings {
   readonly dialog: Dialog
   /** Keeps a text out of everything that is printed from now on. */
   readonly keepSecret: (secret: string) => void
-}
-
-/** Everything that the person has decided, by flags, variables and answers. Paths are absolute. */
-export interface InitRequest {
-  readonly given: InputTexts
-  /** The files that inputs were read from. */
-  readonly inputFiles: InputTexts
-  readonly workflowPath: string
-  readonly keysDir: string
-  readonly environment: string
-  readonly runsOn: string
-  readonly uses: string
 }
 
 /** Parses inputs as a run does, with defaults for missing ones. Throws Failure with all that is wrong. */
@@ -81,8 +77,10 @@ export const readInitRequest = async (
   around: Surroundings,
 ): Promise<InitRequest> => {
   const { dialog, env, cwd } = around
-  const flagged = readGivenInputs(commandLine, around)
+  const { cluster: name, config, ...flagged } = readGivenInputs(commandLine, around)
   if (dialog.prompt === undefined) requireFlags(flagged, env)
+  const place = await askCluster(commandLine, { name, config }, around)
+  const { cluster, inherited } = place
   const hosts = await askQuestion(dialog, {
     text: 'Addresses of the hosts, with commas',
     kind: 'list',
@@ -93,7 +91,7 @@ export const readInitRequest = async (
   const user = await askQuestion(dialog, {
     text: 'SSH user (root, or one with passwordless sudo)',
     given: flagged['ssh-user'],
-    suggested: defaultOf('ssh-user'),
+    suggested: inherited['ssh-user'] ?? defaultOf('ssh-user'),
     check: (answer) => {
       const parsed = parseLoginName(answer)
       if (!parsed.ok) throw faultsFailure('ssh-user', parsed.faults)
@@ -110,7 +108,7 @@ export const readInitRequest = async (
     'ssh-passphrase': passphrase,
   }
   secretTexts((name) => given[name] ?? '').forEach(around.keepSecret)
-  const [first] = parseForLook(given, env).desired.members
+  const [first] = parseForLook(forLogin(given, inherited), env).desired.members
   const flaggedFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) =>
     value.startsWith('@') && more.length === 0
       ? [[name, resolve(cwd, expandTilde(value.slice(1), env))] as const]
@@ -119,9 +117,50 @@ export const readInitRequest = async (
   return {
     given,
     inputFiles: { ...Object.fromEntries(flaggedFiles), ...(keyFile && { 'ssh-private-key': keyFile }) },
-    ...(await askJobSettings(commandLine, dialog)),
-    ...(await askPaths(commandLine, first?.address ?? '', around)),
+    ...place,
+    ...(await askJobSettings(commandLine, cluster, dialog)),
+    ...(await askPaths(commandLine, { ...place, address: first?.address ?? '' }, around)),
   }
+}
+
+/** Adds to the given inputs those of `defaults` that say how to log in. Host keys of both count. */
+export const forLogin = (given: InputTexts, inherited: InputTexts): InputTexts => ({
+  ...Object.fromEntries(
+    Object.entries(inherited).filter(([name]) => /^(?:ssh-|etcd-user$|client-cert$)/.test(name)),
+  ),
+  ...given,
+  'ssh-known-hosts': [inherited['ssh-known-hosts'], given['ssh-known-hosts']].filter(Boolean).join('\n'),
+})
+
+/**
+ * Finds the repository and its etcd-clusters.yml, and asks for the name of the new cluster. It suggests the
+ * one in `--environment`, or else one that the file does not have.
+ */
+const askCluster = async (
+  { flags }: CommandLine,
+  given: { readonly name: string | undefined; readonly config: string | undefined },
+  around: Surroundings,
+) => {
+  const cwd = realPath(around.cwd)
+  const root = repositoryRoot(cwd) ?? cwd
+  const configPath = given.config ? resolve(cwd, given.config) : usualConfigPath(cwd, root)
+  if (relative(root, configPath).startsWith('..'))
+    throw new Failure({
+      what: `${configPath} is outside the repository ${root}, so no workflow could read it`,
+      next: 'choose a file inside it (--config)',
+    })
+  const others = clusterNamesIn(configPath)
+  const ofEnvironment = /^etcd-(\w[\w.-]*)$/.exec(flags.get('environment')?.at(-1) ?? '')?.[1]
+  const cluster = await askQuestion(around.dialog, {
+    text: 'Name of the cluster, such as production',
+    given: given.name,
+    suggested: firstUnused(ofEnvironment ?? 'main', (name) =>
+      others.some((one) => one.toLowerCase() === name.toLowerCase()),
+    ),
+    check: (name) => checkNewName(name, others),
+  })
+  const inherited = inheritedInputs(configPath, cluster, around.env)
+  return { cluster, inherited, cwd, root, configPath, branches: defaultBranches(root) }
 }
 
 /**
@@ -144,7 +183,7 @@ const readGivenInputs = (commandLine: CommandLine, { env, dialog, keepSecret }: 
     ['--json', commandLine.json, 'it makes no report'],
     ['--results-dir', commandLine.resultsDir !== '', 'it makes no report'],
     ['--exit-code', commandLine.exitCode, 'use plan for that'],
-    ['operation', isChanged('operation'), 'it writes a workflow that deploys'],
+    ['operation', isChanged('operation'), 'it writes a workflow for each'],
     [
       'ssh-host-key-checking',
       isChanged('ssh-host-key-checking'),
@@ -160,6 +199,10 @@ const readGivenInputs = (commandLine: CommandLine, { env, dialog, keepSecret }: 
   if (problems.length > 0) throw inputFailure(problems)
   for (const warning of source.warnings) dialog.print(`warning: ${warning}`)
   const names = INPUT_NAMES.filter((name) => flags.has(name) || name in source.variables || isChanged(name))
+  const isForOneRun = (name: InputName): boolean =>
+    !isFileKey(name) && !HIDDEN_INPUTS.has(name) && !['operation', 'cluster', 'config'].includes(name)
+  for (const name of names.filter(isForOneRun))
+    dialog.print(`warning: ${name} is for one run, so init writes it nowhere`)
   return Object.fromEntries(names.map((name) => [name, source.read(name)]))
 }
 
@@ -212,7 +255,7 @@ const checkHostsAnswer = (text: string): void => {
   if (values.some(({ leaves }) => leaves))
     throw new Failure({
       what: 'init describes a cluster as it is',
-      next: 'omit leave here, and add it to the workflow afterwards',
+      next: 'omit leave here, and add it to the file afterwards',
     })
 }
 
@@ -275,12 +318,12 @@ const askPassphrase = async (key: string, dialog: Dialog): Promise<string> => {
   })
 }
 
-/** Asks for the workflow job's `uses`, `runs-on` and `environment`, unless flags give them. */
-const askJobSettings = async ({ flags }: CommandLine, dialog: Dialog) => {
+/** Asks for the jobs' `uses` and `runs-on`, unless flags give them. `environment` follows from the name. */
+const askJobSettings = async ({ flags }: CommandLine, cluster: string, dialog: Dialog) => {
   const askFor = (flag: keyof typeof INIT_FLAGS, text: string, pattern: RegExp, form: string) =>
     askQuestion(dialog, {
       text,
-      given: flags.get(flag)?.at(-1),
+      given: flags.get(flag)?.at(-1) ?? (flag === 'environment' ? `etcd-${cluster}` : undefined),
       suggested: INIT_FLAGS[flag].default,
       check: (answer) => {
         if (!pattern.test(answer)) throw new Failure({ what: `${flag} must be ${form}` })
@@ -304,21 +347,31 @@ const askJobSettings = async ({ flags }: CommandLine, dialog: Dialog) => {
   }
 }
 
-/** Asks where the workflow and the keys go. The suggested folder for keys is named after `address`. */
-const askPaths = async ({ flags }: CommandLine, address: string, around: Surroundings) => {
+/**
+ * Asks where the keys go, and where the workflows go if their usual names are taken. The suggested folder for
+ * keys is named after `address`.
+ */
+const askPaths = async (
+  { flags }: CommandLine,
+  { root, cluster, address }: { readonly root: string; readonly cluster: string; readonly address: string },
+  around: Surroundings,
+) => {
   const { dialog, cwd, env } = around
-  const usual = join(repositoryRoot(cwd) ?? realPath(cwd), INIT_FLAGS.workflow.default)
+  const usual = join(root, INIT_FLAGS.workflow.default.replace('NAME', cluster))
   // GitHub runs only YAML files in its own folder, so a bare name means a file there.
   const workflowAt = (path: string): string =>
     /^[\w-]+$/.test(path) ? join(dirname(usual), `${path}.yml`) : absolutePath(path, around)
+  const inTheWay = (path: string) => Object.values(workflowPaths(workflowAt(path))).find(isTaken)
+  const suggested = relative(realPath(cwd), usual)
   const workflow = await askQuestion(dialog, {
-    text: 'Workflow file to write',
-    given: flags.get('workflow')?.at(-1),
-    suggested: relative(realPath(cwd), usual),
+    text: `${basename(inTheWay(usual) ?? usual)} exists. Another name for the workflow that deploys`,
+    given: flags.get('workflow')?.at(-1) ?? (inTheWay(usual) ? undefined : suggested),
+    suggested,
     check: (path) => {
-      if (isTaken(workflowAt(path)))
+      const taken = inTheWay(path)
+      if (taken)
         throw new Failure({
-          what: `${path} exists, and init overwrites no file`,
+          what: `${taken} exists, and init overwrites no file`,
           next: 'choose another name (--workflow)',
         })
     },
@@ -328,7 +381,7 @@ const askPaths = async ({ flags }: CommandLine, address: string, around: Surroun
   const keys = await askQuestion(dialog, {
     text: 'Folder for keys, outside the repository',
     given: flags.get('keys-dir')?.at(-1),
-    suggested: unusedPath(join(configDir, 'etcd-deploy', address)),
+    suggested: firstUnused(join(configDir, 'etcd-deploy', address)),
     check: (path) => checkKeysDir(absolutePath(path, around), workflowPath),
   })
   return { workflowPath, keysDir: absolutePath(keys, around) }

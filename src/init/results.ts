@@ -1,21 +1,15 @@
-/** The results of `init`, as texts: the workflow, the key files, and the commands to run next. */
-import { join, resolve } from 'node:path'
+/** The results of `init`, as texts: the key files, and the commands to run next. */
+import { dirname, join, relative, resolve } from 'node:path'
 import type { SshTarget } from '../cluster/member.js'
-import { yaml } from '../etcd/yaml.js'
-import {
-  BY_WORKFLOW,
-  DEFAULTS,
-  INPUT_NAMES,
-  type InputName,
-  SECRET_INPUTS,
-  variableOf,
-} from '../inputs/table.js'
+import { CLUSTERS_FILE, RUN_BESIDE_SECRETS } from '../inputs/clusters-file.js'
+import { type InputName, variableOf } from '../inputs/table.js'
 import { formatTarget } from '../ssh/known-hosts.js'
 import { createSshKey, type NewKeyType } from '../ssh/new-key.js'
 import { quote } from '../ssh/shell.js'
 import type { NewFile } from './files.js'
-import type { InitRequest, InputTexts } from './request.js'
+import type { InitRequest, InputTexts } from './decisions.js'
 import type { Survey } from './survey.js'
+import { environmentForLooking, secretInputs } from './workflows.js'
 
 type Findings = Omit<Survey, 'plan'>
 
@@ -26,45 +20,6 @@ const FILE_NAMES = {
   'ca-cert': 'ca.pem',
   'ca-key': 'ca-key.pem',
 } as const
-
-/**
- * Returns the names of the inputs that the workflow reads from GitHub's secrets and variables. Its
- * `ssh-private-key` is a separate key: the user's own only lets `init` log in, and is never stored.
- */
-const storedInputs = (inputs: InputTexts): readonly InputName[] => [
-  'ssh-private-key',
-  'ssh-known-hosts',
-  ...(inputs['ca-cert'] ? (['ca-cert'] as const) : []),
-  ...(inputs['ca-sign-command'] || !inputs['ca-cert'] ? [] : (['ca-key'] as const)),
-  ...(inputs['client-key'] ? (['client-cert', 'client-key'] as const) : []),
-  ...(inputs['etcd-user'] ? (['etcd-password'] as const) : []),
-]
-
-/** Returns a workflow that deploys with these inputs. It omits defaults, and only names secrets. */
-export const renderWorkflow = ({ uses, runsOn, environment }: InitRequest, inputs: InputTexts): string => {
-  const literal = INPUT_NAMES.filter((name) => !SECRET_INPUTS.has(name) && name !== 'ssh-known-hosts')
-    .map((name) => [name, inputs[name] ?? DEFAULTS.get(name)] as const)
-    .filter(([name, text]) => text !== DEFAULTS.get(name))
-  const stored = storedInputs(inputs).map(
-    (name) =>
-      [name, name === 'ssh-known-hosts' ? '${{ vars.SSH_KNOWN_HOSTS }}' : BY_WORKFLOW.example(name)] as const,
-  )
-  const job = {
-    'runs-on': runsOn.includes(',') ? runsOn.split(/, */) : runsOn,
-    environment,
-    concurrency: environment,
-    steps: [{ uses, with: Object.fromEntries([...literal, ...stored]) }],
-  }
-  const workflow = {
-    name: `${environment} deploy`,
-    on: 'workflow_dispatch',
-    permissions: {},
-    jobs: { etcd: job },
-  }
-  const heading =
-    '# Deploys the etcd cluster, or updates it to match these inputs. It changes only what differs.'
-  return `${heading}\n${yaml().stringify(workflow, { lineWidth: 0, singleQuote: true })}`
-}
 
 /**
  * Returns the files to write to `keys-dir`: known_hosts, the CA and, for a new cluster, an SSH key that is
@@ -90,9 +45,10 @@ export const keyFiles = (
 /** Quotes a word for a shell only if it needs that, because people read these commands. */
 const shellWord = (word: string): string => (/^[\w@=:,./-]+$/.test(word) ? word : quote(word))
 
-/** Returns the numbered steps that are left to the user after `init`, with commands to paste. */
+/** Returns the numbered steps that the workflows still need, with commands to paste. */
 export const nextSteps = (request: InitRequest, findings: Findings, written: readonly NewFile[]): string => {
-  const { environment, keysDir, uses } = request
+  const { environment, branches, uses } = request
+  const both = `${environment} and ${environmentForLooking(environment)}`
   const store = storeSecretsCommands(request, findings.inputs, written)
   const step = (text: readonly string[], commands: readonly string[] = []): string =>
     [text.join('\n   '), ...commands.map((command) => `     ${command}`)].join('\n')
@@ -102,30 +58,59 @@ export const nextSteps = (request: InitRequest, findings: Findings, written: rea
       : []),
     step(
       [
-        `In the repository, store the secrets. This replaces any that the environment ${environment} has under these names.`,
+        `Store the secrets. This replaces any that ${both} have under these names.`,
         ...(store.some((command) => command.includes(PLACEHOLDER))
           ? [`Replace ${PLACEHOLDER}... with your own files; see docs/secrets.md.`]
           : []),
       ],
       store,
     ),
-    step([`On GitHub, under Settings, Environments, limit ${environment} to your default branch.`]),
-    ...(findings.isNewCluster
-      ? [step([`Move ${keysDir} into your password manager or vault.`, 'GitHub never shows a secret again.'])]
-      : []),
+    step([
+      `On GitHub, under Settings, Environments, limit ${both} to your default branch.`,
+      `To approve each change, give ${environment} required reviewers.`,
+    ]),
     ...(uses.startsWith('your-org/')
-      ? [step(['In the workflow, replace your-org with the organisation that has this action.'])]
+      ? [step(['In the files to commit, replace your-org with the organisation that has this action.'])]
       : []),
-    step(['Commit and push the workflow, and run it under Actions.']),
+    step([
+      `Commit those files, also any that .gitignore hides. A push to ${branches.join(' or ')} then deploys.`,
+    ]),
   ]
   return steps.map((text, index) => `${index + 1}. ${text}`).join('\n')
 }
 
+/**
+ * Returns the last words of `init`: what to type at a terminal, and what to do with new keys. `clusters` is
+ * the number of clusters in the file.
+ */
+export const terminalSteps = (request: InitRequest, findings: Findings, clusters: number): string => {
+  const { cluster, configPath, cwd, keysDir } = request
+  const isFound = configPath.endsWith(CLUSTERS_FILE) && !relative(dirname(configPath), cwd).startsWith('..')
+  const commands = RUN_BESIDE_SECRETS.filter((name) => request.given[name])
+  const words = [
+    ...(clusters > 1 ? [cluster] : []),
+    ...(isFound ? [] : [`--config=${relative(cwd, configPath)}`]),
+    ...commands.map((name) => `--${name}=${request.given[name]}`),
+  ]
+  const command = (operation: string): string =>
+    `  ${['etcd-deploy', operation, ...words].map(shellWord).join(' ')}`
+  return [
+    ...(findings.isNewCluster
+      ? [
+          `Copy ${keysDir} into your password manager or vault: GitHub never shows a secret again.`,
+          'Commands at this terminal use the keys in that folder. If you delete them, you have to pass them with flags.',
+          '',
+          'To create the cluster from this terminal, and then to see how it is:',
+          command('deploy'),
+        ]
+      : ['To see how the cluster is:']),
+    command('status'),
+  ].join('\n')
+}
+
 const PLACEHOLDER = 'PATH/TO/'
 
-/**
- * Returns the `gh` commands that create the GitHub environment, and set its secrets and variables from files.
- */
+/** Returns the `gh` commands that create the two GitHub environments, and set their secrets from files. */
 const storeSecretsCommands = (
   { environment, keysDir, inputFiles }: InitRequest,
   inputs: InputTexts,
@@ -136,12 +121,15 @@ const storeSecretsCommands = (
     written.find(({ path }) => path === join(keysDir, fileNames[input] ?? input))?.path ??
     (input === 'ssh-private-key' ? undefined : inputFiles[input]) ??
     `${PLACEHOLDER}${input}`
+  const fill = (name: string, secrets: readonly InputName[]): readonly string[] => [
+    `gh api --silent --method PUT 'repos/{owner}/{repo}/environments/${name}'`,
+    ...secrets.map(
+      (input) => `gh secret set ${variableOf(input, '')} --env ${name} <${shellWord(sourceFile(input))}`,
+    ),
+  ]
   return [
-    `gh api --silent --method PUT 'repos/{owner}/{repo}/environments/${environment}'`,
-    ...storedInputs(inputs).map((input) => {
-      const kind = input === 'ssh-known-hosts' ? 'variable' : 'secret'
-      return `gh ${kind} set ${variableOf(input, '')} --env ${environment} <${shellWord(sourceFile(input))}`
-    }),
+    ...fill(environment, secretInputs(inputs, 'changes')),
+    ...fill(environmentForLooking(environment), secretInputs(inputs, 'looks')),
   ]
 }
 

@@ -1,25 +1,28 @@
-import type { Desired } from '../cluster/desired.js'
+import { type Desired, KEPT_INPUTS } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { unitName } from '../cluster/places.js'
+import { RECOMMENDED } from '../etcd/release.js'
 import { serviceSettings } from '../etcd/settings.js'
 import { Failure, withoutStop } from '../failure.js'
 import { readFacts } from '../host/facts.js'
 import type { Inputs } from '../inputs/read.js'
+import { parseVersionInput } from '../inputs/parse-release.js'
 import { defaultOf } from '../inputs/table.js'
 import { createCa } from '../pki/new-ca.js'
 import { runsWithoutCa } from '../plan/adopted/start.js'
 import { blockedFailure } from '../plan/blocked.js'
 import { makePlan } from '../plan/make-plan.js'
 import type { ReadyPlan } from '../plan/plan.js'
-
+import { servedVersion } from '../plan/unset-inputs/release-and-token.js'
 import { newMemberFinder } from '../run/locate/for-changes.js'
 import { makeSite, withEtcdLogin } from '../run/locate/sites.js'
 import type { HostSession } from '../ssh/port.js'
 import { inputsForMembers, otherEtcdServices } from './describe.js'
 import { askQuestion, type Dialog } from './dialog.js'
-import { type InputTexts, parseForLook, parseInputs, type Surroundings } from './request.js'
+import type { InitRequest, InputTexts } from './decisions.js'
+import { forLogin, parseForLook, parseInputs, type Surroundings } from './request.js'
 
-/** The inputs that a workflow needs for some hosts, and what its first run would do. */
+/** The inputs that describe the cluster on some hosts, and what a deploy with them would do. */
 export interface Survey {
   readonly isNewCluster: boolean
   readonly inputs: InputTexts
@@ -34,28 +37,45 @@ export const NEW_CLUSTER: InputTexts = {
   'certificate-subject': 'CN=etcd',
 }
 
+/** The inputs with which `defaults` could change a running cluster, and without which it stays as it is. */
+const SHAPING = [...KEPT_INPUTS, 'etcd-args', 'layout'] as const
+
 /**
- * Returns the workflow's inputs and the plan of a deploy with them. Prints warnings, and may ask which
+ * Returns the cluster's inputs and the plan of a deploy with them. Prints warnings, and may ask which
  * service is meant. Given inputs win, except `hosts`. Creates a CA if there is no cluster or given CA.
  * Changes no host. Throws Failure if a deploy would be refused.
  */
 export const surveyHosts = async (
-  given: InputTexts,
+  { given, inherited }: Pick<InitRequest, 'given' | 'inherited'>,
   sessions: readonly HostSession[],
   around: Surroundings,
 ): Promise<Survey> => {
   const { env, dialog } = around
-  const found = await detectClusterInputs(given, sessions, around)
-  const inputs = found ?? { ...NEW_CLUSTER, ...given, ...(await caForNewCluster(given, around)) }
-  const parsed = parseAfterLogin(() => parseInputs({ ...inputs, operation: 'plan' }, env))
-  const { warnings } = parsed
-  const { desired, observed } = await lookAsDeploy(parsed, sessions, around)
-  const plan = makePlan(desired, observed, { now: new Date() })
+  const planWith = async (inputs: InputTexts) => {
+    const parsed = parseAfterLogin(() => parseInputs({ ...inputs, operation: 'plan' }, env))
+    const { desired, observed } = await lookAsDeploy(parsed, sessions, around)
+    const plan = makePlan(desired, observed, { now: new Date() })
+    return { inputs, desired, plan, warnings: parsed.warnings, clusterId: observed.cluster?.clusterId ?? '' }
+  }
+  const found = await detectClusterInputs({ ...forLogin(given, inherited), ...given }, sessions, around)
+  const wanted = { ...inherited, ...given }
+  const preferred = found.isRunning
+    ? { ...inherited, ...(found.version && { version: found.version }), ...found.inputs }
+    : { ...NEW_CLUSTER, ...wanted, ...(await caForNewCluster(wanted, around)), ...found.inputs }
+  let result = await planWith(preferred)
+  // Neither `defaults` nor the version, which may be that of a distribution's build, may cause a change.
+  for (const names of found.isRunning ? [SHAPING, ['version'] as const] : []) {
+    const unasked = names.filter((name) => preferred[name] && !(name in found.inputs))
+    const isEmpty = result.plan.kind === 'ready' && result.plan.stages.length === 0
+    if (!isEmpty && unasked.length > 0)
+      result = await planWith({ ...result.inputs, ...Object.fromEntries(unasked.map((name) => [name, ''])) })
+  }
+  const { inputs, desired, plan, warnings, clusterId } = result
   if (plan.kind === 'blocked') throw blockedFailure(plan, 'a deploy would be refused')
   for (const warning of new Set([...warnings, ...(plan.warnings ?? [])])) dialog.print(`warning: ${warning}`)
   return {
-    isNewCluster: found === undefined,
-    inputs: { 'expect-cluster-id': observed.cluster?.clusterId ?? '', ...inputs },
+    isNewCluster: !found.isRunning,
+    inputs: { 'expect-cluster-id': clusterId, ...(!found.isRunning && { version: RECOMMENDED }), ...inputs },
     desired,
     plan,
   }
@@ -80,15 +100,16 @@ const caForNewCluster = async (given: InputTexts, { keepSecret }: Surroundings):
 }
 
 /**
- * Returns the inputs that describe the hosts' cluster, merged with `given`; undefined if no host has an etcd.
- * Asks which of several services is meant. Prints what it found, and what no input can describe. Throws
- * Failure if the cluster has a CA whose certificate is neither found nor given.
+ * Returns the inputs that describe the hosts' cluster, merged with `given`, and the version if all members
+ * run the same; only `hosts` if no host has an etcd. Asks which of several services is meant. Prints what it
+ * found, and what no input can describe. Throws Failure if the cluster has a CA whose certificate is neither
+ * found nor given.
  */
 const detectClusterInputs = async (
   given: InputTexts,
   sessions: readonly HostSession[],
   around: Surroundings,
-): Promise<InputTexts | undefined> => {
+): Promise<{ readonly isRunning: boolean; readonly inputs: InputTexts; readonly version?: string }> => {
   const { env, dialog } = around
   const login = {
     user: given['ssh-user'] ?? defaultOf('ssh-user'),
@@ -117,12 +138,17 @@ const detectClusterInputs = async (
     around,
   )
   const member = observed.hosts.find((host) => host.runBy ?? serviceSettings(host))
-  if (member === undefined) return undefined
+  if (member === undefined) return { isRunning: false, inputs: { hosts } }
   const { inputs, gaps } = inputsForMembers(desired, observed.hosts, login)
   dialog.print(`Found etcd as ${member.runBy ?? unitName(sites[observed.hosts.indexOf(member)]!.layout)}.`)
   if (gaps.length > 0) dialog.print(['No input can describe this:', ...gaps].join('\n  - '))
   const needed = { ...inputs, ...(services.length > 1 ? atService : given), hosts }
-  if (needed['ca-cert'] || runsWithoutCa(observed.hosts)) return needed
+  const [version = '', ...others] = new Set(
+    observed.hosts.map((host) => servedVersion(host, observed.cluster)),
+  )
+  const isOneVersion = others.length === 0 && version !== '' && parseVersionInput(version).ok
+  if (needed['ca-cert'] || runsWithoutCa(observed.hosts))
+    return { isRunning: true, inputs: needed, ...(isOneVersion && { version }) }
   throw new Failure({
     what: 'the inputs cannot describe this cluster',
     why: 'no member has a CA certificate',

@@ -51,12 +51,12 @@ const FOR_ONE_RUN: readonly string[] = [
 ] satisfies InputName[]
 
 /** The inputs that are run on the runner, where the secrets are. */
-const RUN_BESIDE_SECRETS: readonly string[] = [
+export const RUN_BESIDE_SECRETS: readonly InputName[] = [
   'before-member',
   'after-member',
   'ca-sign-command',
   'ssh-proxy-command',
-] satisfies InputName[]
+]
 
 /** The inputs that may stand in the file. */
 export const FILE_KEYS: readonly InputName[] = INPUT_NAMES.filter(
@@ -196,7 +196,7 @@ const whyNotInFile = ({ key, value }: TreeEntry, isPullRequest: boolean): string
     return `must not be in this file, which others can read; give it as an input, or as ${variableOf(key)}`
   if (FOR_ONE_RUN.includes(key))
     return 'is for one run, and this file is for all of them; give it as an input'
-  if (isPullRequest && RUN_BESIDE_SECRETS.includes(key))
+  if (isPullRequest && RUN_BESIDE_SECRETS.includes(key as InputName))
     return 'is a command, which a pull or merge request must not be able to change; give it as an input'
   if (key === 'wave' || isFileKey(key)) return undefined
   if (value.kind === 'mapping')

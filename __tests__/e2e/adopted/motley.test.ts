@@ -126,9 +126,9 @@ test('the first plan is empty, and health finds each member at its port', async 
 })
 
 test('init finds the service of each host, and names none', async () => {
-  const { stdout, workflow } = await initFor(lab, cluster.inputs['hosts'])
+  const { stdout, file } = await initFor(lab, cluster.inputs['hosts'])
   expect(stdout).toContain('its plan is empty')
-  expect(workflow).not.toContain('service-name')
+  expect(file).not.toContain('service-name')
 })
 
 test('backup proves a snapshot, snapshots lists it, and restore-keys reads it', async () => {

@@ -105,12 +105,14 @@ describe.each<[string, FormName, string]>([
   test('init writes a workflow that takes the password from a secret', async () => {
     const init = (env: object) => initFor(lab, cluster.inputs['hosts'], env)
     await expect(init({})).rejects.toThrow('set etcd-user and etcd-password')
-    const { stdout, workflow } = await init({
+    const { stdout, file, workflow } = await init({
       ETCD_DEPLOY_ETCD_USER: 'root',
       ETCD_DEPLOY_ETCD_PASSWORD: PASSWORD,
     })
     expect(stdout).toContain('gh secret set ETCD_PASSWORD')
-    expect(workflow).toMatch(/etcd-user: root\n.*etcd-password: \$\{\{ secrets.ETCD_PASSWORD /s)
+    expect(file).toContain('etcd-user: root\n')
+    expect(file).not.toContain(PASSWORD)
+    expect(workflow).toContain('etcd-password: ${{ secrets.ETCD_PASSWORD }}')
   })
 
   test('health works from the runner', async () => {

@@ -2,9 +2,9 @@ import { execFile, spawnSync } from 'node:child_process'
 import { chmod, copyFile, cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { parseDocument, stringify } from 'yaml'
-import { OUR_ACTION, pathOf } from '../../workflows/workflow.js'
-import type { ExampleSettings } from '../support/example-settings.js'
+import { stringify } from 'yaml'
+import { example, OUR_ACTION, pathOf } from '../../workflows/workflow.js'
+import { clustersText, type ExampleSettings } from '../support/example-settings.js'
 import { findTool } from '../support/tools.js'
 
 /** nektos/act, where this machine has it; else why not. */
@@ -24,9 +24,7 @@ export interface ActRepository {
     inputs?: Readonly<Record<string, string>>,
     event?: { readonly name: string; readonly payload: object },
   ): Promise<ActRun>
-  /** What the pull request 5 proposes for the file etcd-version. */
-  propose(version: string): Promise<void>
-  /** The comments on it, by whom they are. */
+  /** The comments on the pull request 5, by whom they are. */
   comments(): Promise<readonly { readonly user: { readonly login: string }; readonly body: string }[]>
   /** What was asked of `gh` since the last time: `issue create`. */
   ghCalls(): Promise<readonly string[]>
@@ -37,22 +35,31 @@ export interface ActRepository {
 
 /**
  * act in host mode: steps run on this machine, with its Node. Secrets reach it in a file that only root reads. The action comes
- * from a folder that stands for the repository your-org/etcd-deploy, in which only defaults of action.yml differ.
+ * from a folder that stands for the repository your-org/etcd-deploy. act checks out the commit of a
+ * run by itself; a pull request's files, which are the same here, are copied by a stand-in.
  */
 export const actRepository = async (): Promise<ActRepository> => {
   if (!('path' in ACT)) throw new Error(ACT.missing)
   const { path } = ACT
   const home = await mkdtemp(join(tmpdir(), 'etcd-deploy-act-'))
   const at = (...names: readonly string[]): string => join(home, ...names)
-  for (const folder of ['bin', 'action', 'repository/.github/workflows'])
+  for (const folder of ['bin', 'action', 'checkout', 'repository/.github/workflows'])
     await mkdir(at(folder), { recursive: true })
   await cp(process.env['E2E_DIST'] ?? pathOf('dist'), at('action/dist'), { recursive: true })
+  await copyFile(pathOf('action.yml'), at('action/action.yml'))
+  const copy = `mkdir -p proposed && cp '${at('repository/etcd-clusters.yml')}' proposed/`
+  const standIn = { name: 'checkout', runs: { using: 'composite', steps: [{ shell: 'sh', run: copy }] } }
+  await writeFile(at('checkout/action.yml'), stringify(standIn))
   // Without a settings file of its own act asks which image to use.
   await writeFile(at('.actrc'), '')
   await writeFile(at('issues'), '')
   await writeFile(at('calls'), '')
   // Anybody may write there, and may quote the mark of the plan.
-  const stranger = { id: 1, user: { login: 'octocat' }, body: `<!-- etcd-plan:${'a'.repeat(64)} -->` }
+  const stranger = {
+    id: 1,
+    user: { login: 'octocat' },
+    body: `<!-- etcd-production-plan:${'a'.repeat(64)} -->`,
+  }
   await writeFile(at('comments.json'), JSON.stringify([stranger]))
   await copyFile(pathOf('__tests__/e2e/bootstrap/stub-gh.sh'), at('bin/gh'))
   await chmod(at('bin/gh'), 0o755)
@@ -66,7 +73,7 @@ export const actRepository = async (): Promise<ActRepository> => {
     })
   return {
     run: async (name, settings, inputs = {}, event = { name: 'workflow_dispatch', payload: { inputs } }) => {
-      await writeFile(at('action/action.yml'), await actionWith(settings.defaults))
+      await writeFile(at('repository/etcd-clusters.yml'), clustersText(settings))
       await copyFile(pathOf(`docs/examples/${name}.yml`), at(`repository/.github/workflows/${name}.yml`))
       await writeFile(at('secrets.yml'), stringify({ ...settings.secrets, GITHUB_TOKEN: 'a token' }), {
         mode: 0o600,
@@ -81,6 +88,8 @@ export const actRepository = async (): Promise<ActRepository> => {
         'self-hosted=-self-hosted',
         '--local-repository',
         `${OUR_ACTION}=${at('action')}`,
+        '--local-repository',
+        `${example('plan').jobs['plan']!.steps[0]!.uses}=${at('checkout')}`,
         '--secret-file',
         at('secrets.yml'),
         '--var-file',
@@ -102,7 +111,6 @@ export const actRepository = async (): Promise<ActRepository> => {
       await writeFile(at('calls'), '')
       return calls
     },
-    propose: (version) => writeFile(at('etcd-version'), `${version}\n`),
     comments: async () =>
       JSON.parse(await readFile(at('comments.json'), 'utf8')) as Awaited<
         ReturnType<ActRepository['comments']>
@@ -110,10 +118,4 @@ export const actRepository = async (): Promise<ActRepository> => {
     issueText: () => readFile(at('issue-7'), 'utf8'),
     remove: () => rm(home, { recursive: true, force: true }),
   }
-}
-
-const actionWith = async (defaults: ExampleSettings['defaults']): Promise<string> => {
-  const action = parseDocument(await readFile(pathOf('action.yml'), 'utf8'))
-  for (const [input, value] of Object.entries(defaults)) action.setIn(['inputs', input, 'default'], value)
-  return String(action)
 }

@@ -39,23 +39,17 @@ describe.skipIf('missing' in ACT && process.env['GITHUB_ACTIONS'] !== 'true')(
       expect(lines.filter((line) => log.includes(line))).toEqual([])
     }
 
-    /** deploy.yml: three members, the outputs in the next step, the summary. */
+    /** deploy.yml: three members, and the summary. */
     const deployThree = async (): Promise<void> => {
       const run = await repository.run('deploy', settings)
       expect(run.passed, run.log).toBe(true)
-      const [, id, changed, latencies = ''] =
-        /\| cluster ([0-9a-f]+), changed (\w+), latencies (\{.*\})/.exec(run.log) ?? []
-      expect({ id, changed }).toEqual({
-        id: expect.stringMatching(/^[0-9a-f]{10,16}$/) as string,
-        changed: 'true',
-      })
+      expect(run.log).toMatch(/::set-output:: cluster-id=[0-9a-f]{10,16}/)
       const endpoints = HOSTS.map((host) => `https://${lab.hosts[host - 1]!.address}:2379`)
-      expect(Object.keys(JSON.parse(latencies) as object)).toEqual(endpoints)
       for (const endpoint of endpoints)
         expect(run.log).toContain(`${endpoint} is healthy: successfully committed proposal`)
       // The summary page, and the post step that every runner owes us.
       expect(run.log).toMatch(/Summary - #+ \S/)
-      expect(run.log).toContain('Success - Post Deploy etcd')
+      expect(run.log).toContain('Success - Post your-org/etcd-deploy@main')
       keepsSecrets(run)
     }
 
@@ -66,7 +60,7 @@ describe.skipIf('missing' in ACT && process.env['GITHUB_ACTIONS'] !== 'true')(
       ): Promise<ActRun & { calls: readonly string[] }> => {
         const run = await repository.run('health', {
           ...settings,
-          defaults: { ...settings.defaults, ...more },
+          described: { ...settings.described, ...more },
         })
         keepsSecrets(run)
         return { ...run, calls: await repository.ghCalls() }
@@ -97,27 +91,25 @@ describe.skipIf('missing' in ACT && process.env['GITHUB_ACTIONS'] !== 'true')(
       expect(await repository.issueText()).toContain('Healthy again')
     }
 
-    /** upgrade.yml: the second job does what the first one showed; once more there is nothing to approve. */
+    /** deploy.yml with a newer release: the second job does what the first one showed; once more there is nothing to approve. */
     const upgrade = async (): Promise<void> => {
       const newer = await exampleSettings(lab, HOSTS, VERSION)
-      const run = await repository.run('upgrade', newer, { version: VERSION })
+      const run = await repository.run('deploy', newer)
       expect(run.passed, run.log).toBe(true)
       const digest = /::set-output:: plan-digest=([0-9a-f]{64})/.exec(run.log)?.[1]
       expect(run.log.split(`plan digest: ${digest}`)).toHaveLength(3)
-      expect(run.log).toMatch(
-        new RegExp(`from ${OLDER} to ${VERSION}.* - now ${VERSION}, write gap [\\d.]+ ms`),
-      )
+      expect(run.log).toContain(`from ${OLDER} to ${VERSION}`)
       keepsSecrets(run)
 
-      const again = await repository.run('upgrade', newer, { version: VERSION })
+      const again = await repository.run('deploy', newer)
       expect(again.passed, again.log).toBe(true)
-      expect(again.log).toContain('[etcd upgrade/Plan]')
-      expect(again.log).not.toContain('[etcd upgrade/Upgrade]')
+      expect(again.log).toContain('[etcd production deploy/plan]')
+      expect(again.log).not.toContain('[etcd production deploy/deploy]')
     }
 
     /** renovate.yml: a pull request shows the plan in one comment, and its merge does that plan or nothing. */
     const renovate = async (): Promise<void> => {
-      const newer = await exampleSettings(lab, HOSTS, VERSION)
+      let newer = await exampleSettings(lab, HOSTS, OLDER)
       const proposed = (fork = 'octo/cluster'): Promise<ActRun> =>
         repository.run(
           'renovate',
@@ -130,12 +122,11 @@ describe.skipIf('missing' in ACT && process.env['GITHUB_ACTIONS'] !== 'true')(
         )
       const merged = (): Promise<ActRun> =>
         repository.run('renovate', newer, {}, { name: 'push', payload: {} })
-      await repository.propose(OLDER)
       expect((await merged()).log).toContain('No approved plan was found for this commit.')
 
       expect((await proposed('somebody/cluster')).log).not.toContain('Plan the change')
       for (const version of [OLDER, VERSION]) {
-        await repository.propose(version)
+        newer = await exampleSettings(lab, HOSTS, version)
         const run = await proposed()
         expect(run.passed, run.log).toBe(true)
         keepsSecrets(run)
@@ -143,13 +134,13 @@ describe.skipIf('missing' in ACT && process.env['GITHUB_ACTIONS'] !== 'true')(
       const [, comment, ...others] = await repository.comments()
       expect(others).toEqual([])
       expect(comment?.body).toMatch(/^## ✅ etcd plan: /)
-      expect(comment?.body).toMatch(/<!-- etcd-plan:[0-9a-f]{64} -->$/)
+      expect(comment?.body).toMatch(/<!-- etcd-production-plan:[0-9a-f]{64} -->$/)
 
       const done = await merged()
       expect(done.passed, done.log).toBe(true)
       keepsSecrets(done)
       // What is on the hosts is another cluster than the one that was planned for.
-      await repository.propose(OLDER)
+      newer = await exampleSettings(lab, HOSTS, OLDER)
       const other = await merged()
       expect([other.passed, other.log.includes('expect-plan')]).toEqual([false, true])
     }

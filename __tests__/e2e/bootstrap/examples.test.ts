@@ -1,10 +1,16 @@
-import { readdirSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
-import { run, type RunResult } from '../../../lab/runner.js'
-import { firstJob } from '../../docs/quick-start.js'
-import { type Context, example, filledIn, inputsOf, type Job, ourSteps } from '../../workflows/workflow.js'
-import { addHealthLogin, contextOf, exampleSettings } from '../support/example-settings.js'
+import type { RunResult } from '../../../lab/runner.js'
+import {
+  type Context,
+  example,
+  filledIn,
+  inputsOf,
+  type Job,
+  ourSteps,
+  workflowsIn,
+} from '../../workflows/workflow.js'
+import { addHealthLogin, contextOf, exampleSettings, runDescribed } from '../support/example-settings.js'
 import { kindsOf } from '../support/findings.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { makeToolCache, passed, shownLog } from '../support/shape.js'
@@ -16,22 +22,14 @@ const AGE_KEY = 'age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p'
 
 /** Examples with one job: file, job, and whether it changes a host. */
 const ONE_JOB = [
-  ['deploy', 'deploy', 'false'],
+  ['plan', 'plan', 'false'],
   ['nightly', 'deploy', 'false'],
-  ['fleet', 'deploy', 'false'],
   ['health', 'health', 'false'],
   ['defrag', 'defrag', 'false'],
   ['backup', 'backup', 'false'],
 ] as const
 /** Examples with the jobs `plan` and `deploy`. */
-const WITH_APPROVAL = ['upgrade', 'renovate']
-
-/** The release that a person, or Renovate, asks for. */
-const versionAsked = (version: string): Context => ({
-  'inputs.version': version,
-  'steps.proposed.outputs.version': version,
-  'steps.approved.outputs.version': version,
-})
+const WITH_APPROVAL = ['deploy', 'renovate']
 
 describe('the examples, with the inputs that they give the action', () => {
   let lab: Lab
@@ -41,11 +39,8 @@ describe('the examples, with the inputs that they give the action', () => {
     lab = await e2eLab()
     cache = await makeToolCache()
     await resetHosts(lab)
-    // README's workflow makes the cluster that the examples are for.
-    const settings = await exampleSettings(lab, HOSTS, OLDER)
-    const [step] = ourSteps(firstJob('README.md'))
-    const inputs = { ...inputsOf(step!, contextOf(settings)), hosts: settings.vars['ETCD_HOSTS']! }
-    passed(await run({ ...settings.defaults, version: OLDER, ...inputs }, cache.options))
+    const more = { 'needs.plan.outputs.digest': '' }
+    passed(await runJob(jobOf('deploy', 'deploy'), { version: OLDER, more }))
     await addHealthLogin(lab, HOSTS)
   })
 
@@ -63,15 +58,16 @@ describe('the examples, with the inputs that they give the action', () => {
     const settings = await exampleSettings(lab, hosts, version)
     const [step] = ourSteps(job)
     const inputs = inputsOf(step!, { ...contextOf(settings), ...more })
-    // The lab's mirror may lack the release from which the runner takes its etcdctl by default.
-    return run({ ...settings.defaults, ...('endpoints' in inputs && { version }), ...inputs }, cache.options)
+    return runDescribed(settings, inputs, cache.options)
   }
 
   const jobOf = (name: string, job: string): Job => example(name).jobs[job]!
 
   it('no step of any example is left out below', () => {
-    const steps = readdirSync(new URL('../../../docs/examples', import.meta.url))
-      .flatMap((file) => /^(.+)\.yml$/.exec(file)?.[1] ?? [])
+    const steps = Object.keys(workflowsIn('docs/examples/'))
+      .flatMap((path) => /([^/]+)\.yml$/.exec(path)?.[1] ?? [])
+      // It only calls another workflow, which has tests of its own.
+      .filter((name) => name !== 'fleet')
       .flatMap((name) =>
         Object.entries(example(name).jobs).flatMap(([id, job]) => ourSteps(job).map(() => `${name} ${id}`)),
       )
@@ -92,18 +88,17 @@ describe('the examples, with the inputs that they give the action', () => {
 
   // None has a line more than its file. What they would change there would be a surprise to whoever began with README.
   it.each(ONE_JOB)('%s: works there as it stands', async (name, job, changed) => {
-    const more = { 'matrix.cluster': 'production', 'vars.SNAPSHOT_ENCRYPT_TO': AGE_KEY }
+    const more = { 'vars.SNAPSHOT_ENCRYPT_TO': AGE_KEY }
     const done = await runJob(jobOf(name, job), { version: OLDER, more })
     expect(done.outputs, shownLog(done)).toMatchObject({ failure: '', changed })
     expect(done.exitCode).toBe(0)
   })
 
   it.each(WITH_APPROVAL)('%s: has nothing to approve for the release that runs', async (name) => {
-    const planned = await runJob(jobOf(name, 'plan'), { version: OLDER, more: versionAsked(OLDER) })
+    const planned = await runJob(jobOf(name, 'plan'), { version: OLDER })
     expect(planned.outputs).toMatchObject({ failure: '', 'plan-kind': 'none' })
     const digest = planned.outputs['plan-digest']!
     const more = {
-      ...versionAsked(OLDER),
       'needs.plan.outputs.digest': digest,
       'steps.approved.outputs.digest': digest,
     }
@@ -134,18 +129,16 @@ describe('the examples, with the inputs that they give the action', () => {
   })
 
   it(
-    'upgrade: the second job does what the first one showed, without its having had the key of the CA',
+    'deploy: the second job does what the first one showed, without its having had the key of the CA',
     { tags: ['long'] },
     async () => {
-      const { plan, deploy } = example('upgrade').jobs
-      const planned = await runJob(plan!, { version: VERSION, more: { 'inputs.version': VERSION } })
+      const { plan, deploy } = example('deploy').jobs
+      const planned = await runJob(plan!, { version: VERSION })
       expect(planned.outputs['failure']).toBe('')
-      const outputs = jobOutputs(plan!, planned)
-      expect(outputs).toMatchObject({
+      const more = jobOutputs(plan!, planned)
+      expect(more).toMatchObject({
         'needs.plan.outputs.digest': expect.stringMatching(/^[0-9a-f]{64}$/) as string,
-        'needs.plan.outputs.summary': expect.stringContaining(VERSION) as string,
       })
-      const more = { 'inputs.version': VERSION, ...outputs }
       const done = await runJob(deploy!, { version: VERSION, more })
       passed(done)
       expect(done.outputs).toMatchObject({ version: VERSION, changed: 'true', 'failed-writes': '0' })
@@ -155,29 +148,16 @@ describe('the examples, with the inputs that they give the action', () => {
     },
   )
 
-  it('fleet: one cluster after the other, each with its own hosts', { tags: ['long'] }, async () => {
-    const job = jobOf('fleet', 'deploy')
-    const ids: string[] = []
-    for (const [index, cluster] of job.strategy!.matrix['cluster']!.entries()) {
-      const done = await runJob(job, {
-        hosts: [4 + index],
-        version: OLDER,
-        more: { 'matrix.cluster': cluster },
-      })
-      passed(done)
-      ids.push(done.outputs['cluster-id'] ?? '')
-    }
-    expect(new Set(ids).size).toBe(2)
-  })
-
   /** The outputs of a job that come straight from its step, as `needs` gives them to the next job. */
   const jobOutputs = (job: Job, { outputs }: RunResult): Context => {
     const context = Object.fromEntries(
       Object.entries(outputs).map(([name, value]) => [`steps.etcd.outputs.${name}`, value]),
     )
-    const plain = Object.entries(job.outputs ?? {}).filter(([, text]) => !text.includes('('))
     return Object.fromEntries(
-      plain.map(([name, text]) => [`needs.plan.outputs.${name}`, filledIn(text, context)]),
+      Object.entries(job.outputs ?? {}).map(([name, text]) => [
+        `needs.plan.outputs.${name}`,
+        filledIn(text, context),
+      ]),
     )
   }
 })

@@ -10,6 +10,7 @@ import { BUNDLE, run } from '../../../lab/runner.js'
 import { KEPT_INPUTS } from '../../../src/cluster/desired.js'
 import { quote } from '../../../src/ssh/shell.js'
 import { textOf } from '../../docs/pages.js'
+import { describedInputs } from '../../workflows/described.js'
 import { inputsOf, namesUsed, ourSteps, type Workflow } from '../../workflows/workflow.js'
 import { adopt } from '../support/adopted.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
@@ -32,6 +33,7 @@ const UNUSUAL = {
 
 const home = mkdtempSync(join(tmpdir(), 'etcd-deploy-init-'))
 const repository = join(home, 'repository')
+const config = join(repository, 'etcd-clusters.yml')
 const keys = join(home, 'my keys')
 const env = {
   PATH: [join(home, 'bin'), process.env['PATH']].join(delimiter),
@@ -77,18 +79,19 @@ const init = (flags: Readonly<Record<string, string>>, answers?: [question: stri
     child.on('close', (code) => resolve({ code, log }))
   })
 
-/** Returns the inputs of a written workflow, with the secrets that `gh` has stored. */
-const workflowInputs = (path: string) => {
-  const job = (parse(readFileSync(join(repository, path), 'utf8')) as Workflow).jobs['etcd']!
-  const stored = (name: string): string =>
-    readFileSync(join(env.STUB_GH, job.environment!, name.replace(/^vars\./, 'variables.')), 'utf8')
-  const names = [...namesUsed(job, 'secrets'), ...namesUsed(job, 'vars')]
-  return inputsOf(ourSteps(job)[0]!, Object.fromEntries(names.map((name) => [name, stored(name)])))
+/** Runs a job that `init` has written for production, with the secrets that `gh` has stored. */
+const runJob = (file: string, id: string, more = {}) => {
+  const workflow = parse(readFileSync(join(repository, '.github/workflows', file), 'utf8')) as Workflow
+  const job = workflow.jobs[id]!
+  const stored = (name: string): string => readFileSync(join(env.STUB_GH, job.environment!, name), 'utf8')
+  const secrets = Object.fromEntries(namesUsed(job, 'secrets').map((name) => [name, stored(name)]))
+  return run({ ...inputsOf(ourSteps(job)[0]!, { ...secrets, ...more }), config })
 }
 
-const initAgain = (workflow: string, hosts = addresses) =>
+const initAgain = (cluster: string, hosts = addresses, more = {}) =>
   init({
-    workflow,
+    ...more,
+    cluster,
     hosts: hosts.join(','),
     'ssh-private-key': `@${keys}/etcd-deploy`,
     'ssh-known-hosts': `@${keys}/known_hosts`,
@@ -96,6 +99,7 @@ const initAgain = (workflow: string, hosts = addresses) =>
 
 test('hides a passphrase, and ends at Ctrl-C', async () => {
   const flags = {
+    cluster: 'a',
     hosts: addresses[0]!,
     'ssh-user': 'root',
     'ssh-private-key': `@${lab.ssh.encryptedKeyFile}`,
@@ -108,7 +112,7 @@ test('hides a passphrase, and ends at Ctrl-C', async () => {
   expect(log).not.toContain(lab.ssh.passphrase)
 })
 
-/** Answers `init` at a terminal for blank hosts, types the commands that it prints, and runs its workflow. */
+/** Answers `init` at a terminal for blank hosts, types the commands that it prints, and deploys. */
 const setUpAtTerminal = async (): Promise<void> => {
   const lent = await lab.inputs(HOSTS, VERSION)
   const release = {
@@ -120,13 +124,12 @@ const setUpAtTerminal = async (): Promise<void> => {
     lab.on(1, "find /etc /opt /root /srv /usr/local /var/lib -name systemd -prune -o -printf '%p %T@\\n'")
   const before = await files()
   const { code, log } = await init({ ...UNUSUAL, ...release }, [
+    ['Name of the cluster', 'production\r'],
     ['Addresses', `${addresses.map((address, index) => `${address} name=kv${index}`).join(', ')}\r`],
     ['SSH user', '\r'],
     ['private key', `${lab.ssh.keyFile}\r`],
     ['this action', '\r'],
     ['runner', '\r'],
-    ['environment', '\r'],
-    ['Workflow file', '\r'],
     ['Folder for keys', '~/my keys\r'],
     ['(yes/no)', 'yes\r'],
   ])
@@ -138,34 +141,58 @@ const setUpAtTerminal = async (): Promise<void> => {
     expect(log).not.toContain(readFileSync(join(keys, name), 'utf8').split('\n')[4])
   }
   await promisify(execFile)('sh', ['-ec', log.match(/^ {5}\S.*/gm)!.join('\n')], { cwd: repository, env })
-  passed(await run(workflowInputs('.github/workflows/etcd.yml')))
+  const planned = await runJob('etcd-production.yml', 'plan')
+  expect(planned.exitCode, shownLog(planned)).toBe(0)
+  const approved = { 'needs.plan.outputs.digest': planned.outputs['plan-digest']! }
+  passed(await runJob('etcd-production.yml', 'deploy', approved))
 }
 
 let setUp: Promise<void> | undefined
 /** The cluster, keys and known hosts that the tests below work with. Whichever comes first makes them. */
 const ensureSetUp = (): Promise<void> => (setUp ??= setUpAtTerminal())
 
-test('at a terminal, for blank hosts: its commands and its workflow end in a healthy cluster', ensureSetUp)
-
-test('without a terminal, from addresses only: finds the inputs whose plan is empty', async () => {
+test('at a terminal, for blank hosts: its commands and its workflows end in a healthy cluster with a backup', async () => {
   await ensureSetUp()
-  const { code, log } = await initAgain('found.yml')
+  expect((await runJob('etcd-production-plan.yml', 'plan')).outputs['plan-kind']).toBe('none')
+  passed(await runJob('etcd-production-health.yml', 'health'))
+  const backup = await runJob('etcd-production-backup.yml', 'backup')
+  expect(backup.outputs['snapshot'], shownLog(backup)).toContain('/var/backups/etcd/')
+})
+
+test('without a terminal, from addresses only: adds the inputs whose plan is empty', async () => {
+  await ensureSetUp()
+  const before = readFileSync(config, 'utf8')
+  const { code, log } = await initAgain('found')
   expect(code, log).toBe(0)
   expect(log).toContain('its plan is empty')
-  const inputs = workflowInputs('found.yml')
-  const planned = await run({ ...inputs, operation: 'plan' })
+  expect(readFileSync(config, 'utf8').slice(0, before.length)).toBe(before)
+  const inputs = describedInputs(config, 'found')
+  const key = { 'ssh-private-key': readFileSync(join(keys, 'etcd-deploy'), 'utf8') }
+  const planned = await run({ ...key, config, cluster: 'found', operation: 'plan' })
   expect(planned.outputs['plan-kind'], shownLog(planned)).toBe('none')
   for (const [name, value] of Object.entries(UNUSUAL))
     expect(inputs[name], name).toBe(KEPT_INPUTS.some((kept) => kept === name) ? undefined : value)
   expect(inputs['expect-cluster-id']).toMatch(/^[\da-f]+$/)
+  expect(inputs['version']).toBe(VERSION)
+})
+
+test('lets no default of the file change a running cluster', async () => {
+  await ensureSetUp()
+  const other = join(repository, 'other.yml')
+  writeFileSync(other, 'defaults:\n  version: 3.5.16\n  data-dir: /var/lib/other\n  soak: 9s\n')
+  const { code, log } = await initAgain('joined', addresses, { config: other })
+  expect(code, log).toBe(0)
+  expect(log).toContain('its plan is empty')
+  expect(describedInputs(other)).toMatchObject({ version: VERSION, 'data-dir': '', soak: '9s' })
 })
 
 test('writes nothing if a deploy would be refused', async () => {
   await ensureSetUp()
-  const { code, log } = await initAgain('part.yml', addresses.slice(0, 1))
+  const { code, log } = await initAgain('part', addresses.slice(0, 1))
   expect(code, log).toBe(1)
   expect(log).toContain('kv2')
-  expect(existsSync(join(repository, 'part.yml'))).toBe(false)
+  expect(existsSync(join(repository, 'part'))).toBe(false)
+  expect(readFileSync(config, 'utf8')).not.toContain('part:')
 })
 
 test('shows what no input describes', async () => {
@@ -174,7 +201,7 @@ test('shows what no input describes', async () => {
     2,
     "sed -i 's/^LimitNOFILE=.*/LimitNOFILE=4096/' /etc/systemd/system/kv.service; systemctl daemon-reload",
   )
-  const { code, log } = await initAgain('edited.yml')
+  const { code, log } = await initAgain('edited')
   expect(code, log).toBe(0)
   expect(log).toMatch(/would CHANGE the cluster[^]*LimitNOFILE/)
 })
@@ -183,7 +210,7 @@ test("needs only the hosts for another tool's cluster", async () => {
   await ensureSetUp()
   const { clusterId } = await adopt(lab, 'config-file', HOSTS)
   const { code, log } = await init({
-    workflow: 'theirs.yml',
+    cluster: 'theirs',
     'keys-dir': `${keys}/theirs`,
     hosts: addresses.join(','),
     'ssh-private-key': `@${lab.ssh.keyFile}`,
@@ -191,8 +218,12 @@ test("needs only the hosts for another tool's cluster", async () => {
   })
   expect(code, log).toBe(0)
   expect(log).toContain('its plan is empty')
-  const inputs = Object.entries(workflowInputs('theirs.yml')).filter(
+  const inputs = Object.entries(describedInputs(config, 'theirs')).filter(
     ([name]) => !/^ssh-|^ca-(cert|key)/.test(name),
   )
-  expect(Object.fromEntries(inputs)).toEqual({ hosts: addresses.join('\n'), 'expect-cluster-id': clusterId })
+  expect(Object.fromEntries(inputs)).toEqual({
+    hosts: addresses.join('\n'),
+    'expect-cluster-id': clusterId,
+    version: expect.stringMatching(/^3\./) as string,
+  })
 })

@@ -7,8 +7,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
 import { textOf } from '../../docs/pages.js'
-import { commandsOf, firstJob } from '../../docs/quick-start.js'
-import { type Context, inputsOf, namesUsed, ourSteps } from '../../workflows/workflow.js'
+import { addFiles, commandsOf, firstFile } from '../../docs/quick-start.js'
+import { type Context, example, inputsOf, namesUsed, ourSteps } from '../../workflows/workflow.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { passed, shownLog } from '../support/shape.js'
 
@@ -61,21 +61,21 @@ test('docs/secrets.md and README.md, typed as they stand but for the addresses, 
     },
   })
 
-  const job = firstJob('README.md')
-  const names = [...namesUsed(job, 'secrets'), ...namesUsed(job, 'vars')]
-  const kept = (name: string): string =>
-    join(github, job.environment ?? '', name.replace(/^vars\./, 'variables.'))
+  const job = example('deploy').jobs['deploy']!
+  const names = namesUsed(job, 'secrets')
+  const kept = (name: string): string => join(github, job.environment ?? '', name)
   const context: Context = Object.fromEntries(
     await Promise.all(names.map(async (name) => [name, await readFile(kept(name), 'utf8')] as const)),
   )
   const [step] = ourSteps(job)
-  const asked = Object.entries(inputsOf(step!, context)).map(([name, text]) => [name, own(text)])
+  const asked = inputsOf(step!, { ...context, 'needs.plan.outputs.digest': '' })
   const { 'download-base-url': mirror = '', 'archive-sha256': digest = '' } = await lab.inputs(HOSTS, VERSION)
   const result = await run({
     version: VERSION,
     'download-base-url': mirror,
     'archive-sha256': digest,
-    ...Object.fromEntries(asked),
+    ...asked,
+    config: addFiles(here, own(firstFile('README.md'))),
   })
   passed(result)
   for (const host of HOSTS) {

@@ -4,8 +4,7 @@ import { basename, join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
-import { firstJob } from '../../docs/quick-start.js'
-import { ourSteps } from '../../workflows/workflow.js'
+import { firstCluster } from '../../docs/quick-start.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { deployTwice, etcdctl, makeToolCache, passed, runningArgv } from '../support/shape.js'
 
@@ -68,7 +67,7 @@ test('other ports, names, users and paths, all at once', async () => {
 })
 
 test('the usual paths, with the lines of README.md that give them', async () => {
-  const { with: first = {} } = ourSteps(firstJob('README.md'))[0] ?? {}
+  const first = firstCluster('README.md')
   const names = ['bin-dir', 'ca-dir', 'certificate-subject']
   const given = Object.fromEntries(names.map((name) => [name, first[name] ?? '']))
   expect(Object.values(given)).not.toContain('')

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Stands for GitHub's command line in the examples. What it answers comes from files in $STUB_GH, each call is a line of $STUB_GH/calls.
 #   gh issue  issues are files; the answers are what the --jq expressions of docs/examples/health.yml give for the issues there are
-#   gh api    a repository with the file etcd-version and the pull request 5, whose comments are in comments.json; jq reads the expressions
+#   gh api    a repository with the pull request 5, whose comments are in comments.json; jq reads the expressions
 set -eu
 cd "$STUB_GH"
 : "${GH_TOKEN:?gh needs a token}"
@@ -33,7 +33,6 @@ api() {
   method=$(option --method "$@") filter=$(option --jq "$@") body=$(option --raw-field "$@")
   for path in "$@"; do case $path in repos/octo/cluster/*) break ;; esac; done
   case "$method $path" in
-    \ */contents/etcd-version\?ref=*) cat etcd-version ;;
     \ */commits/*/pulls) echo '[{ "number": 5 }]' | jq -r "$filter" ;;
     \ */issues/5/comments) jq -r "$filter" comments.json ;;
     POST\ */issues/5/comments)

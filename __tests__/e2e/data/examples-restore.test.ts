@@ -4,11 +4,11 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { run, type RunResult } from '../../../lab/runner.js'
+import type { RunResult } from '../../../lab/runner.js'
 import { IS_LONG_RUN } from '../../long.js'
 import { type Context, example, filledIn, inputsOf, ourSteps, type Step } from '../../workflows/workflow.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
-import { contextOf, exampleSettings } from '../support/example-settings.js'
+import { contextOf, exampleSettings, runDescribed } from '../support/example-settings.js'
 import { VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
 import { etcdctl, passed, shownLog } from '../support/shape.js'
@@ -44,9 +44,7 @@ const runStep = async (step: Step | undefined, host: number, more: Context = {})
   const settings = await exampleSettings(at.lab, [host], VERSION)
   const inputs = Object.entries(inputsOf(step!, { ...contextOf(settings), ...KEYS, ...more }))
   const inStore = inputs.map(([name, text]) => [name, text === 'etcd-backup' ? store : text] as const)
-  // The lab's mirror may lack the release from which the runner takes its etcdctl by default.
-  const tools = step?.with?.['endpoints'] !== undefined && { version: VERSION }
-  return run({ ...settings.defaults, ...tools, ...Object.fromEntries(inStore) }, at.options)
+  return runDescribed(settings, Object.fromEntries(inStore), at.options)
 }
 
 const outputsOf = (result: RunResult): RunResult['outputs'] => {
@@ -121,7 +119,7 @@ for (const name of ['s3', 'gcs', 'azure']) {
 test('two-runs: deploys and restores by the digest on the page of a plan', { tags: ['long'] }, async () => {
   const [step] = stepsOf('two-runs', 'run')
   const dispatch = (given: Context): Promise<RunResult> => {
-    const texts = { digest: '', version: '', 'restore-from': '', confirm: '', ...given }
+    const texts = { digest: '', 'restore-from': '', confirm: '', ...given }
     const named = Object.entries(texts).map(([name, text]) => [`inputs.${name}`, text] as const)
     return runStep(step, PRODUCTION, Object.fromEntries(named))
   }

@@ -3,12 +3,11 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect } from 'vitest'
-import { parse } from 'yaml'
 import type { Lab } from '../../../lab/lab.js'
 import { BUNDLE, run, type RunResult } from '../../../lab/runner.js'
 import type { OperationWord } from '../../../src/cluster/operations.js'
 import { brokenSafety } from '../../laws/outside.js'
-import { inputsOf, ourSteps, type Workflow } from '../../workflows/workflow.js'
+import { describedInputs } from '../../workflows/described.js'
 import { outsideClient } from '../support/cluster-at-work.js'
 import { reportOf } from '../support/findings.js'
 import { memberGateway } from '../support/member-gateway.js'
@@ -29,7 +28,7 @@ export const release = ({ mirror }: Lab, version: string): Texts => ({
   'archive-sha256': mirror.archives[version]!.sha256,
 })
 
-/** Runs `init` without a terminal. Returns its log and the inputs of the workflow that it has written. */
+/** Runs `init` without a terminal. Returns its log, and the inputs in the file that it has written with the keys. */
 const init = async (lab: Lab, folder: string, given: Texts) => {
   const flags = {
     ...given,
@@ -43,15 +42,12 @@ const init = async (lab: Lab, folder: string, given: Texts) => {
     [BUNDLE, 'init', ...Object.entries(flags).map(([name, value]) => `--${name}=${value}`)],
     { cwd: folder, env: { PATH: process.env['PATH'], HOME: folder } },
   )
-  const read = (path: string): Promise<string> => readFile(join(folder, path), 'utf8')
-  const { jobs } = parse(await read('etcd.yml')) as Workflow
-  const inputs = inputsOf(ourSteps(jobs['etcd']!)[0]!, {
+  const inputs = {
+    ...describedInputs(join(folder, 'etcd-clusters.yml')),
     // The hosts go on trusting the lab's key alone.
-    'secrets.SSH_PRIVATE_KEY': await readFile(lab.ssh.keyFile, 'utf8'),
-    'vars.SSH_KNOWN_HOSTS': await read('keys/known_hosts'),
-    'secrets.CA_CERT': await read('keys/ca.pem'),
-    'secrets.CA_KEY': await read('keys/ca-key.pem'),
-  })
+    'ssh-private-key': await readFile(lab.ssh.keyFile, 'utf8'),
+    'ca-key': await readFile(join(folder, 'keys/ca-key.pem'), 'utf8'),
+  }
   return { log: stdout + stderr, inputs }
 }
 

@@ -1,4 +1,10 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { stringify } from 'yaml'
 import type { Lab } from '../../../lab/lab.js'
+import { run, type RunResult } from '../../../lab/runner.js'
+import { NEW_CLUSTER } from '../../../src/init/survey.js'
 import { textOf } from '../../docs/pages.js'
 import type { Context } from '../../workflows/workflow.js'
 import { clientCertificate } from './openssl.js'
@@ -7,8 +13,8 @@ import { clientCertificate } from './openssl.js'
 export interface ExampleSettings {
   readonly vars: Readonly<Record<string, string>>
   readonly secrets: Readonly<Record<string, string>>
-  /** Where the lab's releases come from: no example names a mirror, so these stand in for defaults of action.yml. */
-  readonly defaults: Readonly<Record<string, string>>
+  /** The cluster's inputs in etcd-clusters.yml, with the lab's mirror. */
+  readonly described: Readonly<Record<string, string>>
 }
 
 export const exampleSettings = async (
@@ -21,25 +27,41 @@ export const exampleSettings = async (
   const client = await clientCertificate(lab)
   const endpoints = hosts.map((host) => `https://${lab.hosts[host - 1]!.address}:2379`)
   return {
-    vars: {
-      ETCD_HOSTS: of('hosts'),
-      ETCD_ENDPOINTS: endpoints.join(', '),
-      ETCD_VERSION: version,
-      SSH_KNOWN_HOSTS: of('ssh-known-hosts'),
-    },
+    vars: { ETCD_ENDPOINTS: endpoints.join(', ') },
     secrets: {
       SSH_PRIVATE_KEY: of('ssh-private-key'),
-      CA_CERT: of('ca-cert'),
+      HEALTH_SSH_PRIVATE_KEY: of('ssh-private-key'),
       CA_KEY: of('ca-key'),
       CLIENT_CERT: client['client-cert']!,
       CLIENT_KEY: client['client-key']!,
     },
-    defaults: {
+    described: {
+      ...NEW_CLUSTER,
+      hosts: of('hosts'),
+      version,
+      'ssh-known-hosts': of('ssh-known-hosts'),
+      'ca-cert': of('ca-cert'),
       'download-base-url': of('download-base-url'),
       'archive-sha256': of('archive-sha256'),
       soak: '1s',
     },
   }
+}
+
+/** Returns etcd-clusters.yml with one cluster that has these settings. */
+export const clustersText = ({ described }: ExampleSettings, cluster = 'production'): string =>
+  stringify({ clusters: { [cluster]: described } })
+
+/** Runs the action with the inputs of an example's step, and a file that describes the cluster they name. */
+export const runDescribed = async (
+  settings: ExampleSettings,
+  inputs: Readonly<Record<string, string>>,
+  options?: Parameters<typeof run>[1],
+): Promise<RunResult> => {
+  const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-example-'))
+  const config = join(folder, 'etcd-clusters.yml')
+  await writeFile(config, clustersText(settings, inputs['cluster']))
+  return run({ ...inputs, config }, options).finally(() => rm(folder, { recursive: true }))
 }
 
 /** Creates the user etcd-health with the commands in docs/least-rights.md, for the lab's key. */

@@ -7,7 +7,7 @@ import { onTestFinished } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { BUNDLE } from '../../../lab/runner.js'
 
-/** Runs `init` for these hosts, and returns what it printed and the workflow that it wrote. */
+/** Runs `init` for these hosts, and returns what it printed, the file, and the workflow that deploys. */
 export const initFor = async (lab: Lab, hosts = '', env: object = {}) => {
   const cwd = await mkdtemp(join(tmpdir(), 'etcd-deploy-init-'))
   onTestFinished(() => rm(cwd, { recursive: true, force: true }))
@@ -17,5 +17,6 @@ export const initFor = async (lab: Lab, hosts = '', env: object = {}) => {
     [BUNDLE, 'init', `--hosts=${hosts}`, ...login, '--workflow=etcd.yml', '--keys-dir=keys'],
     { cwd, env: { PATH: process.env['PATH'], HOME: cwd, ...env } },
   )
-  return { stdout, workflow: await readFile(join(cwd, 'etcd.yml'), 'utf8') }
+  const read = (path: string): Promise<string> => readFile(join(cwd, path), 'utf8')
+  return { stdout, file: await read('etcd-clusters.yml'), workflow: await read('etcd.yml') }
 }

@@ -1,0 +1,99 @@
+import { existsSync, lstatSync, readFileSync, symlinkSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { anyHost, ca, client } from '../inputs/setting.js'
+import { describedInputs } from '../workflows/described.js'
+import { FOR_BLANK_HOSTS, newRepository } from './setting.js'
+
+const FILE = 'etcd-clusters.yml'
+
+it('writes what reads back as the same inputs, without secrets and built-in defaults', async () => {
+  const { root, init, read } = newRepository()
+  const more = {
+    'expect-cluster-id': '1234e567',
+    'etcd-args': '--log-level=warn\n--snapshot-count=20000',
+    'client-cert': client.certPem.trim(),
+  }
+  await init(['production'], {
+    ...more,
+    'client-key': client.keyPem,
+    'ssh-certificate': 'mine',
+    confirm: 'ab',
+  })
+  const { 'ssh-private-key': _key, 'ca-key': _caKey, 'ssh-user': _user, ...kept } = FOR_BLANK_HOSTS
+  expect(describedInputs(join(root, FILE))).toEqual({ ...kept, ...more, 'ca-cert': ca.certPem.trim() })
+  expect(read(FILE)).toContain("ca-cert: '@production/ca.pem'")
+  expect(read('production/known_hosts')).toBe(`${anyHost}\n`)
+})
+
+it.each([
+  ['a/b/node24@v1', 'https://raw.githubusercontent.com/a/b/v1/docs/clusters.schema.json'],
+  ['https://git.example.org/a/b@v1', 'https://git.example.org/a/b/raw/v1/docs/clusters.schema.json'],
+  ['./tools/etcd', 'tools/etcd/docs/clusters.schema.json'],
+])('names the schema of %s', async (uses, address) => {
+  const { init, read } = newRepository()
+  await init([`--uses=${uses}`])
+  expect(read(FILE).split('\n')[0]).toBe(`# yaml-language-server: $schema=${address}`)
+})
+
+it('repeats nothing of defaults, and overrides what differs', async () => {
+  const defaults = "defaults:\n  version: 3.6.15\n  ssh-user: ops\n  ca-cert: '@ca.pem'\n  data-dir: /srv\n"
+  const { root, init, read, request } = newRepository({ [FILE]: defaults, 'ca.pem': ca.certPem })
+  expect(await request()).toMatchObject({ given: { 'ssh-user': 'ops' }, inherited: { version: '3.6.15' } })
+  await init([], { 'data-dir': '' })
+  expect(read(FILE).slice(defaults.length)).not.toMatch(/version|ca-cert/)
+  expect(describedInputs(join(root, FILE))).toMatchObject({ 'ssh-user': 'root', 'data-dir': '' })
+  expect(existsSync(join(root, 'main/ca.pem'))).toBe(false)
+})
+
+it('gives a path on the runner from the folder of the file', async () => {
+  const { root, init } = newRepository()
+  await init(['--config=etcd/all.yml'], { archive: 'vendor/etcd.tar.gz' })
+  expect(describedInputs(join(root, 'etcd/all.yml'))['archive']).toBe('../vendor/etcd.tar.gz')
+})
+
+it('keeps UTF-16, and a symbolic link', async () => {
+  const bytes = Buffer.from('\uFEFF# Zürich\r\nclusters:\r\n  a: {}\r\n', 'utf16le')
+  const { root, init } = newRepository({ 'real.yml': bytes })
+  symlinkSync('real.yml', join(root, FILE))
+  await init(['b'])
+  const now = readFileSync(join(root, 'real.yml'))
+  expect(now.subarray(0, bytes.length)).toEqual(bytes)
+  expect(now.toString('utf16le')).toContain('\r\n  b:\r\n')
+  expect(lstatSync(join(root, FILE)).isSymbolicLink()).toBe(true)
+})
+
+it('refuses an encoding that it would damage', async () => {
+  const { request } = newRepository({ [FILE]: Buffer.from('# Zürich\nclusters:\n  a: {}\n', 'latin1') })
+  await expect(request()).rejects.toThrow('save it as UTF-8')
+})
+
+it.each([
+  ['--cluster=Main', 'already has a cluster named main'],
+  ['--cluster=main-read', 'share a GitHub environment with the cluster main'],
+  ['--cluster=main-plan', 'etcd-main-plan.yml exists'],
+  ['--cluster=../up', 'up to 63 letters'],
+  ['--config=../all.yml', 'outside the repository'],
+])('after a first cluster, refuses %s before any host is asked', async (word, message) => {
+  const { init, request } = newRepository()
+  await init([])
+  await expect(request(word)).rejects.toThrow(message)
+})
+
+it('finds a name without a terminal', async () => {
+  const { init, request } = newRepository()
+  await init([])
+  expect(await request()).toMatchObject({ cluster: 'main-2', environment: 'etcd-main-2' })
+  expect(await request('--environment=etcd-eu')).toMatchObject({ cluster: 'eu', environment: 'etcd-eu' })
+})
+
+it('leaves the file as it was if another file is in the way', async () => {
+  const text = 'clusters:\n  a: {}\n'
+  const { root, init, read } = newRepository({ [FILE]: text, 'b/ca.pem': 'older' })
+  await expect(init(['b'])).rejects.toThrow('overwrites no file')
+  expect([read(FILE), read('b/ca.pem'), existsSync(join(root, 'b/known_hosts'))]).toEqual([
+    text,
+    'older',
+    false,
+  ])
+})

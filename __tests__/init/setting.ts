@@ -1,0 +1,58 @@
+import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { onTestFinished } from 'vitest'
+import { parseProgramArguments } from '../../src/command-line/words.js'
+import { writeNewFiles } from '../../src/init/files.js'
+import { describeInRepository } from '../../src/init/repository.js'
+import type { InputTexts } from '../../src/init/decisions.js'
+import { readInitRequest } from '../../src/init/request.js'
+import { NEW_CLUSTER } from '../../src/init/survey.js'
+import { workflowFiles } from '../../src/init/workflows.js'
+import { anyHost, ca, sshKey } from '../inputs/setting.js'
+import { answering } from './answers.js'
+
+/** The inputs that `init` finds for three blank hosts. */
+export const FOR_BLANK_HOSTS: InputTexts = {
+  ...NEW_CLUSTER,
+  hosts: '192.168.1.1\n192.168.1.2\n192.168.1.3',
+  version: '3.6.15',
+  'ssh-user': 'root',
+  'ssh-private-key': sshKey,
+  'ssh-known-hosts': anyHost,
+  'ca-cert': ca.certPem,
+  'ca-key': ca.keyPem,
+}
+
+/** Makes a Git repository with these files, which lasts for one test. */
+export const newRepository = (files: Readonly<Record<string, string | Buffer>> = {}) => {
+  const home = realpathSync(mkdtempSync(join(tmpdir(), 'etcd-deploy-init-')))
+  onTestFinished(() => rmSync(home, { recursive: true }))
+  const root = join(home, 'repository')
+  const all = { '.git/refs/remotes/origin/HEAD': 'ref: refs/remotes/origin/main\n', ...files }
+  for (const [path, content] of Object.entries(all)) {
+    mkdirSync(dirname(join(root, path)), { recursive: true })
+    writeFileSync(join(root, path), content)
+  }
+  const request = (...words: readonly string[]) =>
+    readInitRequest(parseProgramArguments(['init', ...words, '--hosts=192.168.1.1']), {
+      env: { HOME: home, SSH_AUTH_SOCK: join(home, 'agent') },
+      cwd: root,
+      dialog: answering(),
+      keepSecret: () => {},
+    })
+  return {
+    root,
+    request,
+    read: (path: string): string => readFileSync(join(root, path), 'utf8'),
+    /** Writes the repository's files as `init` does with these words, once it has found these inputs. */
+    init: async (words: readonly string[], found: InputTexts = {}) => {
+      const asked = await request(...words)
+      const inputs = { ...FOR_BLANK_HOSTS, ...found }
+      const { config, files: beside } = describeInRepository(asked, inputs)
+      const workflows = workflowFiles(asked, inputs)
+      writeNewFiles([...beside, ...workflows], config)
+      return workflows
+    },
+  }
+}

@@ -1,0 +1,124 @@
+import { spawnSync } from 'node:child_process'
+import { basename, join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { parse } from 'yaml'
+import type { NewFile } from '../../src/init/files.js'
+import { findTool } from '../e2e/support/tools.js'
+import { ca, defaults, problemsIn, sshKey } from '../inputs/setting.js'
+import { describedInputs } from '../workflows/described.js'
+import { inputsOf, namesUsed, ourSteps, pathOf, type Workflow } from '../workflows/workflow.js'
+import { newRepository } from './setting.js'
+
+const parsed = (files: readonly NewFile[]) => files.map(({ text }) => parse(text) as Workflow)
+const jobsOf = (files: readonly NewFile[]) => parsed(files).flatMap(({ jobs }) => Object.values(jobs))
+
+describe('the workflows that init writes', () => {
+  it('give every job all that it needs, and the key of the CA only to the one that may wait for approval', async () => {
+    const { root, init } = newRepository()
+    const jobs = jobsOf(await init(['eu']))
+    const looks = ['etcd-eu-read', 'secrets.SSH_PRIVATE_KEY']
+    expect(
+      jobs.map((job) => [
+        ourSteps(job)[0]?.with?.['operation'],
+        job.environment,
+        ...namesUsed(job, 'secrets'),
+      ]),
+    ).toEqual([
+      ['plan', ...looks],
+      ['deploy', 'etcd-eu', 'secrets.SSH_PRIVATE_KEY', 'secrets.CA_KEY'],
+      ['plan', ...looks],
+      ['health', ...looks],
+      ['backup', ...looks],
+    ])
+    const context = {
+      'secrets.SSH_PRIVATE_KEY': sshKey,
+      'secrets.CA_KEY': ca.keyPem,
+      'needs.plan.outputs.digest': 'a'.repeat(64),
+    }
+    const described = describedInputs(join(root, 'etcd-clusters.yml'))
+    for (const job of jobs)
+      expect(problemsIn({ ...defaults, ...described, ...inputsOf(ourSteps(job)[0]!, context) })).toEqual([])
+  })
+
+  it('hold nothing about the cluster but its name, and share no file, name or group with those of another', async () => {
+    const { init } = newRepository()
+    const first = await init(['aaa'])
+    const second = await init(['bbb'], { hosts: '10.0.0.1', version: '3.5.33', 'ssh-user': 'ops' })
+    expect(second.map(({ text }) => text.replaceAll('bbb', 'aaa'))).toEqual(first.map(({ text }) => text))
+    const all = parsed([...first, ...second])
+    expect(new Set(all.map(({ name }) => name)).size).toBe(8)
+    expect(new Set(all.map(({ concurrency }) => concurrency?.group)).size).toBe(8)
+  })
+
+  it('run nothing of a pull request, also if the action is in the repository', async () => {
+    const [, workflow] = parsed(
+      await newRepository().init(['eu', '--uses=./action', '--config=etcd/all.yml']),
+    )
+    const job = workflow!.jobs['plan']!
+    expect(workflow!.on).toEqual({
+      pull_request_target: { branches: ['main'], paths: ['etcd/all.yml', 'etcd/eu/**'] },
+    })
+    expect(job.if).toBe('github.event.pull_request.head.repo.full_name == github.repository')
+    expect(
+      job.steps.map((step) => [step.with?.['ref'], step.with?.['path'] ?? step.with?.['config']]),
+    ).toEqual([
+      [undefined, undefined],
+      ['${{ github.event.pull_request.head.sha }}', 'proposed'],
+      [undefined, 'proposed/etcd/all.yml'],
+    ])
+  })
+
+  it('hold the commands, which would keep every pull request from being planned in the file', async () => {
+    const { init, read } = newRepository()
+    const jobs = jobsOf(await init([], { 'ca-key': '', 'ca-sign-command': 'sign: #1\nagain' }))
+    expect(read('etcd-clusters.yml')).not.toContain('ca-sign-command')
+    for (const job of jobs) expect(ourSteps(job)[0]?.with?.['ca-sign-command']).toBe('sign: #1\nagain')
+    expect(namesUsed(jobs, 'secrets')).toEqual(['secrets.SSH_PRIVATE_KEY'])
+  })
+
+  it('follow the flags', async () => {
+    const files = await newRepository().init(['--workflow=kv', '--environment=vault', '--runs-on=a, b'])
+    expect(files.map(({ path }) => basename(path))).toEqual([
+      'kv.yml',
+      'kv-plan.yml',
+      'kv-health.yml',
+      'kv-backup.yml',
+    ])
+    expect(jobsOf(files).slice(0, 2)).toMatchObject([
+      { environment: 'vault-read', 'runs-on': ['a', 'b'] },
+      { environment: 'vault', 'runs-on': ['a', 'b'] },
+    ])
+  })
+
+  it.each([
+    ['ref: refs/remotes/origin/trunk\n', ['trunk']],
+    ['', ['main', 'master']],
+  ])('deploy from the default branch that Git has noted as %j', async (head, branches) => {
+    const [deploy] = parsed(await newRepository({ '.git/refs/remotes/origin/HEAD': head }).init([]))
+    expect(deploy!.on).toMatchObject({ push: { branches } })
+  })
+})
+
+describe.each([
+  ['actionlint', []],
+  ['zizmor', ['--quiet', '--offline', '--persona=pedantic', `--config=${pathOf('.github/zizmor.yml')}`]],
+])('%s', (name, options) => {
+  const tool = findTool(name)
+
+  it.skipIf('missing' in tool)('finds nothing in the workflows that init writes', async () => {
+    const { root, init } = newRepository()
+    const files = [
+      ...(await init(['production'])),
+      ...(await init(['123', '--runs-on=self-hosted, linux', '--config=etcd/all.yml'], {
+        'etcd-password': 'secret',
+        'ssh-proxy-command': 'nc %h %p',
+      })),
+    ]
+    const words = [...options, ...files.map(({ path }) => path)]
+    const { status, stdout, stderr } = spawnSync('path' in tool ? tool.path : name, words, {
+      cwd: root,
+      encoding: 'utf8',
+    })
+    expect(status, stdout + stderr).toBe(0)
+  })
+})

@@ -1,0 +1,20 @@
+# yaml-language-server: $schema=https://raw.githubusercontent.com/your-org/etcd-deploy/main/docs/clusters.schema.json
+# The file that the workflows in this folder read. It belongs in the root of your repository, and `etcd-deploy init` writes it.
+defaults:
+  bin-dir: /usr/local/bin
+  ca-dir: /etc/etcd/pki
+  certificate-subject: CN=etcd
+
+clusters:
+  staging:
+    hosts: [192.168.2.1, 192.168.2.2, 192.168.2.3]
+    version: 3.6.15
+    ssh-known-hosts: '@staging/known_hosts'
+    ca-cert: '@staging/ca.pem'
+
+  production:
+    wave: 2 # a run over all clusters comes here only if staging has passed
+    hosts: [192.168.1.1, 192.168.1.2, 192.168.1.3]
+    version: 3.6.15
+    ssh-known-hosts: '@production/known_hosts'
+    ca-cert: '@production/ca.pem'

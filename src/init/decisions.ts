@@ -1,0 +1,27 @@
+import type { InputName } from '../inputs/table.js'
+
+/** Texts of inputs, by name. An input that is absent has its default. */
+export type InputTexts = Readonly<Partial<Record<InputName, string>>>
+
+/** Everything that the person has decided, by flags, variables and answers. Paths are absolute. */
+export interface InitRequest {
+  readonly given: InputTexts
+  /** The files that inputs were read from. */
+  readonly inputFiles: InputTexts
+  /** The cluster's name. */
+  readonly cluster: string
+  /** The inputs that it gets from `defaults` in the file. */
+  readonly inherited: InputTexts
+  readonly cwd: string
+  /** The root of the repository, or outside of one the current folder. */
+  readonly root: string
+  /** The branches whose pushes deploy. */
+  readonly branches: readonly string[]
+  readonly configPath: string
+  /** The workflow that deploys. The others are named after it. */
+  readonly workflowPath: string
+  readonly keysDir: string
+  readonly environment: string
+  readonly runsOn: string
+  readonly uses: string
+}
