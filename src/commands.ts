@@ -4,10 +4,12 @@ import type { CommandLine } from './command-line/words.js'
 import { init } from './init/init.js'
 import { main } from './main.js'
 import { replayFile } from './replay.js'
+import { clusterNamesToComplete } from './terminal/cluster-names.js'
 
-/** Runs `replay`, `init` or an operation, and sets the exit status. */
+/** Runs a command that needs more than a text of help, and sets the exit status. */
 export const runCommandLine = async (commandLine: CommandLine): Promise<void> => {
   if (commandLine.asksFor === 'replay') process.exitCode = replayFile(commandLine.about || undefined)
   else if (commandLine.asksFor === 'init') process.exitCode = await init(commandLine)
+  else if (commandLine.asksFor === 'completion') process.stdout.write(clusterNamesToComplete(process.env))
   else await main(commandLine)
 }

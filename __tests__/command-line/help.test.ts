@@ -162,7 +162,7 @@ describe('the completion of bash', () => {
       'bash',
       [
         '-c',
-        'eval "$1"; shift; COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1)); _etcd_deploy; printf "%s\\n" "${COMPREPLY[@]}"',
+        'etcd-deploy() { [ "$*" = "completion clusters" ] && echo staging production; }; eval "$1"; shift; COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1)); _etcd_deploy; printf "%s\\n" "${COMPREPLY[@]}"',
         'bash',
         tell(['completion', 'bash']).text,
         'etcd-deploy',
@@ -178,6 +178,13 @@ describe('the completion of bash', () => {
     [['h'], ['health', 'help']],
     [['health', '--ho'], ['--hosts']],
     [['i'], ['init']],
+    [
+      ['health', ''],
+      ['staging', 'production'],
+    ],
+    [['plan', '--json', '--cluster', 'p'], ['production']],
+    [['help', 'soa'], ['soak']],
+    [['replay', 'loc'], ['local']],
     [['init', '--keys'], ['--keys-dir']],
     [['deploy', '--no-cana'], ['--no-canary']],
     [

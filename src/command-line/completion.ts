@@ -1,6 +1,7 @@
 /** The scripts with which shells complete a command line. */
+import { OPERATION_WORDS } from '../cluster/operations.js'
 import action from '../inputs/action.json'
-import { COMMANDS, INIT_FLAGS, needsNoValue, OWN_FLAGS, SWITCHES } from './words.js'
+import { COMMANDS, INIT_FLAGS, INPUT_FLAGS, needsNoValue, OWN_FLAGS, SWITCHES } from './words.js'
 
 /** The generator of each shell's completion script. */
 const SHELLS: Readonly<Record<string, () => string>> = {
@@ -8,6 +9,16 @@ const SHELLS: Readonly<Record<string, () => string>> = {
   zsh: () => zshCompletionScript(),
   fish: () => fishCompletionScript(),
 }
+
+/** The word after `completion` with which these scripts ask for the names in etcd-clusters.yml. */
+export const CLUSTER_NAMES = 'clusters'
+
+const ASK_FOR_NAMES = `etcd-deploy completion ${CLUSTER_NAMES} 2>/dev/null`
+
+/** The first words after which a cluster's name may stand. */
+const BEFORE_CLUSTER = OPERATION_WORDS.join(' ')
+
+const HELP_WORDS = [...new Set([...COMMANDS, 'inputs', 'outputs', ...INPUT_FLAGS])].join(' ')
 
 export const SHELL_NAMES: readonly string[] = Object.keys(SHELLS)
 
@@ -54,6 +65,9 @@ const bashCompletionScript = (): string => `_etcd_deploy() {
   if [ "$COMP_CWORD" = 1 ] && [ "\${word#-}" = "$word" ]; then COMPREPLY=($(compgen -W '${COMMANDS.join(' ')}' -- "$word"))
   elif [ "\${word#--}" != "$word" ]; then COMPREPLY=($(compgen -W '${completableFlagWords()}' -- "$word"))
   elif [ "\${COMP_WORDS[1]}" = completion ]; then COMPREPLY=($(compgen -W '${SHELL_NAMES.join(' ')}' -- "$word"))
+  elif [ "\${COMP_WORDS[1]}" = help ]; then COMPREPLY=($(compgen -W '${HELP_WORDS}' -- "$word"))
+  elif [[ $COMP_CWORD = 2 && ' ${BEFORE_CLUSTER} ' = *" \${COMP_WORDS[1]} "* || \${COMP_WORDS[COMP_CWORD - 1]} = --cluster ]]; then
+    COMPREPLY=($(compgen -W "$(${ASK_FOR_NAMES})" -- "$word"))
   elif [ "\${word#@}" != "$word" ]; then COMPREPLY=($(compgen -f -P @ -- "\${word#@}"))
   else COMPREPLY=($(compgen -f -- "$word")); fi
 }
@@ -61,8 +75,16 @@ complete -F _etcd_deploy etcd-deploy
 `
 
 const zshCompletionScript = (): string => `#compdef etcd-deploy
+_etcd_deploy_second() {
+  case $line[1] in
+    completion) compadd ${SHELL_NAMES.join(' ')} ;;
+    help) compadd ${HELP_WORDS} ;;
+    ${OPERATION_WORDS.join('|')}) compadd -- $(${ASK_FOR_NAMES}) ;;
+    *) _files ;;
+  esac
+}
 _etcd_deploy() {
-  _arguments '1:operation:(${COMMANDS.join(' ')})' \\
+  _arguments '1:operation:(${COMMANDS.join(' ')})' '2::word:_etcd_deploy_second' \\
 ${completableFlags()
   .map(({ name, summary, takesValue }) => `    '*--${name}[${summary}]${takesValue ? ':value:_files' : ''}'`)
   .join(' \\\n')}
@@ -74,6 +96,8 @@ const fishCompletionScript = (): string =>
   [
     `complete -c etcd-deploy -n __fish_use_subcommand -f -a '${COMMANDS.join(' ')}'`,
     `complete -c etcd-deploy -n '__fish_seen_subcommand_from completion' -f -a '${SHELL_NAMES.join(' ')}'`,
+    `complete -c etcd-deploy -n '__fish_seen_subcommand_from help' -f -a '${HELP_WORDS}'`,
+    `complete -c etcd-deploy -n '__fish_seen_subcommand_from ${BEFORE_CLUSTER}; and __fish_is_nth_token 2' -f -a '(${ASK_FOR_NAMES})'`,
     ...completableFlags().map(
       ({ name, summary, takesValue }) =>
         `complete -c etcd-deploy -l ${name} -d '${summary}'${takesValue ? ' -r' : ' -f'}`,

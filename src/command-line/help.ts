@@ -15,7 +15,7 @@ import {
   type InputName,
   variableOf,
 } from '../inputs/table.js'
-import { completionScript, SHELL_NAMES } from './completion.js'
+import { CLUSTER_NAMES, completionScript, SHELL_NAMES } from './completion.js'
 import { inputsUsedBy } from './inputs-used.js'
 import { type CommandLine, INIT_FLAGS, OWN_FLAGS, RESULTS_DIR, SWITCHES } from './words.js'
 
@@ -96,7 +96,7 @@ const mainHelp = (): string =>
     wrapText('CLUSTER is a name in etcd-clusters.yml. With only one there, leave it out.'),
     [
       'etcd-deploy OPERATION --help   the inputs of one operation, and examples',
-      'etcd-deploy help WORD          inputs, outputs, replay, completion, or an input',
+      'etcd-deploy help TOPIC         inputs, outputs, completion, replay, or an input',
     ],
   )
 
@@ -206,7 +206,9 @@ const replayHelp = (): string =>
 const completionHelp = (): string =>
   helpPage(
     [`Usage: etcd-deploy completion ${SHELL_NAMES.join('|')}`],
-    wrapText("completion prints a script that lets a shell complete words. In the shell's start-up file:"),
+    wrapText(
+      "completion prints a script that lets a shell complete operations, clusters and flags. In the shell's start-up file:",
+    ),
     [
       '  eval "$(etcd-deploy completion bash)"',
       '  eval "$(etcd-deploy completion zsh)"',
@@ -281,7 +283,7 @@ export const answerWithoutRun = (
     )
   }
   if (asksFor === 'version') return successAnswer(`${version}\n`)
-  if (asksFor === 'completion') {
+  if (asksFor === 'completion' && about !== CLUSTER_NAMES) {
     const script = completionScript(about)
     return script === undefined
       ? usageError(`completion needs the name of a shell: ${SHELL_NAMES.join(', ')}`)

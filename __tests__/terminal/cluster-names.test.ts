@@ -1,0 +1,18 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, it } from 'vitest'
+import { clusterNamesToComplete } from '../../src/terminal/cluster-names.js'
+
+const folder = mkdtempSync(join(tmpdir(), 'cluster-names-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+
+it.each([
+  ['the names in their order', 'clusters: { b: { hosts: x }, a: { hosts: y } }', 'b\na\n'],
+  ['no name that a shell would expand', 'clusters: { "$(id)": { hosts: x }, a: { hosts: y } }', 'a\n'],
+  ['nothing for a file that is not YAML', 'clusters: [', ''],
+])('a shell gets %s', (_, text, names) => {
+  const config = join(folder, 'clusters.yml')
+  writeFileSync(config, text)
+  expect(clusterNamesToComplete({ ETCD_DEPLOY_CONFIG: config })).toBe(names)
+})
