@@ -35,7 +35,7 @@ export const inTurn = (bundles: readonly Bundle[], round: number): readonly Bund
 
 /** Throws where a roll left a member out: a round in which nothing had to be done would look like a fast one. */
 export const expectRolled = (result: RunResult, members: number): void => {
-  const rolled = /^rolled: (.*)$/m.exec(result.log)?.[1]?.split(', ') ?? []
+  const rolled = (result.report as { roll: { rolled: readonly string[] } | null }).roll?.rolled ?? []
   if (result.outputs['changed'] !== 'true' || rolled.length !== members) throw new Error(result.log)
 }
 

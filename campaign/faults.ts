@@ -86,6 +86,9 @@ const COMMANDS: Readonly<Record<string, number>> = {
 /** A run that adds members has these words in its plan, and sends this many more commands to a new host. */
 const JOINING = { words: 'a new member votes once it has caught up', commands: 12 }
 
+/** The log has one of these once a run has its plan. A backup does not print that. */
+const PLANNED = ['plan digest', '::group::Take a snapshot']
+
 /** How a run with a fault has ended. */
 export interface Disturbed {
   readonly result: RunResult
@@ -128,7 +131,7 @@ export const disturbJob = async (
   let point: string | undefined
   let mended: Promise<unknown> | undefined
   gates.decide(async ({ name: command, host }) => {
-    const hasPlan = WITHOUT_PLAN.includes(job.operation) || run.log().includes('plan digest')
+    const hasPlan = WITHOUT_PLAN.includes(job.operation) || PLANNED.some((words) => run.log().includes(words))
     if (point !== undefined || !hasPlan) return 'run'
     const turn = (turns.get(command) ?? 0) + 1
     turns.set(command, turn)

@@ -52,6 +52,7 @@ export const hostsThat = (
       archiveFor: () => Promise.reject(new Error('not here')),
     },
     say: (line) => void said.push(line),
+    debug: () => undefined,
     notice: (text) => void said.push(text),
     warn: (text) => void said.push(`warning: ${text}`),
     audit: ({ member }, what) => Promise.resolve(void ran.push(`${member.name}: audit: ${what}`)),

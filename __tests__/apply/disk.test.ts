@@ -32,8 +32,8 @@ describe('the disk of a new member', () => {
     })
     const slow = await ask(undefined, writes(2))
     expect(slow).toMatchObject({ failure: '', times: 1 })
-    expect(slow.said).toContain(
-      "warning: etcd-10.0.0.1: its disk takes 0.4 ms (p50), 30 ms (p99) for a write of etcd's log",
+    expect(slow.said).toMatch(
+      /^warning: etcd-10.0.0.1: its disk takes 0.4 ms \(p50\), 30 ms \(p99\) for a write of etcd's log.*$/,
     )
   })
 

@@ -131,4 +131,11 @@ describe('sparsely', () => {
     for (at = 0; at <= 21_000; at += 500) write(String(at))
     expect(written).toEqual(['0', '10000', '20000'])
   })
+
+  it('drops lines about work that has only just begun', () => {
+    const written: string[] = []
+    const write = throttleLines((line) => void written.push(line))
+    for (const ms of [1000, 9000, 10_000]) write(String(ms), ms)
+    expect(written).toEqual(['10000'])
+  })
 })

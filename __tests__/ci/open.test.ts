@@ -52,7 +52,7 @@ describe('openCi', () => {
 
   it('knows the sections and the dotenv form of GitLab', async () => {
     const ci = await open('gitlab')
-    await ci.group('A', () => Promise.resolve())
+    await ci.group('A', async () => ci.showHeading?.())
     ci.output('members', '[{"a":1}]')
     ci.output('failure', 'no key below /app/$SYS')
     expect(written).toContain(':etcd_deploy_1\r\x1b[0KA\n')

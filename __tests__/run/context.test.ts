@@ -7,16 +7,17 @@ import { memberOf, viewOf } from '../engine/views.fixture.js'
 
 const setUp = (gaps: readonly number[] = []) => {
   const live: string[] = []
+  const lines: string[] = []
   const notices: string[] = []
   const progress = { phases: [] as PhaseSpan[], lastSeen: undefined }
   const run = {
     progress,
-    ci: { notice: (text: string) => void notices.push(text) },
+    ci: { info: (line: string) => void lines.push(line), notice: (text: string) => void notices.push(text) },
     live: { set: (text: string) => void live.push(text), clear: () => void live.push('') },
   } as unknown as Run
   let turn = 0
   const canary = { turn: () => gaps[turn++] ?? 0 } as Canary
-  return { ...rollListener(run, canary), live, notices, progress }
+  return { ...rollListener(run, canary, { members: [] }), live, lines, notices, progress }
 }
 
 describe('rollListener', () => {
@@ -62,9 +63,26 @@ describe('rollListener', () => {
     ])
   })
 
+  it("logs a member's turn once, when it is over, with its own gap", () => {
+    const { listener, turns, lines } = setUp([1, 20, 3, 40])
+    for (const member of ['etcd-2', 'etcd-3']) {
+      for (const phase of ['restart', 'join', 'soak'] as const) {
+        listener.began?.(member, phase)
+        listener.ended?.({ member, phase, from: 0, to: 1, ok: true })
+      }
+      if (member === 'etcd-2') listener.began?.('', 'choose')
+      expect(lines).toHaveLength(1)
+    }
+    turns()
+    expect(lines).toEqual([
+      expect.stringMatching(/^etcd-2: stopped at .* 20 ms$/),
+      expect.stringMatching(/^etcd-3: stopped at .* 40 ms$/),
+    ])
+  })
+
   it('passes decisions on as notices', () => {
     const { listener, notices } = setUp()
     listener.decided?.('leadership moved from a to b')
-    expect(notices).toEqual(['leadership moved from a to b'])
+    expect(notices).toEqual([expect.stringMatching(/^leadership moved from a to b at [\d:]{8} UTC$/)])
   })
 })

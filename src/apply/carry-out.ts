@@ -186,7 +186,9 @@ const carryOutChapter = (
     if (parallel) return awaitAllThenThrowFirst(stages.map(execute))
     for (const stage of stages) await execute(stage)
   }
-  const part = (): Promise<void> => (title ? context.part(title(stages[0]?.items.length ?? 0), work) : work())
+  const changesHosts = stages.some((stage) => touchedBy(stage).length > 0)
+  const part = (): Promise<void> =>
+    title ? context.part(title(stages[0]?.items.length ?? 0), work, changesHosts) : work()
   // The cleanup wraps the whole part, because a cancelled run fails before the part's work begins.
   return stages.some(({ kind }) => STAGES[kind].stagesFiles) ? clearStagedOnFailure(context, part) : part()
 }

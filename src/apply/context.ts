@@ -71,6 +71,8 @@ export interface StageContext {
   readonly startedAt: Date
   /** Writes a line to the log. */
   readonly say: (line: string) => void
+  /** Writes a line of routine, which only debug output has. */
+  readonly debug: (line: string) => void
   /** Adds a notice to the job's annotations. */
   readonly notice: (text: string) => void
   /** Adds a warning to the job's annotations. */
@@ -79,8 +81,8 @@ export interface StageContext {
   readonly audit: (host: MemberAtSite, what: string) => Promise<void>
   /** The progress line. */
   readonly live: Pick<Live, 'set' | 'clear'>
-  /** Runs work in a log group with this title. */
-  readonly part: <T>(title: string, work: () => Promise<T>) => Promise<T>
+  /** Runs work in a log group with this title, which is printed at once if the work `changesHosts`. */
+  readonly part: <T>(title: string, work: () => Promise<T>, changesHosts?: boolean) => Promise<T>
   /** Marks the run as having changed hosts. Called before a stage writes. */
   readonly markChanged: () => void
   /** Aborted when the run is cancelled. */
@@ -209,7 +211,7 @@ export const awaitAllThenThrowFirst = async (works: readonly Promise<void>[]): P
   if (failed) throw failed.reason
 }
 
-/** Runs work on a host, then logs `what` ("stage: done") with the time that it took. */
+/** Runs work on a host, then logs `what` ("new files staged") with the time that it took. */
 export const logDuration = async (
   { say }: Pick<ApplyContext, 'say'>,
   { member }: Pick<HostContext, 'member'>,

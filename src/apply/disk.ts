@@ -45,12 +45,11 @@ export const startDiskCheck = (
         next: 'put data-dir, or only wal-dir, on a faster disk, or raise max-fsync',
       })
     }
-    say(`${member.name}: ${clause}`)
     if (measured.ok && measured.value.p99 > SLOW_MS) {
       warn(
         `${member.name}: ${clause}: above ${SLOW_MS} ms, leaders change under load; wal-dir puts the log on a faster disk`,
       )
-    }
+    } else say(`${member.name}: ${clause}`)
   }
 }
 

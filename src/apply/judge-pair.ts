@@ -34,7 +34,7 @@ export const requireEtcdAcceptsNewPair = async (
   const { member, site } = host
   const result = await tryPair(site, pair, setup)
   if (result.kind === 'accepted')
-    return say(`${member.name}: etcd accepts its new certificate, checked in ${result.took}`)
+    return context.debug(`${member.name}: etcd accepts its new certificate, checked in ${result.took}`)
   if (result.kind === 'untried')
     return say(`${member.name}: could not check whether etcd accepts its new certificate: ${result.why}`)
   throw new Failure({
@@ -78,7 +78,9 @@ export const requireEtcdAcceptsKeptPair = async (
   const etcd = `etcd ${desired.release.version}${caChanges ? ' with the new ca-cert' : ''}`
   const after = await tryPair(site, { certificatePem }, { release, caPem })
   if (after.kind === 'accepted')
-    return say(`${member.name}: ${etcd} accepts the member's current certificate, checked in ${after.took}`)
+    return context.debug(
+      `${member.name}: ${etcd} accepts the member's current certificate, checked in ${after.took}`,
+    )
   if (after.kind === 'rejected') {
     // The scratch member also rejects pairs that a real one can use, such as one without 127.0.0.1. The
     // change is to blame only if the same test passes without it.

@@ -27,13 +27,13 @@ const MIN_UPLOAD_RATE = 50_000
  * activate it. Throws Failure.
  */
 export const sendRelease = async (
-  { desired, materials, say, live }: ApplyContext,
+  { desired, materials, say, debug, live }: ApplyContext,
   { member, machine, site }: HostContext,
 ): Promise<StoredRelease> => {
   const [{ layout }, { release }] = [site, desired]
   const { path, sha256, size, arch } = await materials.archiveFor(machine, release.version)
   const place = { binDir: layout.binDir, version: release.version, sha256 }
-  if (await releaseInstalled(site, place)) say(`${member.name}: etcd ${release.version} is already there`)
+  if (await releaseInstalled(site, place)) debug(`${member.name}: etcd ${release.version} is already there`)
   else {
     const timeoutMs = timeForBytes(size, MIN_UPLOAD_RATE)
     const onBytes = (bytes: number): void =>

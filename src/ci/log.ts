@@ -4,16 +4,16 @@ import type { ErrorLog } from './port.js'
 const EVERY_MS = 10_000
 
 /**
- * Returns a function that writes the first line and then at most one every ten seconds, and drops the others.
- * This shows progress in a log that cannot overwrite lines.
+ * Returns a function that writes at most one line every ten seconds, and none about work that has lasted for
+ * less than that (`ms`). This shows progress in a log that cannot overwrite lines.
  */
 export const throttleLines = (
   write: (line: string) => void,
   now: () => number = Date.now,
-): ((line: string) => void) => {
+): ((line: string, ms?: number) => void) => {
   let last = -Infinity
-  return (line) => {
-    if (now() - last < EVERY_MS) return
+  return (line, ms = Infinity) => {
+    if (Math.min(ms, now() - last) < EVERY_MS) return
     last = now()
     write(line)
   }

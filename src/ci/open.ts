@@ -1,6 +1,7 @@
 import type { Writable } from 'node:stream'
 import { waitAtMost } from '../time/abort.js'
 import { GITLAB, SHELL, fileCi, type FileResults } from './files.js'
+import { withLateHeadings } from './headings.js'
 import { gitlabLog, plainLog, type PlainLog, COLOURS, supportsColour, terminalLog } from './log.js'
 import type { System, Ci } from './port.js'
 
@@ -17,7 +18,8 @@ export interface CiSettings {
  * Returns the `Ci` for the given CI system. GitHub's toolkit is loaded only on GitHub. On other systems, the
  * result files of an earlier run are deleted.
  */
-export const openCi = async (system: System, settings: CiSettings): Promise<Ci> => OPENERS[system](settings)
+export const openCi = async (system: System, settings: CiSettings): Promise<Ci> =>
+  withLateHeadings(await OPENERS[system](settings))
 
 const OPENERS: Readonly<Record<System, (settings: CiSettings) => Ci | Promise<Ci>>> = {
   github: async ({ redact }) => (await import(/* webpackMode: "eager" */ './github.js')).githubCi(redact),

@@ -19,12 +19,17 @@ export type StateName = (typeof STATE)[keyof typeof STATE]
 export interface Log {
   /** Runs `work` in a titled section, collapsible if the system supports that. */
   group<T>(title: string, work: () => Promise<T>): Promise<T>
+  /** Prints the title of the current section now. Absent in a log that never holds a title back. */
+  readonly showHeading?: () => void
   /** Prints one line. */
   info(line: string): void
   /** Prints one line from its pieces, in their colours. Absent in a log that never has colours. */
   readonly toned?: (pieces: readonly Toned[]) => void
-  /** Shows progress: updated in place on a terminal, printed now and then elsewhere. */
-  progress(line: string): void
+  /**
+   * Shows the progress of work that has lasted for `ms`. A terminal updates it in place. Other logs print it
+   * now and then, and only if the work takes long.
+   */
+  progress(line: string, ms?: number): void
   /** True if debug output is on. */
   readonly debugging: boolean
   /** Prints a line only if debug output is on. */

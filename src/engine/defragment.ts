@@ -43,7 +43,6 @@ export const defragmentMember: Act = async (work, { member }, before) => {
   const now = databaseSize(after, member) ?? dbSize
   work.rolled.push(member)
   work.listener.defragmented?.({ member, before: dbSize, after: now })
-  world.say(`${member}: its database went from ${inMebibytes(dbSize)} to ${inMebibytes(now)}`)
   await world
     .audit(member, `defragmented, from ${inMebibytes(dbSize)} to ${inMebibytes(now)}`)
     .catch((error: unknown) =>

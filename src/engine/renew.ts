@@ -22,6 +22,7 @@ import {
   judgeAllExcept,
   steadyMemberCheck,
   memberRequirements,
+  endPhase,
   enterPhase,
   type EngineState,
   successResult,
@@ -87,7 +88,7 @@ const renewMember = async (work: EngineState, turn: Turn, prove: Prove): Promise
   if (!wasCutOff(work, member)) await soakOrRevert(work, turn, pending, view)
   await confirmSwap(work, pending, 'certificate renewed, without a restart')
   work.rolled.push(member)
-  world.say(`${member}: its new certificate is served, accepted and confirmed`)
+  endPhase(work, true)
 }
 
 /** Checks whether the plan found that the other members reject this member's old certificate. */

@@ -90,7 +90,6 @@ export const revertAndExplain = async (
   pending: PendingChange,
   { what, why: reason, blames, cause, seen, started = true }: RevertReason,
 ): Promise<RollFailure> => {
-  const { world } = work
   const { member } = pending
   endPhase(work, false)
   const cancelled = work.cancelledAt !== undefined
@@ -129,7 +128,6 @@ export const revertAndExplain = async (
     })
   }
   enterPhase(work, member, 'revert')
-  world.say(`reverting ${member}: ${why ?? what}`)
   const error = await tryRevert(work, member)
   if (error !== undefined) {
     return rollFailure(work, {

@@ -48,7 +48,6 @@ export const transferLeadership = async (
     if (work.signal.aborted)
       throw cancelledBefore(work, `leadership was moved from ${member} to ${successor.name}`)
     enterPhase(work, member, 'hand over')
-    world.say(`moving leadership from ${member} to ${successor.name}`)
     try {
       await world.moveLeader(member, successor)
     } catch (error) {

@@ -211,7 +211,7 @@ const streamSnapshot = async (
     comparedWith,
     unchecked,
   }
-  run.ci.notice(`snapshot of ${name}: ${copy}, revision ${revision}, ${facts.size} bytes`)
+  run.ci.info(`snapshot of ${name}: ${facts.size} bytes`)
   if (comparedWith.length > 0) run.ci.info(`${name} had the same data as ${comparedWith.join(', ')}`)
   // A cluster of one member can never do better, so it is not warned each time.
   for (const clause of unchecked)

@@ -4,7 +4,7 @@ import { sshWorld } from '../apply/world.js'
 import { stayingAndLeavingMembers } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import type { Observed } from '../cluster/observed.js'
-import type { RollPhase } from '../cluster/roll-phase.js'
+import type { PhaseSpan, RollPhase } from '../cluster/roll-phase.js'
 import { type Engine, ROLL_RULES } from '../engine/engine.js'
 import type { RollListener, RollPolicy, RollTask } from '../engine/port.js'
 import { RollFailure } from '../engine/stop.js'
@@ -16,9 +16,12 @@ import type { Site } from '../host/site.js'
 import { openGateways } from '../observe/gateway.js'
 import { keptLoopback } from '../observe/loopback.js'
 import type { PlannedUnit, ReadyPlan } from '../plan/plan.js'
+import { turnLine } from '../report/turn.js'
 import { encryptStream } from '../runner/files.js'
 import { runHook } from '../runner/shell.js'
+import { count } from '../text.js'
 import { waitAtMost } from '../time/abort.js'
+import { formatDuration, formatTimeOfDay } from '../time/format.js'
 import { beginCanary } from './canary.js'
 import { clientTls } from './client-tls.js'
 import { showLastStart } from './diagnose.js'
@@ -60,25 +63,46 @@ interface Turn {
 }
 
 /**
- * Returns a listener that shows the engine's progress in the log and records it for the report. `turns`
- * returns the longest pause in writes during the work on each member.
+ * Returns a listener that shows the engine's progress in the log and records it for the report. It logs one
+ * line when a member's turn is over. `turns` ends the last turn, and returns the longest pause in writes
+ * during the work on each member.
  */
 export const rollListener = (
   run: Run,
   canary: Canary | undefined,
+  task: Pick<RollTask, 'act' | 'members'>,
 ): { readonly listener: RollListener; readonly turns: () => readonly Turn[] } => {
   let doing = ''
   let turn = ''
+  let spans: PhaseSpan[] = []
+  let wasDown = false
   const turns: Turn[] = []
+  const endTurn = (member: string, gapMs: number | undefined): void => {
+    if (gapMs !== undefined) turns.push({ name: member, ms: gapMs })
+    const line = turnLine({
+      member,
+      spans,
+      clockZero: Date.now() - performance.now(),
+      isRenewal: task.act === 'renew',
+      wasDown,
+      leaves: task.members.find(({ name }) => name === member)?.leaves,
+      sizes: run.progress.defragmented?.find((sizes) => sizes.member === member),
+      gapMs,
+    })
+    if (line !== undefined) run.ci.info(line)
+  }
   const switchTurn = (member: string): void => {
-    if (!canary || member === turn) return
-    const ms = canary.turn()
-    if (turn !== '') turns.push({ name: turn, ms })
+    if (member === turn) return
+    const gapMs = canary?.turn()
+    if (turn !== '') endTurn(turn, gapMs)
     turn = member
+    spans = []
   }
   const listener: RollListener = {
     began: (member, phase) => {
       switchTurn(member)
+      if (phase === 'restart')
+        wasDown = run.progress.lastSeen?.find((seen) => seen.member === member)?.version === ''
       doing = `${member === '' ? '' : `${member}: `}${PHASE_DESCRIPTIONS[phase]}`
       run.live.clear()
       run.live.set(doing)
@@ -86,6 +110,7 @@ export const rollListener = (
     waiting: (reason) => run.live.set(reason === '' ? doing : `${doing}: ${reason}`),
     ended: (span) => {
       run.live.clear()
+      spans.push(span)
       const rounded = { ...span, from: Math.round(span.from), to: Math.round(span.to) }
       run.progress.phases = [...(run.progress.phases ?? []), rounded]
     },
@@ -101,7 +126,7 @@ export const rollListener = (
     defragmented: (sizes) => {
       run.progress.defragmented = [...(run.progress.defragmented ?? []), sizes]
     },
-    decided: (what) => run.ci.notice(what),
+    decided: (what) => run.ci.notice(`${what} at ${formatTimeOfDay(new Date())}`),
   }
   return {
     listener,
@@ -174,7 +199,7 @@ export const runEngine = async <T>(
     )
   }
   const canary = writes && full.length === 0 ? await beginCanary(run, cleanupSites, tls, places) : undefined
-  const recorder = rollListener(run, canary)
+  const recorder = rollListener(run, canary, task)
   // An open connection proves nothing about a new certificate. The renewed member is therefore queried with
   // etcdctl, which connects for each call.
   let renewedMember = ''
@@ -216,15 +241,15 @@ export const runEngine = async <T>(
 }
 
 /**
- * Stops the canary, the client that keeps writing during a change. Logs its longest gap between writes and
- * its failed writes, and adds both to the run's report.
+ * Stops the canary, the client that keeps writing during a change. Ends the last member's turn. Logs the
+ * longest gap between writes and the failed writes, and adds both to the run's report.
  */
 const stopCanary = async (
   run: Run,
   canary: Canary | undefined,
   { turns }: ReturnType<typeof rollListener>,
 ): Promise<void> => {
-  if (!canary) return
+  if (!canary) return void turns()
   const stopping = canary.stop()
   await (run.signal.aborted ? waitAtMost(stopping, CANARY_STOP_MS) : stopping)
   const { longestMs, failed } = canary.gap()
@@ -236,7 +261,7 @@ const stopCanary = async (
     limitMs,
     turns: [...(before?.turns ?? []), ...turns()],
   }
-  run.ci.info(`longest write gap ${Math.round(longestMs)} ms, ${failed} failed writes`)
+  run.ci.info(`in all: longest write gap ${formatDuration(longestMs)}, ${count(failed, 'failed write')}`)
 }
 
 /** Returns the engine's timeouts and limits from the inputs. */
@@ -307,6 +332,7 @@ export const createStageContext = (
   startedAt,
   part,
   say: (line) => ci.info(line),
+  debug: (line) => ci.debug(line),
   notice: (text) => ci.notice(text),
   warn: (text) => ci.warning(text),
   audit: ({ member, site }, what) =>

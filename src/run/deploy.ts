@@ -113,12 +113,16 @@ export const decideNextStep = (run: Run, observed: Observed, done?: Decision): D
 
 const printNextStep = ({ ci }: Run, step: RunStep): void => {
   if (step.stages.length === 0) return ci.info(step.summary)
-  for (const line of planLines({ kind: 'ready', ...step })) ci.info(line)
+  const summary = `continuing as planned: ${step.summary}`
+  for (const line of planLines({ ...step, kind: 'ready', summary })) ci.info(line)
   for (const warning of mergeSentences(step.warnings ?? [])) ci.warning(warning)
-  ci.notice(`continuing as planned: ${step.summary}`)
 }
 
-/** Prints a plan, and keeps it for the outputs and the report. Returns its digest; empty if it is blocked. */
+/**
+ * Prints a plan, and keeps it for the outputs and the report. Returns its digest; empty if it is blocked. What
+ * the run's last message says is not printed here: the obstacles of a blocked plan, and the summary if the run
+ * only plans. The plan of a backup is debug output, because the backup logs each thing that it does.
+ */
 export const publishPlan = (
   { ci, inputs, progress, startedAt }: Run,
   observed: Observed,
@@ -134,16 +138,16 @@ export const publishPlan = (
     ci.info(`version comes from ${origins['version']}`)
   const advice = asked.release.version === '' ? releaseWarning(target.release.version) : undefined
   if (advice !== undefined) ci.warning(advice)
-  for (const line of planLines(plan)) ci.info(line)
   if (plan.kind === 'blocked') return ''
+  const print = asked.operation === 'backup' && asked.mode === 'do' ? ci.debug : ci.info
+  for (const line of planLines(plan).slice(asked.mode === 'plan' ? 1 : 0)) print(line)
   // A deploy gives the warnings of a later step when it gets there.
   const steps = asked.mode === 'plan' ? [plan, ...stepsIn(plan)] : [plan]
   for (const warning of mergeSentences(steps.flatMap(({ warnings = [] }) => warnings))) ci.warning(warning)
   // A generated token differs in each run, so the digest leaves it out.
   const digest = planDigest(plan, { ...target, etcd: asked.etcd })
   progress.planDigest = digest
-  ci.info(`plan digest: ${digest}`)
-  ci.notice(plan.stages.length === 0 ? 'the plan changes nothing' : `plan: ${plan.summary}`)
+  print(`plan digest: ${digest}`)
   return digest
 }
 

@@ -44,7 +44,7 @@ export const withCluster = (asked: Run, work: ClusterWork): Promise<void> => {
     const look = (): Promise<Look> =>
       asked.part(TITLE, async () => {
         const { desired, sites, observed } = await find()
-        for (const host of observed.hosts) asked.ci.info(`${host.member}: ${summarizeHost(host)}`)
+        logHosts(asked, observed)
         logCluster(asked, observed)
         return {
           run: runFor(asked, desired),
@@ -112,11 +112,27 @@ export const lookAtHosts = (run: Run, sites: readonly Site[]): Promise<Observed>
   run.part(TITLE, async () => {
     const observed = await observe(run.inputs.desired, sites)
     // Found members were described when they were found.
-    if (!sites.some(({ discovery }) => discovery))
-      for (const host of observed.hosts) run.ci.info(`${host.member}: ${summarizeHost(host)}`)
+    if (!sites.some(({ discovery }) => discovery)) logHosts(run, observed)
     logCluster(run, observed)
     return observed
   })
+
+/** A smaller difference between the clocks of a host and the runner is not worth a line. */
+const NOTABLE_SKEW_MS = 1000
+
+/** Logs a line for each host. It is debug output if the member runs with its data, and the clock is right. */
+const logHosts = ({ ci }: Run, { hosts }: Observed): void => {
+  for (const host of hosts) {
+    const { member, runBy, service, hasMemberData, clockSkewMs, clockErrorMs } = host
+    const runs =
+      runBy === undefined ? service.activeState === 'active' && hasMemberData : Boolean(host.process)
+    const isSkewed = Math.abs(clockSkewMs) - clockErrorMs >= NOTABLE_SKEW_MS
+    const offset = `clock ${clockSkewMs < 0 ? 'behind' : 'ahead'} by ${formatDuration(Math.abs(clockSkewMs))}`
+    const line = `${member}: ${summarizeHost(host)}${isSkewed || ci.debugging ? `, ${offset}` : ''}`
+    if (runs && !isSkewed) ci.debug(line)
+    else ci.info(line)
+  }
+}
 
 /**
  * Logs whether a cluster answers, and which members do not. Keeps the first statuses of the run for the
@@ -140,19 +156,17 @@ const describeMissingData = (host: HostObserved): string =>
       : 'no data'
 
 /**
- * Returns a log line with a host's architecture, etcd version, service state, data and clock offset. For a
- * member in a container or static pod, it has only the architecture, that container, and whether it runs.
+ * Returns a log line with a host's architecture, etcd version, service state and data. For a member in a
+ * container or static pod, it has only the architecture, that container, and whether it runs.
  */
 const summarizeHost = (host: HostObserved): string => {
   const { machine, service, binaries, hasMemberData, adopted, runBy } = host
   if (runBy !== undefined) return `${machine}, ${runBy}, ${host.process ? 'running' : 'stopped'}`
-  const offset = Math.round(host.clockSkewMs)
   return [
     machine,
     binaries.etcd ? `etcd ${binaries.etcd.version || '(does not run)'}` : 'no etcd',
     service.loadState === 'not-found' ? 'no service' : `service ${service.activeState}`,
     ...(adopted ? [`started by ${adopted.units[0]?.path}`] : []),
     hasMemberData ? 'member data' : describeMissingData(host),
-    `clock ${offset < 0 ? 'behind' : 'ahead'} by ${formatDuration(Math.abs(offset))}`,
   ].join(', ')
 }

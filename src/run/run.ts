@@ -43,8 +43,11 @@ export interface Run {
   abort(reason: Failure): void
   /** Keeps a secret that the run itself made (a member's key) out of everything it prints from now on. */
   keepSecret(secret: string): void
-  /** Runs and times one part of the work as a group of the log. Rejects if the run is cancelled. */
-  part<T>(title: string, work: () => Promise<T>): Promise<T>
+  /**
+   * Runs and times one part of the work as a group of the log. Its title appears with its first line, or at
+   * once if it `changesHosts`: the log of a killed run must show what was begun. Rejects after a cancel.
+   */
+  part<T>(title: string, work: () => Promise<T>, changesHosts?: boolean): Promise<T>
 }
 
 /** The part of a run that finding the members needs. */
@@ -72,7 +75,7 @@ export const newRun = ({ ci: log, inputs, place, startedAt, signal, abort, keepS
   const ci = inputs.desired.operation === 'status' ? withoutRoutineLines(log) : log
   const phases = new Phases()
   const progress: Progress = { ...NO_RESULTS, at: 'before its first part' }
-  const live = makeActivityReporter((text, ms) => ci.progress(`${text} (${formatDuration(ms)} so far)`))
+  const live = makeActivityReporter((text, ms) => ci.progress(`${text} (${formatDuration(ms)} so far)`, ms))
   const reach = (at: string): void => {
     progress.at = at
     ci.state(STATE.at, at)
@@ -88,16 +91,17 @@ export const newRun = ({ ci: log, inputs, place, startedAt, signal, abort, keepS
     signal,
     abort,
     progress,
-    part: async (title, work) => {
+    part: async (title, work, changesHosts) => {
       signal.throwIfAborted()
       reach(`during "${title}"`)
-      const result = await ci.group(title, () =>
-        phases.time(
+      const result = await ci.group(title, () => {
+        if (changesHosts) ci.showHeading?.()
+        return phases.time(
           title,
           () => live.during(title, work),
-          (ms) => ci.info(`took ${formatDuration(ms)}`),
-        ),
-      )
+          (ms) => ci.debug(`took ${formatDuration(ms)}`),
+        )
+      })
       reach(`after "${title}"`)
       return result
     },

@@ -127,7 +127,7 @@ const connectToHosts = (
         const sessions = debugging
           ? opened.map((session) => withTranscript(session, debug, isOutputSafeToLog))
           : opened
-        for (const { member, target } of sessions) run.ci.info(`${member}: logged in as ${target}`)
+        for (const { member, target } of sessions) debug(`${member}: logged in as ${target}`)
         warnOfSudoLogs(run, sessions)
         return sessions
       } catch (error) {

@@ -42,6 +42,9 @@ export const formatDuration = (ms: number): string => {
 /** Formats a time to the second: 2026-12-19T00:50:07Z. */
 export const formatTimestamp = (date: Date): string => date.toISOString().replace(/\.\d+Z$/, 'Z')
 
+/** Formats a time of day to the second: `00:50:07 UTC`. */
+export const formatTimeOfDay = (date: Date): string => `${date.toISOString().slice(11, 19)} UTC`
+
 /** Formats a time span that may be long, with its two largest units: `45 s`, `2 h 5 min`, `3 d`. */
 export const formatAge = (ms: number): string => {
   const parts = [

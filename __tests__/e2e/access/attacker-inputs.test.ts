@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises'
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, start, type RunResult } from '../../../lab/runner.js'
+import { partsOf } from '../support/findings.js'
 import { e2eLab, resetHosts } from '../support/lab.js'
 import { failed, refused } from '../support/refusal.js'
 import { passed } from '../support/shape.js'
@@ -42,10 +43,11 @@ describe('what an attacker, or a mistake, gives', () => {
       '--h',
       '--max-learners=2',
     ]
-    const { failure, log } = await refused(lab, { ...given, 'etcd-args': flags.join('\n') }, HOSTS)
+    const result = await refused(lab, { ...given, 'etcd-args': flags.join('\n') }, HOSTS)
+    const { failure } = result
     for (const flag of flags) expect(failure).toContain(`- etcd-args "${flag.split('=')[0]}`)
     expect(failure).toMatch(/"--max-learners".* 3\.5\.16\b.* 3\.6\b/)
-    expect(log).not.toContain('Connect to')
+    expect(partsOf(result)).toBe('')
   })
 
   test('a member that runs open is warned of by health and plan, and refused by neither', async () => {

@@ -6,6 +6,7 @@ import { promisify } from 'node:util'
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
+import { partsOf } from '../support/findings.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { failed, refused } from '../support/refusal.js'
 
@@ -26,7 +27,7 @@ describe('hosts that cannot be reached or do not let us in', () => {
     // What the machine has just learned of the way there would have it wait for an answer.
     await promisify(execFile)('ip', ['neighbour', 'flush', 'to', address(2)])
     const hosts = [1, 2, 3, `${address(4)} ssh=ghost@${address(4)}`, `${address(5)} ssh=plain@${address(5)}`]
-    const { failure, log } = await refused(
+    const result = await refused(
       lab,
       {
         ...inputs,
@@ -36,6 +37,7 @@ describe('hosts that cannot be reached or do not let us in', () => {
       [3, 4, 5],
     )
 
+    const { failure } = result
     expect(failure).toMatch(/^5 of 5 hosts/)
     const of = (host: number): string =>
       failure.split('\n- ').find((part) => part.startsWith(`etcd-${address(host)} `)) ?? ''
@@ -49,7 +51,7 @@ describe('hosts that cannot be reached or do not let us in', () => {
     expect(of(5)).toContain('plain cannot become root')
     expect(of(5)).toContain('"plain ALL=(root) NOPASSWD: ALL"')
     // Nothing is sent to a host before all of them are there.
-    expect(log).not.toContain('Look at the hosts')
+    expect(partsOf(result)).toBe('Connect to 5 hosts over SSH')
   })
 
   test('one host of three that is off is enough to leave the others alone', async () => {

@@ -157,7 +157,8 @@ describe('bootstraps that stop half way', () => {
     async () => {
       await blankHosts(lab, [1, 2, 3])
       const killedAt = async (text: string, afterMs = 0): Promise<void> => {
-        const started = await start(inputs, { post: false })
+        // With debug output, each heading is printed when its part begins.
+        const started = await start(inputs, { post: false, env: { RUNNER_DEBUG: '1' } })
         await started.sees(text)
         await new Promise((next) => setTimeout(next, afterMs))
         started.signal('SIGKILL')

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
+import { partsOf } from '../support/findings.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { makeToolCache, shownLog } from '../support/shape.js'
 
@@ -49,7 +50,7 @@ test('a unit full of blanks keeps no run busy', async () => {
   )
   expect(Number(await lab.on(1, 'stat -c %s /etc/systemd/system/etcd.service'))).toBeGreaterThan(800_000)
   const result = await plan()
-  expect(shownLog(result)).toContain('Look at the hosts')
+  expect(partsOf(result)).toContain('Look at the hosts')
   expect(result.exitCode).not.toBeNull()
   // It was more than a minute.
   expect(result.tookMs).toBeLessThan(25_000)

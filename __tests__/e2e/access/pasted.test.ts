@@ -5,6 +5,7 @@ import { text } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, test } from 'vitest'
 import { BUNDLE, run } from '../../../lab/runner.js'
+import { partsOf } from '../support/findings.js'
 import { MANGLINGS, MANGLINGS_OF_PEM } from '../../inputs/manglings.js'
 import { ca } from '../../inputs/setting.js'
 import { openSshKey } from '../../ssh/keys.js'
@@ -13,10 +14,10 @@ import { failed } from '../support/refusal.js'
 /** What a run finds wrong with these inputs; one that is always wrong ends it before any connection. */
 const problemsWith = async (inputs: Readonly<Record<string, string>>): Promise<string> => {
   const good = { hosts: '192.0.2.1', 'ca-cert': ca.certPem, 'ca-key': ca.keyPem, 'ssh-known-hosts': HOST_KEY }
-  const { failure, log } = failed(await run({ ...good, ...inputs, version: 'newest' }))
-  expect(failure).toContain('version "newest"')
-  expect(log).not.toContain('Connect to')
-  return failure
+  const result = failed(await run({ ...good, ...inputs, version: 'newest' }))
+  expect(result.failure).toContain('version "newest"')
+  expect(partsOf(result)).toBe('')
+  return result.failure
 }
 
 const HOST_KEY = '192.0.2.1 ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl'

@@ -112,7 +112,7 @@ test('a certificate that sshd refuses is told with what it says', async () => {
 test('a command that never answers ends with a run that is cancelled', async () => {
   const started = await start(
     { ...inputs, 'ssh-proxy-command': 'echo %h >&2; exec sleep 98765' },
-    cache.options,
+    { ...cache.options, env: { ...cache.options.env, RUNNER_DEBUG: '1' } },
   )
   await started.sees('Connect to 1 host over SSH')
   await expect

@@ -202,7 +202,7 @@ test('a staging that fails on one host leaves nothing staged on any', async () =
   const result = await cluster.refusal('deploy', { 'etcd-args': '--snapshot-count=777', snapshot: 'never' })
   await lab.command('readwrite', '1', `${state}/next`)
   await lab.on(1, `rmdir ${state}/next`)
-  expect(result.log.match(/\bm\d(?=: stage: done)/g)?.sort(), shownLog(result)).toEqual(['m2', 'm3'])
+  expect(result.log.match(/\bm\d(?=: new files staged)/g)?.sort(), shownLog(result)).toEqual(['m2', 'm3'])
   expect(await onAll(lab, 'find /var/lib/etcd-deploy -name next')).toEqual(thrice(''))
   expect(await pids()).toEqual(before)
 })

@@ -113,6 +113,7 @@ test('stops at the first signal, and tells where', async () => {
   let sent = false
   const { exitCode, log, files } = await startElsewhere({
     words,
+    env: { ETCD_DEPLOY_DEBUG: 'true' },
     onText: (text, signal) => {
       if (sent || (!text.includes('== Commit latency') && !text.includes('waiting up to'))) return
       sent = true

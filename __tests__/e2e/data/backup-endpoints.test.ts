@@ -8,7 +8,7 @@ import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'v
 import { run, type RunResult } from '../../../lab/runner.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { endpointInputs } from '../support/endpoints.js'
-import { finding, findingsOf, kindsOf, reportOf } from '../support/findings.js'
+import { finding, findingsOf, kindsOf, partsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { etcdctl } from '../support/roll-faults.js'
 import { shownLog } from '../support/shape.js'
@@ -79,7 +79,7 @@ test('it needs no host, leaves no file in clear at any time, and its copy brings
   )
   const { 'snapshot-file': copy = '', ...told } = succeeded(result).outputs
   expect(inClear).toEqual([])
-  expect(shownLog(result)).not.toContain('SSH')
+  expect(shownLog(result) + partsOf(result)).not.toContain('SSH')
   expect(await at.onAll('ls /var/backups/etcd 2>/dev/null; true')).toEqual(['', '', ''])
   expect(copy).toMatch(
     new RegExp(`/etcd-${told['cluster-id']}-\\d{8}T\\d{6}Z-rev${told['snapshot-revision']}\\.db\\.age$`),

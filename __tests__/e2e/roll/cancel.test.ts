@@ -70,7 +70,7 @@ describe('cancelling a bootstrap with the timings of a runner', () => {
   test('while a host does not answer the login: nothing was changed', async () => {
     await lab.on(3, 'pkill -STOP -x sshd')
     try {
-      const started = await start(inputs, { env: env() })
+      const started = await start(inputs, { env: { ...env(), RUNNER_DEBUG: '1' } })
       await started.sees('Connect to 3 hosts')
       const at = Date.now()
       expectUnchanged(await cancel(started), at, 'Connect to 3 hosts')

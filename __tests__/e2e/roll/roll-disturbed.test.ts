@@ -83,7 +83,7 @@ describe('a cluster that others work on too', () => {
       expectUndisturbed('the leader moved by hand', watched)
       expect(watched.restarted).toEqual(places(first, second, leader))
       expect(watched.result.log).toContain(
-        `moving leadership from ${cluster.name(second)} to ${cluster.name(first)}`,
+        `leadership moved from ${cluster.name(second)} to ${cluster.name(first)}`,
       )
     },
   )

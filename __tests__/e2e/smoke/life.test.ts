@@ -12,6 +12,7 @@ import { finding, findingsOf, kindsOf, reportOf } from '../support/findings.js'
 import { disturbed, killing } from '../support/kill-at.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { base64 } from '../support/member-gateway.js'
+import { turnsIn } from '../support/readable-log.js'
 import { failed } from '../support/refusal.js'
 import { FROM } from '../support/roll-faults.js'
 import { LEFT } from '../support/roll-kill.js'
@@ -134,6 +135,9 @@ step('an upgrade needs the digest of its own plan, and restarts the leader last'
   passed(result)
   expect(result.outputs).toMatchObject({ changed: 'true', version: VERSION })
   expect(result.outputs['snapshot']).toMatch(/\.db$/)
+  expect(turnsIn(result).map(({ said }) => said)).toEqual(
+    thrice(expect.stringMatching(/^stopped at .* healthy again at .*; longest write gap \d/)),
+  )
   expect(await versions()).toEqual(thrice(VERSION))
   await expectNothingLeft()
 
@@ -163,6 +167,7 @@ step('a flag that etcd refuses is reverted on the first member, and reaches no o
   const restarted = (await pids()).flatMap((pid, at) => (pid === pidsBefore[at] ? [] : cluster.name(at + 1)))
   expect(restarted, shownLog(result)).toHaveLength(1)
   expect(reportOf(result).roll).toMatchObject({ rolled: [], reverted: restarted[0] })
+  expect(turnsIn(result)[0]?.said).toMatch(/^stopped at .* not seen healthy, reverted at .* seen healthy at /)
   expect(await units()).toEqual(unitsBefore)
   await expectNothingLeft()
 })

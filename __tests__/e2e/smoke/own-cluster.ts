@@ -13,6 +13,7 @@ import { reportOf } from '../support/findings.js'
 import { memberGateway } from '../support/member-gateway.js'
 import { attend } from '../support/roll-watch.js'
 import { type Acknowledged, readBack } from '../support/writers.js'
+import { expectReadableLog } from '../support/readable-log.js'
 import { changingNothing, HOSTS, publishedBy, succeeded, type Texts } from './runs.js'
 
 /** A member of a busy machine is slow, and not down. One that is down refuses at once. */
@@ -69,6 +70,7 @@ export const initCluster = async (blank: Lab, folder: string, given: Texts) => {
   const go = async (operation: OperationWord, more: Texts = {}): Promise<RunResult> => {
     const result = await run({ ...workflow, operation, ...more }, options)
     published.push(publishedBy(result))
+    expectReadableLog(result)
     if (result.exitCode === 0) operations.add(reportOf(result).operation)
     return result
   }

@@ -8,6 +8,12 @@ export const reportOf = ({ report }: RunResult): ReportDocument => report as Rep
 /** The kinds of the findings or health problems that a run failed for, each once; empty if it has none. */
 export const kindsOf = (result: RunResult): readonly string[] => reportOf(result).failed?.kinds ?? []
 
+/** The titles of the parts that a run has gone through, whether or not its log shows them. */
+export const partsOf = (result: RunResult): string =>
+  reportOf(result)
+    .timings.map(({ label }) => label)
+    .join('\n')
+
 /** The findings that block a run's plan. */
 export const findingsOf = (result: RunResult): readonly FindingDocument[] =>
   reportOf(result).plan?.findings ?? []

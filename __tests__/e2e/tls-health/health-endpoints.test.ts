@@ -8,7 +8,7 @@ import { promisify } from 'node:util'
 import { beforeAll, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
-import { kindsOf, reportOf } from '../support/findings.js'
+import { kindsOf, partsOf, reportOf } from '../support/findings.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { clientCertificate } from '../support/openssl.js'
 import { pathWithout } from './path-without.js'
@@ -79,7 +79,7 @@ test('straight from the runner, with etcdctl out of the release and real commits
   expect(result.log).toContain('no etcdctl on PATH')
   expect(result.log).toContain(`from etcd ${VERSION}`)
   for (const host of HOSTS) expect(result.log).toContain(`${urlOf(host)} is healthy: successfully committed`)
-  expect(result.log).not.toContain('SSH')
+  expect(result.log + partsOf(result)).not.toContain('SSH')
   expect(result.outputs['cluster-id']).toBe(big.outputs['cluster-id'])
   expect(Object.keys(result.outputs)).toEqual(Object.keys(big.outputs))
 

@@ -87,7 +87,7 @@ test('a certificate that only the new release rejects does too, and the advice w
 
   const reissued = { 'certificate-key': 'ecdsa-p384' }
   passed(await run({ ...inputs, ...reissued }))
-  const upgraded = await run({ ...upgrade, ...reissued })
+  const upgraded = await run({ ...upgrade, ...reissued }, { env: { RUNNER_DEBUG: '1' } })
   passed(upgraded)
   expect(upgraded.log.match(/accepts .*current certificate, checked/g)).toHaveLength(HOSTS.length)
 })

@@ -8,6 +8,7 @@ import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { expiredPair } from '../support/openssl.js'
+import { turnsIn } from '../support/readable-log.js'
 import { failed } from '../support/refusal.js'
 import { expectUndisturbed, watch } from '../support/roll-watch.js'
 import { passed } from '../support/shape.js'
@@ -70,7 +71,9 @@ describe('certificates of three members', () => {
     expect(refusals.filter((why) => /certificate|tls|ssl|ECONN|EPROTO|socket/i.test(why))).toEqual([])
     const after = await cluster.onAll(SERIAL)
     for (const host of HOSTS) expect(after[host - 1]).not.toBe(before[host - 1])
-    const renewed = /^renewed: (.*)$/m.exec(watched.result.log)?.[1]?.split(', ') ?? []
+    const renewed = turnsIn(watched.result).flatMap(({ member, said }) =>
+      said.includes('accepted and confirmed') ? member : [],
+    )
     expect([...renewed].sort()).toEqual(HOSTS.map(cluster.name).sort())
     // Nobody keeps another one from leading meanwhile.
     if ((await cluster.leaderNow()) === leader) {
@@ -159,7 +162,7 @@ describe('certificates of three members', () => {
     const mayBeFirst = (await cluster.leaderNow()) === leader ? [leader === 1 ? 2 : 1] : [1, 2]
     expect(mayBeFirst.map(cluster.name)).toContain(where)
     expect(state).toMatch(/reverted and is healthy.*not touched: /)
-    expect(result.log).not.toContain('confirmed\n')
+    expect(result.log).not.toContain('accepted and confirmed')
     expect(await cluster.onAll(SERIAL)).toEqual(before)
     await expectBack(processes)
 

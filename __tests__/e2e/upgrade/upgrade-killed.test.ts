@@ -24,7 +24,7 @@ type Moment = CommandAt | { readonly printed: string }
 
 /** In the order of the way: each run has to come further than the one before it. */
 const MOMENTS: readonly Moment[] = [
-  { printed: 'Fetch the release' },
+  { printed: 'plan digest' },
   { command: 'send etcd', members: [HOSTS, OLD], fate: 'starve' },
   { command: 'run etcdctl snapshot save', members: [HOSTS, OLD], fate: 'orphan' },
   { command: 'restart etcd', members: [0, BETWEEN], fate: 'orphan' },

@@ -250,6 +250,6 @@ describe('law 15', () => {
   it('work that is done already is not a difference', async () => {
     const { next, lines } = await interfere(true, () => ({ version: '3.6.14' }))
     next()
-    expect(lines.at(-1)).toMatch(/^continuing as planned: .*restart 2 of 3 members/)
+    expect(lines.join('\n')).toMatch(/^continuing as planned: .*restart 2 of 3 members/m)
   })
 })

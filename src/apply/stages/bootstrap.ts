@@ -187,11 +187,11 @@ const requireEtcdAcceptsFirstPair = async (context: ApplyContext, host: HostCont
 
 type Act = (context: ApplyContext, host: HostContext) => Promise<void>
 
-/** Wraps work on a host so that it logs `what` with the time that it took. */
+/** Wraps work on a host so that debug output has `what` with the time that it took. */
 const withDurationLogged =
   (what: string, act: Act): Act =>
   (context, host) =>
-    logDuration(context, host, `${what}: done`, () => act(context, host))
+    logDuration({ say: context.debug }, host, `${what}: done`, () => act(context, host))
 
 /** The work of each preparation on one host. */
 const PREPARATIONS: Readonly<Record<Preparation, Act>> = {

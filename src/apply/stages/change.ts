@@ -176,8 +176,7 @@ const renewPairs = async (
       return host && newPairsOf(context, host)
     },
   })
-  const result = await context.runEngine(renewalTask(context, items), createRenewalEngine(prove), RENEW_RULES)
-  say(`renewed: ${result.rolled.join(', ')}`)
+  await context.runEngine(renewalTask(context, items), createRenewalEngine(prove), RENEW_RULES)
 }
 
 /**
@@ -219,7 +218,7 @@ export const correctHosts = async (
       if (item.unit === true) await putUnit(site, unit().settled)
       await correctKeyAndEnableService(site)
     }
-    await logDuration(context, host, 'correct host: done', () => correctAndCheckServing(host, work))
+    await logDuration(context, host, 'corrected', () => correctAndCheckServing(host, work))
     await context.audit(host, `correct host: ${item.reason}`)
   }
 }
@@ -254,8 +253,7 @@ export const revertLeftovers = async (_: unknown, context: ApplyContext): Promis
 export const rollMembers = async (_: unknown, context: ApplyContext): Promise<void> => {
   const result = await context.runEngine(rollTask(context), waitingForDependentUnits(context, rollEngine))
   context.keep.rolled(result)
-  const { rolled } = result
-  context.say(rolled.length > 0 ? `rolled: ${rolled.join(', ')}` : 'no member needed a restart')
+  if (result.rolled.length === 0) context.say('no member needed a restart')
 }
 
 type Staged = StageItems['staging']
@@ -267,7 +265,7 @@ type Staged = StageItems['staging']
 export const stageRestarts = (items: readonly Staged[], context: ApplyContext): Promise<void> =>
   awaitAllThenThrowFirst(
     itemsWithHosts(context, items).map(({ item, host }) =>
-      logDuration(context, host, 'stage: done', () => stageMember(item, context, host)),
+      logDuration(context, host, 'new files staged', () => stageMember(item, context, host)),
     ),
   )
 
@@ -325,7 +323,7 @@ export const installTools = async (
   context: ApplyContext,
 ): Promise<void> => {
   for (const { item, host } of itemsWithHosts(context, items)) {
-    await logDuration(context, host, 'install release: done', () => installRelease(context, host))
+    await logDuration(context, host, 'release installed', () => installRelease(context, host))
     await context.audit(host, `install release: ${item.reason}`)
   }
 }

@@ -85,7 +85,6 @@ const removeFromMemberList = async (
     MEMBER_RULES,
     bystanders,
   )
-  for (const { member, id } of items) context.say(`${member} (${id}) is not a member any more`)
 }
 
 /**
@@ -96,13 +95,12 @@ export const joinMembers = async (
   items: readonly StageItems['join'][],
   context: ApplyContext,
 ): Promise<void> => {
-  const { runEngine, say } = context
+  const { runEngine } = context
   const joining = hostsOfItems(context, items)
   const staying = membersBeforeJoin(context)
   const moving = joining.map(({ member }) => ({ member, joins: member.peerUrl }))
   const settle = async (name: string): Promise<void> => {
     const { site, unit } = joining.find(({ member }) => member.name === name)!
-    say(`${name} is a member, and votes`)
     // From now on the unit does not start the member without its WAL.
     if (!unit().setup) await putUnit(site, unit().settled)
   }

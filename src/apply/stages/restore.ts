@@ -188,7 +188,7 @@ const buildRestoreDataOn = async (context: RestoreContext, hosts: readonly HostC
   }
   await awaitAllThenThrowFirst([
     awaitOnEachHost(context, hosts, (host, index) =>
-      logDuration(context, host, `build the new data, with the revision raised by ${bump}: done`, () =>
+      logDuration(context, host, `new data, with the revision raised by ${bump}, built`, () =>
         buildOne(host, files[index]!),
       ),
     ),

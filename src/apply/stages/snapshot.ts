@@ -99,9 +99,12 @@ const takeAndLogSnapshot = async (
   const order = { dir, verify, compared, record, deletes: deletes.map(({ path }) => path) }
   const taken = await takeSnapshot(source, order, startedAt)
   live.clear(PROGRESS_KEY)
-  context.notice(
-    `snapshot of ${taken.member}: ${taken.path}, revision ${taken.revision}, ${taken.size} bytes`,
-  )
+  // The last line of a backup has the path and the revision.
+  if (desired.operation === 'backup') say(`snapshot of ${taken.member}: ${taken.size} bytes`)
+  else
+    context.notice(
+      `snapshot of ${taken.member}: ${taken.path}, revision ${taken.revision}, ${taken.size} bytes`,
+    )
   if (taken.comparedWith.length > 0)
     say(`${taken.member} had the same data as ${taken.comparedWith.join(', ')}`)
   // A cluster of one member can never do better, so it is not warned each time.

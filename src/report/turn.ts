@@ -1,0 +1,113 @@
+/** The line that stays in the log for each member that a run has restarted, renewed, added or the like. */
+import type { PhaseSpan, RollPhase } from '../cluster/roll-phase.js'
+import { type Defragmented, inMebibytes } from '../cluster/sizes.js'
+import { formatDuration, formatTimeOfDay } from '../time/format.js'
+
+/** What is known of one member's turn when it is over. */
+export interface EndedTurn {
+  readonly member: string
+  /** Its phases in order. Times are milliseconds since `clockZero`. */
+  readonly spans: readonly PhaseSpan[]
+  /** Milliseconds since 1970. */
+  readonly clockZero: number
+  /** True if the turn replaces a certificate without a restart. */
+  readonly isRenewal?: boolean
+  /** True if the member did not answer before its restart. */
+  readonly wasDown?: boolean
+  /** The ID of a member that leaves. */
+  readonly leaves?: string | undefined
+  readonly sizes?: Defragmented | undefined
+  /** The longest time without a write during the turn, in milliseconds; undefined if it was not measured. */
+  readonly gapMs?: number | undefined
+}
+
+/** Looks up the phases of a turn, and formats their times. */
+interface Course {
+  /** Returns the first span of a phase; undefined if the turn did not get there. */
+  readonly span: (phase: RollPhase) => PhaseSpan | undefined
+  /** Formats a time of day: "at 02:18:31 UTC". */
+  readonly at: (ms: number) => string
+}
+
+/**
+ * Returns the line for a turn, such as "etcd-2: stopped at 02:18:31 UTC, healthy again at 02:18:33 UTC (after
+ * 1.8 s); longest write gap 321 ms". Returns undefined if the turn ended before the member was touched.
+ */
+export const turnLine = (turn: EndedTurn): string | undefined => {
+  const course: Course = {
+    span: (phase) => turn.spans.find((span) => span.phase === phase),
+    at: (ms) => `at ${formatTimeOfDay(new Date(turn.clockZero + ms))}`,
+  }
+  const events = [...changeClauses(turn, course), ...revertClauses(course)]
+  if (events.length === 0) return undefined
+  const gap = turn.gapMs === undefined ? '' : `; longest write gap ${formatDuration(turn.gapMs)}`
+  return `${turn.member}: ${events.join(', ')}${gap}`
+}
+
+/** Returns what was done to the member. A step counts as done only if the phase after it was reached. */
+const changeClauses = (turn: EndedTurn, course: Course): readonly string[] => {
+  const { span, at } = course
+  const [restart, defragment, remove, move] = (['restart', 'defragment', 'remove', 'move'] as const).map(span)
+  if (turn.isRenewal) return renewalClauses(course)
+  if (restart) {
+    const what = !span('join') ? 'asked to restart' : turn.wasDown ? 'was down, restarted' : 'stopped'
+    const unconfirmed = span('confirm')?.ok === false ? ['not confirmed'] : []
+    return [`${what} ${at(restart.from)}`, ...recoveryClauses(course, restart), ...unconfirmed]
+  }
+  if (defragment) {
+    const { sizes } = turn
+    return [
+      `began to defragment ${at(defragment.from)}`,
+      ...recoveryClauses(course, defragment),
+      ...(sizes
+        ? [`its database went from ${inMebibytes(sizes.before)} to ${inMebibytes(sizes.after)}`]
+        : []),
+    ]
+  }
+  if (remove && span('gate after'))
+    return [`removed from the member list ${at(remove.to)} (ID ${turn.leaves})`]
+  if (move && span('gate after'))
+    return [`began to move ${at(move.from)}`, `served again ${at(move.to)} ${since(move, move.to)}`]
+  return joinClauses(course)
+}
+
+/** Formats the time from the start of a phase until `ms`: "(after 1.8 s)". */
+const since = ({ from }: PhaseSpan, ms: number): string => `(after ${formatDuration(ms - from)})`
+
+/** Says when a member that `outage` took out of service was first seen healthy, and if that did not last. */
+const recoveryClauses = ({ span, at }: Course, outage: PhaseSpan): readonly string[] => {
+  const soak = span('soak')
+  if (soak === undefined) return ['not seen healthy']
+  const healthy = `healthy again ${at(soak.from)} ${since(outage, soak.from)}`
+  return soak.verdict?.ok === false ? [healthy, 'but not for long'] : [healthy]
+}
+
+/** Says when a member got its new certificate, and when that was made final. */
+const renewalClauses = ({ span, at }: Course): readonly string[] => {
+  const [swap, confirm] = [span('swap'), span('confirm')]
+  if (swap === undefined || span('prove') === undefined) return []
+  return [
+    `new certificate in place ${at(swap.to)}`,
+    ...(confirm?.ok ? [`accepted and confirmed ${at(confirm.to)}`] : []),
+  ]
+}
+
+/** Says when a new member became a learner, and when a voter. */
+const joinClauses = ({ span, at }: Course): readonly string[] => {
+  const [add, voting] = [span('add'), span('join')]
+  if (!add?.ok) return []
+  const vote = voting ? `became a voter ${at(voting.from)} ${since(add, voting.from)}` : 'no vote yet'
+  return [`joined as a learner ${at(add.to)}`, vote]
+}
+
+/** Says when a change was taken back, and whether the member was healthy afterwards. */
+const revertClauses = ({ span, at }: Course): readonly string[] => {
+  const revert = span('revert')
+  if (revert === undefined) return []
+  // Only a revert that has worked is followed by a health check.
+  if (revert.verdict === undefined) return [`revert tried ${at(revert.from)}`]
+  return [
+    `reverted ${at(revert.from)}`,
+    revert.ok ? `seen healthy ${at(revert.to)}` : 'not healthy after that',
+  ]
+}
