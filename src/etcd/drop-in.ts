@@ -51,7 +51,7 @@ export interface DropInWish extends DropInRequests {
   /** The release that the member runs, and the one that it must run. */
   readonly runs: string
   readonly version: string
-  /** A clause that ends the advice on each obstacle that only a drop-in has. Absent: there is no other way. */
+  /** A clause that ends the advice on each obstacle that only a drop-in has, if there is another way. */
   readonly orElse?: string
 }
 
