@@ -20,7 +20,8 @@ inputs:
       databases, one member at a time, the leader last. `snapshots` lists the snapshots and the old data on all hosts. `restore` makes the
       hosts a cluster with the data of a snapshot. `restore-keys` writes single keys of a snapshot into the running
       cluster. `destroy` stops and disables all members, and sets their data aside. `plan-backup`, `plan-defrag`,
-      `plan-restore`, `plan-restore-keys` and `plan-destroy` show what these would do.
+      `plan-restore`, `plan-restore-keys` and `plan-destroy` show what these would do. `clusters` checks all of
+      `etcd-clusters.yml` without a host, and names its waves. `overview` makes one page from the reports of all clusters.
     default: deploy
   cluster:
     description: >-
@@ -29,6 +30,10 @@ inputs:
   config:
     description: >-
       The path of the file that describes the clusters. If only `cluster` is set, it is `etcd-clusters.yml`.
+  reports:
+    description: >-
+      For `overview`: the folder with the JSON reports of other runs, at any depth. A cluster without one is red.
+      Default: `reports`.
   hosts:
     description: >-
       The members, one per line: `ADDRESS [name=NAME] [ssh=[USER@]HOST[:PORT]] [leave]`. ADDRESS is what etcd listens
@@ -484,6 +489,14 @@ outputs:
     description: Seconds that a successful `restore` took; empty if it changed nothing.
   downtime-ms:
     description: Milliseconds in which no member served during a `restore`; empty if the old cluster did not serve when the run began.
+
+  # Many clusters
+  clusters:
+    description: 'From the operation `clusters`: JSON list of the names in `etcd-clusters.yml`, wave by wave.'
+  waves:
+    description: >-
+      From the operation `clusters`: JSON list with a list of names for each wave. A wave of more than 256 clusters,
+      which no matrix holds, has several lists.
 runs:
   using: node20
   main: dist/index.js

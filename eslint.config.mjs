@@ -48,6 +48,7 @@ const ROOMS = {
     'runner',
     'ssh',
   ],
+  fleet: ['ci', 'cluster', 'command-line', 'inputs', 'report', 'ssh'],
   run: [
     'apply',
     'ci',

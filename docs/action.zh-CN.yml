@@ -30,9 +30,10 @@ inputs:
   operation: >-
     `deploy`：新建或更新集群，只修改有差异的部分，最后检查每个 endpoint。`plan`：显示 `deploy` 将要做什么，并给出供 `expect-plan` 使用的
     SHA-256，不做任何修改。`health`：检查每个 endpoint，不做任何修改；只要有一个不健康就失败。`status`：与 `health` 相同，但不等待，只输出一张成员表格。`backup`：在一个健康的成员上创建快照，校验后保留，不重启任何成员。`defrag`：逐个成员回收数据库中未使用的空间，leader
-    最后。`snapshots`：列出所有主机上的快照和旧数据。`restore`：用快照中的数据在这些主机上建立集群。`restore-keys`：把快照中的部分 key 写回运行中的集群。`destroy`：停止并禁用所有成员，把数据移到一旁保留。`plan-backup`、`plan-defrag`、`plan-restore`、`plan-restore-keys` 和 `plan-destroy` 只显示将要做什么。
+    最后。`snapshots`：列出所有主机上的快照和旧数据。`restore`：用快照中的数据在这些主机上建立集群。`restore-keys`：把快照中的部分 key 写回运行中的集群。`destroy`：停止并禁用所有成员，把数据移到一旁保留。`plan-backup`、`plan-defrag`、`plan-restore`、`plan-restore-keys` 和 `plan-destroy` 只显示将要做什么。`clusters`：不连接主机，检查整个 `etcd-clusters.yml` 并列出各批次。`overview`：把所有集群的报告汇总为一页。
   cluster: '`etcd-clusters.yml` 中某个集群的名称；此处未设置的输入都取自该文件。请先检出仓库。若设置了 `config` 且文件中只有一个集群，可以省略。'
   config: '描述各集群的文件的路径。只设置 `cluster` 时为 `etcd-clusters.yml`。'
+  reports: '用于 `overview`：存放其他运行的 JSON 报告的目录，层级不限。没有报告的集群显示为红色。'
   hosts: >-
     集群成员，每行一个：`ADDRESS [name=NAME] [ssh=[USER@]HOST[:PORT]] [leave]`。ADDRESS 是 etcd 监听并对外通告（advertise）的地址（IPv4、IPv6
     或域名）。NAME 默认为 `etcd-ADDRESS`。只有 SSH 的地址、用户或端口不同时才需要 `ssh=`。对运行中的集群，新增一行即增加一个成员；行尾写 `leave`
@@ -259,3 +260,7 @@ outputs:
   lost-revisions: 旧集群在该快照之后产生的 revision 数量；未知时为空。
   restore-time-s: 成功的 `restore` 所用的秒数；没有做任何修改时为空。
   downtime-ms: '`restore` 期间没有任何成员提供服务的毫秒数；运行开始时旧集群已不提供服务则为空。'
+
+  # 多个集群
+  clusters: '来自操作 `clusters`：`etcd-clusters.yml` 中各集群名称的 JSON 列表，按批次排列。'
+  waves: '来自操作 `clusters`：JSON 列表，每个批次一个名称列表。超过 256 个集群的批次放不进一个 matrix，会分成多个列表。'

@@ -3,10 +3,11 @@ import { detectSystem, isInCi, STATE } from './ci/port.js'
 import { isPlanOnly } from './cluster/operations.js'
 import type { CommandLine } from './command-line/words.js'
 import { Failure } from './failure.js'
+import { runFleet } from './fleet/run.js'
 import { type Inputs, readInputs, wantsSummary } from './inputs/read.js'
 import { secretTexts } from './inputs/secrets.js'
 import { userKnownHosts, collectInputTexts, readTextFile } from './inputs/source.js'
-import { BY_VARIABLE, BY_WORKFLOW, inputFailure } from './inputs/table.js'
+import { BY_VARIABLE, BY_WORKFLOW, inputFailure, isFleetWord } from './inputs/table.js'
 import { detectPlace } from './place.js'
 import { planKind } from './plan/plan-kind.js'
 import { renderReportJson } from './report/json.js'
@@ -36,6 +37,7 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
   for (const stream of [stdout, stderr]) stream.on('error', () => undefined)
   const job = await openJob(commandLine)
   const { system, place, source, startedAt, annotations, ci } = job
+  if (isFleetWord(source.read('operation'))) return runFleetAndExit(job, commandLine)
   const { run, failure, signal } = await runOperation(job)
   const outcome = outcomeOf({
     run,
@@ -62,6 +64,25 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
 }
 
 type Job = Awaited<ReturnType<typeof openJob>>
+
+/** Performs a run that is about many clusters, and ends the process with a status as `main` does. */
+const runFleetAndExit = async (job: Job, commandLine: CommandLine): Promise<void> => {
+  const { ci, system } = job
+  const { env, stdout, stderr } = process
+  if (system !== 'github') for (const warning of job.source.warnings) ci.warning(warning)
+  const end = await runFleet({
+    ...job,
+    commandLine,
+    env,
+    redact: job.keeper.redact,
+  })
+  job.annotations.end()
+  if (end.hasInvalidInput && system !== 'github' && !commandLine.exitCode) process.exitCode = BAD_INPUT
+  if (commandLine.exitCode && end.failure === undefined && end.plansChange) process.exitCode = CHANGES
+  ci.state(STATE.finished, 'true')
+  await flushStreams([stdout, stderr], FLUSH_MS)
+  process.exit()
+}
 
 /**
  * Opens the log, collects the input texts, and masks every secret before anything is printed. Tells the post

@@ -35,7 +35,9 @@ spec:
         at a time, the leader last. `snapshots` lists the snapshots and the old data on all hosts. `restore` makes the
         hosts a cluster with the data of a snapshot. `restore-keys` writes single keys of a snapshot into the running
         cluster. `destroy` stops and disables all members, and sets their data aside. `plan-backup`, `plan-defrag`,
-        `plan-restore`, `plan-restore-keys` and `plan-destroy` show what these would do."
+        `plan-restore`, `plan-restore-keys` and `plan-destroy` show what these would do. `clusters` checks all of
+        `etcd-clusters.yml` without a host, and names its waves. `overview` makes one page from the reports of all
+        clusters."
       default: deploy
     cluster:
       description: The name of a cluster in `etcd-clusters.yml`, which then gives every input that is not set here. Check out
@@ -43,6 +45,10 @@ spec:
       default: ""
     config:
       description: The path of the file that describes the clusters. If only `cluster` is set, it is `etcd-clusters.yml`.
+      default: ""
+    reports:
+      description: "For `overview`: the folder with the JSON reports of other runs, at any depth. A cluster without one is
+        red. Default: `reports`."
       default: ""
     hosts:
       description: "The members, one per line: `ADDRESS [name=NAME] [ssh=[USER@]HOST[:PORT]] [leave]`. ADDRESS is what etcd
@@ -375,6 +381,7 @@ spec:
     ETCD_DEPLOY_OPERATION: '$[[ inputs.operation ]]'
     ETCD_DEPLOY_CLUSTER: '$[[ inputs.cluster ]]'
     ETCD_DEPLOY_CONFIG: '$[[ inputs.config ]]'
+    ETCD_DEPLOY_REPORTS: '$[[ inputs.reports ]]'
     ETCD_DEPLOY_HOSTS: '$[[ inputs.hosts ]]'
     ETCD_DEPLOY_ENDPOINTS: '$[[ inputs.endpoints ]]'
     ETCD_DEPLOY_ALLOW_EVEN_MEMBERS: '$[[ inputs.allow-even-members ]]'

@@ -42,6 +42,8 @@ describe('the table of the inputs that each operation uses', () => {
   it('has every input', () =>
     expect(INPUT_NAMES.filter((name) => !OPERATION_WORDS.flatMap(usedBy).includes(name))).toEqual([
       'operation',
+      // Only `overview` uses it.
+      'reports',
     ]))
 
   it.each(OPERATION_WORDS)('agrees with the reader of inputs on %s', (word) => {

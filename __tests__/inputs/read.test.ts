@@ -43,11 +43,15 @@ describe('action.yml', () => {
     for (const input of SECRET_INPUTS) expect(defaults[input]).toBe('')
   })
 
-  it.each(INPUT_NAMES.filter((name) => defaults[name] !== ''))('alone has the default of %s', (name) => {
-    expect(problemsIn({ ...deploy, [name]: '' })).toEqual([
-      `${name} is empty; omit the input to use its default (example: \${{ format('{0}', inputs.${name}) || '${defaults[name]}' }})`,
-    ])
-  })
+  // Only `overview` reads `reports`.
+  it.each(INPUT_NAMES.filter((name) => defaults[name] !== '' && name !== 'reports'))(
+    'alone has the default of %s',
+    (name) => {
+      expect(problemsIn({ ...deploy, [name]: '' })).toEqual([
+        `${name} is empty; omit the input to use its default (example: \${{ format('{0}', inputs.${name}) || '${defaults[name]}' }})`,
+      ])
+    },
+  )
 
   it.each(Object.entries(DEFAULT_PLACES))(
     'says in words that a new cluster without %s gets %s',

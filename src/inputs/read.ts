@@ -328,7 +328,7 @@ const readSshAccess = (form: Form, defaults: SshDefaults, needs: SshNeeds, now: 
  * Reads the inputs into `Desired`, which is undefined if a needed one is invalid. Returns the credentials and
  * the SSH proxy command separately. Problems are reported in the order of reading.
  */
-const readDesired = (form: Form, env: RunnerEnvironment, now: Date) => {
+export const readDesired = (form: Form, env: RunnerEnvironment, now: Date) => {
   const word = form.ask('operation', oneOf(OPERATION_WORDS))
   const asked = word && operationAndMode(word, form.isSet('restore-keys'))
   reportEmptySafetyFlags(form, asked)
@@ -376,6 +376,10 @@ const readDesired = (form: Form, env: RunnerEnvironment, now: Date) => {
     ...readOperationSpecificInputs(form, asked, members),
     expectPlan: form.askOr('expect-plan', parseSha256, ''),
   })
+  // This only validates it. `wantsSummary` reads the value, which is needed even if other inputs are invalid.
+  form.ask('summary', parseBoolean)
+  rejectMisplacedSecrets(form)
+  rejectInvalidUtf8(form)
   return { desired, sshProxy, ...credentials }
 }
 
@@ -399,10 +403,6 @@ export const readInputs = (
 ): Inputs => {
   const form = openForm(read, secrets, empty, Object.keys(origins))
   const { desired, sshProxy, authority, issuer, client } = readDesired(form, env, now)
-  // This only validates it. `wantsSummary` reads the value, which is needed even if other inputs are invalid.
-  form.ask('summary', parseBoolean)
-  rejectMisplacedSecrets(form)
-  rejectInvalidUtf8(form)
   const problems = [...handedOver, ...form.problems]
   if (desired === undefined || problems.length > 0) {
     throw inputFailure(

@@ -20,6 +20,7 @@ import {
   type InputProblem,
   HIDDEN_INPUTS,
   INPUT_NAMES,
+  isFleetWord,
   type InputName,
   VARIABLE_PREFIX,
   variableOf,
@@ -233,6 +234,7 @@ const fileAndCluster = (
   problems: InputProblem[],
 ): Pick<Source, 'file' | 'cluster'> => {
   if (chosen.cluster !== undefined) return { file: chosen.file, cluster: chosen.cluster }
+  if (isFleetWord(read('operation'))) return { file: undefined, cluster: undefined }
   const wish = {
     config: expandTilde(read('config'), env),
     cluster: read('cluster'),

@@ -141,7 +141,7 @@ const KNOWN_HOSTS_EXAMPLE = '192.168.1.1 ssh-ed25519 AAAAC3Nza...'
  * Reports the problems of `ssh-known-hosts`: an empty text if `strict`, invalid lines, or else each host in
  * `targets` that has no key there.
  */
-const checkKnownHosts = (
+export const checkKnownHosts = (
   form: Form,
   text: string,
   { targets, strict }: { readonly targets: readonly SshTarget[]; readonly strict: boolean },

@@ -66,6 +66,12 @@ export const defaultOf = (name: InputName): string => DEFAULT_PLACES[name] ?? DE
 /** A cluster's name in etcd-clusters.yml. It is also that of a folder, an environment and an artifact. */
 export const CLUSTER_NAME = /^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/
 
+/** The values of the input `operation` that are about the whole file of clusters, and contact no host. */
+export const FLEET_WORDS = ['clusters', 'overview'] as const
+export type FleetWord = (typeof FLEET_WORDS)[number]
+
+export const isFleetWord = (text: string): text is FleetWord => FLEET_WORDS.some((word) => word === text)
+
 /** The inputs on a command line. */
 export interface GivenFlags {
   /** Every value that was given for a name, in order. */

@@ -41,6 +41,8 @@ export const OUTPUT_NAMES = [
   'restore-time-s',
   'downtime-ms',
   'certificate-days-left',
+  'clusters',
+  'waves',
   'report',
   'failure',
 ] as const
@@ -81,6 +83,9 @@ export const renderOutputs = (outcome: Outcome): Readonly<Record<OutputName, str
   snapshots: JSON.stringify(outcome.snapshots?.found ?? []),
   ...restoreOutputs(outcome),
   'certificate-days-left': numberText(outcome.certificateDaysLeft),
+  // Only the operation `clusters` has them.
+  clusters: '',
+  waves: '',
   report: outcome.reportPath ?? '',
   failure: outcome.failure ? failureText(outcome.failure) : '',
 })

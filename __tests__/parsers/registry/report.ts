@@ -1,4 +1,8 @@
 import { formatDotenv, GITLAB, SHELL } from '../../../src/ci/files.js'
+import { checkClusters } from '../../../src/fleet/check.js'
+import { makeOverview, overviewPage } from '../../../src/fleet/overview.js'
+import { parseTold } from '../../../src/fleet/reports.js'
+import { parseClustersFile } from '../../../src/inputs/clusters-file.js'
 import { failureDetails } from '../../../src/report/annotations.js'
 import { renderJunit } from '../../../src/report/junit.js'
 import {
@@ -38,6 +42,17 @@ const shapeOf = (data: unknown): unknown =>
   typeof data === 'string'
     ? ''
     : JSON.parse(JSON.stringify(data, (_, value: unknown) => (typeof value === 'string' ? '' : value)))
+
+const SMALL_REPORT = {
+  schema: 3,
+  clusterName: 'a',
+  operation: 'status',
+  startedAt: '2027-01-10T12:00:00.000Z',
+  failure: null,
+  verdict: { healthy: true, endpoints: [{ healthy: true, version: '3.6.15', dbSize: 20480 }] },
+  status: { snapshots: { hostsRead: 1, newest: { time: '2027-01-10T02:00:00Z' } } },
+}
+const WITH_HOST_KEYS = parseClustersFile('f', "clusters: { a: { hosts: 10.0.0.1, ssh-known-hosts: '@k' } }")
 
 export const REPORT: readonly Parser[] = [
   {
@@ -129,6 +144,25 @@ export const REPORT: readonly Parser[] = [
       return [renderJunit(outcome), renderSummary(outcome)]
     },
     samples: FOREIGN,
+    share: 0.05,
+  },
+  {
+    name: 'parseTold, readReports',
+    files: ['fleet/reports.ts', 'fleet/overview.ts'],
+    read: (text) => {
+      const told = [text, JSON.stringify({ ...SMALL_REPORT, failure: text, warnings: [text] })]
+        .map(parseTold)
+        .filter((one) => typeof one !== 'string')
+      return overviewPage(makeOverview([{ name: 'a', wave: 1 }], { told, unreadable: [] }, new Date(0)))
+    },
+    samples: [JSON.stringify(SMALL_REPORT), ...FOREIGN],
+    share: 0.2,
+  },
+  {
+    name: 'checkClusters',
+    files: ['fleet/check.ts'],
+    read: (text) => checkClusters(WITH_HOST_KEYS, { env: {}, readFile: () => text, now: new Date(0) }),
+    samples: [`x,10.0.0.1 ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI${'A'.repeat(43)}\n# a comment`],
     share: 0.05,
   },
   {

@@ -1,0 +1,185 @@
+/** Reads the JSON reports of other runs. They are foreign text: no field is trusted to have its type. */
+import { opendirSync, readFileSync, statSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import { isOperationWord, operationAndMode, OPERATIONS, type OperationWord } from '../cluster/operations.js'
+import { Failure } from '../failure.js'
+import { decodeUtf8OrUtf16 } from '../inputs/source.js'
+import { REPORT_SCHEMA } from '../report/json.js'
+import { visibleLine } from '../text.js'
+
+/** What one report tells about its cluster. Whatever it does not tell is undefined. Texts are one line. */
+export interface Told {
+  readonly cluster: string
+  readonly operation: OperationWord
+  /** The start of its run, in milliseconds since 1970. */
+  readonly at: number
+  readonly runUrl: string | undefined
+  readonly failure: string | undefined
+  /** True if its run changed the cluster. A snapshot is no such change. */
+  readonly changed: boolean
+  readonly warnings: readonly string[]
+  readonly health: { readonly healthy: boolean; readonly well: number; readonly all: number } | undefined
+  /** The releases that members serve, each once. */
+  readonly versions: readonly string[] | undefined
+  readonly plan: { readonly kind: string; readonly summary: string; readonly digest: string } | undefined
+  readonly certificateDays: number | undefined
+  /** The time of the newest snapshot, like `at`; `none` if the run looked for one in vain. */
+  readonly backupAt: number | 'none' | undefined
+  /** The largest database and its quota, in bytes. The quota is 0 if unknown. */
+  readonly size: { readonly bytes: number; readonly quota: number } | undefined
+}
+
+/** A file that should be a report and cannot be used. `why` is a clause. */
+export interface Unreadable {
+  readonly path: string
+  readonly why: string
+}
+
+export interface Reports {
+  readonly told: readonly Told[]
+  readonly unreadable: readonly Unreadable[]
+}
+
+const MAX_REPORT_BYTES = 16 * 1024 * 1024
+/** The most files and folders that are looked at. A home folder that is named by mistake is refused soon. */
+const MAX_ENTRIES = 50_000
+const MAX_SENTENCE = 600
+const MAX_WARNINGS = 20
+
+/**
+ * Reads every `*.json` below a folder, and follows no link to a folder. A missing folder holds no reports:
+ * that is what a download of no artifacts leaves. Throws Failure if there are too many files.
+ */
+export const readReports = (folder: string): Reports => {
+  const told: Told[] = []
+  const unreadable: Unreadable[] = []
+  const refuse = (path: string, why: string): void =>
+    void unreadable.push({ path: visibleLine(relative(folder, path) || folder), why })
+  for (const path of jsonFilesBelow(folder, refuse)) {
+    const report = readOneReport(path)
+    if (typeof report === 'string') refuse(path, report)
+    else told.push(report)
+  }
+  return { told, unreadable }
+}
+
+const whyUnread = (error: unknown): string =>
+  `it cannot be read: ${(error as NodeJS.ErrnoException).code ?? String(error)}`
+
+const jsonFilesBelow = (top: string, refuse: (path: string, why: string) => void): readonly string[] => {
+  const [folders, files] = [[top], [] as string[]]
+  let entries = 0
+  for (const folder of folders) {
+    try {
+      const listing = opendirSync(folder)
+      for (let entry = listing.readSync(); entry && ++entries <= MAX_ENTRIES; entry = listing.readSync()) {
+        if (entry.isDirectory()) folders.push(join(folder, entry.name))
+        else if (entry.name.toLowerCase().endsWith('.json')) files.push(join(folder, entry.name))
+      }
+      listing.closeSync()
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') refuse(folder, whyUnread(error))
+    }
+    if (entries > MAX_ENTRIES) {
+      const why = `it holds more than ${MAX_ENTRIES} files and folders`
+      const next = 'set reports to a folder that holds only reports'
+      throw new Failure({ what: `the folder ${visibleLine(top)} is not read`, why, next })
+    }
+  }
+  return files.sort()
+}
+
+const readOneReport = (path: string): Told | string => {
+  try {
+    const facts = statSync(path)
+    if (!facts.isFile()) return 'it is not a regular file'
+    if (facts.size > MAX_REPORT_BYTES) return 'it is larger than 16 MiB, the limit for a report'
+    return parseTold(decodeUtf8OrUtf16(readFileSync(path)))
+  } catch (error) {
+    return whyUnread(error)
+  }
+}
+
+type Fields = Readonly<Record<string, unknown>>
+
+const asRecord = (value: unknown): Fields | undefined =>
+  typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : undefined
+const asRows = (value: unknown): readonly Fields[] =>
+  Array.isArray(value) ? value.map((row) => asRecord(row) ?? {}) : []
+const asLine = (value: unknown, max = MAX_SENTENCE): string =>
+  typeof value === 'string' ? visibleLine(value, max) : ''
+const asWhole = (value: unknown): number | undefined =>
+  Number.isSafeInteger(value) ? (value as number) : undefined
+const asTime = (value: unknown): number | undefined => asWhole(Date.parse(asLine(value, 40)))
+
+/** Returns what the text of a report tells, or as a clause why it cannot be used. */
+export const parseTold = (text: string): Told | string => {
+  let report: Fields | undefined
+  try {
+    report = asRecord(JSON.parse(text.trim()))
+  } catch {
+    return text.trim() === '' ? 'it is empty' : 'it is not JSON, or is cut off'
+  }
+  if (report?.['schema'] === undefined) return 'it is not a report of etcd-deploy'
+  if (report['schema'] !== REPORT_SCHEMA) return `its schema is not ${REPORT_SCHEMA}`
+  const [cluster, operation] = [asLine(report['clusterName']), asLine(report['operation'])]
+  const [at, failure] = [asTime(report['startedAt']), report['failure']]
+  if (cluster === '') return 'it names no cluster, because its run took none from a file of clusters'
+  if (!isOperationWord(operation)) return 'its operation is unknown'
+  if (at === undefined) return 'it does not say when its run started'
+  if (failure !== null && asLine(failure) === '') return 'it does not say whether its run failed'
+  const verdict = asRecord(report['verdict'])
+  const plan = asRecord(report['plan'])
+  const changed =
+    report['changed'] === true && OPERATIONS[operationAndMode(operation).operation].reportsChange
+  // What members said before a change is no longer true after it.
+  const members = asRows(verdict?.['endpoints'] ?? (changed ? report['lastSeen'] : report['before']))
+  const versions = [...new Set(members.map(({ version }) => asLine(version, 20)))].filter(Boolean)
+  const warnings = Array.isArray(report['warnings']) ? report['warnings'].slice(0, MAX_WARNINGS) : []
+  return {
+    cluster,
+    operation,
+    at,
+    runUrl: asLine(report['runUrl']) || undefined,
+    failure: asLine(failure) || undefined,
+    changed,
+    warnings: warnings.map((warning) => asLine(warning)).filter(Boolean),
+    health: verdict && {
+      healthy: verdict['healthy'] === true,
+      well: members.filter(({ healthy }) => healthy === true).length,
+      all: members.length,
+    },
+    versions: versions.length === 0 ? undefined : versions.slice(0, 9).sort(),
+    plan: plan && {
+      kind: asLine(plan['kind'], 20),
+      summary: asLine(plan['summary']),
+      digest: asLine(report['planDigest'], 64),
+    },
+    certificateDays: asWhole(report['certificateDaysLeft']),
+    backupAt: newestBackupIn(report, at),
+    size: largestDatabase([...asRows(asRecord(report['status'])?.['members']), ...members]),
+  }
+}
+
+const largestDatabase = (members: readonly Fields[]): Told['size'] =>
+  members
+    .map((row) => ({
+      bytes: asWhole(row['dbSize']) ?? 0,
+      quota: asWhole(row['quota'] ?? row['dbSizeQuota']) ?? 0,
+    }))
+    .filter(({ bytes }) => bytes > 0)
+    .sort((a, b) => b.bytes - a.bytes)[0]
+
+/** Returns when the run took a snapshot, or else the time of the newest whole one of its cluster. */
+const newestBackupIn = (report: Fields, at: number): Told['backupAt'] => {
+  if (asRecord(report['snapshot'])) return at
+  const search = asRecord(asRecord(report['status'])?.['snapshots'])
+  if (search?.['hostsRead']) return asTime(asRecord(search['newest'])?.['time']) ?? 'none'
+  const listing = asRecord(report['snapshots'])
+  if (!listing?.['hostsRead']) return undefined
+  const id = asRecord(report['verdict'])?.['clusterId']
+  const times = asRows(listing['found'])
+    .filter(({ complete, clusterId }) => complete === true && (!id || clusterId === id))
+    .flatMap(({ time }) => asTime(time) ?? [])
+  return times.length === 0 ? 'none' : times.reduce((a, b) => Math.max(a, b))
+}
