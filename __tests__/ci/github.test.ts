@@ -9,6 +9,7 @@ beforeEach(() => {
   written = ''
   // Left out, the toolkit writes into files; here its commands are looked at.
   for (const name of ['GITHUB_OUTPUT', 'GITHUB_STATE', 'GITHUB_STEP_SUMMARY']) vi.stubEnv(name, '')
+  vi.stubEnv('RUNNER_DEBUG', '1')
   vi.spyOn(process.stdout, 'write').mockImplementation((text) => {
     written += String(text)
     return true
@@ -43,6 +44,12 @@ it.each(verbs)(
     expect(written).toBe(command)
   },
 )
+
+it('prints no debug line unless the runner asks for them', () => {
+  vi.stubEnv('RUNNER_DEBUG', '')
+  ci.debug('routine')
+  expect(written).toBe('')
+})
 
 it('keeps annotations short, and all of it in the log', () => {
   for (const say of [ci.notice, ci.warning, ci.fail]) say('x'.repeat(9000))

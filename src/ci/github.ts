@@ -26,7 +26,10 @@ export const githubCi = (redact: (text: string) => string): Ci => {
     info: (text) => core.info(sanitize(text)),
     progress: throttleLines((text) => core.info(sanitize(text))),
     debugging: core.isDebug(),
-    debug: (text) => core.debug(sanitize(text)),
+    // Not every runner hides these lines by itself.
+    debug: (text) => {
+      if (core.isDebug()) core.debug(sanitize(text))
+    },
     notice: annotation(core.notice),
     warning: annotation(core.warning),
     mask: (secret) => core.setSecret(secret),
