@@ -53,7 +53,7 @@ const adviceOnNewPair = (why: string): string => {
   return "use a CA whose certificates Go's TLS library accepts"
 }
 
-const CLOCK_ADVICE = 'synchronise the clocks of that host and the runner (NTP)'
+const CLOCK_ADVICE = 'synchronise the clocks of that host and this machine (NTP)'
 
 /**
  * Has a temporary etcd on the host try the key and certificate that a member keeps, with the release and CA

@@ -139,7 +139,7 @@ export const BY_WORKFLOW: SecretWords = {
 /** The wording for other systems and for a terminal, where secrets come from variables or files. */
 export const BY_VARIABLE: SecretWords = {
   example: (input) => `--${input}=@FILE, or the variable ${variableOf(input)}`,
-  emptyBecause: 'it was not given, or the variable it comes from is not set or not visible to this job',
+  emptyBecause: 'it was not given, or its variable is not set here',
   handedOn: () => '',
 }
 

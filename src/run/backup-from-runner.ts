@@ -49,7 +49,7 @@ export const backupFromRunner = (run: Run): Promise<void> =>
     const observed = { hosts: [], links: [], cluster: seen.cluster }
     await showPlan(run, observed, planBackupFromEndpoints(seen, snapshot.download))
     const source = sourceEndpoint(seen)!
-    await run.part('Check the space on the runner', () => requireSpaceFor(run, tools.folder, source.dbSize))
+    await run.part('Check the space on this machine', () => requireSpaceFor(run, tools.folder, source.dbSize))
     if (mode === 'plan') return
     await run.part('Take the snapshot', () =>
       withNamelessTarget(tools.folder, (path) =>
@@ -97,7 +97,7 @@ const witnessAt = (run: RunEtcdctl, { name, endpoint }: EndpointHealth): Witness
     ),
 })
 
-const NO_FILE = 'no member was touched, and no file was left on the runner'
+const NO_FILE = 'no member was touched, and no file was left on this machine'
 
 /** Throws Failure unless the temporary folder can hold a snapshot of `size` bytes. */
 const requireSpaceFor = (run: Run, folder: string, size: number): Promise<void> =>
@@ -246,7 +246,7 @@ const storeSnapshot = async (
     return to
   } catch (cause) {
     signal.throwIfAborted()
-    const next = 'free some space on the runner, or set snapshot-download to another folder'
+    const next = 'free some space on this machine, or set snapshot-download to another folder'
     throw new Failure({ what: `cannot write ${to}`, why: errorClause(cause), state: NO_FILE, next, cause })
   }
 }
