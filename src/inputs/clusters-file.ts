@@ -184,7 +184,7 @@ const readSection = (section: TreeEntry | undefined, inDefaults: boolean, contex
     const text = refusal === undefined ? textOfEntry(entry, complain) : undefined
     if (text === undefined) continue
     if (isFileKey(key)) values.set(key, { text, line, inDefaults })
-    else if (/^[1-9]\d*$/.test(text) && Number(text) <= MAX_WAVE) wave = Number(text)
+    else if (/^(?:[1-9]\d*)?$/.test(text) && Number(text) <= MAX_WAVE) wave = Number(text || 1)
     else complain(line, key, `is not a whole number from 1 to ${MAX_WAVE}`, '2')
   }
   return { wave, values }

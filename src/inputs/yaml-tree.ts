@@ -33,7 +33,6 @@ const MAX_DEPTH = 20
 /** YAML's own words for these would quote the text, which may be a secret, or not tell what to do. */
 const RULES: Readonly<Partial<Record<YAMLError['code'], string>>> = {
   BAD_SCALAR_START: "has a value that YAML accepts only in quotes, such as '@ca.pem'",
-  TAB_AS_INDENT: 'is indented with a tab, and YAML accepts only spaces',
   MULTIPLE_DOCS: 'begins a second document; remove the line with ---',
   TAG_RESOLVE_FAILED: 'has a tag, a word that begins with !; put the value in quotes',
   BAD_INDENT: 'is not indented like the lines that it belongs to, or a bracket above it is not closed',
@@ -44,6 +43,20 @@ const RULES: Readonly<Partial<Record<YAMLError['code'], string>>> = {
   RESOURCE_EXHAUSTION: `is nested more than ${MAX_DEPTH} deep`,
 }
 
+/** What pasting or another keyboard leaves in a line. YAML often stumbles only in a later one. */
+const SLIPS: readonly (readonly [RegExp, string])[] = [
+  [/^ *\t[ \t]*[^\s#]/, 'is indented with a tab, and YAML accepts only spaces'],
+  [/^ *(?:[\w.-]+:|-)?[\u00a0\u3000]/, 'has a non-breaking or wide space, and YAML accepts only plain ones'],
+  [/^ *[\w.-]+：/, 'has a wide colon, and YAML accepts only ":"'],
+  [/^```/, 'is the fence of a Markdown block; delete it'],
+]
+
+const slipsIn = (text: string): readonly LineFault[] =>
+  text.split('\n').flatMap((line, index) => {
+    const [, rule] = SLIPS.find(([pattern]) => pattern.test(line)) ?? []
+    return rule === undefined ? [] : [{ line: index + 1, rule }]
+  })
+
 /**
  * Reads one YAML document with its aliases and `<<` resolved. The tree is undefined if the text is not YAML
  * or exceeds a limit. Time grows linearly with the text, which the library's own checks of keys and aliases
@@ -53,7 +66,8 @@ export const readYamlTree = (text: string): { tree: Tree | undefined; faults: re
   const { LineCounter, parseDocument } = yaml()
   const lineCounter = new LineCounter()
   const options = { schema: 'failsafe', uniqueKeys: false, prettyErrors: false, lineCounter } as const
-  const document = parseDocument(text.replace(/^\ufeff+/, '').replace(/\r\n?/g, '\n'), options)
+  const plain = text.replace(/^\ufeff+/, '').replace(/\r\n?/g, '\n')
+  const document = parseDocument(plain, options)
   const lineAt = (offset: number): number => Math.max(1, lineCounter.linePos(offset).line)
   const tags = document.warnings.filter(({ code }) => code === 'TAG_RESOLVE_FAILED')
   // One slip often gives several errors, and the first in a line is the telling one.
@@ -61,8 +75,9 @@ export const readYamlTree = (text: string): { tree: Tree | undefined; faults: re
     [...document.errors, ...tags].reverse().map((error) => [lineAt(error.pos[0]), error]),
   )
   if (errors.size > 0) {
+    const slips = slipsIn(plain)
     const faults = [...errors].map(([line, error]) => ({ line, rule: describeYamlError(error) }))
-    return { tree: undefined, faults: faults.sort((a, b) => a.line - b.line) }
+    return { tree: undefined, faults: slips.length > 0 ? slips : faults }
   }
   const walk: Walk = { lineAt, anchors: new Map(), faults: [], size: 0 }
   const tree = treeOfNode(document.contents, 1, 0, walk)
