@@ -234,6 +234,13 @@ describe('a run', () => {
     ])
   })
 
+  it('of a pull request does not follow the file itself out of the checkout', () => {
+    symlinkSync('/etc/passwd', 'link')
+    expect(problemsOfRun('plan --config link', { CI_MERGE_REQUEST_IID: '1' }, 'ci')).toEqual([
+      expect.stringContaining('link is a link that leaves the checkout'),
+    ])
+  })
+
   it.each([
     ['CRLF', (text: string) => text.replaceAll('\n', '\r\n')],
     ['CR', (text: string) => text.replaceAll('\n', '\r')],

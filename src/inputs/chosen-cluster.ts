@@ -48,6 +48,9 @@ export const openClustersFile = (wish: FileWish): ClustersFile | undefined => {
     return unusable(
       'belongs to another user, and could name commands; if you trust it, name it with --config',
     )
+  // The workflow chooses the path, but the author of a pull request could make it a link.
+  if (isForPullRequest(env) && !relative('.', path).startsWith('..') && leavesCheckout(path))
+    return unusable('is a link that leaves the checkout, which in a pull request it may not')
   let text: string
   try {
     text = readFile(path)
