@@ -75,7 +75,6 @@ it.each([
   ['--config-file=/etc/etcd.yml', 'does not accept --config-file'],
   ['--force-new-cluster=true', 'does not accept'],
   ['--discovery-password=hunter22', 'may contain a secret'],
-  ['--log-outputs=/$${{hunter22}}', 'starts an expression'],
 ])('says that no input describes %s', async (flag, gap) => {
   const found = await describeDeployed({}, (unit) => unit.replace('\nRestart=', () => ` ${flag}\nRestart=`))
   expect(found.gaps.join()).toContain(gap)

@@ -69,11 +69,6 @@ export const inputsForMembers = (
     const frequency = (value: string): number => values.filter((other) => other === value).length
     const [common] = values.toSorted((a, b) => frequency(b) - frequency(a))
     if (common === undefined) continue
-    // GitHub would evaluate it, with access to the workflow's secrets.
-    if (common.includes('${{')) {
-      gaps.push(`${input} would contain "\${{", which starts an expression in a workflow`)
-      continue
-    }
     inputs[input] = common
     const others = found
       .filter((member) => (member.inputs[input] ?? common) !== common)
