@@ -1,4 +1,4 @@
-/** What `init` reads of the repository, and writes there besides workflows: etcd-clusters.yml and its files. */
+/** What `init` reads of the repository, and writes there besides workflows: the file and the public keys. */
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path'
 import { Failure, errorSentence } from '../failure.js'
@@ -105,7 +105,7 @@ const PATHS: readonly InputName[] = ['archive', 'snapshot-download']
 const schemaAddress = ({ uses, root, configPath }: InitRequest): string => {
   const schema = 'docs/clusters.schema.json'
   if (uses.startsWith('./')) return relative(dirname(configPath), join(root, uses, schema))
-  const [, server, repository, ref] = /^(\w+:\/\/[^/]+\/)?([^/]+\/[^/@]+)[^@]*@(.+)$/.exec(uses) ?? []
+  const [, server, repository, ref] = /^(\w+:\/\/[^/]+\/)?([^/@]+\/[^/@]+)(?:\/[^@]*)?@(.+)$/.exec(uses) ?? []
   return server
     ? `${server}${repository}/raw/${ref}/${schema}`
     : `https://raw.githubusercontent.com/${repository}/${ref}/${schema}`
