@@ -121,6 +121,8 @@ const READS = [
 ]
 /** The lock, which goes with the connection, and a line in the journal for what was done. */
 const MARKS = ['writeAuditEntry', 'holdLock']
+/** What a user types is outside of every plan. */
+const USERS_OWN = ['attachEtcdctl']
 
 const SRC = new URL('../../src/', import.meta.url)
 const files = readdirSync(SRC, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.ts'))
@@ -153,7 +155,7 @@ const importsOf = (path: string): readonly string[] =>
 describe('law 11: what writes to hosts is used by executors of stages alone', () => {
   it('every function of src/host/ that runs something there is known for what it does', () => {
     const found = files.filter((path) => path.startsWith('host/')).flatMap((path) => runningIn(textOf(path)))
-    expect(found.toSorted()).toEqual([...WRITES, ...READS, ...MARKS].toSorted())
+    expect(found.toSorted()).toEqual([...WRITES, ...READS, ...MARKS, ...USERS_OWN].toSorted())
   })
 
   it('outside of src/apply/ nobody imports what writes', () => {

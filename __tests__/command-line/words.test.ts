@@ -149,3 +149,23 @@ it.each([
 ])('the value of a switch of the command is used or refused: %j', (words, read) =>
   expect(parseProgramArguments(['plan', ...words])).toMatchObject(read),
 )
+
+describe('etcdctl', () => {
+  it('takes a cluster and flags as status does, and leaves what follows -- alone', () => {
+    const line = parseProgramArguments('etcdctl production --ssh-port 2 -- get --help -- --json'.split(' '))
+    expect(line).toMatchObject({ asksFor: 'etcdctl', faults: [], json: false })
+    expect(line.passedOn).toEqual(['get', '--help', '--', '--json'])
+    expect(Object.fromEntries(line.flags)).toEqual({
+      cluster: ['production'],
+      'ssh-port': ['2'],
+      operation: ['status'],
+    })
+  })
+
+  it('has a help of its own, and refuses flags that would do nothing', () => {
+    expect(parseProgramArguments(['etcdctl', '--help'])).toMatchObject({ asksFor: 'help', about: 'etcdctl' })
+    expect(parseProgramArguments(['etcdctl', '--json', '--', 'version']).faults).toMatchObject([
+      { word: '--json' },
+    ])
+  })
+})

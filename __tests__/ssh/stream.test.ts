@@ -95,3 +95,33 @@ describe('a stdout that is handed on as it comes', () => {
     expect(failure.facts.why).toBe('it was killed by SIGKILL')
   })
 })
+
+describe('a command whose stdout and stderr are both handed on', () => {
+  const attached = (script: string, ...args: string[]) => {
+    const [stdin, stdout, stderr] = [new PassThrough(), new PassThrough(), new PassThrough()]
+    const ended = session.run({ ...asked(script, stdout), args, stdin, stderr, timeoutMs: 20_000 })
+    const next = async (stream: PassThrough): Promise<string> => String((await once(stream, 'data'))[0])
+    return { stdin, stdout, stderr, ended, next }
+  }
+
+  it('gives each line at once, on its own stream, and nothing else however long it runs', async () => {
+    const script = 'echo "$1"; read -r line; echo "$line" >&2; sleep 2; printf :1 >&2; exit 3'
+    const { stdin, stdout, stderr, ended, next } = attached(script, "it's $(here)")
+    const errors: Buffer[] = []
+    stderr.on('data', (chunk: Buffer) => errors.push(chunk))
+    expect(await next(stdout)).toBe("it's $(here)\n")
+    stdin.write('typed\n')
+    expect(await ended).toEqual({ code: 3, stdout: '', stderr: '' })
+    expect(Buffer.concat(errors).toString()).toBe('typed\n:1')
+  })
+
+  it('passes every byte both ways', async () => {
+    const bytes = Buffer.alloc(MIB, Buffer.from(Array.from({ length: 256 }, (_, byte) => byte)))
+    const { stdin, stdout, ended } = attached('exec cat')
+    const back = stdout.toArray()
+    stdin.end(bytes)
+    expect((await ended).code).toBe(0)
+    stdout.end()
+    expect(Buffer.concat((await back) as Buffer[]).equals(bytes)).toBe(true)
+  })
+})

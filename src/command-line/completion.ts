@@ -16,7 +16,7 @@ export const CLUSTER_NAMES = 'clusters'
 const ASK_FOR_NAMES = `etcd-deploy completion ${CLUSTER_NAMES} 2>/dev/null`
 
 /** The first words after which a cluster's name may stand. */
-const BEFORE_CLUSTER = OPERATION_WORDS.join(' ')
+const BEFORE_CLUSTER = [...OPERATION_WORDS, 'etcdctl'].join(' ')
 
 const HELP_WORDS = [...new Set([...COMMANDS, 'inputs', 'outputs', ...INPUT_FLAGS])].join(' ')
 
@@ -79,7 +79,7 @@ _etcd_deploy_second() {
   case $line[1] in
     completion) compadd ${SHELL_NAMES.join(' ')} ;;
     help) compadd ${HELP_WORDS} ;;
-    ${OPERATION_WORDS.join('|')}) compadd -- $(${ASK_FOR_NAMES}) ;;
+    ${BEFORE_CLUSTER.replaceAll(' ', '|')}) compadd -- $(${ASK_FOR_NAMES}) ;;
     *) _files ;;
   esac
 }

@@ -92,6 +92,7 @@ const mainHelp = (): string =>
       listedWord('init', 'looks at hosts, and writes the files that describe the cluster'),
       ...Object.entries(ENTRIES).map(([word, { does }]) => listedWord(word, does)),
       listedWord('plan', 'shows what deploy would do; likewise plan-restore and so on'),
+      listedWord('etcdctl', 'runs etcdctl against the cluster, with the words after --'),
     ],
     wrapText('CLUSTER is a name in etcd-clusters.yml. With only one there, leave it out.'),
     [
@@ -192,6 +193,19 @@ const outputsHelp = (): string =>
     [
       'Outputs, in etcd-deploy.env and the JSON report:',
       ...action.outputs.flatMap(({ name, description }) => [`  ${name}`, ...descriptionLines(description)]),
+    ],
+  )
+
+const etcdctlHelp = (): string =>
+  helpPage(
+    ['Usage: etcd-deploy etcdctl [CLUSTER] [--INPUT VALUE]... -- WORDS'],
+    wrapText(
+      'etcdctl runs etcdctl on the first member that serves, with its certificate. It takes the inputs of status, and passes input, output and exit status on. Its own failures exit with 255.',
+    ),
+    [
+      'Examples:',
+      '  etcd-deploy etcdctl -- get --prefix /a',
+      '  etcd-deploy etcdctl production -- put /a <value',
     ],
   )
 
@@ -305,6 +319,7 @@ const TOPICS: ReadonlyMap<string, () => string> = new Map([
   ['init', initHelp],
   ['inputs', inputsHelp],
   ['outputs', outputsHelp],
+  ['etcdctl', etcdctlHelp],
   ['replay', replayHelp],
   ['completion', completionHelp],
 ])

@@ -42,7 +42,7 @@ export const INIT_FLAGS = {
 } as const
 
 /** Commands that are not operations. */
-export const OTHER_WORDS = ['init', 'replay', 'completion', 'help', 'version'] as const
+export const OTHER_WORDS = ['init', 'etcdctl', 'replay', 'completion', 'help', 'version'] as const
 
 export const COMMANDS: readonly string[] = [...OPERATION_WORDS, ...OTHER_WORDS]
 
@@ -58,13 +58,15 @@ export const needsNoValue = (name: string): boolean =>
 /** A parsed command line. */
 export interface CommandLine extends GivenFlags {
   /** The command; `unknown` if the first word is not one. */
-  readonly asksFor: 'run' | 'init' | 'help' | 'version' | 'completion' | 'replay' | 'unknown'
+  readonly asksFor: 'run' | 'init' | 'etcdctl' | 'help' | 'version' | 'completion' | 'replay' | 'unknown'
   /** The command's argument (a shell, report or operation), or a suggestion for an unknown command. */
   readonly about: string
   readonly json: boolean
   readonly exitCode: boolean
   /** The value of `--results-dir`; empty if it was not given. */
   readonly resultsDir: string
+  /** The words after `--`, which are for etcdctl. Only that command has them. */
+  readonly passedOn?: readonly string[]
 }
 
 /**
@@ -73,6 +75,7 @@ export interface CommandLine extends GivenFlags {
  * A bare `--version` asks for this program's version. With a value, it is the input of that name.
  */
 export const parseProgramArguments = (words: readonly string[]): CommandLine => {
+  if (words[0] === 'etcdctl') return parseEtcdctlCommand(words.slice(1))
   const flags = new Map<string, string[]>()
   const faults: { word: string; rule: string }[] = []
   const addValue = (name: string, value: string): void => {
@@ -115,6 +118,18 @@ export const parseProgramArguments = (words: readonly string[]): CommandLine => 
   return help
     ? { flags, faults, ...options, asksFor: 'help', about: takesInputs ? first : '' }
     : { flags, faults, ...options, asksFor, about: commandArgument(asksFor, first, second) }
+}
+
+/** Parses `[CLUSTER] [flags] -- WORDS`, which follow `etcdctl`. The cluster and the flags are those of `status`. */
+const parseEtcdctlCommand = (words: readonly string[]): CommandLine => {
+  const end = words.includes('--') ? words.indexOf('--') : words.length
+  const own = words.slice(0, end)
+  const line = parseProgramArguments(['status', ...own])
+  if (line.asksFor === 'help') return { ...line, about: 'etcdctl' }
+  const unused = Object.keys(OWN_FLAGS)
+    .filter((name) => own.some((word) => word.split('=')[0] === `--${name}`))
+    .map((name) => ({ word: `--${name}`, rule: 'does nothing for etcdctl, whose own flags come after --' }))
+  return { ...line, asksFor: 'etcdctl', faults: [...line.faults, ...unused], passedOn: words.slice(end + 1) }
 }
 
 /** Checks whether the second word can be a cluster's name. An address that lost its `--hosts` is none. */

@@ -1,3 +1,4 @@
+import { PassThrough, type Readable, type Writable } from 'node:stream'
 import type { CommandResult } from '../ssh/port.js'
 import { formatDuration } from '../time/format.js'
 import { commandAt, passwordLine } from './as-member.js'
@@ -40,6 +41,45 @@ export const etcdctlAtRest = (
   database: string,
   { argv, timeoutMs }: TimedCommand,
 ): Promise<CommandResult> => runWithTimeout(site, sh['etcdctl-at-rest'], argv, timeoutMs, [database])
+
+/** The standard streams of a program. */
+export interface Streams {
+  readonly stdin: Readable
+  readonly stdout: Writable
+  readonly stderr: Writable
+}
+
+/** A limit that is never reached. timeout(1) still passes a signal on, also into a container. */
+const TEN_YEARS_MS = 10 * 365 * 86_400_000
+
+/**
+ * Runs etcdctl on a host with a user's words and streams, until it ends or the session is closed, and returns
+ * its exit status. Throws Failure if it is cut off.
+ */
+export const attachEtcdctl = async (
+  site: Site,
+  endpoints: string,
+  words: readonly string[],
+  { stdin, stdout, stderr }: Streams,
+): Promise<number> => {
+  const input = new PassThrough()
+  input.write(passwordLine(site))
+  const { code } = await site.run({
+    label: 'run etcdctl',
+    script: sh.etcdctl,
+    // `commandAt` must not see the words, because it would rewrite those of a snapshot.
+    args: [
+      formatSeconds(TEN_YEARS_MS),
+      ...commandAt(site, ['etcdctl', `--endpoints=${endpoints}`]),
+      ...words,
+    ],
+    stdin: stdin.pipe(input),
+    stdout,
+    stderr,
+    timeoutMs: 30_000,
+  })
+  return code
+}
 
 /** Runs etcdctl or etcdutl as `commandAt` rewrites it, through a script that enforces the timeout. */
 const runWithTimeout = async (

@@ -8,6 +8,7 @@ import { withClientFiles } from '../host/as-member.js'
 import { etcdLoginOf } from '../inputs/etcd-login.js'
 import { obtainArchive } from '../runner/archive.js'
 import {
+  attachEtcdctlHere,
   etcdctlFromArchive,
   type EtcdTool,
   programOnPath,
@@ -24,6 +25,8 @@ import { noteCertificateDays, warnOfClientCertificate } from './verdict.js'
 export interface RunnerTools {
   /** Runs etcdctl with the client certificate and the login of the inputs. */
   readonly etcdctl: RunEtcdctl
+  /** Likewise, with a user's words and the streams of this process. Returns the exit status. */
+  readonly attach: (words: readonly string[]) => Promise<number>
   /** A private temporary folder, which is removed after the work. */
   readonly folder: string
   /** The certificate that each endpoint serves, as PEM; empty if it showed none. Never rejects. */
@@ -34,10 +37,7 @@ export interface RunnerTools {
  * Finds etcdctl, and runs `work` with it. Warns of certificates that expire soon, the client's and those that
  * the endpoints serve. Throws Failure if the runner cannot get an etcdctl.
  */
-export const withRunnerTools = async (
-  run: Run,
-  work: (tools: RunnerTools) => Promise<void>,
-): Promise<void> => {
+export const withRunnerTools = async <T>(run: Run, work: (tools: RunnerTools) => Promise<T>): Promise<T> => {
   const { desired, secrets } = run.inputs
   const program = await findTool(run, 'etcdctl')
   await mkdir(run.place.tempDir, { recursive: true })
@@ -50,16 +50,19 @@ export const withRunnerTools = async (
     warnOfClientCertificate(run)
     const client = { ca: desired.certificates.caPem, cert: secrets.clientCert, key: secrets.clientKey }
     const served = Promise.all(desired.endpoints.map((endpoint) => certificateAtEndpoint(endpoint, client)))
-    await withSecretFile(secrets.clientKey, run.place.tempDir, (keyFile) => {
+    const result = await withSecretFile(secrets.clientKey, run.place.tempDir, (keyFile) => {
       const files = { ca: caFile, certificate: secrets.clientCert && certFile, key: keyFile }
       const etcdctl: RunEtcdctl = ([, ...words], timeoutMs) =>
         runEtcdctlHere(withClientFiles([program, ...words], files), timeoutMs, etcdLoginOf(run.inputs))
-      return work({ etcdctl, folder, served })
+      const attach: RunnerTools['attach'] = (words) =>
+        attachEtcdctlHere(withClientFiles([program, ...words], files), etcdLoginOf(run.inputs), run.signal)
+      return work({ etcdctl, attach, folder, served })
     })
     noteCertificateDays(
       run,
       (await served).map((certificate) => ({ certificate, ca: client.ca })),
     )
+    return result
   } finally {
     await rm(folder, { recursive: true, force: true })
   }

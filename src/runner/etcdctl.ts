@@ -1,6 +1,8 @@
 import type * as Exec from '@actions/exec'
+import { spawn } from 'node:child_process'
 import { constants } from 'node:fs'
 import { access, stat, mkdir } from 'node:fs/promises'
+import { constants as system } from 'node:os'
 import { delimiter, isAbsolute, join } from 'node:path'
 import type { EtcdLogin } from '../cluster/access.js'
 import type { EtcdctlResult } from '../etcd/etcdctl.js'
@@ -51,10 +53,7 @@ export const runEtcdctlHere = async (
   const { exitCode, stdout, stderr } = await getExecOutput('timeout', [...limit, ...argv], {
     silent: true,
     ignoreReturnCode: true,
-    env: {
-      ...childEnvironment(process.env),
-      ...(login && { ETCDCTL_USER: login.user, ETCDCTL_PASSWORD: login.password() }),
-    },
+    env: etcdctlEnvironment(login),
   }).catch((cause: unknown) => {
     throw new Failure({ what: `cannot run ${program} on the runner`, why: messageOfThrown(cause), cause })
   })
@@ -66,6 +65,31 @@ export const runEtcdctlHere = async (
   if (killed) throw unfinishedFailure(argv, 'it was killed')
   return { code: exitCode, stdout, stderr }
 }
+
+/** Returns the whole environment of etcdctl on the runner. */
+const etcdctlEnvironment = (login: EtcdLogin | undefined): Record<string, string> => ({
+  ...childEnvironment(process.env),
+  ...(login && { ETCDCTL_USER: login.user, ETCDCTL_PASSWORD: login.password() }),
+})
+
+/**
+ * Runs etcdctl with the standard streams of this process, until it ends or `signal` is aborted. Returns its
+ * exit status as a shell would. Throws Failure if it cannot be started.
+ */
+export const attachEtcdctlHere = (
+  [program = '', ...words]: readonly string[],
+  login: EtcdLogin | undefined,
+  signal: AbortSignal,
+): Promise<number> =>
+  new Promise((resolve, reject) => {
+    signal.throwIfAborted()
+    const child = spawn(program, words, { stdio: 'inherit', env: etcdctlEnvironment(login) })
+    signal.addEventListener('abort', () => child.kill(), { once: true })
+    child.once('exit', (code, name) => resolve(code ?? 128 + system.signals[name!]))
+    child.once('error', (cause) =>
+      reject(new Failure({ what: `cannot run ${program}`, why: cause.message, cause })),
+    )
+  })
 
 /** Returns the Failure for an etcdctl call that timed out or was killed. */
 const unfinishedFailure = (argv: readonly string[], why: string): Failure =>

@@ -58,7 +58,7 @@ export const unknownOutcomeFailure = (
 
 /**
  * Starts a command on a host, after waiting for a free session if necessary. The host ends it soon after
- * `timeoutMs`, unless `kind` is `lines`, which is for commands that run until released. Rejects with Failure,
+ * `timeoutMs`, unless `kind` is `lines` or `live`, which run until they are released. Rejects with Failure,
  * whose state is "not started" only if that is certain.
  */
 export const startRemoteCommand = async (
@@ -68,8 +68,7 @@ export const startRemoteCommand = async (
 ): Promise<Execution> => {
   const { pool, sudo } = context
   const mark = newOutputDelimiter()
-  // A held command has no limit.
-  const limit = kind === 'lines' ? {} : { limitMs: command.timeoutMs }
+  const limit = kind === 'lines' || kind === 'live' ? {} : { limitMs: command.timeoutMs }
   const line = commandLine(command, { sudo, mark, kind, ...limit })
   const notStarted = (why: string, next = NEXT): Failure =>
     new Failure({
@@ -189,8 +188,12 @@ export type Exchange =
  * or the connection is lost.
  */
 export const tryRemoteCommand = async (context: ExecContext, command: Command): Promise<Exchange> => {
-  const { mostBytes = MAX_BYTES, stdout: sink, timeoutMs } = command
-  const execution = await startRemoteCommand(context, command, sink ? 'stream' : 'answer')
+  const { mostBytes = MAX_BYTES, stdout: sink, stderr: errorSink, timeoutMs } = command
+  const execution = await startRemoteCommand(
+    context,
+    command,
+    errorSink ? 'live' : sink ? 'stream' : 'answer',
+  )
   const { channel } = execution
   const texts: Partial<Record<'stdout' | 'stderr', Buffer>> = {}
   // The text of stdout ends with the status, and that of stderr with a dot (see shell.ts).
@@ -198,10 +201,16 @@ export const tryRemoteCommand = async (context: ExecContext, command: Command): 
   const stdout = sink
     ? streamReader(execution.mark, writerTo(execution, sink), answered)
     : frameReader(execution.mark, mostBytes + STATUS_BYTES, answered)
-  const stderr = frameReader(execution.mark, MAX_BYTES + STATUS_BYTES, (text) => (texts.stderr ??= text))
+  const stderr = errorSink
+    ? streamReader(
+        execution.mark,
+        (bytes) => void errorSink.write(bytes),
+        () => (texts.stderr = Buffer.from('.')),
+      )
+    : frameReader(execution.mark, MAX_BYTES + STATUS_BYTES, (text) => (texts.stderr ??= text))
   let deadline: NodeJS.Timeout | undefined
   const waited = await new Promise<WaitOutcome>((resolve, reject) => {
-    deadline = setTimeout(() => resolve({ kind: 'late' }), timeoutMs)
+    if (!errorSink) deadline = setTimeout(() => resolve({ kind: 'late' }), timeoutMs)
     const checkFrames = (): void => {
       if (texts.stdout && texts.stderr) resolve({ kind: 'whole' })
       else if (hasReaderGivenUp(stdout) || hasReaderGivenUp(stderr)) resolve({ kind: 'broken' })

@@ -128,10 +128,19 @@ export const frameReader = (mark: Mark, maxBytes: number, onFrame: (text: Buffer
 /** The maximum length of the colon and exit status that follow a script's output. */
 export const STATUS_BYTES = 4
 
+/** Returns the offset from which bytes may be the start of `:STATUS MARK`; their length if there is none. */
+const startOfPossibleEnd = (bytes: Buffer, mark: Mark): number => {
+  const from = Math.max(0, bytes.length - mark.text.length - STATUS_BYTES)
+  const tail = bytes.toString('latin1', from)
+  const colon = tail.lastIndexOf(':')
+  // A status is decimal, and a mark hexadecimal.
+  return colon >= 0 && /^[\da-f]*$/.test(tail.slice(colon + 1)) ? from + colon : bytes.length
+}
+
 /**
  * Creates a reader for a stdout that is too large to collect: `MARK * MARK TEXT:STATUS MARK`. `onText` gets
- * the text as it arrives, and `onStatus` the colon and status. Foreign output inside the text is not
- * detected.
+ * the text as it arrives, and `onStatus` the colon and status. `:MARK` without a status is only a sign of
+ * life, and is dropped. Foreign output inside the text is not detected.
  */
 export const streamReader = (
   mark: Mark,
@@ -156,13 +165,16 @@ export const streamReader = (
     else if (noiseBytes > MAX_NOISE) state = 'too-much'
   }
   const passText = (): void => {
-    const endAt = held.indexOf(end)
-    const sure = endAt < 0 ? held.length - end.length - STATUS_BYTES : held.lastIndexOf(':', endAt)
-    if (sure > 0) onText(held.subarray(0, sure))
-    if (endAt < 0) held = held.subarray(Math.max(0, sure))
-    else {
+    while (state === 'within') {
+      const endAt = held.indexOf(end)
+      const sure = endAt < 0 ? startOfPossibleEnd(held, mark) : Math.max(0, held.lastIndexOf(':', endAt))
+      if (sure > 0) onText(held.subarray(0, sure))
+      const status = held.subarray(sure, endAt)
+      held = held.subarray(endAt < 0 ? sure : endAt + end.length)
+      if (endAt < 0) return
+      if (status.toString('latin1') === ':') continue
       state = 'whole'
-      onStatus(held.subarray(Math.max(0, sure), endAt))
+      onStatus(status)
     }
   }
   return {

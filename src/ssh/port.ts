@@ -29,6 +29,11 @@ export interface Command {
    * command.
    */
   readonly stdout?: Writable
+  /**
+   * Likewise for stderr, together with `stdout`. The command then runs for as long as it likes, and
+   * `timeoutMs` only limits its start. The host sends it TERM within a second once its session is closed.
+   */
+  readonly stderr?: Writable
 }
 
 /** The result of a command that ran to its end. */

@@ -55,10 +55,30 @@ const LINES =
   `${UNPACK}{ ${SCRIPT} 2>&1 3>&-; printf "%s=%s" $_m $?; } | ` +
   'while IFS= read -r _l || [ "$_l" ]; do printf "%s %s %s%s%s" $_m ${#_l} $_m "$_l" $_m; done'
 
-/** The form in which a command's output comes back. */
-export type FrameKind = 'answer' | 'stream' | 'lines'
+/**
+ * Passes on stdout and stderr as they are printed, each like a STREAM. sshd tells a command nothing when its
+ * client has left, so a second process writes `:MARK` to stderr every second, and ends the script when that
+ * fails. The script must `exec` its program. This code has characters that a login shell would read, so it is
+ * packed like a script, and gets the real one as its first argument.
+ */
+const ATTENDANT = `_c=$1; shift
+printf "%s * %s" $_m $_m; printf "%s * %s" $_m $_m >&2
+exec 3<&0
+(eval "$_c") <&3 3<&- & _p=$!
+(trap "" PIPE; while sleep 1 2>&-; do printf :%s $_m >&2 || { kill $_p; exit; }; done) >/dev/null 3<&- & _w=$!
+wait $_p 2>/dev/null; _r=$?
+kill $_w 2>/dev/null
+printf :%s%s $_r $_m; printf :%s%s $_r $_m >&2`
 
-export const BOOT: Readonly<Record<FrameKind, string>> = { answer: ANSWER, stream: STREAM, lines: LINES }
+/** The form in which a command's output comes back. */
+export type FrameKind = 'answer' | 'stream' | 'lines' | 'live'
+
+export const BOOT: Readonly<Record<FrameKind, string>> = {
+  answer: ANSWER,
+  stream: STREAM,
+  lines: LINES,
+  live: `${UNPACK}eval "$_c"`,
+}
 
 /** Longest piece of encoded words, in characters. */
 const MAX_PIECE_LENGTH = 900
@@ -155,7 +175,8 @@ export const commandLine = (
   command: Pick<Command, 'label' | 'script' | 'args'>,
   { sudo, mark, kind, limitMs }: LineOptions,
 ): string => {
-  const packed = packShellWords([command.script, ...(command.args ?? [])].map(quote).join(' '))
+  const scripts = kind === 'live' ? [ATTENDANT, command.script] : [command.script]
+  const packed = packShellWords([...scripts, ...(command.args ?? [])].map(quote).join(' '))
   const words = [BOOT[kind], processName(command.label), ...mark.halves, ...packed]
   const environment = Object.entries(ENVIRONMENT).map(([name, value]) => `${name}=${value}`)
   const limit =

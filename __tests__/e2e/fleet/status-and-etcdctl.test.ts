@@ -3,8 +3,10 @@ import { run, type RunResult } from '../../../lab/runner.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { endpointInputs } from '../support/endpoints.js'
 import { kindsOf, reportOf } from '../support/findings.js'
+import { inShell } from '../support/in-shell.js'
 import { VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
+import { etcdctl } from '../support/roll-faults.js'
 import { passed, shownLog } from '../support/shape.js'
 
 const QUOTA = 3 * 2 ** 30
@@ -66,5 +68,64 @@ describe('status', () => {
     expect(kindsOf(result)).toContain('down')
     expect(result.failure).toMatch(/he cluster is not healthy: /)
     expect(membersIn(result).map(({ health }) => health)).toEqual(['down', 'ok', 'ok'])
+  })
+})
+
+describe('etcdctl', () => {
+  const CTL = 'etcd-deploy etcdctl --'
+  const typed = async (lines: string, more: Readonly<Record<string, string>> = {}) =>
+    inShell(await at.inputs(VERSION, more), lines)
+  const watchers = async (): Promise<string> =>
+    (await at.onAll("grep -las 'watch.[q]uiet' /proc/[0-9]*/cmdline || true")).join('')
+
+  test('passes words, bytes and the exit status unchanged', async () => {
+    const result = await typed(String.raw`key="it's \$(a) ä;!"; head -c 300000 /dev/urandom >value
+      ${CTL} put "$key" <value
+      { cat value; echo; } >expected
+      ${CTL} get "$key" --print-value-only | cmp - expected
+      ${CTL} get`)
+    expect(result).toMatchObject({ code: 128, stdout: 'OK\n' })
+    expect(result.stderr).toMatch(/^Error: get command needs one argument/m)
+  })
+
+  test('watch shows an event at once, and SIGINT ends it on the host too', async () => {
+    const result = typed(`set -m; ${CTL} watch quiet --rev 1 >seen & pid=$!
+      until grep -qx first seen; do kill -0 $pid; sleep 0.2; done
+      kill -INT $pid; wait $pid`)
+    await expect.poll(watchers, { timeout: 60_000, interval: 500 }).not.toBe('')
+    await at.lab.on(1, `${etcdctl(at.lab, 1)} put quiet first`)
+    expect((await result).code).toBe(130)
+    await expect.poll(watchers, { timeout: 20_000 }).toBe('')
+  })
+
+  test('runs nothing against another cluster than the expected one', async () => {
+    const result = await typed(`${CTL} put wrong cluster`, { 'expect-cluster-id': 'abc' })
+    expect(result).toMatchObject({ code: 255, stdout: '' })
+    expect(result.stderr).toContain('expect-cluster-id is abc')
+    expect(await at.lab.on(1, `${etcdctl(at.lab, 1)} get wrong`)).toBe('')
+  })
+
+  test('runs on this machine with endpoints', async () => {
+    const result = await inShell(await endpointInputs(at, VERSION), `echo here | ${CTL} put from`)
+    expect(result).toMatchObject({ code: 0, stdout: 'OK\n' })
+  })
+
+  test('takes the next member if one is down, and logs in without a password in any argument list', async () => {
+    const [ctl, password] = [etcdctl(at.lab, 2), 'the-password-of-root']
+    await at.lab.on(
+      2,
+      `${ctl} user add root:${password}; ${ctl} user grant-role root root; ${ctl} auth enable`,
+    )
+    await at.lab.on(1, 'systemctl stop etcd')
+    const login = { 'etcd-user': 'root', 'etcd-password': password }
+    const result = await typed(
+      `echo value | ${CTL} put secret
+      ${CTL} lock a -- sh -c 'cat /proc/[0-9]*/cmdline 2>/dev/null; true'`,
+      login,
+    )
+    expect(result.code).toBe(0)
+    expect(result.stdout).toMatch(/^OK\n[^]*etcdctl\0--endpoints/)
+    expect(result.stdout).not.toContain(password)
+    expect(result.stderr).toContain(`${at.name(1)} cannot serve, so etcdctl runs on ${at.name(2)}`)
   })
 })

@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest'
+import { readEtcdctlCall } from '../../src/etcd/etcdctl-call.js'
+
+it.each([
+  [['get', '--prefix', ''], undefined, ['get', '--prefix', '']],
+  [['--endpoints=https://a:2379', 'defrag'], 'https://a:2379', ['defrag']],
+  [['defrag', '--endpoints', 'a,b', '--endpoints=c'], 'a,b,c', ['defrag']],
+  [['put', '--', '--user', '--endpoints=a'], undefined, ['put', '--', '--user', '--endpoints=a']],
+  [['user', 'add', 'app', '--no-password'], undefined, ['user', 'add', 'app', '--no-password']],
+])('%j', (typed, endpoints, words) => expect(readEtcdctlCall(typed)).toEqual({ endpoints, words }))
+
+it.each([
+  [[], 'etcd-deploy etcdctl -- member list'],
+  [['get', 'a', '--user=root:hunter2'], '--etcd-user NAME --etcd-password @FILE'],
+  [['--password', 'hunter2'], '--etcd-user NAME --etcd-password @FILE'],
+  [['defrag', '--endpoints='], '--endpoints has no value'],
+  [['defrag', '--endpoints'], '--endpoints has no value'],
+])('refuses %j', (typed, said) => {
+  expect(() => readEtcdctlCall(typed)).toThrow(said)
+  expect(() => readEtcdctlCall(typed)).not.toThrow('hunter2')
+})

@@ -1,0 +1,88 @@
+/** The command `etcdctl`. Standard output belongs to etcdctl alone, and no results are written. */
+import { constants } from 'node:os'
+import { flushStreams, openCi } from '../ci/open.js'
+import { isInCi } from '../ci/port.js'
+import type { CommandLine } from '../command-line/words.js'
+import { readEtcdctlCall } from '../etcd/etcdctl-call.js'
+import { failureFacts, failureText } from '../failure.js'
+import { readInputs } from '../inputs/read.js'
+import { secretTexts } from '../inputs/secrets.js'
+import { collectInputTexts, readTextFile, userKnownHosts } from '../inputs/source.js'
+import { BY_VARIABLE, inputFailure } from '../inputs/table.js'
+import { detectPlace } from '../place.js'
+import { makeSecretRegistry } from '../report/redact.js'
+import { runUsersEtcdctl } from '../run/etcdctl.js'
+import { type NewRun, newRun } from '../run/run.js'
+import { waitAtMost } from '../time/abort.js'
+
+/** The exit status if this program fails, as with ssh. etcdctl's own go from 1 to 6, and 128. */
+const OWN_FAILURE = 255
+
+/** The time for closing connections and deleting temporary files after a signal. */
+const WIND_UP_MS = 2000
+
+/** Runs etcdctl against the cluster, and ends the process with its exit status. */
+export const etcdctlCommand = async (commandLine: CommandLine): Promise<void> => {
+  const { env, stdout, stderr } = process
+  const keeper = makeSecretRegistry()
+  const log = await openCi('command-line', {
+    redact: keeper.redact,
+    env,
+    stdout: stderr,
+    stderr,
+    folder: undefined,
+  })
+  const controller = new AbortController()
+  const interrupted = new Promise<number>((resolve) => {
+    const stop = (name: 'SIGINT' | 'SIGTERM' | 'SIGHUP' | 'SIGPIPE'): void => {
+      resolve(128 + constants.signals[name])
+      controller.abort()
+    }
+    for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(name, () => stop(name))
+    // As with `| head`.
+    for (const stream of [stdout, stderr]) stream.on('error', () => stop('SIGPIPE'))
+  })
+  const { signal } = controller
+  // A line of progress would stay between etcdctl's own.
+  const ci = { ...log, progress: () => undefined }
+  const work = connectAndRun(commandLine, {
+    ci,
+    signal,
+    abort: () => controller.abort(),
+    keepSecret: keeper.keep,
+  }).catch((error: unknown) => {
+    if (!signal.aborted) ci.fail(failureText(failureFacts(error)))
+    return OWN_FAILURE
+  })
+  const code = await Promise.race([interrupted, work])
+  // A slow reader, such as a pager, gets all the output.
+  if (signal.aborted) await waitAtMost(work, WIND_UP_MS)
+  else await Promise.race([interrupted, flushStreams([stdout, stderr], 2 ** 31 - 1)])
+  process.exit(code)
+}
+
+/** Reads the inputs as `status` does, and returns etcdctl's exit status. Throws Failure. */
+const connectAndRun = async (
+  commandLine: CommandLine,
+  around: Pick<NewRun, 'ci' | 'signal' | 'abort' | 'keepSecret'>,
+): Promise<number> => {
+  const { env } = process
+  const { ci, keepSecret } = around
+  const startedAt = new Date()
+  const call = readEtcdctlCall(commandLine.passedOn ?? [])
+  const source = collectInputTexts({
+    env,
+    commandLine,
+    plugin: false,
+    readFile: readTextFile,
+    where: isInCi(env) ? 'ci' : 'terminal',
+    fallbacks: { 'ssh-known-hosts': () => userKnownHosts(env, readTextFile) },
+  })
+  secretTexts(source.read).forEach(keepSecret)
+  for (const warning of source.warnings) ci.warning(warning)
+  if (source.file && !source.cluster) throw inputFailure(source.problems)
+  const inputs = readInputs(source.read, env, startedAt, { ...source, secrets: BY_VARIABLE })
+  for (const warning of inputs.warnings) ci.warning(warning)
+  const run = newRun({ ...around, inputs, place: detectPlace('command-line', env), startedAt })
+  return runUsersEtcdctl(run, call, process)
+}
