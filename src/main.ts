@@ -19,6 +19,8 @@ import { publishOutcome, limitAnnotations } from './run/finish.js'
 import { performOperation } from './run/operations.js'
 import { newRun, outcomeOf, type Run } from './run/run.js'
 import { PARTIAL } from './runner/archive.js'
+import type { Keyring } from './ssh/keyring.js'
+import { readWithFoundKeys } from './terminal/found-inputs.js'
 import { visible } from './text.js'
 
 /** The exit status for invalid inputs. On GitHub an action ends only with 0 or 1. */
@@ -128,19 +130,30 @@ const openJob = async (commandLine: CommandLine) => {
  * stale runner files. Any error is returned as `failure`. `run` is undefined if inputs were invalid.
  */
 const runOperation = async (job: Job) => {
-  const { system, place, startedAt, ci, keepSecret } = job
+  const { system, place, startedAt, ci, keepSecret, source } = job
   let run: Run | undefined
   const cancellation = watchSignals(process, {
     say: (line) => ci.info(line),
     doing: () => (run ? run.live.doing() || `the work ${run.progress.at}` : ''),
   })
   const { signal, abort } = cancellation
+  const start = (inputs: Inputs, log = ci): Run =>
+    (run = newRun({ ci: log, inputs, place, startedAt, signal, abort, keepSecret }))
+  const perform = async (): Promise<void> => {
+    const clusterName = source.cluster?.name
+    if (clusterName === undefined || isInCi(process.env)) {
+      const inputs = readJobInputs(job)
+      return performOperation(start(inputs), inputs.desired)
+    }
+    const parse = (found: Job['source'], keyring?: Keyring) =>
+      readJobInputs({ ...job, source: found }, keyring)
+    const { inputs, log } = await readWithFoundKeys({ ...job, signal, parse })
+    return performOperation(start(inputs, log), inputs.desired)
+  }
   let failure: unknown
   try {
     if (system !== 'github') await removeStaleRunnerFiles(place, startedAt)
-    const inputs = readJobInputs(job)
-    run = newRun({ ci, inputs, place, startedAt, signal, abort, keepSecret })
-    await Promise.race([performOperation(run, inputs.desired), cancellation.overdue])
+    await Promise.race([perform(), cancellation.overdue])
   } catch (error) {
     failure = signal.aborted ? abortedRunFailure(signal, error, run?.progress) : error
     if (!isExpectedError(error) && error instanceof Error) ci.info(error.stack ?? '')
@@ -149,16 +162,18 @@ const runOperation = async (job: Job) => {
 }
 
 /** Parses the inputs, and logs warnings and any fallback known_hosts. Throws Failure with all problems. */
-const readJobInputs = ({ system, source, startedAt, ci }: Job): Inputs => {
+const readJobInputs = ({ system, source, startedAt, ci }: Job, keyring?: Keyring): Inputs => {
   if (system !== 'github') for (const warning of source.warnings) ci.warning(warning)
   // Without its cluster, every input that the file was to give would be reported as missing.
   if (source.file && !source.cluster) throw inputFailure(source.problems)
   const inputs = readInputs(source.read, process.env, startedAt, {
     ...source,
+    keyring,
     secrets: system === 'github' ? BY_WORKFLOW : BY_VARIABLE,
   })
   const knownHosts = source.from['ssh-known-hosts']
-  if (knownHosts && source.read('hosts') !== '') ci.info(`Host keys are checked against ${knownHosts}.`)
+  if (knownHosts && !keyring && source.read('hosts') !== '')
+    ci.info(`Host keys are checked against ${knownHosts}.`)
   for (const warning of inputs.warnings) ci.warning(warning)
   return inputs
 }

@@ -212,6 +212,9 @@ export interface RollSettings {
   readonly afterMember: string
 }
 
+/** `snapshot-keep` has no default as an input, because the hosts may have recorded an earlier value. */
+export const DEFAULT_KEEP = 5
+
 export interface SnapshotPolicy {
   /** `auto`: before a roll that changes the version. `always`: before every roll. */
   readonly when: 'auto' | 'always' | 'never'

@@ -69,7 +69,11 @@ const surveyAndWriteFiles = async (request: InitRequest, around: Surroundings): 
   const keys = keyFiles(request, survey, keyType)
   writeNewFiles([...toCommit, ...keys], config)
   const hosts = inputs.desired.members.map(({ address }) => address)
-  writeKeyNote({ hosts, folder: request.keysDir, files: request.inputFiles }, env, dialog.print)
+  writeKeyNote(
+    { hosts, user: request.given['ssh-user'], folder: request.keysDir, files: request.inputFiles },
+    env,
+    dialog.print,
+  )
   return [
     '',
     ...firstRunLines(survey),

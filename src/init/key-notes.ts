@@ -25,6 +25,8 @@ export type NotedInput = (typeof NOTED_INPUTS)[number]
 export interface KeyNote {
   /** The addresses of the members at the time of `init`. */
   readonly hosts: readonly string[]
+  /** The `ssh-user` that `init` logged in as. */
+  readonly user?: string | undefined
   /** The folder that `init` wrote keys to. */
   readonly folder: string
   /** The person's own files, which `init` read and did not copy. */
@@ -40,14 +42,19 @@ export const keyNotesFolder = (env: NodeJS.ProcessEnv): string =>
  * because workflows do not need it.
  */
 export const writeKeyNote = (
-  { hosts, folder, files }: KeyNote,
+  { hosts, user, folder, files }: KeyNote,
   env: NodeJS.ProcessEnv,
   print: (line: string) => void,
 ): void => {
   const notes = keyNotesFolder(env)
   let path = join(notes, `${hosts[0]}.json`)
   for (let number = 2; isTaken(path); number++) path = join(notes, `${hosts[0]}-${number}.json`)
-  const note = { hosts, folder, files: Object.fromEntries(NOTED_INPUTS.map((name) => [name, files[name]])) }
+  const note = {
+    hosts,
+    user,
+    folder,
+    files: Object.fromEntries(NOTED_INPUTS.map((name) => [name, files[name]])),
+  }
   try {
     mkdirSync(notes, { recursive: true, mode: 0o700 })
     writeFileSync(path, `${JSON.stringify(note, undefined, 2)}\n`, { flag: 'wx', mode: 0o600 })

@@ -1,4 +1,5 @@
 import {
+  DEFAULT_KEEP,
   type DefragPolicy,
   type ForceNewCluster,
   type HealthPolicy,
@@ -18,6 +19,7 @@ import {
 import { withoutEndingSlashes, type GivenPlaces } from '../cluster/places.js'
 import type { Authority } from '../pki/authority.js'
 import type { Issuer } from '../pki/issuer.js'
+import type { Keyring } from '../ssh/keyring.js'
 import { checkCaNames, readCertificateInputs, type WorkspaceEnvironment } from './certificates.js'
 import { readEtcdUser } from './etcd-login.js'
 import { readEtcdInputs, readPorts, readRelease } from './etcd.js'
@@ -142,9 +144,6 @@ export const readRollSettings = (form: Form): RollSettings | undefined => {
   return { ...settings, maxWriteGapMs: maxWriteGap === 'none' ? undefined : maxWriteGap }
 }
 
-/** `snapshot-keep` has no default as an input, because the hosts may have recorded an earlier value. */
-const DEFAULT_KEEP = 5
-
 /**
  * Reads when snapshots are taken, where they go, how they are checked and encrypted, and how many are kept.
  * Returns undefined if an input is malformed.
@@ -241,6 +240,8 @@ export interface Inputs {
   readonly desired: Desired
   readonly givenPlaces: GivenPlaces
   readonly secrets: Secrets
+  /** The SSH keys that were found on a person's own machine; absent if none were looked for. */
+  readonly keyring?: Keyring
   /** Command lines for the runner, which are in no plan and in no report. */
   readonly commands: Commands
   /** The CA with its key. Absent if `ca-key` is not set. */
@@ -272,6 +273,8 @@ export interface InputOrigins {
   readonly from?: Readonly<Partial<Record<string, string>>>
   /** The variables that inputs were taken from, by the inputs' names. */
   readonly variables?: Readonly<Partial<Record<string, string>>>
+  /** The SSH keys that were found. Whoever looked for them has reported it if there are none. */
+  readonly keyring?: Keyring | undefined
   /** The inputs that a flag or a file gives without any text. */
   readonly empty?: Source['empty']
   /** The places of the inputs that came from etcd-clusters.yml. */
@@ -328,7 +331,7 @@ const readSshAccess = (form: Form, defaults: SshDefaults, needs: SshNeeds, now: 
  * Reads the inputs into `Desired`, which is undefined if a needed one is invalid. Returns the credentials and
  * the SSH proxy command separately. Problems are reported in the order of reading.
  */
-export const readDesired = (form: Form, env: RunnerEnvironment, now: Date) => {
+export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKeyring = false) => {
   const word = form.ask('operation', oneOf(OPERATION_WORDS))
   const asked = word && operationAndMode(word, form.isSet('restore-keys'))
   reportEmptySafetyFlags(form, asked)
@@ -341,7 +344,7 @@ export const readDesired = (form: Form, env: RunnerEnvironment, now: Date) => {
   checkHostsOrEndpoints(form, asked)
   const viaSsh = form.text('hosts') !== ''
   const targets = (hosts ? stayingAndLeavingMembers(hosts) : []).map((member) => member.ssh)
-  const sshNeeds = { needed: viaSsh, targets, agent: env.SSH_AUTH_SOCK }
+  const sshNeeds = { needed: viaSsh, targets, agent: env.SSH_AUTH_SOCK, hasKeyring }
   const { ssh, sshProxy } = readSshAccess(form, sshDefaults, sshNeeds, now)
   const hasHttps = (endpoints ?? []).some((url) => url.startsWith('https:'))
   const tlsEndpoints = operationNeeds(asked)?.endpoints === true && !viaSsh && hasHttps
@@ -396,13 +399,14 @@ export const readInputs = (
     secrets,
     from = {},
     variables = {},
+    keyring,
     empty,
     origins = {},
     given = [],
   }: InputOrigins = {},
 ): Inputs => {
   const form = openForm(read, secrets, empty, Object.keys(origins))
-  const { desired, sshProxy, authority, issuer, client } = readDesired(form, env, now)
+  const { desired, sshProxy, authority, issuer, client } = readDesired(form, env, now, keyring !== undefined)
   const problems = [...handedOver, ...form.problems]
   if (desired === undefined || problems.length > 0) {
     throw inputFailure(
@@ -425,6 +429,7 @@ export const readInputs = (
     givenPlaces: Object.freeze(givenPlaces(form, desired)),
     secrets: gatherSecrets(form.text, client),
     commands: Object.freeze({ sshProxy, caSign: form.text('ca-sign-command').trim() }),
+    ...(keyring && { keyring }),
     ...(authority === undefined ? {} : { authority }),
     ...(issuer === undefined ? {} : { issuer }),
     ...(Object.keys({ ...variables, ...origins }).length > 0 && {

@@ -73,6 +73,8 @@ export interface SshNeeds {
   readonly targets: readonly SshTarget[]
   /** SSH_AUTH_SOCK of the runner. */
   readonly agent: string | undefined
+  /** True if keys were looked for on this machine, so that neither a key nor an agent is needed. */
+  readonly hasKeyring?: boolean
 }
 
 /** Reads `ssh-user` and `ssh-port`, which apply to every login that does not name its own. */
@@ -112,11 +114,11 @@ const reportRepeatedJumpHost = (form: Form, jumps: readonly SshTarget[]): void =
 }
 
 /** Reports an `ssh-private-key` that is unusable, or that is needed and missing without an agent. */
-const checkLoginKey = (form: Form, { needed, agent }: SshNeeds): void => {
+const checkLoginKey = (form: Form, { needed, agent, hasKeyring }: SshNeeds): void => {
   const text = form.text('ssh-private-key')
   const example = form.secrets.example('ssh-private-key')
   if (text === '') {
-    if (!needed || (agent !== undefined && agent !== '')) return
+    if (!needed || hasKeyring || (agent !== undefined && agent !== '')) return
     form.fault(
       'ssh-private-key',
       emptySecretFault(

@@ -177,12 +177,13 @@ const closeSessions = async (sessions: readonly HostSession[]): Promise<void> =>
 }
 
 /** Returns how to log in: credentials, host key policy, jump hosts, proxy, and the query for the unit. */
-const sshOptions = ({ ci, inputs: { desired, secrets, commands }, place }: Run): OpenOptions => ({
+const sshOptions = ({ ci, inputs: { desired, secrets, commands, keyring }, place }: Run): OpenOptions => ({
   auth: {
     privateKey: secrets.sshPrivateKey,
     passphrase: secrets.sshPassphrase,
     certificate: secrets.sshCertificate,
     agentSocket: place.agentSocket,
+    keyring,
   },
   knownHosts: desired.ssh.knownHosts,
   hostKeyChecking: desired.ssh.hostKeyChecking,

@@ -1,5 +1,6 @@
 import { connect } from 'node:net'
 import type { ParsedKey, BaseAgent, Client } from 'ssh2'
+import type { HostIdentities, Identity, Keyring } from './keyring.js'
 import { keyParser, protocolUtils, ssh2 } from './library.js'
 import type { UsableKey } from './private-key.js'
 import {
@@ -80,12 +81,15 @@ export interface Credentials {
   readonly certificate?: SshCertificate | undefined
   /** Path of an ssh-agent's socket. */
   readonly agentSocket?: string | undefined
+  /** Replaces all of these for the hosts that it has identities for. */
+  readonly keyring?: Keyring | undefined
+  /** What the keyring has for the host of one connection. */
+  readonly found?: HostIdentities
 }
 
 /** A certificate, and the function that signs with its key. */
-export interface CertifiedKey {
+export interface CertifiedKey extends Identity {
   readonly certificate: SshCertificate
-  readonly sign: (data: Buffer) => Promise<Buffer>
 }
 
 /**
@@ -98,7 +102,10 @@ export const certifiedKeys = async ({
   certificate,
   agentSocket,
 }: Credentials): Promise<readonly CertifiedKey[]> => {
-  if (key) return certificate ? [{ certificate, sign: (data) => signWithKey(key.key, data) }] : []
+  if (key)
+    return certificate
+      ? [{ publicKey: certificate.key, certificate, sign: (data) => signWithKey(key.key, data) }]
+      : []
   if (agentSocket === undefined) return []
   const identities = await agentIdentities(agentSocket)
   const now = new Date()
@@ -108,59 +115,63 @@ export const certifiedKeys = async ({
     : held.filter((one) => whySshCertificateUnusable(one, now) === undefined)
   return candidates.flatMap((one) => {
     const blob = [one.blob, one.key].find((bytes) => identities.some((identity) => identity.equals(bytes)))
-    return blob ? [{ certificate: one, sign: (data) => signByAgent(agentSocket, one.key, blob, data) }] : []
+    return blob
+      ? [
+          {
+            publicKey: one.key,
+            certificate: one,
+            sign: (data) => signByAgent(agentSocket, one.key, blob, data),
+          },
+        ]
+      : []
   })
 }
 
 /** Signs with a key in memory, with SHA-512 if it is an RSA key. */
-const signWithKey = (key: ParsedKey, data: Buffer): Promise<Buffer> => {
+export const signWithKey = (key: ParsedKey, data: Buffer): Promise<Buffer> => {
   const signature = key.sign(data, key.type === 'ssh-rsa' ? 'sha512' : undefined) as Buffer | Error
   return signature instanceof Error ? Promise.reject(signature) : Promise.resolve(signature)
 }
 
-/**
- * Returns the algorithm names of a certificate and of its signatures. For a plain key both would be the same
- * (RFC 8332; PROTOCOL.certkeys).
- */
-const certificateAlgorithmNames = (
-  key: Buffer,
-): { readonly algorithm: string; readonly signature: string } => {
-  const type = keyTypeOf(key)
-  const signature = type === 'ssh-rsa' ? 'rsa-sha2-512' : type
-  return { algorithm: `${signature}-cert-v01@openssh.com`, signature }
-}
+/** Returns the name of the algorithm that a key signs with (RFC 8332). */
+const signatureAlgorithm = (key: Buffer): string =>
+  keyTypeOf(key) === 'ssh-rsa' ? 'rsa-sha2-512' : keyTypeOf(key)
+
+/** Returns an identity as ssh2 offers it. A certificate has its own algorithm name (PROTOCOL.certkeys). */
+const offeredKey = ({ publicKey, certificate }: Identity): ParsedKey =>
+  keyWithOverrides(publicKey, {
+    type: `${signatureAlgorithm(publicKey)}${certificate ? '-cert-v01@openssh.com' : ''}`,
+    blob: certificate?.blob ?? publicKey,
+  })
 
 /**
- * Creates an agent through which ssh2 logs in with certificates, which its public API cannot do. ssh2 offers
- * each certificate like any key of an agent, but would label the signature with the certificate's algorithm,
- * which no server accepts. So this agent sends the signed request itself.
+ * Creates an agent through which ssh2 logs in with identities, also with certificates, which its public API
+ * cannot do. ssh2 offers a certificate like any key of an agent, but would label the signature with the
+ * certificate's algorithm, which no server accepts. So this agent sends the signed request itself.
  */
-export const certificateAgent = (
-  find: () => Promise<readonly CertifiedKey[]>,
+export const identityAgent = (
+  find: () => Promise<readonly Identity[]>,
   client: () => Client | null,
 ): BaseAgent => {
-  let keys: readonly CertifiedKey[] = []
+  let identities: readonly Identity[] = []
   const getIdentities = (done: (error?: Error | null, keys?: ParsedKey[]) => void): void => {
     find().then(
       (found) => {
-        keys = found
-        done(
-          null,
-          found.map(({ certificate: { key, blob } }) =>
-            keyWithOverrides(key, { type: certificateAlgorithmNames(key).algorithm, blob }),
-          ),
-        )
+        identities = found
+        done(null, found.map(offeredKey))
       },
       (error: Error) => done(error),
     )
   }
   const sign = (shown: ParsedKey, data: Buffer, _: unknown, done: (error: Error) => void): void => {
-    const used = keys.find(({ certificate }) => certificate.blob.equals(shown.getPublicSSH()))
+    const used = identities.find(({ publicKey, certificate }) =>
+      (certificate?.blob ?? publicKey).equals(shown.getPublicSSH()),
+    )
     const connected = client()
-    if (!used || !connected) return done(new Error('there is no such certificate'))
+    if (!used || !connected) return done(new Error('there is no such key'))
     used
       .sign(data)
-      .then((signature) => sendSignedLoginRequest(connected, used.certificate.key, data, signature), done)
+      .then((signature) => sendSignedLoginRequest(connected, used.publicKey, data, signature), done)
   }
   return Object.assign(new (ssh2().BaseAgent as unknown as new () => BaseAgent)(), { getIdentities, sign })
 }
@@ -186,9 +197,7 @@ const sendSignedLoginRequest = (client: Client, key: Buffer, data: Buffer, signa
   const converted = protocolUtils().convertSignature(signature, keyTypeOf(key)) || signature
   const request = Buffer.concat([
     data.subarray(4 + fieldReader(data).string().length),
-    encodeSshString(
-      Buffer.concat([encodeSshString(certificateAlgorithmNames(key).signature), encodeSshString(converted)]),
-    ),
+    encodeSshString(Buffer.concat([encodeSshString(signatureAlgorithm(key)), encodeSshString(converted)])),
   ])
   const packet = write.alloc(request.length)
   packet.set(request, write.allocStart)

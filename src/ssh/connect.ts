@@ -6,6 +6,7 @@ import type { Credentials } from './agent.js'
 import { type Greeting, lacksEd25519, recordGreeting } from './connect-failure.js'
 import type { Dial } from './dial.js'
 import type { HostKeyPolicy } from './host-key.js'
+import { KeyLocked } from './keyring.js'
 import { knownHostsLine } from './known-hosts.js'
 import { CHACHA, loadCiphers, nodeSsh } from './library.js'
 import { createLoginRecorder } from './login.js'
@@ -88,19 +89,28 @@ const KEEPALIVE = { keepaliveInterval: 5000, keepaliveCountMax: 3 }
 /**
  * Connects to a host, verifies its host key, and logs in. Rejects with TroubleError. A private key without a
  * certificate is first sent with its signature straight away, which saves two round trips. If that login
- * fails, a second connection logs in step by step to learn why.
+ * fails, a second connection logs in step by step to learn why. If the host wants an encrypted key of the
+ * keyring, that is unlocked, and all begins again.
  */
 export const connect = async (request: ConnectRequest): Promise<Connection> => {
   const until = Date.now() + request.timeoutMs
+  const found = request.credentials.keyring?.(request.target)
   const { key, certificate } = request.credentials
-  if (key && !certificate) {
+  const firstKey = found ? found.likely : certificate ? undefined : key
+  if (firstKey) {
     try {
-      return await connectOnce(request, until, key)
+      return await connectOnce(request, until, firstKey)
     } catch (error) {
       if (!isLoginFailure(error)) throw error
     }
   }
-  return connectOnce(request, until)
+  try {
+    return await connectOnce(found ? { ...request, credentials: { found } } : request, until)
+  } catch (error) {
+    if (!(error instanceof KeyLocked)) throw error
+    await error.unlock()
+    return connect(request)
+  }
 }
 
 /** Checks whether a connection failed at the login, after the host key was verified. */
@@ -181,6 +191,7 @@ const handshake = async (
     await ready
   } catch (error) {
     if (refusedKey) throw new TroubleError(refusedKey)
+    if (error instanceof KeyLocked) throw error
     const refused = async (ending: LoginEnding): Promise<ConnectTrouble> => ({
       kind: 'login',
       attempt: { ...(await login.attempt()), lacksEd25519: lacksEd25519(greeting.words()) },

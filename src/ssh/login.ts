@@ -1,5 +1,5 @@
 import type { AuthHandlerMiddleware, Client, ParsedKey } from 'ssh2'
-import { certificateAgent, certifiedKeys, type CertifiedKey, type Credentials } from './agent.js'
+import { certifiedKeys, identityAgent, type CertifiedKey, type Credentials } from './agent.js'
 import { ssh2 } from './library.js'
 import type { LoginAttempt, LoginEnding } from './trouble.js'
 import { describeCertificate, type SshCertificate, nameOfKey, type KeyName } from './wire.js'
@@ -56,7 +56,7 @@ export const createLoginRecorder = (
   credentials: Credentials,
   client: () => Client | null,
 ): LoginRecorder => {
-  const { key, certificate, agentSocket } = credentials
+  const { key, certificate, agentSocket, found } = credentials
   let certificates: readonly SshCertificate[] = []
   let offered: readonly string[] = []
   let acceptedKeys = false
@@ -66,14 +66,18 @@ export const createLoginRecorder = (
   const methods: object[] = [{ type: 'none', username: user }]
   if (key ? certificate : agentSocket) {
     const find = async (): Promise<readonly CertifiedKey[]> => {
-      const found = await certifiedKeys(credentials)
-      certificates = found.map((one) => one.certificate)
-      return found
+      const certified = await certifiedKeys(credentials)
+      certificates = certified.map((one) => one.certificate)
+      return certified
     }
-    methods.push({ type: 'agent', username: user, agent: certificateAgent(find, client) })
+    methods.push({ type: 'agent', username: user, agent: identityAgent(find, client) })
   }
   if (key) methods.push({ type: 'publickey', username: user, key: key.key })
   else if (agentSocket) methods.push({ type: 'agent', username: user, agent: agentSocket })
+  if (found) {
+    const agent = identityAgent(() => Promise.resolve(found.identities), client)
+    methods.push({ type: 'agent', username: user, agent })
+  }
 
   const handler = (left: readonly string[] | null, partialSuccess?: boolean | null): object | false => {
     if (left) {
@@ -101,6 +105,11 @@ export const createLoginRecorder = (
       keys: key ? [typeAndFingerprint(key)] : agentSocket ? await agentKeys(agentSocket) : [],
       certificates,
       keyless: certificates.length === 0 ? certificate : undefined,
+      ...(found && {
+        source: 'keyring',
+        keys: found.identities.map(({ publicKey }) => nameOfKey(publicKey)),
+        account: found.account,
+      }),
     }),
   }
 }
@@ -165,6 +174,15 @@ export const explainLogin = (
   // sshd checks the account only after it has accepted a key.
   if (banner !== '' && ending === 'closed') {
     return { why: refused('the account may not log in now'), next: accountAdvice(banner, user) }
+  }
+  if (source === 'keyring' && (offered.length === 0 || offered.includes('publickey'))) {
+    const tooMany = ending === 'too-many' ? 'the server closed the connection after too many wrong keys' : ''
+    return {
+      why: refused(attempt.account ?? '', tooMany),
+      next:
+        `check that ${user} is the right user (ssh-user), and name the key: with IdentityFile in ~/.ssh/config, ` +
+        'or with --ssh-private-key @FILE',
+    }
   }
   if (source === 'nothing') {
     return {

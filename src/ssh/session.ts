@@ -10,6 +10,7 @@ import { type Exchange, type ExecContext, runRemoteCommand, tryRemoteCommand } f
 import { openTcpOver } from './forward.js'
 import { holdCommand } from './hold.js'
 import { hostKeyPolicy, type HostKeyChecking, type OnAcceptedKey, pinFirstHostKey } from './host-key.js'
+import type { Keyring } from './keyring.js'
 import { formatTarget } from './known-hosts.js'
 import { createConnectionPool } from './pool.js'
 import { OpenFailure, type Command, type CommandResult, type HostSession } from './port.js'
@@ -287,6 +288,8 @@ export interface SshAuth {
   readonly certificate?: string | undefined
   /** Usually the value of SSH_AUTH_SOCK. */
   readonly agentSocket?: string | undefined
+  /** Replaces all of these for the hosts that it has identities for. */
+  readonly keyring?: Keyring | undefined
 }
 
 export interface OpenOptions {
@@ -326,7 +329,7 @@ export const openReachable = async (
   options: OpenOptions,
 ): Promise<Opened> => {
   const how = {
-    credentials: parseCredentials(options.auth),
+    credentials: { ...parseCredentials(options.auth), keyring: options.auth.keyring },
     hostKeys: hostKeyPolicy(options.knownHosts, options.hostKeyChecking, options.onAcceptedKey),
     timeoutMs: options.connectTimeoutMs ?? (options.proxy ? CONNECT_BY_COMMAND_MS : CONNECT_MS),
     onGreeting: options.onGreeting,

@@ -48,7 +48,9 @@ export interface LoginAttempt {
   /** The methods that the server accepts: `publickey`, `password`, ... */
   readonly offered: readonly string[]
   /** `nothing`: neither a key nor an agent was there. */
-  readonly source: 'key' | 'agent' | 'nothing'
+  readonly source: 'key' | 'agent' | 'keyring' | 'nothing'
+  /** The keyring's own words on its keys for this host. */
+  readonly account?: string
   readonly keys: readonly KeyName[]
   /** Certificates that were shown before these keys. */
   readonly certificates: readonly SshCertificate[]

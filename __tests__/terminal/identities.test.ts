@@ -1,0 +1,151 @@
+import { execFileSync, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { join } from 'node:path'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { oldPem, openSshKey, parsed } from '../ssh/keys.js'
+import { failureOf, open } from '../ssh/open.js'
+import { startServer } from '../ssh/server.js'
+import { type Asking, homeWith } from './home.js'
+
+const PASSPHRASE = 'open sesame'
+const wrong = openSshKey('ed25519')
+const right = openSshKey('ed25519')
+const locked = openSshKey('ed25519', PASSPHRASE)
+const NOTE = '.config/etcd-deploy/127.0.0.1.json'
+
+/** Starts a server that takes this key, and returns a way to log in to it with what is found in a home. */
+const serverFor = async (key: string, files: Readonly<Record<string, string>>) => {
+  const server = await startServer({ users: { root: parsed(key, PASSPHRASE) } })
+  onTestFinished(() => server.close())
+  const home = homeWith(files)
+  const find = (asking?: Asking) => home.find({ hosts: '127.0.0.1', 'ssh-port': server.port }, asking)
+  const logIn = async (asking?: Asking, times = 1) => {
+    const found = await find(asking)
+    const opening = Array.from({ length: times }, () => open(server, { auth: { keyring: found.keyring } }))
+    for (const session of await Promise.all(opening)) await session.close()
+    return found
+  }
+  const agentWith = async (...keys: readonly string[]) => {
+    const env = { SSH_AUTH_SOCK: join(home.home, 'agent') }
+    const agent = spawn('ssh-agent', ['-D', '-a', env.SSH_AUTH_SOCK], { stdio: ['ignore', 'pipe', 'ignore'] })
+    onTestFinished(() => void agent.kill())
+    await once(agent.stdout, 'data')
+    for (const input of keys) execFileSync('ssh-add', ['-q', '-'], { input, env: { ...process.env, ...env } })
+    return env
+  }
+  return { ...home, server, find, logIn, agentWith }
+}
+
+describe('a login', () => {
+  it.each(['ed25519', 'ecdsa', 'rsa'] as const)('tries the default files, up to one of %s', async (type) => {
+    const key = openSshKey(type)
+    const { logIn } = await serverFor(key, { '.ssh/id_ed25519': wrong, '.ssh/id_rsa': key })
+    expect((await logIn()).line).toBe('Using SSH keys of ~/.ssh/id_ed25519, ~/.ssh/id_rsa.')
+  })
+
+  it('takes no more steps with the key that init logged in with than with a given one', async () => {
+    const note = { hosts: ['127.0.0.1'], folder: '$HOME/keys', files: { 'ssh-private-key': '$HOME/mine' } }
+    const { logIn, server } = await serverFor(right, {
+      [NOTE]: JSON.stringify(note),
+      mine: right,
+      'keys/etcd-deploy': wrong,
+    })
+    await logIn()
+    expect(server.attempts).toEqual(['signature'])
+  })
+
+  it('goes on to the agent if the key of init is not accepted', async () => {
+    const { logIn, agentWith } = await serverFor(right, {
+      '.config/etcd-deploy/127.0.0.1/etcd-deploy': wrong,
+    })
+    const { line } = await logIn({ env: await agentWith(right) })
+    expect(line).toBe('Using SSH keys of ~/.config/etcd-deploy/127.0.0.1/etcd-deploy, the agent.')
+  })
+
+  it('expands the tokens of IdentityFile', async () => {
+    const { logIn } = await serverFor(right, {
+      '.ssh/config': 'IdentityFile %d/%r-%h',
+      'root-127.0.0.1': right,
+    })
+    expect((await logIn()).line).toBe('Using SSH keys of ~/root-127.0.0.1.')
+  })
+
+  it("keeps to IdentitiesOnly, where a public key names one of the agent's", async () => {
+    const config = 'IdentitiesOnly yes\nIdentityFile ~/key'
+    const { logIn, agentWith, put } = await serverFor(right, { '.ssh/config': config, key: wrong })
+    const env = await agentWith(right)
+    expect((await failureOf(logIn({ env }))).message).toContain('the server accepted no key of ~/key;')
+    put('key', `ssh-ed25519 ${parsed(right).getPublicSSH().toString('base64')} mine\n`)
+    await logIn({ env })
+  })
+
+  it('leaves a given key alone', async () => {
+    const { find, put, server } = await serverFor(right, { '.ssh/id_ed25519': right })
+    const { keyring } = await find({ flags: { 'ssh-private-key': `@${put('given', wrong)}` } })
+    const failure = await failureOf(open(server, { auth: { privateKey: wrong, keyring } }))
+    expect(failure.message).toContain('the server did not accept the key')
+  })
+
+  it('says where it looked if there is no key', async () => {
+    const { find } = await serverFor(right, { '.ssh/id_rsa': 'rubbish' })
+    expect((await find()).source.problems.map(({ input, rule }) => `${input} ${rule}`))
+      .toMatchInlineSnapshot(`
+      [
+        "ssh-private-key is not set, and no key was found for 127.0.0.1: init has left no key in ~/.config/etcd-deploy; ~/.ssh/id_rsa cannot be used (it is not a private key: there is no line "-----BEGIN ... PRIVATE KEY-----"); there is no SSH agent (SSH_AUTH_SOCK); there is no ~/.ssh/id_ed25519, ~/.ssh/id_ecdsa",
+      ]
+    `)
+  })
+})
+
+describe('an encrypted key', () => {
+  it('is asked about once for all hosts, again after a wrong answer, and its passphrase is hidden', async () => {
+    const { logIn, questions, secrets } = await serverFor(locked, { '.ssh/id_ed25519': locked })
+    await logIn({ answers: ['oops', PASSPHRASE] }, 3)
+    expect(questions).toEqual([
+      'Passphrase of ~/.ssh/id_ed25519: ',
+      'That was wrong. Passphrase of ~/.ssh/id_ed25519: ',
+    ])
+    expect(secrets).toContain(PASSPHRASE)
+  })
+
+  it('is not asked about if the host does not want it', async () => {
+    const config = 'IdentityFile ~/locked'
+    const { logIn, questions, agentWith } = await serverFor(right, { '.ssh/config': config, locked })
+    await logIn({ answers: [], env: await agentWith(right) })
+    expect(questions).toEqual([])
+  })
+
+  it('is not asked about if the agent has it', async () => {
+    const config = 'IdentityFile ~/key\nIdentitiesOnly yes'
+    const { logIn, questions, agentWith, home } = await serverFor(right, {
+      '.ssh/config': config,
+      key: right,
+    })
+    execFileSync('ssh-keygen', ['-q', '-p', '-a', '1', '-N', PASSPHRASE, '-f', join(home, 'key')])
+    await logIn({ answers: [], env: await agentWith(right) })
+    expect(questions).toEqual([])
+  })
+
+  it('in PEM, which hides its public key, is asked about at once', async () => {
+    const key = oldPem(PASSPHRASE)
+    const { logIn, questions } = await serverFor(key, { '.ssh/id_rsa': key })
+    await logIn({ answers: [PASSPHRASE] })
+    expect(questions).toHaveLength(1)
+  })
+
+  it('that is given is asked about too', async () => {
+    const { find, put } = await serverFor(locked, {})
+    const { source } = await find({
+      answers: [PASSPHRASE],
+      flags: { 'ssh-private-key': `@${put('given', locked)}` },
+    })
+    expect(source.read('ssh-passphrase')).toBe(PASSPHRASE)
+  })
+
+  it.each([[undefined], [['']]])('is named with the answers %j', async (answers) => {
+    const { logIn } = await serverFor(locked, { '.ssh/id_ed25519': locked, '.ssh/id_rsa': wrong })
+    expect((await failureOf(logIn(answers && { answers }))).message).toContain(
+      '~/.ssh/id_ed25519 is encrypted, and needs its passphrase or "ssh-add ~/.ssh/id_ed25519"',
+    )
+  })
+})

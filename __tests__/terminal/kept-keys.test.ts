@@ -1,0 +1,145 @@
+import { readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { writeKeyNote } from '../../src/init/key-notes.js'
+import { createCa } from '../../src/pki/new-ca.js'
+import { testCertificates } from '../ssh/certificates.js'
+import { openSshKey } from '../ssh/keys.js'
+import { homeWith } from './home.js'
+
+const [ours, other] = await Promise.all([
+  createCa(new Date(), 'ours', 'ecdsa-p256'),
+  createCa(new Date(), 'other', 'ecdsa-p256'),
+])
+const hosts = ['192.0.2.1', '192.0.2.2', '192.0.2.3']
+const DEPLOY = { flags: { operation: 'deploy' } }
+const sshKey = openSshKey('ed25519')
+
+const folderOf = (folder: string, ca = ours) => ({
+  [`${folder}/ca.pem`]: ca.certificatePem,
+  [`${folder}/ca-key.pem`]: ca.privateKeyPem(),
+  [`${folder}/etcd-deploy`]: sshKey,
+})
+
+/** A home in which `init` has run with `--keys-dir ~/keys`. */
+const afterInit = (
+  more: Readonly<Record<string, string>> = {},
+  files: Readonly<Record<string, string>> = {},
+) => {
+  const made = homeWith({ ...folderOf('keys'), ...more })
+  const own = Object.fromEntries(Object.entries(files).map(([input, name]) => [input, join(made.home, name)]))
+  writeKeyNote(
+    { hosts, folder: join(made.home, 'keys'), files: own },
+    { HOME: made.home },
+    expect.unreachable,
+  )
+  return made
+}
+
+describe("init's keys", () => {
+  it.each([
+    ['the same hosts', { hosts }],
+    ['the first host replaced', { hosts: ['192.0.2.4', ...hosts.slice(1)] }],
+    ['all hosts replaced', { hosts: ['192.0.2.4'], 'ca-cert': '@../keys/ca.pem' }],
+  ])('are found with %s', async (_, cluster) => {
+    const { find, secrets } = afterInit()
+    const { source, line } = await find(cluster, DEPLOY)
+    expect(source.read('ca-cert')).toBe(ours.certificatePem.trim())
+    expect(source.read('ca-key')).toBe(ours.privateKeyPem().trim())
+    expect(secrets).toContain(ours.privateKeyPem().trim())
+    expect(line).toMatch(/^Using SSH keys of ~\/keys\/etcd-deploy; (ca.pem, )?ca-key.pem in ~\/keys\.$/)
+  })
+
+  it('are not those of other hosts, and the search is named', async () => {
+    const { source, caKeyLack } = await afterInit().find({ hosts: ['192.0.2.4'] }, DEPLOY)
+    expect(source.read('ca-cert')).toBe('')
+    expect(caKeyLack).toBe(
+      'the key of ca-cert is not in ~/.config/etcd-deploy, where init has left nothing for these hosts',
+    )
+  })
+
+  it('are found by their known_hosts in a folder without a note', async () => {
+    const folder = '.config/etcd-deploy/192.0.2.9-2'
+    const { find } = homeWith({
+      ...folderOf(folder),
+      [`${folder}/known_hosts`]: '[192.0.2.2]:23 ssh-ed25519 AAAA\n',
+    })
+    expect((await find({ hosts }, DEPLOY)).source.read('ca-key')).not.toBe('')
+  })
+
+  it('of two clusters at the same addresses are told apart by ca-cert, and never guessed', async () => {
+    const { find } = afterInit(folderOf('.config/etcd-deploy/192.0.2.1', other))
+    const { source } = await find({ hosts, 'ca-cert': '@../.config/etcd-deploy/192.0.2.1/ca.pem' }, DEPLOY)
+    expect(source.read('ca-key')).toBe(other.privateKeyPem().trim())
+    const unsure = (await find({ hosts }, DEPLOY)).source
+    expect([unsure.read('ca-cert'), unsure.read('ca-key')]).toEqual(['', ''])
+    expect(unsure.warnings.join()).toContain('init has left several CAs for these hosts')
+  })
+
+  it("include the person's own files", async () => {
+    const { client } = testCertificates()
+    const { find } = afterInit(
+      { cert: client.cert, key: client.key, word: 'secret\n' },
+      { 'client-cert': 'cert', 'client-key': 'key', 'etcd-password': 'word' },
+    )
+    const { source, keyring } = await find({ endpoints: 'https://192.0.2.2:2379', 'etcd-user': 'ann' })
+    expect((['client-cert', 'client-key', 'etcd-password'] as const).map(source.read)).toEqual([
+      client.cert.trim(),
+      client.key.trim(),
+      'secret',
+    ])
+    expect(keyring).toBeUndefined()
+  })
+
+  it('are not lost to a damaged note, which is named', async () => {
+    const { source } = await afterInit({ '.config/etcd-deploy/x.json': '{"hosts":' }).find({ hosts })
+    expect(source.read('ca-cert')).not.toBe('')
+    expect(source.warnings.join()).toContain('x.json is not a note that init has written')
+  })
+})
+
+describe("the CA's key", () => {
+  it.each([
+    [{ operation: 'restore' }, true],
+    [{ operation: 'health', 'client-certificates': 'app=/run/app' }, true],
+    ...['plan', 'health', 'backup', 'defrag', 'destroy', 'restore-keys', 'plan-restore'].map(
+      (operation) => [{ operation }, false] as const,
+    ),
+    [{ operation: 'restore', 'restore-keys': '/a' }, false],
+    [{ operation: 'deploy', 'ca-sign-command': 'sign' }, false],
+  ] as const)('for %j is read: %s', async (flags, isRead) => {
+    // A file that is not text fails whoever reads it.
+    const finding = afterInit({ 'keys/ca-key.pem': 'no\0text' }).find({ hosts }, { flags })
+    expect(
+      await finding.then(
+        () => false,
+        (error: Error) => error.message.includes('ca-key.pem'),
+      ),
+    ).toBe(isRead)
+  })
+
+  it('is not taken for another CA', async () => {
+    const { source, caKeyLack } = await afterInit({ new: other.certificatePem }).find(
+      { hosts, 'ca-cert': '@../new' },
+      DEPLOY,
+    )
+    expect(source.read('ca-key')).toBe('')
+    expect(caKeyLack).toBe('the key of ca-cert is not in ~/keys/ca-key.pem')
+  })
+})
+
+describe('a note', () => {
+  const note = { hosts, folder: '/keys', files: {} }
+
+  it('replaces no other', () => {
+    const { home } = afterInit()
+    writeKeyNote(note, { XDG_CONFIG_HOME: join(home, '.config') }, expect.unreachable)
+    expect(readdirSync(join(home, '.config/etcd-deploy'))).toEqual(['192.0.2.1-2.json', '192.0.2.1.json'])
+  })
+
+  it('that cannot be written is only a warning', () => {
+    const printed: string[] = []
+    writeKeyNote(note, { HOME: homeWith({ '.config': '' }).home }, (line) => void printed.push(line))
+    expect(printed.join()).toContain('warning: later commands will not find the keys in /keys by themselves')
+  })
+})

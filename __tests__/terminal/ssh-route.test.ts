@@ -1,0 +1,137 @@
+import { userInfo } from 'node:os'
+import { describe, expect, it } from 'vitest'
+import { knownHostsLine } from '../../src/ssh/known-hosts.js'
+import { openSshKey, parsed } from '../ssh/keys.js'
+import { homeWith } from './home.js'
+
+const ME = userInfo().username
+const hosts = ['192.0.2.1 name=one', '192.0.2.2']
+const key = openSshKey('ed25519')
+const [blob, otherBlob] = [key, openSshKey('ed25519')].map((text) => parsed(text).getPublicSSH()) as [
+  Buffer,
+  Buffer,
+]
+const lineOf = (host: string, port = 22, bytes = blob): string => knownHostsLine(host, port, bytes)
+
+const withConfig = (config: string, more: Readonly<Record<string, string>> = {}) =>
+  homeWith({ '.ssh/config': config, '.ssh/id_ed25519': key, ...more })
+
+describe('logins', () => {
+  it.each([
+    ['nothing for these hosts', 'Host other\n User bob', {}, undefined],
+    [
+      'a pattern',
+      'Host 192.0.2.* !192.0.2.2\n User bob\n Port 2222',
+      {},
+      ['bob@192.0.2.1:2222', 'root@192.0.2.2:22'],
+    ],
+    [
+      'the local user, set on purpose',
+      `User ${ME}\nPort 23`,
+      {},
+      [`${ME}@192.0.2.1:23`, `${ME}@192.0.2.2:23`],
+    ],
+    [
+      'HostName',
+      'Host 192.0.2.2\n HostName Two.Example.COM',
+      {},
+      ['root@192.0.2.1:22', 'root@two.example.com:22'],
+    ],
+    ['Include', 'Include "$HOME/.ssh/more"', {}, ['eve@192.0.2.1:22', 'eve@192.0.2.2:22']],
+    ['Match', 'Match host 192.0.2.2\n User bob', {}, ['root@192.0.2.1:22', 'bob@192.0.2.2:22']],
+    ['line ends of Windows', 'Host *\r\n\tuser=bob\r\n', {}, ['bob@192.0.2.1:22', 'bob@192.0.2.2:22']],
+    ['what the file overrules', 'User bob\nPort 23', { 'ssh-user': 'root', 'ssh-port': 22 }, undefined],
+  ])('follow %s', async (_, config, values, logins) => {
+    const { source, line } = await withConfig(config, { '.ssh/more': 'User eve' }).find({ hosts, ...values })
+    const expected = logins ? [`192.0.2.1 ssh=${logins[0]} name=one`, `192.0.2.2 ssh=${logins[1]}`] : hosts
+    expect(source.read('hosts')).toBe(expected.join('\n'))
+    expect(line.includes('logins of ~/.ssh/config')).toBe(logins !== undefined)
+  })
+
+  it("look up the name after ssh=, and keep that line's own user", async () => {
+    const { find } = withConfig('Host db\n HostName 192.0.2.9\n User bob\n Port 23')
+    const { source } = await find({ hosts: ['192.0.2.1 ssh=ann@db leave'] })
+    expect(source.read('hosts')).toBe('192.0.2.1 ssh=ann@192.0.2.9:23 leave')
+  })
+
+  it('keep the default user if init logged in with it', async () => {
+    const note = JSON.stringify({ hosts: ['192.0.2.1'], user: 'root', folder: '$HOME/keys' })
+    const { find } = withConfig('User bob', { '.config/etcd-deploy/192.0.2.1.json': note })
+    expect((await find({ hosts })).source.read('hosts')).toBe(hosts.join('\n'))
+  })
+})
+
+describe('the way to the hosts', () => {
+  const CHAIN =
+    'Host 192.0.2.*\n ProxyJump Inner,ann@192.0.2.8:24\nHost Inner\n HostName inner.example.com\n ProxyJump outer\n'
+
+  it('has every jump host, also those of the first one', async () => {
+    const { find } = withConfig(`${CHAIN}Host outer\n User bob\n ProxyCommand nc %h %p`)
+    const { source } = await find({ hosts, 'ssh-user': 'admin' })
+    expect(source.read('ssh-jump')).toBe(`bob@outer:22\n${ME}@inner.example.com:22\nann@192.0.2.8:24`)
+    expect(source.read('ssh-proxy-command')).toBe('nc %h %p')
+  })
+
+  it("is the file's, if it has one", async () => {
+    const { source } = await withConfig(`${CHAIN}Host gate\n Port 23`).find({ hosts, 'ssh-jump': 'gate' })
+    expect(source.read('ssh-jump')).toBe('root@gate:23')
+  })
+
+  it.each([
+    ['Host 192.0.2.1\n ProxyJump gate', 'it reaches 192.0.2.1 through gate, 192.0.2.2 directly'],
+    ['Host 192.* b\n ProxyJump a\nHost a\n ProxyJump b', 'leads in a circle'],
+    ['HostName %h.example.com\nProxyCommand gate %n', 'has %n, which is not supported with HostName'],
+    ['Nonsense yes', 'Bad configuration option: nonsense'],
+  ])('is refused with %j', async (config, words) => {
+    await expect(withConfig(config).find({ hosts })).rejects.toThrow(words)
+  })
+
+  it('names the options that have no effect', async () => {
+    const { line } = await withConfig('BindAddress 192.0.2.7\nStrictHostKeyChecking no').find({ hosts })
+    expect(line).toContain('ignoring in ~/.ssh/config: BindAddress, StrictHostKeyChecking.')
+  })
+
+  it('says that the config is not read without ssh', async () => {
+    const { line } = await withConfig('User bob').find({ hosts }, { env: { PATH: '/nonexistent' } })
+    expect(line).toBe(
+      'Using SSH keys of ~/.ssh/id_ed25519; ignoring in ~/.ssh/config: all of it, because ssh cannot be started.',
+    )
+  })
+})
+
+describe('host keys', () => {
+  const linesIn = (text: string) => text.split('\n').filter((line) => line !== '')
+
+  it('come from UserKnownHostsFile, also under HostKeyAlias, with what it revokes', async () => {
+    const revoked = `@revoked ${lineOf('*', 22, otherBlob)}`
+    const { find } = withConfig(
+      'UserKnownHostsFile "$HOME/my hosts" $HOME/more\nHost 192.0.2.2\n HostKeyAlias two',
+      {
+        'my hosts': `${lineOf('192.0.2.1')}\n${lineOf('192.0.2.77')}\nnot a line\n`,
+        more: `${lineOf('two')}\n${revoked}\n`,
+        '.ssh/known_hosts': lineOf('192.0.2.1', 22, otherBlob),
+      },
+    )
+    const { source, line } = await find({ hosts })
+    expect(linesIn(source.read('ssh-known-hosts'))).toEqual([
+      lineOf('192.0.2.1'),
+      revoked,
+      lineOf('192.0.2.2'),
+    ])
+    expect(line).toContain('host keys of ~/my hosts, ~/more')
+  })
+
+  it('of the file are the only ones for its hosts, and ssh adds those of its own jump host', async () => {
+    const { find } = withConfig('Host 192.*\n ProxyJump gate\nHost 192.0.2.1\n HostName one.example.com', {
+      '.ssh/known_hosts': ['gate', 'one.example.com', '192.0.2.2']
+        .map((host) => lineOf(host, 22, otherBlob))
+        .join('\n'),
+    })
+    const { source } = await find({ hosts, 'ssh-known-hosts': lineOf('192.0.2.1') })
+    expect(linesIn(source.read('ssh-known-hosts'))).toEqual([
+      lineOf('192.0.2.1'),
+      lineOf('gate', 22, otherBlob),
+      lineOf('one.example.com'),
+    ])
+  })
+})

@@ -1,0 +1,37 @@
+/** Several keys to log in with, which may differ from host to host, as a person's own machine has them. */
+import type { SshTarget } from '../cluster/member.js'
+import type { UsableKey } from './private-key.js'
+import type { SshCertificate } from './wire.js'
+
+/** A key or a certificate to offer to a host, and the function that signs with it. */
+export interface Identity {
+  /** The public key in SSH's wire format. */
+  readonly publicKey: Buffer
+  /** The certificate that is offered in place of the key. */
+  readonly certificate?: SshCertificate | undefined
+  /** Rejects with KeyLocked if the key needs its passphrase first. */
+  readonly sign: (data: Buffer) => Promise<Buffer>
+}
+
+/** What there is to log in to one host with. */
+export interface HostIdentities {
+  /** In the order in which they are offered. */
+  readonly identities: readonly Identity[]
+  /** A key that is so likely to be right that it is tried alone first, which saves two round trips. */
+  readonly likely?: UsableKey | undefined
+  /** A clause for a refused login: which keys were offered, and which others could not be used. */
+  readonly account: string
+}
+
+/** Returns the identities for a login; undefined if the run's own key is meant for it. */
+export type Keyring = (target: SshTarget) => HostIdentities | undefined
+
+/**
+ * A host would accept a key that is still encrypted. The connection is given up, because a person may take
+ * longer than the host waits. After `unlock`, the keyring has the decrypted key or no longer offers it.
+ */
+export class KeyLocked extends Error {
+  constructor(readonly unlock: () => Promise<void>) {
+    super('the key is encrypted')
+  }
+}
