@@ -43,6 +43,7 @@ const FOR_ONE_RUN: readonly string[] = [
   'operation',
   'cluster',
   'config',
+  'reports',
   'confirm',
   'force-new-cluster',
   'restore-from',
