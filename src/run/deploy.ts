@@ -119,9 +119,9 @@ const printNextStep = ({ ci }: Run, step: RunStep): void => {
 }
 
 /**
- * Prints a plan, and keeps it for the outputs and the report. Returns its digest; empty if it is blocked. What
- * the run's last message says is not printed here: the obstacles of a blocked plan, and the summary if the run
- * only plans. The plan of a backup is debug output, because the backup logs each thing that it does.
+ * Prints a plan, and keeps it for the outputs and the report. Returns its digest; empty if it is blocked.
+ * What the run's last message says is not printed here: the obstacles of a blocked plan, and the summary if
+ * the run only plans. The plan of a backup is debug output, because the backup logs each thing that it does.
  */
 export const publishPlan = (
   { ci, inputs, progress, startedAt }: Run,
