@@ -99,7 +99,12 @@ export const actRepository = async (): Promise<ActRepository> => {
         '--action-offline-mode',
         '--no-cache-server',
       ]
-      const env = { PATH: `${at('bin')}:${process.env['PATH'] ?? ''}`, HOME: home, STUB_GH: home }
+      const env = {
+        PATH: `${at('bin')}:${process.env['PATH'] ?? ''}`,
+        HOME: home,
+        STUB_GH: home,
+        ACT_DISABLE_VERSION_CHECK: '1',
+      }
       return new Promise((done) =>
         execFile(path, argv, { cwd: at('repository'), env, maxBuffer: 64 << 20 }, (error, stdout, stderr) =>
           done({ passed: error === null, log: stdout + stderr }),
