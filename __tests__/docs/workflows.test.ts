@@ -10,7 +10,8 @@ const stepsOf = (value: unknown): readonly Record<string, unknown>[] => {
   if (Array.isArray(value)) return value.flatMap(stepsOf)
   if (typeof value !== 'object' || value === null) return []
   const map = value as Record<string, unknown>
-  const own = String(map['uses']).includes('etcd-deploy') ? [map] : []
+  const uses = String(map['uses'])
+  const own = uses.includes('etcd-deploy') && !uses.includes('/.github/workflows/') ? [map] : []
   return [...own, ...Object.values(map).flatMap(stepsOf)]
 }
 

@@ -1,50 +1,47 @@
-# Many clusters, one after the other, the least important first: if one fails, the others are not touched.
+# All clusters of etcd-clusters.yml: a merge deploys them wave by wave after one approval, and each morning there is an overview.
+# docs/fleets.md explains it.
 #
-# Settings -> Environments -> etcd-CLUSTER for each cluster below, limited to the default branch:
-#   variables  ETCD_HOSTS, ETCD_VERSION, SSH_KNOWN_HOSTS
-#   secrets    SSH_PRIVATE_KEY, CA_CERT, CA_KEY
+# Settings -> Environments, all limited to the default branch:
+#   etcd-NAME-read  for each cluster: the secret SSH_PRIVATE_KEY
+#   etcd-NAME       for each cluster: the secrets SSH_PRIVATE_KEY and CA_KEY
+#   approve-etcd    the required reviewers, and no secret. Without reviewers, a change starts at once.
 name: etcd fleet
 
 on:
+  push:
+    branches: [main]
+    paths: [etcd-clusters.yml]
+  schedule:
+    - cron: '17 6 * * *'
   workflow_dispatch:
+    inputs:
+      operation:
+        description: What to do
+        type: choice
+        options: [health, plan, deploy, backup, defrag]
+      cluster:
+        description: One cluster; empty for all
+        type: string
 
 permissions: {}
 
-jobs:
-  deploy:
-    name: Deploy ${{ matrix.cluster }}
-    # A runner that reaches the hosts. GitHub's own (ubuntu-latest) reach public addresses only.
-    runs-on: self-hosted
-    timeout-minutes: 60
-    environment: etcd-${{ matrix.cluster }}
-    strategy:
-      fail-fast: true
-      max-parallel: 1
-      matrix:
-        cluster: [staging, production]
-    # A job that waits for approval holds its group, so no other workflow has this one.
-    concurrency:
-      group: etcd-${{ matrix.cluster }}-fleet
-      cancel-in-progress: false
-    steps:
-      - name: Deploy etcd
-        id: etcd
-        uses: your-org/etcd-deploy@main
-        with:
-          cluster-token: etcd-${{ matrix.cluster }}
-          hosts: ${{ vars.ETCD_HOSTS }}
-          version: ${{ vars.ETCD_VERSION }}
-          # The paths of the first deploy. Leave them out for a cluster made by kubeasz.
-          bin-dir: /usr/local/bin
-          ca-dir: /etc/etcd/pki
-          certificate-subject: CN=etcd
-          ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
-          ssh-known-hosts: ${{ vars.SSH_KNOWN_HOSTS }}
-          ca-cert: ${{ secrets.CA_CERT }}
-          ca-key: ${{ secrets.CA_KEY }}
+# A run that waits for approval holds its group, so each operation has its own.
+concurrency:
+  group: etcd-fleet-${{ inputs.operation || (github.event_name == 'push' && 'deploy' || 'health') }}
+  cancel-in-progress: false
 
-      - name: Show which cluster is done
-        env:
-          CLUSTER: ${{ matrix.cluster }}
-          CLUSTER_ID: ${{ steps.etcd.outputs.cluster-id }}
-        run: echo "$CLUSTER is cluster $CLUSTER_ID"
+jobs:
+  fleet:
+    name: Fleet
+    uses: your-org/etcd-deploy/.github/workflows/fleet.yml@main
+    permissions:
+      contents: read # to check out the file
+    with:
+      operation: ${{ inputs.operation || (github.event_name == 'push' && 'deploy' || 'health') }}
+      cluster: ${{ inputs.cluster }}
+      # A runner that reaches the hosts. GitHub's own (ubuntu-latest) reach public addresses only.
+      runs-on: self-hosted
+    # These lines only name the secrets. Their values come from each cluster's environment.
+    secrets:
+      SSH_PRIVATE_KEY: ${{ secrets.SSH_PRIVATE_KEY }}
+      CA_KEY: ${{ secrets.CA_KEY }}

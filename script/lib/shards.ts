@@ -47,7 +47,7 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
     /^(src\/(inputs|command-line|ci|init|report)\/|action\.yml|node24\/|templates\/)/,
     ['bootstrap', 'compat', 'fleet'],
   ],
-  [/^src\/(fleet\/|terminal\/|.*clusters-file)|^\.github\/workflows\/fleet\.yml/, ['fleet']],
+  [/^src\/(fleet\/|terminal\/|.*clusters-file)|^(\.github\/workflows|docs\/examples)\/fleet\.yml/, ['fleet']],
   [/^src\/runner\//, ['access']],
 
   [/^lab\/(kinds\/|lib\/virtual)/, ['kinds']],

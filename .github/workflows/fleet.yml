@@ -1,0 +1,421 @@
+# Runs one operation over the clusters of etcd-clusters.yml, and ends with one page about all of them.
+# docs/examples/fleet.yml calls it, and docs/fleets.md explains it.
+#
+#   clusters -> each -> plans -> approve -> wave-1 -> ... -> wave-5 -> overview
+#
+# An operation that changes no cluster is done in `each`. For a change, `each` makes the plans.
+# The scripts need only bash, because a self-hosted runner may have neither jq nor node on its PATH.
+name: etcd fleet
+
+on:
+  workflow_call:
+    inputs:
+      operation:
+        description: What to do with each cluster, such as health, backup, plan or deploy.
+        type: string
+        required: true
+      cluster:
+        description: One cluster of the file. If omitted, all of them.
+        type: string
+      config:
+        description: Path of the file in the repository.
+        type: string
+        default: etcd-clusters.yml
+      runs-on:
+        description: Label of a runner that reaches the hosts, or a JSON list of labels.
+        type: string
+        default: self-hosted
+      approval:
+        description: The environment whose reviewers approve the plans of a change.
+        type: string
+        default: approve-etcd
+      drift:
+        description: Whether each cluster is also planned for the overview. A plan needs SSH and root.
+        type: boolean
+        default: true
+      timeout-minutes:
+        description: How long the job of one cluster may take.
+        type: number
+        default: 60
+      # What holds for one run only, and so is not in the file.
+      confirm:
+        description: The input of the action.
+        type: string
+      restore-from:
+        description: The input of the action.
+        type: string
+      restore-keys:
+        description: The input of the action.
+        type: string
+      force-new-cluster:
+        description: The input of the action.
+        type: string
+      remove-data:
+        description: The input of the action.
+        type: boolean
+        default: false
+      # Commands. The file may have them only if no pull request is planned with it.
+      before-member:
+        description: The input of the action.
+        type: string
+      after-member:
+        description: The input of the action.
+        type: string
+      ca-sign-command:
+        description: The input of the action.
+        type: string
+      ssh-proxy-command:
+        description: The input of the action.
+        type: string
+    # The caller names the ones it uses. Each job then gets their values from its cluster's environment.
+    secrets:
+      SSH_PRIVATE_KEY:
+        description: For ssh-private-key.
+      SSH_PASSPHRASE:
+        description: For ssh-passphrase.
+      CA_KEY:
+        description: For ca-key. Only the jobs that change a cluster use it.
+      CLIENT_KEY:
+        description: For client-key.
+      ETCD_PASSWORD:
+        description: For etcd-password.
+      SNAPSHOT_IDENTITY:
+        description: For snapshot-identity.
+      ACTION_TOKEN:
+        description: A token that can read the repository of this workflow, if that is another private one.
+
+permissions: {}
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  clusters:
+    name: Read the file
+    runs-on: &runner ${{ startsWith(inputs.runs-on, '[') && fromJSON(inputs.runs-on) || inputs.runs-on }}
+    timeout-minutes: 10
+    permissions: &read
+      contents: read # to check out the file
+    outputs:
+      clusters: ${{ steps.file.outputs.clusters }}
+      waves: ${{ steps.file.outputs.waves }}
+      is-change: ${{ steps.course.outputs.is-change }}
+      first: ${{ steps.course.outputs.first }}
+    steps:
+      - &check-out-file
+        name: Check out the file
+        uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+
+      # The `github` context is the caller's. Only `job` says where this workflow comes from.
+      - &check-out-action
+        name: Check out the action, at the commit of this workflow
+        uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          repository: ${{ job.workflow_repository }}
+          ref: ${{ job.workflow_sha }}
+          token: ${{ secrets.ACTION_TOKEN || github.token }}
+          path: .etcd-deploy
+          sparse-checkout: dist
+          persist-credentials: false
+
+      - name: List the clusters
+        id: file
+        uses: ./.etcd-deploy
+        with:
+          operation: clusters
+          config: ${{ inputs.config }}
+          cluster: ${{ inputs.cluster }}
+          summary: false
+
+      - name: Choose the course
+        id: course
+        env:
+          OPERATION: ${{ inputs.operation }}
+          CLUSTER_257: ${{ fromJSON(steps.file.outputs.clusters)[256] }}
+          WAVE_6: ${{ join(fromJSON(steps.file.outputs.waves)[5], ', ') }}
+        run: |
+          refuse() { echo "::error::$1 No host was contacted."; exit 1; }
+          [[ $OPERATION =~ ^[a-z-]+$ && $OPERATION != clusters && $OPERATION != overview ]] ||
+            refuse 'operation must be one that works on a cluster, in lower case, such as health or deploy.'
+          # An operation that is not listed counts as a change, so a new one is never run without its plan.
+          case $OPERATION in
+            health | status | snapshots | backup | plan | plan-*) change=false first=$OPERATION ;;
+            deploy) change=true first=plan ;;
+            *) change=true first=plan-$OPERATION ;;
+          esac
+          [ -z "$CLUSTER_257" ] ||
+            refuse 'The file has more than 256 clusters, and a matrix of GitHub has at most 256 jobs. Split the file, and give each part a workflow with its own config; or use etcd-deploy --all.'
+          [ "$change" = false ] || [ -z "$WAVE_6" ] ||
+            refuse "The file has more than 5 waves, and this workflow has jobs for 5; the sixth has $WAVE_6. Put clusters into the same wave, or use etcd-deploy --all."
+          echo "is-change=$change" >>"$GITHUB_OUTPUT"
+          echo "first=$first" >>"$GITHUB_OUTPUT"
+
+  each:
+    name: ${{ needs.clusters.outputs.first }} ${{ matrix.cluster }}
+    needs: clusters
+    runs-on: *runner
+    timeout-minutes: ${{ inputs.timeout-minutes }}
+    permissions: *read
+    environment: etcd-${{ matrix.cluster }}-read
+    strategy:
+      fail-fast: false
+      matrix:
+        cluster: ${{ fromJSON(needs.clusters.outputs.clusters || '[]') }}
+    env:
+      STAGE: read
+      OPERATION: ${{ needs.clusters.outputs.first }}
+      DIGEST: ''
+    steps: &one-cluster
+      - *check-out-file
+      - *check-out-action
+
+      - name: Run the operation
+        id: operation
+        uses: ./.etcd-deploy
+        with:
+          operation: ${{ env.OPERATION }}
+          config: ${{ inputs.config }}
+          cluster: ${{ matrix.cluster }}
+          # An empty value would allow any plan. The action refuses one that is no digest.
+          expect-plan: ${{ env.STAGE == 'change' && (env.DIGEST || 'missing') || '' }}
+          confirm: ${{ inputs.confirm }}
+          restore-from: ${{ inputs.restore-from }}
+          restore-keys: ${{ inputs.restore-keys }}
+          force-new-cluster: ${{ inputs.force-new-cluster }}
+          remove-data: ${{ inputs.remove-data }}
+          before-member: ${{ inputs.before-member }}
+          after-member: ${{ inputs.after-member }}
+          ca-sign-command: ${{ inputs.ca-sign-command }}
+          ssh-proxy-command: ${{ inputs.ssh-proxy-command }}
+          ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
+          ssh-passphrase: ${{ secrets.SSH_PASSPHRASE }}
+          ca-key: ${{ env.STAGE == 'change' && secrets.CA_KEY || '' }}
+          client-key: ${{ secrets.CLIENT_KEY }}
+          etcd-password: ${{ secrets.ETCD_PASSWORD }}
+          snapshot-identity: ${{ secrets.SNAPSHOT_IDENTITY }}
+
+      # These two only fill in the overview, which judges them: a change may be the cure for what they find.
+      - name: Look at the members and their snapshots
+        id: status
+        if: ${{ !cancelled() && steps.operation.outcome != 'skipped' && env.OPERATION != 'status' && env.OPERATION != 'destroy' }}
+        continue-on-error: true
+        uses: ./.etcd-deploy
+        with:
+          operation: status
+          ssh-proxy-command: ${{ inputs.ssh-proxy-command }}
+          config: ${{ inputs.config }}
+          cluster: ${{ matrix.cluster }}
+          summary: false
+          ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
+          ssh-passphrase: ${{ secrets.SSH_PASSPHRASE }}
+          client-key: ${{ secrets.CLIENT_KEY }}
+          etcd-password: ${{ secrets.ETCD_PASSWORD }}
+
+      - name: Look for drift
+        id: drift
+        if: ${{ !cancelled() && steps.operation.outcome != 'skipped' && inputs.drift && env.OPERATION != 'plan' && env.OPERATION != 'destroy' }}
+        continue-on-error: true
+        uses: ./.etcd-deploy
+        with:
+          operation: plan
+          ca-sign-command: ${{ inputs.ca-sign-command }}
+          ssh-proxy-command: ${{ inputs.ssh-proxy-command }}
+          config: ${{ inputs.config }}
+          cluster: ${{ matrix.cluster }}
+          summary: false
+          ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
+          ssh-passphrase: ${{ secrets.SSH_PASSPHRASE }}
+          client-key: ${{ secrets.CLIENT_KEY }}
+          etcd-password: ${{ secrets.ETCD_PASSWORD }}
+
+      # The jobs of a matrix overwrite each other's outputs, so their results travel as files.
+      - name: Collect the results
+        if: always()
+        env:
+          CLUSTER: ${{ matrix.cluster }}
+          OF_OPERATION: ${{ steps.operation.outputs.report }}
+          OF_STATUS: ${{ steps.status.outputs.report }}
+          OF_DRIFT: ${{ steps.drift.outputs.report }}
+          PLAN: ${{ steps.operation.outputs.plan-kind }} ${{ steps.operation.outputs.plan-digest }} ${{ steps.operation.outputs.plan-summary }}
+        run: |
+          mkdir -p "$RUNNER_TEMP/etcd-results"
+          to=$RUNNER_TEMP/etcd-results/$CLUSTER
+          [ -z "$OF_OPERATION" ] || cp "$OF_OPERATION" "$to.$STAGE.operation.json"
+          [ -z "$OF_STATUS" ] || cp "$OF_STATUS" "$to.$STAGE.status.json"
+          [ -z "$OF_DRIFT" ] || cp "$OF_DRIFT" "$to.$STAGE.drift.json"
+          [ "$STAGE" = change ] || echo "$PLAN" >"$to.plan"
+
+      - name: Hand the results over
+        if: always()
+        uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
+        with:
+          name: etcd-results.${{ inputs.operation }}.${{ env.STAGE }}.${{ matrix.cluster }}
+          path: ${{ runner.temp }}/etcd-results
+          overwrite: true
+          # As long as a run can wait for its approval.
+          retention-days: 30
+
+      - name: Keep the snapshot, if it is encrypted
+        if: ${{ !cancelled() && endsWith(steps.operation.outputs.snapshot-file, '.age') }}
+        uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
+        with:
+          name: etcd-snapshot.${{ inputs.operation }}.${{ github.run_attempt }}.${{ matrix.cluster }}
+          path: ${{ steps.operation.outputs.snapshot-file }}
+          if-no-files-found: error
+          retention-days: 30
+
+  # Runs only if every cluster has a plan that is not blocked.
+  plans:
+    name: List the plans
+    needs: [clusters, each]
+    if: needs.clusters.outputs.is-change == 'true'
+    runs-on: *runner
+    timeout-minutes: 10
+    outputs:
+      digests: ${{ steps.list.outputs.digests }}
+      has-changes: ${{ steps.list.outputs.has-changes }}
+    steps:
+      - &fetch-results
+        name: Fetch the results
+        uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          pattern: etcd-results.${{ inputs.operation }}.*
+          merge-multiple: true
+          path: ${{ runner.temp }}/etcd-results
+
+      - name: List the plans
+        id: list
+        env:
+          CLUSTERS: ${{ join(fromJSON(needs.clusters.outputs.clusters), ' ') }}
+        run: |
+          digests='' changes=false
+          printf '## The plans\n\n' >>"$GITHUB_STEP_SUMMARY"
+          for cluster in $CLUSTERS; do
+            file=$RUNNER_TEMP/etcd-results/$cluster.plan kind='' digest='' summary=''
+            [ ! -f "$file" ] || read -r kind digest summary <"$file"
+            if [[ ! $digest =~ ^[0-9a-f]{64}$ ]]; then
+              echo "::error::The plan of $cluster has not arrived. Nothing was changed. Run the workflow again."
+              exit 1
+            fi
+            [ "$kind" = none ] || changes=true
+            digests+="${digests:+,}\"$cluster\":\"$digest\""
+            # Indented, it is not read as Markdown.
+            printf '    %s: %s\n' "$cluster" "$summary" | tee -a "$GITHUB_STEP_SUMMARY"
+          done
+          echo "digests={$digests}" >>"$GITHUB_OUTPUT"
+          echo "has-changes=$changes" >>"$GITHUB_OUTPUT"
+
+  approve:
+    name: Approve the plans
+    needs: plans
+    if: needs.plans.outputs.has-changes == 'true'
+    runs-on: *runner
+    timeout-minutes: 10
+    environment: ${{ inputs.approval }}
+    steps:
+      - name: Go on
+        run: echo 'Each cluster gets exactly its plan, or is refused.'
+
+  # A job is skipped unless all that it needs have passed, so a failed wave is the last one.
+  # fail-fast is off, because it would cancel the wave's other clusters in the middle of a roll.
+  wave-1:
+    name: Wave 1
+    needs: [clusters, plans, approve]
+    if: fromJSON(needs.clusters.outputs.waves || '[]')[0]
+    runs-on: *runner
+    timeout-minutes: ${{ inputs.timeout-minutes }}
+    permissions: *read
+    environment: etcd-${{ matrix.cluster }}
+    strategy:
+      fail-fast: false
+      matrix:
+        cluster: ${{ fromJSON(needs.clusters.outputs.waves || '[]')[0] || fromJSON('[]') }}
+    env: &approved
+      STAGE: change
+      OPERATION: ${{ inputs.operation }}
+      DIGEST: ${{ fromJSON(needs.plans.outputs.digests || '{}')[matrix.cluster] }} # zizmor: ignore[obfuscation] a digest for each name
+    steps: *one-cluster
+
+  wave-2:
+    name: Wave 2
+    needs: [clusters, plans, wave-1]
+    if: fromJSON(needs.clusters.outputs.waves || '[]')[1]
+    runs-on: *runner
+    timeout-minutes: ${{ inputs.timeout-minutes }}
+    permissions: *read
+    environment: etcd-${{ matrix.cluster }}
+    strategy:
+      fail-fast: false
+      matrix:
+        cluster: ${{ fromJSON(needs.clusters.outputs.waves || '[]')[1] || fromJSON('[]') }}
+    env: *approved
+    steps: *one-cluster
+
+  wave-3:
+    name: Wave 3
+    needs: [clusters, plans, wave-2]
+    if: fromJSON(needs.clusters.outputs.waves || '[]')[2]
+    runs-on: *runner
+    timeout-minutes: ${{ inputs.timeout-minutes }}
+    permissions: *read
+    environment: etcd-${{ matrix.cluster }}
+    strategy:
+      fail-fast: false
+      matrix:
+        cluster: ${{ fromJSON(needs.clusters.outputs.waves || '[]')[2] || fromJSON('[]') }}
+    env: *approved
+    steps: *one-cluster
+
+  wave-4:
+    name: Wave 4
+    needs: [clusters, plans, wave-3]
+    if: fromJSON(needs.clusters.outputs.waves || '[]')[3]
+    runs-on: *runner
+    timeout-minutes: ${{ inputs.timeout-minutes }}
+    permissions: *read
+    environment: etcd-${{ matrix.cluster }}
+    strategy:
+      fail-fast: false
+      matrix:
+        cluster: ${{ fromJSON(needs.clusters.outputs.waves || '[]')[3] || fromJSON('[]') }}
+    env: *approved
+    steps: *one-cluster
+
+  wave-5:
+    name: Wave 5
+    needs: [clusters, plans, wave-4]
+    if: fromJSON(needs.clusters.outputs.waves || '[]')[4]
+    runs-on: *runner
+    timeout-minutes: ${{ inputs.timeout-minutes }}
+    permissions: *read
+    environment: etcd-${{ matrix.cluster }}
+    strategy:
+      fail-fast: false
+      matrix:
+        cluster: ${{ fromJSON(needs.clusters.outputs.waves || '[]')[4] || fromJSON('[]') }}
+    env: *approved
+    steps: *one-cluster
+
+  overview:
+    name: Overview
+    needs: [clusters, each, plans, approve, wave-1, wave-2, wave-3, wave-4, wave-5]
+    if: always() && needs.clusters.result == 'success'
+    runs-on: *runner
+    timeout-minutes: 10
+    permissions: *read
+    steps:
+      - *check-out-file
+      - *check-out-action
+      - *fetch-results
+
+      - name: Show all clusters, the worst first
+        if: ${{ !cancelled() }}
+        uses: ./.etcd-deploy
+        with:
+          operation: overview
+          config: ${{ inputs.config }}
+          cluster: ${{ inputs.cluster }}
+          reports: ${{ runner.temp }}/etcd-results

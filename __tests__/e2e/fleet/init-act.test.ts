@@ -1,0 +1,99 @@
+/** @module-tag long */
+import { execFile } from 'node:child_process'
+import { cp, readFile, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { expect, it, onTestFinished } from 'vitest'
+import { parseDocument } from 'yaml'
+import { BUNDLE } from '../../../lab/runner.js'
+import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
+import { describeOnAct, repositoryOnAct } from './runner.js'
+
+/** One member each, and each has a CA of its own. */
+const HOST_OF = { canary: 1, staging: 2, production: 3 } as const
+type Name = keyof typeof HOST_OF
+const NAMES = Object.keys(HOST_OF) as Name[]
+
+describeOnAct('the workflows that init writes, on nektos/act', () => {
+  it(
+    'create three clusters, plan and merge a change, check them and back one up',
+    { timeout: 1_800_000 },
+    async () => {
+      const lab = await e2eLab()
+      await resetHosts(lab, Object.values(HOST_OF))
+      const repository = await repositoryOnAct()
+      onTestFinished(() => repository.remove())
+      const { home, path } = repository
+      const inputs = await lab.inputs([1], VERSION)
+
+      const init = (name: Name) => {
+        const flags = {
+          cluster: name,
+          hosts: lab.hosts[HOST_OF[name] - 1]!.address,
+          'keys-dir': join(home, name),
+          workflow: `.github/workflows/${name}.yml`,
+          'ssh-private-key': `@${lab.ssh.keyFile}`,
+          'ssh-known-hosts': `@${lab.ssh.knownHostsFile}`,
+          version: VERSION,
+          'download-base-url': inputs['download-base-url'],
+          'archive-sha256': inputs['archive-sha256'],
+        }
+        const words = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`)
+        const env = { PATH: process.env['PATH'], HOME: home }
+        return promisify(execFile)(process.execPath, [BUNDLE, 'init', ...words], { cwd: path, env })
+      }
+      /** Only the workflow that deploys gets the key of the CA, which init has made. */
+      const start = async (
+        name: Name,
+        purpose: '' | '-plan' | '-health' | '-backup',
+        event: string,
+        payload = {},
+      ) =>
+        repository.run(`.github/workflows/${name}${purpose}.yml`, event, payload, {
+          SSH_PRIVATE_KEY: inputs['ssh-private-key']!,
+          ...(purpose === '' && { CA_KEY: await readFile(join(home, name, 'ca-key.pem'), 'utf8') }),
+        })
+      const isTuned = async (): Promise<boolean> =>
+        (await lab.on(HOST_OF.staging, 'systemctl cat etcd')).includes('20000')
+
+      for (const name of NAMES) await init(name)
+      for (const name of NAMES) {
+        const run = await start(name, '', 'push')
+        expect(run.jobs, run.log).toEqual({ plan: 'success', deploy: 'success' })
+      }
+      // Without a difference, no job waits for a reviewer.
+      expect((await start('staging', '', 'push')).jobs).toEqual({ plan: 'success' })
+
+      // The plan of a pull request is of its own file, and changes nothing.
+      const file = parseDocument(await readFile(join(path, 'etcd-clusters.yml'), 'utf8'))
+      file.setIn(['clusters', 'staging', 'etcd-args'], ['--snapshot-count=20000'])
+      file.setIn(['clusters', 'staging', 'allow-downtime'], true)
+      file.setIn(['clusters', 'canary', 'health-timeout'], '1s')
+      await cp(path, join(home, 'proposed'), { recursive: true })
+      await writeFile(join(home, 'proposed/etcd-clusters.yml'), String(file))
+      const propose = (from: string) =>
+        start('staging', '-plan', 'pull_request_target', {
+          pull_request: { number: 5, head: { sha: 'abc', repo: { full_name: from } } },
+        })
+      expect((await propose('somebody/clusters')).jobs).toEqual({})
+      const proposed = await propose('octo/clusters')
+      expect(proposed.jobs, proposed.log).toEqual({ plan: 'success' })
+      expect(proposed.summaryOf('plan')).toContain('20000')
+      expect(await isTuned()).toBe(false)
+
+      await repository.write({ 'etcd-clusters.yml': String(file) })
+      const merged = await start('staging', '', 'push')
+      expect(merged.jobs, merged.log).toEqual({ plan: 'success', deploy: 'success' })
+      expect(await isTuned()).toBe(true)
+
+      await lab.on(HOST_OF.canary, 'systemctl stop etcd')
+      const checks = []
+      for (const name of NAMES) checks.push((await start(name, '-health', 'schedule')).jobs['health'])
+      expect(checks).toEqual(['failure', 'success', 'success'])
+
+      const backup = await start('production', '-backup', 'schedule')
+      expect(backup.jobs, backup.log).toEqual({ backup: 'success' })
+      expect(await lab.on(HOST_OF.production, 'ls /var/backups/etcd')).toMatch(/\.db$/m)
+    },
+  )
+})

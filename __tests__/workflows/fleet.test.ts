@@ -1,0 +1,149 @@
+import { spawnSync } from 'node:child_process'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { parse } from 'yaml'
+import { readAction } from '../../script/generators/action-tables.js'
+import { isOperationWord, OPERATIONS } from '../../src/cluster/operations.js'
+import { isFileKey } from '../../src/inputs/clusters-file.js'
+import { DEFAULTS, HIDDEN_INPUTS, INPUT_NAMES, variableOf } from '../../src/inputs/table.js'
+import { namesUsed, type Step, textOf, type Workflow } from './workflow.js'
+
+const fleet = parse(textOf('.github/workflows/fleet.yml')) as Workflow
+const { workflow_call: takes } = fleet.on as {
+  workflow_call: { inputs: Record<string, { required?: true }>; secrets: object }
+}
+const action = readAction(textOf('action.yml'))
+const stepOf = (job: string, id: string): Step => fleet.jobs[job]!.steps.find((step) => step.id === id)!
+
+/** Runs the script of a step as GitHub does, with these results of other jobs. */
+const runStep = ({ run = '' }: Step, env: object, results: Readonly<Record<string, string>> = {}) => {
+  const temp = mkdtempSync(join(tmpdir(), 'etcd-deploy-step-'))
+  onTestFinished(() => rmSync(temp, { recursive: true }))
+  mkdirSync(join(temp, 'etcd-results'))
+  for (const [name, text] of Object.entries(results)) writeFileSync(join(temp, 'etcd-results', name), text)
+  const files = { GITHUB_OUTPUT: join(temp, 'outputs'), GITHUB_STEP_SUMMARY: join(temp, 'page') }
+  writeFileSync(files.GITHUB_OUTPUT, '')
+  const { status, stdout } = spawnSync('bash', ['--norc', '-eo', 'pipefail', '-c', run], {
+    env: { PATH: process.env['PATH'], RUNNER_TEMP: temp, ...files, ...env },
+    encoding: 'utf8',
+  })
+  return { status, stdout, outputs: readFileSync(files.GITHUB_OUTPUT, 'utf8') }
+}
+
+describe('the workflow for fleets', () => {
+  const jobs = Object.entries(fleet.jobs)
+  const waves = jobs.filter(([id]) => id.startsWith('wave-'))
+
+  it.each(jobs)('%s runs the action of its own commit, with inputs and outputs that it has', (_, job) => {
+    const ours = job.steps.filter(({ uses }) => uses === './.etcd-deploy')
+    for (const step of ours) {
+      expect(INPUT_NAMES).toEqual(expect.arrayContaining(Object.keys(step.with ?? {})))
+      const before = job.steps.slice(0, job.steps.indexOf(step))
+      expect(before.find((other) => other.with?.['path'] === '.etcd-deploy')?.with).toMatchObject({
+        repository: '${{ job.workflow_repository }}',
+        ref: '${{ job.workflow_sha }}',
+      })
+      const used = namesUsed(job, `steps.${step.id}.outputs`).map((name) => name.split('.')[3])
+      expect(Object.keys(action.outputs)).toEqual(expect.arrayContaining(used))
+    }
+    for (const { run = '' } of job.steps) expect(run).not.toContain('${{')
+  })
+
+  it('can give an operation every input that cannot stand in the file', () => {
+    const given = Object.keys(stepOf('each', 'operation').with ?? {})
+    expect(INPUT_NAMES.filter((name) => !isFileKey(name) && !['reports', ...given].includes(name))).toEqual(
+      [],
+    )
+    expect(Object.keys(takes.secrets)).toEqual(
+      expect.arrayContaining([...HIDDEN_INPUTS].map((name) => variableOf(name, ''))),
+    )
+  })
+
+  it('passes on no empty value for an input that has a default, which the action would refuse', () => {
+    const mayBeEmpty = Object.entries(takes.inputs).filter(
+      ([, input]) => !('default' in input || input.required),
+    )
+    expect(mayBeEmpty.length).toBeGreaterThan(0)
+    expect(mayBeEmpty.filter(([name]) => DEFAULTS.get(name))).toEqual([])
+  })
+
+  it('starts each wave after the one before, with its own clusters, and lets it finish', () => {
+    expect(waves).toHaveLength(5)
+    waves.forEach(([, job], at) => {
+      expect(job).toMatchObject({
+        needs: ['clusters', 'plans', at === 0 ? 'approve' : `wave-${at}`],
+        if: `fromJSON(needs.clusters.outputs.waves || '[]')[${at}]`,
+        environment: 'etcd-${{ matrix.cluster }}',
+        strategy: { 'fail-fast': false, matrix: { cluster: expect.stringContaining(`[${at}]`) as string } },
+        env: { STAGE: 'change' },
+      })
+    })
+    expect(fleet.jobs['overview']?.needs).toEqual(Object.keys(fleet.jobs).slice(0, -1))
+  })
+
+  it('is called by the example with inputs and secrets that it has', () => {
+    const { jobs: calls } = parse(textOf('docs/examples/fleet.yml')) as {
+      jobs: { fleet: { uses: string; with: object; secrets: object } }
+    }
+    expect(calls.fleet.uses).toBe('your-org/etcd-deploy/.github/workflows/fleet.yml@main')
+    expect(Object.keys(takes.inputs)).toEqual(expect.arrayContaining(Object.keys(calls.fleet.with)))
+    expect(Object.keys(takes.secrets)).toEqual(expect.arrayContaining(Object.keys(calls.fleet.secrets)))
+  })
+})
+
+describe('the course of a fleet', () => {
+  const course = (env: object) => runStep(stepOf('clusters', 'course'), env)
+
+  it.each(Object.entries(OPERATIONS))('plans %s first only if it changes a cluster', (OPERATION, needs) => {
+    const [, isChange, first = ''] =
+      /^is-change=(.*)\nfirst=(.*)\n$/.exec(course({ OPERATION }).outputs) ?? []
+    expect(isChange).toBe(String(needs.reportsChange))
+    expect(isOperationWord(first)).toBe(true)
+    expect(first.startsWith('plan')).toBe(needs.reportsChange)
+  })
+
+  it.each([
+    [{ OPERATION: 'overview' }, 'operation must be one that works on a cluster'],
+    [{ OPERATION: 'deploy\nis-change=false' }, 'operation must be one that works on a cluster'],
+    [{ OPERATION: 'health', CLUSTER_257: 'z' }, 'more than 256 clusters'],
+    [{ OPERATION: 'defrag', WAVE_6: 'y, z' }, 'the sixth has y, z'],
+  ])('refuses %o', (env, words) => {
+    expect(course(env)).toEqual({ status: 1, stdout: expect.stringContaining(words) as string, outputs: '' })
+  })
+
+  it('has no limit of waves for what changes no cluster', () => {
+    expect(course({ OPERATION: 'plan-defrag', WAVE_6: 'z' }).outputs).toBe(
+      'is-change=false\nfirst=plan-defrag\n',
+    )
+  })
+})
+
+describe('the plans of a fleet', () => {
+  const [A, B] = ['a'.repeat(64), 'b'.repeat(64)]
+  const list = (second?: string) =>
+    runStep(
+      stepOf('plans', 'list'),
+      { CLUSTERS: 'eu.1 us' },
+      { 'eu.1.plan': `none ${A} Nothing to change\n`, ...(second && { 'us.plan': second }) },
+    )
+
+  it.each([
+    ['none', false],
+    ['change', true],
+    ['bootstrap', true],
+  ])('gives each cluster its own digest; with one of kind %s, asking is %s', (kind, asks) => {
+    expect(list(`${kind} ${B} Some words\n`).outputs).toBe(
+      `digests=${JSON.stringify({ 'eu.1': A, us: B })}\nhas-changes=${asks}\n`,
+    )
+  })
+
+  it.each([undefined, '  \n', 'blocked  Some words\n'])('goes no further if a plan is %j', (text) => {
+    expect(list(text)).toMatchObject({
+      status: 1,
+      stdout: expect.stringContaining('::error::The plan of us has not arrived.') as string,
+      outputs: '',
+    })
+  })
+})

@@ -1,0 +1,76 @@
+# .gitlab-ci.yml for the clusters of etcd-clusters.yml: plans all, asks once, deploys wave by wave, and ends with one overview.
+# A scheduled pipeline only looks. docs/fleets.md explains it.
+#
+# Settings -> CI/CD -> Variables, protected and of type File, each with the environment as its scope:
+#   etcd-NAME-read  ETCD_DEPLOY_SSH_PRIVATE_KEY
+#   etcd-NAME       ETCD_DEPLOY_SSH_PRIVATE_KEY, ETCD_DEPLOY_CA_KEY
+workflow:
+  rules:
+    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
+
+stages: [plan, approve, wave-1, wave-2, overview]
+
+default:
+  image:
+    name: registry.example.com/infra/etcd-deploy:main
+    entrypoint: ['']
+
+# A matrix of GitLab cannot come from a job, so the names stand here too. One that is missing is red in the overview.
+.wave-1: &wave-1 { CLUSTER: [canary, staging] }
+.wave-2: &wave-2 { CLUSTER: [production] }
+
+.cluster:
+  # The overview judges what this finds.
+  after_script:
+    - etcd-deploy status "$CLUSTER" --results-dir "reports/$CLUSTER/$CI_JOB_STAGE-status" || true
+  artifacts:
+    when: always
+    paths: [reports/$CLUSTER]
+
+.change:
+  rules:
+    - if: $CI_PIPELINE_SOURCE != "schedule"
+
+.deploy:
+  extends: [.cluster, .change]
+  environment: etcd-$CLUSTER
+  resource_group: etcd-$CLUSTER
+  script:
+    - digest=$(sed -n 's/^ETCD_DEPLOY_OUTPUT_PLAN_DIGEST=//p' "reports/$CLUSTER/plan/etcd-deploy.env")
+    - etcd-deploy deploy "$CLUSTER" --expect-plan "$digest" --results-dir "reports/$CLUSTER/deploy"
+
+plan:
+  extends: .cluster
+  stage: plan
+  environment: { name: etcd-$CLUSTER-read, action: verify }
+  parallel: { matrix: [*wave-1, *wave-2] }
+  script:
+    - etcd-deploy plan "$CLUSTER" --results-dir "reports/$CLUSTER/plan"
+
+approve:
+  extends: .change
+  stage: approve
+  when: manual
+  allow_failure: false
+  environment: { name: approve-etcd, action: verify }
+  script:
+    - echo 'Each cluster gets exactly its plan, or is refused.'
+
+wave-1:
+  extends: .deploy
+  stage: wave-1
+  parallel: { matrix: [*wave-1] }
+
+wave-2:
+  extends: .deploy
+  stage: wave-2
+  parallel: { matrix: [*wave-2] }
+
+overview:
+  stage: overview
+  when: always
+  script:
+    - etcd-deploy overview --config etcd-clusters.yml --reports reports
+  artifacts:
+    when: always
+    paths: [etcd-deploy-summary.md]
