@@ -20,7 +20,7 @@ import { performOperation } from './run/operations.js'
 import { newRun, outcomeOf, type Run } from './run/run.js'
 import { PARTIAL } from './runner/archive.js'
 import type { Keyring } from './ssh/keyring.js'
-import { readWithFoundKeys } from './terminal/found-inputs.js'
+import { performDescribed } from './terminal/described-run.js'
 import { visible } from './text.js'
 
 /** The exit status for invalid inputs. On GitHub an action ends only with 0 or 1. */
@@ -40,7 +40,7 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
   const job = await openJob(commandLine)
   const { system, place, source, startedAt, annotations, ci } = job
   if (isFleetWord(source.read('operation'))) return runFleetAndExit(job, commandLine)
-  const { run, failure, signal } = await runOperation(job)
+  const { run, failure, signal } = await runOperation(job, commandLine)
   const outcome = outcomeOf({
     run,
     startedAt,
@@ -129,7 +129,7 @@ const openJob = async (commandLine: CommandLine) => {
  * Reads the inputs and performs the operation until it ends or is cancelled. Outside GitHub, first deletes
  * stale runner files. Any error is returned as `failure`. `run` is undefined if inputs were invalid.
  */
-const runOperation = async (job: Job) => {
+const runOperation = async (job: Job, { yes }: CommandLine) => {
   const { system, place, startedAt, ci, keepSecret, source } = job
   let run: Run | undefined
   const cancellation = watchSignals(process, {
@@ -139,7 +139,7 @@ const runOperation = async (job: Job) => {
   const { signal, abort } = cancellation
   const start = (inputs: Inputs, log = ci): Run =>
     (run = newRun({ ci: log, inputs, place, startedAt, signal, abort, keepSecret }))
-  const perform = async (): Promise<void> => {
+  const perform = (): Promise<void> => {
     const clusterName = source.cluster?.name
     if (clusterName === undefined || isInCi(process.env)) {
       const inputs = readJobInputs(job)
@@ -147,8 +147,7 @@ const runOperation = async (job: Job) => {
     }
     const parse = (found: Job['source'], keyring?: Keyring) =>
       readJobInputs({ ...job, source: found }, keyring)
-    const { inputs, log } = await readWithFoundKeys({ ...job, signal, parse })
-    return performOperation(start(inputs, log), inputs.desired)
+    return performDescribed({ ...job, clusterName, isApproved: yes, signal, start, parse })
   }
   let failure: unknown
   try {

@@ -122,7 +122,8 @@ describe('what is asked for', () => {
   })
 
   it.each([
-    [['plan'], { json: false, exitCode: false, resultsDir: '' }],
+    [['plan'], { json: false, exitCode: false, yes: false, resultsDir: '' }],
+    [['deploy', '--yes'], { yes: true }],
     [['plan', '--json', '--exit-code', '--results-dir=/r'], { json: true, exitCode: true, resultsDir: '/r' }],
     [['plan', '--json=false'], { json: false }],
   ])('%j', (words, asked) => {

@@ -109,6 +109,7 @@ const operationHelp = (word: OperationWord): string => {
     (other) => isPlanOnly(other) && operationAndMode(other).operation === operation,
   )
   const { own, access } = inputsUsedBy(word)
+  const unusedFlags = isPlanOnly(word) ? ['yes'] : plan ? ['exit-code'] : ['exit-code', 'yes']
   const preview = plan ? ` ${plan} shows what it would do, and changes nothing.` : ''
   return helpPage(
     [`Usage: etcd-deploy ${word} [CLUSTER] [--INPUT VALUE]...`],
@@ -119,7 +120,7 @@ const operationHelp = (word: OperationWord): string => {
       'It also uses these; etcd-deploy help INPUT explains each:',
       ...wrapText(access.map((name) => `--${name}`).join(' '), 2),
     ],
-    ownFlagLines(Object.keys(OWN_FLAGS).filter((name) => name !== 'exit-code' || isPlanOnly(word))),
+    ownFlagLines(Object.keys(OWN_FLAGS).filter((name) => !unusedFlags.includes(name))),
   )
 }
 

@@ -19,6 +19,7 @@ export const OWN_FLAGS = {
   json: 'Prints the JSON report on standard output, and the log on standard error.',
   'exit-code': 'Exits with 2 if a plan would change something, and with 1 if anything fails.',
   [RESULTS_DIR]: 'Writes outputs, summary, JUnit and JSON report to files in this folder.',
+  yes: 'Changes a cluster of etcd-clusters.yml without asking first.',
   help: 'Shows this help. After an operation: help for that operation.',
 } as const
 
@@ -63,6 +64,7 @@ export interface CommandLine extends GivenFlags {
   readonly about: string
   readonly json: boolean
   readonly exitCode: boolean
+  readonly yes: boolean
   /** The value of `--results-dir`; empty if it was not given. */
   readonly resultsDir: string
   /** The words after `--`, which are for etcdctl. Only that command has them. */
@@ -113,6 +115,7 @@ export const parseProgramArguments = (words: readonly string[]): CommandLine => 
   const options = {
     json: takeOwnSwitch('json'),
     exitCode: takeOwnSwitch('exit-code'),
+    yes: takeOwnSwitch('yes'),
     resultsDir: takeOwnFlag(RESULTS_DIR) ?? '',
   }
   return help

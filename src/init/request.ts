@@ -182,6 +182,7 @@ const readGivenInputs = (commandLine: CommandLine, { env, dialog, keepSecret }: 
   const unusable = [
     ['--json', commandLine.json, 'it makes no report'],
     ['--results-dir', commandLine.resultsDir !== '', 'it makes no report'],
+    ['--yes', commandLine.yes, 'without a terminal it asks nothing, and host keys are never accepted unseen'],
     ['--exit-code', commandLine.exitCode, 'use plan for that'],
     ['operation', isChanged('operation'), 'it writes a workflow for each'],
     [

@@ -14,6 +14,7 @@ import { makeSecretRegistry } from '../report/redact.js'
 import { runUsersEtcdctl } from '../run/etcdctl.js'
 import { type NewRun, newRun } from '../run/run.js'
 import { waitAtMost } from '../time/abort.js'
+import { type KeyReading, readWithFoundKeys } from './found-inputs.js'
 
 /** The exit status if this program fails, as with ssh. etcdctl's own go from 1 to 6, and 128. */
 const OWN_FAILURE = 255
@@ -79,10 +80,16 @@ const connectAndRun = async (
     fallbacks: { 'ssh-known-hosts': () => userKnownHosts(env, readTextFile) },
   })
   secretTexts(source.read).forEach(keepSecret)
-  for (const warning of source.warnings) ci.warning(warning)
-  if (source.file && !source.cluster) throw inputFailure(source.problems)
-  const inputs = readInputs(source.read, env, startedAt, { ...source, secrets: BY_VARIABLE })
+  const parse: KeyReading['parse'] = (known, keyring) => {
+    for (const warning of known.warnings) ci.warning(warning)
+    if (known.file && !known.cluster) throw inputFailure(known.problems)
+    return readInputs(known.read, env, startedAt, { ...known, keyring, secrets: BY_VARIABLE })
+  }
+  const { inputs, log } =
+    source.cluster && !isInCi(env)
+      ? await readWithFoundKeys({ ...around, source, parse })
+      : { inputs: parse(source, undefined), log: ci }
   for (const warning of inputs.warnings) ci.warning(warning)
-  const run = newRun({ ...around, inputs, place: detectPlace('command-line', env), startedAt })
+  const run = newRun({ ...around, ci: log, inputs, place: detectPlace('command-line', env), startedAt })
   return runUsersEtcdctl(run, call, process)
 }

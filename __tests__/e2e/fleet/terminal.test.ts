@@ -1,0 +1,139 @@
+import { spawn } from 'node:child_process'
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import type { Lab } from '../../../lab/lab.js'
+import { BUNDLE } from '../../../lab/runner.js'
+import { quote } from '../../../src/ssh/shell.js'
+import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
+import { etcdctl } from '../support/roll-faults.js'
+
+const home = mkdtempSync(join(tmpdir(), 'etcd-deploy-terminal-'))
+const repository = join(home, 'repository')
+let lab: Lab
+
+/** A question, and what is typed when it appears. A function first does something else. */
+type Answer = readonly [question: string, answer: string | (() => Promise<string>)]
+
+/** Runs the command in the repository. With `answers` it gets a pseudo-terminal, and all must be asked for. */
+const command = async (words: string, answers?: readonly Answer[]) => {
+  const line = `exec ${quote(process.execPath)} ${quote(BUNDLE)} ${words}`
+  const options = {
+    cwd: repository,
+    env: { PATH: process.env['PATH'], HOME: home, TERM: 'xterm', NO_COLOR: '1' },
+  }
+  const child = answers
+    ? spawn('script', ['-qec', line, '/dev/null'], options)
+    : spawn('sh', ['-c', line], options)
+  const left = [...(answers ?? [])]
+  let [log, answeredAt] = ['', 0]
+  const hear = (chunk: Buffer): void => {
+    log += chunk.toString().replaceAll('\r', '')
+    if (!left[0] || !log.includes(left[0][0], answeredAt)) return
+    answeredAt = log.length
+    const [, answer] = left.shift()!
+    void Promise.resolve(typeof answer === 'string' ? answer : answer()).then((text) =>
+      child.stdin.write(text),
+    )
+  }
+  child.stdout.on('data', hear)
+  child.stderr.on('data', hear)
+  const code = await new Promise((resolve) => child.on('close', resolve))
+  if (process.env['E2E_SAY']) console.log(`$ etcd-deploy ${words}\n${log}`)
+  expect(left, log).toEqual([])
+  return { code, log }
+}
+
+const passes = async (words: string, answers?: readonly Answer[]): Promise<string> => {
+  const { code, log } = await command(words, answers)
+  expect(code, log).toBe(0)
+  return log
+}
+
+const ctl = async (words: string): Promise<string> => (await lab.on(1, `${etcdctl(lab, 1)} ${words}`)).trim()
+const startedAt = (): Promise<string> => lab.on(1, 'systemctl show etcd -p ExecMainStartTimestampMonotonic')
+const readClusterId = async (): Promise<string> =>
+  BigInt(/"ClusterID" : (\d+)/.exec(await ctl('endpoint status -w fields'))![1]!).toString(16)
+const QUESTION = 'Do this? [y/N]'
+
+beforeAll(async () => {
+  lab = await e2eLab()
+  await blankHosts(lab, [1])
+  for (const folder of ['repository/.git', '.ssh']) mkdirSync(join(home, folder), { recursive: true })
+  copyFileSync(lab.ssh.keyFile, join(home, 'my-key'))
+  const release = `--download-base-url ${lab.mirror.url} --archive-sha256 ${lab.mirror.archives[VERSION]!.sha256}`
+  await passes(
+    `init staging --hosts ${lab.hosts[0]!.address} --version ${VERSION} ${release} ` +
+      `--certificate-key ecdsa-p256 --ssh-private-key @~/my-key --ssh-known-hosts @${lab.ssh.knownHostsFile} ` +
+      '--keys-dir ~/vault',
+  )
+  await passes('deploy', [[QUESTION, 'yes\r']])
+})
+afterAll(() => rmSync(home, { recursive: true }))
+
+test('finds the keys of init, and asks nothing if nothing changes', async () => {
+  expect(await passes('status')).toContain('Using SSH keys of ~/my-key, ~/vault/etcd-deploy.\n')
+  expect(await passes('etcdctl -- member list')).toContain('started')
+  expect(await passes('deploy', [])).toContain('; ca-key.pem in ~/vault.\n')
+})
+
+test('changes nothing after no, after Ctrl-C, or without a terminal', async () => {
+  const before = await startedAt()
+  const change = 'deploy --etcd-args=--snapshot-count=20001'
+  for (const [answers, words] of [
+    [[[QUESTION, '\r']], 'the answer was no'],
+    [[[QUESTION, '\x03']], 'the question was cancelled'],
+    [undefined, 'add --yes'],
+  ] as const) {
+    const { code, log } = await command(`${change} --allow-downtime`, answers)
+    expect([code, log]).toEqual([1, expect.stringContaining(words)])
+    expect(log).toContain('--snapshot-count=20001')
+  }
+  expect(await startedAt()).toBe(before)
+})
+
+test('holds no lock while it asks, and does nothing but what it has shown', async () => {
+  const change = (count: number) => `deploy --allow-downtime --soak 0s --etcd-args=--snapshot-count=${count}`
+  const meanwhile = () => passes(`${change(20003)} --yes`).then(() => 'y\r')
+  const { code, log } = await command(change(20002), [[QUESTION, meanwhile]])
+  expect([code, log]).toEqual([1, expect.stringContaining('is not in the plan that was shown')])
+  expect(await lab.on(1, 'systemctl cat etcd')).toContain('--snapshot-count=20003')
+})
+
+test('asks before a backup only if it deletes more than usual, and brings back one key', async () => {
+  await ctl('put /a before')
+  await passes('backup --snapshot-keep 9', [])
+  await passes('backup --snapshot-keep 1', [[QUESTION, 'y\r']])
+  await passes('backup --snapshot-keep 1')
+  await ctl('del /a')
+  await passes('restore-keys --restore-keys /a --restore-from latest', [[QUESTION, 'y\r']])
+  expect(await ctl('get /a --print-value-only')).toBe('before')
+})
+
+test('goes through the jump host of ~/.ssh/config, and asks for the passphrase of its key', async () => {
+  const [member, gate] = lab.hosts.map(({ address }) => address)
+  const config = join(home, '.ssh/config')
+  onTestFinished(() => rmSync(config))
+  copyFileSync(lab.ssh.knownHostsFile, join(home, '.ssh/known_hosts'))
+  const gateway = `HostName ${gate}\n User root\n IdentityFile ${lab.ssh.encryptedKeyFile}`
+  writeFileSync(config, `Host ${member}\n ProxyJump gate\nHost gate\n ${gateway}\n`)
+  const log = await passes('health', [['Passphrase of', `${lab.ssh.passphrase}\r`]])
+  expect(log).toContain(`jump host root@${gate}:22 of ~/.ssh/config`)
+  expect(log).not.toContain(lab.ssh.passphrase)
+  const cancelled = await command('health', [['Passphrase of', '\x03']])
+  expect([cancelled.code, cancelled.log]).toEqual([1, expect.stringContaining('the run was cancelled')])
+})
+
+test('restores and destroys only after the ID is typed', async () => {
+  await passes('backup')
+  const clusterId = await readClusterId()
+  const restore = 'restore --restore-from latest'
+  expect((await command(`${restore} --yes`, [])).log).toContain(`set confirm to ${clusterId}`)
+  expect((await command('destroy', [[`ID, ${clusterId}: `, 'yes\r']])).log).toContain('was not approved')
+  await passes(restore, [[`ID, ${clusterId}: `, `${clusterId}\r`]])
+  const restored = await readClusterId()
+  expect(restored).not.toBe(clusterId)
+  await passes('destroy', [[`ID, ${restored}: `, `${restored}\r`]])
+  expect(await lab.on(1, 'systemctl is-active etcd || true')).not.toMatch(/^active/)
+})

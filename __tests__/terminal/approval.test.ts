@@ -1,0 +1,106 @@
+import { describe, expect, it } from 'vitest'
+import type { Ci } from '../../src/ci/port.js'
+import type { Desired } from '../../src/cluster/desired.js'
+import type { StoredSnapshot } from '../../src/cluster/snapshots.js'
+import { planRetention } from '../../src/plan/data/retention.js'
+import { recordFacts } from '../../src/plan/record.js'
+import { deletesMoreThanUsual, logWithoutRepeats, requireApproval } from '../../src/terminal/approval.js'
+import { running } from '../plan/change/worlds.js'
+import * as w from '../plan/world.js'
+
+const ID = 'cdf818194e3a8c32'
+const deploy = w.desired
+const destroy = (confirm = ''): Desired => ({
+  ...deploy,
+  operation: 'destroy',
+  destroy: { confirm, gone: [], removeData: false },
+})
+
+describe('the question', () => {
+  const ask = async (asked: Desired, needsConfirm: string | undefined, answer?: string) => {
+    let question = ''
+    const prompt =
+      answer === undefined ? undefined : (text: string) => ((question = text), Promise.resolve(answer))
+    const refusal = await requireApproval(
+      asked,
+      { summary: 'do it', needsConfirm },
+      { prompt, clusterName: 'staging' },
+    ).then(
+      () => '',
+      (error: Error) => error.message,
+    )
+    return [question.trim().split('\n').at(-1), refusal]
+  }
+  const UNCHANGED = 'nothing was changed on any host'
+
+  it.each([
+    [deploy, undefined, 'y', 'Do this? [y/N]', ''],
+    [deploy, undefined, '', 'Do this? [y/N]', `deploy was not approved: the answer was no; ${UNCHANGED}.`],
+    [destroy(), ID, ID.toUpperCase(), `To do this, type the cluster's ID, ${ID}:`, ''],
+    [
+      destroy(),
+      ID,
+      'yes',
+      `To do this, type the cluster's ID, ${ID}:`,
+      `destroy was not approved: the answer was not ${ID}; ${UNCHANGED}.`,
+    ],
+    [destroy(), undefined, 'staging', "To do this, type the cluster's name, staging:", ''],
+    [destroy(ID), ID, 'yes', 'Do this? [y/N]', ''],
+  ])('is asked and judged in case %#', async (asked, needsConfirm, answer, question, refusal) => {
+    expect(await ask(asked, needsConfirm, answer)).toEqual([question, refusal])
+  })
+
+  it('is a refusal with the flags to add, without a terminal', async () => {
+    expect((await ask(destroy(), ID))[1]).toBe(
+      `destroy asks before it changes staging, and there is no terminal: its plan is: do it; ${UNCHANGED}; ` +
+        `to do that without a question, add --yes --confirm ${ID}.`,
+    )
+  })
+})
+
+it.each([
+  [7, 7, 7, false],
+  [7, 7, 9, false],
+  [7, 7, 6, true],
+  [6, 7, 6, true],
+  [2, 7, 3, false],
+  [5, undefined, 5, false],
+  [5, undefined, 4, true],
+])(
+  'a backup with %d snapshots, recorded to keep %s and asked to keep %d, asks: %s',
+  (stored, recorded, keep, asks) => {
+    const seen = running('3.5.30', '3.5.30', '3.5.30')
+    const found = w.names.flatMap((member) =>
+      Array.from({ length: stored }, (_, age) => {
+        const time = `2026-01-${20 - age}T00:00:00Z`
+        const kept = recorded && { keep: { count: recorded, time } }
+        return {
+          path: `/${age}.db`,
+          member,
+          clusterId: seen.cluster!.clusterId,
+          time,
+          ...kept,
+        } as StoredSnapshot
+      }),
+    )
+    const observed = { ...seen, snapshots: { found, hosts: 3, hostsRead: 3 } } as typeof seen
+    const { isKeepOmitted, ...policy } = deploy.snapshot
+    const desired: Desired = { ...deploy, operation: 'backup', mode: 'plan', snapshot: { ...policy, keep } }
+    const member = w.names[0]!
+    const items = [{ member, reason: '', ...planRetention(desired, observed, member) }]
+    const plan = { stages: [{ kind: 'snapshot', items }] } as const
+    expect(deletesMoreThanUsual(plan, { recorded: recordFacts(desired, observed, w.now) }, [])).toBe(asks)
+  },
+)
+
+it('prints no line of the plan twice, and all later lines', () => {
+  const printed: string[] = []
+  const print = (line: string): void => void printed.push(line)
+  const { first, second } = logWithoutRepeats({ info: print, warning: print } as Ci)
+  for (const log of [first, second]) {
+    log.info('restart a')
+    log.warning('careful')
+  }
+  second.info('restart a')
+  expect(printed).toEqual(['restart a', 'careful', 'restart a'])
+})
