@@ -40,6 +40,8 @@ const TRIES = [
   'health --hosts 192.168.1.9',
   'health --hosts 192.168.1.1 --key id_ed25519',
   'health --hosts 192.168.1.1 --ssh-private-key id_ed25519',
+  'health --hosts 192.168.1.1 --ssh-private-key ~/.ssh/id_ed25519',
+  'health --hosts 192.168.1.1 --ssh-private-key @~/.ssh/id_rsa',
   'health --hosts 192.168.1.1 --ssh-private-key @ca.pem',
   'health --hosts 192.168.1.1 --ssh-port ssh',
   'health --hosts 192.168.1.1 --health-timeout 30',
@@ -105,6 +107,14 @@ describe('the first tries of somebody at a terminal', () => {
   it.each(TRIES)('etcd-deploy %s gets help or a refusal', (typed) => {
     expect(answerTo(typed)).not.toBe('')
   })
+
+  it.each(['id_ed25519', '~/.ssh/id_ed25519', '/home/me/.ssh/id_ed25519', './key.pem'])(
+    'get one error for the path %s without its @',
+    (path) =>
+      expect(answerTo(`health --hosts 192.168.1.1 --ssh-private-key ${path}`).split('\n').slice(1)).toEqual([
+        '- --ssh-private-key needs the text of a file, not its path: put @ in front of the path (example: --ssh-private-key @FILE).',
+      ]),
+  )
 
   // Like the wording files of the planner, the page is written by `vitest --update`.
   it('are in docs/develop/first-tries.md with what each says', async () => {

@@ -236,7 +236,7 @@ describe('what a run works on', () => {
       { ...deploy, operation: 'health', endpoints: 'https://192.168.1.1:2379' },
       [
         'endpoints "https://192.168.1.1:2379" is set together with hosts; set either hosts (checked over SSH) or endpoints ' +
-          '(checked from the runner)',
+          '(checked from this machine)',
       ],
     ],
     [

@@ -102,7 +102,7 @@ describe('what is said of changing a running cluster', () => {
     [
       'a recipient of no copy',
       { 'snapshot-encrypt-to': RECIPIENT },
-      'snapshot-encrypt-to is for the copy on the runner, and there is none without snapshot-download',
+      'snapshot-encrypt-to is for the copy on this machine, and there is none without snapshot-download',
     ],
     [
       'a key that quantum computers break beside one that they do not',

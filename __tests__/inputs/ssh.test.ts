@@ -48,7 +48,7 @@ describe('SSH inputs that are wrong', () => {
       { 'ssh-known-hosts': '' },
       [
         'ssh-known-hosts is empty, so the hosts cannot be verified: add the lines that ssh-keyscan prints ' +
-          'for them, after comparing the fingerprints (if they come from a secret or a variable, it is probably ' +
+          'for them, after comparing the fingerprints (if they come from a variable, it is probably ' +
           `not set) ${KNOWN}`,
       ],
     ],

@@ -50,7 +50,7 @@ describe('runEtcdctlHere', () => {
   it('ends one that hangs, and says so', () =>
     withProgram('sleep 60', async (program) => {
       await expect(runEtcdctlHere([program, '--key=/k', 'endpoint', 'health'], 1000)).rejects.toThrow(
-        /\/etcdctl endpoint health was not finished on the runner: it did not end within 1000 ms; its outcome is unknown; check/,
+        /\/etcdctl endpoint health was not finished on this machine: it did not end within 1000 ms; its outcome is unknown; check/,
       )
     }))
 
@@ -156,11 +156,11 @@ describe('etcdctlFromArchive', () => {
       execFileSync('tar', ['-czf', path, '-C', '/', 'etc/hostname'])
       const cacheDir = join(folder, 'cache')
       await expect(etcdctlFromArchive({ path, sha256: 'a' }, cacheDir)).rejects.toThrow(
-        /^no etcdctl in .*a\.tar\.gz; give a whole etcd release as archive, or install etcdctl on the runner\.$/,
+        /^no etcdctl in .*a\.tar\.gz; give a whole etcd release as archive, or install etcdctl on this machine\.$/,
       )
       writeFileSync(path, 'no archive')
       await expect(etcdctlFromArchive({ path, sha256: 'a' }, cacheDir)).rejects.toThrow(
-        /^cannot unpack .* on the runner: /,
+        /^cannot unpack .* on this machine: /,
       )
     }))
 })
@@ -183,8 +183,8 @@ describe('requireTools', () => {
     withFolder(async (folder) => {
       put(folder, 'tar', 0o644)
       await expect(requireTools(['tar', 'gzip', 'timeout'], folder)).rejects.toThrow(
-        `the runner lacks tar and gzip and timeout: no folder of its PATH (${folder}) has them; no endpoint was asked; ` +
-          'install tar and gzip and coreutils on the runner, or correct its PATH.',
+        `this machine lacks tar and gzip and timeout: no folder of its PATH (${folder}) has them; no endpoint was asked; ` +
+          'install tar and gzip and coreutils on this machine, or correct its PATH.',
       )
     }))
 

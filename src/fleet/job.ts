@@ -100,7 +100,7 @@ export const listClusters = (job: FleetJob): FleetEnd => {
   for (const [number, names] of waves) job.ci.info(`wave ${number}: ${names.join(', ')}`)
   const lists = matrixLists(clusters)
   if (lists.length > waves.length)
-    job.ci.notice('a matrix has at most 256 jobs, so the output waves has several lists for a larger wave')
+    job.ci.notice('a matrix has at most 256 entries, so the output waves has several lists for a larger wave')
   const size = `${count(file.clusters.length, 'cluster')} in ${count(inWaves(file.clusters).length, 'wave')}`
   const sentence = `${file.path} is valid: ${size}`
   const rows = waves.map(([number, names]) => [number, String(names.length), someClusters(names, 25)])

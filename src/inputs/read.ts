@@ -40,18 +40,12 @@ import {
   parseEndpoint,
   parseSha256,
 } from './parse.js'
+import { refusalOfInputs } from './refusal.js'
 import { readGoneMembers, readOperationSpecificInputs } from './restore.js'
 import { gatherSecrets, type Secrets } from './secrets.js'
 import type { ReadInput, Source } from './source.js'
 import { readProxyCommand, checkSshCertificate, readSsh, readSshDefaults, type SshNeeds } from './ssh.js'
-import {
-  didYouMean,
-  good,
-  type SecretWords,
-  inputFailure,
-  type InputProblem,
-  renderProblem,
-} from './table.js'
+import { didYouMean, good, type SecretWords, type InputProblem, renderProblem } from './table.js'
 
 /** Reads `defrag-threshold` and `recover-space`. Warns if `recover-space` is true outside of defrag. */
 export const readDefragPolicy = (form: Form, asked: Asked | undefined): DefragPolicy | undefined => {
@@ -172,7 +166,7 @@ export const readSnapshotPolicy = (form: Form): SnapshotPolicy | undefined => {
   }
   const isAskedFor = form.isSet('snapshot-encrypt-to') && !form.isStanding('snapshot-encrypt-to')
   if (isAskedFor && !form.isSet('snapshot-download')) {
-    const rule = 'is for the copy on the runner, and there is none without snapshot-download'
+    const rule = 'is for the copy on this machine, and there is none without snapshot-download'
     form.fault('snapshot-encrypt-to', { value: '', rule, example: 'snapshot-download: backups' })
   }
   return ifComplete<SnapshotPolicy>({
@@ -215,7 +209,7 @@ export const checkHostsOrEndpoints = (form: Form, asked: Asked | undefined): voi
     if (!hosts && !endpoints) rejectHosts(`is empty, and so is endpoints: ${word} needs one of them`)
     if (hosts && endpoints)
       rejectEndpoints(
-        'is set together with hosts; set either hosts (checked over SSH) or endpoints (checked from the runner)',
+        'is set together with hosts; set either hosts (checked over SSH) or endpoints (checked from this machine)',
       )
     return
   }
@@ -395,7 +389,7 @@ export const readInputs = (
   env: RunnerEnvironment,
   now: Date,
   {
-    problems: handedOver = [],
+    problems = [],
     secrets,
     from = {},
     variables = {},
@@ -407,18 +401,8 @@ export const readInputs = (
 ): Inputs => {
   const form = openForm(read, secrets, empty, Object.keys(origins))
   const { desired, sshProxy, authority, issuer, client } = readDesired(form, env, now, keyring !== undefined)
-  const problems = [...handedOver, ...form.problems]
-  if (desired === undefined || problems.length > 0) {
-    throw inputFailure(
-      [...problems, ...form.doubts].map(({ input, ...problem }) => {
-        const placed = origins[input] === undefined ? input : `${origins[input]}: ${input}`
-        return {
-          ...problem,
-          input: from[input] === undefined ? placed : `${input}, which is ${from[input]},`,
-        }
-      }),
-    )
-  }
+  if (desired === undefined || problems.length + form.problems.length > 0)
+    throw refusalOfInputs(form, { problems, from, origins })
   const [missingCa, missingKey] = ['ca-cert', 'ca-key'].map((name) =>
     form.doubts.find(({ input }) => input === name),
   )

@@ -10,6 +10,7 @@ import {
   openClustersFile,
 } from './chosen-cluster.js'
 import type { ClustersFile, DescribedCluster } from './clusters-file.js'
+import { looksSecret } from './looks-secret.js'
 import {
   DEFAULTED_BY_RUNNER,
   DEFAULTS,
@@ -196,6 +197,10 @@ const startNoticing = ({ commandLine, readFile }: SourceOptions): Noticed => {
 const textsOfRun = ({ env, commandLine, plugin }: SourceOptions, { problems, blanks, fileText }: Noticed) => {
   const flagText = (name: InputName, value: string): string => {
     if (value.startsWith('@')) return fileText(name, `--${name}`, expandTilde(value.slice(1), env))
+    if (WHOLE_FILES.has(name) && looksLikePath(value)) {
+      problems.push(pathWithoutAt(name))
+      return ''
+    }
     if (value.trim() === '') blanks.push({ name, warning: `--${name} is given, but empty` })
     if (HIDDEN_INPUTS.has(name) && value !== '') problems.push(secretOnCommandLine(name))
     return value
@@ -327,6 +332,33 @@ const problemWithoutValue = (input: string, rule: string): InputProblem => ({
   value: '',
   rule,
   example: '',
+})
+
+/** The inputs that hold the whole text of a file, which is never one short word. */
+const WHOLE_FILES: ReadonlySet<InputName> = new Set<InputName>([
+  'ssh-private-key',
+  'ssh-certificate',
+  'ssh-known-hosts',
+  'ca-cert',
+  'ca-key',
+  'client-cert',
+  'client-key',
+  'snapshot-identity',
+])
+
+/** Checks whether a value is a file's name or path, and not a key or certificate on one line. */
+const looksLikePath = (value: string): boolean =>
+  /^[\w~./-]{1,200}$/.test(value) &&
+  /[./_-]/.test(value) &&
+  !looksSecret(value) &&
+  !/^AGE-SECRET-KEY-/i.test(value)
+
+/** Returns the problem for a path that lacks its `@`. It is not shown, in case it is a password. */
+const pathWithoutAt = (name: InputName): InputProblem => ({
+  input: `--${name}`,
+  value: '',
+  rule: 'needs the text of a file, not its path: put @ in front of the path',
+  example: `--${name} @FILE`,
 })
 
 /** Returns the problem for a secret that was passed as an argument, where other users can read it. */

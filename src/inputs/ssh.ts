@@ -155,7 +155,7 @@ export const checkKnownHosts = (
       note(
         '',
         'is empty, so the hosts cannot be verified: add the lines that ssh-keyscan prints for them, ' +
-          'after comparing the fingerprints (if they come from a secret or a variable, it is probably not set)',
+          'after comparing the fingerprints (if they come from a variable, it is probably not set)',
       )
     }
     return

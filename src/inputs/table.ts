@@ -120,6 +120,8 @@ export const bad = (value: string, rule: string, example: string): Parsed<never>
 export interface SecretWords {
   readonly example: (input: InputName) => string
   readonly emptyBecause: string
+  /** Advice to append if neither an input nor a file gives any hosts. */
+  readonly withoutHosts: string
   /**
    * Returns an expression that falls back to the default if a forwarded value is empty. Empty if not needed.
    */
@@ -132,6 +134,7 @@ export const BY_WORKFLOW: SecretWords = {
   emptyBecause:
     'the secret it comes from is probably not set, or not visible to this workflow ' +
     '(forks and other environments do not see it)',
+  withoutHosts: '',
   // `inputs.soak` is empty unless the run was started by hand. `format` preserves an explicit false.
   handedOn: (input) => `\${{ format('{0}', inputs.${input}) || '${defaultOf(input)}' }}`,
 }
@@ -140,6 +143,7 @@ export const BY_WORKFLOW: SecretWords = {
 export const BY_VARIABLE: SecretWords = {
   example: (input) => `--${input}=@FILE, or the variable ${variableOf(input)}`,
   emptyBecause: 'it was not given, or its variable is not set here',
+  withoutHosts: '; give --hosts, or let etcd-deploy init write etcd-clusters.yml',
   handedOn: () => '',
 }
 

@@ -41,7 +41,7 @@ export const publishOutcome = async (
     for (const [name, value] of Object.entries(outputs)) ci.output(name, value)
   })
   if (withSummary)
-    await writeOrWarn(ci, 'the job summary', () => ci.summary(renderSummary({ ...outcome, reportPath })))
+    await writeOrWarn(ci, 'the summary page', () => ci.summary(renderSummary({ ...outcome, reportPath })))
   await writeOrWarn(ci, 'the JUnit report', () => ci.testReport(renderJunit(outcome)))
   for (const pieces of statusLines(outcome)) {
     if (ci.toned) ci.toned(pieces)

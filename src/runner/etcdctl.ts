@@ -55,7 +55,7 @@ export const runEtcdctlHere = async (
     ignoreReturnCode: true,
     env: etcdctlEnvironment(login),
   }).catch((cause: unknown) => {
-    throw new Failure({ what: `cannot run ${program} on the runner`, why: messageOfThrown(cause), cause })
+    throw new Failure({ what: `cannot run ${program} on this machine`, why: messageOfThrown(cause), cause })
   })
   // A killed timeout (it may kill itself together with the command) has no exit code, whatever the types say.
   const killed = typeof exitCode !== 'number'
@@ -97,10 +97,10 @@ const unfinishedFailure = (argv: readonly string[], why: string): Failure =>
     what: `${argv
       .filter((word) => !word.startsWith('-'))
       .slice(0, 3)
-      .join(' ')} was not finished on the runner`,
+      .join(' ')} was not finished on this machine`,
     why,
     state: 'its outcome is unknown',
-    next: 'check that the runner reaches the endpoint, and has processor time and memory to spare',
+    next: 'check that this machine reaches the endpoint, and has processor time and memory to spare',
   })
 
 const messageOfThrown = (error: unknown): string => (error instanceof Error ? error.message : String(error))
@@ -138,10 +138,10 @@ export const requireTools = async (tools: readonly Tool[], searchPath: string | 
   const missing = tools.filter((_, index) => found[index] === undefined)
   if (missing.length === 0) return
   throw new Failure({
-    what: `the runner lacks ${missing.join(' and ')}`,
+    what: `this machine lacks ${missing.join(' and ')}`,
     why: `no folder of its PATH (${searchPath ?? ''}) has ${missing.length === 1 ? 'it' : 'them'}`,
     state: 'no endpoint was asked',
-    next: `install ${[...new Set(missing.map((tool) => PACKAGES[tool]))].join(' and ')} on the runner, or correct its PATH`,
+    next: `install ${[...new Set(missing.map((tool) => PACKAGES[tool]))].join(' and ')} on this machine, or correct its PATH`,
   })
 }
 
@@ -177,7 +177,7 @@ export const etcdctlFromArchive = async (
   if (member === undefined) {
     throw new Failure({
       what: `no ${tool} in ${archive.path}`,
-      next: `give a whole etcd release as archive, or install ${tool} on the runner`,
+      next: `give a whole etcd release as archive, or install ${tool} on this machine`,
     })
   }
   return withPartialFile(cacheDir, async (folder, keep) => {
@@ -196,7 +196,7 @@ const runTar = async (archive: string, args: readonly string[]): Promise<string>
   }).catch((cause: unknown) => ({ exitCode: -1, stdout: '', stderr: String(cause) }))
   if (exitCode === 0) return stdout
   throw new Failure({
-    what: `cannot unpack ${archive} on the runner`,
+    what: `cannot unpack ${archive} on this machine`,
     why: stderr.trim().split('\n')[0] || `tar ended with exit code ${exitCode}`,
     next: 'check the archive, the space in the cache folder, and that tar and gzip are there',
   })

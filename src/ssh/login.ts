@@ -160,7 +160,7 @@ export const explainLogin = (
       why: refused(`the server accepted the key (${list}), and the server also requires ${rest}`),
       next:
         `let ${user} log in with only a key ("AuthenticationMethods publickey" below "Match User ${user}" in its sshd_config), ` +
-        'because the job cannot answer a second prompt',
+        'because this program cannot answer a second prompt',
     }
   }
   if (ending === 'too-many' && source === 'agent') {
@@ -187,7 +187,7 @@ export const explainLogin = (
   if (source === 'nothing') {
     return {
       why: refused('there is neither a private key nor an agent to log in with', acceptedMethods),
-      next: 'set ssh-private-key (is the secret it comes from set?), or start an ssh-agent and set SSH_AUTH_SOCK',
+      next: 'set ssh-private-key (is it empty by mistake?), or start an ssh-agent and set SSH_AUTH_SOCK',
     }
   }
   // The host may also simply have no such key, so the usual advice follows.

@@ -129,8 +129,8 @@ test.each([
   try {
     const env = { ...fresh.options.env, PATH: without.path }
     const result = failed(await run({ ...inputs, endpoints: urlOf(1) }, { env }))
-    expect(result.failure).toContain(`the runner lacks ${tool}`)
-    expect(result.failure).toContain(`install ${name} on the runner`)
+    expect(result.failure).toContain(`this machine lacks ${tool}`)
+    expect(result.failure).toContain(`install ${name} on this machine`)
     expect(result.log).not.toContain('unhealthy')
   } finally {
     await Promise.all([without.remove(), fresh.remove()])

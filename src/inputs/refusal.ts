@@ -1,0 +1,30 @@
+import type { Failure } from '../failure.js'
+import type { Form } from './form.js'
+import { inputFailure, type InputProblem } from './table.js'
+
+/** Where the inputs came from, and what was wrong on their way. */
+interface HandedOver {
+  readonly problems: readonly InputProblem[]
+  /** By input name: the fallback file that it was read from, and its place in etcd-clusters.yml. */
+  readonly from: Readonly<Partial<Record<string, string>>>
+  readonly origins: Readonly<Partial<Record<string, string>>>
+}
+
+/** Returns the Failure that lists all problems of the inputs, one for each slip, with their places. */
+export const refusalOfInputs = (form: Form, { problems, from, origins }: HandedOver): Failure => {
+  // An input whose flag is at fault is empty only because of that.
+  const found = [...form.problems, ...form.doubts].filter(
+    ({ input, value }) => value !== '' || !problems.some((problem) => problem.input === `--${input}`),
+  )
+  const hasNoSource = !form.isSet('hosts') && problems.length === 0 && Object.keys(origins).length === 0
+  return inputFailure(
+    [...problems, ...found].map(({ input, rule, ...problem }) => {
+      const placed = origins[input] === undefined ? input : `${origins[input]}: ${input}`
+      return {
+        ...problem,
+        input: from[input] === undefined ? placed : `${input}, which is ${from[input]},`,
+        rule: input === 'hosts' && hasNoSource ? `${rule}${form.secrets.withoutHosts}` : rule,
+      }
+    }),
+  )
+}
