@@ -1,7 +1,7 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { quote } from '../../../lab/layouts/form.js'
 import type { FormName } from '../../../lab/layouts/lay-out.js'
@@ -33,6 +33,13 @@ beforeAll(async () => {
   lab = await e2eLab(HOSTS.length)
 })
 afterAll(() => blankHosts(lab, HOSTS))
+
+/** Returns the application as a client of the gateway, with the files that `client-certificates` wrote. */
+const clientIn = async (folder: string, urls: readonly string[]) => {
+  const read = (file: string) => readFile(join(folder, file))
+  const tls = { ca: await read('ca.crt'), cert: await read('client.crt'), key: await read('client.key') }
+  return gatewayClient({ ...APP, urls, tls })
+}
 
 /** As Pigsty has it: a trusted CA, the JSON gateway, and no `client-cert-auth`. */
 const AS_PIGSTY = `sed -i '/client-cert-auth/d; $a enable-grpc-gateway: true' /etc/etcd/prod.yml`
@@ -168,14 +175,6 @@ describe.each<[string, FormName, string]>([
     expect(await app.keysIn('/app/kept/')).toEqual(['/app/kept/1'])
   })
 
-  test.runIf(form === 'config-file')(
-    'layout: own is refused, because it would lock the client out',
-    async () => {
-      const refused = await cluster.refusal('plan', { ...LOGIN, layout: 'own' })
-      expect(kindsOf(refused)).toContain('layout-locks-clients-out')
-    },
-  )
-
   test('the files of the other tool are unchanged', async () => {
     expect(await cluster.fingerprint()).toBe(files)
   })
@@ -185,17 +184,14 @@ describe('passwords in a cluster of this action, where the certificates of the m
   let inputs: Record<string, string>
   let folder: string
   let urls: string[]
+  let clusterId: string | undefined
 
   const runTo = async (exitCode: number, more: object = {}) => {
     const result = await run({ ...inputs, ...more })
     expect(result.exitCode, shownLog(result)).toBe(exitCode)
     return result
   }
-  const clientOf = async (name: string) => {
-    const read = (file: string) => readFile(join(folder, name, file))
-    const tls = { ca: await read('ca.crt'), cert: await read('client.crt'), key: await read('client.key') }
-    return gatewayClient({ ...APP, urls, tls })
-  }
+  const clientOf = (name: string) => clientIn(join(folder, name), urls)
 
   beforeAll(async () => {
     await blankHosts(lab, HOSTS)
@@ -203,7 +199,8 @@ describe('passwords in a cluster of this action, where the certificates of the m
     urls = lab.hosts.slice(0, 3).map(({ address }) => `https://${address}:2379`)
     // A login does no harm while authentication is off.
     inputs = { ...(await lab.inputs([1, 2, 3], VERSION)), ...LOGIN, soak: '0s' }
-    await runTo(0, { 'client-certificates': `named=${folder}/named\napp=${folder}/app login=password` })
+    const clients = `named=${folder}/named\napp=${folder}/app login=password`
+    clusterId = (await runTo(0, { 'client-certificates': clients })).outputs['cluster-id']
     const pki = '/etc/kubernetes/ssl'
     const etcdctl = `/opt/kube/bin/etcdctl --endpoints=${urls[0]} --cacert=${pki}/ca.pem --cert=${pki}/etcd.pem --key=${pki}/etcd-key.pem`
     for (const words of ENABLE) await lab.on(1, `${etcdctl} ${words.map(quote).join(' ')}`)
@@ -235,6 +232,50 @@ describe('passwords in a cluster of this action, where the certificates of the m
     await lab.on(3, 'systemctl stop etcd; rm -r /var/lib/etcd/member')
     await app.underWrites(() => runTo(0, newer))
   })
+
+  test('a restore without the password is refused, and passes with the subject that it advises', async () => {
+    const app = await clientOf('app')
+    await app.put('/app/saved/1')
+    const asItRuns = { version: '', 'archive-sha256': '' }
+    await runTo(0, { ...asItRuns, operation: 'backup' })
+    await app.put('/app/saved/2')
+    const restore = {
+      ...asItRuns,
+      operation: 'restore',
+      'restore-from': 'latest',
+      confirm: clusterId,
+      'etcd-user': '',
+      'etcd-password': '',
+    }
+    expect(findingsOf(await runTo(1, restore))).toEqual([
+      finding('authentication', undefined, 'set certificate-subject: CN=root'),
+    ])
+    await runTo(0, { ...restore, 'certificate-subject': 'CN=root' })
+    expect(await app.keysIn('/app/saved/')).toEqual(['/app/saved/1'])
+  })
+})
+
+test('layout: own is refused while it would lock clients out, and keeps them after its advice', async () => {
+  const cluster = await adopt(lab, 'config-file', [1])
+  const restartAfter = async (edit: string) => {
+    await cluster.stop()
+    await lab.on(1, edit)
+    await cluster.start()
+  }
+  await restartAfter(AS_PIGSTY)
+  for (const words of ENABLE) await cluster.etcdctl(...words)
+  const own = { ...LOGIN, layout: 'own', 'allow-downtime': 'true' }
+  expect(findingsOf(await cluster.refusal('plan', own))).toEqual([
+    finding('layout-locks-clients-out', 'db-1', 'login=password in client-certificates'),
+  ])
+  const folder = await mkdtemp(join(tmpdir(), 'clients-'))
+  onTestFinished(() => rm(folder, { recursive: true }))
+  await cluster.succeed('health', { ...LOGIN, 'client-certificates': `app=${folder}/app login=password` })
+  await restartAfter(`sed -i '/trusted-ca-file/a\\  client-cert-auth: true' /etc/etcd/prod.yml`)
+  await cluster.succeed('deploy', own)
+  const app = await clientIn(join(folder, 'app'), cluster.clientUrls)
+  await app.put('/app/kept/1')
+  expect(await app.keysIn('/app/kept/')).toEqual(['/app/kept/1'])
 })
 
 test('from the runner, a password is enough where etcd asks for no certificate', async () => {
