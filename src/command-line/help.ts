@@ -128,8 +128,8 @@ const operationHelp = (word: OperationWord): string => {
 const initHelp = (): string =>
   [
     ...wrapText(
-      'etcd-deploy init looks at hosts and writes a GitHub workflow for them. For a running cluster, it finds the inputs that describe it. ' +
-        'For blank hosts, it also creates a CA and an SSH key. It prints the commands that store the secrets, changes nothing on the hosts, and overwrites no file.',
+      'etcd-deploy init looks at hosts, describes their cluster in etcd-clusters.yml, and writes GitHub workflows for its plan, deploy, health and backup. For a running cluster, it finds the inputs that describe it. ' +
+        'For blank hosts, it also creates a CA and an SSH key. It prints the commands that store the secrets, changes nothing on the hosts, and replaces no file.',
     ),
     '',
     ...wrapText(
@@ -147,7 +147,7 @@ const initHelp = (): string =>
     ]),
     '',
     ...wrapText(
-      'Inputs such as --ssh-jump or --data-dir are flags too, and go into the workflow. etcd-deploy help inputs lists them.',
+      '--cluster gives the name, and --config another file. Inputs such as --ssh-jump or --data-dir are flags too, and go into the file. etcd-deploy help inputs lists them.',
     ),
     '',
   ].join('\n')
