@@ -96,11 +96,13 @@ it.each([
 it('prints no line of the plan twice, and all later lines', () => {
   const printed: string[] = []
   const print = (line: string): void => void printed.push(line)
-  const { first, second } = logWithoutRepeats({ info: print, warning: print } as Ci)
+  const { first, second, shown } = logWithoutRepeats({ info: print, warning: print } as Ci)
   for (const log of [first, second]) {
     log.info('restart a')
     log.warning('careful')
   }
+  shown('the summary')
+  second.info('the summary')
   second.info('restart a')
   expect(printed).toEqual(['restart a', 'careful', 'restart a'])
 })

@@ -53,7 +53,11 @@ export const performAfterApproval = async (inputs: Inputs, approval: Approval): 
     asked.operation === 'backup'
       ? deletesMoreThanUsual(plan, planning.progress, given)
       : plan.stages.some(({ kind }) => kind !== 'verify')
-  if (hasWork) await untilAborted(requireApproval(asked, plan, approval), planning.signal)
+  if (hasWork) {
+    await untilAborted(requireApproval(asked, plan, approval), planning.signal)
+    // The question has the summary.
+    log.shown(plan.summary)
+  }
   const confirm = confirmOf(asked) || plan.needsConfirm || (asked.destroy ? ANY_CLUSTER_ID : '')
   const approved = { ...withConfirm(asked, confirm), expectPlan: asked.expectPlan || planDigest }
   const doing = start({ ...inputs, desired: approved }, log.second)
@@ -136,9 +140,11 @@ const inWordsOfApproval = (error: unknown): unknown =>
 
 /**
  * Returns a log for the run that plans, and one for the run that follows it. The second leaves out, once each,
- * the lines that the first has printed.
+ * the lines that the first has printed, and those that `shown` was told of.
  */
-export const logWithoutRepeats = (ci: Ci): Record<'first' | 'second', Ci> => {
+export const logWithoutRepeats = (
+  ci: Ci,
+): Record<'first' | 'second', Ci> & { readonly shown: (line: string) => void } => {
   const printed: string[] = []
   const wrap = (isNew: (line: string) => boolean): Ci => {
     const filtered = (verb: 'info' | 'notice' | 'warning') => (line: string) => {
@@ -147,6 +153,7 @@ export const logWithoutRepeats = (ci: Ci): Record<'first' | 'second', Ci> => {
     return { ...ci, info: filtered('info'), notice: filtered('notice'), warning: filtered('warning') }
   }
   return {
+    shown: (line) => void printed.push(`info ${line}`),
     first: wrap((line) => printed.push(line) > 0),
     second: wrap((line) => !printed.includes(line) || printed.splice(printed.indexOf(line), 1).length === 0),
   }
