@@ -2,7 +2,7 @@
 import { type Ci, isInCi } from '../ci/port.js'
 import type { CommandLine } from '../command-line/words.js'
 import { Failure } from '../failure.js'
-import { chooseCluster, openClustersFile } from '../inputs/chosen-cluster.js'
+import { clusterOfName, openClustersFile } from '../inputs/chosen-cluster.js'
 import type { ClustersFile, DescribedCluster } from '../inputs/clusters-file.js'
 import { readTextFile, type Source } from '../inputs/source.js'
 import { inputFailure, type InputProblem, renderProblem } from '../inputs/table.js'
@@ -79,7 +79,7 @@ export const openFleet = (
     isTerminal: !isInCi(env),
   }
   const file = openClustersFile({ ...wish, env, readFile: readTextFile })!
-  const choice = name === '' || file.clusters.length === 0 ? undefined : chooseCluster(file, name)
+  const choice = name === '' || file.clusters.length === 0 ? undefined : clusterOfName(file, name)
   const unknown = choice && 'problem' in choice ? [choice.problem] : []
   requireNoProblems([...source.problems, ...unknown, ...file.problems, ...check(file)])
   return { file, clusters: choice && 'cluster' in choice ? [choice.cluster] : file.clusters }

@@ -88,7 +88,7 @@ const NAMES_SHOWN = 12
  * Returns the cluster of a name, or the only one if the name is empty. Otherwise returns the problem, without
  * the name: the second word of a command line may be a secret that lost its flag.
  */
-export const chooseCluster = (
+export const clusterOfName = (
   { path, clusters }: ClustersFile,
   name: string,
 ): { readonly cluster: DescribedCluster } | { readonly problem: InputProblem } => {

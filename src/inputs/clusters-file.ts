@@ -93,7 +93,7 @@ export const parseClustersFile = (
   // An anchor brings its fault to each of its aliases.
   const found = new Map<string, InputProblem & { readonly line: number }>()
   const complain: Complain = (line, key, rule, example = '') => {
-    const input = key === '' ? `${path}:${line}` : `${path}:${line}: ${showKey(key)}`
+    const input = key === '' ? `${path}:${line}` : `${path}:${line}: ${showYamlKey(key)}`
     found.set(`${input} ${rule}`, { input, value: '', rule, example, line })
   }
   const { tree, faults } = readYamlTree(text)
@@ -114,7 +114,7 @@ export const parseClustersFile = (
 }
 
 /** Returns a key as a message shows it: in quotes if it is not a plain word, and never a pasted secret. */
-const showKey = (key: string): string => {
+const showYamlKey = (key: string): string => {
   if (looksSecret(key)) return 'a key'
   return /^[\w.-]{1,63}$/.test(key) ? key : quoted(key)
 }

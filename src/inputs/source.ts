@@ -3,7 +3,7 @@ import { homedir } from 'node:os'
 import { basename, dirname, isAbsolute, join } from 'node:path'
 import { parseKnownHosts } from '../ssh/known-hosts.js'
 import {
-  chooseCluster,
+  clusterOfName,
   filesNamedBy,
   isForPullRequest,
   leavesCheckout,
@@ -249,7 +249,7 @@ const fileAndCluster = (
   const file = where && openClustersFile({ ...wish, env, readFile })
   problems.push(...(file?.problems ?? []))
   if (file === undefined || file.clusters.length === 0) return { file, cluster: undefined }
-  const choice = chooseCluster(file, wish.cluster)
+  const choice = clusterOfName(file, wish.cluster)
   if ('problem' in choice) problems.push(choice.problem)
   return { file, cluster: 'cluster' in choice ? choice.cluster : undefined }
 }
