@@ -21,6 +21,7 @@ import { newRun, outcomeOf, type Run } from './run/run.js'
 import { PARTIAL } from './runner/archive.js'
 import type { Keyring } from './ssh/keyring.js'
 import { performDescribed } from './terminal/described-run.js'
+import { askYesOrNo, promptOfProcess } from './terminal/question.js'
 import { visible } from './text.js'
 
 /** The exit status for invalid inputs. On GitHub an action ends only with 0 or 1. */
@@ -39,7 +40,7 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
   for (const stream of [stdout, stderr]) stream.on('error', () => undefined)
   const job = await openJob(commandLine)
   const { system, place, source, startedAt, annotations, ci } = job
-  if (isFleetWord(source.read('operation'))) return runFleetAndExit(job, commandLine)
+  if (commandLine.all || isFleetWord(source.read('operation'))) return runFleetAndExit(job, commandLine)
   const { run, failure, signal } = await runOperation(job, commandLine)
   const outcome = outcomeOf({
     run,
@@ -70,13 +71,17 @@ type Job = Awaited<ReturnType<typeof openJob>>
 /** Performs a run that is about many clusters, and ends the process with a status as `main` does. */
 const runFleetAndExit = async (job: Job, commandLine: CommandLine): Promise<void> => {
   const { ci, system } = job
-  const { env, stdout, stderr } = process
+  const { env, execArgv, argv, stdout, stderr } = process
+  const prompt = promptOfProcess()
   if (system !== 'github') for (const warning of job.source.warnings) ci.warning(warning)
   const end = await runFleet({
     ...job,
     commandLine,
     env,
     redact: job.keeper.redact,
+    program: [...execArgv, argv[1] ?? ''],
+    resultsDir: job.place.resultsDir,
+    confirm: prompt && ((question) => askYesOrNo(prompt, question)),
   })
   job.annotations.end()
   if (end.hasInvalidInput && system !== 'github' && !commandLine.exitCode) process.exitCode = BAD_INPUT
@@ -116,7 +121,7 @@ const openJob = async (commandLine: CommandLine) => {
     commandLine,
     plugin: system === 'woodpecker',
     readFile: readTextFile,
-    where: isInCi(env) ? 'ci' : 'terminal',
+    ...(!commandLine.all && { where: isInCi(env) ? 'ci' : 'terminal' }),
     ...(system === 'command-line' && {
       fallbacks: { 'ssh-known-hosts': () => userKnownHosts(env, readTextFile) },
     }),

@@ -170,3 +170,17 @@ describe('etcdctl', () => {
     ])
   })
 })
+
+describe('words about many clusters', () => {
+  it('are operations, with a cluster as the second word', () =>
+    expect(flagsOf('overview', 'eu')).toEqual({ operation: ['overview'], cluster: ['eu'] }))
+
+  it('take a number of clusters at a time', () => {
+    expect(parseProgramArguments(['status', '--all'])).toMatchObject({ all: true, parallel: 10, faults: [] })
+    expect(parseProgramArguments(['status', '--parallel', '2', '--all'])).toMatchObject({ parallel: 2 })
+    for (const value of ['0', '65', '1.5', 'x', ''])
+      expect(faultsOf('status', `--parallel=${value}`)).toEqual([
+        '--parallel is not a whole number from 1 to 64',
+      ])
+  })
+})

@@ -17,7 +17,7 @@ import {
 } from '../inputs/table.js'
 import { CLUSTER_NAMES, completionScript, SHELL_NAMES } from './completion.js'
 import { inputsUsedBy } from './inputs-used.js'
-import { type CommandLine, INIT_FLAGS, OWN_FLAGS, RESULTS_DIR, SWITCHES } from './words.js'
+import { type CommandLine, INIT_FLAGS, NEVER_FOR_ALL, OWN_FLAGS, RESULTS_DIR, SWITCHES } from './words.js'
 
 interface Entry {
   /** What it does, for its one line in the main help: at most 64 characters. */
@@ -92,9 +92,13 @@ const mainHelp = (): string =>
       listedWord('init', 'looks at hosts, and writes the files that describe the cluster'),
       ...Object.entries(ENTRIES).map(([word, { does }]) => listedWord(word, does)),
       listedWord('plan', 'shows what deploy would do; likewise plan-restore and so on'),
+      listedWord('clusters', 'checks all of etcd-clusters.yml, without a host'),
+      listedWord('overview', 'makes one table from the reports of all clusters'),
       listedWord('etcdctl', 'runs etcdctl against the cluster, with the words after --'),
     ],
-    wrapText('CLUSTER is a name in etcd-clusters.yml. With only one there, leave it out.'),
+    wrapText(
+      'CLUSTER is a name in etcd-clusters.yml. With only one there, leave it out. --all in its place means every cluster, wave by wave.',
+    ),
     [
       'etcd-deploy OPERATION --help   the inputs of one operation, and examples',
       'etcd-deploy help TOPIC         inputs, outputs, completion, replay, or an input',
@@ -109,7 +113,10 @@ const operationHelp = (word: OperationWord): string => {
     (other) => isPlanOnly(other) && operationAndMode(other).operation === operation,
   )
   const { own, access } = inputsUsedBy(word)
-  const unusedFlags = isPlanOnly(word) ? ['yes'] : plan ? ['exit-code'] : ['exit-code', 'yes']
+  const unusedFlags = [
+    ...(isPlanOnly(word) ? ['yes'] : plan ? ['exit-code'] : ['exit-code', 'yes']),
+    ...(NEVER_FOR_ALL.includes(operation) ? ['all', 'parallel'] : []),
+  ]
   const preview = plan ? ` ${plan} shows what it would do, and changes nothing.` : ''
   return helpPage(
     [`Usage: etcd-deploy ${word} [CLUSTER] [--INPUT VALUE]...`],
@@ -210,6 +217,23 @@ const etcdctlHelp = (): string =>
     ],
   )
 
+const clustersHelp = (): string =>
+  helpPage(
+    ['Usage: etcd-deploy clusters [CLUSTER] [--config FILE] [--json]'],
+    wrapText(
+      'clusters checks the inputs of every cluster in etcd-clusters.yml, without a host and without a secret, and lists the clusters wave by wave.',
+    ),
+  )
+
+const overviewHelp = (): string =>
+  helpPage(
+    ['Usage: etcd-deploy overview [CLUSTER] [--reports FOLDER] [--config FILE]'],
+    wrapText(
+      'overview shows every cluster of etcd-clusters.yml in one table, from the JSON reports below the folder reports. It fails if a cluster has failed or has no report. To ask the clusters themselves: etcd-deploy status --all.',
+    ),
+    ownFlagLines(['json', 'exit-code', RESULTS_DIR]),
+  )
+
 const replayHelp = (): string =>
   helpPage(
     ['Usage: etcd-deploy replay REPORT'],
@@ -237,7 +261,7 @@ const ownFlagLines = (names: readonly string[]): readonly string[] => [
   ...Object.entries(OWN_FLAGS)
     .filter(([name]) => name !== 'help' && names.includes(name))
     .flatMap(([name, does]) => [
-      `  --${name}${name === RESULTS_DIR ? ' FOLDER' : ''}`,
+      `  --${name}${name === RESULTS_DIR ? ' FOLDER' : name === 'parallel' ? ' NUMBER' : ''}`,
       ...wrapText(does, INDENT),
     ]),
 ]
@@ -318,6 +342,8 @@ const TOPICS: ReadonlyMap<string, () => string> = new Map([
   ['', mainHelp],
   ['help', mainHelp],
   ['init', initHelp],
+  ['clusters', clustersHelp],
+  ['overview', overviewHelp],
   ['inputs', inputsHelp],
   ['outputs', outputsHelp],
   ['etcdctl', etcdctlHelp],

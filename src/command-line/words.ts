@@ -1,7 +1,15 @@
 import { parseArgs } from 'node:util'
 import { OPERATION_WORDS, isOperationWord } from '../cluster/operations.js'
 import action from '../inputs/action.json'
-import { type GivenFlags, CLUSTER_NAME, closestWord, defaultOf, INPUT_NAMES } from '../inputs/table.js'
+import {
+  type GivenFlags,
+  CLUSTER_NAME,
+  closestWord,
+  defaultOf,
+  FLEET_WORDS,
+  INPUT_NAMES,
+  isFleetWord,
+} from '../inputs/table.js'
 
 /** Inputs that are true or false: as flags, `--canary` and `--no-canary`. */
 export const SWITCHES: ReadonlySet<string> = new Set([
@@ -11,11 +19,21 @@ export const SWITCHES: ReadonlySet<string> = new Set([
   'local-http-listener',
 ])
 
-/** The only one of OWN_FLAGS that takes a value. */
 export const RESULTS_DIR = 'results-dir'
+
+/** The flags of OWN_FLAGS that take a value. */
+const WITH_VALUE: readonly string[] = [RESULTS_DIR, 'parallel']
+
+/** The clusters at a time with `--all`. Each takes a process. */
+const PARALLEL = { usual: 10, most: 64 }
+
+/** Operations that refuse `--all`: they lose data if they meet the wrong cluster. */
+export const NEVER_FOR_ALL: readonly string[] = ['restore', 'restore-keys', 'destroy']
 
 /** Flags that are not inputs, with what each does. */
 export const OWN_FLAGS = {
+  all: 'Runs it for every cluster of etcd-clusters.yml, and ends with an overview.',
+  parallel: `With --all: how many clusters at a time; ${PARALLEL.usual} if omitted.`,
   json: 'Prints the JSON report on standard output, and the log on standard error.',
   'exit-code': 'Exits with 2 if a plan would change something, and with 1 if anything fails.',
   [RESULTS_DIR]: 'Writes outputs, summary, JUnit and JSON report to files in this folder.',
@@ -45,7 +63,7 @@ export const INIT_FLAGS = {
 /** Commands that are not operations. */
 export const OTHER_WORDS = ['init', 'etcdctl', 'replay', 'completion', 'help', 'version'] as const
 
-export const COMMANDS: readonly string[] = [...OPERATION_WORDS, ...OTHER_WORDS]
+export const COMMANDS: readonly string[] = [...OPERATION_WORDS, ...FLEET_WORDS, ...OTHER_WORDS]
 
 export const INPUT_FLAGS: readonly string[] = action.inputs.map(({ name }) => name)
 
@@ -54,7 +72,7 @@ export const FLAGS: readonly string[] = [...INPUT_FLAGS, ...Object.keys(OWN_FLAG
 
 /** Checks whether a flag of this program may stand without a value, like `--canary` or `--json`. */
 export const needsNoValue = (name: string): boolean =>
-  SWITCHES.has(name) || (Object.hasOwn(OWN_FLAGS, name) && name !== RESULTS_DIR)
+  SWITCHES.has(name) || (Object.hasOwn(OWN_FLAGS, name) && !WITH_VALUE.includes(name))
 
 /** A parsed command line. */
 export interface CommandLine extends GivenFlags {
@@ -64,6 +82,9 @@ export interface CommandLine extends GivenFlags {
   readonly about: string
   readonly json: boolean
   readonly exitCode: boolean
+  readonly all: boolean
+  /** The most clusters at a time with `--all`. */
+  readonly parallel: number
   readonly yes: boolean
   /** The value of `--results-dir`; empty if it was not given. */
   readonly resultsDir: string
@@ -85,7 +106,7 @@ export const parseProgramArguments = (words: readonly string[]): CommandLine => 
   }
   const [first = '', second = ''] = words
   const asksFor = commandNamed(first, words)
-  const hasOperation = isOperationWord(first)
+  const hasOperation = isOperationWord(first) || isFleetWord(first)
   const takesInputs = hasOperation || asksFor === 'init'
   const takesArgument = asksFor !== 'run' && !first.startsWith('-')
   const hasCluster = takesInputs && namesCluster(second)
@@ -112,12 +133,18 @@ export const parseProgramArguments = (words: readonly string[]): CommandLine => 
     return value === 'true'
   }
   const help = takeOwnFlag('help') !== undefined
+  const parallel = Number(takeOwnFlag('parallel') ?? PARALLEL.usual)
+  if (!Number.isInteger(parallel) || parallel < 1 || parallel > PARALLEL.most)
+    faults.push({ word: '--parallel', rule: `is not a whole number from 1 to ${PARALLEL.most}` })
   const options = {
+    all: takeOwnSwitch('all'),
+    parallel,
     json: takeOwnSwitch('json'),
     exitCode: takeOwnSwitch('exit-code'),
     yes: takeOwnSwitch('yes'),
     resultsDir: takeOwnFlag(RESULTS_DIR) ?? '',
   }
+  if (options.all && asksFor === 'init') faults.push({ word: '--all', rule: 'is not for init' })
   return help
     ? { flags, faults, ...options, asksFor: 'help', about: takesInputs ? first : '' }
     : { flags, faults, ...options, asksFor, about: commandArgument(asksFor, first, second) }
@@ -158,7 +185,9 @@ const commandNamed = (first: string, words: readonly string[]): CommandLine['ask
   const command = OTHER_WORDS.find((word) => word === first)
   if (command !== undefined) return command
   if (words.length === 1 && ['--version', '-v', '-V'].includes(first)) return 'version'
-  return words.length === 0 || first.startsWith('-') || isOperationWord(first) ? 'run' : 'unknown'
+  return words.length === 0 || first.startsWith('-') || isOperationWord(first) || isFleetWord(first)
+    ? 'run'
+    : 'unknown'
 }
 
 interface FlagCollector {

@@ -3,14 +3,15 @@ import { wantsSummary } from '../inputs/read.js'
 import { block, escapeMarkdown, layOut, list } from '../report/markdown.js'
 import { renderOutputs } from '../report/outputs.js'
 import { visible } from '../text.js'
+import { type AllJob, runForAll } from './all.js'
 import { type FleetEnd, type FleetJob, InvalidFleetInput, listClusters, showOverview } from './job.js'
 import { MAX_PAGE_BYTES } from './overview.js'
 
 /**
- * Runs `clusters` or `overview`. Publishes the end as outputs, page,
+ * Runs `clusters`, `overview`, or else the operation for all clusters. Publishes the end as outputs, page,
  * JSON and last line, and fails the job if it is a failure.
  */
-export const runFleet = async (job: FleetJob): Promise<FleetEnd> => {
+export const runFleet = async (job: AllJob): Promise<FleetEnd> => {
   const { ci, source, commandLine, startedAt } = job
   const end = await doFleetWork(job).catch((error: unknown) => endOfFailure(job, error))
   const { failure } = end
@@ -36,9 +37,10 @@ export const runFleet = async (job: FleetJob): Promise<FleetEnd> => {
   return end
 }
 
-const doFleetWork = async (job: FleetJob): Promise<FleetEnd> => {
+const doFleetWork = async (job: AllJob): Promise<FleetEnd> => {
   const word = job.source.read('operation')
-  return word === 'clusters' ? listClusters(job) : showOverview(job)
+  if (word === 'clusters') return listClusters(job)
+  return word === 'overview' ? showOverview(job) : runForAll(job)
 }
 
 const endOfFailure = ({ ci, redact }: FleetJob, error: unknown): FleetEnd => {

@@ -16,6 +16,8 @@ export interface Start {
   readonly bundle?: string
   /** On a terminal of its own. */
   readonly terminal?: boolean
+  /** Gives what is typed at that terminal once a question for yes or no appears. */
+  readonly answer?: () => Promise<string>
   /** Called with all that was written so far. */
   readonly onText?: (log: string, signal: (name: NodeJS.Signals) => void) => void
 }
@@ -37,6 +39,7 @@ export const startElsewhere = async ({
   before = {},
   bundle = BUNDLE,
   terminal = false,
+  answer,
   onText,
 }: Start): Promise<ElsewhereResult> => {
   const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-elsewhere-'))
@@ -59,14 +62,16 @@ export const startElsewhere = async ({
         CI: 'true',
         ...env,
       },
-      stdio: ['ignore', 'pipe', 'pipe'],
+      stdio: [answer ? 'pipe' : 'ignore', 'pipe', 'pipe'],
     })
     let log = ''
+    let typed: Promise<unknown> | undefined
     const said = { stdout: '', stderr: '' }
     for (const name of ['stdout', 'stderr'] as const) {
-      child[name].on('data', (chunk: Buffer) => {
+      child[name]!.on('data', (chunk: Buffer) => {
         log += chunk.toString('utf8')
         said[name] += chunk.toString('utf8')
+        if (log.includes('[y/N]')) typed ??= answer?.().then((text) => child.stdin?.write(text))
         onText?.(log, (name) => void child.kill(name))
       })
     }

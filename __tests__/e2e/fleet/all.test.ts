@@ -1,0 +1,150 @@
+import { beforeAll, expect, test } from 'vitest'
+import type { Lab } from '../../../lab/lab.js'
+import type { Overview } from '../../../src/fleet/overview.js'
+import { type Start, startElsewhere } from '../support/elsewhere.js'
+import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
+
+/** Three clusters of one member: `a` and `b` on the hosts 1 and 2 in wave 1, `c` on host 3 in wave 2. */
+const WAVES = { a: 1, b: 1, c: 2 }
+const CHANGE = {
+  'etcd-args': '--snapshot-count=5000',
+  'allow-downtime': 'true',
+  soak: '0s',
+  snapshot: 'never',
+}
+
+let lab: Lab
+
+/** Runs the command in a folder with the file. `own` adds inputs to `defaults` or to a cluster. */
+const all = async (words: string, own: Readonly<Record<string, object>> = {}, start: Start = {}) => {
+  const {
+    hosts = '',
+    'ssh-private-key': key = '',
+    'ca-key': caKey = '',
+    ...common
+  } = await lab.inputs([1, 2, 3], VERSION)
+  const clusters = Object.entries(WAVES).map(([name, wave], n) => [
+    name,
+    { wave, hosts: hosts.split('\n')[n], ...own[name] },
+  ])
+  const file = {
+    defaults: { ...common, ...own['defaults'] },
+    clusters: Object.fromEntries(clusters) as object,
+  }
+  return startElsewhere({
+    words: [...words.split(' '), '--all'],
+    before: { 'etcd-clusters.yml': JSON.stringify(file) },
+    env: { ETCD_DEPLOY_SSH_PRIVATE_KEY: key, ETCD_DEPLOY_CA_KEY: caKey, CI: '' },
+    ...start,
+  })
+}
+
+const rowsOf = (stdout: string) =>
+  Object.fromEntries((JSON.parse(stdout) as Overview).clusters.map((row) => [row.name, row]))
+const processes = () => Promise.all([1, 2, 3].map((host) => lab.on(host, 'systemctl show -p MainPID etcd')))
+
+beforeAll(async () => {
+  lab = await e2eLab()
+  await resetHosts(lab, [1, 2, 3])
+  const { exitCode, log } = await all('deploy --yes')
+  expect(exitCode, log).toBe(0)
+  expect(log.match(/^== \w \(wave.*/gm)?.map((title) => title.slice(3))).toEqual(
+    ['plan', 'deploy'].flatMap((word) =>
+      ['a (wave 1)', 'b (wave 1)', 'c (wave 2)'].map((one) => `${one}: ${word}`),
+    ),
+  )
+})
+
+test('refuses what is not for all clusters, and a change that nobody can approve', async () => {
+  for (const [words, problem] of [
+    ['destroy --yes', '--all cannot be used with destroy'],
+    ['plan-restore', '--all cannot be used with plan-restore'],
+    ['health --hosts 127.0.0.1', 'hosts is about one cluster'],
+    ['deploy', 'there is no terminal; add --yes'],
+  ] as const) {
+    const { exitCode, stderr } = await all(words)
+    expect([exitCode, stderr]).toEqual([2, expect.stringContaining(problem)])
+  }
+})
+
+test('plans all, and tells drift by its exit status', async () => {
+  const { exitCode, stdout, log } = await all('plan --json --exit-code', { c: CHANGE })
+  expect(exitCode, log).toBe(2)
+  expect(rowsOf(stdout)).toMatchObject({ a: { drift: 'none' }, c: { drift: 'changes', state: 'yellow' } })
+})
+
+test('changes nothing if one cluster has no plan', async () => {
+  const before = await processes()
+  const { exitCode, log } = await all('deploy --yes', { defaults: CHANGE, c: { 'expect-cluster-id': 'abc' } })
+  expect([exitCode, log]).toEqual([1, expect.stringContaining('there is no plan for c')])
+  expect(await processes()).toEqual(before)
+})
+
+test('asks once, and then does nothing but what it has shown', async () => {
+  const before = await processes()
+  const ask = (answer: () => Promise<string>) => all('deploy', { c: CHANGE }, { terminal: true, answer })
+  const declined = await ask(async () => 'no\r')
+  expect([declined.exitCode, declined.log]).toEqual([1, expect.stringContaining('deploy was not approved')])
+  expect(declined.log).toContain('Change 1 of 3 clusters, wave by wave? [y/N]')
+  const unit = '/etc/systemd/system/etcd.service'
+  const stale = await ask(() => lab.on(3, `echo '# edited' >>${unit}`).then(() => 'yes\r'))
+  await lab.on(3, `sed -i '$d' ${unit}; systemctl daemon-reload`)
+  expect([stale.exitCode, stale.log]).toEqual([
+    1,
+    expect.stringContaining('c: deploy failed: the plan is not the one'),
+  ])
+  expect(await processes()).toEqual(before)
+})
+
+test('cancels every run at Ctrl-C, and starts no further wave', async () => {
+  const before = await processes()
+  // The hook of `a` waits until that of `b` runs, whose log is not shown yet.
+  const own = {
+    defaults: CHANGE,
+    a: { 'before-member': 'until [ -e "$HOME/b" ]; do sleep 0.2; done; echo both $((1+1)) wait; sleep 60' },
+    b: { 'before-member': 'touch "$HOME/b"; sleep 60' },
+  }
+  let isSent = false
+  const onText: Start['onText'] = (log, signal) => {
+    if (isSent || !log.includes('both 2 wait')) return
+    isSent = true
+    signal('SIGINT')
+  }
+  const { exitCode, stdout, log } = await all('deploy --yes --json', own, { onText })
+  expect(exitCode, log).toBe(1)
+  const cancelled = { problems: [expect.stringContaining('the run was cancelled: by SIGINT')] }
+  const problems = ['deploy was not started, because the run was cancelled']
+  expect(rowsOf(stdout)).toMatchObject({ a: cancelled, b: cancelled, c: { problems } })
+  expect(await processes()).toEqual(before)
+})
+
+test('stops a change at the wave that fails', async () => {
+  const before = await processes()
+  const own = { defaults: CHANGE, b: { 'before-member': 'exit 7' } }
+  const { exitCode, stdout, log } = await all('deploy --yes --json', own)
+  expect(exitCode, log).toBe(1)
+  expect(rowsOf(stdout)).toMatchObject({
+    a: { state: 'green', drift: 'none', versions: [VERSION] },
+    b: { state: 'red', problems: [expect.stringContaining('before-member')] },
+    c: { state: 'red', drift: 'changes', problems: ['deploy was not started, because it failed for b'] },
+  })
+  expect((await processes()).map((now, n) => now === before[n])).toEqual([false, true, true])
+})
+
+test('backs up and reads the other clusters while one is down', async () => {
+  await lab.on(1, 'systemctl stop etcd')
+  try {
+    const backup = await all('backup --json --health-timeout 2s')
+    expect(rowsOf(backup.stdout), backup.log).toMatchObject({ a: { state: 'red' }, c: { state: 'green' } })
+    const { exitCode, stdout, log } = await all('status')
+    expect(exitCode, log).toBe(1)
+    expect(stdout.match(/^(?:red|yellow|green) +\w/gm)?.map((row) => row.split(/ +/).join(' '))).toEqual([
+      'red a',
+      'green b',
+      'green c',
+    ])
+    expect(stdout).toMatch(/^green +c +2 +3\.5\.30 +healthy 1\/1 +unknown +\d+ days +\d+ s ago +\d/m)
+  } finally {
+    await lab.on(1, 'systemctl start etcd')
+  }
+})
