@@ -11,6 +11,7 @@ import { measureCases } from './cases.js'
 import { measureChanges } from './changes.js'
 import { delayed, straight } from './doors.js'
 import { spread } from './figures.js'
+import { judgeCompared, measureGrowth, measureStatusOfAll } from './fleet.js'
 import { floorOf } from './floor.js'
 import { measureKeys } from './keys.js'
 import { lastRelease } from './last-release.js'
@@ -18,15 +19,19 @@ import { describeMachine, watchStolenTime } from './machine.js'
 import { measureRestore } from './restore.js'
 import type { Measured, Result } from './result.js'
 import { regressions, tablesOf } from './tables.js'
-import { readWish } from './wish.js'
+import { readWish, type Wish } from './wish.js'
 
 /** Rolled to and back: patch releases of one minor may follow each other both ways. */
 const VERSIONS = ['3.5.30', '3.5.16'] as const
 const KEPT = join(import.meta.dirname, '../docs/performance.json')
+const LAB = process.env['BENCH_LAB'] ?? 'bench'
 
 const main = async (): Promise<void> => {
   const [load = 0] = loadavg()
   const wish = readWish(process.argv.slice(2), process.env)
+  await measureFleet(wish)
+  const others = [wish.cases, wish.changes, wish.rtts].flat()
+  if (others.length === 0 && !wish.restore && wish.databaseMb === 0) return
   const against = wish.against ?? lastRelease(import.meta.dirname)
   const other = await otherBundle(against)
   const hosts = Math.max(
@@ -34,7 +39,7 @@ const main = async (): Promise<void> => {
     wish.changes.length > 0 ? 4 : 0,
     wish.restore || wish.rtts.length > 0 || wish.databaseMb > 0 ? 3 : 0,
   )
-  const lab = await labUp(process.env['BENCH_LAB'] ?? 'bench', hosts)
+  const lab = await labUp(LAB, hosts)
   const machine = describeMachine(lab.dir, load)
   const stolen = watchStolenTime()
   const toolCache = await mkdtemp(join(tmpdir(), 'etcd-deploy-bench-'))
@@ -87,6 +92,19 @@ const main = async (): Promise<void> => {
   if (!wish.write) return
   await writeFile(KEPT, `${JSON.stringify(result, null, 1)}\n`)
   execFileSync('script/generate', { stdio: 'inherit' })
+}
+
+/** Measures and prints the cases about many clusters. One that is over its limit fails the run. */
+const measureFleet = async ({ fleet, rounds }: Wish): Promise<void> => {
+  for (const name of fleet) {
+    const { line, holds } = judgeCompared(
+      name === 'status-all'
+        ? await measureStatusOfAll(await labUp(LAB, 3), VERSIONS[0], rounds)
+        : await measureGrowth(name, rounds),
+    )
+    console.log(line)
+    if (!holds) process.exitCode = 1
+  }
 }
 
 /** Returns the folder of the bundle to compare with. Throws if `against` is neither a folder nor a commit. */

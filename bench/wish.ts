@@ -1,3 +1,4 @@
+import { FLEET_CASES, type FleetCase } from './fleet.js'
 import { type Case, CASES, type Change, CHANGES } from './result.js'
 
 /** What a run of the benchmark is to measure. */
@@ -7,6 +8,7 @@ export interface Wish {
   readonly cases: readonly Case[]
   readonly changes: readonly Change[]
   readonly restore: boolean
+  readonly fleet: readonly FleetCase[]
   /** Round trips in milliseconds, three members each; none: nothing is delayed. */
   readonly rtts: readonly number[]
   /** Size of the database for the roll that snapshots it; 0: none. */
@@ -41,6 +43,7 @@ export const readWish = (args: readonly string[], env: Environment): Wish => {
     cases: (Object.keys(CASES) as Case[]).filter(isAsked),
     changes: (Object.keys(CHANGES) as Change[]).filter(isAsked),
     restore: isAsked('restore'),
+    fleet: (Object.keys(FLEET_CASES) as FleetCase[]).filter(isAsked),
     members: [...numbers('BENCH_MEMBERS', long ? '1 3 5 7 9' : '3')].sort((a, b) => a - b),
     rtts: numbers('BENCH_RTT_MS', long ? '0 50 100' : ''),
     databaseMb,
