@@ -127,10 +127,16 @@ export const repositoryOnAct = async (): Promise<Repository> => {
         ...[...foreign].map((pin) => `actions/${pin}=${join(home, pin.split('@')[0]!)}`),
       ]
       const argv = [
-        ...[event, '--workflows', workflow, '--platform', 'self-hosted=-self-hosted', '--json'],
-        ...folders.flatMap((folder) => ['--local-repository', folder]),
-        ...['--secret-file', join(home, 'secrets.yml'), '--eventpath', join(home, 'event.json')],
-        ...['--action-offline-mode', '--no-cache-server', '--container-daemon-socket', '-'],
+        event,
+        `--workflows=${workflow}`,
+        '--platform=self-hosted=-self-hosted',
+        ...folders.map((folder) => `--local-repository=${folder}`),
+        `--secret-file=${join(home, 'secrets.yml')}`,
+        `--eventpath=${join(home, 'event.json')}`,
+        '--json',
+        '--action-offline-mode',
+        '--no-cache-server',
+        '--container-daemon-socket=-',
       ]
       const env = {
         PATH: process.env['PATH'],
