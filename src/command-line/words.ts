@@ -150,7 +150,7 @@ export const parseProgramArguments = (words: readonly string[]): CommandLine => 
     : { flags, faults, ...options, asksFor, about: commandArgument(asksFor, first, second) }
 }
 
-/** Parses `[CLUSTER] [flags] -- WORDS`, which follow `etcdctl`. The cluster and the flags are those of `status`. */
+/** Parses `[CLUSTER] [flags] -- WORDS`, which follow `etcdctl`. The flags are those of `status`. */
 const parseEtcdctlCommand = (words: readonly string[]): CommandLine => {
   const end = words.includes('--') ? words.indexOf('--') : words.length
   const own = words.slice(0, end)

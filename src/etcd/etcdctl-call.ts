@@ -10,7 +10,7 @@ export interface EtcdctlCall {
 }
 
 /**
- * Takes `--endpoints` out of the words, because etcdctl would add them to the default instead of replacing it.
+ * Takes `--endpoints` out of the words, because etcdctl would add them to the default, not replace it.
  * Throws Failure if there are no words, or a login is among them.
  */
 export const readEtcdctlCall = (typed: readonly string[]): EtcdctlCall => {

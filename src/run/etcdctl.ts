@@ -16,8 +16,8 @@ const STATUS_MS = 2000
 
 /**
  * Runs etcdctl on the host of a member or, with `endpoints`, on this machine, and returns its exit status.
- * If the call's `--endpoints` is the URL of one member, it runs on that one's host. Throws Failure if it cannot be
- * started, or is cut off.
+ * If the call's `--endpoints` is the URL of one member, it runs on that one's host. Throws Failure if it
+ * cannot be started, or is cut off.
  */
 export const runUsersEtcdctl = async (run: Run, call: EtcdctlCall, streams: Streams): Promise<number> => {
   const { endpoints } = run.inputs.desired

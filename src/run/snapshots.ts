@@ -59,8 +59,8 @@ export const startSnapshotLists = (
 const LIST_PATIENCE_MS = 2000
 
 /**
- * Finds the newest complete snapshot of the cluster in the health verdict, or of any if that has no ID. A host
- * that fails or is late counts as not read. Never rejects.
+ * Finds the newest complete snapshot of the cluster in the health verdict, or of any if that has no ID. A
+ * host that fails or is late counts as not read. Never rejects.
  */
 export const findNewestSnapshot = async (
   { inputs: { desired }, progress, startedAt, signal }: Run,

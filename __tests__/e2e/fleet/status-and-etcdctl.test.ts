@@ -105,6 +105,19 @@ describe('etcdctl', () => {
     expect(await at.lab.on(1, `${etcdctl(at.lab, 1)} get wrong`)).toBe('')
   })
 
+  test('needs no flag for a cluster of the file, with the keys of ssh', async () => {
+    const { keyFile, knownHostsFile } = at.lab.ssh
+    const { 'bin-dir': binDir, 'ca-dir': caDir } = await at.inputs(VERSION)
+    const cluster = { hosts: at.addresses, 'bin-dir': binDir, 'ca-dir': caDir }
+    const result = await inShell(
+      {},
+      `mkdir .ssh; cp ${keyFile} .ssh/id_ed25519; cp ${knownHostsFile} .ssh/known_hosts
+      echo '${JSON.stringify({ clusters: { shop: cluster } })}' >etcd-clusters.yml
+      etcd-deploy etcdctl shop -- put by name`,
+    )
+    expect(result).toEqual({ code: 0, stdout: 'OK\n', stderr: '' })
+  })
+
   test('runs on this machine with endpoints', async () => {
     const result = await inShell(await endpointInputs(at, VERSION), `echo here | ${CTL} put from`)
     expect(result).toMatchObject({ code: 0, stdout: 'OK\n' })
