@@ -44,8 +44,8 @@ export const etcdctlCommand = async (commandLine: CommandLine): Promise<void> =>
     for (const stream of [stdout, stderr]) stream.on('error', () => stop('SIGPIPE'))
   })
   const { signal } = controller
-  // A line of progress would stay between etcdctl's own.
-  const ci = { ...log, progress: () => undefined }
+  // Routine lines would stay between etcdctl's own.
+  const ci = { ...log, info: log.debug, progress: () => undefined }
   const work = connectAndRun(commandLine, {
     ci,
     signal,

@@ -3,6 +3,7 @@ import type { Lab } from '../../../lab/lab.js'
 import { FORM_NAMES, type FormName, GUIDE_FORMS, type LaidOut, layOut } from '../../../lab/layouts/lay-out.js'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { longUnless } from '../../long.js'
+import { inShell } from '../support/in-shell.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
 import { passed, shownLog } from '../support/shape.js'
@@ -39,6 +40,10 @@ const operate = async (clusterId: string, etcdctl: LaidOut['etcdctl']): Promise<
   const health = await succeed('health')
   expect(health.outputs).toMatchObject({ healthy: 'true', 'cluster-id': clusterId })
   expect(Number(health.outputs['certificate-days-left'])).toBeGreaterThan(300)
+  expect(await inShell(login, 'echo typed | etcd-deploy etcdctl -- put key')).toMatchObject({
+    code: 0,
+    stdout: 'OK\n',
+  })
 
   for (let count = 0; count < 6; count++) await etcdctl('put', 'key', 'x'.repeat(100_000))
   const revision = /"revision":(\d+)/.exec(await etcdctl('put', 'key', 'small', '-w', 'json'))?.[1] ?? ''

@@ -2,8 +2,9 @@ import { describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { readPage } from '../../docs/markdown.js'
-import { textOf, withDefaultPaths } from '../../docs/pages.js'
+import { textOf } from '../../docs/pages.js'
 import { finding, findingsOf, kindsOf, reportOf } from '../support/findings.js'
+import { inShell } from '../support/in-shell.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { failed, refused } from '../support/refusal.js'
 import { etcdctl as etcdctlOf } from '../support/roll-faults.js'
@@ -17,7 +18,6 @@ const QUOTA = 20 * 1024 * 1024
 const WIDER = { 'etcd-args': `--quota-backend-bytes=${10 * QUOTA}` }
 
 let lab: Lab
-const address = (host: number): string => lab.hosts[host - 1]?.address ?? ''
 const etcdctl = (host: number): string => etcdctlOf(lab, host)
 const inputs = async (more: Readonly<Record<string, string>> = {}) => ({
   ...(await lab.inputs(HOSTS, more['version'] ?? OLD)),
@@ -129,14 +129,15 @@ describe('what etcd itself has to allow', () => {
   )
 
   test('authentication: the commands of docs/authentication.md, in their order', async () => {
-    const blocks = readPage(textOf('docs/authentication.md'))
+    const steps = readPage(textOf('docs/authentication.md'))
       .blocks.map(({ text }) => text)
       .slice(1)
-    expect(blocks).toHaveLength(5)
-    const [client = '', ...steps] = blocks.map((text) =>
-      withDefaultPaths(text).replaceAll('192.168.1.1', address(1)),
-    )
-    const step = (commands = ''): Promise<string> => lab.on(1, `set -e\n${client}\n${commands}`)
+    expect(steps).toHaveLength(4)
+    const step = async (commands = ''): Promise<string> => {
+      const result = await inShell(await inputs(), commands)
+      expect(result).toMatchObject({ code: 0 })
+      return result.stdout + result.stderr
+    }
     // Each member restarts.
     const asked = { version: VERSION, 'etcd-args': `${WIDER['etcd-args']}\n--snapshot-count=40000` }
 
