@@ -2,8 +2,9 @@ import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { sshAuthority } from '../ssh/certificates-signed.js'
 import { oldPem, openSshKey, parsed } from '../ssh/keys.js'
-import { failureOf, open } from '../ssh/open.js'
+import { failureOf, open, targetOf } from '../ssh/open.js'
 import { startServer } from '../ssh/server.js'
 import { type Asking, homeWith } from './home.js'
 
@@ -77,6 +78,20 @@ describe('a login', () => {
     expect((await failureOf(logIn({ env }))).message).toContain('the server accepted no key of ~/key;')
     put('key', `ssh-ed25519 ${parsed(right).getPublicSSH().toString('base64')} mine\n`)
     await logIn({ env })
+  })
+
+  it('asks the agent that IdentityAgent names', async () => {
+    const { logIn, agentWith } = await serverFor(right, { '.ssh/config': 'IdentityAgent "$HOME/agent"' })
+    await agentWith(right)
+    expect((await logIn()).line).toBe('Using SSH keys of the agent.')
+  })
+
+  it('offers the certificate next to a key first', async () => {
+    const { privateKey, certificate } = sshAuthority().sign('ed25519')
+    const files = { '.ssh/id_ed25519': privateKey, '.ssh/id_ed25519-cert.pub': certificate }
+    const { find, server } = await serverFor(right, files)
+    const offered = (await find()).keyring?.(targetOf(server))?.identities
+    expect(offered?.map((one) => one.certificate?.principals)).toEqual([['root'], undefined])
   })
 
   it('leaves a given key alone', async () => {

@@ -91,6 +91,12 @@ describe("init's keys", () => {
     expect(keyring).toBeUndefined()
   })
 
+  it('are found by a note that an editor has saved', async () => {
+    const note = `\ufeff{\r\n"hosts": ["192.0.2.3"],\r\n"folder": "~/moved"\r\n}\r\n`
+    const { find } = homeWith({ ...folderOf('moved'), '.config/etcd-deploy/x.json': note })
+    expect((await find({ hosts })).line).toBe('Using SSH keys of ~/moved/etcd-deploy; ca.pem in ~/moved.')
+  })
+
   it('are not lost to a damaged note, which is named', async () => {
     const { source } = await afterInit({ '.config/etcd-deploy/x.json': '{"hosts":' }).find({ hosts })
     expect(source.read('ca-cert')).not.toBe('')

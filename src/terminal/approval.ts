@@ -94,8 +94,8 @@ export const deletesMoreThanUsual = (
 }
 
 /**
- * Asks whether to carry out a plan, and throws Failure unless the answer is yes. Where `confirm` is needed and
- * not given, the person types its value instead.
+ * Asks whether to carry out a plan, and throws Failure unless the answer is yes. Where `confirm` is needed
+ * and not given, the person types its value instead.
  */
 export const requireApproval = async (
   asked: Desired,
@@ -139,8 +139,8 @@ const inWordsOfApproval = (error: unknown): unknown =>
     : error
 
 /**
- * Returns a log for the run that plans, and one for the run that follows it. The second leaves out, once each,
- * the lines that the first has printed, and those that `shown` was told of.
+ * Returns a log for the run that plans, and one for the run that follows it. The second leaves out, once
+ * each, the lines that the first has printed, and those that `shown` was told of.
  */
 export const logWithoutRepeats = (
   ci: Ci,

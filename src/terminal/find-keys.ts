@@ -1,6 +1,6 @@
 /**
- * Finds on this machine what a cluster of etcd-clusters.yml needs and neither the run nor the file gives: keys,
- * host keys, and the way to the hosts.
+ * Finds on this machine what a cluster of etcd-clusters.yml needs and neither the run nor the file gives:
+ * keys, host keys, and the way to the hosts.
  */
 import { basename, dirname } from 'node:path'
 import { bareHost, urlHostname } from '../cluster/member.js'
@@ -143,7 +143,7 @@ const findCertificates = (search: Search, word: string): string | undefined => {
       : pathsOfKept(notes, input)
           .map((path) => withTilde(path, env))
           .join(', ')
-  for (const input of ['ca-cert', 'client-cert', 'client-key', 'etcd-password'] as const)
+  for (const input of ['ca-cert', 'ca-key', 'client-cert', 'client-key', 'etcd-password'] as const)
     if (!isSaid(input)) search.from[input] ??= `looked for in ${lookedIn(input)}`
   return wantsCaKey && texts['ca-key'] === undefined
     ? `the key of ca-cert is not in ${lookedIn('ca-key')}`

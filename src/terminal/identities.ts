@@ -1,4 +1,4 @@
-/** The SSH keys of this machine: in files and in the agent. An encrypted one is unlocked when it is needed. */
+/** The SSH keys of this machine: in files and in the agent. An encrypted one is unlocked when needed. */
 import { Failure, errorSentence } from '../failure.js'
 import { readTextFile } from '../inputs/source.js'
 import { agentIdentities, signByAgent, signWithKey } from '../ssh/agent.js'
@@ -57,7 +57,7 @@ const USABLE_TYPE = /^(?:ssh-ed25519|ssh-rsa|ecdsa-sha2-nistp\d{3})$/
 
 const OPENSSH_MAGIC = 'openssh-key-v1\0'
 
-/** Returns the public key of a `.pub` file, or the one that OpenSSH's format has unencrypted (PROTOCOL.key). */
+/** Returns the public key of a `.pub` file, or that which OpenSSH's format has in clear (PROTOCOL.key). */
 const publicKeyIn = (text = ''): Buffer | undefined => {
   const [type, encoded = ''] = text.trim().split(' ')
   const listed = Buffer.from(encoded, 'base64')

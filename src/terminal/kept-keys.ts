@@ -1,8 +1,9 @@
 /** The keys that `init` has left on this machine, and which of them belong to a cluster. */
 import { readdirSync, statSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { type KeyNote, keyNotesFolder, NOTED_INPUTS } from '../init/key-notes.js'
 import { cleanPem } from '../inputs/secret-text.js'
+import { expandTilde } from '../inputs/source.js'
 import { readCaKey } from '../pki/ca-bundle.js'
 import { certificatesIn } from '../pki/certificate.js'
 import { jsonFields } from '../text.js'
@@ -56,15 +57,19 @@ export const isPlainFile = (path: string): boolean => {
   }
 }
 
-/** Returns a note from its text, or undefined if that is not one. */
-const parseKeyNote = (text: string): KeyNote | undefined => {
-  const { hosts, folder, files, user } = jsonFields(text)
+/** Returns a note from its text, or undefined if that is not one. A person may have edited it. */
+const parseKeyNote = (text: string, env: NodeJS.ProcessEnv): KeyNote | undefined => {
+  const { hosts, folder, files, user } = jsonFields(text.trim())
   if (!Array.isArray(hosts) || typeof folder !== 'string') return undefined
-  const paths = NOTED_INPUTS.map((name) => [name, (files as Record<string, unknown> | undefined)?.[name]])
+  const absolute = (path: string): string => resolve(keyNotesFolder(env), expandTilde(path, env))
+  const paths = NOTED_INPUTS.flatMap((name) => {
+    const path = (files as Record<string, unknown> | undefined)?.[name]
+    return typeof path === 'string' ? [[name, absolute(path)] as const] : []
+  })
   return {
     hosts: hosts.map(String),
-    folder,
-    files: Object.fromEntries(paths.filter(([, path]) => typeof path === 'string')) as KeyNote['files'],
+    folder: absolute(folder),
+    files: Object.fromEntries(paths),
     ...(typeof user === 'string' && { user }),
   }
 }
@@ -80,7 +85,7 @@ const readKeyNotes = (env: NodeJS.ProcessEnv) => {
     .map((name) => join(root, name))
     .filter((path) => path.endsWith('.json') && isPlainFile(path))
     .toSorted((a, b) => statSync(b).mtimeMs - statSync(a).mtimeMs)
-    .map((path) => ({ path, note: parseKeyNote(textIfThere(path) ?? '') }))
+    .map((path) => ({ path, note: parseKeyNote(textIfThere(path) ?? '', env) }))
   const notes = written.flatMap(({ note }) => note ?? [])
   const unnoted = names
     .filter((name) => !name.endsWith('.json') && !notes.some(({ folder }) => folder === join(root, name)))
@@ -94,9 +99,9 @@ const readKeyNotes = (env: NodeJS.ProcessEnv) => {
 }
 
 /**
- * Returns the notes of the cluster with these addresses and this `ca-cert`, which may be empty. One address in
- * common is enough, so hosts may be replaced, and the CA alone still finds them when all have been. Notes that
- * agree in both rule out the others, which are of an earlier cluster at these addresses or of a sibling.
+ * Returns the notes of the cluster with these addresses and this `ca-cert`, which may be empty. One address
+ * in common is enough, so hosts may be replaced, and the CA alone still finds them when all have been. Notes
+ * that agree in both rule out the others, which are of an earlier cluster at these addresses or of a sibling.
  */
 export const notesOfCluster = (addresses: readonly string[], caCert: string, env: NodeJS.ProcessEnv) => {
   const { notes, damaged } = readKeyNotes(env)

@@ -1,4 +1,4 @@
-/** What ~/.ssh/config says about a host. OpenSSH itself reads it, with its patterns, `Match` and `Include`. */
+/** What ~/.ssh/config says about a host. OpenSSH itself reads it, with patterns, `Match` and `Include`. */
 import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'

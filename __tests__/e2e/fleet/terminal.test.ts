@@ -16,7 +16,7 @@ let lab: Lab
 /** A question, and what is typed when it appears. A function first does something else. */
 type Answer = readonly [question: string, answer: string | (() => Promise<string>)]
 
-/** Runs the command in the repository. With `answers` it gets a pseudo-terminal, and all must be asked for. */
+/** Runs the command in the repository. With `answers` it gets a pseudo-terminal, and must ask for all. */
 const command = async (words: string, answers?: readonly Answer[]) => {
   const line = `exec ${quote(process.execPath)} ${quote(BUNDLE)} ${words}`
   const options = {
