@@ -7,7 +7,6 @@ import type { Lab } from '../../../lab/lab.js'
 import { BUNDLE } from '../../../lab/runner.js'
 import { quote } from '../../../src/ssh/shell.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
-import { etcdctl } from '../support/roll-faults.js'
 
 const home = mkdtempSync(join(tmpdir(), 'etcd-deploy-terminal-'))
 const repository = join(home, 'repository')
@@ -51,7 +50,7 @@ const passes = async (words: string, answers?: readonly Answer[]): Promise<strin
   return log
 }
 
-const ctl = async (words: string): Promise<string> => (await lab.on(1, `${etcdctl(lab, 1)} ${words}`)).trim()
+const ctl = (words: string): Promise<string> => passes(`etcdctl -- ${words} 2>/dev/null`)
 const startedAt = (): Promise<string> => lab.on(1, 'systemctl show etcd -p ExecMainStartTimestampMonotonic')
 const readClusterId = async (): Promise<string> =>
   BigInt(/"ClusterID" : (\d+)/.exec(await ctl('endpoint status -w fields'))![1]!).toString(16)
@@ -74,7 +73,6 @@ afterAll(() => rmSync(home, { recursive: true }))
 
 test('finds the keys of init, and asks nothing if nothing changes', async () => {
   expect(await passes('status')).toContain('Using SSH keys of ~/my-key, ~/vault/etcd-deploy.\n')
-  expect(await passes('etcdctl -- member list')).toContain('started')
   expect(await passes('deploy', [])).toContain('; ca-key.pem in ~/vault.\n')
 })
 
@@ -108,7 +106,7 @@ test('asks before a backup only if it deletes more than usual, and brings back o
   await passes('backup --snapshot-keep 1')
   await ctl('del /a')
   await passes('restore-keys --restore-keys /a --restore-from latest', [[QUESTION, 'y\r']])
-  expect(await ctl('get /a --print-value-only')).toBe('before')
+  expect(await ctl('get /a --print-value-only')).toBe('before\n')
 })
 
 test('goes through the jump host of ~/.ssh/config, and asks for the passphrase of its key', async () => {
