@@ -52,6 +52,9 @@ export interface Streams {
 /** A limit that is never reached. timeout(1) still passes a signal on, also into a container. */
 const TEN_YEARS_MS = 10 * 365 * 86_400_000
 
+/** etcdctl 3.6 warns of ETCDCTL_API at every call, which a person would see. 3.4 and 3.5 do without it. */
+const WITHOUT_API_VARIABLE = ['sh', '-c', 'unset ETCDCTL_API; exec "$@"', 'sh']
+
 /**
  * Runs etcdctl on a host with a user's words and streams, until it ends or the session is closed, and returns
  * its exit status. Throws Failure if it is cut off.
@@ -70,6 +73,7 @@ export const attachEtcdctl = async (
     // `commandAt` must not see the words, because it would rewrite those of a snapshot.
     args: [
       formatSeconds(TEN_YEARS_MS),
+      ...WITHOUT_API_VARIABLE,
       ...commandAt(site, ['etcdctl', `--endpoints=${endpoints}`]),
       ...words,
     ],
