@@ -1,0 +1,113 @@
+/** A first day with the command, at a terminal: a test checks it, and the README's picture shows it. */
+import { execFileSync, spawn } from 'node:child_process'
+import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs'
+import { delimiter, join } from 'node:path'
+import type { Lab } from './lab.js'
+import { BUNDLE } from './runner.js'
+import { COLUMNS, screenAfter, type ScreenLine, textOfLine } from './screen.js'
+
+/** A command line, and what the terminal shows below it when it has ended. */
+export interface Scene {
+  readonly typed: string
+  readonly screen: readonly ScreenLine[]
+}
+
+export interface FirstDay {
+  readonly lab: Lab
+  /** Blank hosts of the lab. */
+  readonly hosts: readonly number[]
+  /** The release of the new cluster, and the one that it is upgraded to. */
+  readonly from: string
+  readonly to: string
+  /** An empty folder. It becomes the person's home, with the repository in `infra`. */
+  readonly home: string
+}
+
+/** Words of a question, and what is typed when they appear. */
+type Answer = readonly [question: string, answer: string]
+
+const YES: Answer = ['[y/N]', 'y']
+
+/** A command that has not ended by then waits for an answer that it does not get. */
+const LIMIT_MS = 240_000
+
+/** Gives a home what a person has before the first day: the command, an SSH key and an empty repository. */
+const moveIn = ({ lab, from, to, home }: FirstDay) => {
+  for (const folder of ['bin', '.ssh', 'infra']) mkdirSync(join(home, folder), { mode: 0o700 })
+  const command = `#!/bin/sh\nexec '${process.execPath}' '${BUNDLE}' "$@"\n`
+  writeFileSync(join(home, 'bin/etcd-deploy'), command, { mode: 0o755 })
+  copyFileSync(lab.ssh.keyFile, join(home, '.ssh/id_ed25519'))
+  const env = {
+    PATH: [join(home, 'bin'), process.env['PATH']].join(delimiter),
+    HOME: home,
+    TERM: 'xterm',
+    // A lab has no way to the internet, so its mirror stands in for the site of etcd's releases.
+    ETCD_DEPLOY_DOWNLOAD_BASE_URL: lab.mirror.url,
+    ETCD_DEPLOY_ARCHIVE_SHA256: [from, to]
+      .map((one) => `${one} ${lab.mirror.archives[one]?.sha256}`)
+      .join('\n'),
+  }
+  const place = { cwd: join(home, 'infra'), env }
+  execFileSync('git', ['init', '--quiet', '--initial-branch=main'], place)
+  return place
+}
+
+/**
+ * Runs a command line in a pseudo-terminal, and types each answer when its question appears. Throws unless it
+ * has asked them all and ends with status 0.
+ */
+const typeInTerminal = async (
+  place: ReturnType<typeof moveIn>,
+  typed: string,
+  answers: readonly Answer[],
+): Promise<Scene> => {
+  const line = `stty cols ${COLUMNS} rows 50; ${typed}`
+  const child = spawn('script', ['-qec', line, '/dev/null'], { ...place, timeout: LIMIT_MS })
+  const open = [...answers]
+  let written = ''
+  let answeredAt = 0
+  child.stdout.setEncoding('utf8').on('data', (text: string) => {
+    written += text
+    if (open[0] === undefined || !written.includes(open[0][0], answeredAt)) return
+    answeredAt = written.length
+    child.stdin.write(`${open.shift()![1]}\r`)
+  })
+  const status = await new Promise((resolve, reject) => child.on('close', resolve).on('error', reject))
+  const screen = screenAfter(written)
+  if (status === 0 && open.length === 0 && !child.killed) return { typed, screen }
+  const shown = screen.map(textOfLine).join('\n')
+  throw new Error(`${typed}: status ${String(status)}, ${open.length} answers left over\n${shown}`)
+}
+
+/** Plays the day, and returns each command with its screen. Throws at the first one that fails. */
+export const playFirstDay = async (day: FirstDay) => {
+  const { lab, hosts, from, to } = day
+  const place = moveIn(day)
+  const type = (typed: string, ...answers: readonly Answer[]) => typeInTerminal(place, typed, answers)
+  const init = await type(
+    `etcd-deploy init --version ${from}`,
+    ['Name of the cluster', 'production'],
+    ['Addresses', hosts.map((host) => lab.hosts[host - 1]?.address).join(', ')],
+    ['SSH user', ''],
+    ['private key', ''],
+    ['this action', ''],
+    ['Label of a runner', ''],
+    ['Folder for keys', ''],
+    ['(yes/no)', 'yes'],
+  )
+  return {
+    init,
+    create: await type('etcd-deploy deploy', YES),
+    status: await type('etcd-deploy status'),
+    put: await type('etcd-deploy etcdctl -- put /shop/price 42'),
+    edit: await type(`sed -i 's/version: .*/version: ${to}/' etcd-clusters.yml`),
+    upgrade: await type('etcd-deploy deploy', YES),
+    backup: await type('etcd-deploy backup'),
+    mishap: await type('etcd-deploy etcdctl -- del /shop/price'),
+    restore: await type('etcd-deploy restore-keys --restore-from latest --restore-keys /shop/price', YES),
+    get: await type('etcd-deploy etcdctl -- get /shop/price'),
+    lastStatus: await type('etcd-deploy status'),
+  }
+}
+
+export type Scenes = Awaited<ReturnType<typeof playFirstDay>>

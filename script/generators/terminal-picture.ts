@@ -1,0 +1,87 @@
+/** Draws commands and their screens as one SVG, in which the text stays text. */
+import type { Scene, Scenes } from '../../lab/first-day.js'
+import { COLUMNS, type ScreenLine, type Span, textOfLine } from '../../lab/screen.js'
+
+/** Sizes in pixels. A character of a monospaced font is about 0.6 of the font's size wide. */
+const FONT = 11
+const CELL = 6.65
+const LINE = 15
+const MARGIN = 16
+
+const FOREGROUND = '#e6edf3'
+const FAINT = '#9198a1'
+const COLOURS: Readonly<Record<number, string>> = {
+  31: '#ff7b72',
+  32: '#3fb950',
+  33: '#d29922',
+  36: '#39c5cf',
+}
+
+/** Breaks a line at the terminal's right edge, as the terminal does. */
+const wrapAtEdge = (line: ScreenLine): readonly ScreenLine[] => {
+  const rows: Span[][] = [[]]
+  let room = COLUMNS
+  for (const span of line) {
+    let { text } = span
+    for (; text.length > room; text = text.slice(room), room = COLUMNS) {
+      rows.at(-1)!.push({ ...span, text: text.slice(0, room) })
+      rows.push([])
+    }
+    rows.at(-1)!.push({ ...span, text })
+    room -= text.length
+  }
+  return rows
+}
+
+const drawSpan = ({ text, weight, colour }: Span): string => {
+  const escaped = text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')
+  const fill = COLOURS[colour] ?? (weight === 2 ? FAINT : undefined)
+  const style = `${fill ? ` fill="${fill}"` : ''}${weight === 1 ? ' font-weight="bold"' : ''}`
+  return style === '' ? escaped : `<tspan${style}>${escaped}</tspan>`
+}
+
+/** Keeps the lines of a scene that match, and marks each place where others are left out. */
+const abridged = ({ typed, screen }: Scene, kept: RegExp): Scene => {
+  const isKept = screen.map((line) => kept.test(textOfLine(line)))
+  if (!isKept.includes(true)) throw new Error(`${typed} has printed no line with ${String(kept)}`)
+  const mark = [{ text: '…', weight: 2, colour: 0 }]
+  return {
+    typed,
+    screen: screen.flatMap((line, at) => (isKept[at] ? [line] : isKept[at - 1] === false ? [] : [mark])),
+  }
+}
+
+/** Returns the SVG of a terminal in which these commands have run. It is dark in both of GitHub's themes. */
+const terminalPicture = (scenes: readonly Scene[]): string => {
+  const rows = scenes
+    .flatMap(({ typed, screen }) => [[{ text: `$ ${typed}`, weight: 1, colour: 36 }], ...screen])
+    .flatMap(wrapAtEdge)
+  const [width, height] = [Math.ceil(COLUMNS * CELL) + 2 * MARGIN, rows.length * LINE + 2 * MARGIN]
+  return [
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">`,
+    `<rect width="100%" height="100%" rx="6" fill="#0d1117"/>`,
+    `<g font-family="Menlo,Consolas,'DejaVu Sans Mono',monospace" font-size="${FONT}" fill="${FOREGROUND}">`,
+    ...rows.map(
+      (row, index) =>
+        `<text x="${MARGIN}" y="${MARGIN + FONT + index * LINE}" xml:space="preserve">${row.map(drawSpan).join('')}</text>`,
+    ),
+    '</g>',
+    '</svg>',
+    '',
+  ].join('\n')
+}
+
+/** Returns the README's picture: the commands of the first day, with the main lines of their answers. */
+export const firstDayPicture = (day: Scenes): string =>
+  terminalPicture([
+    abridged(day.init, /^(?:Name of|Addresses|Files to commit| {2}etcd-clusters)/),
+    abridged(day.create, /^(?:Plan for|Do this)/),
+    abridged(day.status, /^(?:MEMBER|etcd-|Cluster ID|Newest|3 of 3|$)/),
+    abridged(day.put, /^OK/),
+    day.edit,
+    abridged(day.upgrade, /^(?:Plan for|Do this|== Roll|restarting|note: leadership|in all)|: stopped at/),
+    abridged(day.backup, /^a snapshot/),
+    abridged(day.mishap, /^1$/),
+    abridged(day.restore, /^(?:Plan for|Do this|1 key restored)/),
+    abridged(day.get, /^(?:\/shop|42)/),
+  ])
