@@ -61,7 +61,7 @@ describe('the check itself', () => {
   it.each([
     ['an operation', 'etcd-deploy upgrade --hosts a', 'unknown operation'],
     ['a flag', 'etcd-deploy health --host a', 'host'],
-    ['a stray word', 'etcd-deploy health a', 'neither a flag'],
+    ['a stray word', 'etcd-deploy health a b', 'neither a flag'],
   ])('finds %s that is not known', (_what, command, problem) => {
     expect(problemsOf(command).join()).toContain(problem)
   })
