@@ -77,6 +77,7 @@ describe('a problem of the file', () => {
     ['an underscore', cluster('ssh_user: a'), 'f:3: ssh_user is not an input: did you mean ssh-user?'],
     ['a key twice', cluster('soak: 1s', 'soak: 2s'), 'f:4 repeats the key of line 3'],
     ['a name twice', `${cluster('wave: 1')}  A: {}\n`, 'f:4: A differs from the name in line 2 only in'],
+    ['the name of an environment', `${cluster('wave: 1')}  a-read: {}\n`, 'f:4: a-read would share an'],
     ['a name with a blank', 'clusters:\n  a b: {}\n', 'f:2: "a b" is not a name for a cluster'],
     ['an input beside its cluster', `${cluster('wave: 1')}  soak: 1s\n`, 'f:4: soak must have inputs below'],
     ['a cluster in a cluster', cluster('b:', '  soak: 1s'), 'f:3: b is not an input; if it is a cluster'],

@@ -115,8 +115,8 @@ export const filesNamedBy = (text: string): readonly string[] => {
 }
 
 /**
- * Checks whether a path, with links followed, leaves the files of the checkout. A pull request could have such
- * a file quoted in the log.
+ * Checks whether a path, with links followed, leaves the files of the checkout. A pull request could have
+ * such a file quoted in the log.
  */
 export const leavesCheckout = (path: string): boolean => {
   const parts = relative(realpathSync('.'), existsSync(path) ? realpathSync(path) : resolve(path)).split(sep)

@@ -147,7 +147,7 @@ const readTopLevel = (tree: Tree, context: FileContext): readonly DescribedClust
   })
 }
 
-/** Reports names that are malformed, or differ from an earlier one only in letter case. */
+/** Reports names that are malformed, or would have an environment of another cluster on GitHub. */
 const checkClusterNames = (clusters: readonly TreeEntry[], complain: Complain): void => {
   const lines = new Map<string, number>()
   for (const { key, line } of clusters) {
@@ -161,6 +161,11 @@ const checkClusterNames = (clusters: readonly TreeEntry[], complain: Complain): 
         key,
         `differs from the name in line ${earlier} only in letter case, which GitHub ignores`,
       )
+  }
+  for (const { key, line } of clusters) {
+    const other = lines.get(key.toLowerCase().replace(/-read$/, ''))
+    if (/-read$/i.test(key) && other !== undefined)
+      complain(line, key, `would share an environment with the cluster in line ${other}; choose another name`)
   }
 }
 
@@ -205,7 +210,9 @@ const whyNotInFile = ({ key, value }: TreeEntry, isPullRequest: boolean): string
   return `is not an input${didYouMean(key, ['wave', ...INPUT_NAMES])}`
 }
 
-/** Returns the text of a value, with a line for each item of a list. Undefined after a problem is recorded. */
+/**
+ * Returns the text of a value, with a line for each item of a list. Undefined after a problem is recorded.
+ */
 const textOfEntry = ({ key, line, value }: TreeEntry, complain: Complain): string | undefined => {
   const items: string[] = []
   // Lists nest where one includes another by its alias.

@@ -254,7 +254,9 @@ const fileAndCluster = (
   return { file, cluster: 'cluster' in choice ? choice.cluster : undefined }
 }
 
-/** `hosts` and `endpoints` exclude each other, so one that the run sets replaces the other in the file too. */
+/**
+ * `hosts` and `endpoints` exclude each other, so one that the run sets replaces the other in the file too.
+ */
 const ALTERNATIVE: Readonly<Partial<Record<InputName, InputName>>> = {
   hosts: 'endpoints',
   endpoints: 'hosts',
