@@ -6,12 +6,16 @@ import { plainLog } from '../../src/ci/log.js'
 import { type Manner, openLauncher } from '../../src/fleet/side-by-side.js'
 
 /** Runs each script in a Node of its own. `mark` leaves a file, and `after` waits for one. */
-const launch = async (scripts: readonly string[], manner: Partial<Manner>, onLine = (_: string) => {}) => {
+const launch = async (
+  scripts: readonly string[],
+  manner: Partial<Manner>,
+  onLine?: (line: string) => void,
+) => {
   const folder = mkdtempSync(join(tmpdir(), 'side-by-side-'))
   const lines: string[] = []
   const print = (line: string): void => {
     lines.push(line)
-    onLine(line)
+    onLine?.(line)
   }
   const launcher = openLauncher(plainLog({ print, redact: String, debugging: false }), { FOLDER: folder })
   onTestFinished(() => {

@@ -204,7 +204,7 @@ const handOverInputs = ({ commandLine, source, env: ours }: AllJob) => {
   return { env, flags }
 }
 
-/** Checks whether a value names a file that only this process can read, once: `@<(command)`, `@/dev/stdin`. */
+/** Checks whether a value names a file that only this process can read: `@<(command)`, `@/dev/stdin`. */
 const namesStream = (value: string): boolean =>
   value.startsWith('@/dev/') ||
   (value.startsWith('@') && statSync(value.slice(1), { throwIfNoEntry: false })?.isFIFO() === true)

@@ -153,7 +153,7 @@ const reachOf = (read: ReadInput): { verified: readonly SshTarget[]; places: rea
   return { verified: isStrict ? [...jumps, ...members.map(({ ssh }) => ssh)] : [], places }
 }
 
-/** Enters a cluster's places in `owners`. Returns one problem for each earlier cluster that has any of them. */
+/** Enters a cluster's places in `owners`. Returns a problem for each earlier cluster with one of them. */
 const claimPlaces = (
   cluster: DescribedCluster,
   places: readonly Place[],
