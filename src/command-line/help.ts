@@ -221,7 +221,7 @@ const clustersHelp = (): string =>
   helpPage(
     ['Usage: etcd-deploy clusters [CLUSTER] [--config FILE] [--json]'],
     wrapText(
-      'clusters checks the inputs of every cluster in etcd-clusters.yml, without a host and without a secret, and lists the clusters wave by wave.',
+      'clusters checks the inputs of every cluster in etcd-clusters.yml, without a host and without a key, and lists the clusters wave by wave.',
     ),
   )
 
