@@ -3,12 +3,13 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { readActionAsRunner } from '../../script/generators/action-tables.js'
+import { OPERATION_WORDS } from '../../src/cluster/operations.js'
 import { parseProgramArguments } from '../../src/command-line/words.js'
 import { isFileKey, parseClustersFile } from '../../src/inputs/clusters-file.js'
 import { readInputs } from '../../src/inputs/read.js'
 import { collectInputTexts, readTextFile } from '../../src/inputs/source.js'
 import { HIDDEN_INPUTS, renderProblem } from '../../src/inputs/table.js'
-import { ACTION_YML, now } from './setting.js'
+import { ACTION_YML, deploy, now } from './setting.js'
 
 const problemsOf = (text: string, isPullRequest = false): readonly string[] =>
   parseClustersFile('f', text, { isPullRequest }).problems.map(renderProblem)
@@ -265,11 +266,36 @@ describe('a run', () => {
     )
   })
 
-  it('says nothing of values in the file that are for other operations', () => {
-    const recipient = 'age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p'
-    const others = ['layout: own', 'remove-old-data: 30d', `snapshot-encrypt-to: ${recipient}`]
-    write('etcd-clusters.yml', cluster('endpoints: http://a:1', ...others))
-    expect(inputsOf('health').warnings).toEqual([])
+  it.each(OPERATION_WORDS)('%s says nothing of values in the file that are for others', (operation) => {
+    const { 'ssh-private-key': key = '', 'ca-key': caKey = '', ...open } = deploy
+    const others = {
+      layout: 'own',
+      'remove-old-data': '30d',
+      'max-snapshot-age': '26h',
+      'restore-leases': 'revoke',
+      'recover-space': true,
+      'client-certificates': 'api=/run/api',
+      'snapshot-encrypt-to': 'age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p',
+    }
+    const standing = Object.entries({ ...open, ...others }).filter(([name, text]) => isFileKey(name) && text)
+    write('etcd-clusters.yml', JSON.stringify({ clusters: { a: Object.fromEntries(standing) } }))
+    const flags = [
+      ...(operation.includes('restore') ? ['--restore-from=latest'] : []),
+      ...(operation.includes('keys') ? ['--restore-keys=/a'] : []),
+      ...(operation === 'destroy' ? ['--confirm=1'] : []),
+    ]
+    const secrets = {
+      ETCD_DEPLOY_SSH_PRIVATE_KEY: key,
+      ETCD_DEPLOY_CA_KEY: operation === 'deploy' ? caKey : '',
+    }
+    const source = sourceOf([operation, ...flags].join(' '), secrets)
+    const { warnings, desired } = readInputs(source.read, {}, now, source)
+    expect(warnings.filter((warning) => warning.includes('does nothing'))).toEqual([])
+    expect(desired.certificates.clients !== undefined).toBe(desired.operation === 'deploy')
+  })
+
+  it('warns of its own input that is for another operation', () => {
+    write('etcd-clusters.yml', cluster('endpoints: http://a:1'))
     expect(inputsOf('health --layout own').warnings).toEqual([expect.stringContaining('does nothing here')])
   })
 })

@@ -41,7 +41,9 @@ export const readClientCertificateRequests = (
   const clients = form.askList('client-certificates', parseClientCertificateLine) ?? []
   const fault = (value: string, rule: string, example = ''): void =>
     form.fault('client-certificates', { value, rule, example })
-  if (clients.length === 0) return []
+  // From the file, they would make every health check need the CA's key, and write new keys.
+  const isForDeploy = form.isStanding('client-certificates') && asked?.operation !== 'deploy'
+  if (clients.length === 0 || isForDeploy) return []
   const canIssue = asked === undefined || asked.operation === 'deploy' || asked.operation === 'health'
   if (!canIssue) fault('', `is for deploy and health; ${operationWord(asked)} issues none`)
   if (asked?.mode === 'do' && form.text('ca-key').trim() === '' && form.text('ca-sign-command').trim() === '')

@@ -81,7 +81,7 @@ export const findKeys = async (source: Source, around: Omit<KeyFinder, 'passphra
     warnings,
   }
   const keyring = await findLogins(search)
-  const caKeyLack = findCertificates(search, source.read('operation'))
+  const caKeyLack = findCertificates(search, signsCertificates(source))
   const read: ReadInput = (name) => search.texts[name]?.trim() ?? source.read(name)
   secretTexts(read).forEach(around.keepSecret)
   return {
@@ -102,7 +102,7 @@ export const findKeys = async (source: Source, around: Omit<KeyFinder, 'passphra
  * Finds the CA, the client's pair and the password. The CA's key is read only if the operation signs. Returns
  * where that key was looked for, if in vain.
  */
-const findCertificates = (search: Search, word: string): string | undefined => {
+const findCertificates = (search: Search, signs: boolean): string | undefined => {
   const { said, isSaid, notes, texts, env } = search
   const taken: string[] = []
   const take = (input: KeptInput, file: KeptFile | undefined): void => {
@@ -119,7 +119,7 @@ const findCertificates = (search: Search, word: string): string | undefined => {
     const paths = authorities.map(({ path }) => withTilde(path, env)).join(', ')
     search.warnings.push(`init has left several CAs for these hosts, so none is used: ${paths}; set ca-cert`)
   }
-  const wantsCaKey = signsCertificates(word, said) && !isSaid('ca-key') && said('ca-sign-command') === ''
+  const wantsCaKey = signs && !isSaid('ca-key') && said('ca-sign-command') === ''
   if (wantsCaKey && known('ca-cert') !== '')
     take(
       'ca-key',
@@ -151,10 +151,11 @@ const findCertificates = (search: Search, word: string): string | undefined => {
 }
 
 /** Checks whether an operation may issue certificates. A plan never does. */
-const signsCertificates = (word: string, said: ReadInput): boolean => {
+const signsCertificates = ({ read, given }: Source): boolean => {
+  const word = read('operation')
   if (!isOperationWord(word)) return false
-  const { operation, mode } = operationAndMode(word, said('restore-keys') !== '')
-  const hasClients = isHealthCheck(operation) && said('client-certificates') !== ''
+  const { operation, mode } = operationAndMode(word, read('restore-keys') !== '')
+  const hasClients = isHealthCheck(operation) && given.includes('client-certificates')
   return mode === 'do' && (OPERATIONS[operation].configuresMembers || hasClients)
 }
 
