@@ -1,11 +1,11 @@
-# A pushed tag vX.Y.Z becomes a release, once everything holds for it and a reviewer of the environment `release` agrees.
-# The repository has "release immutability" switched on (Settings -> General): a release and its tag never change again.
-# vX is a plain tag without a release, which is moved.
+# When main has a version without a tag and all tests pass, this releases it and moves the tag of its major version.
+# It needs no setting. It uses reviewers of the environment `release`, attestations and immutable releases where there are any.
 name: Release
 
 on:
   push:
-    tags: ['v[0-9]+.[0-9]+.[0-9]+']
+    branches: [main]
+  workflow_dispatch:
 
 permissions: {}
 
@@ -14,10 +14,33 @@ concurrency:
   cancel-in-progress: false
 
 jobs:
+  due:
+    name: Is a release due?
+    if: github.ref == 'refs/heads/main' && !github.event.repository.fork
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    permissions:
+      contents: read # to check out
+    outputs:
+      tag: ${{ steps.due.outputs.tag }}
+    steps:
+      - name: Check out
+        uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+      - name: Compare the version with the tags
+        id: due
+        run: |
+          tag=$(script/release due)
+          echo "tag=$tag" >>"$GITHUB_OUTPUT"
+
   test:
     name: Check
+    needs: due
+    if: needs.due.outputs.tag != ''
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 180
     permissions:
       contents: read # to check out
     steps:
@@ -31,21 +54,19 @@ jobs:
         with:
           node-version: 20
           package-manager-cache: false
-      - name: The commit is on main
-        run: git merge-base --is-ancestor "$GITHUB_SHA" origin/main
-      - name: The tag is the version of package.json and CHANGELOG.md has it
-        run: |
-          script/setup fast
-          script/release "$GITHUB_REF_NAME"
-      - name: Lint, unit tests and every operation
+      - name: Lint, unit tests, every operation, and that dist/ is what this commit builds
         run: script/test
       - name: All shards
         run: script/test --full
 
+  # Shared runners are too uneven to decide on a release, so nothing waits for this.
   bench:
     name: Benchmark
+    needs: due
+    if: needs.due.outputs.tag != ''
     runs-on: ubuntu-24.04
     timeout-minutes: 45
+    continue-on-error: true
     permissions:
       contents: read # to check out
     steps:
@@ -59,12 +80,12 @@ jobs:
         with:
           node-version: 20
           package-manager-cache: false
-      - name: No case is slower than in the last release
+      - name: Compare with the last release
         run: script/bench
 
   publish:
     name: Publish
-    needs: [test, bench]
+    needs: test
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     environment: release
@@ -77,36 +98,18 @@ jobs:
         uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - name: Set up Node
-        uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
-        with:
-          node-version: 20
-          package-manager-cache: false
-      - name: dist/ is what this commit builds
-        run: |
-          script/setup fast
-          script/build --check
+          fetch-depth: 0
       - name: Attest what runs in people's jobs
+        # A private repository has attestations only with GitHub Enterprise Cloud.
+        continue-on-error: ${{ github.event.repository.private }}
         uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
         with:
           subject-path: |
             dist/*
             action.yml
             node24/action.yml
-      - name: Make the release
+      - name: Make the release, and move the tag of the major version
         env:
           GH_TOKEN: ${{ github.token }}
-        run: |
-          script/release "$GITHUB_REF_NAME" >"$RUNNER_TEMP/notes.md"
-          gh release create "$GITHUB_REF_NAME" --verify-tag --title "$GITHUB_REF_NAME" --notes-file "$RUNNER_TEMP/notes.md"
-          [ "$(gh release view "$GITHUB_REF_NAME" --json isImmutable --jq .isImmutable)" = true ] || {
-            echo '::error::the release is not immutable: switch release immutability on, delete the release, run this again'
-            exit 1
-          }
-      - name: Move the tag of the major version
-        env:
-          GH_TOKEN: ${{ github.token }}
-        run: |
-          tag=${GITHUB_REF_NAME%%.*}
-          gh api --method PATCH "repos/$GITHUB_REPOSITORY/git/refs/tags/$tag" -f "sha=$GITHUB_SHA" -F force=true ||
-            gh api --method POST "repos/$GITHUB_REPOSITORY/git/refs" -f "ref=refs/tags/$tag" -f "sha=$GITHUB_SHA"
+          GH_REPO: ${{ github.repository }}
+        run: script/release publish

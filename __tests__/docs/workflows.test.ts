@@ -3,7 +3,7 @@ import { parseAllDocuments } from 'yaml'
 import { readAction } from '../../script/generators/action-tables.js'
 import { projectPages, textOf } from './pages.js'
 
-const USES = 'your-org/etcd-deploy@main'
+const USES = 'your-org/etcd-deploy@v1'
 
 /** Every mapping in a YAML value that is a step with this action. */
 const stepsOf = (value: unknown): readonly Record<string, unknown>[] => {
@@ -32,7 +32,7 @@ const problemsOf = (text: string, inputs: ReadonlySet<string>): readonly string[
             ? ['hosts', 'ca-cert']
             : []
       return [
-        ...(/^your-org\/etcd-deploy(\/node24)?@main$/.test(String(step['uses']))
+        ...(/^your-org\/etcd-deploy(\/node24)?@v1$/.test(String(step['uses']))
           ? []
           : [`uses ${String(step['uses'])}, not ${USES}`]),
         ...given.filter((name) => !inputs.has(name)).map((name) => `${name} is no input`),
@@ -70,8 +70,8 @@ describe('the check itself', () => {
     ['a missing one', `- uses: ${USES}\n  with: { hosts: a, ca-cert: b }`, 'ca-key is missing'],
     [
       'another name',
-      '- uses: me/etcd-deploy@main\n  with: { operation: health, hosts: a }',
-      'uses me/etcd-deploy@main, not',
+      '- uses: me/etcd-deploy@v1\n  with: { operation: health, hosts: a }',
+      'uses me/etcd-deploy@v1, not',
     ],
     ['nowhere to work', `- uses: ${USES}\n  with: { operation: health }`, 'neither hosts nor endpoints'],
     ['broken YAML', '- uses: [\n', 'Flow sequence'],

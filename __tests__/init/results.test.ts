@@ -29,7 +29,7 @@ const request = {
   workflowPath: '',
   environment: 'etcd',
   runsOn: 'self-hosted',
-  uses: 'your-org/etcd-deploy@main',
+  uses: 'your-org/etcd-deploy@v1',
 }
 const findings = (more: InputTexts = {}) => {
   const inputs = {

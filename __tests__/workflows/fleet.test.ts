@@ -87,7 +87,7 @@ describe('the workflow for fleets', () => {
     const { jobs: calls } = parse(textOf('docs/examples/fleet.yml')) as {
       jobs: { fleet: { uses: string; with: object; secrets: object } }
     }
-    expect(calls.fleet.uses).toBe('your-org/etcd-deploy/.github/workflows/fleet.yml@main')
+    expect(calls.fleet.uses).toBe('your-org/etcd-deploy/.github/workflows/fleet.yml@v1')
     expect(Object.keys(takes.inputs)).toEqual(expect.arrayContaining(Object.keys(calls.fleet.with)))
     expect(Object.keys(takes.secrets)).toEqual(expect.arrayContaining(Object.keys(calls.fleet.secrets)))
   })

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { releaseNotes } from '../../script/lib/release-notes.js'
 import { textOf, workflowsIn } from './workflow.js'
 
 const workflows = Object.entries(workflowsIn('.github/workflows/'))
@@ -46,7 +45,7 @@ describe("the project's own workflows", () => {
     },
   )
 
-  it('gives write access to the contents only where a reviewer has agreed, or no code of the project runs', () => {
+  it('gives write access to the contents only where a reviewer can be asked, or no code of the project runs', () => {
     const writers = jobs.filter(([, job]) => job.permissions?.['contents'] === 'write')
     expect(writers.map(([name, { environment }]) => [name, environment])).toEqual([
       ['.github/workflows/etcd-releases.yml propose', undefined],
@@ -98,26 +97,5 @@ describe('the form for bugs', () => {
   it('takes the report, and nothing before somebody looked for secrets', () => {
     expect(field('report')?.type).toBe('textarea')
     expect(field('secrets')?.attributes.options).toEqual([expect.objectContaining({ required: true })])
-  })
-})
-
-describe('releaseNotes', () => {
-  const changelog =
-    '# Changelog\n\n## Unreleased\n\n## [1.2.0] - 2026-11-24\n\n- Two.\n- Three.\n\n## 1.1.0\n\n- One.\n\n## 1.0.0\n'
-
-  it.each([
-    ['1.2.0', '- Two.\n- Three.'],
-    ['1.1.0', '- One.'],
-  ])('takes what is written below the heading of %s', (version, notes) => {
-    expect(releaseNotes(`v${version}`, version, changelog)).toBe(notes)
-  })
-
-  it.each([
-    ['v1.2.0', '1.1.0', 'the tag is v1.2.0, but package.json says 1.1.0'],
-    ['1.2.0', '1.2.0', 'the tag is 1.2.0, but package.json says 1.2.0'],
-    ['v1.0.0', '1.0.0', 'CHANGELOG.md says nothing about 1.0.0'],
-    ['v1.2', '1.2', 'CHANGELOG.md says nothing about 1.2'],
-  ])('refuses %s with package.json at %s', (tag, version, sentence) => {
-    expect(() => releaseNotes(tag, version, changelog)).toThrow(sentence)
   })
 })

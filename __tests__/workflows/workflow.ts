@@ -37,7 +37,7 @@ export interface Workflow {
 }
 
 /** How the examples name this action. */
-export const OUR_ACTION = 'your-org/etcd-deploy@main'
+export const OUR_ACTION = 'your-org/etcd-deploy@v1'
 
 const ROOT = new URL('../../', import.meta.url)
 

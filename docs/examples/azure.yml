@@ -49,7 +49,7 @@ jobs:
           persist-credentials: false
       - name: Take a snapshot
         id: etcd
-        uses: your-org/etcd-deploy@main
+        uses: your-org/etcd-deploy@v1
         with:
           operation: backup
           cluster: production
@@ -108,7 +108,7 @@ jobs:
           az storage blob download --auth-mode login --account-name "$ACCOUNT" --container-name etcd --name "$NAME" --file "etcd-backup/${NAME##*/}" --output none
 
       - name: Plan or restore
-        uses: your-org/etcd-deploy@main
+        uses: your-org/etcd-deploy@v1
         with:
           operation: ${{ inputs.operation }}
           restore-from: etcd-backup

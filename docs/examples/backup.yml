@@ -37,7 +37,7 @@ jobs:
           persist-credentials: false
       - name: Take a snapshot
         id: etcd
-        uses: your-org/etcd-deploy@main
+        uses: your-org/etcd-deploy@v1
         with:
           operation: backup
           cluster: production

@@ -29,7 +29,7 @@ jobs:
         with:
           persist-credentials: false
       - name: Reclaim unused space
-        uses: your-org/etcd-deploy@main
+        uses: your-org/etcd-deploy@v1
         with:
           operation: defrag
           max-write-gap: 10s

@@ -25,7 +25,7 @@ jobs:
         with:
           persist-credentials: false
       - id: etcd
-        uses: your-org/etcd-deploy@main
+        uses: your-org/etcd-deploy@v1
         with:
           operation: plan
           cluster: production
@@ -42,7 +42,7 @@ jobs:
         with:
           persist-credentials: false
       - id: etcd
-        uses: your-org/etcd-deploy@main
+        uses: your-org/etcd-deploy@v1
         with:
           operation: deploy
           cluster: production

@@ -42,7 +42,7 @@ jobs:
 
       - name: Restore it to the spare hosts
         id: restore
-        uses: your-org/etcd-deploy@main
+        uses: your-org/etcd-deploy@v1
         with:
           operation: restore
           restore-from: etcd-backup
@@ -55,7 +55,7 @@ jobs:
 
       # Add your own checks of the data after this step.
       - name: Check that every member accepts writes
-        uses: your-org/etcd-deploy@main
+        uses: your-org/etcd-deploy@v1
         with:
           operation: health
           commit-probe: '10'
@@ -65,7 +65,7 @@ jobs:
 
       - name: Destroy the cluster on the spare hosts
         if: always() && steps.restore.outcome == 'success'
-        uses: your-org/etcd-deploy@main
+        uses: your-org/etcd-deploy@v1
         with:
           operation: destroy
           confirm: ${{ steps.restore.outputs.cluster-id }}

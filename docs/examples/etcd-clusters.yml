@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=https://raw.githubusercontent.com/your-org/etcd-deploy/main/docs/clusters.schema.json
+# yaml-language-server: $schema=https://raw.githubusercontent.com/your-org/etcd-deploy/v1/docs/clusters.schema.json
 # The file that the workflows in this folder read. It belongs in the root of your repository, and `etcd-deploy init` writes it.
 defaults:
   bin-dir: /usr/local/bin

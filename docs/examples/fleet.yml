@@ -33,7 +33,7 @@ concurrency:
 jobs:
   fleet:
     name: Fleet
-    uses: your-org/etcd-deploy/.github/workflows/fleet.yml@main
+    uses: your-org/etcd-deploy/.github/workflows/fleet.yml@v1
     permissions:
       contents: read # to check out the file
     with:

@@ -49,7 +49,7 @@ jobs:
           persist-credentials: false
       - name: Take a snapshot
         id: etcd
-        uses: your-org/etcd-deploy@main
+        uses: your-org/etcd-deploy@v1
         with:
           operation: backup
           cluster: production
@@ -112,7 +112,7 @@ jobs:
           gcloud storage cp "gs://$BUCKET/etcd/$NAME" etcd-backup/
 
       - name: Plan or restore
-        uses: your-org/etcd-deploy@main
+        uses: your-org/etcd-deploy@v1
         with:
           operation: ${{ inputs.operation }}
           restore-from: etcd-backup

@@ -38,7 +38,7 @@ jobs:
           persist-credentials: false
       - name: Check every member
         id: etcd
-        uses: your-org/etcd-deploy@main
+        uses: your-org/etcd-deploy@v1
         with:
           operation: health
           cluster: production

@@ -31,7 +31,7 @@ jobs:
           persist-credentials: false
       - name: Make the hosts match the settings
         id: etcd
-        uses: your-org/etcd-deploy@main
+        uses: your-org/etcd-deploy@v1
         with:
           # A nightly run corrects a cluster. Creating one again needs a person.
           cluster-state: existing

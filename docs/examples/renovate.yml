@@ -40,7 +40,7 @@ jobs:
           path: proposed
       - name: Plan the change
         id: etcd
-        uses: your-org/etcd-deploy@main
+        uses: your-org/etcd-deploy@v1
         with:
           operation: plan
           config: proposed/etcd-clusters.yml
@@ -102,7 +102,7 @@ jobs:
 
       - name: Do what was approved
         id: etcd
-        uses: your-org/etcd-deploy@main
+        uses: your-org/etcd-deploy@v1
         with:
           expect-plan: ${{ steps.approved.outputs.digest }}
           cluster: production

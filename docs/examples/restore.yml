@@ -54,7 +54,7 @@ jobs:
 
       - name: Show what would be lost
         id: etcd
-        uses: your-org/etcd-deploy@main
+        uses: your-org/etcd-deploy@v1
         with:
           operation: plan-restore
           restore-from: ${{ inputs.restore-from }}
@@ -93,7 +93,7 @@ jobs:
 
       - name: Do what was approved
         id: etcd
-        uses: your-org/etcd-deploy@main
+        uses: your-org/etcd-deploy@v1
         with:
           operation: restore
           expect-plan: ${{ needs.plan.outputs.digest }}

@@ -51,7 +51,7 @@ jobs:
           fi
 
       - name: Plan, or do what was approved
-        uses: your-org/etcd-deploy@main
+        uses: your-org/etcd-deploy@v1
         with:
           operation: ${{ inputs.operation }}
           expect-plan: ${{ inputs.digest }}

@@ -57,7 +57,7 @@ export const INIT_FLAGS = {
     default: 'etcd-NAME',
   },
   'runs-on': { description: 'The label of a runner that reaches the hosts.', default: 'self-hosted' },
-  uses: { description: 'The repository and version of this action.', default: 'your-org/etcd-deploy@main' },
+  uses: { description: 'The repository and version of this action.', default: 'your-org/etcd-deploy@v1' },
 } as const
 
 /** Commands that are not operations. */

@@ -49,7 +49,7 @@ describe.skipIf('missing' in ACT && process.env['GITHUB_ACTIONS'] !== 'true')(
         expect(run.log).toContain(`${endpoint} is healthy: successfully committed proposal`)
       // The summary page, and the post step that every runner owes us.
       expect(run.log).toMatch(/Summary - #+ \S/)
-      expect(run.log).toContain('Success - Post your-org/etcd-deploy@main')
+      expect(run.log).toContain('Success - Post your-org/etcd-deploy@v1')
       keepsSecrets(run)
     }
 

@@ -12,7 +12,7 @@ stages: [plan, approve, wave-1, wave-2, overview]
 
 default:
   image:
-    name: registry.example.com/infra/etcd-deploy:main
+    name: registry.example.com/infra/etcd-deploy:v1
     entrypoint: ['']
 
 # A matrix of GitLab cannot come from a job, so the names stand here too. One that is missing is red in the overview.
