@@ -79,7 +79,7 @@ const PACKAGES = {
   ssh2: ['ssh'],
   'tar-stream': ['runner'],
   'xz-decompress': ['runner'],
-  yaml: ['etcd', 'init'],
+  yaml: ['etcd', 'init', 'inputs'],
   yauzl: ['runner'],
 }
 

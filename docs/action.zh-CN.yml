@@ -21,6 +21,7 @@ titles:
   Results: 结果
   Verdict: 检查结论
   Cluster: 集群
+  Many clusters: 多个集群
   Latency: 延迟
   Plan: 计划
   Roll: 滚动更新

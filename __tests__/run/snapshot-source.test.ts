@@ -48,6 +48,7 @@ const prepare = (from: string, more: Texts = {}) => {
     notice: log,
     warning: log,
     progress: log,
+    debug: () => {},
     state: () => {},
     group: (_, work) => work(),
   }
