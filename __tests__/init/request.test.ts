@@ -10,10 +10,11 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, describe, expect, it } from 'vitest'
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { parseProgramArguments } from '../../src/command-line/words.js'
 import { writeNewFiles } from '../../src/init/files.js'
 import { readInitRequest } from '../../src/init/request.js'
+import { findRoute } from '../../src/terminal/ssh-route.js'
 import { openSshKey } from '../ssh/keys.js'
 import { answering } from './answers.js'
 
@@ -32,9 +33,22 @@ const request = (words: readonly string[], dialog = answering()) =>
     cwd: join(home, 'repo/sub'),
     dialog,
     keepSecret: () => {},
+    findRoute: (read) => findRoute(read, { HOME: home, PATH: process.env['PATH'] }),
   })
 
 describe('readInitRequest', () => {
+  it('takes the login, the key and the way from ~/.ssh/config', async () => {
+    mkdirSync(join(home, '.ssh'), { recursive: true })
+    const lines = ['Host five', 'HostName 192.0.2.55', 'Port 2222', 'User ops', 'IdentityFile ~/key']
+    writeFileSync(join(home, '.ssh/config'), [...lines, 'ProxyJump me@192.0.2.9\n'].join('\n'))
+    onTestFinished(() => rmSync(join(home, '.ssh/config')))
+    const enter = answering(Array<string>(9).fill(''))
+    expect(await request(['--hosts=192.0.2.5 ssh=five'], enter)).toMatchObject({
+      given: { hosts: '192.0.2.5 ssh=ops@192.0.2.55:2222', 'ssh-user': 'ops', 'ssh-jump': 'me@192.0.2.9:22' },
+      inputFiles: { 'ssh-private-key': join(home, 'key') },
+    })
+  })
+
   it('names all missing flags if there is no terminal', async () => {
     await expect(request([])).rejects.toThrow(/- --hosts .*\n- --ssh-private-key/)
   })

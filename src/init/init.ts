@@ -19,7 +19,10 @@ import { workflowFiles } from './workflows.js'
 const EXIT = { done: 0, failed: 1, badInput: 2, cancelled: 130 } as const
 
 /** Runs `init` on the streams of this process, and returns the exit status. */
-export const init = async (commandLine: CommandLine): Promise<number> => {
+export const init = async (
+  commandLine: CommandLine,
+  findRoute: NonNullable<Surroundings['findRoute']>,
+): Promise<number> => {
   const { stdin, stdout, stderr, env } = process
   const keeper = makeSecretRegistry()
   for (const stream of [stdout, stderr]) stream.on('error', () => undefined)
@@ -30,7 +33,7 @@ export const init = async (commandLine: CommandLine): Promise<number> => {
     print: printTo(stderr),
     prompt: stdin.isTTY && stderr.isTTY ? terminalPrompt(stdin, stderr) : undefined,
   }
-  const around = { env, dialog, cwd: process.cwd(), keepSecret: keeper.keep }
+  const around = { env, dialog, cwd: process.cwd(), keepSecret: keeper.keep, findRoute }
   let request: InitRequest | undefined
   try {
     request = await readInitRequest(commandLine, around)

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join, relative, resolve } from 'node:path'
+import type { SshTarget } from '../cluster/member.js'
 import { isWithin } from '../cluster/places.js'
 import { type CommandLine, INIT_FLAGS } from '../command-line/words.js'
 import { Failure, errorSentence } from '../failure.js'
@@ -9,7 +10,14 @@ import { parseList } from '../inputs/list.js'
 import { parseHostLine, parseLoginName } from '../inputs/parse-host.js'
 import { type Inputs, readInputs } from '../inputs/read.js'
 import { secretTexts } from '../inputs/secrets.js'
-import { expandTilde, collectInputTexts, readTextFile, userKnownHosts } from '../inputs/source.js'
+import {
+  expandTilde,
+  collectInputTexts,
+  inputReaderFor,
+  type ReadInput,
+  readTextFile,
+  userKnownHosts,
+} from '../inputs/source.js'
 import {
   BY_VARIABLE,
   defaultOf,
@@ -43,6 +51,14 @@ export interface Surroundings {
   readonly dialog: Dialog
   /** Keeps a text out of everything that is printed from now on. */
   readonly keepSecret: (secret: string) => void
+  /** Asks ~/.ssh/config for the way to the hosts that these inputs name. Throws Failure. */
+  readonly findRoute?: (read: ReadInput) => Promise<SshRoute | undefined>
+}
+
+/** The logins on the way to the hosts, the last host last, and the inputs that ~/.ssh/config changes. */
+interface SshRoute {
+  readonly stops: readonly { readonly target: SshTarget; readonly identityFiles: readonly string[] }[]
+  readonly texts: InputTexts
 }
 
 /** Parses inputs as a run does, with defaults for missing ones. Throws Failure with all that is wrong. */
@@ -88,21 +104,29 @@ export const readInitRequest = async (
     suggested: '',
     check: checkHostsAnswer,
   })
+  const routeWith = (more: InputTexts) =>
+    around.findRoute?.(inputReaderFor({ ...inherited, ...flagged, hosts, ...more }))
+  const usual = (await routeWith({}))?.stops.at(-1)
   const user = await askQuestion(dialog, {
     text: 'SSH user (root, or one with passwordless sudo)',
     given: flagged['ssh-user'],
-    suggested: inherited['ssh-user'] ?? defaultOf('ssh-user'),
+    suggested: inherited['ssh-user'] ?? usual?.target.user ?? defaultOf('ssh-user'),
     check: (answer) => {
       const parsed = parseLoginName(answer)
       if (!parsed.ok) throw faultsFailure('ssh-user', parsed.faults)
     },
   })
-  const keyFile = flagged['ssh-private-key'] || !dialog.prompt ? undefined : await askKeyFile(around)
+  const keyFile =
+    flagged['ssh-private-key'] || !dialog.prompt ? undefined : await askKeyFile(around, usual?.identityFiles)
   const key = keyFile === undefined ? (flagged['ssh-private-key'] ?? '') : readTextFile(keyFile)
   const passphrase = flagged['ssh-passphrase'] ?? (await askPassphrase(key, dialog))
+  // A runner has no ~/.ssh/config, so the file must have the way.
+  const { texts: way = {} } = (await routeWith({ 'ssh-user': user })) ?? {}
+  if (Object.keys(way).length > 0) dialog.print(`${Object.keys(way).join(' and ')}: as in ~/.ssh/config.`)
   const given: InputTexts = {
     ...flagged,
     hosts,
+    ...way,
     'ssh-user': user,
     'ssh-private-key': key,
     'ssh-passphrase': passphrase,
@@ -269,12 +293,18 @@ const absolutePath = (path: string, { env, cwd }: Surroundings): string =>
 
 const AGENT = 'agent'
 
-/** Asks which private key logs in to the hosts today. Returns its path, or undefined for the SSH agent. */
-const askKeyFile = async (around: Surroundings): Promise<string | undefined> => {
+/**
+ * Asks which private key logs in to the hosts today. Returns its path, or undefined for the SSH agent.
+ * `named` are the keys that ~/.ssh/config has for them.
+ */
+const askKeyFile = async (
+  around: Surroundings,
+  named: readonly string[] = [],
+): Promise<string | undefined> => {
   const hasAgent = Boolean(around.env['SSH_AUTH_SOCK'])
-  const usual = ['ed25519', 'ecdsa', 'rsa']
-    .map((type) => `~/.ssh/id_${type}`)
-    .find((path) => existsSync(absolutePath(path, around)))
+  const usual = [...named, ...['ed25519', 'ecdsa', 'rsa'].map((type) => `~/.ssh/id_${type}`)].find((path) =>
+    existsSync(absolutePath(path, around)),
+  )
   const answer = await askQuestion(around.dialog, {
     text: 'File of the private key that you log in with',
     suggested: hasAgent ? AGENT : (usual ?? ''),
@@ -297,7 +327,7 @@ const checkKeyFile = (path: string): void => {
     // The path is not repeated, because somebody may have pasted the key itself.
     throw new Failure({
       what: 'cannot read that file',
-      why: code === 'ENOENT' ? 'it does not exist' : code,
+      why: { ENOENT: 'it does not exist', EISDIR: 'that is a folder' }[code] ?? code,
     })
   }
   const key = checkPrivateKey(text)
