@@ -6,8 +6,8 @@ import { Failure } from './failure.js'
 import { runFleet } from './fleet/run.js'
 import { type Inputs, readInputs, wantsSummary } from './inputs/read.js'
 import { secretTexts } from './inputs/secrets.js'
-import { userKnownHosts, collectInputTexts, readTextFile } from './inputs/source.js'
-import { BY_VARIABLE, BY_WORKFLOW, inputFailure, isFleetWord } from './inputs/table.js'
+import { userKnownHosts, collectInputTexts, type ReadInput, readTextFile } from './inputs/source.js'
+import { BY_VARIABLE, BY_WORKFLOW, inputFailure, isFleetWord, PLANS_FOR } from './inputs/table.js'
 import { detectPlace } from './place.js'
 import { planKind } from './plan/plan-kind.js'
 import { renderReportJson } from './report/json.js'
@@ -41,7 +41,7 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
   const job = await openJob(commandLine)
   const { system, place, source, startedAt, annotations, ci } = job
   if (commandLine.all || isFleetWord(source.read('operation'))) return runFleetAndExit(job, commandLine)
-  const { run, failure, signal } = await runOperation(job, commandLine)
+  const { run, failure, signal } = await runOperation(withInputsOfLaterDeploy(job), commandLine)
   const outcome = outcomeOf({
     run,
     startedAt,
@@ -66,7 +66,18 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
   process.exit()
 }
 
-type Job = Awaited<ReturnType<typeof openJob>>
+type Job = Awaited<ReturnType<typeof openJob>> & { readonly onlyPlans?: true }
+
+/**
+ * Lets a plan that `deploy --all` has started read its inputs as that deploy will. So it fails for the lack
+ * of the CA's key, and nobody is asked to approve what cannot be done.
+ */
+const withInputsOfLaterDeploy = (job: Job): Job => {
+  const { source } = job
+  if (source.read('operation') !== 'plan' || process.env[PLANS_FOR] !== 'deploy') return job
+  const read: ReadInput = (name) => (name === 'operation' ? 'deploy' : source.read(name))
+  return { ...job, source: { ...source, read }, onlyPlans: true }
+}
 
 /** Performs a run that is about many clusters, and ends the process with a status as `main` does. */
 const runFleetAndExit = async (job: Job, commandLine: CommandLine): Promise<void> => {
@@ -166,7 +177,7 @@ const runOperation = async (job: Job, { yes }: CommandLine) => {
 }
 
 /** Parses the inputs, and logs warnings and any fallback known_hosts. Throws Failure with all problems. */
-const readJobInputs = ({ system, source, startedAt, ci }: Job, keyring?: Keyring): Inputs => {
+const readJobInputs = ({ system, source, startedAt, ci, onlyPlans }: Job, keyring?: Keyring): Inputs => {
   if (system !== 'github') for (const warning of source.warnings) ci.warning(warning)
   // Without its cluster, every input that the file was to give would be reported as missing.
   if (source.file && !source.cluster) throw inputFailure(source.problems)
@@ -179,7 +190,7 @@ const readJobInputs = ({ system, source, startedAt, ci }: Job, keyring?: Keyring
   if (knownHosts && !keyring && source.read('hosts') !== '')
     ci.info(`Host keys are checked against ${knownHosts}.`)
   for (const warning of inputs.warnings) ci.warning(warning)
-  return inputs
+  return onlyPlans ? { ...inputs, desired: { ...inputs.desired, mode: 'plan' } } : inputs
 }
 
 /**

@@ -40,6 +40,17 @@ const stored = (hours: number, more = {}) => ({
 })
 
 describe('the overview', () => {
+  it('calls no cluster green whose health nobody has seen', () =>
+    expect(rowOf(report('a', { operation: 'backup', verdict: undefined }))).toMatchObject({
+      state: 'yellow',
+      concerns: ['no run has checked its health'],
+    }))
+
+  it("keeps a failure's list in one readable line", () =>
+    expect(rowOf(report('a', { failure: { what: 'two faults', each: ['one', 'two'] } })).problems).toEqual([
+      'health failed: two faults: one; two',
+    ]))
+
   it('shows the worst first, and says what no report tells', () => {
     const overview = overviewOf(
       ['fine', 'drifted', 'silent', 'down'],
@@ -57,6 +68,7 @@ describe('the overview', () => {
       red     silent   1     unknown  unknown        unknown  unknown      unknown  unknown  never
       yellow  drifted  1     unknown  unknown        changes  unknown      unknown  unknown  1 h ago
       green   fine     1     3.6.14   healthy 3/3    none     300 days     5 h ago  0.0 MiB  1 h ago
+      note: drifted: no run has checked its health
       note: drifted: deploy would change it: change cluster abc: restart 1 of 3 members"
     `)
     expect(overviewFailure(overview)?.message).toMatchInlineSnapshot(`

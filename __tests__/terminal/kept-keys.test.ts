@@ -53,9 +53,7 @@ describe("init's keys", () => {
   it('are not those of other hosts, and the search is named', async () => {
     const { source, caKeyLack } = await afterInit().find({ hosts: ['192.0.2.4'] }, DEPLOY)
     expect(source.read('ca-cert')).toBe('')
-    expect(caKeyLack).toBe(
-      'the key of ca-cert is not in ~/.config/etcd-deploy, where init has left nothing for these hosts',
-    )
+    expect(caKeyLack).toBe('the key of ca-cert is not in ~/.config/etcd-deploy/192.0.2.4/ca-key.pem')
   })
 
   it('are found by their known_hosts in a folder without a note', async () => {

@@ -13,7 +13,7 @@ import { NEVER_FOR_ALL } from '../command-line/words.js'
 import { Failure } from '../failure.js'
 import type { DescribedCluster } from '../inputs/clusters-file.js'
 import { readTextFile } from '../inputs/source.js'
-import { type InputName, type InputProblem, variableOf } from '../inputs/table.js'
+import { type InputName, type InputProblem, PLANS_FOR, variableOf } from '../inputs/table.js'
 import { count, jsonFields } from '../text.js'
 import { checkClusters, inWaves } from './check.js'
 import { endWithOverview, type FleetEnd, type FleetJob, openFleet, requireNoProblems } from './job.js'
@@ -192,7 +192,7 @@ const runClusters = async (
 const handOverInputs = ({ commandLine, source, env: ours }: AllJob) => {
   // The runs report to us, in plain text, and not to the CI system.
   const { GITHUB_ACTIONS, GITLAB_CI, DRONE, ...others } = ours
-  const env: NodeJS.ProcessEnv = { ...others, NO_COLOR: '1' }
+  const env: NodeJS.ProcessEnv = { ...others, NO_COLOR: '1', [PLANS_FOR]: source.read('operation') }
   if (GITHUB_ACTIONS || GITLAB_CI || DRONE) env['CI'] = 'true'
   const flags = [...commandLine.flags].flatMap(([name, values]) => {
     if (name === 'operation' || name === 'config') return []

@@ -113,6 +113,7 @@ const judgeByReports = (
     days !== undefined && days < 0 && 'a certificate has expired',
   ])
   const concerns = sentencesThatApply([
+    health === undefined && reports.length > 0 && 'no run has checked its health',
     drift === 'changes' && `deploy would change it: ${deployed?.plan?.summary}`,
     (versions?.length ?? 0) > 1 && 'its members run different releases',
     days !== undefined &&

@@ -142,7 +142,11 @@ export const parseTold = (text: string): Told | string => {
     operation,
     at,
     runUrl: asLine(report['runUrl']) || undefined,
-    failure: asLine(failure) || undefined,
+    // A failure's list goes on in its line.
+    failure:
+      typeof failure === 'string'
+        ? asLine(failure.replace(':\n- ', ': ').replaceAll('\n- ', '; '))
+        : undefined,
     changed,
     warnings: warnings.map((warning) => asLine(warning)).filter(Boolean),
     health: verdict && {

@@ -28,6 +28,9 @@ export const HIDDEN_INPUTS: ReadonlySet<InputName> = new Set(
 /** The prefix of the variables that hold inputs outside of GitHub. */
 export const VARIABLE_PREFIX = 'ETCD_DEPLOY_'
 
+/** The variable in which `--all` tells its plans which operation they are for. */
+export const PLANS_FOR = `${VARIABLE_PREFIX}PLANS_FOR`
+
 /** Returns the environment variable of an input: `ssh-port` -> `ETCD_DEPLOY_SSH_PORT`. */
 export const variableOf = (name: string, prefix = VARIABLE_PREFIX): string =>
   `${prefix}${name.toUpperCase().replaceAll('-', '_')}`

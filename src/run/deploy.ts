@@ -259,6 +259,7 @@ export const showDeployPlan = (asked: Run): Promise<void> =>
     const { run, sites, observed } = await look()
     requireCaInputs(run, observed)
     const decided = await run.part('Plan', () => decideAndLogClients(run, sites, observed))
+    requireCaInputs(run, observed, allStages(decided.plan))
     mustBeWithoutAlarms(observed, decided.plan)
     await checkReleases(run, decided.plan, { observed, next: [], state: describeStateBeforeStep() })
   })

@@ -2,7 +2,7 @@
  * Finds on this machine what a cluster of etcd-clusters.yml needs and neither the run nor the file gives:
  * keys, host keys, and the way to the hosts.
  */
-import { basename, dirname } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { bareHost, urlHostname } from '../cluster/member.js'
 import { isHealthCheck, isOperationWord, operationAndMode, OPERATIONS } from '../cluster/operations.js'
 import { type KeyNote, keyNotesFolder } from '../init/key-notes.js'
@@ -48,6 +48,8 @@ interface Search extends Omit<KeyFinder, 'passphrase'> {
   /** True also for an input that is set to nothing, which is then not looked for. */
   readonly isSaid: (name: InputName) => boolean
   readonly notes: readonly KeyNote[]
+  /** The first member's address, which names the usual folder of keys. */
+  readonly address: string
   readonly texts: Partial<Record<InputName, string>>
   readonly from: Partial<Record<InputName, string>>
   /** The parts of the line. */
@@ -74,6 +76,7 @@ export const findKeys = async (source: Source, around: Omit<KeyFinder, 'passphra
     said,
     isSaid,
     notes,
+    address: addresses[0] ?? 'ADDRESS',
     texts: {},
     from: {},
     told: [],
@@ -137,12 +140,11 @@ const findCertificates = (search: Search, signs: boolean): string | undefined =>
     const names = taken.filter((path) => dirname(path) === folder).map((path) => basename(path))
     search.told.push(`${names.join(', ')} in ${withTilde(folder, env)}`)
   }
+  const usual = { hosts: [], folder: join(keyNotesFolder(env), search.address), files: {} }
   const lookedIn = (input: KeptInput): string =>
-    notes.length === 0
-      ? `${withTilde(keyNotesFolder(env), env)}, where init has left nothing for these hosts`
-      : pathsOfKept(notes, input)
-          .map((path) => withTilde(path, env))
-          .join(', ')
+    pathsOfKept(notes.length > 0 ? notes : [usual], input)
+      .map((path) => withTilde(path, env))
+      .join(', ')
   for (const input of ['ca-cert', 'ca-key', 'client-cert', 'client-key', 'etcd-password'] as const)
     if (!isSaid(input)) search.from[input] ??= `looked for in ${lookedIn(input)}`
   return wantsCaKey && texts['ca-key'] === undefined

@@ -73,6 +73,17 @@ test('plans all, and tells drift by its exit status', async () => {
   expect(rowsOf(stdout)).toMatchObject({ a: { drift: 'none' }, c: { drift: 'changes', state: 'yellow' } })
 })
 
+test('refuses a deploy without the key of the CA before it would ask', async () => {
+  const { 'ssh-private-key': key = '' } = await lab.inputs([1], VERSION)
+  const { exitCode, log } = await all(
+    'deploy --yes',
+    { c: CHANGE },
+    { env: { ETCD_DEPLOY_SSH_PRIVATE_KEY: key, CI: '' } },
+  )
+  expect([exitCode, log]).toEqual([1, expect.stringContaining('there is no plan for a, b, c')])
+  expect(log).toContain(`~/.config/etcd-deploy/${lab.hosts[0]!.address}/ca-key.pem`)
+})
+
 test('changes nothing if one cluster has no plan', async () => {
   const before = await processes()
   const { exitCode, log } = await all('deploy --yes', { defaults: CHANGE, c: { 'expect-cluster-id': 'abc' } })
@@ -135,7 +146,10 @@ test('backs up and reads the other clusters while one is down', async () => {
   await lab.on(1, 'systemctl stop etcd')
   try {
     const backup = await all('backup --json --health-timeout 2s')
-    expect(rowsOf(backup.stdout), backup.log).toMatchObject({ a: { state: 'red' }, c: { state: 'green' } })
+    expect(rowsOf(backup.stdout), backup.log).toMatchObject({
+      a: { state: 'red' },
+      c: { problems: [], backup: expect.stringMatching(/Z$/) },
+    })
     const { exitCode, stdout, log } = await all('status')
     expect(exitCode, log).toBe(1)
     expect(stdout.match(/^(?:red|yellow|green) +\w/gm)?.map((row) => row.split(/ +/).join(' '))).toEqual([
