@@ -110,8 +110,9 @@ export const failureItems = ({ each = [] }: ReportedFailure): readonly string[] 
 export const failureLines = (failure: ReportedFailure): readonly string[] => {
   const items = failureItems(failure)
   const { next } = failure
+  const sentence = `${failureHead(failure)}${next ? `; ${next}` : ''}`
   return [
-    `${failureHead(failure)}${next ? `; ${next}` : ''}${items.length === 0 ? '.' : ':'}`,
+    `${sentence}${items.length > 0 ? ':' : sentence.endsWith('?') ? '' : '.'}`,
     ...items.map((text) => `- ${text}`),
   ]
 }

@@ -83,11 +83,15 @@ describe('flags', () => {
 describe('what is wrong', () => {
   const STRAY = 'has a word that is neither a flag, --name=value, nor the value of one'
   it.each([
-    [['-x'], STRAY],
+    [['status', '-d', 'staging'], 'has -d, and only -h has one letter; the cluster is the second word'],
+    [
+      ['deploy', '--dry-run'],
+      '--dry-run is not an input; the operations plan, plan-backup and so on change nothing',
+    ],
     [['-hosts=a'], 'has a flag with one dash: did you mean --hosts?'],
     [['health', '192.168.1.1'], `${STRAY}; put addresses after --hosts`],
-    [['--'], STRAY],
-    [['health', 'production', 'now'], STRAY],
+    [['--'], `${STRAY}; only one cluster may stand without a flag`],
+    [['health', 'production', 'now'], `${STRAY}; only one cluster may stand without a flag`],
     [['plan', '--operation=deploy'], '--operation is not plan, the operation in the first word'],
     [['--no-canary=true'], '--no-canary takes no value: it means that canary is false'],
   ])('%j', (words, fault) => {
@@ -113,6 +117,8 @@ describe('what is asked for', () => {
     [['replay', 'report.json'], 'replay', 'report.json'],
     [[], 'run', ''],
     [['health'], 'run', ''],
+    [['upgrade'], 'unknown', 'deploy'],
+    [['staging', 'status'], 'unknown', 'status CLUSTER'],
     [['helth'], 'unknown', 'health'],
     [['plann', '--hosts', 'a'], 'unknown', 'plan'],
     [['hunter22'], 'unknown', ''],

@@ -1,4 +1,4 @@
-import { chownSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { chownSync, mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
@@ -216,6 +216,7 @@ describe('a run', () => {
     ['health', 'cluster is not set, and etcd-clusters.yml has several; name one of staging, production'],
     ['health prod', 'cluster is not a name in etcd-clusters.yml: did you mean production?'],
     ['health hunter22', 'cluster is not a name in etcd-clusters.yml, which has staging, production'],
+    ['health all', 'cluster is not a name in etcd-clusters.yml: did you mean --all?'],
     ['health --config none.yml', 'none.yml does not exist'],
     ['health --config keys', 'keys cannot be read: EISDIR'],
   ])('%s is told what is wrong', (line, problem) => expect(problemsOfRun(line)).toEqual([problem]))
@@ -292,6 +293,26 @@ describe('a run', () => {
     const { warnings, desired } = readInputs(source.read, {}, now, source)
     expect(warnings.filter((warning) => warning.includes('does nothing'))).toEqual([])
     expect(desired.certificates.clients !== undefined).toBe(desired.operation === 'deploy')
+  })
+
+  it.each([
+    [
+      'ca-cert: keys/ca.pem',
+      "4: ca-cert needs the text of a file, not its path: put @ in front of the path (example: '@FILE')",
+    ],
+    ['hosts: [{ address: a }]', '3: hosts has keys in it'],
+    ['hosts: 10.0.0.[1:3]', '3: hosts "10.0.0.[1:3]" is a range'],
+  ])('gets one error for %s', (line, problem) => {
+    write('etcd-clusters.yml', line.startsWith('hosts') ? cluster(line) : cluster('hosts: a', line))
+    const source = sourceOf('health --ssh-host-key-checking accept-new')
+    expect(() => readInputs(source.read, { SSH_AUTH_SOCK: 'agent' }, now, source)).toThrow(
+      `1 invalid input; no host was contacted and nothing was changed:\n- etcd-clusters.yml:${problem}`,
+    )
+  })
+
+  it('names a file with the other ending', () => {
+    renameSync('etcd-clusters.yml', 'etcd-clusters.yaml')
+    expect(problemsOfRun('status')).toEqual([expect.stringContaining('rename etcd-clusters.yaml')])
   })
 
   it('warns of its own input that is for another operation', () => {

@@ -109,13 +109,15 @@ describe('what is wrong with how inputs are handed over', () => {
     [
       'a flag like none',
       { words: ['--frobnicate', 'a'] },
-      ['--frobnicate is not an input; --help lists all of them'],
+      ['--frobnicate is not an input; etcd-deploy help inputs lists them'],
     ],
     ['a flag without value', { words: ['--hosts'] }, ['--hosts has no value']],
     [
       'a word that is no flag',
       { words: ['deploy', 'production', 'hunter22'] },
-      ['the command line has a word that is neither a flag, --name=value, nor the value of one'],
+      [
+        'the command line has a word that is neither a flag, --name=value, nor the value of one; only one cluster may stand without a flag',
+      ],
     ],
     [
       'a setting of another name',
@@ -125,12 +127,12 @@ describe('what is wrong with how inputs are handed over', () => {
     [
       'a file that is not there',
       { words: ['--hosts=@x'] },
-      ['--hosts names a file that cannot be read: x: ENOENT'],
+      ['--hosts names a file that cannot be read: x: ENOENT (no such file)'],
     ],
     [
       'a file variable whose file is not there',
       { env: { ETCD_DEPLOY_CA_KEY: '/t/ETCD_DEPLOY_CA_KEY' } },
-      ['ETCD_DEPLOY_CA_KEY names a file that cannot be read: /t/ETCD_DEPLOY_CA_KEY: ENOENT'],
+      ['ETCD_DEPLOY_CA_KEY names a file that cannot be read: /t/ETCD_DEPLOY_CA_KEY: ENOENT (no such file)'],
     ],
     ['variables of other programs', { env: { PLUGIN_X: '1', INPUT_X: '1', X: '1' } }, []],
   ]

@@ -106,3 +106,16 @@ it('prints no line of the plan twice, and all later lines', () => {
   second.info('restart a')
   expect(printed).toEqual(['restart a', 'careful', 'restart a'])
 })
+
+it('prints no heading twice', async () => {
+  const titles: string[] = []
+  const group: Ci['group'] = (title, work) => (titles.push(title), work())
+  const { first, second } = logWithoutRepeats({ group } as Ci)
+  for (const [log, title] of [
+    [first, 'Plan'],
+    [second, 'Plan'],
+    [second, 'Roll'],
+  ] as const)
+    expect(await log.group(title, () => Promise.resolve(title))).toBe(title)
+  expect(titles).toEqual(['Plan', 'Roll'])
+})

@@ -171,12 +171,22 @@ const initFaults = (flags: GivenFlags['flags']): GivenFlags['faults'] =>
     .filter((name) => flags.get(name)?.includes(''))
     .map((name) => ({ word: `--${name}`, rule: 'has no value' }))
 
+/** What other tools call an operation. */
+const MEANT: ReadonlyMap<string, string> = new Map([
+  ...['apply', 'create', 'install', 'update', 'upgrade'].map((word) => [word, 'deploy'] as const),
+  ['diff', 'plan'],
+  ['check', 'health'],
+])
+
 /**
  * Returns the argument of a command, or for an unknown command the nearest known one.
  * The unknown word itself is never shown: it may be a secret that lost its flag.
  */
 const commandArgument = (asksFor: CommandLine['asksFor'], first: string, second: string): string => {
-  if (asksFor === 'unknown') return closestWord(first, COMMANDS) ?? ''
+  if (asksFor === 'unknown')
+    return (
+      closestWord(first, COMMANDS) ?? MEANT.get(first) ?? (isOperationWord(second) ? `${second} CLUSTER` : '')
+    )
   return asksFor === 'run' || second.startsWith('-') ? '' : second
 }
 
@@ -219,6 +229,8 @@ const readFlags = (words: readonly string[], { addValue, addFault }: FlagCollect
       while (tokens[at + 1]?.index === token.index) at++
       if (word === '-h') addValue('help', 'true')
       else addFault('', describeStrayWord(word))
+      // The value of a flag with one dash is no second slip.
+      if (/^-[a-gi-z]/.test(word) && tokens[at + 1]?.kind === 'positional') at++
       continue
     }
     const { name, value, rawName } = token
@@ -232,6 +244,8 @@ const readFlags = (words: readonly string[], { addValue, addFault }: FlagCollect
       const explicit = nextWord !== undefined && /^(?:true|false)$/i.test(nextWord) ? nextWord : undefined
       if (explicit !== undefined) at++
       addValue(name, value ?? explicit ?? 'true')
+    } else if (name === 'dry-run') {
+      addFault(rawName, 'is not an input; the operations plan, plan-backup and so on change nothing')
     } else if (!FLAGS.includes(name)) {
       // The word after an unknown flag counts as its value, because it may be a secret.
       if (nextWord !== undefined) at++
@@ -260,6 +274,9 @@ const describeStrayWord = (word: string): string => {
   const [, flag = ''] = /^-([a-z][a-z-]+)(?:=|$)/.exec(word) ?? []
   const suggestion = closestWord(flag, FLAGS)
   if (suggestion !== undefined) return `has a flag with one dash: did you mean --${suggestion}?`
-  const hint = /^\d+(?:\.\d+){3}/.test(word) ? '; put addresses after --hosts' : ''
-  return `has a word that is neither a flag, --name=value, nor the value of one${hint}`
+  if (/^-[a-z]$/.test(word)) return `has ${word}, and only -h has one letter; the cluster is the second word`
+  const hint = /^\d+(?:\.\d+){3}/.test(word)
+    ? 'put addresses after --hosts'
+    : 'only one cluster may stand without a flag'
+  return `has a word that is neither a flag, --name=value, nor the value of one; ${hint}`
 }

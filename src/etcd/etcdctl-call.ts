@@ -16,8 +16,8 @@ export interface EtcdctlCall {
 export const readEtcdctlCall = (typed: readonly string[]): EtcdctlCall => {
   if (typed.length === 0)
     throw new Failure({
-      what: 'etcdctl has no command',
-      next: 'put it after --, as in: etcd-deploy etcdctl -- member list',
+      what: 'etcdctl gets only the words after --, and there are none',
+      next: 'write it as: etcd-deploy etcdctl [CLUSTER] -- member list',
     })
   const [endpoints, words]: [string[], string[]] = [[], []]
   const rest = [...typed]

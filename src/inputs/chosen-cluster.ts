@@ -30,6 +30,8 @@ export const isForPullRequest = (env: NodeJS.ProcessEnv): boolean =>
   // GitLab, for its own and for GitHub's; then Jenkins.
   ['CI_MERGE_REQUEST_IID', 'CI_EXTERNAL_PULL_REQUEST_IID', 'CHANGE_ID'].some((name) => Boolean(env[name]))
 
+const MISNAMED = 'etcd-clusters.yaml'
+
 /**
  * Finds and parses the file of a run. Undefined if the run uses none. A file that is named but cannot be read
  * has that as its problem.
@@ -37,13 +39,16 @@ export const isForPullRequest = (env: NodeJS.ProcessEnv): boolean =>
 export const openClustersFile = (wish: FileWish): ClustersFile | undefined => {
   const { config, cluster, hasHosts, isTerminal, env, readFile } = wish
   const found = config === '' && isTerminal && (cluster !== '' || !hasHosts) ? findUpwards() : undefined
-  if (config === '' && cluster === '' && found === undefined) return undefined
+  const isWanted = config === '' && (cluster !== '' || (isTerminal && !hasHosts))
+  const isMisnamed = isWanted && !existsSync(found ?? CLUSTERS_FILE) && existsSync(MISNAMED)
+  if (config === '' && cluster === '' && found === undefined && !isMisnamed) return undefined
   const path = config || (found ?? CLUSTERS_FILE)
   const unusable = (rule: string): ClustersFile => ({
     path,
     clusters: [],
     problems: [{ input: looksSecret(path) ? 'config' : path, value: '', rule, example: '' }],
   })
+  if (isMisnamed) return unusable(`does not exist; rename ${MISNAMED} to that, or set config to it`)
   if (found?.startsWith('..') && isOfAnotherUser(found, env))
     return unusable(
       'belongs to another user, and could name commands; if you trust it, name it with --config',
@@ -100,7 +105,7 @@ export const clusterOfName = (
   const rule =
     name === ''
       ? `is not set, and ${path} has several; name one of ${listed}`
-      : `is not a name in ${path}${didYouMean(name, names) || `, which has ${listed}`}`
+      : `is not a name in ${path}${didYouMean(name, names) || didYouMean(name, ['all'], '--') || `, which has ${listed}`}`
   return { problem: { input: 'cluster', value: '', rule, example: '' } }
 }
 

@@ -178,7 +178,7 @@ const unexpectedWordFault = (word: string): Fault => {
       }
     : {
         value: word,
-        rule: 'is not name=, ssh= or leave; each host goes on a line of its own',
+        rule: 'is not name=, ssh= or leave; each host goes on a line of its own, or after a comma',
         example: EXAMPLE,
       }
 }

@@ -49,6 +49,7 @@ const compressIpv6 = (ipv6: string): string => new URL(`http://[${ipv6}]`).hostn
 /** Returns why a text is not a host name, or undefined if it is one. Common mistakes are checked first. */
 const whyNotHostName = (text: string): string | undefined => {
   if (text.includes('://')) return 'is a URL; only the address goes here'
+  if (/.\[\w{1,9}:\w{1,9}\]/.test(text)) return 'is a range; write out each address'
   if (/^[^:]*:\d+$|^\[.*\]:\d+$/.test(text)) return 'contains a port; only the address goes here'
   if (text.includes(':')) return 'looks like an IPv6 address but is not a valid one'
   if (text.includes('/')) return 'contains a slash; an address goes here, not a network or a path'

@@ -12,9 +12,11 @@ interface HandedOver {
 
 /** Returns the Failure that lists all problems of the inputs, one for each slip, with their places. */
 export const refusalOfInputs = (form: Form, { problems, from, origins }: HandedOver): Failure => {
-  // An input whose flag is at fault is empty only because of that.
+  // An input whose flag or key is at fault is empty only because of that.
   const found = [...form.problems, ...form.doubts].filter(
-    ({ input, value }) => value !== '' || !problems.some((problem) => problem.input === `--${input}`),
+    ({ input, value }) =>
+      value !== '' ||
+      !problems.some((problem) => problem.input === `--${input}` || problem.input.endsWith(`: ${input}`)),
   )
   const hasNoSource = !form.isSet('hosts') && problems.length === 0 && Object.keys(origins).length === 0
   return inputFailure(

@@ -111,7 +111,7 @@ const PLUGIN = 'PLUGIN_'
 /**
  * Variables with our prefix that are not inputs: other settings, facts for hooks, outputs of earlier jobs.
  */
-const NO_INPUT = /^ETCD_DEPLOY_(?:RESULTS_DIR|DEBUG|MEMBER|ENDPOINT|STEP|OUTPUT_\w+)$/
+const NO_INPUT = /^ETCD_DEPLOY_(?:RESULTS_DIR|DEBUG|PLANS_FOR|MEMBER|ENDPOINT|STEP|OUTPUT_\w+)$/
 
 /** The texts that one place gives for inputs. An input that it does not set has no key. */
 type Texts = Readonly<Partial<Record<InputName, string>>>
@@ -182,7 +182,12 @@ const startNoticing = ({ commandLine, readFile }: SourceOptions): Noticed => {
       return text
     } catch (error) {
       const { code = String(error) } = error as NodeJS.ErrnoException
-      problems.push(problemWithoutValue(label, `names a file that cannot be read: ${path}: ${code}`))
+      problems.push(
+        problemWithoutValue(
+          label,
+          `names a file that cannot be read: ${path}: ${code}${code === 'ENOENT' ? ' (no such file)' : ''}`,
+        ),
+      )
       return ''
     }
   }
@@ -198,7 +203,7 @@ const textsOfRun = ({ env, commandLine, plugin }: SourceOptions, { problems, bla
   const flagText = (name: InputName, value: string): string => {
     if (value.startsWith('@')) return fileText(name, `--${name}`, expandTilde(value.slice(1), env))
     if (WHOLE_FILES.has(name) && looksLikePath(value)) {
-      problems.push(pathWithoutAt(name))
+      problems.push(pathWithoutAt(`--${name}`, `--${name} @FILE`))
       return ''
     }
     if (value.trim() === '') blanks.push({ name, warning: `--${name} is given, but empty` })
@@ -286,6 +291,7 @@ const textsOfCluster = (
       problems.push(
         problemWithoutValue(label, 'names a file outside the checkout, which a pull request may not'),
       )
+    else if (WHOLE_FILES.has(name) && looksLikePath(text)) problems.push(pathWithoutAt(label, "'@FILE'"))
     else if (paths.length > 0) texts[name] = paths.map((path) => fileText(name, label, path)).join('\n')
     else texts[name] = RUNNER_PATHS.has(name) ? besideFile(text) : text
   }
@@ -299,7 +305,7 @@ const unknownFlagsAndSettings = ({ env, commandLine, plugin }: SourceOptions): r
     .map((name) =>
       problemWithoutValue(
         `--${name}`,
-        `is not an input${didYouMean(name, INPUT_NAMES, '--') || '; --help lists all of them'}`,
+        `is not an input${didYouMean(name, INPUT_NAMES, '--') || '; etcd-deploy help inputs lists them'}`,
       ),
     ),
   ...(plugin ? unknownVariables(env, PLUGIN) : []).map(pluginSettingName).map((setting) => {
@@ -356,11 +362,11 @@ const looksLikePath = (value: string): boolean =>
   !/^AGE-SECRET-KEY-/i.test(value)
 
 /** Returns the problem for a path that lacks its `@`. It is not shown, in case it is a password. */
-const pathWithoutAt = (name: InputName): InputProblem => ({
-  input: `--${name}`,
+const pathWithoutAt = (input: string, example: string): InputProblem => ({
+  input,
   value: '',
   rule: 'needs the text of a file, not its path: put @ in front of the path',
-  example: `--${name} @FILE`,
+  example,
 })
 
 /** Returns the problem for a secret that was passed as an argument, where other users can read it. */

@@ -111,7 +111,11 @@ const SLOW_MS = 1600
 /** Adds to what another host found of an unhealthy endpoint that a firewall may be all that it has met. */
 const withFirewallNamed = (entry: HealthEntry, ownReason: string | undefined): Answer<HealthEntry> => {
   const own = `its own host could not ask it${ownReason === undefined ? '' : `: ${ownReason}`}`
-  const causes = [entry.cause, own, 'a firewall may close its client port to the other hosts']
+  const causes = [
+    entry.cause,
+    own,
+    'a firewall may close its client port to the other hosts, or the host is off',
+  ]
   return { ok: true, value: { ...entry, cause: causes.filter((cause) => cause !== '').join('; ') } }
 }
 

@@ -37,6 +37,10 @@ export const runUsersEtcdctl = async (run: Run, call: EtcdctlCall, streams: Stre
       candidates.find((one) => one.endpoint === call.endpoints) ?? (await firstServing(run, candidates))
     await requireExpectedCluster(run, etcdctlOn(site), call.endpoints ?? endpoint)
     run.ci.debug(`etcdctl runs on ${site.member}`)
+    if (call.words.join(' ').includes('snapshot save '))
+      run.ci.warning(
+        `the snapshot is saved on ${site.member}, and stays there; backup --snapshot-download FOLDER brings one here`,
+      )
     return attachEtcdctl(site, call.endpoints ?? endpoint, call.words, streams)
   })
 }

@@ -140,7 +140,7 @@ const inWordsOfApproval = (error: unknown): unknown =>
 
 /**
  * Returns a log for the run that plans, and one for the run that follows it. The second leaves out, once
- * each, the lines that the first has printed, and those that `shown` was told of.
+ * each, the lines and headings that the first has printed, and those that `shown` was told of.
  */
 export const logWithoutRepeats = (
   ci: Ci,
@@ -150,7 +150,8 @@ export const logWithoutRepeats = (
     const filtered = (verb: 'info' | 'notice' | 'warning') => (line: string) => {
       if (isNew(`${verb} ${line}`)) ci[verb](line)
     }
-    return { ...ci, info: filtered('info'), notice: filtered('notice'), warning: filtered('warning') }
+    const group: Ci['group'] = (title, work) => (isNew(`group ${title}`) ? ci.group(title, work) : work())
+    return { ...ci, group, info: filtered('info'), notice: filtered('notice'), warning: filtered('warning') }
   }
   return {
     shown: (line) => void printed.push(`info ${line}`),

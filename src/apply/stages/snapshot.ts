@@ -107,9 +107,11 @@ const takeAndLogSnapshot = async (
     )
   if (taken.comparedWith.length > 0)
     say(`${taken.member} had the same data as ${taken.comparedWith.join(', ')}`)
-  // A cluster of one member can never do better, so it is not warned each time.
+  // A cluster of one member can never do better, so it is not warned each time. The run's last line says it.
   const tell =
-    context.hosts.length > 1 || (context.observed.cluster?.members.length ?? 0) > 1 ? context.warn : say
+    context.hosts.length > 1 || (context.observed.cluster?.members.length ?? 0) > 1
+      ? context.warn
+      : context.debug
   for (const clause of taken.unchecked) tell(`snapshot of ${taken.member}: ${clause}`)
   if (taken.proven !== undefined) {
     say(`the test restore had the same data as ${taken.member} at revision ${taken.proven}`)

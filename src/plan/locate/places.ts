@@ -135,7 +135,10 @@ export const chooseCluster = (
     const next = isNowhere
       ? "an etcd that advertises 0.0.0.0 needs its host's address in advertise-client-urls and initial-advertise-peer-urls, and a restart; list that address in hosts"
       : 'list the addresses that the members advertise in hosts, as ADDRESS ssh=HOST if the login is elsewhere, and check service-name, client-port and peer-port if they are set'
-    return { kind: 'none', facts: { what, next, each: describeHosts(hosts) } }
+    const create = hosts.every(({ etcds }) => etcds.length === 0)
+      ? 'if it is not created yet, run deploy; otherwise '
+      : ''
+    return { kind: 'none', facts: { what, next: `${create}${next}`, each: describeHosts(hosts) } }
   }
   const meant = filterEtcds(fitting, (etcd) => ports.size === 1 || peerPortOf(etcd) === USUAL_PEER_PORT)
   const running = filterEtcds(meant, (etcd) => etcd.running !== undefined)
