@@ -12553,8 +12553,9 @@ const failureItems = ({ each = [] }) => each.map((text) => text.replaceAll('\n',
 const failureLines = (failure) => {
     const items = failureItems(failure);
     const { next } = failure;
+    const sentence = `${failureHead(failure)}${next ? `; ${next}` : ''}`;
     return [
-        `${failureHead(failure)}${next ? `; ${next}` : ''}${items.length === 0 ? '.' : ':'}`,
+        `${sentence}${items.length > 0 ? ':' : sentence.endsWith('?') ? '' : '.'}`,
         ...items.map((text) => `- ${text}`),
     ];
 };
@@ -13329,6 +13330,8 @@ const SECRET_INPUTS = new Set([
 const table_HIDDEN_INPUTS = new Set([...SECRET_INPUTS].filter((input) => !/-cert(?:ificate)?$/.test(input)));
 /** The prefix of the variables that hold inputs outside of GitHub. */
 const table_VARIABLE_PREFIX = 'ETCD_DEPLOY_';
+/** The variable in which `--all` tells its plans which operation they are for. */
+const PLANS_FOR = (/* unused pure expression or super */ null && (`${table_VARIABLE_PREFIX}PLANS_FOR`));
 /** Returns the environment variable of an input: `ssh-port` -> `ETCD_DEPLOY_SSH_PORT`. */
 const table_variableOf = (name, prefix = table_VARIABLE_PREFIX) => `${prefix}${name.toUpperCase().replaceAll('-', '_')}`;
 /** The built-in default of each input, or an empty string. */
@@ -13771,6 +13774,7 @@ const textOfEntry = ({ key, line, value }, complain) => {
 const chosen_cluster_isForPullRequest = (env) => ['GITHUB_EVENT_NAME', 'CI_PIPELINE_EVENT', 'DRONE_BUILD_EVENT'].some((name) => env[name]?.startsWith('pull_request')) ||
     // GitLab, for its own and for GitHub's; then Jenkins.
     ['CI_MERGE_REQUEST_IID', 'CI_EXTERNAL_PULL_REQUEST_IID', 'CHANGE_ID'].some((name) => Boolean(env[name]));
+const MISNAMED = 'etcd-clusters.yaml';
 /**
  * Finds and parses the file of a run. Undefined if the run uses none. A file that is named but cannot be read
  * has that as its problem.
@@ -13778,7 +13782,9 @@ const chosen_cluster_isForPullRequest = (env) => ['GITHUB_EVENT_NAME', 'CI_PIPEL
 const chosen_cluster_openClustersFile = (wish) => {
     const { config, cluster, hasHosts, isTerminal, env, readFile } = wish;
     const found = config === '' && isTerminal && (cluster !== '' || !hasHosts) ? findUpwards() : undefined;
-    if (config === '' && cluster === '' && found === undefined)
+    const isWanted = config === '' && (cluster !== '' || (isTerminal && !hasHosts));
+    const isMisnamed = isWanted && !existsSync(found ?? CLUSTERS_FILE) && existsSync(MISNAMED);
+    if (config === '' && cluster === '' && found === undefined && !isMisnamed)
         return undefined;
     const path = config || (found ?? CLUSTERS_FILE);
     const unusable = (rule) => ({
@@ -13786,6 +13792,8 @@ const chosen_cluster_openClustersFile = (wish) => {
         clusters: [],
         problems: [{ input: looksSecret(path) ? 'config' : path, value: '', rule, example: '' }],
     });
+    if (isMisnamed)
+        return unusable(`does not exist; rename ${MISNAMED} to that, or set config to it`);
     if (found?.startsWith('..') && isOfAnotherUser(found, env))
         return unusable('belongs to another user, and could name commands; if you trust it, name it with --config');
     // The workflow chooses the path, but the author of a pull request could make it a link.
@@ -13834,7 +13842,7 @@ const chosen_cluster_clusterOfName = ({ path, clusters }, name) => {
     const listed = `${names.slice(0, NAMES_SHOWN).join(', ')}${more}`;
     const rule = name === ''
         ? `is not set, and ${path} has several; name one of ${listed}`
-        : `is not a name in ${path}${didYouMean(name, names) || `, which has ${listed}`}`;
+        : `is not a name in ${path}${didYouMean(name, names) || didYouMean(name, ['all'], '--') || `, which has ${listed}`}`;
     return { problem: { input: 'cluster', value: '', rule, example: '' } };
 };
 /**
@@ -13882,7 +13890,7 @@ const PLUGIN = 'PLUGIN_';
 /**
  * Variables with our prefix that are not inputs: other settings, facts for hooks, outputs of earlier jobs.
  */
-const NO_INPUT = /^ETCD_DEPLOY_(?:RESULTS_DIR|DEBUG|MEMBER|ENDPOINT|STEP|OUTPUT_\w+)$/;
+const NO_INPUT = /^ETCD_DEPLOY_(?:RESULTS_DIR|DEBUG|PLANS_FOR|MEMBER|ENDPOINT|STEP|OUTPUT_\w+)$/;
 /**
  * Collects the text of each input, with the problems and warnings on the way: from the run itself, else from
  * its cluster in etcd-clusters.yml, that file's `defaults`, a fallback file, or the built-in default.
@@ -13938,7 +13946,7 @@ const startNoticing = ({ commandLine, readFile }) => {
         }
         catch (error) {
             const { code = String(error) } = error;
-            problems.push(problemWithoutValue(label, `names a file that cannot be read: ${path}: ${code}`));
+            problems.push(problemWithoutValue(label, `names a file that cannot be read: ${path}: ${code}${code === 'ENOENT' ? ' (no such file)' : ''}`));
             return '';
         }
     };
@@ -13954,7 +13962,7 @@ const textsOfRun = ({ env, commandLine, plugin }, { problems, blanks, fileText }
         if (value.startsWith('@'))
             return fileText(name, `--${name}`, expandTilde(value.slice(1), env));
         if (WHOLE_FILES.has(name) && looksLikePath(value)) {
-            problems.push(pathWithoutAt(name));
+            problems.push(pathWithoutAt(`--${name}`, `--${name} @FILE`));
             return '';
         }
         if (value.trim() === '')
@@ -14039,6 +14047,8 @@ const textsOfCluster = ({ file, cluster, given, env }, { problems, fileText }) =
         const paths = filesNamedBy(text).map(besideFile);
         if (isForPullRequest(env) && paths.some(leavesCheckout))
             problems.push(problemWithoutValue(label, 'names a file outside the checkout, which a pull request may not'));
+        else if (WHOLE_FILES.has(name) && looksLikePath(text))
+            problems.push(pathWithoutAt(label, "'@FILE'"));
         else if (paths.length > 0)
             texts[name] = paths.map((path) => fileText(name, label, path)).join('\n');
         else
@@ -14050,7 +14060,7 @@ const textsOfCluster = ({ file, cluster, given, env }, { problems, fileText }) =
 const unknownFlagsAndSettings = ({ env, commandLine, plugin }) => [
     ...[...commandLine.flags.keys()]
         .filter((name) => !isInputName(name))
-        .map((name) => problemWithoutValue(`--${name}`, `is not an input${didYouMean(name, INPUT_NAMES, '--') || '; --help lists all of them'}`)),
+        .map((name) => problemWithoutValue(`--${name}`, `is not an input${didYouMean(name, INPUT_NAMES, '--') || '; etcd-deploy help inputs lists them'}`)),
     ...(plugin ? unknownVariables(env, PLUGIN) : []).map(pluginSettingName).map((setting) => {
         const rule = `is not a setting of this plugin; its settings are the inputs${didYouMean(setting, INPUT_NAMES)}`;
         return problemWithoutValue(setting, rule);
@@ -14092,11 +14102,11 @@ const looksLikePath = (value) => /^[\w~./-]{1,200}$/.test(value) &&
     !looksSecret(value) &&
     !/^AGE-SECRET-KEY-/i.test(value);
 /** Returns the problem for a path that lacks its `@`. It is not shown, in case it is a password. */
-const pathWithoutAt = (name) => ({
-    input: `--${name}`,
+const pathWithoutAt = (input, example) => ({
+    input,
     value: '',
     rule: 'needs the text of a file, not its path: put @ in front of the path',
-    example: `--${name} @FILE`,
+    example,
 });
 /** Returns the problem for a secret that was passed as an argument, where other users can read it. */
 const secretOnCommandLine = (name) => ({
