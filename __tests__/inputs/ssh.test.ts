@@ -47,9 +47,9 @@ describe('SSH inputs that are wrong', () => {
       'no known_hosts',
       { 'ssh-known-hosts': '' },
       [
-        'ssh-known-hosts is empty, so the hosts cannot be verified: add the lines that ssh-keyscan prints ' +
-          'for them, after comparing the fingerprints (if they come from a variable, it is probably ' +
-          `not set) ${KNOWN}`,
+        'ssh-known-hosts is empty, so the hosts cannot be verified: the secret it comes from is probably not ' +
+          'set, or not visible to this workflow (forks and other environments do not see it); give the lines ' +
+          `that ssh-keyscan prints for them, after comparing the fingerprints ${KNOWN}`,
       ],
     ],
     [

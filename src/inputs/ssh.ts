@@ -154,8 +154,8 @@ export const checkKnownHosts = (
     if (strict) {
       note(
         '',
-        'is empty, so the hosts cannot be verified: add the lines that ssh-keyscan prints for them, ' +
-          'after comparing the fingerprints (if they come from a variable, it is probably not set)',
+        `is empty, so the hosts cannot be verified: ${form.secrets.emptyBecause}; ` +
+          'give the lines that ssh-keyscan prints for them, after comparing the fingerprints',
       )
     }
     return
