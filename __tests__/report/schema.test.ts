@@ -5,6 +5,7 @@ import { makePlan } from '../../src/plan/make-plan.js'
 import { shownPlan } from '../../src/plan/plan.js'
 import { recordFacts } from '../../src/plan/record.js'
 import { renderReportJson } from '../../src/report/json.js'
+import { textOf } from '../docs/pages.js'
 import { anyWorld } from '../plan/any-world.js'
 import * as w from '../plan/world.js'
 import { blockedPlan, bootstrapPlan, outcome } from './samples.js'
@@ -25,10 +26,16 @@ describe('docs/report.schema.json', () => {
   ])('describes the report of %s', (_, document) => expect(schemaFaults(document)).toEqual([]))
 
   // The generator writes {}, which accepts anything, for a type that it cannot follow.
-  it.each(['before', 'roll', 'phases', 'snapshot', 'snapshots', 'restored', 'commitLatencies', 'recorded'])(
-    'says what %s is',
-    (field) => expect(schemaFaults({ ...(documentOf({}) as object), [field]: 7 })).not.toEqual([]),
-  )
+  it('has a type for every field', () => {
+    const untyped: string[] = []
+    JSON.parse(textOf('docs/report.schema.json'), (key, value: object) => {
+      if (key === 'properties')
+        for (const [name, field] of Object.entries<object>({ ...value }))
+          if (Object.keys(field).every((word) => word === 'description')) untyped.push(name)
+      return value
+    })
+    expect(untyped).toEqual([])
+  })
 
   it('describes what was recorded of any world, and the plan for it', () => {
     fc.assert(

@@ -14,6 +14,7 @@ import {
   type RunStep,
   shownPlan,
   type ShownPlan,
+  type StepPlan,
   subjectName,
 } from '../plan/plan.js'
 import { fromRecordedWorld, type Recorded, recordedInputs } from '../plan/record.js'
@@ -27,10 +28,7 @@ import { statusAtAGlance } from './status-table.js'
 /**
  * A plan in the report and the output `plan`. `summary` and `steps` cover the run, the rest its first step.
  */
-export interface PlanDocument extends Omit<
-  Partial<ReadyPlan>,
-  'kind' | 'stages' | 'steps' | 'summary' | 'units'
-> {
+export interface PlanDocument extends Omit<StepPlan, 'stages' | 'summary'>, Pick<ReadyPlan, 'openEnd'> {
   /**
    * `bootstrap`: a cluster is created, or its creation is finished. `roll`: an existing cluster is changed.
    * `none`: everything is as asked. `blocked`: the run is refused.
