@@ -163,10 +163,10 @@ inputs:
   canary: '`true`：在滚动更新期间持续写入一个带租约的 key，并测量最长写入中断时间。'
   before-member: >-
     在每个成员重启、碎片整理、加入、移除或迁移之前，在 runner 上执行的 shell 命令，例如从负载均衡器摘除该成员。环境变量中有
-    `ETCD_DEPLOY_MEMBER`、`ETCD_DEPLOY_ENDPOINT` 和 `ETCD_DEPLOY_STEP`（`roll`、`defrag`、`join`、`remove` 或 `move`）。最长执行 10
+    `ETCD_DEPLOY_MEMBER`、`ETCD_DEPLOY_ENDPOINT` 和 `ETCD_DEPLOY_STEP`（`roll`、`defrag`、`join`、`remove`、`move` 或 `restore`）。最长执行 10
     分钟。命令失败时，作业会在改动该成员之前终止。
   after-member: 与 `before-member` 相同，但在每个成员恢复健康之后执行。
-  expect-plan: 已审批计划的 SHA-256，来自输出 `plan-digest`。计划有变化、不再与它一致时，`deploy` 失败。
+  expect-plan: 已审批计划的 SHA-256，来自输出 `plan-digest`。计划有变化、不再与它一致时，会做出变更的操作将失败。
 
   # 快照
   snapshot: '`deploy` 何时创建快照。`auto`：改变版本之前，以及增减成员之前。`always`：其他滚动更新之前也创建。`never`：不创建。'

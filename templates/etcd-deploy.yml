@@ -267,14 +267,15 @@ spec:
     before-member:
       description: Shell command to run on the runner before each member is restarted, defragmented, added, removed or moved,
         for example to drain a load balancer. `ETCD_DEPLOY_MEMBER`, `ETCD_DEPLOY_ENDPOINT` and `ETCD_DEPLOY_STEP`
-        (`roll`, `defrag`, `join`, `remove` or `move`) are in its environment. It has 10 minutes. If it fails, the run
-        stops before that member is touched.
+        (`roll`, `defrag`, `join`, `remove`, `move` or `restore`) are in its environment. It has 10 minutes. If it
+        fails, the run stops before that member is touched.
       default: ""
     after-member:
       description: Like `before-member`, but run after each member is healthy again.
       default: ""
     expect-plan:
-      description: Digest of an approved plan, from the `plan-digest` output. `deploy` fails if its plan no longer has this digest.
+      description: Digest of an approved plan, from the `plan-digest` output. An operation that changes something fails if its
+        plan no longer has this digest.
       default: ""
     snapshot:
       description: "When `deploy` takes a snapshot. `auto`: before it changes the version, and before it adds or removes

@@ -52,13 +52,6 @@ const main = async (): Promise<void> => {
   await draw('roll-top', { ...rolled, summary: upToFirstTable(rolled.summary) }, 0, README_WIDTH)
   const back = await run(await inputsWithPortTaken(lab))
   await draw('roll-put-back', back, 1)
-  const occupied = HOSTS.filter((host) =>
-    back.outputs['failure']?.startsWith(`etcd-${lab.hosts[host - 1]?.address}:`),
-  )
-  for (const host of occupied) await lab.command('free', String(host), '2379')
-  await lab.on(3, 'systemctl stop etcd')
-  const health = { ...(await lab.inputs(HOSTS, TO)), operation: 'health', 'health-timeout': '5s' }
-  await draw('health-failed', await run(health), 1)
 }
 
 await main()
