@@ -134,12 +134,15 @@ jobs:
         id: course
         env:
           OPERATION: ${{ inputs.operation }}
+          CLUSTER: ${{ inputs.cluster }}
           CLUSTER_257: ${{ fromJSON(steps.file.outputs.clusters)[256] }}
           WAVE_6: ${{ join(fromJSON(steps.file.outputs.waves)[5], ', ') }}
         run: |
           refuse() { echo "::error::$1 No host was contacted."; exit 1; }
           [[ $OPERATION =~ ^[a-z-]+$ && $OPERATION != clusters && $OPERATION != overview ]] ||
             refuse 'operation must be one that works on a cluster, in lower case, such as health or deploy.'
+          [[ -n $CLUSTER || ! $OPERATION =~ ^(restore|restore-keys|destroy)$ ]] ||
+            refuse "$OPERATION is never run for all clusters. Set cluster to the one that you mean."
           # An operation that is not listed counts as a change, so a new one is never run without its plan.
           case $OPERATION in
             health | status | snapshots | backup | plan | plan-*) change=false first=$OPERATION ;;

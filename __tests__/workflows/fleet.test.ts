@@ -6,6 +6,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { parse } from 'yaml'
 import { readAction } from '../../script/generators/action-tables.js'
 import { isOperationWord, OPERATIONS } from '../../src/cluster/operations.js'
+import { NEVER_FOR_ALL } from '../../src/command-line/words.js'
 import { isFileKey } from '../../src/inputs/clusters-file.js'
 import { DEFAULTS, HIDDEN_INPUTS, INPUT_NAMES, variableOf } from '../../src/inputs/table.js'
 import { namesUsed, type Step, textOf, type Workflow } from './workflow.js'
@@ -94,7 +95,7 @@ describe('the workflow for fleets', () => {
 })
 
 describe('the course of a fleet', () => {
-  const course = (env: object) => runStep(stepOf('clusters', 'course'), env)
+  const course = (env: object) => runStep(stepOf('clusters', 'course'), { CLUSTER: 'a', ...env })
 
   it.each(Object.entries(OPERATIONS))('plans %s first only if it changes a cluster', (OPERATION, needs) => {
     const [, isChange, first = ''] =
@@ -104,10 +105,13 @@ describe('the course of a fleet', () => {
     expect(first.startsWith('plan')).toBe(needs.reportsChange)
   })
 
-  it.each([
+  it.each<readonly [object, string]>([
     [{ OPERATION: 'overview' }, 'operation must be one that works on a cluster'],
     [{ OPERATION: 'deploy\nis-change=false' }, 'operation must be one that works on a cluster'],
     [{ OPERATION: 'health', CLUSTER_257: 'z' }, 'more than 256 clusters'],
+    ...NEVER_FOR_ALL.map(
+      (OPERATION) => [{ OPERATION, CLUSTER: '' }, 'is never run for all clusters'] as const,
+    ),
     [{ OPERATION: 'defrag', WAVE_6: 'y, z' }, 'the sixth has y, z'],
   ])('refuses %o', (env, words) => {
     expect(course(env)).toEqual({ status: 1, stdout: expect.stringContaining(words) as string, outputs: '' })
