@@ -138,6 +138,8 @@ const EMPTY = [
   'lost-revisions',
   'restore-time-s',
   'downtime-ms',
+  'clusters',
+  'waves',
   'failure',
 ]
 
