@@ -10,7 +10,7 @@ it.each([
 ])('%j', (typed, endpoints, words) => expect(readEtcdctlCall(typed)).toEqual({ endpoints, words }))
 
 it.each([
-  [[], 'etcd-deploy etcdctl -- member list'],
+  [[], 'etcd-deploy etcdctl [CLUSTER] -- member list'],
   [['get', 'a', '--user=root:hunter2'], '--etcd-user NAME --etcd-password @FILE'],
   [['--password', 'hunter2'], '--etcd-user NAME --etcd-password @FILE'],
   [['defrag', '--endpoints='], '--endpoints has no value'],
