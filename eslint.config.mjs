@@ -48,7 +48,7 @@ const ROOMS = {
     'runner',
     'ssh',
   ],
-  fleet: ['ci', 'cluster', 'command-line', 'inputs', 'report', 'ssh'],
+  fleet: ['ci', 'cluster', 'command-line', 'inputs', 'plan', 'report', 'ssh'],
   run: [
     'apply',
     'ci',

@@ -2,7 +2,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { holdsResults } from './ci/files.js'
 import { isInCi, type System } from './ci/port.js'
-import { expandTilde } from './inputs/source.js'
+import { expandTilde } from './inputs/tilde.js'
 import type { RunPlace } from './run/run.js'
 
 /** The environment of a run, and the location of its results. */

@@ -4,6 +4,9 @@ import type { EndpointHealth, HealthVerdict } from './health.js'
 import { isUnasked } from './metrics-verdict.js'
 import type { StoredSnapshot } from './snapshots.js'
 
+/** The default of `renew-before`: with fewer days left on a certificate, a deploy is due. */
+export const RENEWAL_DUE_DAYS = 30
+
 /** What a health check has read about a member besides etcd's answers. */
 export interface MemberReading {
   /** The member's name, or its URL in `endpoints`. */

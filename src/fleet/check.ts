@@ -1,5 +1,6 @@
 /** Checks all clusters of a file without a host and without secrets, and sorts them into waves. */
 import type { SshTarget } from '../cluster/member.js'
+import { remembered } from '../cluster/remembered.js'
 import type { ClustersFile, DescribedCluster } from '../inputs/clusters-file.js'
 import { readPorts } from '../inputs/etcd.js'
 import { type Form, openForm, rejectMisplacedSecrets } from '../inputs/form.js'
@@ -59,12 +60,12 @@ export const checkClusters = (
   file: ClustersFile,
   { env, readFile, now, warn }: CheckSetting,
 ): InputProblem[] => {
-  const hostKeys = oncePerText(hostKeyChecker)
+  const hostKeys = remembered(hostKeyChecker)
   const options = {
     // Inputs of this run must not hide a fault of the file.
     env: Object.fromEntries(Object.entries(env).filter(([name]) => NEEDED_VARIABLE.test(name))),
     plugin: false,
-    readFile: oncePerText(readFile),
+    readFile: remembered(readFile),
     file,
   }
   const owners = new Map<string, DescribedCluster>()
@@ -112,11 +113,6 @@ export const checkClusters = (
 
 /** The variables that decide where `~` is, and whether this is a pull request. */
 const NEEDED_VARIABLE = /^(?:HOME$|CHANGE_ID$|GITHUB_EVENT_NAME$|CI_|DRONE_)/
-
-const oncePerText = <T>(make: (text: string) => T): ((text: string) => T) => {
-  const made = new Map<string, T>()
-  return (text) => made.get(text) ?? made.set(text, make(text)).get(text)!
-}
 
 /** Checks whether the file leaves out an input that usually comes with the secrets. */
 const isLeftToTheRun = (input: InputName, read: ReadInput): boolean =>

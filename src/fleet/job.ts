@@ -3,7 +3,7 @@ import { type Ci, isInCi } from '../ci/port.js'
 import type { CommandLine } from '../command-line/words.js'
 import { Failure } from '../failure.js'
 import { clusterOfName, openClustersFile } from '../inputs/chosen-cluster.js'
-import type { ClustersFile, DescribedCluster } from '../inputs/clusters-file.js'
+import { type ClustersFile, type DescribedCluster, MAX_PROBLEMS } from '../inputs/clusters-file.js'
 import { readTextFile, type Source } from '../inputs/source.js'
 import { inputFailure, type InputProblem, renderProblem } from '../inputs/table.js'
 import { block, escapeMarkdown, layOut, table } from '../report/markdown.js'
@@ -49,9 +49,6 @@ export interface FleetEnd {
 
 /** The failure of a run that did not begin, because of its inputs. */
 export class InvalidFleetInput extends Failure {}
-
-/** More problems than these are only counted. */
-const MAX_PROBLEMS = 100
 
 /** Throws one Failure with all problems, if there are any. */
 export const requireNoProblems = (problems: readonly InputProblem[]): void => {

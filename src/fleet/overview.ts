@@ -1,7 +1,9 @@
 /** One verdict, one page and one table from what the reports tell about many clusters. Has no effects. */
 import { isPlanOnly, operationAndMode, OPERATIONS } from '../cluster/operations.js'
 import { inMebibytes, isNearQuota } from '../cluster/sizes.js'
+import { RENEWAL_DUE_DAYS } from '../cluster/status.js'
 import { Failure } from '../failure.js'
+import { when } from '../plan/findings.js'
 import { block, escapeMarkdown, layOut, list, type Piece, table } from '../report/markdown.js'
 import { count, visibleLine } from '../text.js'
 import { formatAge, formatTimestamp } from '../time/format.js'
@@ -51,8 +53,6 @@ export interface Expected {
   readonly problem?: string | undefined
 }
 
-/** The default of `renew-before`: from then on, a deploy is due. */
-const CERTIFICATE_DAYS = 30
 const DAY_MS = 86_400_000
 
 /** Judges each expected cluster by its reports. Reports of other clusters are left out. */
@@ -106,23 +106,24 @@ const judgeByReports = (
   const failures = standing.flatMap(({ operation, failure }) =>
     failure === undefined ? [] : `${operation} failed: ${failure}`,
   )
-  const problems = sentencesThatApply([
-    problem ?? (reports.length === 0 && 'there is no report: its run did not start, or did not end'),
+  const problems = [
+    ...(problem === undefined
+      ? when(reports.length === 0, 'there is no report: its run did not start, or did not end')
+      : [problem]),
     ...failures,
-    failures.length === 0 && health?.healthy === false && 'it is not healthy',
-    days !== undefined && days < 0 && 'a certificate has expired',
-  ])
-  const concerns = sentencesThatApply([
-    health === undefined && reports.length > 0 && 'no run has checked its health',
-    drift === 'changes' && `deploy would change it: ${deployed?.plan?.summary}`,
-    (versions?.length ?? 0) > 1 && 'its members run different releases',
-    days !== undefined &&
-      days >= 0 &&
-      days < CERTIFICATE_DAYS &&
-      `a certificate expires in ${count(days, 'day')}`,
-    backup === 'none' && 'its hosts hold no snapshot of it',
-    size !== undefined && isNearQuota(size.bytes, size.quota) && 'its database is near the quota',
-  ])
+    ...when(failures.length === 0 && health?.healthy === false, 'it is not healthy'),
+    ...when(days !== undefined && days < 0, 'a certificate has expired'),
+  ]
+  const concerns = [
+    ...when(health === undefined && reports.length > 0, 'no run has checked its health'),
+    ...when(drift === 'changes', `deploy would change it: ${deployed?.plan?.summary}`),
+    ...when((versions?.length ?? 0) > 1, 'its members run different releases'),
+    ...(days !== undefined && days >= 0 && days < RENEWAL_DUE_DAYS
+      ? [`a certificate expires in ${count(days, 'day')}`]
+      : []),
+    ...when(backup === 'none', 'its hosts hold no snapshot of it'),
+    ...when(size !== undefined && isNearQuota(size.bytes, size.quota), 'its database is near the quota'),
+  ]
   return {
     name,
     wave,
@@ -140,9 +141,6 @@ const judgeByReports = (
     runUrl: reports[0]?.runUrl ?? null,
   }
 }
-
-const sentencesThatApply = (sentences: readonly (string | false)[]): readonly string[] =>
-  sentences.filter((sentence) => sentence !== false)
 
 /** Returns the days that a report counted, less the whole days since. */
 const certificateDaysAt = (told: Told | undefined, now: Date): number | undefined =>

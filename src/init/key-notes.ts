@@ -5,9 +5,21 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { errorSentence } from '../failure.js'
-import { expandTilde } from '../inputs/source.js'
+import { expandTilde } from '../inputs/tilde.js'
 import type { InputName } from '../inputs/table.js'
 import { isTaken } from './files.js'
+
+/** The names of the files in a folder of keys, as docs/secrets.md has them. */
+export const KEY_FILE_NAMES = {
+  'ssh-private-key': 'etcd-deploy',
+  'ssh-certificate': 'etcd-deploy-cert.pub',
+  'ssh-known-hosts': 'known_hosts',
+  'ca-cert': 'ca.pem',
+  'ca-key': 'ca-key.pem',
+  'client-cert': 'client.pem',
+  'client-key': 'client-key.pem',
+  'etcd-password': 'etcd-password',
+} as const
 
 /** The inputs whose files a note names, if `init` was given them as files. */
 export const NOTED_INPUTS = [

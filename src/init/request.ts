@@ -11,7 +11,6 @@ import { parseHostLine, parseLoginName } from '../inputs/parse-host.js'
 import { type Inputs, readInputs } from '../inputs/read.js'
 import { secretTexts } from '../inputs/secrets.js'
 import {
-  expandTilde,
   collectInputTexts,
   inputReaderFor,
   type ReadInput,
@@ -31,6 +30,7 @@ import {
   DEFAULT_PLACES,
   DEFAULTS,
 } from '../inputs/table.js'
+import { expandTilde } from '../inputs/tilde.js'
 import { checkPrivateKey } from '../ssh/private-key.js'
 import type { InitRequest, InputTexts } from './decisions.js'
 import { askQuestion, type Dialog } from './dialog.js'

@@ -8,18 +8,11 @@ import { createSshKey, type NewKeyType } from '../ssh/new-key.js'
 import { quote } from '../ssh/shell.js'
 import type { NewFile } from './files.js'
 import type { InitRequest, InputTexts } from './decisions.js'
+import { KEY_FILE_NAMES } from './key-notes.js'
 import type { Survey } from './survey.js'
 import { environmentForLooking, secretInputs } from './workflows.js'
 
 type Findings = Omit<Survey, 'plan'>
-
-/** The files in `keys-dir` have the names that docs/secrets.md gives them. */
-const FILE_NAMES = {
-  'ssh-private-key': 'etcd-deploy',
-  'ssh-known-hosts': 'known_hosts',
-  'ca-cert': 'ca.pem',
-  'ca-key': 'ca-key.pem',
-} as const
 
 /**
  * Returns the files to write to `keys-dir`: known_hosts, the CA and, for a new cluster, an SSH key that is
@@ -32,11 +25,11 @@ export const keyFiles = (
 ): readonly NewFile[] => {
   const sshKey = isNewCluster ? createSshKey(keyType, 'etcd-deploy') : undefined
   return Object.entries({
-    [FILE_NAMES['ssh-known-hosts']]: inputs['ssh-known-hosts'],
-    [FILE_NAMES['ca-cert']]: inputs['ca-cert'],
-    [FILE_NAMES['ca-key']]: given['ca-key'] ? undefined : inputs['ca-key'],
-    [FILE_NAMES['ssh-private-key']]: sshKey?.privateKey,
-    [`${FILE_NAMES['ssh-private-key']}.pub`]: sshKey?.publicKey,
+    [KEY_FILE_NAMES['ssh-known-hosts']]: inputs['ssh-known-hosts'],
+    [KEY_FILE_NAMES['ca-cert']]: inputs['ca-cert'],
+    [KEY_FILE_NAMES['ca-key']]: given['ca-key'] ? undefined : inputs['ca-key'],
+    [KEY_FILE_NAMES['ssh-private-key']]: sshKey?.privateKey,
+    [`${KEY_FILE_NAMES['ssh-private-key']}.pub`]: sshKey?.publicKey,
   }).flatMap(([name, text]) =>
     text ? [{ path: join(keysDir, name), text: `${text.trimEnd()}\n`, isPrivate: true }] : [],
   )
@@ -116,7 +109,7 @@ const storeSecretsCommands = (
   inputs: InputTexts,
   written: readonly NewFile[],
 ): readonly string[] => {
-  const fileNames: InputTexts = FILE_NAMES
+  const fileNames: InputTexts = KEY_FILE_NAMES
   const sourceFile = (input: InputName): string =>
     written.find(({ path }) => path === join(keysDir, fileNames[input] ?? input))?.path ??
     (input === 'ssh-private-key' ? undefined : inputFiles[input]) ??
@@ -159,12 +152,12 @@ const authorizeKeyCommands = (
         ? `ProxyJump=${through.map(formatTarget).join(',')}`
         : proxy && `ProxyCommand=${proxy}`
     const options = [
-      `UserKnownHostsFile=${sshOptionPath(keyFile(FILE_NAMES['ssh-known-hosts']))}`,
+      `UserKnownHostsFile=${sshOptionPath(keyFile(KEY_FILE_NAMES['ssh-known-hosts']))}`,
       ownKey && `IdentityFile=${sshOptionPath(resolve(ownKey))}`,
       port !== 22 && `Port=${port}`,
       route,
     ].flatMap((option) => (option ? ['-o', option] : []))
-    const publicKey = keyFile(`${FILE_NAMES['ssh-private-key']}.pub`)
+    const publicKey = keyFile(`${KEY_FILE_NAMES['ssh-private-key']}.pub`)
     // Without -f, ssh-copy-id mistakes a login with the person's key for one with the new key, and skips it.
     const line = ['ssh-copy-id', '-f', '-i', publicKey, ...options, `${user}@${host}`]
       .map(shellWord)

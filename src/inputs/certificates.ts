@@ -16,7 +16,7 @@ import { withoutPaddingAndQuotes } from './list.js'
 import { saysNone } from './layout.js'
 import { oneOf, integerParser, durationUpTo, parseSan, parseSubject } from './parse.js'
 import { whyNoPem, cleanPem } from './secret-text.js'
-import { expandTilde } from './source.js'
+import { expandTilde } from './tilde.js'
 import { bad, good, type Parsed, emptySecretFault } from './table.js'
 
 /** The variables that name a job's workspace, from which CI systems show, keep or upload files. */

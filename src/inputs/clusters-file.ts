@@ -71,7 +71,7 @@ export const MAX_CLUSTERS = 10_000
 export const MAX_WAVE = 1000
 
 /** More problems than these are only counted. */
-const MAX_PROBLEMS = 100
+export const MAX_PROBLEMS = 100
 
 /** Records a problem of a line. `key` is empty for one of the line as a whole. */
 type Complain = (line: number, key: string, rule: string, example?: string) => void

@@ -1,5 +1,4 @@
 import { closeSync, openSync, readSync } from 'node:fs'
-import { homedir } from 'node:os'
 import { basename, dirname, isAbsolute, join } from 'node:path'
 import { parseKnownHosts } from '../ssh/known-hosts.js'
 import {
@@ -26,6 +25,7 @@ import {
   VARIABLE_PREFIX,
   variableOf,
 } from './table.js'
+import { expandTilde } from './tilde.js'
 
 /** Returns the trimmed text of an input with its line ends, or an empty string if it is not set. */
 export type ReadInput = (name: InputName) => string
@@ -87,15 +87,6 @@ export interface KnownInputs {
   readonly read: ReadInput
   readonly cluster: DescribedCluster | undefined
 }
-
-/**
- * Replaces a leading `~` with the user's home directory. YAML never expands it, and a shell does not after
- * `=` or `@`.
- */
-export const expandTilde = (
-  path: string,
-  env: { readonly HOME?: string | undefined } = process.env,
-): string => path.replace(/^~(?=\/|$)/, () => env.HOME || homedir())
 
 /** The inputs whose whole text may be a path on the runner. */
 const RUNNER_PATHS: ReadonlySet<InputName> = new Set([

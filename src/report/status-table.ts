@@ -1,13 +1,16 @@
 /** The table that ends `status` and `health`. It fits into 80 columns. */
 import { isNearQuota } from '../cluster/sizes.js'
-import { type ClusterStatus, clusterStatus, type MemberAtAGlance } from '../cluster/status.js'
+import {
+  type ClusterStatus,
+  clusterStatus,
+  type MemberAtAGlance,
+  RENEWAL_DUE_DAYS,
+} from '../cluster/status.js'
 import { count, type Toned } from '../text.js'
 import { formatAge } from '../time/format.js'
 import type { Outcome } from './outcome.js'
 
 const WIDTH = 80
-/** The default of `renew-before`. */
-const FEW_DAYS = 30
 
 /** Returns the cluster at a glance; undefined unless the run is a health check that has reached a verdict. */
 export const statusAtAGlance = ({ verdict, readings }: Outcome): ClusterStatus | undefined =>
@@ -98,7 +101,7 @@ const certificateCell = ({ hasCertificate, certificateDaysLeft: days }: MemberAt
   if (hasCertificate === false) return { text: 'no TLS', tone: 'warning' }
   if (days === null) return UNKNOWN
   if (days < 0) return { text: 'expired', tone: 'bad' }
-  return { text: `${days} d`, ...(days < FEW_DAYS && { tone: 'warning' }) }
+  return { text: `${days} d`, ...(days < RENEWAL_DUE_DAYS && { tone: 'warning' }) }
 }
 
 /**

@@ -1,6 +1,7 @@
 import { openClustersFile } from '../inputs/chosen-cluster.js'
-import { expandTilde, readTextFile } from '../inputs/source.js'
+import { readTextFile } from '../inputs/source.js'
 import { CLUSTER_NAME, variableOf } from '../inputs/table.js'
+import { expandTilde } from '../inputs/tilde.js'
 
 /**
  * Returns the names in the etcd-clusters.yml that a command would use here, one per line, for a shell to

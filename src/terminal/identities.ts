@@ -1,4 +1,5 @@
 /** The SSH keys of this machine: in files and in the agent. An encrypted one is unlocked when needed. */
+import { remembered } from '../cluster/remembered.js'
 import { Failure, errorSentence } from '../failure.js'
 import { readTextFile } from '../inputs/source.js'
 import { agentIdentities, signByAgent, signWithKey } from '../ssh/agent.js'
@@ -156,12 +157,6 @@ export const identityFinder = (finder: KeyFinder): ((places: KeyPlaces) => Promi
     const offer = () => arrangeKeys({ named, usual, agent, certificates, filesOnly: places.filesOnly })
     return { ...offer(), current: () => offer().forHost }
   }
-}
-
-/** Wraps a function so that it runs once for each argument. */
-const remembered = <K, V>(make: (key: K) => V): ((key: K) => V) => {
-  const made = new Map<K, V>()
-  return (key) => (made.has(key) ? made : made.set(key, make(key))).get(key) as V
 }
 
 /** Reads a key file. `inTurn` keeps two questions from being asked at once. */

@@ -1,27 +1,15 @@
 /** The keys that `init` has left on this machine, and which of them belong to a cluster. */
 import { readdirSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { type KeyNote, keyNotesFolder, NOTED_INPUTS } from '../init/key-notes.js'
+import { KEY_FILE_NAMES, type KeyNote, keyNotesFolder, NOTED_INPUTS } from '../init/key-notes.js'
 import { cleanPem } from '../inputs/secret-text.js'
-import { expandTilde } from '../inputs/source.js'
+import { expandTilde } from '../inputs/tilde.js'
 import { readCaKey } from '../pki/ca-bundle.js'
 import { certificatesIn } from '../pki/certificate.js'
 import { jsonFields } from '../text.js'
 import { textIfThere } from './identities.js'
 
-/** The names of the files in a folder of keys, as docs/secrets.md has them. */
-const FILE_NAMES = {
-  'ssh-private-key': 'etcd-deploy',
-  'ssh-certificate': 'etcd-deploy-cert.pub',
-  'ssh-known-hosts': 'known_hosts',
-  'ca-cert': 'ca.pem',
-  'ca-key': 'ca-key.pem',
-  'client-cert': 'client.pem',
-  'client-key': 'client-key.pem',
-  'etcd-password': 'etcd-password',
-} as const
-
-export type KeptInput = keyof typeof FILE_NAMES
+export type KeptInput = keyof typeof KEY_FILE_NAMES
 
 /** A file that exists, with its text. */
 export interface KeptFile {
@@ -35,7 +23,7 @@ export const pathsOfKept = (notes: readonly KeyNote[], input: KeptInput): readon
     notes
       .flatMap(({ folder, files }) => [
         (files as Partial<Record<KeptInput, string>>)[input] ?? [],
-        join(folder, FILE_NAMES[input]),
+        join(folder, KEY_FILE_NAMES[input]),
       ])
       .flat(),
   ),

@@ -6,7 +6,7 @@ import { hostname, userInfo } from 'node:os'
 import type { SshTarget } from '../cluster/member.js'
 import { Failure } from '../failure.js'
 import type { PartialTarget } from '../inputs/parse-host.js'
-import { expandTilde } from '../inputs/source.js'
+import { expandTilde } from '../inputs/tilde.js'
 import { visibleLine } from '../text.js'
 
 export const SSH_CONFIG = '~/.ssh/config'

@@ -1,0 +1,24 @@
+import { readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { expect, it } from 'vitest'
+
+/** What a file imports for more than its types, at once or later. */
+const IMPORTED = /^(?:import|export) (?!type )[^'=]*'([^']+)'$|\bimport\([^']*'([^']+)'/gm
+
+/** Returns the packages that the bundle of a file has in it. */
+const packagesOf = (entry: string): readonly string[] => {
+  const [files, packages] = [new Set([entry]), new Set<string>()]
+  for (const file of files) {
+    for (const [, atOnce, later] of readFileSync(file, 'utf8').matchAll(IMPORTED)) {
+      const name = atOnce ?? later!
+      if (name.startsWith('.')) files.add(join(dirname(file), name.replace(/\.js$/, '.ts')))
+      else if (!name.startsWith('node:')) packages.add(name)
+    }
+  }
+  return [...packages].sort()
+}
+
+it('keeps the post step free of the libraries that only a run needs', () => {
+  expect(packagesOf('src/post.ts')).toEqual(['@actions/core', '@actions/http-client'])
+  expect(packagesOf('src/index.ts')).toEqual(expect.arrayContaining(['node-ssh', 'yaml']))
+})
