@@ -24,7 +24,7 @@ import { waitAtMost } from '../time/abort.js'
 import { formatDuration, formatTimeOfDay } from '../time/format.js'
 import { beginCanary } from './canary.js'
 import { clientTls } from './client-tls.js'
-import { showLastStart } from './diagnose.js'
+import { showLastStart } from './why-it-failed.js'
 import { makeMaterials } from './materials.js'
 import { type Run, runFor } from './run.js'
 

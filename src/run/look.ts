@@ -9,7 +9,7 @@ import { holdsDataOfUnit } from '../plan/bootstrap/evidence.js'
 import { ownPlaces } from '../plan/other-etcds/other-etcds.js'
 import { formatDuration } from '../time/format.js'
 
-import { withDiagnosis } from './diagnose.js'
+import { withFailureExplained } from './why-it-failed.js'
 
 import { newMemberFinder } from './locate/for-changes.js'
 import { overSessions, locatedByInputs, locksOf } from './locate/sites.js'
@@ -72,7 +72,7 @@ const lockNames = (lockable: Lockable): string =>
     .join()
 
 /**
- * Runs `work` under the service's locks, with a diagnosis if it fails. A look checks the guessed service
+ * Runs `work` under the service's locks, and explains its failure. A look checks the guessed service
  * name, unlocked if the locks are refused and only a port names the cluster. Retries after one wrong guess,
  * then throws Failure.
  */
@@ -88,7 +88,7 @@ const workLocked = async (
     const first = await look()
     if (lockNames(first) !== lockNames(guess)) return first
     const unused = [first]
-    await withDiagnosis(first.run, first.sites, () => work(async () => unused.pop() ?? look()))
+    await withFailureExplained(first.run, first.sites, () => work(async () => unused.pop() ?? look()))
     return undefined
   }).catch(async (error: unknown) => {
     // If only a port names the cluster, the lock that was refused may be that of another one.

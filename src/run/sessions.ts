@@ -13,7 +13,7 @@ import { sudoLogWarning } from '../ssh/sudo-log.js'
 import { withCancellation, withTranscript } from '../ssh/wrappers.js'
 import { count } from '../text.js'
 import { untilAborted } from '../time/abort.js'
-import { withDiagnosis } from './diagnose.js'
+import { withFailureExplained } from './why-it-failed.js'
 
 import { findMembers } from './locate/for-queries.js'
 import { type ServiceLock, overSessions, locksOf, withEtcdLogin } from './locate/sites.js'
@@ -258,7 +258,7 @@ type HostWork = (run: Run, sites: readonly Site[], cleanupSites: readonly Site[]
 
 /**
  * Connects to the hosts, finds their members, and runs `work` with their sites. Except in a plan, holds any
- * locks that the operation needs, and diagnoses a failure. A failure may name an unfinished restore.
+ * locks that the operation needs, and explains a failure. A failure may name an unfinished restore.
  * `withoutRoot` runs instead if the login becomes root on no host.
  */
 export const withLocatedMembers = (asked: Run, work: HostWork, withoutRoot?: Work<void>): Promise<void> => {
@@ -272,8 +272,8 @@ export const withLocatedMembers = (asked: Run, work: HostWork, withoutRoot?: Wor
     const [run, { sites }] = [runFor(asked, located.desired), located]
     const doWork = (): Promise<void> => work(run, sites, overSessions(sites, openedForCleanup))
     if (mode === 'plan') return doWork()
-    const diagnosed = (): Promise<void> => withDiagnosis(run, sites, doWork)
-    return locks ? withLocks(run, locksOf(located), diagnosed) : diagnosed()
+    const explainedWork = (): Promise<void> => withFailureExplained(run, sites, doWork)
+    return locks ? withLocks(run, locksOf(located), explainedWork) : explainedWork()
   }
   const explained: Work<void> = (opened, openedForCleanup) =>
     findAndWork(opened, openedForCleanup).catch(async (error: unknown) => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { HealthVerdict } from '../../src/cluster/health.js'
 import { Failure } from '../../src/failure.js'
 import type { Site } from '../../src/host/site.js'
-import { withDiagnosis } from '../../src/run/diagnose.js'
+import { withFailureExplained } from '../../src/run/why-it-failed.js'
 import type { Run } from '../../src/run/run.js'
 import * as w from '../plan/world.js'
 import { endpoint, verdict } from '../report/samples.js'
@@ -31,7 +31,7 @@ const ended = (status: string, said: string): Host => ({
   ].join('\n'),
 })
 
-/** What a host answers to the commands of a diagnosis. */
+/** What a host answers to the commands that explain a failure. */
 const siteOf = (member: string, { show, journal = '', log = 'there' }: Host): Site =>
   ({
     member,
@@ -51,7 +51,7 @@ const siteOf = (member: string, { show, journal = '', log = 'there' }: Host): Si
   }) as unknown as Site
 
 /** Three members, as their hosts are; gives the failure and the page's part. */
-const diagnose = async (hosts: readonly Host[], failure: Failure, seen?: HealthVerdict) => {
+const explain = async (hosts: readonly Host[], failure: Failure, seen?: HealthVerdict) => {
   const progress: { service?: Run['progress']['service']; verdict?: HealthVerdict | undefined } = {
     verdict: seen,
   }
@@ -63,7 +63,7 @@ const diagnose = async (hosts: readonly Host[], failure: Failure, seen?: HealthV
     part: (_: string, work: () => Promise<unknown>) => work(),
   } as unknown as Run
   const sites = hosts.map((host, index) => siteOf(w.names[index]!, host))
-  const error = await withDiagnosis(run, sites, () => Promise.reject(failure)).catch(
+  const error = await withFailureExplained(run, sites, () => Promise.reject(failure)).catch(
     (caught: unknown) => caught,
   )
   return { error: error as Failure, service: progress.service }
@@ -88,7 +88,7 @@ const unhealthy = (index: number): Failure =>
 
 describe('a failed health check', () => {
   it('says of a stopped member since when, and that a deploy starts it', async () => {
-    const { error, service } = await diagnose([RUNS, STOPPED, RUNS], unhealthy(1), verdictOf(1))
+    const { error, service } = await explain([RUNS, STOPPED, RUNS], unhealthy(1), verdictOf(1))
     expect(error.message).toBe(
       'the cluster is not healthy: context deadline exceeded; etcd.service on etcd-10.0.0.2 is stopped since Thu 2026-11-26 06:02:30 UTC; operation deploy starts it (or systemctl start etcd on etcd-10.0.0.2).',
     )
@@ -97,7 +97,7 @@ describe('a failed health check', () => {
   })
 
   it('tells nobody to start a host that is no member', async () => {
-    const { error } = await diagnose([RUNS, STOPPED, RUNS], unhealthy(1), {
+    const { error } = await explain([RUNS, STOPPED, RUNS], unhealthy(1), {
       ...verdictOf(1),
       members: w.cluster.members.toSpliced(1, 1),
     })
@@ -107,17 +107,17 @@ describe('a failed health check', () => {
   it('promises no deploy where it would start nothing', async () => {
     // Without a quorum that depends on their data, which the health check has looked at.
     const next = 'operation deploy starts etcd-10.0.0.1 with the data that is there'
-    const two = await diagnose([STOPPED, STOPPED, RUNS], unhealthy(0).withFacts({ next }), verdictOf(0, 1, 2))
+    const two = await explain([STOPPED, STOPPED, RUNS], unhealthy(0).withFacts({ next }), verdictOf(0, 1, 2))
     expect(two.error.facts.next).toBe(next)
     const alarmed = verdictOf(1)
     const [first, ...rest] = alarmed.endpoints
     const endpoints = [{ ...first!, alarms: ['NOSPACE'] }, ...rest]
-    const alarm = await diagnose([RUNS, STOPPED, RUNS], unhealthy(1), { ...alarmed, endpoints })
+    const alarm = await explain([RUNS, STOPPED, RUNS], unhealthy(1), { ...alarmed, endpoints })
     expect(alarm.error.message).not.toContain('operation deploy starts it')
   })
 
   it('shows the member that is down, and not the one that waits for it', async () => {
-    const { error, service } = await diagnose(
+    const { error, service } = await explain(
       [RUNS, ended('1/FAILURE', 'bind: address already in use'), STOPPED],
       unhealthy(0),
       verdictOf(0, 1, 2),
@@ -135,7 +135,7 @@ describe('a failed health check', () => {
       show: [...STOPPED.show, 'AssertResult=no', 'AssertTimestampMonotonic=7'],
       log: 'gone' as const,
     }
-    const { error } = await diagnose([RUNS, refused, RUNS], unhealthy(1), verdictOf(1))
+    const { error } = await explain([RUNS, refused, RUNS], unhealthy(1), verdictOf(1))
     expect(error.message).toContain(
       'systemd refuses to start etcd.service on etcd-10.0.0.2 without /var/lib/etcd/member/wal',
     )
@@ -159,13 +159,13 @@ describe('a failed bootstrap', () => {
     ['226/NAMESPACE', '(226/NAMESPACE: its sandbox could not be set up'],
     ['250/OTHER', 'could not be started by systemd (250/OTHER)'],
   ])('has words for %s', async (status, words) => {
-    const { error } = await diagnose([RUNS, ended(status, ''), RUNS], failure)
+    const { error } = await explain([RUNS, ended(status, ''), RUNS], failure)
     expect(error.message).toContain(words)
     expect(error.facts.next).toBe('see')
   })
 
   it('says why each member ended', async () => {
-    const { error } = await diagnose(
+    const { error } = await explain(
       [RUNS, ended('1/FAILURE', 'no space'), ended('2/INVALIDARGUMENT', 'flag')],
       failure,
     )
@@ -175,6 +175,6 @@ describe('a failed bootstrap', () => {
 
   it('is left as it is where no member is to blame', async () => {
     const other = new Failure({ what: 'no archive' })
-    expect((await diagnose([STOPPED, RUNS, RUNS], other)).error).toBe(other)
+    expect((await explain([STOPPED, RUNS, RUNS], other)).error).toBe(other)
   })
 })

@@ -42,7 +42,7 @@ export interface DownMember {
  * elsewhere.
  */
 export const downMembers = async (sites: readonly Site[]): Promise<readonly DownMember[]> => {
-  const found = await Promise.allSettled(sites.map(diagnoseService))
+  const found = await Promise.allSettled(sites.map(whyServiceIsDown))
   return found.flatMap((one) => (one.status === 'fulfilled' && one.value !== undefined ? [one.value] : []))
 }
 
@@ -50,7 +50,7 @@ export const downMembers = async (sites: readonly Site[]): Promise<readonly Down
  * Finds out why a member's service is not active; undefined if it is. `why` is empty if the journal gives no
  * reason, and for the kind `refused`, which means a missing WAL directory.
  */
-const diagnoseService = async (site: Site): Promise<DownMember | undefined> => {
+const whyServiceIsDown = async (site: Site): Promise<DownMember | undefined> => {
   const { member, layout, discovery } = site
   const { serviceName } = layout
   const state = await serviceState(site)
@@ -114,7 +114,7 @@ const JOURNAL_LINES = 50
  * Runs `work`. If it fails because of a member, adds to the failure why members are down, and may replace its
  * advice. Also shows the likely culprit's status and journal, in the log and on the page.
  */
-export const withDiagnosis = async <T>(
+export const withFailureExplained = async <T>(
   run: Run,
   sites: readonly Site[],
   work: () => Promise<T>,
@@ -122,7 +122,7 @@ export const withDiagnosis = async <T>(
   try {
     return await work()
   } catch (error) {
-    // A cancelled run has no time for a diagnosis and needs none.
+    // A cancelled run has no time for an explanation and needs none.
     if (run.signal.aborted || !(error instanceof Failure) || error.facts.member === undefined) throw error
     const { member } = error.facts
     const down = await downMembers(sites)
