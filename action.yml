@@ -139,7 +139,7 @@ inputs:
   certificate-subject:
     description: >-
       Subject of the members' certificates, `C=..,ST=..,L=..,O=..,OU=..,CN=..` in the desired order. Write a comma
-      inside a value as `\,`.
+      inside a value as `\,`. The peer port of a new cluster admits only certificates with this CN.
       If omitted, a cluster keeps what it has, and a new one gets `C=CN,ST=HangZhou,L=XS,O=k8s,OU=System,CN=etcd`.
   certificate-sans:
     description: >-

@@ -191,7 +191,11 @@ const differencesOn = (cluster: Cluster, host: number): Promise<readonly string[
       : ['etcd-args']
     const lacks = (input: string, text = ''): boolean =>
       inputs[input] !== undefined && inputs[input] !== 'none' && !text.includes(inputs[input])
+    const name = /^CN=(.*)$/m.exec(certificate.subject)?.[1]
+    const admitted = /--peer-cert-allowed-cn=(\S*)/.exec(process)?.[1] ?? name
     return [
+      ...(admitted === name ? [] : [`admits ${admitted} at the peer port instead of ${name}`]),
+      ...(inputs['certificate-subject']?.endsWith(`CN=${name}`) === false ? ['certificate-subject'] : []),
       ...(['members', 'version', 'issuer'] as const).flatMap((fact) =>
         seen[fact] === expected[fact] ? [] : `${fact} ${seen[fact]} instead of ${expected[fact]}`,
       ),

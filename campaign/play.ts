@@ -59,7 +59,7 @@ const furnish = async (cluster: Cluster, { hasAuthentication, ballastMb }: Chain
     for (let left = ballastMb; left > 0; left--) await put(`ballast/${left}`, randomBytes(1_000_000))
     if (!hasAuthentication) return
     // The common names of the clients' and the members' certificates.
-    for (const user of ['root', 'etcd']) {
+    for (const user of ['root', 'etcd', 'member']) {
       await member.ask('Auth/UserAdd', { 1: user, 3: { 1: true } })
       await member.ask('Auth/UserGrantRole', { 1: user, 2: 'root' })
     }

@@ -55,6 +55,7 @@ export const WISHES = {
     () => true,
   ),
   identity: oneOf({ 'certificate-mode': ['shared'], 'certificate-subject': ['O=second,CN=etcd'] }),
+  'common-name': oneOf({ 'certificate-subject': ['O=first,CN=member'] }),
   unit: oneOf({
     hardening: ['false'],
     'local-http-listener': ['true'],

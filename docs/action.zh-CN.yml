@@ -90,7 +90,7 @@ inputs:
     `login=password` 写在 FOLDER 之后时，证书就不含 CN；Patroni、APISIX 等 JSON 网关的客户端需要这样的证书。
   certificate-mode: >-
     `per-member`：每个成员有自己的私钥和证书，证书包含该成员的地址、127.0.0.1 和 localhost。`shared`：所有成员共用一张包含全部成员地址的证书。不填时，已有集群保持现状，新集群使用 `per-member`。
-  certificate-subject: 成员证书的主题，按所需顺序写成 `C=..,ST=..,L=..,O=..,OU=..,CN=..`。值里的逗号写作 `\,`。不填时，已有集群保持现状，新集群使用 `C=CN,ST=HangZhou,L=XS,O=k8s,OU=System,CN=etcd`。
+  certificate-subject: 成员证书的主题，按所需顺序写成 `C=..,ST=..,L=..,O=..,OU=..,CN=..`。值里的逗号写作 `\,`。新集群的 peer 端口只接受带有该 CN 的证书。不填时，已有集群保持现状，新集群使用 `C=CN,ST=HangZhou,L=XS,O=k8s,OU=System,CN=etcd`。
   certificate-sans: 成员证书中额外的域名和地址，每行一个，例如负载均衡器的域名；`none` 表示没有。不填时，已有集群保持现状，新集群使用 `none`。
   certificate-key: 成员证书的密钥类型：`rsa-2048`、`rsa-3072`、`rsa-4096`、`ecdsa-p256` 或 `ecdsa-p384`。不填时，已有集群保持现状，新集群使用 `rsa-2048`。
   certificate-days: 成员证书的有效期（天），不会超过 CA 自身的到期时间。

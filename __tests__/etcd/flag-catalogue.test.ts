@@ -118,7 +118,7 @@ describe('a flag of the user', () => {
     'quota-backend-bytes=-1',
     'pre-vote=false',
     'feature-gates=InitialCorruptCheck=true,AllAlpha=true',
-    'peer-cert-allowed-cn=etcd',
+    'peer-cert-allowed-hostname=etcd',
     'client-crl-file=/x',
   ])('--%s is warned of', (flag) => expect(say('', flag)).toMatch(/^warned: /))
 

@@ -176,6 +176,8 @@ export interface DesiredEtcd {
   readonly inherited?: readonly (Inherited & { readonly member: string })[]
   /** The port of loopback at which this action reads metrics; absent: 2381. */
   readonly metricsPort?: number
+  /** The peer port admits only the members' common name, unless `etcd-args` says whom it admits. */
+  readonly membersOnly?: true
   readonly clusterState: ClusterState
   readonly localHttpListener: boolean
   /** Further URLs for metrics besides loopback. `{address}` stands for each member's own. */

@@ -140,6 +140,8 @@ export interface Observed {
   readonly silent?: readonly SilentMember[]
   /** Certificates that lack the role root; absent if none does, or authentication is off. */
   readonly refused?: readonly AccessRefused[]
+  /** etcd has users or roles. Read only for a deploy on members whose peer port is open to clients. */
+  readonly hasUsers?: true
   /** Facts for a minor upgrade; absent unless one that needs them is requested. */
   readonly upgrade?: UpgradeFacts
   /** Keys of the v2 API; absent if no member enables it or shows such keys, or if they do not matter. */

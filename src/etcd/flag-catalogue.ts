@@ -335,7 +335,14 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   name: { owner: 'hosts' },
   'next-cluster-version-compatible': { removed: { since: '3.5' } },
   'peer-auto-tls': { rules: [markRisky(refused(AUTO_TLS, isOnValue)), refused(AUTO_TLS)] },
-  'peer-cert-allowed-cn': { rules: [NAMES_ALLOWED] },
+  'peer-cert-allowed-cn': {
+    rules: [
+      refused(
+        'keeps etcd from starting together with --peer-cert-allowed-hostname: set only one of them',
+        (value, flagValue) => value !== '' && Boolean(flagValue('peer-cert-allowed-hostname')),
+      ),
+    ],
+  },
   'peer-cert-allowed-hostname': { rules: [NAMES_ALLOWED] },
   'peer-cert-file': { owner: 'ca-dir' },
   'peer-client-cert-auth': { rules: CERTIFICATE_AUTH },

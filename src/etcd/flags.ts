@@ -10,6 +10,7 @@ import { type Member, bareHost, isIpAddress } from '../cluster/member.js'
 import { tlsFilePaths, walFolder } from '../cluster/places.js'
 import { Failure } from '../failure.js'
 import { isGoFalse } from './flag-catalogue.js'
+import { ALLOWED_CN, ALLOWED_HOSTNAME, canBeAllowed, commonNameIn } from './peer-names.js'
 import { QUOTA_FLAG, quotaFor } from './quota.js'
 import { isDropped, translateFlag } from './upgrade-flags.js'
 
@@ -189,6 +190,7 @@ export const memberFlags = (
   const paths = tlsFilePaths(layout)
   const inherited = inheritedBy(desired, member)
   const args = new Map([...(inherited?.flags ?? []), ...etcd.args].map(({ name, value }) => [name, value]))
+  limitPeerPort(desired, args)
   const kept = new Map(keptFlags(desired, member.name).map(({ name, value }) => [name, value]))
   const token = kept.get(TOKEN) ?? etcd.clusterToken
   // Our values would change a cluster that has run with etcd's own, for example by compacting its history.
@@ -227,6 +229,18 @@ export const memberFlags = (
     ...[...args].filter(([name]) => !tuned.has(name)).map(([name, value]) => ({ name, value })),
   ]
   return flags.map(({ name, value }) => ({ name, value: options.kept?.get(name) ?? value }))
+}
+
+/**
+ * Adds the flag that admits only members at the peer port to `args`, if the cluster has that and `args` does
+ * not say whom it admits. Removes that flag if it is empty: etcd would admit only nameless certificates.
+ */
+const limitPeerPort = ({ etcd, layout, certificates }: Desired, args: Map<string, string>): void => {
+  if (args.get(ALLOWED_CN) === '') args.delete(ALLOWED_CN)
+  else if (etcd.membersOnly && !layout.adopted && !args.has(ALLOWED_CN) && !args.get(ALLOWED_HOSTNAME)) {
+    const name = commonNameIn(certificates.subject)
+    if (canBeAllowed(name)) args.set(ALLOWED_CN, name)
+  }
 }
 
 /** Returns a member's `--listen-client-urls`. Throws Failure if the local HTTP listener would clash. */

@@ -249,6 +249,17 @@ export const parseActivePeers = (metrics: string): readonly string[] | undefined
       )
     : undefined
 
+const AUTH_REVISION = /^etcd_debugging_auth_revision ([\d.e+]{1,30})\n/m
+
+/**
+ * Checks whether a member reports that users or roles were ever set up: each change of them raises a revision
+ * that begins at 1 (etcd server/auth/store.go). False without metrics. Never rejects.
+ */
+export const reportsUsers = async (site: MetricsRoute, timeoutMs: number): Promise<boolean> => {
+  const reply = await askLoopback(site)({ path: '/metrics', timeoutMs, enough: AUTH_REVISION })
+  return reply.kind === 'answered' && Number(AUTH_REVISION.exec(reply.body)?.[1]) > 1
+}
+
 const QUOTA = /^etcd_server_quota_backend_bytes ([\d.e+]{1,30})\n/m
 
 /** Reads the quota that a member reports, in bytes. Returns undefined without metrics. Never rejects. */

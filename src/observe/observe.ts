@@ -9,8 +9,9 @@ import { checkV2Store, parseV2Check, showsDamagedData } from '../etcd/data.js'
 import { statusAsStranger } from '../etcd/etcdctl.js'
 import { metricsPorts } from '../etcd/flags.js'
 import { exitReasonInJournal, whyKeyPairRejected } from '../etcd/last-words.js'
+import { ALLOWED_CN } from '../etcd/peer-names.js'
 import { parseAuthenticationStatus } from '../etcd/replies.js'
-import { atCurrentAddress } from '../etcd/settings.js'
+import { atCurrentAddress, runningSettings } from '../etcd/settings.js'
 import { describeV2Keys, hasV2Content } from '../etcd/v2-keys.js'
 import { walIdentity } from '../etcd/wal.js'
 import { errorSentence, withoutStop } from '../failure.js'
@@ -38,6 +39,7 @@ import {
   waitForPeerLinks,
   withoutDeadPeers,
 } from './links.js'
+import { reportsUsers } from './loopback.js'
 import { observeOfflineData } from './offline-data.js'
 import { memberRowsOn, observeRejected, observeRaftMembers } from './raft-members.js'
 import { type HostWithRaftSnapshot, observeV2Keys } from './v2-keys.js'
@@ -225,6 +227,7 @@ const completeLook = async (
 ): Promise<Observed> => {
   const comparing = observeData(serving)
   const listing = observeV2Keys(desired, hosts, reported)
+  const hasUsers = observeUsersBehindOpenPeerPort(desired, hosts)
   const [{ data }, answering, refused, upgrade, links, handshake, exitReasons, counted, raftMembers] =
     await Promise.all([
       comparing,
@@ -272,10 +275,31 @@ const completeLook = async (
     cluster,
     ...(silent.length > 0 ? { silent } : {}),
     ...(refused.length > 0 ? { refused } : {}),
+    ...((await hasUsers) && { hasUsers: true as const }),
     ...(upgrade === undefined ? {} : { upgrade }),
     ...(offlineData === undefined ? {} : { offlineData }),
     ...(v2Keys && { v2Keys }),
   }
+}
+
+/** A live member returns its metrics in milliseconds, and only a warning depends on them. */
+const USERS_MS = 1000
+
+/**
+ * Checks for a deploy whether a cluster has users, if its peer port has TLS and admits every name. Asks the
+ * metrics of one member, beside the other questions of a look.
+ */
+const observeUsersBehindOpenPeerPort = async (
+  { operation }: Desired,
+  hosts: readonly SeenHost[],
+): Promise<boolean> => {
+  const open = hosts.find(
+    (seen) =>
+      isActive(seen) &&
+      seen.host.files.peerCertificate &&
+      runningSettings(seen.host)?.value(ALLOWED_CN) === '',
+  )
+  return operation === 'deploy' && open !== undefined && reportsUsers(open.site, USERS_MS)
 }
 
 /**

@@ -2,11 +2,25 @@ import type { Desired, Target } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
 import type { Operation } from '../cluster/operations.js'
 import { planContainers, refusalOfIncompleteAdopted } from './adopted/not-ours.js'
-import { blocked, refusalOfDivergence, refusalOfClusterState, refusalOfOtherCluster } from './blocked.js'
+import {
+  blocked,
+  blockedIfAny,
+  refusalOfDivergence,
+  refusalOfClusterState,
+  refusalOfOtherCluster,
+} from './blocked.js'
 import { planBootstrap } from './bootstrap/bootstrap.js'
 import { evidenceOf } from './bootstrap/evidence.js'
 import { judgeSituation } from './bootstrap/situation.js'
 import { planChange, planRejectedCertificatesFirst } from './change/change.js'
+import {
+  clientNameFindings,
+  explainNameStep,
+  nameListFindings,
+  NAMES_REFUSED,
+  nextNameStep,
+  peerNameFindings,
+} from './change/common-name.js'
 import { snapshotsMustWait } from './change/raft-snapshots.js'
 import { refusalOfLockedOut } from './checks/authentication.js'
 import { planBackup } from './data/backup.js'
@@ -88,11 +102,31 @@ interface Question extends Options {
  * refuse its login is refused.
  */
 export const planNextStep = (asked: Desired, observed: Observed, options: Options): PlanFor => {
-  const step = firstDecisionThatApplies(asked, observed, options)
+  const step = planWithAdmittedNames(asked, observed, options)
   const { plan, target } = step
   if (plan.kind === 'ready' && !target.isFinal) return step
   const refusal = refusalOfLockedOut(observed, plan.kind === 'ready' && certifiedIn(plan.stages).length > 0)
   return refusal ? finalStep(refusal, target) : step
+}
+
+/**
+ * Plans the next step so that all members admit each other at their peer ports throughout, or refuses. While
+ * their common name changes, that step follows other inputs than `asked`, whatever else it does.
+ */
+const planWithAdmittedNames = (asked: Desired, observed: Observed, options: Options): PlanFor => {
+  const stop = nextNameStep(asked, observed)
+  const step = firstDecisionThatApplies(stop?.desired ?? asked, observed, options)
+  if (asked.operation !== 'deploy' || step.plan.kind === 'blocked') return step
+  const hasWork = step.plan.stages.length > 0
+  const findings = [...peerNameFindings(asked, observed), ...clientNameFindings(asked, observed)]
+  const refusal = blockedIfAny(
+    NAMES_REFUSED,
+    findings.length === 0 && hasWork ? nameListFindings(asked, step.target) : findings,
+  )
+  if (refusal) return finalStep(refusal, asked)
+  if (stop === undefined) return step
+  const explained = { ...step, plan: explainNameStep(step.plan, stop, asked) }
+  return hasWork ? asInterim(explained) : explained
 }
 
 /** Tries the numbered decisions in order, and returns the plan and target of the first that applies. */

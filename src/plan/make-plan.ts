@@ -2,8 +2,9 @@
  * Plans a whole run: plan a step (decisions.ts), forecast the world after it (steps/forecast.ts), and plan
  * again until nothing is left. A forecast never stands in the way of a repair.
  */
-import { type Desired, stayingAndLeavingMembers, type Target } from '../cluster/desired.js'
+import { type Desired, lastFlag, stayingAndLeavingMembers, type Target } from '../cluster/desired.js'
 import { clusterNamed, type ClusterObserved, type Observed } from '../cluster/observed.js'
+import { ALLOWED_CN } from '../etcd/peer-names.js'
 import { describeFinding } from './blocked.js'
 import { withoutOurDowngrade } from './change/raft-snapshots.js'
 import { describeWaypoint } from './change/upgrade.js'
@@ -95,7 +96,9 @@ const planToTheEnd = (asked: Desired, steps: Steps, options: PlanOptions): Plan 
   if (next.plan.stages.length === 0) return joinSteps(steps)
   const work = workFingerprint(next.plan.stages)
   const isRepeated = (step: PlannedStep): boolean =>
-    workFingerprint(step.plan.stages) === work && isSameWaypoint(step.target, next.target)
+    workFingerprint(step.plan.stages) === work &&
+    isSameWaypoint(step.target, next.target) &&
+    lastFlag(step.target.etcd.args, ALLOWED_CN) === lastFlag(next.target.etcd.args, ALLOWED_CN)
   if (steps.some(isRepeated)) return endOpen('only the hosts can show whether these changes are enough')
   return planToTheEnd(
     asked,

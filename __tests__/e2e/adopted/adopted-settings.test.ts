@@ -168,8 +168,9 @@ test(
   { tags: ['long'], timeout: TIMEOUT_MS },
   async () => {
     const cluster = await adopt(lab, 'kubeasz')
+    const ONLY_RSA = '--tls-max-version=TLS1.2\n--cipher-suites=TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256'
     await cluster.succeed('deploy', {
-      'etcd-args': '--peer-cert-allowed-cn=etcd',
+      'etcd-args': ONLY_RSA,
       'local-http-listener': 'false',
       'metrics-urls': 'http://{address}:2391',
     })
@@ -179,7 +180,7 @@ test(
     const before = await state()
     const refusal = await cluster.refusal('deploy', {
       'ca-key': cluster.ca.key,
-      'certificate-subject': 'CN=other',
+      'certificate-key': 'ecdsa-p256',
     })
     expect(refusal.failure).toContain('certificate is rejected')
     expect(reportOf(refusal).roll).toMatchObject({ rolled: [], reverted: reportOf(refusal).failed?.where })

@@ -59,6 +59,7 @@ const OURS = [
   'AssertPathExists=/var/lib/etcd/member/wal',
   '--client-cert-auth=true',
   '--peer-client-cert-auth=true',
+  '--peer-cert-allowed-cn=etcd',
   '--listen-metrics-urls=http://127.0.0.1:2381',
   'TimeoutStartSec=infinity',
   'UnsetEnvironment=HTTP_PROXY HTTPS_PROXY ALL_PROXY http_proxy https_proxy all_proxy',

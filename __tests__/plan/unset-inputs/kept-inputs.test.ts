@@ -88,7 +88,11 @@ describe('inputs that are left out', () => {
     expectKept(await deployed({ [input]: before }), { [input]: word }, {})
   })
 
-  it('give a new cluster the defaults', () => expect(fillUnsetInputs(asked(), w.freshWorld)).toEqual(asked()))
+  it('give a new cluster the defaults', () =>
+    expect(fillUnsetInputs(asked(), w.freshWorld)).toEqual({
+      ...asked(),
+      etcd: { ...asked().etcd, membersOnly: true },
+    }))
 
   it('do not take a copied certificate or disk for a shared certificate', async () => {
     const hosts = await deployed({})

@@ -11,11 +11,12 @@ import { isTrustedBy } from '../../pki/trust.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { when } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
+import { isNameTurnedAway } from './common-name.js'
 
 /**
- * Checks whether the member's peer key or certificate is missing, broken, out of date on all clocks or
- * trusted by no member, or its server certificate has expired. etcd reads the files at each handshake
- * (client/pkg/transport/listener.go), so replacing them then does no harm. False in doubt.
+ * Checks whether the member's peer key or certificate is missing, broken, out of date on all clocks, or
+ * trusted or admitted by no member, or its server certificate has expired. etcd reads the files at each
+ * handshake (client/pkg/transport/listener.go), so replacing them then does no harm. False in doubt.
  */
 export const isCutOff = (host: HostObserved, hosts: readonly HostObserved[], now: Date): boolean => {
   const { handshake, pairRefused } = host
@@ -23,7 +24,7 @@ export const isCutOff = (host: HostObserved, hosts: readonly HostObserved[], now
   if (certificate === undefined || key === undefined) return true
   if (handshake?.kind === 'broken' || pairRefused !== undefined) return true
   const leaf = readCertificate(certificate.text)
-  if (leaf === undefined) return true
+  if (leaf === undefined || isNameTurnedAway(host, hosts)) return true
   const clocks = [now, ...hosts.map((other) => hostTime(other, now))]
   // A separate certificate for clients takes the member out of service too.
   const served = readCertificate(host.files.serverCertificate?.text ?? '') ?? leaf

@@ -14,6 +14,7 @@ import { count } from '../../text.js'
 import { fileTimestamp } from '../../time/format.js'
 import { blocked, blockedIfAny } from '../blocked.js'
 import { hostOf } from '../bootstrap/evidence.js'
+import { nameListFindings, peerNameFindings } from '../change/common-name.js'
 import { directoryDifferences } from '../differences/differences.js'
 import { when, withSubject } from '../findings.js'
 import {
@@ -54,6 +55,7 @@ import {
   restoreRecordOn,
   type RestoreSituation,
 } from './old-cluster.js'
+import { withNamesAdmitted } from './peer-names.js'
 
 /** Returns a blocked plan of a restore with these findings; undefined if there are none. */
 export const refusalOfRestore = (findings: readonly Finding[]): BlockedPlan | undefined =>
@@ -74,7 +76,10 @@ export const withRestoreTarget = <S extends RestoreSituation>(
 
 /** Returns, for each member of the restored cluster, the unit that it starts with and what its host lacks. */
 export const planRestoredHosts = (situation: RestoreSituation, now: Date): readonly RestoredHost[] =>
-  situation.desired.members.map((member) => planRestoredHost(situation, member, now))
+  withNamesAdmitted(
+    situation.desired,
+    situation.desired.members.map((member) => planRestoredHost(situation, member, now)),
+  )
 
 /**
  * Reports the obstacles to a restore that are known before the snapshot is sent anywhere. The first argument
@@ -94,6 +99,9 @@ export const preflightFindings = (
       observed.hosts.some(({ adopted }) => adopted),
     ),
     ...unknownFlagFindings(desired, desired.release.version),
+    ...(desired.layouts
+      ? []
+      : [...peerNameFindings(desired, observed), ...nameListFindings(desired, desired)]),
     ...(risks.kind === 'blocked' && !begunRestore(situation) ? risks.findings : []),
     ...(begunRestore(situation) ? [] : v2RestoreFindings(desired, observed)),
     ...restoreHostFindings(situation, snapshot, now),

@@ -2,6 +2,8 @@ import type { Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { FileFact, PlacedFile } from '../../cluster/observed-host.js'
 import { tlsFilePaths } from '../../cluster/places.js'
+import { readCertificate } from '../../pki/certificate.js'
+import { formatName, sameName } from '../../pki/der.js'
 import { memberCertificateRequest } from '../../pki/issue.js'
 import { when } from '../findings.js'
 
@@ -10,10 +12,12 @@ import { when } from '../findings.js'
  * is the certificate of its issuer, which stands in for it in questions of trust.
  */
 interface ForeseenCertificate extends PlacedFile {
-  /** Its names and addresses. Nothing else about a certificate can differ between the steps of one run. */
+  /** Its names and addresses. Only these and the subject can differ between the steps of one run. */
   readonly names: string
+  readonly subject: Subject
 }
 
+type Subject = Desired['certificates']['subject']
 type Request = Pick<Desired, 'members' | 'certificates'>
 
 /**
@@ -30,11 +34,16 @@ export const foreseenCertificate = (
   owner: 'root',
   text: target.certificates.issuerPem ?? trustedPem,
   names: requestedNames(target, member),
+  subject: target.certificates.subject,
 })
 
+/** Returns the subject of a real or foreseen certificate; undefined if it is missing or cannot be read. */
+export const subjectOfCertificate = (file: FileFact | ForeseenCertificate | undefined): Subject | undefined =>
+  file && ('names' in file ? file.subject : readCertificate(file.text)?.subject)
+
 /**
- * Returns why a certificate that an earlier step will issue must be replaced again: a clause if its names
- * differ from the requested ones, else none. Returns undefined for a real certificate.
+ * Returns why a certificate that an earlier step will issue must be replaced again: a clause each if its
+ * names or its subject are not the requested ones. Returns undefined for a real certificate.
  */
 export const whyReplaceForeseenCertificate = (
   file: FileFact | ForeseenCertificate,
@@ -43,7 +52,14 @@ export const whyReplaceForeseenCertificate = (
 ): readonly string[] | undefined => {
   if (!('names' in file)) return undefined
   const names = requestedNames(request, member)
-  return when(file.names !== names, `will be for ${file.names}, expected ${names}`)
+  const { subject } = request.certificates
+  return [
+    ...when(file.names !== names, `will be for ${file.names}, expected ${names}`),
+    ...when(
+      !sameName(file.subject, subject),
+      `will have the subject ${formatName(file.subject)}, expected ${formatName(subject)}`,
+    ),
+  ]
 }
 
 /**

@@ -20,6 +20,7 @@ import { saysShared } from '../../pki/issue.js'
 import { isTrustedBy, otherCasInAll } from '../../pki/trust.js'
 import { USUAL_PEER_PORT } from '../locate/places.js'
 import { freePlaces } from '../other-etcds/neighbours.js'
+import { keptMembersOnly } from './members-only.js'
 import { mostCommon, type Present, presentMembers, describeOurUnit, type PresentUnit } from './present.js'
 
 /**
@@ -40,14 +41,16 @@ export const fillUnsetInputs = (asked: Desired, observed: Observed): Desired => 
   const located = withKeptPortsAndNames(withLeavingAsListed(asked, observed, present), observed, present)
   const isTakenOver = present.some(({ isOurs }) => !isOurs)
   const free = freePlaces(located, observed.hosts, isTakenOver && located.etcd.peerPort !== USUAL_PEER_PORT)
+  const certificates = keptCertificates(asked, observed, present)
   return {
     ...located,
     layout: keptLayout(asked, present, free),
     etcd: {
       ...keptSettings(located, present, free.metricsPort),
       ...keptInheritance(located, observed, present),
+      ...keptMembersOnly(certificates, observed.hosts, present),
     },
-    certificates: keptCertificates(asked, observed, present),
+    certificates,
   }
 }
 

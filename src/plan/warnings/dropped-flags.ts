@@ -9,6 +9,7 @@ import { matchingRules } from '../../etcd/flag-catalogue.js'
 import { memberFlags } from '../../etcd/flags.js'
 import { redactValue } from '../../etcd/hidden.js'
 import { judgeFlag } from '../../etcd/judge-flag.js'
+import { ALLOWED_CN } from '../../etcd/peer-names.js'
 import { runningSettings } from '../../etcd/settings.js'
 import { SNAPSHOT_COUNT } from '../../etcd/upgrade-flags.js'
 import { settingsAfterRun } from '../adopted/differences.js'
@@ -46,6 +47,8 @@ export const flagsDroppedFrom = (
     const isUnnoticed =
       after !== value &&
       !desired.etcd.args.some((other) => other.name === name) &&
+      // In our unit it follows the members' name, and goes only if `etcd-args` says whom to admit instead.
+      (isTheirs || name !== ALLOWED_CN) &&
       !(name === SNAPSHOT_COUNT.name && value === SNAPSHOT_COUNT.value) &&
       !matchingRules(flag).some(({ risk }) => risk === true) &&
       judgeFlag(desired.release.version, flag)?.verdict !== 'refused'

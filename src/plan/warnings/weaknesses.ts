@@ -19,6 +19,7 @@ import { nextStartOf } from '../checks/environment.js'
 import { when } from '../findings.js'
 import type { ReadyPlan } from '../plan.js'
 import { servedVersion } from '../unset-inputs/release-and-token.js'
+import { openPeerPortWarnings } from './open-peer-port.js'
 
 /**
  * Returns warnings on settings that weaken a member: listeners without TLS, metrics that anyone can read, and
@@ -103,10 +104,11 @@ const weaknessesOfMember = (desired: Desired, observed: Observed, member: Member
 /** Adds to the plan of a deploy the weaknesses that the members will have after it. */
 export const withWeaknesses = (plan: ReadyPlan, desired: Desired, observed: Observed): ReadyPlan => {
   if (desired.operation !== 'deploy') return plan
-  const warnings = desired.members.flatMap((member) =>
+  const ofMembers = desired.members.flatMap((member) =>
     weaknessesOfMember(desiredFor(desired, member), observed, member).map(
       (text) => `${member.name}: ${text}`,
     ),
   )
+  const warnings = [...ofMembers, ...openPeerPortWarnings(desired, observed)]
   return warnings.length === 0 ? plan : { ...plan, warnings: [...(plan.warnings ?? []), ...warnings] }
 }

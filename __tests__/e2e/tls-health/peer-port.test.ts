@@ -1,0 +1,88 @@
+import { get } from 'node:https'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { run } from '../../../lab/runner.js'
+import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { kindsOf, reportOf } from '../support/findings.js'
+import { VERSION } from '../support/lab.js'
+import { olderAction } from '../support/older-action.js'
+import { etcdctl } from '../support/roll-faults.js'
+import { passed, shownLog } from '../support/shape.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
+import { readBack, startWriter } from '../support/writers.js'
+
+describe('the peer port', () => {
+  let cluster: AtWork
+
+  shareUntilFailure(async () => {
+    cluster = await clusterAtWork(3, VERSION, { 'certificate-key': 'ecdsa-p256' })
+    return () => cluster.leave()
+  })
+
+  /** Returns for each member whether it serves the client of the tests at its peer port. */
+  const servesClient = (): Promise<readonly boolean[]> =>
+    Promise.all(
+      cluster.addresses.map(
+        (host) =>
+          new Promise<boolean>((resolve, reject) => {
+            get({ host, port: 2380, path: '/members', agent: false, ...cluster.client }, (response) =>
+              resolve(response.resume().statusCode === 200),
+            ).on('error', (error) => (/bad certificate/.test(error.message) ? resolve(false) : reject(error)))
+          }),
+      ),
+    )
+  const admitted = () => cluster.onAll("pgrep -ax etcd | grep -o 'allowed-cn=[^ ]*' || true")
+  const thrice = <T>(value: T): readonly T[] => [value, value, value]
+
+  test("of a new cluster turns a client's certificate away, and no client gets the members' name", async () => {
+    expect(await readBack(cluster.addresses[0]!, cluster.client, 'none/')).toEqual(new Map())
+    expect(await servesClient()).toEqual(thrice(false))
+    for (const operation of ['plan', 'health']) {
+      const result = await cluster.go(VERSION, { operation, 'client-certificates': 'etcd=/run/never' })
+      expect(kindsOf(result), shownLog(result)).toEqual(['client-named-like-members'])
+    }
+  })
+
+  test('follows a new common name in one approved run, and no write fails', async () => {
+    const { addresses, client: tls } = cluster
+    const inputs = { 'certificate-subject': 'O=ours,CN=our members' }
+    const plan = await cluster.go(VERSION, { ...inputs, operation: 'plan' })
+    const writer = startWriter({ prefix: 'name/', addresses, tls, everyMs: 50, patienceMs: 5000 })
+    const result = await cluster.go(VERSION, { ...inputs, 'expect-plan': plan.outputs['plan-digest']! })
+    const { acknowledged, failed } = await writer.stop()
+    passed(result)
+    expect(failed).toEqual([])
+    expect((await readBack(addresses[0]!, tls, 'name/')).size).toBe(acknowledged.length)
+    expect(await admitted()).toEqual(thrice('allowed-cn=our'))
+    expect(await servesClient()).toEqual(thrice(false))
+    expect((await cluster.go(VERSION, { operation: 'plan' })).outputs['plan-kind']).toBe('none')
+  })
+
+  test('follows the name that a restore gives', { tags: ['long'] }, async () => {
+    const backup = await cluster.go(VERSION, { operation: 'backup' })
+    const restore = { operation: 'restore', 'restore-from': 'latest', confirm: backup.outputs['cluster-id']! }
+    passed(await cluster.go(VERSION, { ...restore, 'certificate-subject': 'CN=etcd' }))
+    expect(await admitted()).toEqual(thrice('allowed-cn=etcd'))
+  })
+
+  test(
+    'is opened by an earlier release, stays so, and is closed as the warning says',
+    { tags: ['long'] },
+    async () => {
+      const older = await olderAction('ddedb33a')
+      onTestFinished(older.remove)
+      const named = { 'certificate-subject': 'CN=etcd' }
+      passed(await cluster.go(VERSION, named))
+      const opened = await run(await cluster.inputs(VERSION), { ...cluster.options, ...older.options })
+      expect(opened.exitCode, shownLog(opened)).toBe(0)
+      expect(await servesClient()).toEqual(thrice(true))
+      const plan = async () => reportOf(await cluster.go(VERSION, { operation: 'plan' })).plan
+      expect(await plan()).toMatchObject({ stages: [] })
+      expect(JSON.stringify(await plan())).not.toContain('allowed-cn')
+      await cluster.lab.on(1, `${etcdctl(cluster.lab, 1)} user add app --no-password`)
+      const [flag = ''] = /--peer-cert-allowed-cn=\w+/.exec(JSON.stringify(await plan())) ?? []
+      passed(await cluster.go(VERSION, { 'etcd-args': flag }))
+      expect(await servesClient()).toEqual(thrice(false))
+      expect(await plan()).toMatchObject({ stages: [] })
+    },
+  )
+})

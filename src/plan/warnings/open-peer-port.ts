@@ -1,0 +1,51 @@
+/**
+ * Warns of a peer port at which a client's certificate passes for a member's. That matters only with etcd's
+ * users and roles: without them, such a certificate may do everything at the client port too.
+ */
+import { type Desired, desiredFor, lastFlag } from '../../cluster/desired.js'
+import type { Observed } from '../../cluster/observed.js'
+import { memberFlags } from '../../etcd/flags.js'
+import { ALLOWED_CN, ALLOWED_HOSTNAME, canBeAllowed, commonNameIn } from '../../etcd/peer-names.js'
+import { serviceSettings } from '../../etcd/settings.js'
+import { fitsOwnLayout } from '../adopted/start.js'
+import { peerNameOn } from '../change/common-name.js'
+import { when } from '../findings.js'
+
+const LIMITS = [ALLOWED_CN, ALLOWED_HOSTNAME]
+
+/**
+ * Returns the warning for a cluster with users whose peer port stays open to clients. There is none if
+ * `etcd-args` has decided that, or cannot change it.
+ */
+export const openPeerPortWarnings = (desired: Desired, observed: Observed): readonly string[] => {
+  const hasUsers = observed.hasUsers === true || desired.etcdUser !== undefined
+  if (!hasUsers || desired.etcd.args.some(({ name }) => LIMITS.includes(name))) return []
+  const name = nameToAllow(desired, observed)
+  // `etcd-args` takes no blanks.
+  return when(
+    canBeAllowed(name) && !/\s/.test(name),
+    `a client's certificate passes for a member's at the peer port, where etcd's users and roles do not apply; add --${ALLOWED_CN}=${name} to etcd-args, which restarts the members one at a time`,
+  )
+}
+
+/** Returns the one common name that all members have; empty if there is none, or the flag would not help. */
+const nameToAllow = (desired: Desired, { hosts }: Observed): string => {
+  const members = hosts.filter(({ hasMemberData }) => hasMemberData)
+  if (hosts.some(({ runBy }) => runBy !== undefined)) return ''
+  if (!desired.layouts) {
+    const [first] = desired.members
+    const flags = memberFlags(desiredFor(desired, first!), first!)
+    const isLimited = (limit: string): boolean =>
+      lastFlag(flags, limit) !== undefined ||
+      members.some((host) => serviceSettings(host)?.get(limit).from === 'variable')
+    return LIMITS.some(isLimited) ? '' : commonNameIn(desired.certificates.subject)
+  }
+  // A config file has no key for the flag that every release reads, and a second pair may have another name.
+  const canBeLimited = members.every((host) => {
+    const settings = serviceSettings(host)
+    const isPlain = [...LIMITS, 'peer-client-cert-file'].every((flag) => settings?.value(flag) === '')
+    return isPlain && settings?.configFile === undefined && fitsOwnLayout(host)
+  })
+  const [name = '', ...others] = new Set(members.map(peerNameOn))
+  return canBeLimited && others.length === 0 ? name : ''
+}
