@@ -45,7 +45,7 @@ const NEXT_OPERATIONS = [...WISH_NAMES, 'health', 'backup', 'defrag', 'restore',
 const SEQUELS = ['same', 'same', 'same', 'same', 'back', 'other'] as const
 const MINORS = ['3.5', '3.6', '3.7']
 const FAULT_NAMES = Object.keys(FAULTS) as readonly FaultName[]
-const OTHER_FORMS = ['kubeasz', 'kubespray', 'etcdadm', 'debian'] as const
+const OTHER_FORMS = ['kubeasz', 'kubespray', 'etcdadm', 'debian', 'plain-http'] as const
 
 /** The names by which a campaign can be narrowed. */
 export const NAMES: readonly string[] = [

@@ -167,7 +167,13 @@ export class Cluster {
     const urls = this.addressesOf(host).flatMap((address) =>
       CLIENT_PORTS.map((port) => `https://${address}:${port}`),
     )
-    return urls.flatMap((url) => this.contexts.map((secureContext) => ({ url, secureContext })))
+    const withTls = urls.flatMap((url) => this.contexts.map((secureContext) => ({ url, secureContext })))
+    return [...withTls, ...this.plainWaysTo(host)]
+  }
+
+  /** Returns the way without TLS to the member on a host; none unless the cluster was made with one. */
+  plainWaysTo(host: number): readonly Way[] {
+    return this.wanted.beganPlain ? [{ url: `http://${this.address(host)}:${CLIENT_PORTS[0]}` }] : []
   }
 
   /** Does `work` with a new connection to the member on a host. */

@@ -8,10 +8,10 @@ import { decode, encode, type Fields, type Message } from './protobuf.js'
 
 const ANSWER_MS = 3000
 
-/** A port of a member, and the certificates to show and trust there. */
+/** A port of a member, and the certificates to show and trust there if it has TLS. */
 export interface Way {
   readonly url: string
-  readonly secureContext: SecureContext
+  readonly secureContext?: SecureContext
 }
 
 /** Sends one request, and hands each answer to `take` until the call ends. Throws unless it ends well. */
@@ -68,7 +68,8 @@ export interface Connection {
   ping(): Promise<unknown>
   /** Watches for at most `ms`. It always ends by throwing. */
   watch(create: Fields, ms: number, take: (answer: Message) => void): Promise<void>
-  certificate(): Promise<PeerCertificate>
+  /** Undefined over plain HTTP. */
+  certificate(): Promise<PeerCertificate | undefined>
   close(): void
 }
 
@@ -105,7 +106,10 @@ export const connectionTo = (ways: () => readonly Way[]): Connection => {
     ping: () => call('KV/Range', PING),
     watch: async (create, ms, take) =>
       stream(await open(), { method: 'Watch/Watch', request: { 1: create }, ms }, take),
-    certificate: async () => ((await open()).socket as TLSSocket).getPeerCertificate(),
+    certificate: async () => {
+      const { encrypted, socket } = await open()
+      return encrypted ? (socket as TLSSocket).getPeerCertificate() : undefined
+    },
     close,
   }
 }

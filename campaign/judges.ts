@@ -6,10 +6,10 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { type Acknowledged, type Call, type Clients, LEDGER, type Seen } from './clients.js'
 import type { Backup, Cluster } from './cluster.js'
-import { below, type Connection, headerOf } from './etcd.js'
+import { below, type Connection, connectionTo, headerOf } from './etcd.js'
 import { Harm, type Judge } from './harm.js'
 import { DEPENDENT, eventually } from './hosts.js'
-import { hasOwnLayout } from './wanted.js'
+import { hasOwnLayout, hasTls } from './wanted.js'
 
 /** The keys below this prefix are written once, and every member must always have them. */
 export const FIXED = 'fixed/'
@@ -165,7 +165,9 @@ const differencesOn = (cluster: Cluster, host: number): Promise<readonly string[
   cluster.at(host, async (member) => {
     const { members, inputs } = cluster.wanted
     const rows = (await member.ask('Cluster/MemberList', {}, SLOW_MS)).messages(2)
-    const certificate = new X509Certificate((await member.certificate()).raw)
+    const served = await member.certificate()
+    const certificate = served && new X509Certificate(served.raw)
+    const plain = connectionTo(() => cluster.plainWaysTo(host))
     const process = await cluster.lab.on(
       host,
       `ps -ww -o user:32=,args= -p $(systemctl show -P MainPID ${cluster.service})`,
@@ -176,31 +178,35 @@ const differencesOn = (cluster: Cluster, host: number): Promise<readonly string[
         .sort()
         .join(),
       version: (await member.ask('Maintenance/Status', {}, SLOW_MS)).text(2),
-      issuer: certificate.issuer,
+      issuer: certificate?.issuer,
+      plain: await plain.ping().then(Boolean, () => false),
     }
+    plain.close()
+    const scheme = hasTls(cluster.wanted) ? 'https' : 'http'
     const expected = {
       members: members
-        .map((one) => `https://${cluster.address(one)}:${inputs['peer-port'] ?? 2380}`)
+        .map((one) => `${scheme}://${cluster.address(one)}:${inputs['peer-port'] ?? 2380}`)
         .sort()
         .join(),
       version: inputs['version'],
-      issuer: new X509Certificate(inputs['ca-cert']!).subject,
+      issuer: scheme === 'https' ? new X509Certificate(inputs['ca-cert']!).subject : undefined,
+      plain: cluster.wanted.beganPlain === true && inputs['tls'] !== 'only',
     }
     const inProcess = hasOwnLayout(cluster.wanted)
       ? ['service-user', 'bin-dir', 'ca-dir', 'data-dir', 'wal-dir', 'client-port', 'etcd-args']
       : ['etcd-args']
     const lacks = (input: string, text = ''): boolean =>
       inputs[input] !== undefined && inputs[input] !== 'none' && !text.includes(inputs[input])
-    const name = /^CN=(.*)$/m.exec(certificate.subject)?.[1]
+    const name = /^CN=(.*)$/m.exec(certificate?.subject ?? '')?.[1]
     const admitted = /--peer-cert-allowed-cn=(\S*)/.exec(process)?.[1] ?? name
     return [
       ...(admitted === name ? [] : [`admits ${admitted} at the peer port instead of ${name}`]),
       ...(inputs['certificate-subject']?.endsWith(`CN=${name}`) === false ? ['certificate-subject'] : []),
-      ...(['members', 'version', 'issuer'] as const).flatMap((fact) =>
+      ...(['members', 'version', 'issuer', 'plain'] as const).flatMap((fact) =>
         seen[fact] === expected[fact] ? [] : `${fact} ${seen[fact]} instead of ${expected[fact]}`,
       ),
       ...inProcess.filter((input) => lacks(input, process)),
-      ...(lacks('certificate-sans', certificate.subjectAltName) ? ['certificate-sans'] : []),
+      ...(lacks('certificate-sans', certificate?.subjectAltName) ? ['certificate-sans'] : []),
     ].map((difference) => `host ${host}: ${difference}`)
   })
 

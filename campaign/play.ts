@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import { mkdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { LAYOUT_VERSION, layOut } from '../lab/layouts/lay-out.js'
+import { FORMS, LAYOUT_VERSION, layOut } from '../lab/layouts/lay-out.js'
 import type { Chain } from './chains.js'
 import { Cluster, type Ground } from './cluster.js'
 import { headerOf } from './etcd.js'
@@ -104,7 +104,12 @@ export const playChain = async (
   const releases = releasesOf(ground.lab).filter((release) => release.startsWith(`${chain.minor}.`))
   const version = releases.length > 0 ? randomOf(chain.name).pick('release', releases) : LAYOUT_VERSION
   const inputs = { ...ALWAYS, version, ...(chain.form === 'own' && { ...OWN_SETTINGS, layout: 'own' }) }
-  const cluster = new Cluster(ground, folder, { members: HOSTS.slice(0, chain.members), leaving: [], inputs })
+  const cluster = new Cluster(ground, folder, {
+    members: HOSTS.slice(0, chain.members),
+    leaving: [],
+    ...(chain.form !== 'own' && FORMS[chain.form].tls === 'none' && { beganPlain: true }),
+    inputs,
+  })
   const steps: Played[] = []
   const timed = async (operation: Played['operation'], play: (played: Played) => Promise<void>) => {
     const played: Played = { operation, runs: 0, seconds: 0 }

@@ -13,6 +13,8 @@ export interface Wanted {
   readonly leaving: readonly number[]
   /** The hosts that are listed with their second address. */
   readonly moved?: readonly number[]
+  /** Set if the cluster was made with plain HTTP. */
+  readonly beganPlain?: true
   /** All other inputs of its deploy, but for the login and the mirror. */
   readonly inputs: Texts
 }
@@ -39,6 +41,9 @@ export const OWN_SETTINGS: Texts = {
 
 /** Checks whether the members have the action's own layout, or are to get it. */
 export const hasOwnLayout = ({ inputs }: Wanted): boolean => inputs['layout'] === 'own'
+
+/** Checks whether the members have TLS, or are to get it. */
+export const hasTls = ({ beganPlain, inputs }: Wanted): boolean => !beganPlain || 'tls' in inputs
 
 export const withInputs = (wanted: Wanted, more: Texts): Wanted => ({
   ...wanted,

@@ -1,6 +1,14 @@
 /** The edits of a workflow that a deploy carries out on a running cluster. */
 import type { Random } from './random.js'
-import { hasOwnLayout, OWN_SETTINGS, spareHosts, type Wanted, withInputs, withMembers } from './wanted.js'
+import {
+  hasOwnLayout,
+  hasTls,
+  OWN_SETTINGS,
+  spareHosts,
+  type Wanted,
+  withInputs,
+  withMembers,
+} from './wanted.js'
 
 export interface Wish {
   /** The inputs that it may change. */
@@ -52,7 +60,7 @@ export const WISHES = {
       'certificate-sans': ['one.example.com', 'two.example.com'],
       'certificate-key': ['rsa-2048', 'ecdsa-p384'],
     },
-    () => true,
+    hasTls,
   ),
   identity: oneOf({ 'certificate-mode': ['shared'], 'certificate-subject': ['O=second,CN=etcd'] }),
   'common-name': oneOf({ 'certificate-subject': ['O=first,CN=member'] }),
@@ -96,6 +104,13 @@ export const WISHES = {
     fits: (wanted, releases) => nextMinor(wanted, releases) !== undefined,
     edit: (wanted, _, releases) => withInputs(wanted, { version: nextMinor(wanted, releases)! }),
   },
+  tls: {
+    inputs: ['tls'],
+    isFinal: true,
+    fits: ({ beganPlain, inputs }) => beganPlain === true && inputs['tls'] !== 'only',
+    edit: (wanted, random) =>
+      withInputs(wanted, { tls: hasTls(wanted) ? 'only' : random.pick('tls', ['both', 'both', 'only']) }),
+  },
   'own-layout': {
     inputs: ['layout'],
     fits: (wanted) => !hasOwnLayout(wanted),
@@ -104,6 +119,7 @@ export const WISHES = {
     edit: (wanted) =>
       withInputs(wanted, {
         layout: 'own',
+        ...(wanted.beganPlain && { tls: 'only' }),
         'service-name': 'etcd',
         'client-port': '2379',
         'peer-port': '2380',

@@ -113,6 +113,8 @@ inputs:
   # 主机上的目录与服务
   layout: >-
     `own`：让其他工具部署的集群改用本 action 的 unit 文件、程序、证书、用户和沙箱，一次一个成员。成员的配置、URL 和数据保持不变。不填时保持原有布局。
+  tls: >-
+    把使用明文 HTTP 的集群改为 TLS，一次一个成员。`both`：成员之间使用 TLS，客户端两种方式都可以用。`only`：不再提供明文 HTTP。不填时保持现状。集群不会退回明文 HTTP。
   bin-dir: >-
     `etcd`、`etcdctl` 和 `etcdutl` 所在目录。不填时，已有集群保持现状，新集群使用 `/opt/kube/bin`。
   ca-dir: >-

@@ -185,6 +185,10 @@ inputs:
     description: >-
       `own` gives the members of another tool's cluster this action's unit, programs, certificates, user and sandbox,
       one member at a time. They keep their settings, URLs and data. If omitted, they keep their layout.
+  tls:
+    description: >-
+      Moves a cluster from plain HTTP to TLS, one member at a time. `both`: members use TLS with each other, and clients
+      may use either. `only`: plain HTTP ends. If omitted, a cluster stays as it is. None goes back to plain HTTP.
   bin-dir:
     description: >-
       Directory for `etcd`, `etcdctl` and `etcdutl`.

@@ -165,6 +165,11 @@ spec:
       description: "`own` gives the members of another tool's cluster this action's unit, programs, certificates, user and
         sandbox, one member at a time. They keep their settings, URLs and data. If omitted, they keep their layout."
       default: ""
+    tls:
+      description: "Moves a cluster from plain HTTP to TLS, one member at a time. `both`: members use TLS with each other, and
+        clients may use either. `only`: plain HTTP ends. If omitted, a cluster stays as it is. None goes back to plain
+        HTTP."
+      default: ""
     bin-dir:
       description: Directory for `etcd`, `etcdctl` and `etcdutl`. If omitted, a cluster keeps what it has, and a new one gets
         `/opt/kube/bin`.
@@ -408,6 +413,7 @@ spec:
     ETCD_DEPLOY_ARCHIVE: '$[[ inputs.archive ]]'
     ETCD_DEPLOY_ARCHIVE_SHA256: '$[[ inputs.archive-sha256 ]]'
     ETCD_DEPLOY_LAYOUT: '$[[ inputs.layout ]]'
+    ETCD_DEPLOY_TLS: '$[[ inputs.tls ]]'
     ETCD_DEPLOY_BIN_DIR: '$[[ inputs.bin-dir ]]'
     ETCD_DEPLOY_CA_DIR: '$[[ inputs.ca-dir ]]'
     ETCD_DEPLOY_DATA_DIR: '$[[ inputs.data-dir ]]'

@@ -65,6 +65,8 @@ const READS = [
   'prefetchingEtcdctl',
   'awaitInitialCheck',
   'addressesOfName',
+  'askWithoutTls',
+  'countLastingSources',
   'describePaths',
   'etcdctlAtRest',
   'etcdctlOn',

@@ -9,6 +9,7 @@ export const WORDS_OF_INPUTS: Readonly<Partial<Record<InputName, readonly string
   'certificate-mode': ['per-member', 'shared'],
   'certificate-key': ['rsa-2048', 'rsa-3072', 'rsa-4096', 'ecdsa-p256', 'ecdsa-p384'],
   layout: ['own'],
+  tls: ['both', 'only'],
   'cluster-state': ['auto', 'new', 'existing'],
   snapshot: ['auto', 'always', 'never'],
   'snapshot-verify': ['digest', 'restore'],

@@ -82,7 +82,8 @@ const runShards = (shards: readonly Shard[]): void => {
 const everything = (): void => {
   if (!defaultTier()) return
   runShards(SHARDS)
-  for (const kind of ['roll', 'members', 'restore']) check(`kill points: ${kind}`, 'script/kill-points', kind)
+  for (const kind of ['roll', 'members', 'restore', 'tls'])
+    check(`kill points: ${kind}`, 'script/kill-points', kind)
   check('simulation', 'script/simulate', '100000')
 }
 

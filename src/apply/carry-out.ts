@@ -26,6 +26,7 @@ import { relocate, settleLeftovers } from './stages/relocate.js'
 import * as restore from './stages/restore.js'
 import * as raft from './stages/save-snapshots.js'
 import { startStoppedMembers } from './stages/start.js'
+import { placeTlsFiles } from './stages/tls-files.js'
 
 /** Time limit for cleaning up after a cancel. A silent host must not use up the time for the report. */
 const CLEANUP_AFTER_CANCEL_MS = 1200
@@ -77,6 +78,7 @@ const EXECUTORS: { readonly [O in keyof Contexts]: Executors<StageKindOf<O>, Con
     bootstrap: bootstrap.startNewCluster,
     guard: bootstrap.requireWalOnceActive,
     'new-places': prepareNewLayout,
+    'tls-files': placeTlsFiles,
     correct: change.correctHosts,
     tools: change.installTools,
     certificates: change.renewCertificatesBeforeRoll,

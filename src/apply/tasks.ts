@@ -7,7 +7,7 @@ import { bringsMembersBack } from '../plan/plan.js'
 import { fullDatabases } from '../plan/warnings/risks.js'
 import { databaseQuota } from '../etcd/flags.js'
 import { linksMendedBy } from '../plan/change/links.js'
-import { findMovedMembers } from '../plan/members/new-address.js'
+import { findMovedMembers, peerUrlsAfterMove } from '../plan/members/new-address.js'
 import { stoppedMembersToMove } from '../plan/recovery/start-elsewhere.js'
 import { type Item, membersIn, type Renewal } from '../plan/stage.js'
 import type { RollTask } from '../engine/port.js'
@@ -22,11 +22,11 @@ export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
   // Without a quorum a member's listed address is uncertain, so the list is corrected in any case.
   const moved =
     cluster === undefined ? stoppedMembersToMove(desired, observed) : findMovedMembers(desired, observed)
-  const addressChange = ({ name, peerUrl: to }: Member): Pick<RollTask['members'][number], 'moves'> => {
-    const row = moved.find(({ member }) => member.name === name)?.row
-    return row === undefined || !rolling.includes(name)
-      ? {}
-      : { moves: { id: row.id, from: row.peerUrls[0] ?? to, to } }
+  const addressChange = ({ name }: Member): Pick<RollTask['members'][number], 'moves'> => {
+    const move = moved.find(({ member }) => member.name === name)
+    if (move === undefined || !rolling.includes(name)) return {}
+    const to = peerUrlsAfterMove(move)
+    return { moves: { id: move.row.id, from: move.row.peerUrls.join() || to, to } }
   }
   return {
     members: desired.members.map((member) => ({

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { adviceOnAuthenticationError, type MemberListed } from '../cluster/answers.js'
-import { hasPeerUrl, type Member } from '../cluster/member.js'
+import { hasPeerUrl, type Member, portOf } from '../cluster/member.js'
 import { dataDirOnHost } from '../cluster/places.js'
 import { findRaftMismatch } from '../cluster/raft-members.js'
 import { spaceForDefragment, inMebibytes } from '../cluster/sizes.js'
@@ -19,6 +19,7 @@ import {
 import { NO_WORDS, type LastWords } from '../etcd/last-words.js'
 import { toAnswer, parseMemberList } from '../etcd/replies.js'
 import { Failure } from '../failure.js'
+import { countLastingSources } from '../host/connections.js'
 import { etcdctlOn, runEtcdctl } from '../host/etcdctl.js'
 import { preloadDatabase } from '../host/read-ahead.js'
 import { armRevert, disarmRevert, revertNow } from '../host/revert.js'
@@ -130,9 +131,9 @@ export const memberListEditor = (through: MemberAccess) => ({
       rows.some((row) => row.id === id && !row.isLearner),
     )
   },
-  readdress: async (id: string, peerUrl: string): Promise<void> => {
-    await changeMemberList(through, memberUpdate(accessTo(through), id, peerUrl), (rows) =>
-      rows.some((row) => row.id === id && hasPeerUrl(row, peerUrl)),
+  readdress: async (id: string, peerUrls: string): Promise<void> => {
+    await changeMemberList(through, memberUpdate(accessTo(through), id, peerUrls), (rows) =>
+      rows.some((row) => row.id === id && peerUrls.split(',').every((url) => hasPeerUrl(row, url))),
     )
   },
   /** Makes every member write this member's entry to its database again. Nothing else changes. */
@@ -309,6 +310,7 @@ export const sshWorld = ({
     found: (name) => enableAndStart(siteOf(name)),
     promote: (_, id, by) => through(by).promote(id),
     readdress: (id, peerUrl, by) => through(by).readdress(id, peerUrl),
+    connectedPeers: (name) => countLastingSources(siteOf(name), portOf(memberOf(name).peerUrl)),
     remove: (id, by) => through(by).remove(id),
     oldMembers: async (name, version, listed) => {
       const seen = await askRaftMembers(siteOf(name), version)

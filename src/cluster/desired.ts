@@ -12,6 +12,12 @@ export type CertificateKey = 'rsa-2048' | 'rsa-3072' | 'rsa-4096' | 'ecdsa-p256'
  */
 export type CaStep = 'trust' | 'renew' | 'drop'
 
+/**
+ * A step from plain HTTP to TLS. `listen`: members get certificates, and serve clients both. `peers`: they
+ * use TLS with each other. `close`: they serve and advertise only TLS.
+ */
+export type TlsStep = 'listen' | 'peers' | 'close'
+
 export interface CaChange {
   readonly step: CaStep
   /** PEM of the CAs that are dropped. */
@@ -312,6 +318,10 @@ export interface Desired extends Asked {
   readonly moveData?: true
   /** Members that another tool has set up get our unit, paths, user and sandbox; absent: they keep theirs. */
   readonly ownLayout?: true
+  /** How far members that serve plain HTTP go toward TLS; absent: they stay as they are. */
+  readonly tls?: 'both' | 'only'
+  /** The step toward `tls` that the members take. Only a `Target` has it. */
+  readonly tlsStep?: TlsStep
   /** The inputs that are not set (see `isGiven`); absent: none. */
   readonly leftOut?: readonly KeptInput[]
   /** Client URLs for `health` straight from the runner; empty: health over SSH. */

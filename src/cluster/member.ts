@@ -36,6 +36,16 @@ export const urlHostname = (url: string): string =>
 export const hasPeerUrl = ({ peerUrls }: { readonly peerUrls: readonly string[] }, url: string): boolean =>
   peerUrls.some((peer) => canonicalUrl(peer) === canonicalUrl(url))
 
+export const isPlainUrl = (url: string): boolean => url.startsWith('http:')
+
+/** Returns an HTTP or HTTPS URL with this scheme. Any other, such as that of a Unix socket, is unchanged. */
+export const withScheme = (url: string, scheme: 'http' | 'https'): string =>
+  isPlainUrl(url) || url.startsWith('https:') ? scheme + url.slice(url.indexOf(':')) : url
+
+/** Checks whether a member has the address and port of this peer URL, with or without TLS. */
+export const hasPeerAddress = (row: { readonly peerUrls: readonly string[] }, url: string): boolean =>
+  hasPeerUrl(row, withScheme(url, 'http')) || hasPeerUrl(row, withScheme(url, 'https'))
+
 /** Normalises a URL, so that its spellings compare equal. Any other text is unchanged. */
 const canonicalUrl = (url: string): string => (URL.canParse(url) ? new URL(url).href : url)
 

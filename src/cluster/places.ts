@@ -26,6 +26,9 @@ export const unitPath = (layout: Pick<Layout, 'serviceName'>, unitDir = UNIT_DIR
 /** Returns the folder for the releases that we install for another tool's service. */
 export const adoptedBinDir = (serviceName: string): string => `/opt/etcd-deploy/${serviceName}`
 
+/** Returns the folder for the TLS files that we give another tool's service which has none. */
+export const addedTlsDir = (serviceName: string): string => `/etc/etcd-deploy/${serviceName}/tls`
+
 /** Returns the paths of the files with which we override another tool's unit. */
 export const overridePaths = (layout: Pick<Layout, 'serviceName'>, unitDir = UNIT_DIR) => ({
   // systemd applies drop-ins in the order of their names, and `systemctl edit` writes override.conf.

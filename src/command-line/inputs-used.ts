@@ -90,6 +90,7 @@ const USED: Readonly<Record<Operation, InputsUsed>> = {
       'ca-rotation',
       'client-certificates',
       'layout',
+      'tls',
       'move-data',
       'cluster-token',
       'cluster-state',

@@ -143,8 +143,10 @@ export interface RollWorld {
   found(member: string): Promise<void>
   /** Promotes a learner, unless it votes already. etcd refuses until it has caught up. */
   promote(member: string, id: string, through: string): Promise<void>
-  /** Sets the peer URL of a member in the member list, unless it is set already. */
+  /** Sets the peer URLs of a member (with commas) in the member list, unless they are set already. */
   readdress(id: string, peerUrl: string, through: string): Promise<void>
+  /** Counts the hosts that keep a connection to the member's peer port open. It needs no metrics. */
+  connectedPeers?(member: string): Promise<number>
   /** Removes a member from the member list, if it is still there. */
   remove(id: string, through: string): Promise<void>
   /**

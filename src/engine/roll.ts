@@ -1,3 +1,4 @@
+import { isPlainUrl } from '../cluster/member.js'
 import { minorOf } from '../cluster/version.js'
 import { errorClause } from '../failure.js'
 import { defineEngine, requireSameData, waitForCluster } from './engine.js'
@@ -177,6 +178,7 @@ const gateAndConfirm = async (
   const common = { closely: [member], onCancel: 'finish', onPass } as const
   const waited = await waitFor(work, judge, { ...common, until, ...steady })
   if (!waited.verdict.ok) throw await revertAndExplain(work, pending, revertReason(waited, policy.timeoutMs))
+  await requirePeersWithTls(work, turn, pending)
 
   const send = () => confirmSwap(work, pending, `rolled, serves ${targetVersion(work, member)}`)
   await (isLast ? send() : callKeepingCachedLook(work, send))
@@ -194,6 +196,33 @@ const gateAndConfirm = async (
       state: `it was not reverted and stays on ${want.version}: the cluster moves to ${minorOf(want.version ?? '')} once its last member serves, and rejects the previous version`,
     })
   }
+}
+
+/** Members dial a peer ten times a second, so one that can connect has done so long before. */
+const CONNECT_MS = 10_000
+
+/**
+ * Reverts a member and throws RollFailure if its peer port has just got TLS, and the others cannot connect to
+ * it. Its own connections to them keep it healthy, so without metrics no health check would notice before the
+ * last member has changed too, and the quorum is lost.
+ */
+const requirePeersWithTls = async (work: EngineState, turn: Turn, pending: PendingChange): Promise<void> => {
+  const { world, task } = work
+  const { moves } = task.members.find(({ name }) => name === turn.member) ?? {}
+  if (!moves || !isPlainUrl(moves.from) || isPlainUrl(moves.to) || !world.connectedPeers) return
+  const others = task.members.filter(({ name }) => name !== turn.member && !turn.sick.includes(name)).length
+  const until = Math.min(world.now() + CONNECT_MS, pending.armedUntil - RESERVE_MS)
+  const call = async (): Promise<void> => {
+    for (let connected = 0; connected < others;) {
+      connected = await world.connectedPeers!(turn.member)
+      if (connected < others && (world.now() > until || work.cancelledAt !== undefined))
+        throw new Error(
+          `${connected} of ${others} are connected; if its journal says "rejected connection", add the address that it names to certificate-sans`,
+        )
+    }
+  }
+  const what = 'the other members cannot connect to it with TLS'
+  await stepOrRevert(work, pending, { phase: 'prove', what, call, started: true })
 }
 
 /** Describes why the wait after a restart failed. */

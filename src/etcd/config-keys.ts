@@ -159,9 +159,13 @@ export const editConfigText = (
   if (document === undefined || document.errors.length > 0 || !yaml().isMap(document.contents))
     return undefined
   const replaced = new Set([...removed, ...set.map(({ name }) => name)].map(configKeyForFlag))
-  document.contents.items = document.contents.items.filter(
-    ({ key }) => !(yaml().isScalar(key) && replaced.has(String(key.value).toLowerCase())),
-  )
+  // A group whose keys are all commented out is an empty value, which can take no key.
+  const isEmptyGroup = (name: string, value: unknown): boolean =>
+    yaml().isScalar(value) && value.value === '' && [...replaced].some((key) => key.startsWith(`${name}.`))
+  document.contents.items = document.contents.items.filter(({ key, value }) => {
+    const name = yaml().isScalar(key) ? String(key.value).toLowerCase() : undefined
+    return name === undefined || !(replaced.has(name) || isEmptyGroup(name, value))
+  })
   try {
     for (const flag of set) document.setIn(configKeyForFlag(flag.name).split('.'), yamlNodeForFlag(flag))
     return document.toString({ lineWidth: 0 })

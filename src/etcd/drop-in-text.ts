@@ -5,6 +5,7 @@ import { execStartFlags, type ForeignSettings, type ForeignStart, unquoteUnitWor
 import { quoteArgument, quoteProgram, quoteWord } from './parse-unit.js'
 import { flagsToOverride } from './repeated-flags.js'
 import { mergeRepeated } from './settings.js'
+import { TLS_STEPS, type TlsRequest } from './tls-settings.js'
 
 /** The requests that a drop-in records. One that is left out stays as the drop-in has it. */
 export interface DropInRequests {
@@ -16,6 +17,8 @@ export interface DropInRequests {
   readonly localHttpListener?: boolean | undefined
   /** The flags that make a member reachable for peers, which a single one on loopback needs to get some. */
   readonly peers?: readonly EtcdFlag[] | undefined
+  /** The way to TLS. It adds to the recorded request. */
+  readonly tls?: TlsRequest | undefined
 }
 
 export interface RecordedRequests extends DropInRequests {
@@ -42,10 +45,12 @@ export const readDropIn = (text: string): RecordedRequests => {
       return name === undefined ? [] : [{ name, value }]
     })
   const [listener] = values('local-http-listener')
+  const step = TLS_STEPS.find((one) => values('tls').includes(one))
   return {
     program: values('program')[0],
     args: flags('etcd-args'),
     peers: flags('peers'),
+    tls: step && { step, flags: flags('tls') },
     metricsUrls: values('metrics-urls')[0],
     localHttpListener: listener === undefined ? undefined : listener === 'true',
     translated: values('translated'),
@@ -63,6 +68,7 @@ const requestComments = ({
   program,
   args = [],
   peers = [],
+  tls,
   metricsUrls,
   localHttpListener,
   translated,
@@ -71,6 +77,7 @@ const requestComments = ({
     program: [program],
     'etcd-args': args.map(flagAsArgument),
     peers: peers.map(flagAsArgument),
+    tls: tls ? [tls.step, ...tls.flags.map(flagAsArgument)] : [],
     'metrics-urls': [metricsUrls],
     'local-http-listener': [localHttpListener?.toString()],
     translated,

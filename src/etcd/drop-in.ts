@@ -35,7 +35,9 @@ import {
 } from './foreign-start.js'
 import { NOT_SHOWN, redactValue } from './hidden.js'
 import { whyFlagUnknown } from './judge-flag.js'
+import { listenerEdits } from './local-listener.js'
 import type { Setting } from './settings.js'
+import { keepsAddresses, mergeTlsRequests, tlsEdits } from './tls-settings.js'
 import {
   GATES,
   isAlreadySetIn,
@@ -96,6 +98,7 @@ const mergeWithRecordedRequests = ({ units }: ForeignStart, wish: DropInWish): R
     program: wish.program ?? recorded.program,
     args: args.length > 0 ? args : recorded.args,
     peers: wish.peers ?? recorded.peers,
+    tls: mergeTlsRequests(recorded.tls, wish.tls),
     metricsUrls: wish.metricsUrls ?? recorded.metricsUrls,
     localHttpListener: wish.localHttpListener ?? recorded.localHttpListener,
     translated: recorded.translated,
@@ -109,29 +112,6 @@ interface Edits {
   readonly findings: readonly Obstacle[]
 }
 
-/**
- * Returns the `--listen-client-urls` that adds or removes plain HTTP on loopback, as `local-http-listener`
- * asks; none if nothing changes. Returns a finding instead if no other client port is known, or loopback is
- * already in use at that port.
- */
-const listenerEdits = (flags: readonly Setting[], wanted?: boolean, orElse = ''): Omit<Edits, 'removed'> => {
-  const name = 'listen-client-urls'
-  const urls = flags.find((flag) => flag.name === name)?.value?.split(',') ?? []
-  const others = urls.filter((url) => !/^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\]):/.test(url))
-  if (wanted === undefined || wanted === others.length < urls.length) return { set: [], findings: [] }
-  const port = /:(\d+)\/?$/.exec(others[0] ?? '')?.[1]
-  const taken = others.find((url) =>
-    ['127.0.0.1', 'localhost', '0.0.0.0', '[::]'].some((host) => url.endsWith(`//${host}:${port}`)),
-  )
-  if (port === undefined || (wanted && taken !== undefined)) {
-    const why = taken ? `it already listens at ${taken}` : 'no other client port of it is known'
-    const problem = `local-http-listener cannot be applied, because ${why}`
-    return { set: [], findings: [{ kind: 'listener-taken', problem, next: `leave it out${orElse}` }] }
-  }
-  const value = [...others, ...(wanted ? [`http://127.0.0.1:${port}`] : [])].join(',')
-  return { set: [{ name, value }], findings: [] }
-}
-
 /** Returns a setting's name and value as a flag. An unknown value becomes an empty string. */
 const settingAsFlag = ({ name, value = '' }: Setting): EtcdFlag => ({ name, value })
 
@@ -141,11 +121,14 @@ const settingAsFlag = ({ name, value = '' }: Setting): EtcdFlag => ({ name, valu
  * a listener that cannot be applied, is a finding.
  */
 const dropInFlagEdits = (theirs: readonly Setting[], requests: RecordedRequests, wish: DropInWish): Edits => {
-  const listener = listenerEdits(theirs, requests.localHttpListener, wish.orElse)
-  const { args = [], peers = [], metricsUrls } = requests
+  const { args = [], peers = [], metricsUrls, localHttpListener } = requests
+  const known = theirs.filter(({ value }) => value !== undefined).map(settingAsFlag)
+  const tls = tlsEdits([...known, ...peers], requests.tls, localHttpListener)
+  const listener = listenerEdits([...known, ...tls], localHttpListener, wish.orElse)
   const asked = [
     ...args,
     ...peers,
+    ...tls,
     ...(wish.args?.includes(SNAPSHOT_COUNT) ? [SNAPSHOT_COUNT] : []),
     ...(metricsUrls === undefined ? [] : [{ name: 'listen-metrics-urls', value: metricsUrls }]),
     ...listener.set,
@@ -333,7 +316,7 @@ const unmetRequests = (
       [...args, ...args.flatMap(configDefaultsNeededBy)].some(({ name }) => changed.includes(name)),
     ],
     ['metrics-urls', metricsUrls !== undefined && changed.includes('listen-metrics-urls')],
-    ['local-http-listener', listenerEdits(now.all, localHttpListener).set.length > 0],
+    ['local-http-listener', listenerEdits(now.known, localHttpListener).set.length > 0],
   ]
   return rows.flatMap(([input, isUnmet]) => (isUnmet ? input : []))
 }
@@ -414,10 +397,18 @@ export const planDropIn = (start: ForeignStart, wish: DropInWish): DropInPlan =>
   const next = foreignSettings(start, withDropInFiles(start, wish.folder, files))
   const forPeers = (wish.peers ?? []).map(({ name }) => name)
   const changed = settingChanges(now, next, forPeers)
+  const isForTls = (name: string): boolean =>
+    wish.tls !== undefined &&
+    (wish.tls.flags.some((flag) => flag.name === name) || keepsAddresses(name, now.known, next.known))
   const names = changed.map(({ name }) => name).filter((name) => !forPeers.includes(name))
   // Without its copy the member cannot start, so every setting seems new.
   const isCopyLost = now.config !== undefined && now.config.text === undefined
-  const findings = isCopyLost ? [] : riskyUnitChangeFindings(names, theirs)
+  const findings = isCopyLost
+    ? []
+    : riskyUnitChangeFindings(
+        names.filter((name) => !isForTls(name)),
+        theirs,
+      )
   const changes = [
     ...(isCopyLost ? [`${CONFIG_COPY} is missing`] : changed.map(({ clause }) => clause)),
     ...(unresolvedStartWords(now) === unresolvedStartWords(next)

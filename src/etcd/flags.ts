@@ -12,6 +12,7 @@ import { Failure } from '../failure.js'
 import { isGoFalse } from './flag-catalogue.js'
 import { ALLOWED_CN, ALLOWED_HOSTNAME, canBeAllowed, commonNameIn } from './peer-names.js'
 import { QUOTA_FLAG, quotaFor } from './quota.js'
+import { withoutPlainUrls } from './tls-settings.js'
 import { isDropped, translateFlag } from './upgrade-flags.js'
 
 /** The port for metrics, unless another cluster on the hosts has it. */
@@ -90,10 +91,10 @@ export const metricsPorts = ({
 /**
  * Returns the flags, URLs and unit lines that a member keeps from another tool's unit, or undefined if it had
  * none. Flags that `etcd-args` sets are left out, and those that the release has dropped are translated. One
- * that cannot be translated stays, so that the upgrade is refused.
+ * that cannot be translated stays, so that the upgrade is refused. `tls: only` ends plain HTTP in the URLs.
  */
 export const inheritedBy = (
-  { etcd, release: { version } }: Desired,
+  { etcd, tls, release: { version } }: Desired,
   member: Member,
 ): Inherited | undefined => {
   const inherited = etcd.inherited?.find((one) => one.member === member.name)
@@ -107,7 +108,8 @@ export const inheritedBy = (
     }
   }
   for (const { name } of etcd.args) flags.delete(name)
-  return { ...inherited, flags: [...flags].map(([name, value]) => ({ name, value })) }
+  const urls = tls === 'only' ? inherited.urls.map(withoutPlainUrls) : inherited.urls
+  return { ...inherited, urls, flags: [...flags].map(([name, value]) => ({ name, value })) }
 }
 
 /**

@@ -174,7 +174,7 @@ const readCa = (form: Form, { asked, tlsEndpoints, now }: CertificateNeeds): Ca 
   // `plan` signs nothing, so a job that only plans does not need the key.
   const needed = operationNeeds(asked)?.ca === true
   const signCommand = form.text('ca-sign-command').trim()
-  const asksForCa = signCommand !== '' || form.isSet('layout')
+  const asksForCa = signCommand !== '' || form.isSet('layout') || form.isSet('tls')
   const certNeeded = (needed && asksForCa) || tlsEndpoints || key !== ''
   if (cert === '' && certNeeded) form.fault('ca-cert', emptySecretFault(form.secrets, 'ca-cert'))
   // Another tool's cluster may have no CA, which only the hosts can tell (run/deploy.ts).

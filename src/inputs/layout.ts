@@ -139,6 +139,15 @@ export const readInputsLeftToCluster = (
   return { leftOut }
 }
 
+/** Reads `tls`. Warns of it in an operation other than deploy. */
+export const readTlsWish = (form: Form, asked: Asked | undefined): Pick<Desired, 'tls'> => {
+  const tls = form.askOr('tls', oneOf(['both', 'only']), '')
+  if (!tls) return {}
+  if (asked === undefined || asked.operation === 'deploy') return { tls }
+  form.warnUnused('tls', 'only operation deploy moves members to TLS')
+  return {}
+}
+
 /** Returns the directories, service name, user and ports that the user has set, without defaults. */
 export const givenPlaces = (form: Form, { layout, etcd }: Desired): GivenPlaces => ({
   ...(form.isSet('bin-dir') && { binDir: layout.binDir }),

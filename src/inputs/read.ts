@@ -24,7 +24,7 @@ import { checkCaNames, readCertificateInputs, type WorkspaceEnvironment } from '
 import { readEtcdUser } from './etcd-login.js'
 import { readEtcdInputs, readPorts, readRelease } from './etcd.js'
 import { ifComplete, type Form, openForm, rejectInvalidUtf8, rejectMisplacedSecrets } from './form.js'
-import { placeProblem, readLayout, readInputsLeftToCluster, givenPlaces } from './layout.js'
+import { placeProblem, readLayout, readInputsLeftToCluster, readTlsWish, givenPlaces } from './layout.js'
 import { listRows } from './list.js'
 import { readMembers, type SshDefaults } from './members.js'
 import {
@@ -353,6 +353,7 @@ export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKe
     ...(hosts?.leaving && { leaving: hosts.leaving }),
     ...optional,
     ...readInputsLeftToCluster(form, asked),
+    ...readTlsWish(form, asked),
     endpoints,
     ...readEtcdUser(form),
     ssh,

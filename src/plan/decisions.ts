@@ -65,6 +65,7 @@ import { planStart, withAdviceToDeploy } from './recovery/stopped.js'
 import { membersIn } from './stage.js'
 import { certifiedIn } from './stages/planners.js'
 import { type Waypoints, waypointsTo } from './steps/waypoints.js'
+import { inPresentLayout, openTlsSteps, planTlsStep, refusalOfTls } from './tls/steps.js'
 import {
   unknownFlagFindings,
   resolveRelease,
@@ -142,6 +143,9 @@ const firstDecisionThatApplies = (asked: Desired, observed: Observed, options: O
     answer(planUnfinishedMoves(desired, observed)) ??
     // 2. Members run in containers, or cannot start for a reason that only a person can fix: leave them.
     stepForContainers(question) ??
+    //    tls asks for what the members cannot get: refuse. If our layout needs it, they get it first (13).
+    answer(refusalOfTls(desired, observed)) ??
+    planTlsBeforeLayout(question) ??
     //    Members must get our layout, or other places in it: that comes before all other changes.
     interimStep(planNewLayout(withKeptFlags(desired, asked, observed), observed, now)) ??
     answer(refusalOfIncompleteAdopted(asked, observed)) ??
@@ -170,7 +174,8 @@ const firstDecisionThatApplies = (asked: Desired, observed: Observed, options: O
     // 11. The member list differs from hosts: add, replace and remove members.
     planMembershipStep(question) ??
     // 12. Otherwise: bootstrap a cluster, or change release, CA and settings of the one that exists.
-    planCluster(question)
+    // 13. Once nothing else is left, members that serve plain HTTP take their next step toward TLS.
+    thenTls(planCluster(question), question)
   )
 }
 
@@ -282,6 +287,21 @@ const planMembershipStep = ({ asked, desired, observed, ...options }: Question):
     learnerOf(desired, observed) &&
     planLearnersAndLostMembers(desired, observed, options.now)
   return interimStep(whole || planned)
+}
+
+/** Plans the next step toward TLS in the members' present layout, if `layout: own` has to wait for that. */
+const planTlsBeforeLayout = ({ asked, desired, observed, ...options }: Question): PlanFor | undefined => {
+  const present = inPresentLayout(asked, observed)
+  return present && { ...asInterim(planNextStep(present.asked, present.observed, options)), logLines: [] }
+}
+
+/** Lets a run go on toward `tls` after the step that would end it. The next step replaces an empty one. */
+const thenTls = (last: PlanFor, { desired, observed, now }: Question): PlanFor => {
+  const [step] = openTlsSteps(desired, observed)
+  if (step === undefined || last.plan.kind === 'blocked' || !last.target.isFinal) return last
+  if (last.plan.stages.length > 0) return asInterim(last)
+  const planned = planTlsStep(last.target, withoutLeavingHosts(desired, observed), step, now)
+  return { ...asInterim(finalStep(planned.plan, planned.desired)), logLines: last.logLines }
 }
 
 /** Plans or refuses a bootstrap, or the next change of a cluster whose members stay the same. */

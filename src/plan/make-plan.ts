@@ -24,6 +24,7 @@ import { planUnfinishedRestore, withUnfinishedRestore } from './restore/cancel.j
 import { membersIn } from './stage.js'
 import { workFingerprint } from './steps/digest.js'
 import { observedAfter } from './steps/forecast.js'
+import { inputsAfterTlsStep } from './tls/steps.js'
 import { blockNewRisks } from './unset-inputs/release-and-token.js'
 import { withDroppedFlags } from './warnings/dropped-flags.js'
 import { withV2KeyChecks } from './warnings/v2-keys.js'
@@ -87,7 +88,8 @@ const planToTheEnd = (asked: Desired, steps: Steps, options: PlanOptions): Plan 
   if (membersWithOutdatedList(observed).length > 0)
     return endOpen('the members must agree on the member list first')
   const forecast = sortObserved(asked, observedAfter({ ...observed, cluster }, { ...plan, target }))
-  const next = withV2KeyChecks(planNextStep(asked, forecast, options), forecast)
+  const askedThen = inputsAfterTlsStep(asked, target, forecast)
+  const next = withV2KeyChecks(planNextStep(askedThen, forecast, options), forecast)
   if (next.plan.kind === 'blocked') {
     return steps.some(isRepair)
       ? withExpectedRefusal(joinSteps(steps), next.plan)
@@ -101,7 +103,7 @@ const planToTheEnd = (asked: Desired, steps: Steps, options: PlanOptions): Plan 
     lastFlag(step.target.etcd.args, ALLOWED_CN) === lastFlag(next.target.etcd.args, ALLOWED_CN)
   if (steps.some(isRepeated)) return endOpen('only the hosts can show whether these changes are enough')
   return planToTheEnd(
-    asked,
+    askedThen,
     [...steps, { plan: next.plan, target: next.target, observed: forecast }],
     options,
   )
@@ -159,9 +161,11 @@ const joinSteps = ([first, ...following]: Steps): ReadyPlan => {
   }
 }
 
-/** Checks whether two targets have the same release and the same step in a change of the CA. */
+/** Checks whether two targets have the same release, and the same step toward another CA or TLS. */
 const isSameWaypoint = (a: Desired, b: Desired): boolean =>
-  a.release.version === b.release.version && a.certificates.caChange?.step === b.certificates.caChange?.step
+  a.release.version === b.release.version &&
+  a.tlsStep === b.tlsStep &&
+  a.certificates.caChange?.step === b.certificates.caChange?.step
 
 /** Returns a plan's summary without the cluster's name and ID, for a step after the first. */
 const summaryWithoutClusterId = ({ summary, clusterId }: ReadyPlan): string => {

@@ -24,6 +24,7 @@ import { membersIn, stagesBeforeNextLook, type Stage } from '../plan/stage.js'
 import { certifiedIn } from '../plan/stages/planners.js'
 import { compareWithShown } from '../plan/steps/compare.js'
 import { planDigest, workFingerprint, isApprovedBy } from '../plan/steps/digest.js'
+import { openTlsSteps } from '../plan/tls/steps.js'
 import { withOrigins } from '../plan/unset-inputs/origins.js'
 import { withDependentEffects } from '../plan/warnings/dependents.js'
 import { planLines } from '../report/lines.js'
@@ -39,6 +40,7 @@ import { type Run, runFor } from './run.js'
 import { rateSandboxes } from './sandbox.js'
 import { snapshotsForPlan } from './snapshots.js'
 import { finalChecks, readWhilePlanning } from './verdict-end.js'
+import { requireTlsAsAsked } from './verdict-tls.js'
 import { logConnectedClients } from './verdict.js'
 
 /**
@@ -300,6 +302,7 @@ export const deploy = (asked: Run): Promise<void> =>
       if (onlyLeftovers) continue
       if (decided.target.isFinal) {
         await end.close()
+        await requireTlsAsAsked(stepRun, sites, observed)
         return issueClientCertificates(stepRun, sites)
       }
       done = decided
@@ -346,7 +349,7 @@ const withStoredSnapshots = async (
 
 /**
  * Runs `decideNextStep`, and throws its Failure. Before the run's first plan it lists the stored snapshots if
- * needed; if that plan changes the CA, it also logs the connected clients.
+ * needed; if that plan changes the CA or ends plain HTTP, it also logs the connected clients.
  */
 const decideAndLogClients = async (
   run: Run,
@@ -356,6 +359,11 @@ const decideAndLogClients = async (
 ): Promise<Decision> => {
   const decided = decideNextStep(run, done ? observed : await withStoredSnapshots(run, sites, observed), done)
   if (done === undefined && stepsIn(decided.plan).some(({ caStep }) => caStep !== undefined))
-    await logConnectedClients(run, sites)
+    await logConnectedClients(run, sites, 'etcd does not report which CA they use')
+  else if (done === undefined && openTlsSteps(run.inputs.desired, observed).includes('close')) {
+    const unknown =
+      'nothing shows which of them use plain HTTP, and those that connect only now and then are missing'
+    await logConnectedClients(run, sites, unknown)
+  }
   return decided
 }

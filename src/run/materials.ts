@@ -2,6 +2,7 @@ import { stat } from 'node:fs/promises'
 import { type Issuing, newPairsOf } from '../apply/adopted-pairs.js'
 import type { ApplyContext, CertificatePair, Materials, ReleaseArchive } from '../apply/context.js'
 import { issuePairFiles } from '../apply/member-setup.js'
+import { firstPairOf } from '../apply/stages/tls-files.js'
 import type { ClientAsked } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import { tlsFilePaths } from '../cluster/places.js'
@@ -91,6 +92,7 @@ export const signAhead = async (
     const waiting = context.hosts.filter(({ member }) => members.includes(member.name))
     const outcomes = await Promise.allSettled(
       waiting.map((host) => {
+        if (membersIn(stages, 'tls-files').includes(host.member.name)) return firstPairOf(context, host)
         const copy = membersIn(stages, 'join').includes(host.member.name) && host.unit().setup?.copy
         return copy ? issuePairFiles(context, host, copy) : newPairsOf(context, host)
       }),

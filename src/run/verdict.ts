@@ -152,10 +152,14 @@ export const warnOfClientCertificate = (run: Run): void => {
 const DAY_MS = 86_400_000
 
 /**
- * Logs the clients that are connected now, to help find all of them before their CA is removed. etcd does not
- * report which CA a client uses or trusts. Never rejects.
+ * Logs the clients that are connected now, to help find all of them before a change that may lock some out.
+ * `unknown` is a clause on what the list cannot show. Never rejects.
  */
-export const logConnectedClients = async (run: Run, sites: readonly Site[]): Promise<void> => {
+export const logConnectedClients = async (
+  run: Run,
+  sites: readonly Site[],
+  unknown: string,
+): Promise<void> => {
   const { desired } = run.inputs
   const { members } = desired
   const replies = await Promise.all(
@@ -166,7 +170,7 @@ export const logConnectedClients = async (run: Run, sites: readonly Site[]): Pro
       ),
     ),
   )
-  run.ci.info('Clients connected now (etcd does not report which CA they use):')
+  run.ci.info(`Clients connected now (${unknown}):`)
   for (const { member, seen, why } of replies) {
     run.ci.info(`  ${member}: ${seen === undefined ? `not known: ${why}` : describeClients(seen, members)}`)
   }

@@ -71,7 +71,9 @@ const testForm = (name: FormName): void => {
   if (tls !== undefined && !isSingle) {
     test('layout: own is refused for its lack of a CA', async () => {
       const refusal = await cluster.refusal('plan', { layout: 'own', 'ca-cert': cluster.ca.certificate })
-      expect(new Set(kindsOf(refusal))).toEqual(new Set(['layout-without-ca']))
+      expect(new Set(kindsOf(refusal))).toEqual(
+        new Set([tls === 'auto' ? 'layout-without-ca' : 'layout-with-plain-http']),
+      )
     })
   }
 

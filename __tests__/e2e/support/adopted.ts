@@ -1,4 +1,5 @@
 /** Support for tests of clusters that other tools have set up. */
+import { randomUUID } from 'node:crypto'
 import { type ClientHttp2Session, connect } from 'node:http2'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect } from 'vitest'
@@ -119,7 +120,7 @@ const failOverClient = ({ clientUrls, ca, client, form }: LaidOut) => {
 
 export const underWrites = async <T>(cluster: LaidOut, work: () => Promise<T>): Promise<T> => {
   const client = failOverClient(cluster)
-  const prefix = `writes/${Date.now()}/`
+  const prefix = `writes/${randomUUID()}/`
   const [keys, failed]: [string[], string[]] = [[], []]
   const ended = new AbortController()
   const writing = (async () => {

@@ -120,7 +120,13 @@ export const FILES: readonly Parser[] = [
   },
   {
     name: 'planDropIn, readDropIn',
-    files: ['etcd/drop-in.ts', 'etcd/drop-in-text.ts', 'etcd/foreign-start.ts', 'etcd/upgrade-flags.ts'],
+    files: [
+      'etcd/drop-in.ts',
+      'etcd/drop-in-text.ts',
+      'etcd/foreign-start.ts',
+      'etcd/local-listener.ts',
+      'etcd/upgrade-flags.ts',
+    ],
     read: (text) => [
       readDropIn(text),
       planDropIn(

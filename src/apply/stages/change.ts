@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto'
 import type { Desired } from '../../cluster/desired.js'
-import { type Member, portOf } from '../../cluster/member.js'
+import { isPlainUrl, type Member, portOf } from '../../cluster/member.js'
 import { type Prove, RENEW_RULES, createRenewalEngine } from '../../engine/renew.js'
 import { finishEarlier, rollEngine } from '../../engine/roll.js'
 import { parseExecStart } from '../../etcd/parse-unit.js'
@@ -60,9 +60,11 @@ export const newCertificateCheck =
     const site = sites.find((candidate) => candidate.member === name)
     if (!pairs || !site) throw new Error(`${name} has no new certificate, or no session`)
     const at = (peer: Member) => ({ address: peer.address, port: portOf(peer.peerUrl), path: PATH })
+    // On the way to TLS, a member has its certificate before its peer port serves it.
+    const hasTls = ({ peerUrl }: Member): boolean => !isPlainUrl(peerUrl)
     try {
       const ports = [
-        [member.peerUrl, pairs.peer],
+        [member.peerUrl, hasTls(member) && pairs.peer],
         [member.clientUrl, serves && pairs.server],
       ] as const
       for (const [url, pair] of ports) {
@@ -72,7 +74,7 @@ export const newCertificateCheck =
         const served = await servedSerial(site, member.address, port)
         if (served !== wanted) throw new Error(`port ${port} serves the certificate with serial ${served}`)
       }
-      if (!pairs.peer) return
+      if (!pairs.peer || !hasTls(member)) return
       const own = { cert: pairs.peer.certificatePem, key: pairs.peer.privateKeyPem() }
       await expectHttpOk(site, at(member), { ...own, ca: proof.caOf(name) }, `${name} itself`)
       for (const other of beside) {
@@ -85,7 +87,8 @@ export const newCertificateCheck =
           await expectHttpOk(from, at(member), theirs, `${other} as its peer`)
         } else
           await explainConnectionError(verifyServer(from, at(member), ca), `${other}, which must trust it,`)
-        await expectHttpOk(site, at(memberNamed(proof, other)), own, `it as a peer of ${other}`)
+        const peer = memberNamed(proof, other)
+        if (hasTls(peer)) await expectHttpOk(site, at(peer), own, `it as a peer of ${other}`)
       }
     } catch (error) {
       if (!(error instanceof OpenFailure) || error.kind !== 'prohibited') throw error

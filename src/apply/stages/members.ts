@@ -17,7 +17,7 @@ import { putUnit } from '../../host/files.js'
 import { restartService } from '../../host/service.js'
 import { holdsDataOfUnit, hostOf, layoutInUnit } from '../../plan/bootstrap/evidence.js'
 import { listedAt } from '../../plan/members/member-list.js'
-import { memberOfRow } from '../../plan/members/new-address.js'
+import { memberOfRow, peerUrlsAfterMove } from '../../plan/members/new-address.js'
 import { type Item, membersIn, type StageItems } from '../../plan/stage.js'
 import {
   type ApplyContext,
@@ -314,7 +314,8 @@ export const updatePeerUrls = async (
   const requestMs = requestTimeoutMs(desired, observed.hosts)
   for (const { item, host } of itemsWithHosts(context, items)) {
     const { member, site } = host
-    await memberListEditor({ requestMs, site, member }).readdress(item.id, member.peerUrl)
+    const row = observed.cluster!.members.find(({ id }) => id === item.id)!
+    await memberListEditor({ requestMs, site, member }).readdress(row.id, peerUrlsAfterMove({ member, row }))
     say(`${member.name} is listed at ${member.peerUrl}`)
     await context.audit(host, `listed at ${member.peerUrl}`)
   }

@@ -3,7 +3,7 @@
  * drop-in brings the release and the settings.
  */
 import { type Desired, type EtcdFlag, isGiven } from '../../cluster/desired.js'
-import type { Member } from '../../cluster/member.js'
+import { isPlainUrl, type Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { folderOf, overridePaths, unitName } from '../../cluster/places.js'
 import { snapshotTool } from '../../etcd/data.js'
@@ -16,8 +16,10 @@ import { isCutOff } from '../change/links.js'
 import { forceFlagFindings } from '../checks/environment.js'
 import { diffLines, sha256 } from '../differences/text-diff.js'
 import { type HostFinding, when } from '../findings.js'
+import { type Moved, movedReason } from '../members/new-address.js'
 import type { FileChange } from '../plan.js'
 import type { Restarted } from '../stage.js'
+import { tlsRequestFor } from '../tls/member.js'
 import { servedVersion } from '../unset-inputs/release-and-token.js'
 import { adoptedRenewal } from './certificates.js'
 import { layoutFindings, overrideRemarks, adoptedUnitWarnings } from './remarks.js'
@@ -39,6 +41,7 @@ const planAskedAndUnaskedDropIns = (desired: Desired, member: Member, host: Adop
     program: host.binaries.etcd?.version === release.version ? undefined : `${layout.binDir}/etcd`,
     args: etcd.args,
     peers: desired.members.length === 1 ? flagsForPeers(member, host) : undefined,
+    tls: tlsRequestFor(desired, host),
     metricsUrls: isGiven(desired, 'metrics-urls') ? metricsUrls() : undefined,
     localHttpListener: isGiven(desired, 'local-http-listener') ? etcd.localHttpListener : undefined,
   })
@@ -73,8 +76,9 @@ export const settingsAfterRun = (
   host: AdoptedMember,
   runs: string,
 ): readonly EtcdFlag[] => {
+  const last = desired.tls && { tlsStep: desired.tls === 'only' ? ('close' as const) : ('peers' as const) }
   const plans = planAskedAndUnaskedDropIns(
-    { ...desired, release: { ...desired.release, version: runs } },
+    { ...desired, ...last, release: { ...desired.release, version: runs } },
     member,
     host,
     runs,
@@ -133,7 +137,7 @@ export const adoptedChange = (
   { cluster, hosts }: Observed,
   member: Member,
   host: AdoptedMember,
-  now: Date,
+  { now, moved = [] }: { readonly now: Date; readonly moved?: readonly Moved[] },
 ) => {
   const { release } = desired
   const status = cluster?.statuses?.find((one) => one.member === member.name)
@@ -142,6 +146,8 @@ export const adoptedChange = (
   const keepsRelease = version === release.version && host.binaries.etcd?.version === version
   const dropIn = keepsRelease && !inputsAskForNewDropIn(desired, { asked, unasked }) ? undefined : asked
   const parts = restartParts(desired, host, version, dropIn)
+  const relisted = moved.filter((one) => one.member.name === member.name).flatMap(movedReason)
+  if (relisted.length > 0) parts.set('address', relisted)
   const pending = [...pendingEditFindings(host), ...forceFlagFindings(desired, host)]
   const remarks = overrideRemarks(host, version, dropIn ? undefined : unasked)
   const renewal = adoptedRenewal(desired, host, hosts, now)
@@ -183,7 +189,9 @@ export const adoptedChange = (
       ...remarks.warnings,
       ...renewal.warnings,
       ...when(
-        desired.members.length === 1 && flagsForPeers(member, host) !== undefined,
+        desired.members.length === 1 &&
+          flagsForPeers(member, host) !== undefined &&
+          isPlainUrl(member.peerUrl),
         `new members need it at ${member.peerUrl}, without TLS: let only them reach that port, or anyone can read and write all data`,
       ),
       ...adoptedUnitWarnings(desired, host),

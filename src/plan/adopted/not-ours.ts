@@ -8,6 +8,7 @@ import {
   KEPT_INPUTS,
   layoutOf,
 } from '../../cluster/desired.js'
+import { isPlainUrl } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { lowestVersion } from '../../cluster/version.js'
@@ -64,6 +65,8 @@ const inputsAskingForChange = (desired: Desired, { hosts, cluster }: Observed): 
     'force-new-cluster': desired.force,
     'move-data': desired.moveData,
     layout: desired.ownLayout,
+    tls:
+      desired.tls && desired.members.some(({ clientUrl, peerUrl }) => [clientUrl, peerUrl].some(isPlainUrl)),
   }
   return [
     ...Object.entries(asks).flatMap(([input, isAsked]) => (isAsked ? input : [])),

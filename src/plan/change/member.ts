@@ -1,5 +1,5 @@
 import { type Desired, desiredFor } from '../../cluster/desired.js'
-import { type Member, hasPeerUrl } from '../../cluster/member.js'
+import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { unitPath } from '../../cluster/places.js'
@@ -14,7 +14,7 @@ import { environmentFindings } from '../checks/environment.js'
 import { differencesOf } from '../differences/differences.js'
 import { unitForExistingMember } from '../differences/unit.js'
 import { type HostFinding, when } from '../findings.js'
-import type { Moved } from '../members/new-address.js'
+import { type Moved, movedReason } from '../members/new-address.js'
 import type { Aspect, Difference, PlannedUnit, RemovedBy } from '../plan.js'
 import type { Restarted } from '../stage.js'
 import { servedVersion } from '../unset-inputs/release-and-token.js'
@@ -70,7 +70,7 @@ export const memberChange = (
 ): MemberChange => {
   const [forMember, host] = [desiredFor(desired, member), hostOf(observed, member)]
   return forMember.layout.adopted && isAdopted(host)
-    ? adoptedChange(forMember, observed, member, host, context.now)
+    ? adoptedChange(forMember, observed, member, host, context)
     : changeInOurLayout(forMember, observed, member, context)
 }
 
@@ -170,10 +170,6 @@ const openUnitWarnings = ({ layout }: Desired, { service }: HostObserved): reado
     `${path} has mode 0${mode} and belongs to ${owner}, so another user could have systemd run anything as root; run chown root ${path} and chmod go-w ${path}; etcd need not be restarted`,
   )
 }
-
-/** Returns a reason to restart a member whose entry in the member list has another peer URL. */
-const movedReason = ({ member: { peerUrl }, row }: Moved): readonly string[] =>
-  when(!hasPeerUrl(row, peerUrl), `listed at ${row.peerUrls.join(', ') || 'no URL'}, expected ${peerUrl}`)
 
 /** Checks whether peers reject source addresses of the member that its new certificate would cover. */
 const renewalCoversRejectedSources = (

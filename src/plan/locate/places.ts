@@ -8,10 +8,11 @@ import {
   type Member,
   originOf,
   portOf,
-  hasPeerUrl,
+  hasPeerAddress,
+  isPlainUrl,
 } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
-import type { GivenPlaces } from '../../cluster/places.js'
+import { addedTlsDir, folderOf, type GivenPlaces } from '../../cluster/places.js'
 import { METRICS_PORT } from '../../etcd/flags.js'
 import { startSettings } from '../../etcd/found-start.js'
 import { QUOTA_FLAG } from '../../etcd/quota.js'
@@ -251,13 +252,16 @@ export const isLocalUrl = (url: string): boolean =>
   URL.canParse(url) && LOCAL_HOSTNAMES.includes(new URL(url).hostname)
 
 /**
- * Returns a member with a peer URL that other hosts can reach: a local one with plain HTTP, such as etcd's
- * default, gets the host of its client URL. With TLS it stays, because its certificate may lack that address.
+ * Returns a member with a peer URL that other hosts can reach: a local one, such as etcd's default, gets the
+ * host of its client URL. With another tool's certificate it stays, because that may lack the address.
  */
-export const withReachablePeerUrl = (member: Member): Member =>
-  isLocalUrl(member.peerUrl) && member.peerUrl.startsWith('http:') && !isLocalUrl(member.clientUrl)
+export const withReachablePeerUrl = (member: Member, etcd: EtcdCandidate): Member => {
+  const certificate = startSettings(etcd)?.value('peer-cert-file') ?? ''
+  const mayMove = isPlainUrl(member.peerUrl) || folderOf(certificate) === addedTlsDir(etcd.serviceName ?? '')
+  return mayMove && isLocalUrl(member.peerUrl) && !isLocalUrl(member.clientUrl)
     ? { ...member, peerUrl: originOf(new URL(member.peerUrl), new URL(member.clientUrl).hostname) }
     : member
+}
 
 /** The peer URL of an etcd that sets none (server/embed/config.go). */
 const DEFAULT_PEER_URL = 'http://localhost:2380'
@@ -281,7 +285,7 @@ export const withListedNames = (
   listed: readonly MemberListed[],
 ): readonly Member[] => {
   const names = members.map((member) => {
-    const name = listed.find((row) => hasPeerUrl(row, member.peerUrl))?.name ?? ''
+    const name = listed.find((row) => hasPeerAddress(row, member.peerUrl))?.name ?? ''
     return hasOwnName(member) || !/^[\w.:@-]{1,253}$/.test(name) ? member.name : name
   })
   return members.map((member, index) => ({
@@ -291,15 +295,18 @@ export const withListedNames = (
   }))
 }
 
-/** Returns a line for each member that only `hosts` or only the member list has. */
+/**
+ * Returns a line for each member that only `hosts` or only the member list has. The scheme does not count: an
+ * interrupted change to TLS may leave a member listed with the other one, and it still serves.
+ */
 export const listMismatches = (
   members: readonly Member[],
   listed: readonly MemberListed[],
 ): readonly string[] => [
   ...members
-    .filter(({ peerUrl }) => !listed.some((row) => hasPeerUrl(row, peerUrl)))
+    .filter(({ peerUrl }) => !listed.some((row) => hasPeerAddress(row, peerUrl)))
     .map(({ name, peerUrl }) => `${name} (${peerUrl}) is not in the member list`),
   ...listed
-    .filter((row) => !members.some(({ peerUrl }) => hasPeerUrl(row, peerUrl)))
+    .filter((row) => !members.some(({ peerUrl }) => hasPeerAddress(row, peerUrl)))
     .map(({ id, name, peerUrls }) => `${name || id} (${peerUrls.join(', ')}) is not in hosts`),
 ]

@@ -1,6 +1,6 @@
 /** Decides with which programs and certificates a host queries a cluster that was found on it. */
 import { X509Certificate } from 'node:crypto'
-import type { Member } from '../../cluster/member.js'
+import { isPlainUrl, type Member } from '../../cluster/member.js'
 import type { CheckedFile, EtcdCandidate, WantedFile } from '../../cluster/observed-host.js'
 import {
   tlsFilePaths,
@@ -99,7 +99,9 @@ export const decideDiscovery = (
   const metricsUrl = metricsUrlOf(member, etcd)
   const selfMadeIn = selfMadeFolder(etcd)
   const programs = choosePrograms(etcd, given, files)
-  const tls = member.clientUrl.startsWith('https:') ? chooseTls(etcd, given, files) : undefined
+  const tls = isPlainUrl(member.clientUrl)
+    ? tlsBesidePlain(etcd, given, files)
+    : chooseTls(etcd, given, files)
   return {
     ...names,
     process,
@@ -165,6 +167,16 @@ const chooseTls = (etcd: EtcdCandidate, given: GivenPlaces, files: Files): Toolk
       ? `the user of etcd cannot find or read ${missing.join(', ')}`
       : 'none of its certificates is valid for a client of etcd'
   return `${problem} (${given.caDir ? 'omit ca-dir, or set it' : 'set ca-dir'} to a directory with a client's ca.pem, etcd.pem and etcd-key.pem)`
+}
+
+/**
+ * Returns the TLS files for a member that advertises plain HTTP and serves TLS too, if any fit. It and the
+ * others are asked with them while plain HTTP ends.
+ */
+const tlsBesidePlain = (etcd: EtcdCandidate, given: GivenPlaces, files: Files): Toolkit['tls'] => {
+  const urls = startSettings(etcd)?.urls('listen-client-urls') ?? []
+  const tls = urls.some((url) => url.startsWith('https:')) ? chooseTls(etcd, given, files) : undefined
+  return typeof tls === 'string' ? undefined : tls
 }
 
 /** The extended key usages clientAuth and anyExtendedKeyUsage (RFC 5280, 4.2.1.12). */

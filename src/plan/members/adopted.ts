@@ -4,7 +4,7 @@
  */
 import { type Desired, type EtcdFlag, isGiven, type Layout, layoutOf } from '../../cluster/desired.js'
 import { firstStartPaths } from '../../cluster/member-setup.js'
-import { bareHost, isIpAddress, type Member } from '../../cluster/member.js'
+import { bareHost, isIpAddress, isPlainUrl, type Member } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { folderOf, unitName } from '../../cluster/places.js'
 import { minorOf } from '../../cluster/version.js'
@@ -50,7 +50,7 @@ import {
   usesDiscovery,
   withParents,
 } from './model.js'
-import { findMovedMembers } from './new-address.js'
+import { changesOnlyScheme, findMovedMembers } from './new-address.js'
 import type { MemberSetup } from './setup.js'
 import { isUnitOfCluster, type MembershipChange } from './who-joins-and-leaves.js'
 
@@ -190,6 +190,12 @@ const whyFilesCannotJoin = (
     ...when(!['', member.name].includes(name) && !name.includes('%'), `it names the member ${name}`),
     ...when(/^(?:1|t|true)$/i.test(settings.get('force-new-cluster') ?? ''), 'it sets force-new-cluster'),
     ...when(usesDiscovery(host), 'it finds its peers by discovery'),
+    ...when(
+      isPlainUrl(member.peerUrl) &&
+        !settings.get('peer-cert-file') &&
+        cluster?.members.some(({ peerUrls }) => !peerUrls.some(isPlainUrl)),
+      'it has no certificate for peers, and they use TLS',
+    ),
     ...when(
       certificate && !isCertificateValidFor({ ...member, address }, certificate.text, peerCaPem, now),
       `${certificate?.path} is not valid for ${member.peerUrl}`,
@@ -360,7 +366,9 @@ export const refusalInOtherLayout = (desired: Desired, observed: Observed): Plan
   // A drop-in is all that a single member on loopback needs to get peers.
   const moved = findMovedMembers(desired, observed).filter(
     ({ member, row }) =>
-      layoutOf(desired, member).adopted && !(row.peerUrls.every(isLocalUrl) && !isLocalUrl(member.peerUrl)),
+      layoutOf(desired, member).adopted &&
+      !changesOnlyScheme({ member, row }) &&
+      !(row.peerUrls.every(isLocalUrl) && !isLocalUrl(member.peerUrl)),
   )
   const survivor =
     observed.offlineData && observed.hosts.find(({ member }) => member === desired.force?.member)

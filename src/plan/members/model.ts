@@ -174,7 +174,8 @@ const urlsForNewMember = (
         .replace(/(?<=^https?:\/\/).+(?=:\d+\/?$)/, (host) => (ON_EVERY_HOST.test(host) ? host : own(host))),
     )
   const portOf = (url: string): string => url.slice(url.lastIndexOf(':'))
-  const everywhere = (url: string) => urls.find((one) => one.endsWith(`//0.0.0.0${portOf(url)}`))
+  const everywhere = (url: string) =>
+    urls.find((one) => one === `${url.split('//')[0]}//0.0.0.0${portOf(url)}`)
   return [...new Set(urls.map((url) => everywhere(url) ?? url))].join(',')
 }
 

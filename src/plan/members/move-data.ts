@@ -1,10 +1,11 @@
 import { type Desired, stayingAndLeavingMembers, layoutOf } from '../../cluster/desired.js'
-import { type Member, hasPeerUrl } from '../../cluster/member.js'
+import { type Member, hasPeerUrl, isPlainUrl } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type ClusterObserved, type Observed } from '../../cluster/observed.js'
 import { type FolderMove, walFolder } from '../../cluster/places.js'
 import { lowestVersion } from '../../cluster/version.js'
 import { listensAt, runningSettings, serviceSettings } from '../../etcd/settings.js'
+import { urlsInEffect } from '../../etcd/tls-settings.js'
 import type { AdvisedRun } from '../../failure.js'
 import { blocked, blockedIfAny } from '../blocked.js'
 import { hostOf } from '../bootstrap/evidence.js'
@@ -18,7 +19,7 @@ import { NO_WORK, type Relocated } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
 import { unknownFlagFindings, servedVersion } from '../unset-inputs/release-and-token.js'
 import { listedAt, remedyAtOldPort, seemsMeantBy } from './member-list.js'
-import type { Moved } from './new-address.js'
+import { changesOnlyScheme, type Moved } from './new-address.js'
 import { downtimeFindings, memberChangeFindings } from './plan-members.js'
 import { membershipChange, remedyWithoutData } from './who-joins-and-leaves.js'
 
@@ -288,9 +289,14 @@ export const planAddressCorrection = (
   observed: Observed,
   moved: readonly Moved[],
 ): Plan | undefined => {
-  const unlisted = moved.filter(({ member, up }) => {
+  const unlisted = moved.filter(({ member, row, up }) => {
     const settings = runningSettings(hostOf(observed, member))
     if (!up || settings === undefined) return false
+    // Its host has reverted a restart with TLS, or the run ended before that restart.
+    if (changesOnlyScheme({ member, row })) {
+      const listeners = urlsInEffect(settings.known, 'listen-peer-urls')
+      return listeners.some((url) => isPlainUrl(url) === isPlainUrl(member.peerUrl))
+    }
     const isIn = (flag: string): boolean => hasPeerUrl({ peerUrls: settings.urls(flag) }, member.peerUrl)
     // A member with TLS that listens on all addresses may not have a certificate for the new one yet.
     const isPlain = member.peerUrl.startsWith('http:') && isIn('initial-advertise-peer-urls')

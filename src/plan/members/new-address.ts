@@ -1,6 +1,13 @@
 import type { MemberListed } from '../../cluster/answers.js'
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
-import { bareHost, type Member } from '../../cluster/member.js'
+import {
+  bareHost,
+  hasPeerAddress,
+  hasPeerUrl,
+  isPlainUrl,
+  type Member,
+  withScheme,
+} from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../../cluster/observed.js'
 import { walFolder } from '../../cluster/places.js'
@@ -25,12 +32,27 @@ export const memberOfRow = ({ id, name, peerUrls, clientUrls }: MemberListed): M
   }
 }
 
-/** A voter whose host has its data, and another address or peer port than the member list. */
+/** A voter whose host has its data, and another address, peer port or scheme than the member list. */
 export interface Moved {
   readonly member: Member
   readonly row: MemberListed
   /** The member still serves, at the old address. */
   readonly up: boolean
+}
+
+/** Returns a reason to restart a member whose entry in the member list has another peer URL. */
+export const movedReason = ({ member: { peerUrl }, row }: Moved): readonly string[] =>
+  when(!hasPeerUrl(row, peerUrl), `listed at ${row.peerUrls.join(', ') || 'no URL'}, expected ${peerUrl}`)
+
+/** Checks whether a member keeps its address and port, so that its peer URL only gains or loses TLS. */
+export const changesOnlyScheme = ({ member, row }: Pick<Moved, 'member' | 'row'>): boolean =>
+  hasPeerAddress(row, member.peerUrl)
+
+/** Returns the peer URLs to list for a moved member, with commas. With only a new scheme, it keeps all. */
+export const peerUrlsAfterMove = ({ member, row }: Pick<Moved, 'member' | 'row'>): string => {
+  if (!changesOnlyScheme({ member, row })) return member.peerUrl
+  const scheme = isPlainUrl(member.peerUrl) ? 'http' : 'https'
+  return [...new Set(row.peerUrls.map((url) => withScheme(url, scheme)))].join()
 }
 
 /**

@@ -6,7 +6,7 @@ import {
   stayingAndLeavingMembers,
   layoutOf,
 } from '../../cluster/desired.js'
-import { type Member, quorumOf, faultTolerance, hasPeerUrl } from '../../cluster/member.js'
+import { type Member, quorumOf, faultTolerance, hasPeerAddress } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { type ClusterObserved, type Observed, clusterNamed } from '../../cluster/observed.js'
 import { unitSettings } from '../../etcd/settings.js'
@@ -57,8 +57,10 @@ export const hostRole = (
   member: Member,
 ): HostRole => {
   const host = hostOf(observed, member)
-  const row = listedAt(cluster, member.peerUrl)
-  if (host.hasMemberData) return roleOfHostWithData(host, cluster, member, row)
+  const listed = listedAt(cluster, member.peerUrl)
+  if (host.hasMemberData) return roleOfHostWithData(host, cluster, member, listed)
+  // In the middle of a change to TLS, a lost voter may be listed with another scheme than its successor gets.
+  const row = listed ?? cluster.members.find((one) => !one.isLearner && hasPeerAddress(one, member.peerUrl))
   const own = desiredFor(desired, member)
   const { kind } = evidenceOf(own, observed, member)
   const empty = kind === 'bare' || kind === 'lost'
@@ -88,7 +90,7 @@ export const isUnitOfCluster = (
 ): boolean => {
   const named = unitSettings(host)?.value('initial-cluster') ?? ''
   const urls = named.split(',').map((pair) => pair.slice(pair.indexOf('=') + 1))
-  return members.some((row) => urls.some((url) => hasPeerUrl(row, url)))
+  return members.some((row) => urls.some((url) => hasPeerAddress(row, url)))
 }
 
 const UNFINISHED = 'an earlier run added it and did not finish'

@@ -1,6 +1,6 @@
 /** Finds what keeps a member from getting a new layout. */
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
-import type { Member } from '../../cluster/member.js'
+import { isPlainUrl, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { tlsFilePaths, walFolder } from '../../cluster/places.js'
@@ -87,7 +87,7 @@ export const clusterObstacles = (desired: Desired, observed: Observed): readonly
   ]
   return [
     ...members.flatMap((member) =>
-      withSubject(aboutMembers(member.name), membershipObstacles(member, observed, remedies)),
+      withSubject(aboutMembers(member.name), membershipObstacles(desired, member, observed, remedies)),
     ),
     ...withSubject(ABOUT_CLUSTER, whole),
   ]
@@ -98,6 +98,7 @@ export const clusterObstacles = (desired: Desired, observed: Observed): readonly
  * and URLs of the inputs.
  */
 const membershipObstacles = (
+  { tls }: Desired,
   member: Member,
   observed: Observed,
   remedies: ReturnType<typeof layoutRemedies>,
@@ -108,10 +109,18 @@ const membershipObstacles = (
     const remedy = row ? SEPARATELY : remedies.members
     return [{ kind: 'layout-while-down', problem: 'does not serve as a member of the cluster', ...remedy }]
   }
-  const host = hostOf(observed, member)
-  if (runsWithoutCa([host])) {
+  const { peerUrls = [], clientUrls = [] } = cluster.members.find(({ name }) => name === member.name) ?? {}
+  const isPlain = [peerUrls, clientUrls].some((urls) => urls.length > 0 && urls.every(isPlainUrl))
+  const advice = { set: { layout: '' } }
+  if (isPlain && tls !== 'only') {
+    const problem = "advertises plain HTTP, and this action's layout has only TLS"
+    const next =
+      'leave layout out until every client uses TLS, which tls: both lets them change to; then set it together with tls: only'
+    return [{ kind: 'layout-with-plain-http', problem, next, advice }]
+  }
+  if (!isPlain && runsWithoutCa([hostOf(observed, member)])) {
     const problem = "uses no CA, and this action's layout needs TLS with one"
-    return [{ kind: 'layout-without-ca', problem, next: 'leave layout out', advice: { set: { layout: '' } } }]
+    return [{ kind: 'layout-without-ca', problem, next: 'leave layout out', advice }]
   }
   return when(row?.clientUrls.includes(member.clientUrl) !== true || row.name !== member.name, {
     kind: 'layout-with-urls',

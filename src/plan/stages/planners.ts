@@ -14,6 +14,7 @@ import type { PlannedWork } from './planned-work.js'
 import type { StageRecord } from './record.js'
 import * as restore from './restore.js'
 import * as raft from './save-snapshots.js'
+import { tlsFiles } from './tls-files.js'
 
 type RecordsByKind<Kinds extends StageKind> = { readonly [K in Kinds]: StageRecord<K> }
 
@@ -48,6 +49,7 @@ const CONTENTS = {
       stages: [bootstrap.prepare, bootstrap.firstStart, bootstrap.guard],
     },
     { title: () => 'Prepare the new layout', stages: [newPlaces] },
+    { title: (n) => `Give ${count(n, 'member')} a certificate`, stages: [tlsFiles] },
     { title: () => 'Correct the hosts', stages: [change.correct, change.tools] },
     { title: (n) => `Renew the certificate of ${count(n, 'member')}`, stages: [change.certificates] },
     {

@@ -19,6 +19,7 @@ import { withoutOldUnit } from '../new-layout/old-unit.js'
 import type { ReadyPlan } from '../plan.js'
 import { membersIn, type StageKind } from '../stage.js'
 import { certifiedIn } from '../stages/planners.js'
+import { withAddedTlsFiles } from '../tls/member.js'
 import { foreseenCertificate } from './foreseen-certificate.js'
 
 /** The work of one step, and its target. */
@@ -185,6 +186,7 @@ const hostAfter = (
     [isIn('join', 'tools') || parts.includes('release'), withRelease],
     [isIn('join') || parts.includes('ca'), withCa],
     [certifiedIn(work.stages).includes(host.member), withNewCertificate],
+    [isIn('tls-files'), (plain, { target }) => (isAdopted(plain) ? withAddedTlsFiles(plain, target) : plain)],
     [isIn('join', 'relocate') || parts.includes('unit') || items.some((item) => 'unit' in item), withUnit],
     [isIn('join', 'relocate', 'correct'), withDataAndEnabled],
     [isIn('correct'), withPrivateKey],

@@ -33,11 +33,16 @@ export const settingWarnings = (settings: readonly EtcdFlag[], isInContainer = f
   const [local] = plain('listen-client-urls')
   const canClose = !isInContainer && socketsOf(settings, 'listen-client-urls').some(({ isPlain }) => !isPlain)
   const canUseTls = !isInContainer && settings.some(({ name, value }) => name === 'cert-file' && value !== '')
+  const wayOut = isInContainer
+    ? 'no input changes that in a container'
+    : canClose
+      ? 'once every client uses TLS, tls: only ends that'
+      : 'tls: both adds TLS without locking a client out, and tls: only then ends plain HTTP'
   const metricsPorts = [...new Set(onNetwork('listen-metrics-urls').map(({ port }) => port))]
   return [
     ...(isOpen
       ? [
-          'etcd accepts connections from the network without TLS, so passwords travel in the clear and, unless authentication is on, anyone who can reach it can read and write all data; no input changes that in a running cluster',
+          `etcd accepts connections from the network without TLS, so passwords travel in the clear and, unless authentication is on, anyone who can reach it can read and write all data; ${wayOut}`,
         ]
       : local
         ? [

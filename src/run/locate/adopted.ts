@@ -85,7 +85,7 @@ export const lookAtAdopted = async (
       return examineMemberOnHost(
         run,
         sessions[index]!,
-        needsPeers ? withReachablePeerUrl(found) : found,
+        needsPeers ? withReachablePeerUrl(found, etcds[index]!) : found,
         etcds[index],
       )
     }),

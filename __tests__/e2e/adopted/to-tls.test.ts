@@ -1,0 +1,219 @@
+/** The way from plain HTTP to TLS, in the layouts of other tools. */
+import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { openGates } from '../../../lab/gate.js'
+import type { Lab } from '../../../lab/lab.js'
+import type { FormName } from '../../../lab/layouts/lay-out.js'
+import { adopt, type Adopted, hostLines, underWrites } from '../support/adopted.js'
+import { kindsOf } from '../support/findings.js'
+import { gatewayClient } from '../support/gateway-client.js'
+import { initFor } from '../support/init.js'
+import { disturbed, killing } from '../support/kill-at.js'
+import { blankHosts, e2eLab, newestIn, VERSION } from '../support/lab.js'
+import { caInputs, fireRevertTimer, listedSchemes, overTls, plainAnswers } from '../support/to-tls.js'
+
+type Texts = Readonly<Record<string, string>>
+
+const HOSTS = [1, 2, 3, 4]
+const MEMBERS = [1, 2, 3]
+const LONG = { tags: ['long'], timeout: 600_000 }
+const DOWNTIME = { 'allow-downtime': 'true' }
+
+let lab: Lab
+let cluster: Adopted
+beforeAll(async () => {
+  lab = await e2eLab(HOSTS.length)
+})
+afterAll(() => blankHosts(lab, HOSTS))
+
+const succeed = (operation: string, inputs: Texts = {}) =>
+  cluster.succeed(operation, { ...caInputs(cluster), ...inputs })
+
+/** Deploys exactly what the plan has shown, and checks that nothing is left to do. */
+const change = async (inputs: Texts) => {
+  const result = await succeed('deploy', inputs)
+  expect(result.log).not.toContain('not in the plan that was shown')
+  expect(result.outputs).toMatchObject({ healthy: 'true', changed: 'true' })
+  const next = await succeed('plan', inputs)
+  expect(next.outputs['plan-kind'], next.log).toBe('none')
+  expect(next.log).not.toMatch(/were edited|hides later edits/)
+  return result
+}
+
+const expectOnlyTls = async (members: number): Promise<void> => {
+  expect(await plainAnswers(cluster)).toEqual([])
+  expect(await listedSchemes(overTls(cluster))).toEqual(Array(members).fill('https https'))
+}
+
+/** Returns the inputs for these hosts as the members of a form. */
+const withHosts = async (form: FormName, hosts: readonly number[]): Promise<Texts> => ({
+  hosts: hostLines(lab, form, hosts),
+  'ssh-known-hosts': (await lab.inputs(hosts, VERSION))['ssh-known-hosts']!,
+  'allow-even-members': 'true',
+})
+
+/** Changes the other tool's files on stopped members. */
+const edit = async (hosts: readonly number[], script: string): Promise<void> => {
+  await cluster.stop(hosts)
+  for (const host of hosts) await lab.on(host, script)
+  await cluster.start(hosts)
+}
+
+describe('a cluster with a config file', () => {
+  const second = (): string => `${lab.hosts[0]!.address}0`
+  beforeAll(async () => {
+    cluster = await adopt(lab, 'plain-http')
+  })
+
+  test('a member that the others cannot reach with TLS is reverted, also in the member list', async () => {
+    // The first host connects from an address that is in no certificate.
+    const routes = lab.hosts
+      .slice(1, 3)
+      .map(({ address }) => `ip route add ${address} dev eth0 src ${second()}`)
+    await lab.on(1, [`ip address add ${second()}/24 dev eth0`, ...routes].join(' && '))
+    const { failure } = await cluster.underWrites(() =>
+      cluster.refusal('deploy', { ...caInputs(cluster), tls: 'both' }),
+    )
+    expect(failure).toMatch(/cannot connect to it with TLS.*certificate-sans.*reverted and is healthy/is)
+    expect((await listedSchemes(cluster)).slice(0, 2)).toEqual(['http http', 'http http'])
+    await succeed('health')
+  })
+
+  test('after a kill and a timed revert it is backed up, and a deploy without tls corrects the list', async () => {
+    await change({ 'certificate-sans': second() })
+    const before = await listedSchemes(cluster)
+    const gates = await openGates(lab, MEMBERS)
+    const inputs = { ...cluster.inputs, ...caInputs(cluster), operation: 'deploy', tls: 'both' }
+    await cluster.underWrites(async () => {
+      const point = { command: 'confirm the change', turn: 1, act: killing({ fate: 'drop' }) }
+      const killed = await disturbed(gates, inputs, point, { post: false }).finally(() => gates.close())
+      expect(killed.signal).toBe('SIGKILL')
+      for (const host of MEMBERS) await fireRevertTimer(lab, host)
+      expect(await listedSchemes(cluster)).not.toEqual(before)
+      await succeed('backup')
+      expect((await change({})).log).toContain('no member is restarted for that')
+    })
+    expect(await listedSchemes(cluster)).toEqual(before)
+  })
+
+  test('both: members use TLS, and clients either', async () => {
+    const inputs = { tls: 'both', 'certificate-sans': second() }
+    const { warnings } = await cluster.underWrites(() => underWrites(overTls(cluster), () => change(inputs)))
+    expect(warnings.join()).toContain('tls: only ends that')
+    expect(await listedSchemes(cluster)).toEqual(Array(3).fill('https http'))
+    const refusal = await cluster.refusal('plan', { ...caInputs(cluster), tls: 'both', layout: 'own' })
+    expect(new Set(kindsOf(refusal))).toEqual(new Set(['layout-with-plain-http']))
+  })
+
+  test('only: the clients are listed, and plain HTTP ends for good', async () => {
+    const { log } = await underWrites(overTls(cluster), () => change({ tls: 'only' }))
+    expect(log).toMatch(/Clients connected now \(nothing shows which of them use plain HTTP/)
+    expect(log).toContain('refuses plain HTTP from the network')
+    await expectOnlyTls(3)
+    expect((await succeed('plan', { tls: 'both' })).outputs['plan-kind']).toBe('none')
+    await cluster.expectFilesUnchanged()
+  })
+})
+
+test('one approved run gives a plain cluster TLS and then the own layout', async () => {
+  cluster = await adopt(lab, 'plain-http', [1])
+  const inputs = { ...DOWNTIME, tls: 'only', layout: 'own' }
+  const { 'plan-digest': digest = '' } = (await succeed('plan', inputs)).outputs
+  await succeed('deploy', { ...inputs, 'expect-plan': digest })
+  await expectOnlyTls(1)
+  expect(await lab.on(1, 'systemctl cat etcd')).not.toMatch(/zz-etcd-deploy|client-urls=\S*http:/)
+  expect((await succeed('plan')).outputs['plan-kind']).toBe('none')
+})
+
+test('3.6 goes the whole way, and keeps the peer URLs over restarts', LONG, async () => {
+  cluster = await adopt(lab, 'plain-http')
+  await cluster.underWrites(() => change({ version: newestIn(lab), tls: 'both' }))
+  await underWrites(overTls(cluster), () => change({ tls: 'only' }))
+  for (let restarts = 0; restarts < 2; restarts++) {
+    await cluster.stop()
+    await Promise.all(MEMBERS.map((host) => lab.on(host, 'systemctl start etcd')))
+    await succeed('health')
+  }
+  await expectOnlyTls(3)
+})
+
+test('every other operation works at both, with host names', LONG, async () => {
+  await blankHosts(lab, HOSTS)
+  cluster = await adopt(lab, 'host-names', [1])
+  await change({ ...DOWNTIME, tls: 'both', 'certificate-sans': lab.hosts[0]!.address })
+  await cluster.etcdctl('put', 'state', 'saved')
+  const { snapshot = '' } = (await succeed('backup')).outputs
+  await cluster.etcdctl('put', 'state', 'later')
+  const { outputs } = await succeed('restore', { 'restore-from': snapshot, confirm: cluster.clusterId })
+  expect(outputs['healthy']).toBe('true')
+  expect(await overTls(cluster).etcdctl('get', 'state', '--print-value-only')).toBe('saved\n')
+  await succeed('defrag', { ...DOWNTIME, 'defrag-threshold': '0% 0MiB' })
+  expect((await initFor(lab, cluster.inputs['hosts'])).stdout).toContain('its plan is empty')
+  const three = { ...(await withHosts('host-names', MEMBERS)), tls: 'both' }
+  await change(three)
+  await lab.on(3, 'systemctl stop etcd; rm -r /var/lib/etcd/member')
+  await change(three)
+  await change({ ...three, 'certificate-key': 'ecdsa-p384' })
+  expect(await listedSchemes(cluster)).toEqual(Array(3).fill('https http'))
+  await change({ ...three, tls: 'only' })
+  await expectOnlyTls(3)
+})
+
+test('a single member behind bash -c closes loopback too, and can still grow', LONG, async () => {
+  await blankHosts(lab, HOSTS)
+  cluster = await adopt(lab, 'rpm')
+  const { log } = await change({ ...DOWNTIME, tls: 'only' })
+  expect(log).toContain('tools on its host need TLS at port 2379 of loopback too')
+  await expectOnlyTls(1)
+  const onLoopback =
+    'etcdctl --command-timeout=1s endpoint status >/dev/null 2>&1 && echo open || echo closed'
+  expect(await lab.on(1, onLoopback)).toBe('closed\n')
+  await change({ ...DOWNTIME, ...(await withHosts('rpm', [1, 2])) })
+  await expectOnlyTls(2)
+})
+
+test('JSON clients with passwords go on, also with a name in their certificate', LONG, async () => {
+  cluster = await adopt(lab, 'plain-http', [1])
+  await edit([1], `echo 'enable-grpc-gateway: true' >>/etc/etcd/etcd.yaml`)
+  const user = { name: 'root', password: 'that of root' }
+  await cluster.etcdctl('user', 'add', user.name, `--new-user-password=${user.password}`)
+  await cluster.etcdctl('auth', 'enable')
+  const folder = await mkdtemp(join(tmpdir(), 'client-'))
+  onTestFinished(() => rm(folder, { recursive: true }))
+  const login = { ...DOWNTIME, 'etcd-user': user.name, 'etcd-password': user.password }
+  await change({ ...login, tls: 'both', 'client-certificates': `patroni=${folder}` })
+  const read = (file: string) => readFile(join(folder, file))
+  const tls = { ca: await read('ca.crt'), cert: await read('client.crt'), key: await read('client.key') }
+  const secure = gatewayClient({ ...user, urls: overTls(cluster).clientUrls, tls })
+  await gatewayClient({ ...user, urls: cluster.clientUrls, tls: {} }).put('/app/plain')
+  await secure.put('/app/both')
+  await change({ ...login, tls: 'only' })
+  expect(await secure.keysIn('/app/')).toEqual(['/app/both', '/app/plain'])
+})
+
+test.for([
+  ['peers', 'peer-urls\\|^initial-cluster:'],
+  ['clients', 'client-urls'],
+])('a cluster with plain HTTP only for %s keeps its other certificate', LONG, async ([port, lines]) => {
+  cluster = await adopt(lab, 'config-file', [1])
+  const [url = ''] = cluster.clientUrls
+  if (port === 'peers') {
+    const [id = ''] = (await cluster.etcdctl('member', 'list')).split(',')
+    await cluster.etcdctl(
+      'member',
+      'update',
+      id,
+      `--peer-urls=${url.replace('https', 'http').replace(/2379$/, '2380')}`,
+    )
+  }
+  const group = port === 'peers' ? 'peer' : 'client'
+  await lab.on(
+    1,
+    `sed -i '/${lines}/s/https:/http:/g; /^${group}-transport-security/,/^[^ ]/{/^ /d}' /etc/etcd/prod.yml
+    systemctl restart ${cluster.form.placesOn(1).service}`,
+  )
+  await change({ ...DOWNTIME, tls: 'only' })
+  expect(await listedSchemes(cluster)).toEqual(['https https'])
+})

@@ -1,0 +1,57 @@
+import { folderOf } from '../../cluster/places.js'
+import { ensureDirectories, putFiles } from '../../host/files.js'
+import { type AdoptedMember, isAdopted } from '../../plan/adopted/start.js'
+import { hostOf } from '../../plan/bootstrap/evidence.js'
+import type { StageItems } from '../../plan/stage.js'
+import { addedTlsFiles, firstCertificateRequest } from '../../plan/tls/member.js'
+import type { Issuing } from '../adopted-pairs.js'
+import {
+  type ApplyContext,
+  type CertificatePair,
+  type HostContext,
+  hostsOfItems,
+  logDuration,
+  onAllHosts,
+} from '../context.js'
+
+const adoptedFactsOf = ({ observed }: Issuing, { member }: HostContext): AdoptedMember => {
+  const host = hostOf(observed, member)
+  if (!isAdopted(host)) throw new Error(`${member.name} has this action's layout`)
+  return host
+}
+
+/** Issues the first key and certificate of a member. A second call returns the same ones. Throws Failure. */
+export const firstPairOf = (context: Issuing, host: HostContext): Promise<CertificatePair> =>
+  context.materials.issue(
+    host.member,
+    firstCertificateRequest(context.desired, host.member, adoptedFactsOf(context, host)),
+  )
+
+/** Writes the CA file, key and certificate of members that have none, all at once. Throws Failure. */
+export const placeTlsFiles = (
+  items: readonly StageItems['tls-files'][],
+  context: ApplyContext,
+): Promise<void> => {
+  const place = async (host: HostContext): Promise<void> => {
+    const { site } = host
+    const { serviceName, serviceUser, adopted } = site.layout
+    const { ca, serverCertificate, serverKey } = addedTlsFiles(adoptedFactsOf(context, host))
+    const pair = await firstPairOf(context, host)
+    const caDir = folderOf(ca)
+    const layout = { serviceName, serviceUser, caDir, binDir: folderOf(caDir), dataDir: '', walDir: '' }
+    await ensureDirectories({ ...site, layout })
+    const forAll = { mode: '644', owner: 'root', group: 'root' }
+    const forEtcd = { mode: '600', owner: serviceUser, group: adopted?.serviceGroup ?? '' }
+    await putFiles(site, [
+      { ...forAll, path: ca, content: context.desired.certificates.caPem },
+      { ...forEtcd, path: serverKey, content: pair.privateKeyPem() },
+      { ...forAll, path: serverCertificate, content: pair.certificatePem },
+    ])
+  }
+  return onAllHosts(
+    hostsOfItems(context, items),
+    'the members run as before',
+    (host) => logDuration(context, host, 'certificates placed', () => place(host)),
+    context.signal,
+  )
+}

@@ -1,0 +1,26 @@
+import { addedTlsDir } from '../../cluster/places.js'
+import { isAdopted } from '../adopted/start.js'
+import { firstCertificateRequest, needsTlsFiles } from '../tls/member.js'
+import type { StageRecord } from './record.js'
+
+declare module '../stage.js' {
+  interface StageItems {
+    readonly 'tls-files': Item
+  }
+}
+
+/** No member uses these files before its restart, so nothing has to be reverted. */
+export const tlsFiles: StageRecord<'tls-files'> = {
+  kind: 'tls-files',
+  description: 'Gives members that serve plain HTTP their first CA file, key and certificate.',
+  words: { mark: '+', action: 'place certificates on', noun: 'host' },
+  writes: true,
+  certifies: true,
+  plan: ({ desired, changes }) =>
+    changes.flatMap(({ member, host }) => {
+      if (desired.tlsStep !== 'listen' || !isAdopted(host) || !needsTlsFiles(host)) return []
+      const { dns, ips } = firstCertificateRequest(desired, member, host).sans
+      const folder = addedTlsDir(host.adopted.layout.serviceName)
+      return { member: member.name, reason: `in ${folder}, for ${[...dns, ...ips].join(', ')}` }
+    }),
+}

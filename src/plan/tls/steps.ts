@@ -1,0 +1,189 @@
+/*
+ * Plans the way from plain HTTP to TLS, as up to three ordinary rolling restarts in the other tool's layout.
+ * No member takes a step before all have taken the one before it: a member needs its certificate before
+ * another one demands it. Each look shows by the members' settings which step is next.
+ */
+import { type Desired, KEPT_INPUTS, isGiven, lastFlag, type TlsStep } from '../../cluster/desired.js'
+import { hasPeerAddress, isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
+import { clusterNamed, type Observed } from '../../cluster/observed.js'
+import { isLoopbackAddress, socketsOf, usesAutoTls } from '../../etcd/in-force.js'
+import { lacksTlsStep, servesPlainClients, TLS_STEPS, urlsInEffect } from '../../etcd/tls-settings.js'
+import { count } from '../../text.js'
+import { type AdoptedMember, isAdopted } from '../adopted/start.js'
+import { blockedIfAny } from '../blocked.js'
+import { hostOf } from '../bootstrap/evidence.js'
+import { planChange } from '../change/change.js'
+import { type HostFinding, when, withSubject } from '../findings.js'
+import { findMovedMembers, withNewAddresses } from '../members/new-address.js'
+import { hasOurUnit } from '../new-layout/old-unit.js'
+import { aboutInput, aboutMembers, type Plan } from '../plan.js'
+import { membersIn } from '../stage.js'
+import { fillUnsetInputs } from '../unset-inputs/kept-inputs.js'
+import { startFlagsOf } from './member.js'
+
+/** Returns the hosts of the members that stay and have another tool's unit; none unless `tls` is set. */
+const hostsToSecure = ({ tls, members }: Desired, observed: Observed): readonly AdoptedMember[] =>
+  (tls === undefined ? [] : members)
+    .map((member) => hostOf(observed, member))
+    .filter(isAdopted)
+    .filter(({ adopted }) => !hasOurUnit(adopted))
+
+/** Returns the steps that `tls` asks for and some member has not taken yet, in order. */
+export const openTlsSteps = (desired: Desired, observed: Observed): readonly TlsStep[] =>
+  TLS_STEPS.filter((step) => step !== 'close' || desired.tls === 'only').filter((step) =>
+    hostsToSecure(desired, observed).some((host) => lacksTlsStep(startFlagsOf(host), step)),
+  )
+
+/** Reports the settings of a member that leave no way to TLS with a CA while it serves. */
+const tlsObstacles = (host: AdoptedMember): readonly HostFinding[] => {
+  const settings = startFlagsOf(host)
+  const makesOwn = (
+    flag: 'auto-tls' | 'peer-auto-tls',
+    listener: 'listen-client-urls' | 'listen-peer-urls',
+  ) => usesAutoTls(settings, flag) && socketsOf(settings, listener).some(({ isPlain }) => !isPlain)
+  return [
+    ...when(makesOwn('auto-tls', 'listen-client-urls') || makesOwn('peer-auto-tls', 'listen-peer-urls'), {
+      kind: 'tls-with-auto-tls',
+      problem:
+        'makes its own certificates (auto-tls), and a port that demands one from a CA would at once reject the members and clients that have none yet',
+      next: 'leave tls out; for TLS with a CA, deploy a new cluster and restore a backup of this one there',
+      advice: { set: { tls: '' } },
+    }),
+    ...when(Boolean(lastFlag(settings, 'listen-client-http-urls')) && servesPlainClients(settings), {
+      kind: 'tls-with-http-port',
+      problem:
+        'runs with --listen-client-http-urls, so its client port cannot serve plain HTTP and TLS at once',
+      next: 'point its HTTP clients at the client port, remove that setting, and restart one member at a time',
+    }),
+  ]
+}
+
+/** Refuses `tls` for a cluster that cannot get there; undefined if it can, or the input is not set. */
+export const refusalOfTls = (desired: Desired, observed: Observed): Plan | undefined =>
+  blockedIfAny('the cluster cannot be moved to TLS', [
+    ...hostsToSecure(desired, observed).flatMap((host) =>
+      withSubject(aboutMembers(host.member), tlsObstacles(host)),
+    ),
+    ...when(desired.givenLayout?.caDir !== undefined && openTlsSteps(desired, observed).includes('listen'), {
+      kind: 'tls-with-ca-dir',
+      about: aboutInput('ca-dir'),
+      problem:
+        "names the files with which another tool's members are queried, and they have yet to get theirs",
+      next: 'leave it out',
+      advice: { set: { 'ca-dir': '' } },
+    }),
+  ])
+
+const PURPOSES: Readonly<Record<TlsStep, string>> = {
+  listen: 'to have certificates, and to accept clients with TLS',
+  peers: 'to use TLS between members',
+  close: 'to end plain HTTP',
+}
+
+/** Returns what the clients of a member will notice of a step. */
+const effectsOnClients = (desired: Desired, host: AdoptedMember): readonly string[] => {
+  const settings = startFlagsOf(host)
+  if (desired.tlsStep === 'peers' || !servesPlainClients(settings)) return []
+  if (desired.tlsStep === 'listen')
+    return ['its client port serves TLS too; it still serves and advertises plain HTTP']
+  const [local] = socketsOf(settings, 'listen-client-urls').filter(
+    ({ isPlain, address }) => isPlain && isLoopbackAddress(address),
+  )
+  return [
+    'it advertises https, and no longer answers clients that use plain HTTP',
+    ...when(
+      local !== undefined && !isGiven(desired, 'local-http-listener'),
+      `tools on its host need TLS at port ${local?.port} of loopback too, unless local-http-listener is true`,
+    ),
+  ]
+}
+
+/** Returns a member with the URLs that it has after a step. Its client port has TLS before the last. */
+const memberAfter = (step: TlsStep, member: Member): Member => ({
+  ...member,
+  ...(step === 'peers' && { peerUrl: withScheme(member.peerUrl, 'https') }),
+  ...(step === 'close' && { clientUrl: withScheme(member.clientUrl, 'https') }),
+})
+
+/** Plans or refuses one step, for a cluster that is as `reached` asks in everything else. */
+export const planTlsStep = (
+  reached: Desired,
+  observed: Observed,
+  step: TlsStep,
+  now: Date,
+): { readonly plan: Plan; readonly desired: Desired } => {
+  const members = reached.members.map((member) => memberAfter(step, member))
+  const desired = { ...reached, members, tlsStep: step }
+  const moved = findMovedMembers(desired, observed)
+  const plan = planChange(desired, withNewAddresses(observed, moved), { now, moved })
+  if (plan.kind === 'blocked') return { plan, desired }
+  const restarted = membersIn(plan.stages, 'roll')
+  const clientEffects = hostsToSecure(desired, observed)
+    .filter(({ member }) => restarted.includes(member))
+    .flatMap((host) => effectsOnClients(desired, host).map((effect) => `${host.member}: ${effect}`))
+  const summary = `${clusterNamed(plan.clusterId)}: restart ${count(restarted.length, 'member')} ${PURPOSES[step]}`
+  return { desired, plan: { ...plan, summary, ...(clientEffects.length > 0 && { clientEffects }) } }
+}
+
+/** Returns a member with the schemes that its settings advertise. */
+const withSchemesOf = (member: Member, host: AdoptedMember): Member => {
+  const inUse = (url: string, flag: 'advertise-client-urls' | 'initial-advertise-peer-urls'): string =>
+    withScheme(url, urlsInEffect(startFlagsOf(host), flag).every(isPlainUrl) ? 'http' : 'https')
+  return {
+    ...member,
+    clientUrl: inUse(member.clientUrl, 'advertise-client-urls'),
+    peerUrl: inUse(member.peerUrl, 'initial-advertise-peer-urls'),
+  }
+}
+
+/**
+ * Returns the inputs and the hosts as a run without `layout: own` has them, if the members must get TLS
+ * before that layout. Undefined otherwise, and if the layout would be refused afterwards anyway.
+ */
+export const inPresentLayout = (
+  asked: Desired,
+  observed: Observed,
+): { readonly asked: Desired; readonly observed: Observed } | undefined => {
+  const { ownLayout, ...inputs } = asked
+  if (!ownLayout || openTlsSteps(asked, observed).length === 0) return undefined
+  const hosts = hostsToSecure(asked, observed)
+  const { members: listed = [], statuses = [] } = observed.cluster ?? {}
+  const members = asked.members.map((member) => {
+    const host = hosts.find((one) => one.member === member.name)
+    return host ? withSchemesOf(member, host) : member
+  })
+  const fitsAfterwards =
+    listed.length === members.length &&
+    members.every(({ peerUrl }) => listed.some((row) => hasPeerAddress(row, peerUrl))) &&
+    new Set(statuses.map(({ version }) => version)).size === 1 &&
+    (asked.tls === 'only' || !members.some(({ clientUrl }) => isPlainUrl(clientUrl)))
+  if (!fitsAfterwards) return undefined
+  const { inherited, ...etcd } = asked.etcd
+  const counts = (input: string) => input.startsWith('certificate-') || input === 'local-http-listener'
+  return {
+    asked: {
+      ...inputs,
+      members,
+      layout: hosts[0]!.adopted.layout,
+      layouts: Object.fromEntries(hosts.map(({ member, adopted }) => [member, adopted.layout])),
+      leftOut: KEPT_INPUTS.filter((input) => !counts(input) || !isGiven(asked, input)),
+      release: { ...asked.release, version: '' },
+      etcd: { ...etcd, args: [] },
+    },
+    observed: { ...observed, hosts: observed.hosts.map(({ destination, ...host }) => host) },
+  }
+}
+
+/**
+ * Returns the inputs as the look after a step toward TLS will complete them: with the members' new URLs or,
+ * for `layout: own`, the new settings that they take along. Unchanged after any other step.
+ */
+export const inputsAfterTlsStep = (asked: Desired, target: Desired, forecast: Observed): Desired => {
+  if (target.tlsStep === undefined) return asked
+  if (!asked.ownLayout) {
+    const after = (member: Member) => target.members.find(({ name }) => name === member.name) ?? member
+    return { ...asked, members: asked.members.map(after) }
+  }
+  const { inherited, ...etcd } = asked.etcd
+  return { ...asked, etcd: fillUnsetInputs({ ...asked, etcd }, forecast).etcd }
+}
