@@ -14,12 +14,14 @@ import {
 } from '../../../src/plan/locate/adopted-layout.js'
 import { planNextStep } from '../../../src/plan/decisions.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
+import { planSetup } from '../../../src/plan/members/adopted.js'
 import { hostRole } from '../../../src/plan/members/who-joins-and-leaves.js'
 import { type Plan, stepsIn } from '../../../src/plan/plan.js'
 import { observedAfter } from '../../../src/plan/steps/forecast.js'
 import { startFlagsOf } from '../../../src/plan/tls/member.js'
 import { inputsAfterTlsStep } from '../../../src/plan/tls/steps.js'
 import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
+import { memberAt } from '../../pki/members.js'
 import { findingsOf, readyOf } from '../acts.js'
 import * as w from '../world.js'
 
@@ -297,6 +299,28 @@ test('the warning is of what is left after the run, and names the next value', (
     undefined,
   ])
 })
+
+test.each(['flags', 'config file'] as const)(
+  "a new member has TLS only in our files, beside the other tool's %s",
+  (form) => {
+    const made = { form, more: { 'listen-client-urls': 'http://0.0.0.0:2379' } }
+    const [asked, observed] = afterRun(situation({ tls: 'both' }, made))
+    const member = memberAt('10.0.0.4')
+    const grown = { ...observed, hosts: [...observed.hosts, w.bareHost(member)] }
+    const joiner = { member, joinFlags: [], now: w.now }
+    const { files = [] } =
+      planSetup({ ...asked, members: [...asked.members, member] }, grown, joiner)?.setup?.copy ?? {}
+    const urlsIn = (areOurs: boolean) =>
+      new Set(
+        files
+          .filter(({ path }) => path.includes('zz-') === areOurs)
+          .flatMap(({ content }) => content.match(/https?:[/\d.:]+/g) ?? []),
+      )
+    const plain = ['http://0.0.0.0:2379', 'http://10.0.0.4:2379']
+    expect(urlsIn(false)).toEqual(new Set([...plain, 'http://10.0.0.4:2380']))
+    expect(urlsIn(true)).toEqual(new Set([...plain, 'https://0.0.0.0:2379', 'https://10.0.0.4:2380']))
+  },
+)
 
 describe('a member that is listed with TLS and runs without', () => {
   const interrupted = (inputs: Partial<Desired>): Situation => {

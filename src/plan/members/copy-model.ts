@@ -14,6 +14,7 @@ import { daysLeft, isFromSameAuthority, isTrustedBy } from '../../pki/trust.js'
 import { withRenewedInPlace } from '../adopted/certificates.js'
 import { fitsOwnLayout } from '../adopted/start.js'
 import { type HostFinding, when } from '../findings.js'
+import { withoutAddedTls } from '../tls/member.js'
 import {
   environmentPaths,
   type LayoutLike,
@@ -122,14 +123,18 @@ const rewrittenStartFiles = ({ model: { host }, flags }: CopyRequest): readonly 
   const settings = nextStartSettings(host)
   const added = configs.length > 0 ? [] : flags.filter(({ name }) => !settings.has(name))
   const metrics = flags.find(({ name }) => name === 'listen-metrics-urls')?.value
+  const flagsFor = (path: string) => (isOurOverrideFile({ path }) ? flags : withoutAddedTls(host, flags))
   const file = (path: string, content: string): NewFile => ({
     ...withPortableOwner(pathFactAt(host, path) ?? { path, mode: '644', owner: 'root', group: 'root' }),
     content,
   })
   return [
-    ...configs.map(({ path, text }) => file(path, editConfigText(text, flags) ?? '')),
+    ...configs.map(({ path, text }) => file(path, editConfigText(text, flagsFor(path)) ?? '')),
     ...units.map(({ path, text }, at) => {
-      const changed = withVariables(replaceFlagValues(text, flags), at === units.length - 1 ? added : [])
+      const changed = withVariables(
+        replaceFlagValues(text, flagsFor(path)),
+        at === units.length - 1 ? added : [],
+      )
       // Our drop-in records the URLs that were requested for its member.
       const isRecorded = metrics !== undefined && isOurOverrideFile({ path })
       return file(
@@ -172,7 +177,7 @@ export const planFilesOfBlankHost = (request: CopyRequest, folders: readonly Ado
     pairs,
     caFiles,
     environmentFiles,
-    flags,
+    flags: withoutAddedTls(model.host, flags),
     ...(pair && { etcdctlPair: { CERT: tls[`${pair}Certificate`].path, KEY: tls[`${pair}Key`].path } }),
     files,
   }
@@ -297,8 +302,8 @@ export const blankHostFindings = (request: CopyRequest): readonly HostFinding[] 
  * running one. Later steps of the run are planned from them.
  */
 export const forecastOfNewHost = (
-  { desired, model, host, layout }: CopyRequest,
-  { files, flags }: Copy,
+  { desired, model, host, layout, flags }: CopyRequest,
+  { files, flags: inEnvironment }: Copy,
 ): Partial<HostObserved> => {
   const {
     adopted: { configChangedSince, ...adopted },
@@ -325,7 +330,10 @@ export const forecastOfNewHost = (
     },
     service: { ...host.service, loadState: 'loaded', unit: { mode: '644', owner: 'root', text } },
     environment: {
-      given: (environment?.given ?? []).map((row) => ({ ...row, text: replaceFlagValues(row.text, flags) })),
+      given: (environment?.given ?? []).map((row) => ({
+        ...row,
+        text: replaceFlagValues(row.text, inEnvironment),
+      })),
     },
     process: { pid: 0, exeSha256: '', argv },
     files: withRenewedInPlace(model.host.files),

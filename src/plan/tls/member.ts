@@ -1,9 +1,9 @@
 /** What one member of another tool needs on its way from plain HTTP to TLS. */
 import { type Desired, type EtcdFlag, lastFlag } from '../../cluster/desired.js'
-import type { Member } from '../../cluster/member.js'
+import { type Member, withScheme } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { addedTlsDir, tlsFilePaths } from '../../cluster/places.js'
-import { foreignSettings } from '../../etcd/foreign-start.js'
+import { foreignSettings, isOurOverrideFile, type TextFile } from '../../etcd/foreign-start.js'
 import { isEveryAddress, socketsIn } from '../../etcd/in-force.js'
 import { memoizeByObject } from '../../etcd/settings.js'
 import {
@@ -26,12 +26,12 @@ export const startFlagsOf = memoizeByObject(
 export const addedTlsFiles = ({ adopted }: AdoptedMember) =>
   tlsFilePaths({ caDir: addedTlsDir(adopted.layout.serviceName) })
 
+const usesAddedTlsFiles = (host: AdoptedMember): boolean =>
+  startFlagsOf(host).some(({ value }) => value === addedTlsFiles(host).serverCertificate)
+
 /** Checks whether a member must get these files. Once a port uses them, only a renewal replaces them. */
-export const needsTlsFiles = (host: AdoptedMember): boolean => {
-  const settings = startFlagsOf(host)
-  const inUse = settings.some(({ value }) => value === addedTlsFiles(host).serverCertificate)
-  return !inUse && portsWithoutCertificate(settings).length > 0
-}
+export const needsTlsFiles = (host: AdoptedMember): boolean =>
+  !usesAddedTlsFiles(host) && portsWithoutCertificate(startFlagsOf(host)).length > 0
 
 /**
  * Returns what a member's drop-in must add for the step of `desired`; undefined without a step, or if the
@@ -57,6 +57,26 @@ export const tlsRequestFor = (
   const namesUsers =
     step === 'close' && etcdUser === undefined && lastFlag(settings, 'cert-file') === serverCertificate
   return { step, flags: [...files, ...when(namesUsers, { name: 'client-cert-auth', value: 'true' })] }
+}
+
+/**
+ * Returns a new member's flags as the other tool's own files must have them: with plain HTTP on each port
+ * whose certificate only the drop-in of `model` names. Like the others, it can then start without that.
+ */
+export const withoutAddedTls = (model: AdoptedMember, flags: readonly EtcdFlag[]): readonly EtcdFlag[] => {
+  if (!usesAddedTlsFiles(model)) return flags
+  const start = startOf(model)
+  const theirs = ({ path }: TextFile): boolean => !isOurOverrideFile({ path })
+  const files = { units: start.units.filter(theirs), configs: start.configs?.filter(theirs) }
+  const ports = portsWithoutCertificate(foreignSettings(start, files).known)
+  const names = ports.flatMap((prefix) =>
+    prefix === ''
+      ? ['listen-client-urls', 'advertise-client-urls']
+      : ['listen-peer-urls', 'initial-advertise-peer-urls'],
+  )
+  const plain = (urls: string): string =>
+    [...new Set(urls.split(',').map((url) => withScheme(url, 'http')))].join()
+  return flags.map(({ name, value }) => ({ name, value: names.includes(name) ? plain(value) : value }))
 }
 
 /** Requests a member's first certificate, which also covers each name and address in its URLs. */
