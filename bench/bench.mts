@@ -9,6 +9,7 @@ import { rollBigDatabase } from './big-database.js'
 import { bundlesOf } from './bundles.js'
 import { measureCases } from './cases.js'
 import { measureChanges } from './changes.js'
+import { measureDiagnose } from './diagnose.js'
 import { delayed, straight } from './doors.js'
 import { spread } from './figures.js'
 import { judgeCompared, measureGrowth, measureStatusOfAll } from './fleet.js'
@@ -30,6 +31,10 @@ const main = async (): Promise<void> => {
   const [load = 0] = loadavg()
   const wish = readWish(process.argv.slice(2), process.env)
   await measureFleet(wish)
+  if (wish.diagnoseMb.length > 0) {
+    const sizes = { sizesMb: wish.diagnoseMb, rounds: wish.rounds }
+    if (!(await measureDiagnose(await labUp(LAB, 3), VERSIONS[0], sizes))) process.exitCode = 1
+  }
   const others = [wish.cases, wish.changes, wish.rtts].flat()
   if (others.length === 0 && !wish.restore && wish.databaseMb === 0) return
   const against = wish.against ?? lastRelease(import.meta.dirname)

@@ -13,6 +13,8 @@ export interface Wish {
   readonly rtts: readonly number[]
   /** Size of the database for the roll that snapshots it; 0: none. */
   readonly databaseMb: number
+  /** Sizes of the database for `diagnose`, in rising order. */
+  readonly diagnoseMb: readonly number[]
   readonly rounds: number
   /** The bundle to measure in turn with ours: a folder, a git revision or `none`. Undefined: the last release. */
   readonly against: string | undefined
@@ -47,6 +49,9 @@ export const readWish = (args: readonly string[], env: Environment): Wish => {
     members: [...numbers('BENCH_MEMBERS', long ? '1 3 5 7 9' : '3')].sort((a, b) => a - b),
     rtts: numbers('BENCH_RTT_MS', long ? '0 50 100' : ''),
     databaseMb,
+    diagnoseMb: isAsked('diagnose')
+      ? numbers('BENCH_DIAGNOSE_MB', long ? '200 2000' : '200').toSorted((a, b) => a - b)
+      : [],
     rounds,
     against: env['BENCH_AGAINST'] || undefined,
     write: args.includes('--write'),

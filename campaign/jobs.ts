@@ -25,7 +25,7 @@ export interface Job {
 
 export const DEPLOY: Job = { operation: 'deploy' }
 
-export const WITHOUT_PLAN = ['health', 'status', 'snapshots']
+export const WITHOUT_PLAN = ['health', 'status', 'diagnose', 'snapshots']
 
 /** Other jobs than a deploy get only the inputs that their workflows would have. */
 const SHARED = /^(?:hosts|ssh-|ca-(?:cert|key)|download-|archive-|snapshot-|service-name|soak|health-|allow-)/

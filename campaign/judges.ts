@@ -92,6 +92,18 @@ export const judgeQuorum = (
   ])
 }
 
+/** Judges a diagnosis: it must have read a database, and found the keys there that are always there. */
+export const judgeDiagnosis = ({
+  outputs,
+}: {
+  readonly outputs: Readonly<Record<string, string>>
+}): Promise<void> => {
+  const { prefixes } = JSON.parse(outputs['diagnosis']!) as { prefixes: { prefix: string; keys: number }[] }
+  const isCounted = prefixes.some(({ prefix, keys }) => FIXED.startsWith(prefix) && keys >= FIXED_KEYS.length)
+  mustBeNone('false-green', isCounted ? [] : [`diagnose did not count the keys under ${FIXED}`])
+  return Promise.resolve()
+}
+
 /** Judges a file with etcd's own tool, and looks for the last writes in the database that it makes. */
 export const judgeBackup = async (
   { lab, folder }: Cluster,

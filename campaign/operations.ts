@@ -5,7 +5,7 @@ import type { Backup, Cluster } from './cluster.js'
 import { below, headerOf } from './etcd.js'
 import { eventually, loseData, reinstall, releasesOf, removeDependent } from './hosts.js'
 import { DEPLOY, type Job } from './jobs.js'
-import { FIXED, judgeBackup } from './judges.js'
+import { FIXED, judgeBackup, judgeDiagnosis } from './judges.js'
 import type { Random } from './random.js'
 import { hasOwnLayout, spareHosts, withInputs } from './wanted.js'
 import { type Wish, WISHES, type WishName } from './wishes.js'
@@ -84,6 +84,11 @@ const EVENTS = {
   nothing: { runs: ['deploy'], allows: 'others', begin: () => [DEPLOY] },
   health: { runs: ['health'], allows: 'others', begin: () => [{ operation: 'health' }] },
   status: { runs: ['status'], allows: 'others', begin: () => [{ operation: 'status' }] },
+  diagnose: {
+    runs: ['diagnose'],
+    allows: 'others',
+    begin: () => [{ operation: 'diagnose', after: judgeDiagnosis }],
+  },
   snapshots: { runs: ['snapshots'], allows: 'others', begin: () => [{ operation: 'snapshots' }] },
   backup: {
     runs: ['backup'],

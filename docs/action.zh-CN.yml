@@ -30,7 +30,7 @@ inputs:
   # 操作与目标
   operation: >-
     `deploy`：新建或更新集群，只修改有差异的部分，最后检查每个 endpoint。`plan`：显示 `deploy` 将要做什么，并给出供 `expect-plan` 使用的
-    SHA-256，不做任何修改。`health`：检查每个 endpoint，不做任何修改；只要有一个不健康就失败。`status`：与 `health` 相同，但不等待，只输出一张成员表格。`backup`：在一个健康的成员上创建快照，校验后保留，不重启任何成员。`defrag`：逐个成员回收数据库中未使用的空间，leader
+    SHA-256，不做任何修改。`health`：检查每个 endpoint，不做任何修改；只要有一个不健康就失败。`status`：与 `health` 相同，但不等待，只输出一张成员表格。`diagnose`：查明集群为什么满或慢，不做任何修改；无论发现什么都算成功。`backup`：在一个健康的成员上创建快照，校验后保留，不重启任何成员。`defrag`：逐个成员回收数据库中未使用的空间，leader
     最后。`snapshots`：列出所有主机上的快照和旧数据。`restore`：用快照中的数据在这些主机上建立集群。`restore-keys`：把快照中的部分 key 写回运行中的集群。`destroy`：停止并禁用所有成员，把数据移到一旁保留。`plan-backup`、`plan-defrag`、`plan-restore`、`plan-restore-keys` 和 `plan-destroy` 只显示将要做什么。`clusters`：不连接主机，检查整个 `etcd-clusters.yml` 并列出各批次。`overview`：把所有集群的报告汇总为一页。
   cluster: '`etcd-clusters.yml` 中某个集群的名称；此处未设置的输入都取自该文件。请先检出仓库。若设置了 `config` 且文件中只有一个集群，可以省略。'
   config: '描述各集群的文件的路径。只设置 `cluster` 时为 `etcd-clusters.yml`。'
@@ -222,6 +222,8 @@ outputs:
   # 检查结论
   healthy: 所有 endpoint 都健康且彼此一致时为 `true`，否则为 `false`。`backup`、`snapshots`、`destroy` 和各种计划不做检查，此时为空。
   failure: 用一句话说明的失败原因；成功时为空。
+  diagnosis: >-
+    `diagnose` 的结果，JSON：`findings`（kind、members、cause、evidence、next）、`prefixes`（prefix、keys、liveBytes、historyBytes，最大的在前）以及其余所有数据。包含 key 的名称，但不含 value。
   changed: 对任何主机做过修改时为 `true`，否则为 `false`。
   report: 本次运行的 JSON 报告的路径，位于 `RUNNER_TEMP` 下。
 

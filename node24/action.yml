@@ -15,7 +15,8 @@ inputs:
       `deploy` bootstraps a new cluster or updates an existing one, changes only what differs, and finishes with a
       health check of every endpoint. `plan` shows what `deploy` would do, with a digest for `expect-plan`, and changes
       nothing. `health` checks every endpoint, changes nothing, and fails unless all are healthy. `status` does the same
-      without waiting, and prints only a table of the members. `backup` takes a
+      without waiting, and prints only a table of the members. `diagnose` finds out why the cluster is full or slow,
+      changes nothing, and passes whatever it finds. `backup` takes a
       snapshot of a healthy member, verifies and keeps it, and restarts nothing. `defrag` reclaims unused space in the
       databases, one member at a time, the leader last. `snapshots` lists the snapshots and the old data on all hosts. `restore` makes the
       hosts a cluster with the data of a snapshot. `restore-keys` writes single keys of a snapshot into the running
@@ -418,6 +419,10 @@ outputs:
       `destroy` and plans, which run no health check.
   failure:
     description: The failure message, in one sentence; empty on success.
+  diagnosis:
+    description: >-
+      JSON from `diagnose`: `findings` (kind, members, cause, evidence, next), `prefixes` (prefix, keys,
+      liveBytes, historyBytes), the largest first, and all other figures. It has names of keys, but no value.
   changed:
     description: >-
       `true` if anything was changed on a host, otherwise `false`.

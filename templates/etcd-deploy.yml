@@ -30,11 +30,12 @@ spec:
       description: "`deploy` bootstraps a new cluster or updates an existing one, changes only what differs, and finishes with
         a health check of every endpoint. `plan` shows what `deploy` would do, with a digest for `expect-plan`, and
         changes nothing. `health` checks every endpoint, changes nothing, and fails unless all are healthy. `status`
-        does the same without waiting, and prints only a table of the members. `backup` takes a snapshot of a healthy
-        member, verifies and keeps it, and restarts nothing. `defrag` reclaims unused space in the databases, one member
-        at a time, the leader last. `snapshots` lists the snapshots and the old data on all hosts. `restore` makes the
-        hosts a cluster with the data of a snapshot. `restore-keys` writes single keys of a snapshot into the running
-        cluster. `destroy` stops and disables all members, and sets their data aside. `plan-backup`, `plan-defrag`,
+        does the same without waiting, and prints only a table of the members. `diagnose` finds out why the cluster is
+        full or slow, changes nothing, and passes whatever it finds. `backup` takes a snapshot of a healthy member,
+        verifies and keeps it, and restarts nothing. `defrag` reclaims unused space in the databases, one member at a
+        time, the leader last. `snapshots` lists the snapshots and the old data on all hosts. `restore` makes the hosts
+        a cluster with the data of a snapshot. `restore-keys` writes single keys of a snapshot into the running cluster.
+        `destroy` stops and disables all members, and sets their data aside. `plan-backup`, `plan-defrag`,
         `plan-restore`, `plan-restore-keys` and `plan-destroy` show what these would do. `clusters` checks all of
         `etcd-clusters.yml` without a host, and names its waves. `overview` makes one page from the reports of all
         clusters."

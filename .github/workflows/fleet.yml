@@ -145,7 +145,7 @@ jobs:
             refuse "$OPERATION is never run for all clusters. Set cluster to the one that you mean."
           # An operation that is not listed counts as a change, so a new one is never run without its plan.
           case $OPERATION in
-            health | status | snapshots | backup | plan | plan-*) change=false first=$OPERATION ;;
+            health | status | diagnose | snapshots | backup | plan | plan-*) change=false first=$OPERATION ;;
             deploy) change=true first=plan ;;
             *) change=true first=plan-$OPERATION ;;
           esac

@@ -78,6 +78,8 @@ const READS = [
   'listOldFolders',
   'findSnapshotOnHost',
   'streamFromHost',
+  'streamKeySizes',
+  'watchVitalSigns',
   'queryFreeSpace',
   'holdProbeListener',
   'tryKeyAndCertificate',

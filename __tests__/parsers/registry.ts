@@ -1,4 +1,5 @@
 import type { Parser } from './parser.js'
+import { DIAGNOSIS } from './registry/diagnosis.js'
 import { ETCD } from './registry/etcd.js'
 import { FACTS_OF_HOSTS } from './registry/facts.js'
 import { FILES } from './registry/files.js'
@@ -17,6 +18,7 @@ export const PARSERS: readonly Parser[] = [
   ...FACTS_OF_HOSTS,
   ...HOST,
   ...SNAPSHOTS,
+  ...DIAGNOSIS,
   ...SSH,
   ...PKI,
   ...INPUTS,

@@ -5,7 +5,8 @@ import { NO_SESSION } from '../../src/cluster/metrics-verdict.js'
 import type { Readings } from '../../src/cluster/status.js'
 import { reportDocument } from '../../src/report/json.js'
 import type { Outcome } from '../../src/report/outcome.js'
-import { shortSize, statusLines } from '../../src/report/status-table.js'
+import { shortSize } from '../../src/cluster/sizes.js'
+import { statusLines } from '../../src/report/status-table.js'
 import { endpoint, outcome, verdict } from './samples.js'
 
 const GIB = 2 ** 30

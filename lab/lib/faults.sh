@@ -35,6 +35,18 @@ fault_slow() {
   network_slow "$1" "$2"
 }
 
+# No kernel feature delays only one process's syncs. strace does, and ends with the process.
+fault_stall() {
+  [[ $# -eq 3 && $3 =~ ^[0-9]+$ ]] || die "usage: lab/lab stall HOST SERVICE MILLISECONDS"
+  require_host "$1"
+  packages_need strace strace
+  local pid
+  for pid in $(cgroup_processes "host-$1"); do
+    ! grep -qs "/$2\.service$" "/proc/$pid/cgroup" ||
+      detach strace -qq -f -p "$pid" -e trace=fdatasync -e "inject=fdatasync:delay_enter=${3}000" </dev/null >/dev/null 2>&1
+  done
+}
+
 fault_firewall() {
   [[ ${*:2} =~ ^(off|(drop|reject)\ [0-9]+(\ self)?)$ ]] || die "usage: lab/lab firewall HOST drop|reject PORT [self], or HOST off"
   require_host "$1"

@@ -79,7 +79,8 @@ export const healthAdvice = (verdict: HealthVerdict, { askedFrom }: AdviceContex
   if (firstDownEndpoint(verdict)) return 'look at systemctl status and journalctl of the members named here'
   const alarm = ['CORRUPT', 'NOSPACE'].find((name) => alarms.includes(name))
   if (alarm !== undefined) return alarmAdvice(alarm)
-  return 'every endpoint answers: fix the problems named here, or change the inputs to match the cluster'
+  const isSlow = hasProblem('leader') || hasProblem('term') || hasProblem('latency')
+  return `every endpoint answers: fix the problems named here, or change the inputs to match the cluster${isSlow ? '; operation: diagnose shows whether a disk or the network is too slow' : ''}`
 }
 
 /** The facts that warnings need in addition to the verdict. */
@@ -118,7 +119,7 @@ const quotaWarnings = ({ endpoints }: HealthVerdict, { quotaOf }: WarningContext
     const percent = Math.floor((100 * dbSize) / quota)
     return [
       `the database of ${name || endpoint} is at ${percent} % of its quota of ${(quota / 2 ** 20).toFixed(0)} MiB; when it is ` +
-        'full, the cluster accepts no writes: compact and defragment, or raise --quota-backend-bytes',
+        'full, the cluster accepts no writes: operation: diagnose shows what fills it, and what helps',
     ]
   })
 

@@ -6,6 +6,8 @@ export interface Modes {
   readonly health: 'do'
   /** `health` that does not wait, and prints only its table. */
   readonly status: 'do'
+  /** Finds out why the cluster is full or slow. */
+  readonly diagnose: 'do'
   readonly backup: 'plan' | 'do'
   readonly defrag: 'plan' | 'do'
   readonly snapshots: 'do'
@@ -61,6 +63,7 @@ export const OPERATIONS: Readonly<Record<Operation, OperationNeeds>> = {
   },
   health: HEALTH_CHECK,
   status: HEALTH_CHECK,
+  diagnose: { ...HEALTH_CHECK, endpoints: false, judgesHealth: false },
   // A backup matters even more when a member is down.
   backup: {
     hosts: 'reachable',
@@ -131,6 +134,7 @@ export const OPERATION_WORDS = [
   'plan',
   'health',
   'status',
+  'diagnose',
   'backup',
   'plan-backup',
   'defrag',
@@ -150,6 +154,7 @@ const WORDS: Readonly<Record<OperationWord, Asked>> = {
   plan: { operation: 'deploy', mode: 'plan' },
   health: { operation: 'health', mode: 'do' },
   status: { operation: 'status', mode: 'do' },
+  diagnose: { operation: 'diagnose', mode: 'do' },
   backup: { operation: 'backup', mode: 'do' },
   'plan-backup': { operation: 'backup', mode: 'plan' },
   defrag: { operation: 'defrag', mode: 'do' },

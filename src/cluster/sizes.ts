@@ -24,6 +24,15 @@ const MIB = 1024 * 1024
 /** Formats bytes for display: "512.0 MiB". */
 export const inMebibytes = (bytes: number): string => `${(bytes / MIB).toFixed(1)} MiB`
 
+const SIZE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB']
+
+/** Formats bytes with two or three digits: "20 KiB", "1.5 GiB", "512 MiB". */
+export const shortSize = (bytes: number): string => {
+  const power = SIZE_UNITS.findLastIndex((_, at) => at === 0 || bytes / 1024 ** (at - 1) >= 999.5)
+  const number = bytes / 1024 ** power
+  return `${Number(number.toFixed(number < 10 ? 1 : 0))} ${SIZE_UNITS[power]}`
+}
+
 /** The size of a member's database before and after defragmentation, in bytes. */
 export interface Defragmented {
   readonly member: string

@@ -33,6 +33,10 @@ const ENTRIES: Readonly<Record<Operation, Entry>> = {
     does: 'checks every member, and fails unless all are healthy',
     examples: ['', 'production --max-snapshot-age 26h', '--hosts 192.168.1.1,192.168.1.2,192.168.1.3'],
   },
+  diagnose: {
+    does: 'finds out why the cluster is full or slow, and what helps',
+    examples: ['', 'production'],
+  },
   deploy: {
     does: 'creates, changes or upgrades the cluster, one member at a time',
     examples: ['', 'production --version 3.6.15'],
@@ -122,9 +126,9 @@ const operationHelp = (word: OperationWord): string => {
     [`Usage: etcd-deploy ${word} [CLUSTER] [--INPUT VALUE]...`],
     wrapText(`${operation} ${does}.${preview}`),
     ['Examples:', ...examples.map((words) => `  etcd-deploy ${word} ${words}`.trimEnd())],
-    ['Inputs:', ...inputsNamed(own).flatMap(inputLines)],
+    own.length > 0 ? ['Inputs:', ...inputsNamed(own).flatMap(inputLines)] : [],
     [
-      'It also uses these; etcd-deploy help INPUT explains each:',
+      `It ${own.length > 0 ? 'also uses these' : 'uses these inputs'}; etcd-deploy help INPUT explains each:`,
       ...wrapText(access.map((name) => `--${name}`).join(' '), 2),
     ],
     ownFlagLines(Object.keys(OWN_FLAGS).filter((name) => !unusedFlags.includes(name))),

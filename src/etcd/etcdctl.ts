@@ -157,9 +157,9 @@ const buildCommand = (access: EtcdctlAccess, ...words: readonly string[]): Etcdc
   return { argv, timeoutMs: commandTimeoutMs + DIAL_TIMEOUT_MS + SLACK_MS }
 }
 
-const ELECTION_FLAG = 'election-timeout'
+export const ELECTION_FLAG = 'election-timeout'
 /** etcd's default election timeout (server/embed/config.go). */
-const DEFAULT_ELECTION_MS = 1000
+export const DEFAULT_ELECTION_MS = 1000
 
 /** etcd's own timeout for a request, with the default election timeout. */
 export const USUAL_REQUEST_MS = 7000

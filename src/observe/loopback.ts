@@ -267,3 +267,24 @@ export const readQuota = async (site: MetricsRoute, timeoutMs: number): Promise<
   const reply = await askLoopback(site)({ path: '/metrics', timeoutMs, enough: QUOTA })
   return (reply.kind === 'answered' && Number(QUOTA.exec(reply.body)?.[1])) || undefined
 }
+
+const LEADERS_SEEN = /^etcd_server_leader_changes_seen_total (\d{1,9})\n/m
+
+/**
+ * Reads a member's active peers, and how often its leader has changed since the first one. Each is undefined
+ * if unavailable. Never rejects.
+ */
+export const readPeersAndLeaderChanges = async (site: MetricsRoute, timeoutMs: number) => {
+  const reply = await askLoopback(site)({ path: '/metrics', timeoutMs, enough: LEADERS_SEEN })
+  const body = reply.kind === 'answered' && reply.status === 200 ? reply.body : ''
+  const seen = Number(LEADERS_SEEN.exec(body)?.[1])
+  return { peers: parseActivePeers(body), ...(seen > 0 && { leaderChanges: seen - 1 }) }
+}
+
+const START_TIME = /^process_start_time_seconds ([\d.e+]{1,30})\n/m
+
+/** Reads when a member started, in milliseconds since 1970; undefined without metrics. Never rejects. */
+export const readStartTime = async (site: MetricsRoute, timeoutMs: number): Promise<number | undefined> => {
+  const reply = await askLoopback(site)({ path: '/metrics', timeoutMs, enough: START_TIME })
+  return (reply.kind === 'answered' && 1000 * Number(START_TIME.exec(reply.body)?.[1])) || undefined
+}

@@ -201,6 +201,7 @@ const OPERATION_PLANNERS: Readonly<
   deploy: undefined,
   health: undefined,
   status: undefined,
+  diagnose: undefined,
   backup: planBackup,
   defrag: planDefrag,
   snapshots: undefined,

@@ -172,6 +172,8 @@ export interface ReportDocument {
   readonly verdict: VerdictDocument | null
   /** What the table of `health` and `status` shows. Only these have it, and only with a verdict. */
   readonly status?: ClusterStatus | undefined
+  /** Only `diagnose` has it. It has names of keys, which may hold secrets, but no value. */
+  readonly diagnosis?: RunResults['diagnosis']
   readonly plan: PlanDocument | null
   readonly planDigest: string | null
   readonly writeGap: RunResults['writeGap'] | null
@@ -214,6 +216,7 @@ export const reportDocument = (outcome: Outcome): ReportDocument => ({
   phases: outcome.phases ?? null,
   verdict: outcome.verdict ? { ...outcome.verdict, problems: problemTexts(outcome.verdict.problems) } : null,
   ...(outcome.readings && { status: statusAtAGlance(outcome) }),
+  ...(outcome.diagnosis && { diagnosis: outcome.diagnosis }),
   plan: outcome.plan ? planJson(outcome.plan) : null,
   planDigest: outcome.planDigest ?? null,
   writeGap: outcome.writeGap ?? null,

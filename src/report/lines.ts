@@ -7,6 +7,7 @@ import { allStages, type BlockedPlan, type ShownPlan, stepsIn } from '../plan/pl
 import { membersIn } from '../plan/stage.js'
 import { count } from '../text.js'
 import { formatDuration } from '../time/format.js'
+import { diagnosisHeadline } from './diagnosis.js'
 import type { CommitLatency, Outcome, SnapshotTaken } from './outcome.js'
 import { undoOrDeleteSentence, snapshotListingLine, restoredLine } from './snapshots.js'
 import {
@@ -116,6 +117,7 @@ const howToApplySentence = ({ operation, plan }: Outcome): string =>
 export const headline = (outcome: Outcome): string => {
   const { operation, mode } = operationAndMode(outcome.operation)
   if (mode === 'plan') return outcome.plan?.summary ?? 'there is no plan'
+  if (operation === 'diagnose') return diagnosisHeadline(outcome)
   if (operation === 'backup') return snapshotLine(outcome)
   if (operation === 'snapshots') return snapshotListingLine(outcome)
   if (operation === 'destroy') return destroyedLine(outcome)

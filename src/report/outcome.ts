@@ -1,3 +1,4 @@
+import type { Diagnosis } from '../cluster/diagnosis.js'
 import type { HealthVerdict } from '../cluster/health.js'
 import type { MemberStatus } from '../cluster/observed.js'
 import type { OldData, WayBack } from '../cluster/old-data.js'
@@ -84,6 +85,8 @@ export interface RunResults {
   readonly verdict?: HealthVerdict | undefined
   /** What `health` or `status` has read besides etcd's answers; absent for other operations. */
   readonly readings?: Readings | undefined
+  /** The result of `diagnose`. */
+  readonly diagnosis?: Diagnosis | undefined
   /** The plan; absent for `health`, and if the run stopped before planning. */
   readonly plan?: ShownPlan | undefined
   /** The data that the plan was made from. */

@@ -1,5 +1,5 @@
 /** The table that ends `status` and `health`. It fits into 80 columns. */
-import { isNearQuota } from '../cluster/sizes.js'
+import { isNearQuota, shortSize } from '../cluster/sizes.js'
 import {
   type ClusterStatus,
   clusterStatus,
@@ -81,15 +81,6 @@ const sizeCell = (member: MemberAtAGlance): Toned => {
   return quota && isNearQuota(dbSize, quota) ? { text, tone: dbSize < quota ? 'warning' : 'bad' } : { text }
 }
 
-const SIZE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB']
-
-/** Formats bytes with two or three digits: "20 KiB", "1.5 GiB", "512 MiB". */
-export const shortSize = (bytes: number): string => {
-  const power = SIZE_UNITS.findLastIndex((_, at) => at === 0 || bytes / 1024 ** (at - 1) >= 999.5)
-  const number = bytes / 1024 ** power
-  return `${Number(number.toFixed(number < 10 ? 1 : 0))} ${SIZE_UNITS[power]}`
-}
-
 /** Returns "2.1 ms", "340 ms" or "1.2 s". */
 const latencyCell = ({ latencyMs: ms, health }: MemberAtAGlance): Toned => {
   if (ms === null) return health === null || health === 'ok' ? UNKNOWN : NOTHING
@@ -131,7 +122,7 @@ const memberLines = (members: readonly MemberAtAGlance[]): readonly (readonly To
 const LABEL_WIDTH = 'Newest snapshot  '.length
 
 /** Renders a text beside its label, wrapped at blanks. */
-const labelled = (label: string, { text, ...look }: Toned): readonly (readonly Toned[])[] => {
+export const labelled = (label: string, { text, ...look }: Toned): readonly (readonly Toned[])[] => {
   const lines: string[] = []
   for (const word of text.split(' ')) {
     const last = lines.at(-1)

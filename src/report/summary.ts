@@ -2,6 +2,7 @@ import { problemTexts } from '../cluster/health.js'
 import { isPlanOnly } from '../cluster/operations.js'
 import { failureHead, failureItems, type ReportedFailure } from '../failure.js'
 import { formatDuration } from '../time/format.js'
+import { diagnosisSection } from './diagnosis.js'
 import { snapshotPlace } from './lines.js'
 import { codeBlock, escapeMarkdown, list, block, layOut, type Piece, table } from './markdown.js'
 import type { Outcome } from './outcome.js'
@@ -24,6 +25,7 @@ export const renderSummary = (outcome: Outcome, maxBytes = MAX_BYTES): string =>
       ...failureSection(outcome),
       ...serviceLog(outcome),
       ...restoreSection(outcome),
+      ...diagnosisSection(outcome),
       // A plan describes the members itself, as far as they matter to it.
       ...(isPlanOnly(outcome.operation) ? planSection(outcome) : membersTable(outcome)),
       ...listSection('Problems', furtherProblems(outcome)),

@@ -4,6 +4,7 @@ import { reportName } from '../ci/files.js'
 import type { Ci } from '../ci/port.js'
 import { errorSentence } from '../failure.js'
 import { limitedAnnotations } from '../report/annotations.js'
+import { diagnosisLines } from '../report/diagnosis.js'
 import { renderReportJson } from '../report/json.js'
 import { renderJunit } from '../report/junit.js'
 import { finalSentence } from '../report/lines.js'
@@ -43,7 +44,7 @@ export const publishOutcome = async (
   if (withSummary)
     await writeOrWarn(ci, 'the summary page', () => ci.summary(renderSummary({ ...outcome, reportPath })))
   await writeOrWarn(ci, 'the JUnit report', () => ci.testReport(renderJunit(outcome)))
-  for (const pieces of statusLines(outcome)) {
+  for (const pieces of [...statusLines(outcome), ...diagnosisLines(outcome)]) {
     if (ci.toned) ci.toned(pieces)
     else ci.info(pieces.map(({ text }) => text).join(''))
   }

@@ -2,6 +2,7 @@ import type { HealthVerdict } from '../cluster/health.js'
 import type { Site } from '../host/site.js'
 import { daysLeft } from '../pki/trust.js'
 import { healthWithoutRoot } from './health-without-root.js'
+import { warnOfLeaderChanges } from './leader-changes.js'
 import { issueClientCertificates } from './materials.js'
 import { type Run, runFor } from './run.js'
 import { withRunnerTools } from './runner-tools.js'
@@ -80,6 +81,7 @@ const healthFromHosts = async (run: Run, sites: readonly Site[]): Promise<void> 
   const warning = await unfinished
   if (warning !== undefined) run.ci.warning(warning)
   await checkLinks(run, sites, { strict: false, first })
+  await warnOfLeaderChanges(run, sites, (await first) ?? [])
   await probeCommits(run, sites, (await running).requestMs)
   await checkSnapshotAge(run, lists)
   await issueClientCertificates(run, sites)

@@ -2,6 +2,7 @@ import type { Asked, Mode, Modes, Operation } from '../cluster/operations.js'
 import { backup, showBackupPlan } from './backup.js'
 import { deploy, showDeployPlan } from './deploy.js'
 import { destroy } from './destroy.js'
+import { diagnose } from './diagnose.js'
 import { health, healthWithoutWaiting } from './health.js'
 import { restore } from './restore.js'
 import { restoreKeys } from './restore-keys.js'
@@ -15,6 +16,7 @@ const WORK: { readonly [O in Operation]: Readonly<Record<Modes[O], Work>> } = {
   deploy: { plan: showDeployPlan, do: deploy },
   health: { do: health },
   status: { do: healthWithoutWaiting },
+  diagnose: { do: diagnose },
   backup: { plan: showBackupPlan, do: backup },
   // Defragmentation uses the loop of a deploy, with another plan.
   defrag: { plan: showDeployPlan, do: deploy },

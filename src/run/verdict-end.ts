@@ -16,7 +16,7 @@ import { type DataCompared, observedComparison } from '../observe/data.js'
 import { memberAgent, memberSites } from '../observe/gateway.js'
 import type { HealthProbe } from '../observe/health.js'
 import { withOpenStreams, areAllLinked } from '../observe/links.js'
-import { readActivePeers } from '../observe/loopback.js'
+import { readPeersAndLeaderChanges } from '../observe/loopback.js'
 import { askRaftMembers } from '../observe/raft-members.js'
 import { touchesMembers } from '../plan/plan-kind.js'
 import { type ReadyPlan } from '../plan/plan.js'
@@ -159,7 +159,12 @@ export const readPeerLinks = (
   Promise.all(
     endpoints.map(async ({ name, memberId }) => {
       const site = sites.find(({ member }) => member === name)
-      return { name, memberId, peers: site && (await readActivePeers(site, METRICS_MS)) }
+      return {
+        name,
+        memberId,
+        peers: undefined,
+        ...(site && (await readPeersAndLeaderChanges(site, METRICS_MS))),
+      }
     }),
   )
 

@@ -1,20 +1,11 @@
-import { readFile } from 'node:fs/promises'
 import { expect } from 'vitest'
-import type { RunResult, StartedRun } from '../../../lab/runner.js'
+import type { StartedRun } from '../../../lab/runner.js'
+import { peakMemoryOf } from '../support/memory.js'
 import { shownLog } from '../support/shape.js'
 
 /** Waits for a run that must succeed, and returns it with the most memory that it had, in MiB. */
-export const withPeakMemory = async (
-  started: StartedRun,
-): Promise<{ readonly result: RunResult; readonly peakMib: number }> => {
-  let peakMib = 0
-  const look = async (): Promise<void> => {
-    const status = await readFile(`/proc/${started.pid}/status`, 'utf8').catch(() => '')
-    peakMib = Number(/^VmHWM:\s*(\d+) kB$/m.exec(status)?.[1] ?? peakMib * 1024) / 1024
-  }
-  const looking = setInterval(() => void look(), 100)
-  const result = await started.done
-  clearInterval(looking)
+export const withPeakMemory = async (started: StartedRun): ReturnType<typeof peakMemoryOf> => {
+  const { result, peakMib } = await peakMemoryOf(started)
   expect([result.exitCode, result.outputs['failure']], shownLog(result)).toEqual([0, ''])
   return { result, peakMib }
 }

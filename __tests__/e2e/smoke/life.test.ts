@@ -7,6 +7,7 @@ import { afterAll, beforeAll, expect } from 'vitest'
 import { openGates } from '../../../lab/gate.js'
 import type { Lab } from '../../../lab/lab.js'
 import { OPERATION_WORDS } from '../../../src/cluster/operations.js'
+import { diagnosisOf, lastingCausesIn } from '../support/diagnosis.js'
 import { fill } from '../support/fill.js'
 import { finding, findingsOf, kindsOf, reportOf } from '../support/findings.js'
 import { disturbed, killing } from '../support/kill-at.js'
@@ -119,6 +120,12 @@ step('status shows the members and that snapshot', async () => {
   const { log } = await cluster.look('status')
   expect(log.match(new RegExp(` ok +(leader|follower) +${FROM} .* GiB .* ms +\\d+ d$`, 'gm'))).toHaveLength(3)
   expect(log).toMatch(/^Newest snapshot +\d.* old /m)
+})
+
+step('diagnose reads every member and a database', async () => {
+  const diagnosis = diagnosisOf(await cluster.look('diagnose'))
+  expect([lastingCausesIn(diagnosis), diagnosis.unchecked]).toEqual([[], []])
+  expect(diagnosis.database?.keys).toBeGreaterThan(0)
 })
 
 step('an upgrade needs the digest of its own plan, and restarts the leader last', async () => {

@@ -75,6 +75,7 @@ const CONTENTS = {
   ],
   health: [],
   status: [],
+  diagnose: [],
   backup: [
     { title: () => 'Take a snapshot', stages: [change.snapshot] },
     { title: () => 'Remove old data', stages: [removeOldData] },

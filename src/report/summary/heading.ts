@@ -46,8 +46,12 @@ const downtimeLine = (outcome: Outcome): readonly Piece[] =>
       ]
 
 /** Returns the icon for cancelled, passed or failed. Plans and backups pass without a health check. */
-const statusIcon = ({ operation, healthy, failure, cancelled }: Outcome): string =>
-  cancelled ? '🛑' : failure === undefined && (healthy || !judgesHealth(operation)) ? '✅' : '❌'
+const statusIcon = ({ operation, healthy, failure, cancelled, diagnosis }: Outcome): string => {
+  if (cancelled) return '🛑'
+  if (failure !== undefined || (!healthy && judgesHealth(operation))) return '❌'
+  // A diagnosis passes whatever it finds.
+  return diagnosis?.findings.length ? '⚠️' : '✅'
+}
 
 /** Describes how the run ended, in words that follow "etcd". */
 const describeResult = (outcome: Outcome): string => {

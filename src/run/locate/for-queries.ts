@@ -172,8 +172,8 @@ const withDataOf = (
 
 /**
  * Asks each site for the member list, and returns the rows of all replies. Throws Failure if a list differs
- * from `hosts`, or if no site returns one. Only `health` goes on without a list, because the cluster may
- * regain its quorum before the verdict.
+ * from `hosts`, or if no site returns one. `health` goes on without a list, because the cluster may
+ * regain its quorum before the verdict, and so does `diagnose`, which needs none.
  */
 const requireMemberList = async (
   desired: Desired,
@@ -194,7 +194,8 @@ const requireMemberList = async (
       each,
     })
   }
-  if (lists.length > 0 || isHealthCheck(desired.operation)) return lists.flat()
+  if (lists.length > 0 || isHealthCheck(desired.operation) || desired.operation === 'diagnose')
+    return lists.flat()
   throw failureBeforeAnyChange({
     what: 'no member returned the member list',
     next: 'run operation: health, which shows the state of each member',

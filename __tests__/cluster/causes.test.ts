@@ -1,0 +1,96 @@
+import { expect, it } from 'vitest'
+import { findCauses } from '../../src/cluster/causes.js'
+import type { Latency } from '../../src/cluster/diagnosis.js'
+import { examined, holding, type Illness, MIB, QUICK } from './examination.fixture.js'
+
+const syncs = (window: Partial<Latency>, sinceStart: Partial<Latency> = {}) => ({
+  logSyncs: { window: { ...QUICK, ...window }, sinceStart: { ...QUICK, ...sinceStart } },
+})
+const far = (nowMs?: number) => ({
+  roundTrips: ['a', 'b'].map((to) => ({
+    to,
+    ...(nowMs && { nowMs }),
+    sinceStart: { ...QUICK, medianMs: 409.6 },
+  })),
+})
+const leases = (count: number, withoutKeys: number) => ({
+  ...holding(1, 1),
+  leases: { count, withoutKeys, longestTtlSeconds: 60 },
+})
+const SLOW_APPLIES = { slowApplies: { window: 40, sinceStart: 240 } }
+
+it.each<[string, Illness, readonly string[]]>([
+  ['nothing', {}, []],
+  ['one huge prefix', { database: holding(500, 5) }, ['large-prefix']],
+  ['history without compaction', { database: holding(5, 500) }, ['no-compaction']],
+  [
+    'history with it',
+    { database: holding(5, 500), all: { autoCompaction: 'periodic 72h' } },
+    ['long-history'],
+  ],
+  [
+    'history that a client compacts',
+    { database: holding(5, 500), all: { compactedAgoMs: 200_000 } },
+    ['long-history'],
+  ],
+  ['free pages on one member', { one: { dbSize: 400 * MIB } }, ['free-pages c']],
+  ['free pages that are too few to matter', { all: { dbSize: 90 * MIB } }, []],
+  ['few rows in a size that is out of date', { all: { dbSize: 900 * MIB, dbSizeInUse: 900 * MIB } }, []],
+  [
+    'a nearly full database',
+    { database: holding(900, 900) },
+    ['database-full a b c', 'large-prefix', 'no-compaction'],
+  ],
+  ['no quota', { database: holding(50, 50), all: { quota: 0 } }, []],
+  ['alarms', { alarms: ['NOSPACE', 'CORRUPT'] }, ['corrupt', 'database-full']],
+  ['a full disk', { one: { diskFreeBytes: 0 } }, ['disk-full c']],
+  ['leaked leases', { database: leases(5000, 4000) }, ['leaked-leases']],
+  ['many leases that are used', { database: leases(50_000, 4000) }, []],
+  ['a disk that is always slow', { speed: syncs({ samples: 30, medianMs: 64 }) }, ['slow-disk c']],
+  ['a disk that stalls', { speed: syncs({}, { overHeartbeat: 12 }) }, ['slow-disk c']],
+  ['a few slow syncs', { speed: syncs({ samples: 3, medianMs: 512, overHeartbeat: 3 }, { p99Ms: 64 }) }, []],
+  ['a slow link', { speed: far(180) }, ['slow-link c']],
+  ['a slow link that only etcd has probed', { speed: far() }, ['slow-link c']],
+  ['a link that was slow once', { speed: far(1) }, []],
+  ['a long link with timeouts to suit', { speed: far(180), all: { electionMs: 5000 } }, []],
+  ['members that only refuse a login', { all: { role: 'running' } }, []],
+  ['slow requests', { speed: SLOW_APPLIES }, ['slow-requests c']],
+  [
+    'slow requests on a slow disk',
+    { speed: { ...SLOW_APPLIES, ...syncs({ medianMs: 256 }) } },
+    ['slow-disk c'],
+  ],
+  [
+    'a new leader every hour',
+    { speed: { leaderChanges: { window: 0, sinceStart: 240 } } },
+    ['leader-changes c'],
+  ],
+  [
+    'a lost quorum',
+    { all: { role: 'down' }, one: { role: 'no leader' } },
+    ['no-leader c', 'member-down a b'],
+  ],
+])('finds for %s', (_, illness, expected) =>
+  expect(
+    findCauses(examined(illness)).findings.map(({ kind, members }) => [kind, ...members].join(' ')),
+  ).toEqual(expected),
+)
+
+it.each<[Illness, string]>([
+  [{ one: { dbSize: 400 * MIB } }, 'run operation: defrag'],
+  [{ one: { dbSize: 50 * MIB, quota: 90 * MIB } }, 'run operation: defrag with defrag-threshold: 10% 1MiB'],
+  [
+    { one: { dbSize: 400 * MIB }, alarms: ['NOSPACE'] },
+    'run operation: defrag with recover-space: true, which deletes all history',
+  ],
+])('advises a defrag that would do something', (illness, next) =>
+  expect(findCauses(examined(illness)).findings.at(-1)?.next).toBe(next),
+)
+
+it('notes a p99 over the recommendation, and a window with few samples', () =>
+  expect(findCauses(examined({ speed: syncs({ samples: 3 }, { p99Ms: 64 }) })).notes).toMatchInlineSnapshot(`
+    [
+      "on c, syncs of the log have a p99 over the recommended 10 ms, but few outlast a heartbeat",
+      "c synced its log fewer than 100 times in 5 s, which can show a very slow disk but no p99: go by the figures since the start, or run this under load",
+    ]
+  `))

@@ -1,0 +1,96 @@
+import { describe, expect, it } from 'vitest'
+import { describePrefix } from '../../src/cluster/causes.js'
+import { keySizesReader, printableKey } from '../../src/etcd/key-sizes.js'
+
+type Put = readonly [key: string, valueBytes: number]
+
+const contentsOf = (puts: readonly Put[], roomForKeys?: number) => {
+  const reader = keySizesReader(
+    puts.reduce((sum, [key, bytes]) => sum + 50 + key.length + bytes, 0),
+    roomForKeys,
+  )
+  puts.forEach(([key, bytes], at) => reader.take(`row ${at + 2} ${bytes} 0 ${key.length} 0 ${btoa(key)}`))
+  reader.take('end 1')
+  return reader.contents()!
+}
+const many = (count: number, keyOf: (n: number) => string, bytes = 100): readonly Put[] =>
+  Array.from({ length: count }, (_, n) => [keyOf(n), bytes])
+
+describe('prefixes', () => {
+  it.each<[string, readonly Put[], readonly string[]]>([
+    [
+      'of Kubernetes end with the resource',
+      [
+        ...many(90, (n) => `/registry/events/default/e${n}`),
+        ...many(9, (n) => `/registry/cert-manager.io/certificates/shop/c${n}`),
+        ...many(2, (n) => `/registry/minions/node.${n}`),
+        ['compact_rev_key', 1],
+      ],
+      ['/registry/events/', '/registry/cert-manager.io/certificates/', '/registry/minions/', 'compact_'],
+    ],
+    [
+      'of Patroni are its clusters',
+      ['shop', 'crm'].flatMap((scope) =>
+        ['config', 'leader', 'members/a', 'members/b'].map((key): Put => [`/service/${scope}/${key}`, 100]),
+      ),
+      ['/service/shop/', '/service/crm/'],
+    ],
+    ['stop before many that are alike', many(500, (n) => `/app/users/${n}/name`), ['/app/users/']],
+    [
+      'show the one that stands out among many',
+      [...many(30, (n) => `/tenants/${n + 10}/a`), ['/tenants/big/a', 9000]],
+      ['/tenants/big/', ...Array.from({ length: 19 }, (_, n) => `/tenants/${n + 10}/`), '(other keys)'],
+    ],
+    [
+      'of keys without slashes are their first words',
+      [
+        ...many(40, (n) => `session:${n}/x`),
+        ...many(20, (n) => `order-${n}`),
+        ...many(10, (n) => `key${n}`),
+        ['\x01', 1],
+      ],
+      ['session:', 'order-', 'key', '(other keys)'],
+    ],
+  ])('%s', (_, puts, expected) =>
+    expect(contentsOf(puts).prefixes.map(describePrefix).toSorted()).toEqual(expected.toSorted()),
+  )
+
+  it('find a large one that comes after there is no room left', () => {
+    const { prefixes, estimates } = contentsOf([
+      ...many(30_000, (n) => `/${n}/a`),
+      ...many(3000, (n) => `/late/${n}`, 500),
+    ])
+    expect(prefixes.find(({ prefix }) => prefix === '/late/')?.liveBytes).toBeGreaterThan(0.99 * 3000 * 509)
+    expect(estimates).toEqual([expect.stringContaining('very many prefixes')])
+  })
+})
+
+it('estimates within 5 % from a sample if there is no room for all keys, and says so', () => {
+  const once = many(20_000, (n) => `/a/${n}`)
+  const { keys, prefixes, estimates } = contentsOf(
+    [...once, ...many(20_000, (n) => `/b/${n}`), ...once.slice(0, 10_000)],
+    6000,
+  )
+  const exact = contentsOf(once).liveBytes
+  expect(Math.abs(keys / 40_000 - 1)).toBeLessThan(0.05)
+  expect(Math.abs(prefixes[0]!.liveBytes / exact - 1)).toBeLessThan(0.05)
+  expect(prefixes[1]).toMatchObject({ prefix: '/b/', keys: 20_000, liveBytes: exact, historyBytes: 0 })
+  expect(estimates).toEqual([expect.stringContaining('one key in 8')])
+})
+
+it('forgets a reading that begins again, and has no result for one that broke off', () => {
+  const reader = keySizesReader(1000)
+  for (const line of ['start', `row 2 5 0 1 0 ${btoa('a')}`, 'start', 'alarm 1']) reader.take(line)
+  expect(reader.contents()).toBeUndefined()
+  reader.take('end 1')
+  expect(reader.contents()).toMatchObject({ keys: 0, alarms: ['NOSPACE'] })
+})
+
+it.each([
+  [Buffer.from('/配置/é'), '/配置/é'],
+  [Buffer.from('a\n\u001b[1m\u202e\\'), 'a\\x0a\\x1b[1m\\xe2\\x80\\xae\\x5c'],
+  [Buffer.of(0xff, 0x41, 0), '\\xffA\\x00'],
+  [Buffer.from('配'.repeat(100)), `${'配'.repeat(66)}…`],
+])('shows the key %o as one line of text', (key, shown) =>
+  expect(printableKey(key.toString('latin1'))).toBe(shown),
+)

@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest'
+import { parseSocketRoundTrips, parseVitalMetrics } from '../../src/etcd/vital-signs.js'
+import { SOCKETS, vitalMetrics } from './vital-signs.fixture.js'
+
+const read = (...samples: readonly string[]) =>
+  parseVitalMetrics(samples, { now: 1.7985e9 + 60, heartbeatMs: 100 })
+
+it('tells the window from the time since the start', () => {
+  expect(
+    read(vitalMetrics({ syncs: [5000] }), vitalMetrics({ syncs: [5001, 20, 1], leaders: 3 })),
+  ).toMatchObject({
+    id: 'a1',
+    version: '3.5.30',
+    role: 'follower',
+    dbSize: 43_167_744,
+    quota: 0,
+    speed: {
+      uptimeMs: 60_000,
+      logSyncs: {
+        window: { samples: 22, medianMs: 256, p99Ms: 512, overHeartbeat: 21 },
+        sinceStart: { samples: 5022, medianMs: 4, p99Ms: 4, overHeartbeat: 21 },
+      },
+      databaseCommits: { window: { samples: 0 } },
+      roundTrips: [{ to: 'b2', sinceStart: { samples: 4, p99Ms: 0.8 } }],
+      leaderChanges: { window: 2, sinceStart: 2 },
+    },
+  })
+})
+
+it('begins the window anew for a member that restarted in it', () => {
+  const { speed } = read(vitalMetrics({ syncs: [5000], start: 1.79e9 }), vitalMetrics({ syncs: [7] }))!
+  expect([speed.logSyncs.window.samples, speed.leaderChanges.window]).toEqual([7, 0])
+})
+
+it('reads nothing from another server, or from a member that ended in the window', () =>
+  expect([read('up 1', 'up 1'), read(vitalMetrics(), '')]).toEqual([undefined, undefined]))
+
+it('takes the round trip of the busiest connection to each address', () =>
+  expect(Object.fromEntries(parseSocketRoundTrips(SOCKETS))).toEqual({ '10.0.0.2': 180.5, 'fd00::3': 1.5 }))

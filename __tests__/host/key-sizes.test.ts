@@ -1,0 +1,109 @@
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import fc from 'fast-check'
+import { afterAll, describe, expect, it } from 'vitest'
+import { keySizesReader } from '../../src/etcd/key-sizes.js'
+import { streamKeySizes } from '../../src/host/diagnosis.js'
+import { boltFile, type Revision, VALUE_BYTE } from '../etcd/bolt-file.js'
+import { localSession, SHELLS } from './local-session.js'
+import { ownFolder } from './own-folder.js'
+import { siteOf } from './site.js'
+
+const revisions = fc.array(
+  fc.record({
+    key: fc.oneof(
+      fc.constantFrom('/a/1', '/a/2', '/b/c/d', 'x', '\0\xff\n', 'k'.repeat(3000)),
+      fc.string({ minLength: 1 }),
+    ),
+    valueBytes: fc.option(fc.oneof(fc.nat(300), fc.nat(70_000)), { nil: undefined }),
+    lease: fc.nat(3),
+  }),
+  { maxLength: 60, size: 'max' },
+)
+
+const bytesOf = (all: readonly Revision[]): number =>
+  all.reduce((sum, { key, valueBytes = 0 }) => sum + key.length + valueBytes, 0)
+
+describe.each(SHELLS)('the sizes of keys under $name', ({ argv }) => {
+  const dataDir = ownFolder('key-sizes-')
+  mkdirSync(`${dataDir}/member/snap`, { recursive: true })
+  afterAll(() => rmSync(dataDir, { recursive: true }))
+  const read = async (file: Buffer) => {
+    writeFileSync(`${dataDir}/member/snap/db`, file)
+    const [reader, lines] = [keySizesReader(file.length), [] as string[]]
+    await streamKeySizes(siteOf(localSession(argv), { dataDir }), file.length, (line) => {
+      lines.push(line)
+      reader.take(line)
+    })
+    const sent = lines.map((line) => Buffer.from(line.split(' ')[6] ?? '', 'base64'))
+    return { contents: reader.contents(), hasSentValue: sent.some((bytes) => bytes.includes(VALUE_BYTE)) }
+  }
+
+  it('are exact for any database, and no byte of a value leaves the host', () =>
+    fc.assert(
+      fc.asyncProperty(
+        revisions,
+        fc.record({
+          first: fc.constantFrom(2, 5e12),
+          fanOut: fc.integer({ min: 2, max: 9 }),
+          leases: fc.integer({ min: 3, max: 20 }),
+        }),
+        async (all, form) => {
+          const live = [...new Map(all.map((one) => [one.key, one])).values()].filter(
+            (one) => one.valueBytes !== undefined,
+          )
+          const leased = new Set(live.flatMap(({ lease }) => lease || []))
+          const { contents, hasSentValue } = await read(boltFile(all, form))
+          expect(hasSentValue).toBe(false)
+          expect(contents).toMatchObject({
+            revision: all.length && form.first + all.length - 1,
+            compactedRevision: form.first - 1,
+            keys: live.length,
+            revisions: all.length,
+            liveBytes: bytesOf(live),
+            historyBytes: bytesOf(all) - bytesOf(live),
+            leases: {
+              count: form.leases,
+              withoutKeys: form.leases - leased.size,
+              longestTtlSeconds: 599 + form.leases,
+            },
+            estimates: [],
+          })
+          expect(contents!.prefixes.reduce((sum, row) => sum + row.liveBytes, 0)).toBe(bytesOf(live))
+        },
+      ),
+      { numRuns: 20 },
+    ))
+
+  const SAMPLE = boltFile(
+    Array.from({ length: 20 }, (_, n) => ({ key: `/k/${n}`, valueBytes: 500, lease: 0 })),
+  )
+
+  it('come to an end whatever is damaged in the headers of pages, and still show no value', () =>
+    fc.assert(
+      fc.asyncProperty(
+        fc.array(fc.tuple(fc.nat(SAMPLE.length / 4096 - 1), fc.nat(90), fc.nat(200)), {
+          minLength: 3,
+          maxLength: 12,
+        }),
+        async (blows) => {
+          const file = Buffer.from(SAMPLE)
+          for (const [page, offset, byte] of blows) file[page * 4096 + offset] = byte
+          const result = await read(file).catch((error: Error) => error.message)
+          if (typeof result === 'string') expect(result).toContain('the file is damaged')
+          else expect([result.contents === undefined, result.hasSentValue]).toEqual([false, false])
+        },
+      ),
+      { numRuns: 15 },
+    ))
+
+  it('are called estimates if a page is not what its parent says', async () => {
+    const file = Buffer.from(SAMPLE).fill(0, 5 * 4096, 6 * 4096)
+    expect((await read(file)).contents).toMatchObject({
+      keys: 17,
+      estimates: [expect.stringContaining('damaged')],
+    })
+  })
+
+  it('are refused for another file', () =>
+    expect(read(Buffer.from('root:x:0:0\n'))).rejects.toThrow('the file is damaged'))
+})

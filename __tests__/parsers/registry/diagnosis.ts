@@ -1,0 +1,33 @@
+import { keySizesReader, printableKey } from '../../../src/etcd/key-sizes.js'
+import { parseSocketRoundTrips, parseVitalMetrics } from '../../../src/etcd/vital-signs.js'
+import { visible } from '../../../src/text.js'
+import { SOCKETS, vitalMetrics } from '../../etcd/vital-signs.fixture.js'
+import { differs, type Parser } from '../parser.js'
+
+export const DIAGNOSIS: readonly Parser[] = [
+  {
+    name: 'keySizesReader',
+    files: ['etcd/key-sizes.ts', 'cluster/prefix-tree.ts'],
+    read: (text) => {
+      const reader = keySizesReader(text.length)
+      for (const line of [...text.split('\n'), 'end 1']) reader.take(line)
+      return reader.contents()
+    },
+    samples: [
+      `start\nalarm 1\nlease 60\nrow 7 -1 0 4 0 ${btoa('/a/b')}\ncompacted 3\nrow 5 90 12 18 2 ${btoa('..:registry/pods/a/b')}\n`,
+    ],
+    law: (text) => {
+      const shown = printableKey(Buffer.from(text).toString('latin1'))
+      return differs('a key as it is shown', visible(shown).replace(/[\n\t]/g, ''), shown)
+    },
+  },
+  {
+    name: 'parseVitalMetrics, parseSocketRoundTrips',
+    files: ['etcd/vital-signs.ts'],
+    read: (text) => [
+      parseVitalMetrics([text, text], { now: 0, heartbeatMs: 100 }),
+      parseSocketRoundTrips(text),
+    ],
+    samples: [vitalMetrics({ syncs: [5, 2, 1] }), SOCKETS],
+  },
+]

@@ -1,0 +1,107 @@
+import { expect, it } from 'vitest'
+import { findCauses } from '../../src/cluster/causes.js'
+import { diagnosisLines } from '../../src/report/diagnosis.js'
+import { reportDocument } from '../../src/report/json.js'
+import { headline } from '../../src/report/lines.js'
+import { renderOutputs } from '../../src/report/outputs.js'
+import { renderSummary } from '../../src/report/summary.js'
+import { examined, holding, type Illness } from '../cluster/examination.fixture.js'
+import { expectHarmless } from './harmless.js'
+import { outcome } from './samples.js'
+import { schemaFaults } from './schema.js'
+
+const diagnosed = (illness: Illness) =>
+  outcome({
+    operation: 'diagnose',
+    verdict: undefined,
+    plan: undefined,
+    diagnosis: findCauses(examined(illness)),
+  })
+const printed = (illness: Illness): readonly string[] =>
+  diagnosisLines(diagnosed(illness)).map((pieces) => pieces.map(({ text }) => text).join(''))
+
+const ILL = { database: holding(100, 500) }
+
+it('prints the figures, and ends with the findings', () =>
+  expect(printed(ILL).join('\n')).toMatchInlineSnapshot(`
+    "
+    █ live ░ history         Live  History   Keys  Prefix
+    ███░░░░░░░░░░░░░░░░░  100 MiB  500 MiB  1,000  /jobs/
+
+    Revisions   In all  Most often rewritten
+        8,000  500 MiB  /jobs/hot
+
+      Size  Largest values
+    88 KiB  /jobs/large
+
+    Member              a             b             c             Limit
+    Role                leader        follower      follower
+    Version             3.6.15        3.6.15        3.6.15
+    Running for         10 d          10 d          10 d
+    Database file       602 MiB       602 MiB       602 MiB
+    … in use            601 MiB       601 MiB       601 MiB
+    … quota             2 GiB         2 GiB         2 GiB
+    Free disk           8.8 GiB       8.8 GiB       8.8 GiB
+    Heartbeat           100 ms        100 ms        100 ms
+    Election timeout    1000 ms       1000 ms       1000 ms
+    Log sync, now       ≤ 8 ms (500)  ≤ 8 ms (500)  ≤ 8 ms (500)  10 ms
+    … since start       ≤ 8 ms (500)  ≤ 8 ms (500)  ≤ 8 ms (500)  10 ms
+    Commit, now         ≤ 8 ms (500)  ≤ 8 ms (500)  ≤ 8 ms (500)  25 ms
+    … since start       ≤ 8 ms (500)  ≤ 8 ms (500)  ≤ 8 ms (500)  25 ms
+    Round trip, now     0.4 ms        0.4 ms        0.4 ms        100 ms
+    Probes since start  ≤ 8 ms (500)  ≤ 8 ms (500)  ≤ 8 ms (500)  100 ms
+    New leaders, now    0             0             0
+    … since start       4             4             4
+    Slow applies, now   0             0             0
+    … since start       200           200           200
+
+    Database         b has 100 MiB live in 1,000 keys, 500 MiB of history, 1 MiB
+                       free, 1 MiB of overhead
+    Compaction       auto-compaction is off, and there has been no compaction
+    Leases           3, 1 without keys; the longest lasts 30 s
+    Note             Now is a window of 5 s. A time with ≤ is the p99 of one of
+                       etcd's histograms, with the number of samples. Of round
+                       trips, the slowest is shown.
+    Note             The JSON report has all of this, and no value. It has names of
+                       keys, which may hold secrets: read it before you attach it to
+                       a question.
+
+    Cause            old revisions fill the database, because nothing compacts them
+    Evidence         500 MiB are history and 100 MiB are live; 500 MiB of the
+                       history are under /jobs/; /jobs/hot has 8,000 revisions;
+                       auto-compaction is off, and there has been no compaction
+    Next             run etcd-deploy etcdctl -- compact 9000, which deletes the
+                       history, and then operation: defrag with defrag-threshold:
+                       10% 1MiB; to keep it small, deploy with
+                       --auto-compaction-retention=1h in etcd-args
+    "
+  `))
+
+it('keeps members with long names within 80 columns', () => {
+  const lines = printed({ all: { name: 'etcd-192.168.100.101' } })
+  expect(lines.filter(({ length }) => length > 80)).toEqual([])
+  expect(lines.filter((line) => line.startsWith('Member '))).toHaveLength(2)
+})
+
+it.each<[Illness, string]>([
+  [{}, 'nothing is wrong'],
+  [{ unchecked: ['the speed of c'] }, 'nothing is wrong in what could be checked, 1 check left out'],
+  [{ ...ILL, one: { role: 'down' } }, 'there is no answer from c; 1 more finding'],
+])('sums up %#', (illness, expected) => expect(headline(diagnosed(illness))).toBe(expected))
+
+it('draws a page on which names of keys stay text', () => {
+  const page = renderSummary(diagnosed({ database: holding(500, 100, '|<img src=x>[a](http://b)`**\n# /') }))
+  expectHarmless(page)
+  expect(page).toMatch(/^## ⚠️ etcd diagnose: the keys under /)
+  expect(page).toContain('| █████████████████░░░ | 500 MiB | 100 MiB | 1,000 |')
+  expect(page).toContain('| Member | a | b | c | Limit |')
+  expect(page).toContain('may hold secrets')
+})
+
+it('is in the report and in the output', () => {
+  expect(schemaFaults(reportDocument(diagnosed(ILL)))).toEqual([])
+  expect(JSON.parse(renderOutputs(diagnosed(ILL)).diagnosis)).toMatchObject({
+    findings: [{ kind: 'no-compaction' }],
+    prefixes: [{ prefix: '/jobs/', keys: 1000, liveBytes: 104_857_600, historyBytes: 524_288_000 }],
+  })
+})

@@ -1,0 +1,150 @@
+/** Reads what a member's metrics and its host's sockets say about its size and its speed. */
+import type { Latency, MemberExamined, MemberSpeed, Watched } from '../cluster/diagnosis.js'
+import { bareHost, canonicalAddress, isIpAddress } from '../cluster/member.js'
+
+/** The metrics that are read, by what they mean. All but `lastCompaction` exist from etcd 3.4 to 3.7. */
+const METRICS = {
+  id: 'etcd_server_id',
+  version: 'etcd_server_version',
+  hasLeader: 'etcd_server_has_leader',
+  isLeader: 'etcd_server_is_leader',
+  isLearner: 'etcd_server_is_learner',
+  dbSize: 'etcd_mvcc_db_total_size_in_bytes',
+  dbSizeInUse: 'etcd_mvcc_db_total_size_in_use_in_bytes',
+  quota: 'etcd_server_quota_backend_bytes',
+  lastCompaction: 'etcd_debugging_mvcc_db_compaction_last',
+  start: 'process_start_time_seconds',
+  logSyncs: 'etcd_disk_wal_fsync_duration_seconds_bucket',
+  databaseCommits: 'etcd_disk_backend_commit_duration_seconds_bucket',
+  roundTrips: 'etcd_network_peer_round_trip_time_seconds_bucket',
+  leaders: 'etcd_server_leader_changes_seen_total',
+  slowApplies: 'etcd_server_slow_apply_total',
+  applied: 'etcd_server_proposals_committed_total',
+  reads: 'etcd_mvcc_range_total',
+} as const
+
+/** Matches their lines, for `grep -E`. */
+export const METRICS_PATTERN = `^(${Object.values(METRICS).join('|')})[ {]`
+
+interface Sample {
+  readonly name: string
+  readonly labels: Readonly<Record<string, string | undefined>>
+  readonly value: number
+}
+
+/** No member prints more of these, even with many peers. */
+const MAX_SAMPLES = 2000
+
+/** Parses lines in Prometheus' text format. Leaves out those that have no number. */
+const samplesIn = (text: string): readonly Sample[] =>
+  text.split('\n', MAX_SAMPLES).flatMap((line) => {
+    const [, name, labels = '', value] = /^(\w{1,99})(?:\{([^}]{0,200})\})? (\S{1,40})$/.exec(line) ?? []
+    if (name === undefined || !Number.isFinite(Number(value))) return []
+    const pairs = labels.split(',').map((pair) => pair.replaceAll('"', '').split('='))
+    return { name, labels: Object.fromEntries(pairs) as Sample['labels'], value: Number(value) }
+  })
+
+const gaugeIn = (samples: readonly Sample[], metric: keyof typeof METRICS): number | undefined =>
+  samples.find(({ name }) => name === METRICS[metric])?.value
+
+/**
+ * Sums up the cumulative buckets of a histogram, less those of an earlier reading. Samples above the last
+ * bucket count as twice its bound.
+ */
+const latencyOf = (buckets: readonly Sample[], earlier: readonly Sample[], heartbeatMs: number): Latency => {
+  const bounds = buckets.map(({ labels }) => Number(labels['le']) * 1000)
+  const rows = buckets.map(({ value }, at) => ({
+    ms: Number((bounds[at] || 2 * (bounds[at - 1] ?? 0) || 0).toPrecision(6)),
+    upTo: value - (earlier[at]?.value ?? 0),
+  }))
+  const samples = rows.at(-1)?.upTo ?? 0
+  if (samples <= 0) return { samples: 0, overHeartbeat: 0 }
+  const quantile = (share: number): number => rows.find(({ upTo }) => upTo >= share * samples)!.ms
+  const inTime = rows.find(({ ms }) => ms >= heartbeatMs)?.upTo ?? samples
+  return { samples, medianMs: quantile(0.5), p99Ms: quantile(0.99), overHeartbeat: samples - inTime }
+}
+
+/** What a member's metrics say. Its round trips lead to member IDs. */
+export interface MetricsRead extends Pick<
+  MemberExamined,
+  'role' | 'version' | 'dbSize' | 'dbSizeInUse' | 'quota' | 'compactedAgoMs'
+> {
+  readonly id: string
+  readonly speed: MemberSpeed
+}
+
+/**
+ * Reads the metrics from before and after a window. `now` is in seconds since 1970, by the member's clock.
+ * Returns undefined if they are not etcd's. If the member restarted between them, the window begins there.
+ */
+export const parseVitalMetrics = (
+  [before = '', after = '']: readonly string[],
+  { now, heartbeatMs }: { readonly now: number; readonly heartbeatMs: number },
+): MetricsRead | undefined => {
+  const [first, last] = [samplesIn(before), samplesIn(after)]
+  const [start, hasLeader] = [gaugeIn(last, 'start'), gaugeIn(last, 'hasLeader')]
+  if (start === undefined || hasLeader === undefined) return undefined
+  // The start is computed from the time of the boot, which moves when the clock is set.
+  const earlier = Math.abs((gaugeIn(first, 'start') ?? 0) - start) < 2 ? first : []
+  const all = (samples: readonly Sample[], metric: keyof typeof METRICS) =>
+    samples.filter(({ name }) => name === METRICS[metric])
+  const histogram = (metric: 'logSyncs' | 'databaseCommits'): Watched<Latency> => ({
+    window: latencyOf(all(last, metric), all(earlier, metric), heartbeatMs),
+    sinceStart: latencyOf(all(last, metric), [], heartbeatMs),
+  })
+  const counter = (read: (samples: readonly Sample[]) => number): Watched<number> => ({
+    window: Math.max(0, read(last) - read(earlier)),
+    sinceStart: read(last),
+  })
+  const probes = all(last, 'roundTrips')
+  const label = (metric: 'id' | 'version'): string =>
+    /^[\w.+-]{1,40}$/.exec(all(last, metric)[0]?.labels[`server_${metric}`] ?? '')?.[0] ?? ''
+  const compactedAt = gaugeIn(last, 'lastCompaction')
+  const role = gaugeIn(last, 'isLeader') ? 'leader' : gaugeIn(last, 'isLearner') ? 'learner' : 'follower'
+  return {
+    id: label('id'),
+    version: label('version'),
+    role: hasLeader ? role : 'no leader',
+    dbSize: gaugeIn(last, 'dbSize') ?? 0,
+    dbSizeInUse: gaugeIn(last, 'dbSizeInUse') ?? 0,
+    quota: Math.max(0, gaugeIn(last, 'quota') ?? 0),
+    ...(compactedAt && { compactedAgoMs: Math.max(0, now - compactedAt) * 1000 }),
+    speed: {
+      uptimeMs: Math.max(0, Math.round(now - start)) * 1000,
+      logSyncs: histogram('logSyncs'),
+      databaseCommits: histogram('databaseCommits'),
+      roundTrips: [
+        ...new Set(probes.flatMap(({ labels }) => /^[\da-f]{1,16}$/.exec(labels['To'] ?? '') ?? [])),
+      ].map((to) => ({
+        to,
+        sinceStart: latencyOf(
+          probes.filter(({ labels }) => labels['To'] === to),
+          [],
+          heartbeatMs,
+        ),
+      })),
+      leaderChanges: counter((samples) => Math.max(0, (gaugeIn(samples, 'leaders') ?? 0) - 1)),
+      slowApplies: counter((samples) => gaugeIn(samples, 'slowApplies') ?? 0),
+      requests: counter((samples) => (gaugeIn(samples, 'applied') ?? 0) + (gaugeIn(samples, 'reads') ?? 0)),
+    },
+  }
+}
+
+/**
+ * Reads from the output of `ss -tin state established` the round trip to each address, in milliseconds. It is
+ * that of the connection that has sent most, because an idle one keeps an old value.
+ */
+export const parseSocketRoundTrips = (text: string): ReadonlyMap<string, number> => {
+  const best = new Map<string, { readonly sent: number; readonly ms: number }>()
+  let address = ''
+  for (const line of text.split('\n')) {
+    const words = line.trim().split(/\s+/, 80)
+    const field = (name: string): number =>
+      Number.parseFloat(words.find((word) => word.startsWith(`${name}:`))?.slice(name.length + 1) ?? '')
+    const [ms, sent] = [field('rtt'), field('data_segs_out') || field('segs_out') || 0]
+    const peer = words[3] ?? ''
+    if (Number.isNaN(ms)) address = bareHost(peer.slice(0, peer.lastIndexOf(':'))).replace(/^::ffff:/, '')
+    else if (isIpAddress(address) && sent >= (best.get(address)?.sent ?? 0)) best.set(address, { sent, ms })
+  }
+  return new Map([...best].map(([to, { ms }]) => [canonicalAddress(to), ms]))
+}

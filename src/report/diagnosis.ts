@@ -1,0 +1,220 @@
+/** Draws the result of `diagnose`, for the log and for the summary page. Both show the same tables. */
+import { describeCompaction, describePrefix, shortMs, withCommas } from '../cluster/causes.js'
+import {
+  type Diagnosis,
+  type Latency,
+  type MemberExamined,
+  type MemberSpeed,
+  RECOMMENDED_MS,
+  roundTripLimitMs,
+} from '../cluster/diagnosis.js'
+import { shortSize } from '../cluster/sizes.js'
+import { count, type Toned } from '../text.js'
+import { formatAge } from '../time/format.js'
+import { block, escapeMarkdown, list, type Piece, table } from './markdown.js'
+import type { Outcome } from './outcome.js'
+import { labelled } from './status-table.js'
+
+/** A table: its heading, then its rows. */
+type Grid = readonly (readonly string[])[]
+
+const BEFORE_SHARING =
+  'The JSON report has all of this, and no value. It has names of keys, which may hold secrets: read it before you attach it to a question.'
+
+/** Sums up a diagnosis: its first finding, or that there is none. */
+export const diagnosisHeadline = ({ diagnosis }: Outcome): string => {
+  if (diagnosis === undefined) return 'there is no diagnosis'
+  const [first, ...more] = diagnosis.findings
+  if (first) return `${first.cause}${more.length > 0 ? `; ${count(more.length, 'more finding')}` : ''}`
+  const gaps = diagnosis.unchecked.length
+  return gaps === 0
+    ? 'nothing is wrong'
+    : `nothing is wrong in what could be checked, ${count(gaps, 'check')} left out`
+}
+
+const BAR_WIDTH = 20
+const BAR_LEGEND = '█ live ░ history'
+
+/** Returns the prefixes, each with a bar in proportion to the largest. */
+const prefixGrid = ({ prefixes }: Diagnosis): Grid => {
+  const most = Math.max(1, ...prefixes.map((row) => row.liveBytes + row.historyBytes))
+  const cells = (bytes: number): number => Math.round((BAR_WIDTH * bytes) / most)
+  const rows = prefixes.map((row) => [
+    '█'.repeat(cells(row.liveBytes)).padEnd(cells(row.liveBytes + row.historyBytes), '░'),
+    shortSize(row.liveBytes),
+    shortSize(row.historyBytes),
+    withCommas(row.keys),
+    describePrefix(row),
+  ])
+  return [[BAR_LEGEND, 'Live', 'History', 'Keys', 'Prefix'], ...rows]
+}
+
+/** Returns the tables of what fills the database, without those that are empty. */
+const spaceGrids = (diagnosis: Diagnosis): readonly Grid[] => {
+  const { mostRewritten = [], largestValues = [] } = diagnosis.database ?? {}
+  const hot = mostRewritten.map(({ key, revisions, bytes }) => [withCommas(revisions), shortSize(bytes), key])
+  return [
+    prefixGrid(diagnosis),
+    [['Revisions', 'In all', 'Most often rewritten'], ...hot],
+    [['Size', 'Largest values'], ...largestValues.map(({ key, bytes }) => [shortSize(bytes), key])],
+  ].filter((grid) => grid.length > 1)
+}
+
+/** Returns the facts of the database as a whole, each with its label. */
+const databaseFacts = (diagnosis: Diagnosis): readonly (readonly [string, string])[] => {
+  const { database, members } = diagnosis
+  if (database === undefined) return []
+  const { member, liveBytes, historyBytes, keys, leases } = database
+  const { dbSize, dbSizeInUse = 0 } = members.find(({ name }) => name === member) ?? {}
+  const pages = Math.max(0, dbSizeInUse - liveBytes - historyBytes)
+  const rest = dbSize ? `, ${shortSize(dbSize - dbSizeInUse)} free, ${shortSize(pages)} of overhead` : ''
+  const leased = `, ${withCommas(leases.withoutKeys)} without keys; the longest lasts ${formatAge(leases.longestTtlSeconds * 1000)}`
+  return [
+    [
+      'Database',
+      `${member} has ${shortSize(liveBytes)} live in ${withCommas(keys)} ${keys === 1 ? 'key' : 'keys'}, ${shortSize(historyBytes)} of history${rest}`,
+    ],
+    ['Compaction', describeCompaction(diagnosis)],
+    ['Leases', leases.count === 0 ? 'none' : `${withCommas(leases.count)}${leased}`],
+  ]
+}
+
+const latencyText = ({ samples, p99Ms }: Latency): string =>
+  p99Ms === undefined ? 'no samples' : `≤ ${shortMs(p99Ms)} (${withCommas(samples)})`
+
+const timeLegend = ({ windowMs }: Diagnosis): string =>
+  `Now is a window of ${formatAge(windowMs)}. A time with ≤ is the p99 of one of etcd's histograms, with the number of samples. Of round trips, the slowest is shown.`
+
+/** Returns the members side by side, with the limit of each figure. Rows that no member has are left out. */
+const memberGrid = ({ members }: Diagnosis): Grid => {
+  const row = (title: string, cell: (one: MemberExamined) => string | undefined, limit = '') => {
+    const cells = members.map(cell)
+    return cells.some(Boolean) ? [[title, ...cells.map((text) => text ?? '-'), limit]] : []
+  }
+  const speedRow = (title: string, cell: (speed: MemberSpeed) => string | undefined, limit = '') =>
+    row(title, ({ speed }) => speed && cell(speed), limit)
+  const size = (bytes: number | undefined) => (bytes === undefined ? undefined : shortSize(bytes))
+  const tripLimit = shortMs(Math.min(...members.filter(({ speed }) => speed).map(roundTripLimitMs)))
+  const syncRows = (title: string, work: keyof typeof RECOMMENDED_MS) => [
+    ...speedRow(`${title}, now`, (speed) => latencyText(speed[work].window), `${RECOMMENDED_MS[work]} ms`),
+    ...speedRow(
+      '… since start',
+      (speed) => latencyText(speed[work].sinceStart),
+      `${RECOMMENDED_MS[work]} ms`,
+    ),
+  ]
+  const countRows = (title: string, counter: 'leaderChanges' | 'slowApplies') => [
+    ...speedRow(`${title}, now`, (speed) => withCommas(speed[counter].window)),
+    ...speedRow('… since start', (speed) => withCommas(speed[counter].sinceStart)),
+  ]
+  const slowestNow = ({ roundTrips }: MemberSpeed) => {
+    const times = roundTrips.flatMap(({ nowMs }) => nowMs ?? [])
+    return times.length === 0 ? undefined : shortMs(Math.max(...times))
+  }
+  const slowestProbed = ({ roundTrips }: MemberSpeed) =>
+    roundTrips
+      .map(({ sinceStart }) => sinceStart)
+      .sort((a, b) => (b.p99Ms ?? 0) - (a.p99Ms ?? 0))
+      .map(latencyText)[0]
+  return [
+    ['Member', ...members.map(({ name }) => name), 'Limit'],
+    ...row('Role', ({ role }) => role),
+    ...row('Version', ({ version }) => version),
+    ...speedRow('Running for', ({ uptimeMs }) => formatAge(uptimeMs)),
+    ...row('Database file', ({ dbSize }) => size(dbSize)),
+    ...row('… in use', ({ dbSizeInUse }) => size(dbSizeInUse)),
+    ...row('… quota', ({ quota }) => (quota === 0 ? 'none' : size(quota))),
+    ...row('Free disk', ({ diskFreeBytes }) => size(diskFreeBytes)),
+    ...row('Heartbeat', (one) => one.version && `${one.heartbeatMs} ms`),
+    ...row('Election timeout', (one) => one.version && `${one.electionMs} ms`),
+    ...syncRows('Log sync', 'logSyncs'),
+    ...syncRows('Commit', 'databaseCommits'),
+    ...speedRow('Round trip, now', slowestNow, tripLimit),
+    ...speedRow('Probes since start', slowestProbed, tripLimit),
+    ...countRows('New leaders', 'leaderChanges'),
+    ...countRows('Slow applies', 'slowApplies'),
+  ]
+}
+
+/** Renders a diagnosis for the summary page: the findings first, then the figures. */
+export const diagnosisSection = ({ diagnosis }: Outcome): readonly Piece[] => {
+  if (diagnosis === undefined) return []
+  const drawn = ([head = [], ...rows]: Grid): Piece => table(head, rows)
+  const [prefixes, ...keys] = spaceGrids(diagnosis)
+  const facts = databaseFacts(diagnosis).map(([label, text]) => `${label}: ${text}`)
+  const listed = (title: string, items: readonly string[]) =>
+    items.length > 0 ? [block(title), list(items)] : []
+  return [
+    ...diagnosis.findings.flatMap(({ cause, evidence, next }) => [
+      block(`**Cause:** ${escapeMarkdown(`${cause}.`)}`),
+      list([`Evidence: ${evidence}.`, `Next: ${next}.`]),
+    ]),
+    ...listed('### Not checked', diagnosis.unchecked),
+    ...listed('### Space', facts),
+    ...(prefixes ? [drawn(prefixes)] : []),
+    { title: '<b>Single keys</b>', pieces: keys.map(drawn) },
+    block('### Members'),
+    drawn(memberGrid(diagnosis)),
+    block(escapeMarkdown(timeLegend(diagnosis))),
+    ...listed('### Notes', diagnosis.notes),
+    block(BEFORE_SHARING),
+  ]
+}
+
+type Lines = readonly (readonly Toned[])[]
+
+/** Renders a table for a terminal. `isNumber` says which columns are set flush right. */
+const gridLines = (grid: Grid, isNumber: (column: number) => boolean): Lines => {
+  const widths = grid[0]!.map((_, at) => Math.max(...grid.map((row) => row[at]!.length)))
+  const padded = (cell: string, at: number): string =>
+    isNumber(at) ? cell.padStart(widths[at]!) : cell.padEnd(widths[at]!)
+  return [
+    ...grid.map((row, index): readonly Toned[] => [
+      { text: row.map(padded).join('  ').trimEnd(), ...(index === 0 && { tone: 'strong' }) },
+    ]),
+    [],
+  ]
+}
+
+const TERMINAL_WIDTH = 80
+
+/** Renders the members for a terminal, in as many tables as its width needs. */
+const memberGridLines = (diagnosis: Diagnosis): Lines => {
+  const { members } = diagnosis
+  const drawn = (some: readonly MemberExamined[]): Lines =>
+    gridLines(memberGrid({ ...diagnosis, members: some }), () => false)
+  const groups: MemberExamined[][] = []
+  for (const member of members) {
+    const last = groups.at(-1)
+    const fits =
+      last && drawn([...last, member]).every(([piece]) => (piece?.text.length ?? 0) <= TERMINAL_WIDTH)
+    if (fits) last.push(member)
+    else groups.push([member])
+  }
+  return groups.flatMap(drawn)
+}
+
+/** Renders a diagnosis for the log: the figures first, so that it ends with the findings. */
+export const diagnosisLines = ({ diagnosis }: Outcome): Lines => {
+  if (diagnosis === undefined) return []
+  const faint = (label: string, texts: readonly string[]): Lines =>
+    texts.flatMap((text) => labelled(label, { text, tone: 'faint' }))
+  return [
+    [],
+    // Names of keys come last in their rows, because they may be long.
+    ...spaceGrids(diagnosis).flatMap((grid) =>
+      gridLines(grid, (at) => at < grid[0]!.length - 1 && grid[0]![at] !== BAR_LEGEND),
+    ),
+    ...memberGridLines(diagnosis),
+    ...databaseFacts(diagnosis).flatMap(([label, text]) => labelled(label, { text })),
+    ...faint('Note', [timeLegend(diagnosis), ...diagnosis.notes, BEFORE_SHARING]),
+    ...diagnosis.unchecked.flatMap((text) => labelled('Not checked', { text, tone: 'warning' })),
+    ...diagnosis.findings.flatMap(({ cause, evidence, next }) => [
+      [],
+      ...labelled('Cause', { text: cause, tone: 'bad' }),
+      ...labelled('Evidence', { text: evidence }),
+      ...labelled('Next', { text: next }),
+    ]),
+    [],
+  ]
+}

@@ -1,0 +1,120 @@
+/** The operation `diagnose`: why a cluster is full or slow. For why a run failed, see why-it-failed.ts. */
+import { findCauses, withCommas } from '../cluster/causes.js'
+import type { Examination, MemberExamined } from '../cluster/diagnosis.js'
+import { errorClause, Failure } from '../failure.js'
+import { dataDirAt } from '../host/diagnosis.js'
+import type { Site } from '../host/site.js'
+import {
+  measureDatabase,
+  type MemberWatched,
+  unwatchedMember,
+  watchMember,
+  withNamedRoundTrips,
+} from '../observe/examine.js'
+import { formatAge } from '../time/format.js'
+import type { Run } from './run.js'
+import { withLocatedMembers } from './sessions.js'
+import { downMembers } from './why-it-failed.js'
+
+const WINDOW_MS = 5000
+
+/** Watches all members at once, and finds out whether those that tell nothing are down. */
+const watchMembers = async (run: Run, sites: readonly Site[]): Promise<readonly MemberWatched[]> => {
+  const watched = await Promise.all(
+    run.inputs.desired.members.map(async (member) => {
+      const site = sites.find((one) => one.member === member.name)
+      if (site === undefined) return unwatchedMember(member, 'this run could not log in to its host')
+      return watchMember(site, member, WINDOW_MS).catch((error: unknown) =>
+        unwatchedMember(member, errorClause(error)),
+      )
+    }),
+  )
+  const silent = watched
+    .filter(({ examined }) => examined.role === 'unknown')
+    .map(({ member }) => member.name)
+  const down = await downMembers(sites.filter(({ member }) => silent.includes(member)))
+  return watched.map((one) => {
+    const why = down.find(({ member }) => member === one.member.name)?.why
+    return why === undefined
+      ? one
+      : { ...one, examined: { ...one.examined, role: 'down', why }, unchecked: [] }
+  })
+}
+
+/** Whose database is read: best one that is current, and whose host no write has to wait for. */
+const SOURCES: readonly MemberExamined['role'][] = [
+  'follower',
+  'leader',
+  'running',
+  'learner',
+  'no leader',
+  'unknown',
+  'down',
+]
+
+/** Reads the database of the best member whose host lets it. */
+const readOneDatabase = async (
+  run: Run,
+  sites: readonly Site[],
+  members: readonly MemberExamined[],
+): Promise<Pick<Examination, 'database' | 'unchecked'>> => {
+  const reasons: string[] = []
+  const syncMs = ({ speed }: MemberExamined): number => speed?.logSyncs.window.medianMs ?? 0
+  const ranked = members.toSorted(
+    (a, b) => SOURCES.indexOf(a.role) - SOURCES.indexOf(b.role) || syncMs(a) - syncMs(b),
+  )
+  for (const member of ranked) {
+    const site = sites.find((one) => one.member === member.name && dataDirAt(one) !== '')
+    if (site === undefined) continue
+    const answer = await measureDatabase(site, member, (rows) =>
+      run.live.set(`${member.name}: ${withCommas(rows)} revisions read`),
+    )
+    run.signal.throwIfAborted()
+    if (!answer.ok) {
+      reasons.push(`${member.name}: ${answer.reason}`)
+      continue
+    }
+    const isCurrent = member.role === 'follower' || member.role === 'leader'
+    const unchecked = [
+      ...reasons.map((reason) => `the database of ${reason}`),
+      ...(isCurrent ? [] : [`whether the database of ${member.name}, which was read, is up to date`]),
+    ]
+    return { database: { member: member.name, ...answer.value }, unchecked }
+  }
+  return { unchecked: [`what fills the database: ${reasons.join('; ') || 'no data directory is known'}`] }
+}
+
+/**
+ * Measures a cluster, and records the diagnosis. It changes nothing and takes no lock. A finding is an
+ * answer, so it throws Failure only if nothing at all could be measured.
+ */
+export const diagnose = (asked: Run): Promise<void> =>
+  withLocatedMembers(asked, async (run, sites) => {
+    // The database comes second, so that its reading is not in the members' figures.
+    const watched = await run.part(`Watch the members for ${formatAge(WINDOW_MS)}`, () =>
+      watchMembers(run, sites),
+    )
+    const members = withNamedRoundTrips(watched)
+    const { database, unchecked } = await run.part('Measure the keys', () =>
+      readOneDatabase(run, sites, members),
+    )
+    if (database === undefined && members.every(({ dbSize }) => dbSize === undefined)) {
+      throw new Failure({
+        what: 'there is nothing to diagnose',
+        why: 'no member answers, and no database could be read',
+        next: 'check hosts, and run operation: health, which says what brings the members back',
+        each: [
+          ...members.map(({ name, why }) => `${name}: ${why || 'its service does not run'}`),
+          ...unchecked,
+        ],
+        kinds: ['no-member-answers'],
+      })
+    }
+    run.progress.diagnosis = findCauses({
+      windowMs: WINDOW_MS,
+      members,
+      alarms: [...new Set([...watched.flatMap(({ alarms }) => alarms), ...(database?.alarms ?? [])])],
+      ...(database && { database }),
+      unchecked: [...watched.flatMap((one) => one.unchecked), ...unchecked],
+    })
+  })
