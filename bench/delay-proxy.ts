@@ -7,6 +7,14 @@ export interface DelayProxy {
 }
 
 /**
+ * The longest chain of question and answer that a client has had through the proxies that share this. Each piece counts as a reply to all that its
+ * sender has got, so the count is never too low. It is exact if the delay is longer than the work that goes on side by side.
+ */
+export interface Trips {
+  count: number
+}
+
+/**
  * A TCP proxy to `host`:`port` with a round trip of `rttMs`, as a long line with all the bandwidth there is: each piece arrives half of it
  * later in either direction, in order, however many are under way. Opening a connection takes a round trip, as the answer to
  * a SYN would. An end of one direction arrives like a piece and leaves the other one open. What is under way is held in memory, and no side is slowed
@@ -15,6 +23,7 @@ export interface DelayProxy {
 export const delayProxy = async (
   target: { readonly host: string; readonly port: number },
   rttMs: number,
+  trips: Trips = { count: 0 },
 ): Promise<DelayProxy> => {
   const open = new Set<Socket>()
   const keep = (socket: Socket): Socket => {
@@ -32,12 +41,26 @@ export const delayProxy = async (
     const there = line(rttMs / 2, connectedAt)
     const back = line(rttMs / 2, 0)
     const toFar = (act: (socket: Socket) => void) => there(() => void far.then(act))
-    near.on('data', (piece) => toFar((socket) => socket.write(piece)))
+    // The trip that the far side is answering. The first one has opened the connection.
+    let answering = trips.count + 2
+    near.on('data', (piece) => {
+      const trip = trips.count + 1
+      toFar((socket) => {
+        answering = Math.max(answering, trip)
+        socket.write(piece)
+      })
+    })
     near.on('end', () => toFar((socket) => socket.end()))
     // A connection that breaks is broken on the other side too.
     near.on('error', () => toFar((socket) => socket.resetAndDestroy()))
     void far.then((socket) => {
-      socket.on('data', (piece) => back(() => near.write(piece)))
+      socket.on('data', (piece) => {
+        const trip = answering
+        back(() => {
+          trips.count = Math.max(trips.count, trip)
+          near.write(piece)
+        })
+      })
       socket.on('end', () => back(() => near.end()))
       socket.on('error', () => back(() => near.resetAndDestroy()))
     })

@@ -1,5 +1,5 @@
 import type { Lab } from '../lab/lab.js'
-import { delayProxy } from './delay-proxy.js'
+import { delayProxy, type Trips } from './delay-proxy.js'
 
 /** A way to the hosts of a lab. */
 export interface Doors {
@@ -14,11 +14,11 @@ export const straight = (lab: Lab, members: number): Doors => ({
   close: () => Promise.resolve(),
 })
 
-/** To the same hosts, SSH with a round trip of `rttMs`. */
-export const delayed = async (lab: Lab, members: number, rttMs: number): Promise<Doors> => {
+/** To the same hosts, SSH with a round trip of `rttMs`. `trips` counts them. */
+export const delayed = async (lab: Lab, members: number, rttMs: number, trips?: Trips): Promise<Doors> => {
   const hosts = lab.hosts.slice(0, members)
   const proxies = await Promise.all(
-    hosts.map(({ address }) => delayProxy({ host: address, port: 22 }, rttMs)),
+    hosts.map(({ address }) => delayProxy({ host: address, port: 22 }, rttMs, trips)),
   )
   return {
     inputs: async (version) => {

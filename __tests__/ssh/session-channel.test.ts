@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, expect, it, vi } from 'vitest'
+import { delayProxy } from '../../bench/delay-proxy.js'
 import type { HostSession } from '../../src/ssh/port.js'
 import { openSshKey, parsed } from './keys.js'
 import { failureOf, open } from './open.js'
@@ -62,7 +63,7 @@ const logged = async (
   const server = await startServer(limits)
   const session = await open(server)
   cleanups.push(server.close, session.close)
-  await (limit > 2 ? spare(server, session, 2) : quiet(server))
+  await (limit > 2 ? spare(server, session, 4) : quiet(server))
   return { server, session, limits }
 }
 
@@ -76,19 +77,33 @@ const echo = (text: string, more: object = {}) => ({
 it('runs commands in sessions that were opened ahead', async () => {
   const { session, limits } = await logged(10)
   limits.maxSessions = 0
-  const results = await Promise.all([session.run(echo('1')), session.run(echo('2'))])
-  expect(results.map(({ stdout }) => stdout)).toEqual(['1\n', '2\n'])
-  const failure = await failureOf(session.run(echo('3', { timeoutMs: 2000 })))
+  const results = await Promise.all(['1', '2', '3', '4'].map((text) => session.run(echo(text))))
+  expect(results.map(({ stdout }) => stdout)).toEqual(['1\n', '2\n', '3\n', '4\n'])
+  const failure = await failureOf(session.run(echo('5', { timeoutMs: 2000 })))
   expect(failure.facts.why).toMatch(/^sshd kept refusing a new session/)
+})
+
+it('sends a short input with its command, so that neither waits for the other side', async () => {
+  const server = await startServer({})
+  const trips = { count: 0 }
+  const proxy = await delayProxy({ host: '127.0.0.1', port: server.port }, 100, trips)
+  const session = await open({ ...server, port: proxy.port }, { hostKeyChecking: 'accept-new' })
+  cleanups.push(server.close, proxy.close, session.close)
+  for (const stdin of ['', 'short']) {
+    await spare(server, session, 4)
+    const before = trips.count
+    expect((await session.run(echo('"$(cat)"', { stdin }))).stdout).toBe(`${stdin}\n`)
+    expect(trips.count - before).toBe(1)
+  }
 })
 
 it('opens others in the place of those that it has used', async () => {
   const { server, session, limits } = await logged(10)
   await session.run(echo('1'))
-  await spare(server, session, 2)
+  await spare(server, session, 4)
   limits.maxSessions = 0
   expect((await session.run(echo('2'))).stdout).toBe('2\n')
-  expect(server.mostSessions()).toBe(3)
+  expect(server.mostSessions()).toBe(5)
 })
 
 it.each([1, 2])('says nothing where a server takes %i sessions, and stops asking for more', async (limit) => {

@@ -26,7 +26,7 @@ export interface Connection {
   /** Calls the listener once when the connection has ended. Returns a function that removes it. */
   onLost(listener: (reason: string) => void): () => void
   /** Runs `line` in its own session. Rejects with ssh2's error, or with the reason for a lost connection. */
-  exec(line: string): Promise<StartedCommand>
+  exec(line: string, input?: Buffer): Promise<StartedCommand>
   close(): Promise<void>
 }
 

@@ -22,6 +22,8 @@ export interface Execution {
   readonly channel: ClientChannel
   /** The mark that frames its answer. */
   readonly mark: Mark
+  /** True if its input was sent with it. */
+  readonly hasInput: boolean
   /** Resolves when the command ends. Rejects with Failure if the connection is lost or its input fails. */
   readonly ended: Promise<Ending>
   /** Closes the command's pipes. If it keeps running, the host ends it at its limit (see `commandLine`). */
@@ -88,7 +90,9 @@ export const startRemoteCommand = async (
     throw notStarted(`the SSH connection is lost (${lost})`)
   }
   try {
-    const started = await pool.exec(line, command.timeoutMs)
+    const { stdin = '' } = command
+    const input = kind === 'lines' || stdin instanceof Readable ? undefined : Buffer.from(stdin)
+    const started = await pool.exec(line, command.timeoutMs, input)
     return trackExecution(context, command, mark, started, releaseSlot)
   } catch (error) {
     releaseSlot()
@@ -127,7 +131,7 @@ const trackExecution = (
   context: ExecContext,
   { label, stdin }: Command,
   mark: Mark,
-  { channel, ending, onLost }: PooledCommand,
+  { channel, ending, onLost, hasInput = false }: PooledCommand,
   releaseSlot: () => void,
 ): Execution => {
   const abandon = (): void => {
@@ -158,11 +162,16 @@ const trackExecution = (
   })
   // A rejection before the caller awaits this promise must not end the process.
   ended.catch(() => {})
-  return { channel, mark, ended, abandon }
+  return { channel, mark, hasInput, ended, abandon }
 }
 
-/** Sends a command its input, and closes stdin unless `keepOpen` is set. */
-export const sendInput = ({ channel }: Execution, stdin: Command['stdin'], keepOpen: boolean): void => {
+/** Sends a command its input if it lacks that, and closes stdin unless `keepOpen` is set. */
+export const sendInput = (
+  { channel, hasInput }: Execution,
+  stdin: Command['stdin'],
+  keepOpen: boolean,
+): void => {
+  if (hasInput) return
   if (stdin instanceof Readable) stdin.pipe(channel, { end: !keepOpen })
   else {
     if (stdin !== undefined)

@@ -92,7 +92,7 @@ export interface ConnectionPool {
    * Runs `line` in its own session. Asks again for `timeoutMs` while the server refuses the session,
    * then rejects with SessionRefused. Otherwise rejects as `Connection.exec`.
    */
-  exec(line: string, timeoutMs: number): Promise<PooledCommand>
+  exec(line: string, timeoutMs: number, input?: Buffer): Promise<PooledCommand>
   close(): Promise<void>
 }
 
@@ -126,12 +126,12 @@ export const createConnectionPool = (first: Pooled, connectAgain: () => Promise<
     }
   }
 
-  const execOnce: ConnectionPool['exec'] = async (line, timeoutMs) => {
+  const execOnce: ConnectionPool['exec'] = async (line, timeoutMs, input) => {
     const lost = first.lost()
     if (lost !== undefined) throw new Error(lost)
     const chosen = leastBusy()
     chosen.commands += 1
-    const opening = chosen.connection.exec(line)
+    const opening = chosen.connection.exec(line, input)
     try {
       const started = await rejectIfLate(opening, timeoutMs)
       started.channel.once('close', () => (chosen.commands -= 1))
@@ -147,12 +147,12 @@ export const createConnectionPool = (first: Pooled, connectAgain: () => Promise<
   return {
     sessions: createSemaphore(MAX_SESSIONS),
     lost: first.lost,
-    exec: async (line, timeoutMs) => {
+    exec: async (line, timeoutMs, input) => {
       const since = Date.now()
       for (;;) {
         const known = all.length
         try {
-          return await execOnce(line, timeoutMs)
+          return await execOnce(line, timeoutMs, input)
         } catch (error) {
           if (!isRefusedSession(error)) throw error
           const waitedMs = Date.now() - since

@@ -1,9 +1,12 @@
 /**
- * Two shortcuts through private fields of ssh2, whose version is pinned for that reason. Each saves a round
+ * Three shortcuts through private fields of ssh2, whose version is pinned for that reason. Each saves a round
  * trip that the public API cannot, as measured against OpenSSH behind bench/delay-proxy.ts.
  *
  * Sessions are opened in advance, so a command takes 1 round trip. With `client.exec`, which node-ssh's
  * `execCommand` also calls, it takes 2: one to open the session and one to run the command.
+ *
+ * A short input follows its command at once. Sent after the server has confirmed the start, it takes a
+ * further round trip, even if it is empty and the script only waits for its end.
  *
  * The key is offered together with its signature, so connecting and testing the login takes 7 round trips.
  * With ssh2's own login it takes 8.
@@ -17,6 +20,8 @@ interface Ssh2Internals {
   readonly _protocol: {
     session(id: number, window: number, packetSize: number): void
     exec(id: number, line: string, wantReply: true): void
+    channelData(id: number, data: Buffer): void
+    readonly _remoteIdentRaw: Buffer
   }
 }
 
@@ -25,7 +30,12 @@ type OpenCallback = ((error: Error | undefined, channel: ClientChannel) => void)
 /** The private fields of an open session channel. */
 interface ChannelInternals {
   readonly incoming: { readonly state: string }
-  readonly outgoing: { readonly id: number; readonly state: string }
+  readonly outgoing: {
+    readonly id: number
+    readonly state: string
+    readonly packetSize: number
+    window: number
+  }
   readonly _callbacks: ((failed: unknown) => void)[]
   subtype: string
 }
@@ -69,7 +79,7 @@ export const execIn = (
   const internals = channel as unknown as ChannelInternals
   internals._callbacks.push((failed) => {
     if (failed) {
-      const refused = isOpen(channel)
+      const refused = internals.incoming.state === 'open'
       if (refused) channel.close()
       return started(new Error(refused ? REFUSED_COMMAND : 'the server closed its session'))
     }
@@ -77,6 +87,22 @@ export const execIn = (
     started()
   })
   ;(client as unknown as Ssh2Internals)._protocol.exec(internals.outgoing.id, line, true)
+}
+
+/**
+ * Sends a command's whole input and its end right behind the request to run it, if that fits into one packet
+ * and the server has room for it. Returns whether it did. OpenSSH announces its room only with the start of
+ * the command, but has it before it reads the next packet (channels.c, channel_set_fds).
+ */
+const sendInputAhead = (client: Client, channel: ClientChannel, input: Buffer): boolean => {
+  const { _protocol } = client as unknown as Ssh2Internals
+  const { outgoing } = channel as unknown as ChannelInternals
+  const hasRoom = input.length <= outgoing.window || _protocol._remoteIdentRaw.includes('SSH-2.0-OpenSSH_')
+  if (!hasRoom || input.length > outgoing.packetSize) return false
+  if (input.length > 0) _protocol.channelData(outgoing.id, input)
+  outgoing.window -= input.length
+  channel.eof()
+  return true
 }
 
 /** ssh2's message for a server that opens a session but refuses to run a command in it. */
@@ -164,24 +190,30 @@ export interface Ending {
 export interface StartedCommand {
   readonly channel: ClientChannel
   ending(): Ending
+  /** True if it has got its whole input already. */
+  readonly hasInput?: boolean
 }
 
 /** The limits for spare sessions and for all. sshd allows 10 (MaxSessions), and may count a closing one. */
-const SPARES = 2
+const SPARES = 4
 const MAX_OPEN = 9
 
 /**
  * Returns a function that starts each command line in its own session, a spare one if possible. It rejects
- * with ssh2's error, or with the reason from `lost` if the connection is gone.
+ * with ssh2's error, or with the reason from `lost` if the connection is gone. `input` is all that the
+ * command is to read, if that is known.
  */
 export const commandStarter = (client: Client, lost: () => string | undefined) => {
   const pool = spareSessionPool(() => openSessionChannel(client))
   let running = 0
-  const startIn = async (channel: ClientChannel, line: string): Promise<StartedCommand> => {
+  const startIn = async (channel: ClientChannel, line: string, input?: Buffer): Promise<StartedCommand> => {
     try {
-      return await new Promise<StartedCommand>((resolve, reject) =>
-        execIn(client, channel, line, (error) => (error ? reject(error) : resolve(recordExit(channel)))),
-      )
+      return await new Promise<StartedCommand>((resolve, reject) => {
+        execIn(client, channel, line, (error) =>
+          error ? reject(error) : resolve({ ...recordExit(channel), hasInput }),
+        )
+        const hasInput = input !== undefined && sendInputAhead(client, channel, input)
+      })
     } catch (error) {
       // A closed session may be the first sign of a lost connection.
       await new Promise(setImmediate)
@@ -189,21 +221,21 @@ export const commandStarter = (client: Client, lost: () => string | undefined) =
       throw reason === undefined ? error : new Error(reason, { cause: error })
     }
   }
-  const start = async (line: string): Promise<StartedCommand> => {
+  const start = async (line: string, input?: Buffer): Promise<StartedCommand> => {
     const taken = pool.take()
     const own = taken ? undefined : openSessionChannel(client)
     // Spares are requested after our own session, because the server may allow only one.
     pool.fill(Math.min(SPARES, MAX_OPEN - running))
     const spare = await taken
-    if (spare) return startIn(spare, line)
-    return startIn(await (own ?? openSessionChannel(client)), line)
+    if (spare) return startIn(spare, line, input)
+    return startIn(await (own ?? openSessionChannel(client)), line, input)
   }
-  return async (line: string): Promise<StartedCommand> => {
+  return async (line: string, input?: Buffer): Promise<StartedCommand> => {
     const reason = lost()
     if (reason !== undefined) throw new Error(reason)
     running += 1
     try {
-      const started = await start(line)
+      const started = await start(line, input)
       started.channel.once('close', () => (running -= 1))
       return started
     } catch (error) {
