@@ -10,6 +10,7 @@ import {
   writeBootstrapMarker,
   ensureUser,
 } from '../../host/files.js'
+import { activateRelease } from '../../host/release.js'
 import { enableAndStart } from '../../host/service.js'
 import { bootstrapMarker } from '../../plan/bootstrap/marker.js'
 import { UNKNOWN_MEMBER_ID } from '../../plan/members/who-joins-and-leaves.js'
@@ -26,7 +27,7 @@ import {
 } from '../context.js'
 import { startDiskCheck } from '../disk.js'
 import { requireEtcdAcceptsNewPair } from '../judge-pair.js'
-import { installRelease } from '../release.js'
+import { isReleaseStored, sendRelease, type StoredRelease } from '../release.js'
 import { waitUntilActive } from '../serving.js'
 
 /**
@@ -142,10 +143,19 @@ export const prepareHosts = async (
   const { hosts, materials, signal } = context
   const has = ({ member }: HostContext, act: Preparation): boolean =>
     items.some((item) => item.member === member.name && item.act === act)
-  const perform = async (host: HostContext, act: Preparation): Promise<void> => {
+  const perform = async (host: HostContext, act: keyof typeof PREPARATIONS): Promise<void> => {
     if (has(host, act)) await PREPARATIONS[act](context, host)
   }
   const work = async (host: HostContext): Promise<void> => {
+    const { site } = host
+    const isStored = has(host, 'install-release') ? isReleaseStored(context, host) : undefined
+    // `send` gets the error, unless an earlier one ends the work.
+    isStored?.catch(() => undefined)
+    let release: StoredRelease | undefined
+    const send = withDurationLogged('send release', async () => {
+      if (site.layout.adopted) await ensureDirectories(site)
+      release = await sendRelease(context, host, isStored)
+    })
     await perform(host, 'create-user')
     await perform(host, 'make-directories')
     await perform(host, 'clear-failed-start')
@@ -155,7 +165,7 @@ export const prepareHosts = async (
     await awaitAll(
       [
         perform(host, 'note-bootstrap'),
-        perform(host, 'install-release'),
+        ...(isStored ? [send(context, host)] : []),
         ...(places ? [materials.certificateFor(host.member).then(() => undefined)] : []),
       ],
       { where: host.member.name, signal },
@@ -165,21 +175,32 @@ export const prepareHosts = async (
       await diskIsFast?.()
       await perform(host, 'write-unit')
     }
-    await awaitAll([unit(), ...(places ? [requireEtcdAcceptsFirstPair(context, host)] : [])], {
-      where: host.member.name,
-      signal,
-    })
+    const activate = async (): Promise<void> => {
+      if (release) await activateRelease(site, { binDir: site.layout.binDir, ...release })
+    }
+    await awaitAll(
+      [activate(), unit(), ...(places ? [requireEtcdAcceptsFirstPair(context, host, release)] : [])],
+      {
+        where: host.member.name,
+        signal,
+      },
+    )
   }
   await onAllHosts(hosts, NOTHING_STARTED, work, signal)
   await onAllHosts(hosts, NOTHING_STARTED, (host) => perform(host, 'place-certificates'), signal)
 }
 
 /**
- * Issues the certificate of a new member, and has a temporary etcd on its host try it. Throws Failure if etcd
- * rejects it.
+ * Issues the certificate of a new member, and has a temporary etcd on its host try it: that of `release`, if
+ * one was sent. Throws Failure if etcd rejects it.
  */
-const requireEtcdAcceptsFirstPair = async (context: ApplyContext, host: HostContext): Promise<void> =>
+const requireEtcdAcceptsFirstPair = async (
+  context: ApplyContext,
+  host: HostContext,
+  release: StoredRelease | undefined,
+): Promise<void> =>
   requireEtcdAcceptsNewPair(context, host, await context.materials.certificateFor(host.member), {
+    release,
     caPem: context.desired.certificates.caPem,
   }).catch((error: unknown) => {
     throw withState(error, 'no certificate was sent')
@@ -193,8 +214,8 @@ const withDurationLogged =
   (context, host) =>
     logDuration({ say: context.debug }, host, `${what}: done`, () => act(context, host))
 
-/** The work of each preparation on one host. */
-const PREPARATIONS: Readonly<Record<Preparation, Act>> = {
+/** The work of each preparation on one host, except that of the release, which is done in parts. */
+const PREPARATIONS: Readonly<Record<Exclude<Preparation, 'install-release'>, Act>> = {
   'create-user': withDurationLogged('create user', async (_, { site }) => {
     await ensureUser(site, site.layout.serviceUser)
   }),
@@ -209,8 +230,6 @@ const PREPARATIONS: Readonly<Record<Preparation, Act>> = {
     const paths = await retireRemovedMember(site, { id: UNKNOWN_MEMBER_ID, at: startedAt })
     for (const path of paths) say(`${member.name}: the files of its failed start are kept in ${path}`)
   },
-
-  'install-release': withDurationLogged('install release', installRelease),
 
   'place-certificates': withDurationLogged(
     'place certificates',
