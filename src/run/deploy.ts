@@ -42,6 +42,7 @@ import { snapshotsForPlan } from './snapshots.js'
 import { finalChecks, readWhilePlanning } from './verdict-end.js'
 import { requireTlsAsAsked } from './verdict-tls.js'
 import { logConnectedClients } from './verdict.js'
+import { withFailureExplained } from './why-it-failed.js'
 
 /**
  * Throws Failure if an alarm is raised that the plan does not disarm. A deploy without restarts would go
@@ -257,22 +258,44 @@ export const progressGuard = (): ((stages: readonly Stage[]) => void) => {
  * the operation would refuse, or end with an unhealthy cluster.
  */
 export const showDeployPlan = (asked: Run): Promise<void> =>
-  withCluster(asked, async (look) => {
-    const { run, sites, observed } = await look()
-    requireCaInputs(run, observed)
-    const decided = await run.part('Plan', () => decideAndLogClients(run, sites, observed))
-    requireCaInputs(run, observed, allStages(decided.plan))
-    mustBeWithoutAlarms(observed, decided.plan)
-    await checkReleases(run, decided.plan, { observed, next: [], state: describeStateBeforeStep() })
+  withCluster(asked, async (look) => void (await showPlanOfLook(await look())))
+
+const showPlanOfLook = async ({ run, sites, observed }: Look): Promise<Decision> => {
+  requireCaInputs(run, observed)
+  const decided = await run.part('Plan', () => decideAndLogClients(run, sites, observed))
+  requireCaInputs(run, observed, allStages(decided.plan))
+  mustBeWithoutAlarms(observed, decided.plan)
+  await checkReleases(run, decided.plan, { observed, next: [], state: describeStateBeforeStep() })
+  return decided
+}
+
+/**
+ * Shows the plan of a deploy. If that leaves nothing to do on any host, so that no lock is needed, finishes
+ * the deploy from the same look, as the run that `begin` returns. Returns whether it did. Throws Failure.
+ */
+export const planOrFinishDeploy = async (planning: Run, begin: () => Run): Promise<boolean> => {
+  let isFinished = false
+  await withCluster(planning, async (look) => {
+    const seen = await look()
+    const { plan, target } = await showPlanOfLook(seen)
+    const hasRemains = seen.observed.hosts.some(({ abandoned, hasNewData }) => abandoned || hasNewData)
+    if (plan.stages.length > 0 || !target.isFinal || hasRemains) return
+    const run = runFor(begin(), { ...seen.run.inputs.desired, mode: 'do' })
+    run.progress.before = planning.progress.before
+    const sameLook = (): Promise<Look> => Promise.resolve({ ...seen, run })
+    await withFailureExplained(run, seen.sites, () => deploy(run, (_, work) => work(sameLook)))
+    isFinished = true
   })
+  return isFinished
+}
 
 /**
  * Brings the hosts to what the inputs say, for `deploy` and `defrag`, and ends with the health verdict and
  * any client certificates. Each round looks at the hosts, plans the next step, compares it with the plan that
  * was shown, and carries it out. Throws Failure.
  */
-export const deploy = (asked: Run): Promise<void> =>
-  withCluster(asked, async (look) => {
+export const deploy = (asked: Run, withLooks = withCluster): Promise<void> =>
+  withLooks(asked, async (look) => {
     const mustProgress = progressGuard()
     const undone: string[] = []
     for (let done: Decision | undefined; ;) {

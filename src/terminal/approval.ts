@@ -9,6 +9,7 @@ import { describeStateBeforeStep } from '../plan/blocked.js'
 import { planRetention } from '../plan/data/retention.js'
 import type { ReadyPlan } from '../plan/plan.js'
 import { membersIn } from '../plan/stage.js'
+import { planOrFinishDeploy } from '../run/deploy.js'
 import { performOperation } from '../run/operations.js'
 import type { Progress, Run } from '../run/run.js'
 import { untilAborted } from '../time/abort.js'
@@ -46,7 +47,8 @@ export const performAfterApproval = async (inputs: Inputs, approval: Approval): 
   const asked = withConfirm(inputs.desired, given.includes('confirm') ? confirmOf(inputs.desired) : '')
   const log = logWithoutRepeats(approval.ci)
   const planning = start({ ...inputs, desired: { ...asked, mode: 'plan' } }, log.first)
-  await performOperation(planning, planning.inputs.desired)
+  if (asked.operation !== 'deploy') await performOperation(planning, planning.inputs.desired)
+  else if (await planOrFinishDeploy(planning, () => start(inputs, log.second))) return
   const { plan, planDigest = '' } = planning.progress
   if (plan?.kind !== 'ready' || planDigest === '') throw new Error(`${asked.operation} has shown no plan`)
   const hasWork =

@@ -16,11 +16,11 @@ let lab: Lab
 type Answer = readonly [question: string, answer: string | (() => Promise<string>)]
 
 /** Runs the command in the repository. With `answers` it gets a pseudo-terminal, and must ask for all. */
-const command = async (words: string, answers?: readonly Answer[]) => {
+const command = async (words: string, answers?: readonly Answer[], env = {}) => {
   const line = `exec ${quote(process.execPath)} ${quote(BUNDLE)} ${words}`
   const options = {
     cwd: repository,
-    env: { PATH: process.env['PATH'], HOME: home, TERM: 'xterm', NO_COLOR: '1' },
+    env: { PATH: process.env['PATH'], HOME: home, TERM: 'xterm', NO_COLOR: '1', ...env },
   }
   const child = answers
     ? spawn('script', ['-qec', line, '/dev/null'], options)
@@ -74,6 +74,13 @@ afterAll(() => rmSync(home, { recursive: true }))
 test('finds the keys of init, and asks nothing if nothing changes', async () => {
   expect(await passes('status')).toContain('Using SSH keys of ~/my-key, ~/vault/etcd-deploy.\n')
   expect(await passes('deploy', [])).toContain('; ca-key.pem in ~/vault.\n')
+})
+
+test('connects and looks once for a deploy with nothing to change, and ends with the verdict', async () => {
+  const { code, log } = await command('deploy', undefined, { ETCD_DEPLOY_DEBUG: 'true' })
+  expect(code, log).toBe(0)
+  for (const once of [/logged in as/g, /read host facts/g, / is healthy: /g, /plan digest: /g])
+    expect(log.match(once), log).toHaveLength(1)
 })
 
 test('changes nothing after no, after Ctrl-C, or without a terminal', async () => {
