@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { healthAdvice, firstDownEndpoint } from '../../src/cluster/health-advice.js'
+import { healthAdvice, HOST_MAY_BE_OFF, firstDownEndpoint } from '../../src/cluster/health-advice.js'
 import {
   type EndpointHealth,
   type HealthVerdict,
@@ -86,6 +86,19 @@ describe('advice on an unhealthy cluster', () => {
     ],
     ['a limit', verdict(['latency'], well), hosts, 'every endpoint answers'],
   ])('%s', (_, given, context, says) => expect(healthAdvice(given, context)).toContain(says))
+
+  it('sends nobody to the journal of a host that may be off', () => {
+    const adviceOn = (...texts: readonly string[]) =>
+      healthAdvice(
+        { ...verdict([], ill(DOWN)), problems: texts.map((text) => ({ kind: 'down', text })) },
+        hosts,
+      )
+    const off = `etcd-2 is unhealthy: ${DOWN} (its own host could not ask it; ${HOST_MAY_BE_OFF})`
+    expect(adviceOn(off)).toBe('check that each host that could not ask is switched on, and can be reached')
+    expect(adviceOn(off, DOWN)).toBe(
+      `${adviceOn(off)}; look at systemctl status and journalctl of the other members named here`,
+    )
+  })
 
   it('finds the member whose journal may help, which is none that only suffers from an alarm', () => {
     const alarmed = ill('Active Alarm(s): NOSPACE', ['NOSPACE'])

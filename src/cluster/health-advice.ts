@@ -63,6 +63,18 @@ export const memberToBlame = (verdict: HealthVerdict): string | undefined =>
 export const cannotBeJudged = ({ endpoints }: HealthVerdict): boolean =>
   endpoints.some(({ error }) => isLockedOut(error)) && !endpoints.some(({ healthy }) => healthy)
 
+/** Ends the problem of a member that only other hosts could ask. */
+export const HOST_MAY_BE_OFF = 'a firewall may close its client port to the other hosts, or the host is off'
+
+/** Returns advice on members that are down. Nobody can read the journal of a host that is off. */
+const adviceOnDownMembers = ({ problems }: HealthVerdict): string => {
+  const areOff = problems.flatMap(({ kind, text }) => (kind === 'down' ? text.includes(HOST_MAY_BE_OFF) : []))
+  const onJournals = 'look at systemctl status and journalctl of the'
+  if (!areOff.includes(true)) return `${onJournals} members named here`
+  const onHosts = 'check that each host that could not ask is switched on, and can be reached'
+  return areOff.includes(false) ? `${onHosts}; ${onJournals} other members named here` : onHosts
+}
+
 /** Returns advice on the most serious problem of an unhealthy verdict, as a clause. */
 export const healthAdvice = (verdict: HealthVerdict, { askedFrom }: AdviceContext): string => {
   if (verdict.divergence !== undefined) return DIVERGED_NEXT
@@ -76,7 +88,7 @@ export const healthAdvice = (verdict: HealthVerdict, { askedFrom }: AdviceContex
       ? 'check that ca-cert, client-cert and client-key belong to this cluster'
       : 'check the certificates in ca-dir of the members named here'
   }
-  if (firstDownEndpoint(verdict)) return 'look at systemctl status and journalctl of the members named here'
+  if (firstDownEndpoint(verdict)) return adviceOnDownMembers(verdict)
   const alarm = ['CORRUPT', 'NOSPACE'].find((name) => alarms.includes(name))
   if (alarm !== undefined) return alarmAdvice(alarm)
   const isSlow = hasProblem('leader') || hasProblem('term') || hasProblem('latency')

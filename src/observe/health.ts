@@ -7,6 +7,7 @@ import {
   type HealthEntry,
   type MemberListReply,
 } from '../cluster/answers.js'
+import { HOST_MAY_BE_OFF } from '../cluster/health-advice.js'
 import { parseAlarms, type HealthVerdict, problemTexts } from '../cluster/health.js'
 import type { EtcdctlCommand, RunEtcdctl } from '../etcd/etcdctl.js'
 import { undefinedIfLate, untilAborted } from '../time/abort.js'
@@ -111,11 +112,7 @@ const SLOW_MS = 1600
 /** Adds to what another host found of an unhealthy endpoint that a firewall may be all that it has met. */
 const withFirewallNamed = (entry: HealthEntry, ownReason: string | undefined): Answer<HealthEntry> => {
   const own = `its own host could not ask it${ownReason === undefined ? '' : `: ${ownReason}`}`
-  const causes = [
-    entry.cause,
-    own,
-    'a firewall may close its client port to the other hosts, or the host is off',
-  ]
+  const causes = [entry.cause, own, HOST_MAY_BE_OFF]
   return { ok: true, value: { ...entry, cause: causes.filter((cause) => cause !== '').join('; ') } }
 }
 

@@ -88,6 +88,15 @@ describe('etcdctl', () => {
     expect(result.stderr).toMatch(/^Error: get command needs one argument/m)
   })
 
+  test('warns that a snapshot stays on the host', async () => {
+    const result = await typed(`${CTL} snapshot save /tmp/typed.db`)
+    expect(result.code).toBe(0)
+    expect(result.stderr).toContain(
+      `the snapshot is saved on ${at.name(1)}, and stays there; backup --snapshot-download FOLDER brings one here`,
+    )
+    await at.lab.on(1, 'rm /tmp/typed.db')
+  })
+
   test('watch shows an event at once, and SIGINT ends it on the host too', async () => {
     const result = typed(`set -m; ${CTL} watch quiet --rev 1 >seen & pid=$!
       until grep -qx first seen; do kill -0 $pid; sleep 0.2; done

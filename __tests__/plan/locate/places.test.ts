@@ -59,6 +59,23 @@ describe('the cluster that is meant', () => {
     expect(choice.kind === 'found' ? choice.etcds[0]?.owner : choice.kind).toBe(expected)
   })
 
+  it('advises a deploy only if no host has any etcd', () => {
+    const choose = (...etcds: readonly (typeof main)[]) =>
+      chooseCluster(
+        [
+          { member, etcds: [] },
+          { member: second, etcds },
+        ],
+        {},
+      )
+    expect(choose()).toMatchObject({
+      facts: {
+        next: expect.stringMatching(/^if it is not created yet, run deploy; otherwise list the addresses /),
+      },
+    })
+    expect(choose(main)).toMatchObject({ facts: { next: expect.stringMatching(/^list the addresses /) } })
+  })
+
   it('keeps port 443, which a URL leaves out', () => {
     const usual = running('usual', 444)
     expect(chooseCluster([{ member, etcds: [main, usual] }], { clientPort: 443 })).toMatchObject({
