@@ -1,7 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import type { HealthVerdict } from '../../src/cluster/health.js'
+import type { Member } from '../../src/cluster/member.js'
 import type { EtcdctlResult, RunEtcdctl } from '../../src/etcd/etcdctl.js'
+import { keepRecentReads } from '../../src/observe/cluster.js'
 import { probeHealth, waitHealthy, withReadsAhead } from '../../src/observe/health.js'
 
 const URLS = ['https://10.0.0.1:2379', 'https://10.0.0.2:2379', 'https://10.0.0.3:2379']
@@ -227,6 +229,23 @@ describe('withReadsAhead', () => {
     const answers = await probeHealth(probe)
     expect(asked.slice(2)).toEqual(['endpoint health 1 2 3'])
     expect(answers).toEqual(await probeHealth({ endpoints, from: [run] }))
+  })
+
+  it.each([
+    ['a moment ago', 100, ['endpoint status 3']],
+    ['too long ago', 5000, ['endpoint status 1', 'member list 1', 'endpoint status 2', 'endpoint status 3']],
+  ])('takes over the good answers of a look %s only if they are recent', async (_, ageMs, expected) => {
+    const looked = URLS.map((clientUrl, index) => ({
+      member: { clientUrl } as Member,
+      results: ['member list', 'endpoint status'].map((call) => reply(call, clientUrl, index < 2)),
+    }))
+    let now = 0
+    const recent = keepRecentReads(looked, () => now)
+    now += ageMs
+    const hosts = behindFirewalls()
+    const probe = withReadsAhead({ endpoints: atHome, from: hosts.map(({ run }) => run) }, recent)
+    expect(hosts.flatMap(({ asked }) => asked)).toEqual(expected)
+    expect((await probeHealth(probe)).endpoints.map(({ status }) => status.ok)).toEqual([true, true, true])
   })
 
   it('asks again what was lost on the way', async () => {

@@ -1,6 +1,6 @@
 import { canonicalAddress, isIpAddress, type Socket } from '../cluster/member.js'
 import type { HostObserved, ProcessFact } from '../cluster/observed-host.js'
-import { tlsFilePaths, unitPath } from '../cluster/places.js'
+import { STATE_DIR, tlsFilePaths, unitPath } from '../cluster/places.js'
 import type { HostSession, HeldCommand } from '../ssh/port.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 import { parseEnvironment } from './parse-facts.js'
@@ -111,6 +111,8 @@ export type RunningFacts = Pick<HostObserved, 'member' | 'environment'> & {
   readonly sockets?: readonly Socket[]
   /** True if it is seen to have no sandbox. */
   readonly isUnconfined: boolean
+  /** True if the host has the record of an unfinished restore, of any service. */
+  readonly isRestoring: boolean
   /** The first line of its unit in the administrator's folder; empty without one. */
   readonly heading: string
   /** PEM texts; empty for a missing file. */
@@ -145,6 +147,7 @@ export const readRunningFacts = async (site: Site): Promise<RunningFacts> => {
       tlsFilePaths(layout).serverCertificate,
       tlsFilePaths(layout).ca,
       unitPath(layout),
+      STATE_DIR,
     ],
     timeoutMs: 15_000,
   })
@@ -160,6 +163,7 @@ export const readRunningFacts = async (site: Site): Promise<RunningFacts> => {
     environment: parseEnvironment(rows.filter(([word]) => word === 'env').map((row) => row.slice(1))),
     ...(sockets.length > 0 && { sockets }),
     isUnconfined: rows.some(([word]) => word === 'unconfined'),
+    isRestoring: rows.some(([word]) => word === 'restoring'),
     heading: first('heading') ?? '',
     pems: { certificate: fromBase64(first('certificate')), ca: fromBase64(first('ca')) },
   }

@@ -24,6 +24,7 @@ import {
   type Question,
   STATUS,
 } from './ask.js'
+import type { RecentReads } from './cluster.js'
 import type { DataQueries, DataMember } from './data.js'
 
 /** A client URL, with the name of the expected member (empty: any). */
@@ -142,14 +143,17 @@ const firstOrOthers = async <T>(
 /**
  * Starts the queries for status and member list now, and returns a copy of `probe` that uses their answers,
  * for one health check. `endpoint health` is not started early, because it lists the alarms, which adds an
- * entry to the raft log.
+ * entry to the raft log. What `recent` has is not asked again.
  */
-export const withReadsAhead = ({ prefetch, ...probe }: HealthProbe): HealthProbe => ({
+export const withReadsAhead = ({ prefetch, ...probe }: HealthProbe, recent?: RecentReads): HealthProbe => ({
   ...probe,
   from: probe.from.map((run, index) => {
     const [, ...reads] = commandsIfHealthy(probe, index)
     const ahead = new Map(
-      reads.map(({ argv, timeoutMs }) => [argv.join('\0'), run(argv, timeoutMs).catch(() => undefined)]),
+      reads.map(({ argv, timeoutMs }) => [
+        argv.join('\0'),
+        recent?.(argv) ?? run(argv, timeoutMs).catch(() => undefined),
+      ]),
     )
     return async (argv, timeoutMs) => (await ahead.get(argv.join('\0'))) ?? run(argv, timeoutMs)
   }),

@@ -21,6 +21,7 @@ import { lastStartJournal } from '../host/service.js'
 import type { Site } from '../host/site.js'
 import { isInternalErrorAlert, servedSerial } from '../ssh/tls.js'
 import {
+  keepRecentReads,
   memberCommands,
   type HostWithResults,
   observeAccess,
@@ -28,6 +29,7 @@ import {
   observeData,
   observeMembersOutsideHosts,
   type ClusterSeen,
+  type RecentReads,
   resultsAfterElection,
 } from './cluster.js'
 import { hasLayout, withAdoptedFacts, withDiscoveredFacts } from './discovered.js'
@@ -185,6 +187,7 @@ export const observeServedCertificate = async (
 export interface Glance {
   /** It has only the facts of the hosts, and the cluster as its members report it. */
   readonly observed: Observed
+  readonly recentReads: RecentReads
   /** Finds out the rest, which takes more round trips and may read the members' data. Throws Failure. */
   complete(): Promise<Observed>
 }
@@ -207,6 +210,7 @@ export const glanceAt = async (
   const seen = observeCluster(hosts)
   return {
     observed: { hosts: hosts.map(({ host }) => host), cluster: seen.cluster, links: [] },
+    recentReads: keepRecentReads(hosts),
     complete: () => completeLook(desired, hosts, seen),
   }
 }

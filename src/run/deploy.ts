@@ -301,7 +301,7 @@ export const deploy = (asked: Run, withLooks = withCluster): Promise<void> =>
     for (let done: Decision | undefined; ;) {
       const { run, observed, ...seen } = await lookUntilSettled(look)
       requireCaInputs(run, observed)
-      const earlyProbe = await readWhilePlanning(run, seen.sites, observed)
+      const earlyProbe = await readWhilePlanning(run, seen.sites, observed, seen.recentReads)
       const title = done === undefined ? 'Plan' : 'Plan the rest'
       const decided = await run.part(title, () => decideAndLogClients(run, seen.sites, observed, done))
       const stages = stagesBeforeNextLook(decided.plan.stages)

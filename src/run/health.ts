@@ -61,7 +61,9 @@ export const healthWithoutWaiting = (run: Run): Promise<void> => {
 /** Checks the health with etcdctl on the hosts, as root. Throws Failure if the cluster is not healthy. */
 const healthFromHosts = async (run: Run, sites: readonly Site[]): Promise<void> => {
   const running = inspectRunningMembers(run, sites)
-  const unfinished = unfinishedRestoreWarning(sites)
+  const unfinished = running.then(({ mayBeRestoring }) =>
+    mayBeRestoring ? unfinishedRestoreWarning(sites) : undefined,
+  )
   const lists = startSnapshotLists(run, sites)
   let first: ReturnType<typeof readPeerLinks> | undefined
   const whileComparing = ({ endpoints }: HealthVerdict): void => {

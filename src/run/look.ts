@@ -4,6 +4,7 @@ import { clusterNamed, type Observed } from '../cluster/observed.js'
 import { OPERATIONS } from '../cluster/operations.js'
 import { Failure } from '../failure.js'
 import type { Site } from '../host/site.js'
+import type { RecentReads } from '../observe/cluster.js'
 import { observe } from '../observe/observe.js'
 import { holdsDataOfUnit } from '../plan/bootstrap/evidence.js'
 import { ownPlaces } from '../plan/other-etcds/other-etcds.js'
@@ -23,6 +24,7 @@ export interface Look {
   /** The same sites, with sessions that survive a cancel. */
   readonly cleanupSites: readonly Site[]
   readonly observed: Observed
+  readonly recentReads?: RecentReads | undefined
 }
 
 /** Work on a cluster. Each call of `look` finds its members again. */
@@ -43,7 +45,7 @@ export const withCluster = (asked: Run, work: ClusterWork): Promise<void> => {
     const find = newMemberFinder(asked, sessions)
     const look = (): Promise<Look> =>
       asked.part(TITLE, async () => {
-        const { desired, sites, observed } = await find()
+        const { desired, sites, observed, recentReads } = await find()
         logHosts(asked, observed)
         logCluster(asked, observed)
         return {
@@ -51,6 +53,7 @@ export const withCluster = (asked: Run, work: ClusterWork): Promise<void> => {
           sites,
           cleanupSites: overSessions(sites, cleanupSessions),
           observed,
+          recentReads,
         }
       })
     const guess = { run: asked, sites: locatedByInputs(asked.inputs.desired, sessions).sites }

@@ -11,10 +11,11 @@ import { Failure } from '../failure.js'
 import { etcdctlOn } from '../host/etcdctl.js'
 import type { Site } from '../host/site.js'
 import { etcdLoginOf } from '../inputs/etcd-login.js'
+import type { RecentReads } from '../observe/cluster.js'
 import { measureCommitLatency, type CommitProbe } from '../observe/commit-probe.js'
 import { type DataCompared, observedComparison } from '../observe/data.js'
 import { memberAgent, memberSites } from '../observe/gateway.js'
-import type { HealthProbe } from '../observe/health.js'
+import { type HealthProbe, withReadsAhead } from '../observe/health.js'
 import { withOpenStreams, areAllLinked } from '../observe/links.js'
 import { readPeersAndLeaderChanges } from '../observe/loopback.js'
 import { askRaftMembers } from '../observe/raft-members.js'
@@ -29,7 +30,7 @@ import type { Run } from './run.js'
 import { checkSettingsInForce, requireSettingsInForce } from './verdict-effects.js'
 import {
   noteCertificateDays,
-  startHealthReads,
+  withQueryTimeout,
   readMemberPems,
   gateOnHealth,
   probeFromHosts,
@@ -213,12 +214,13 @@ export const readWhilePlanning = async (
   run: Run,
   sites: readonly Site[],
   { cluster, hosts }: Observed,
+  recentReads?: RecentReads,
 ): Promise<HealthProbe | undefined> => {
   const { operation, members, release } = run.inputs.desired
   const serving = cluster?.statuses?.filter(({ version }) => ['', version].includes(release.version)) ?? []
   const isComplete = [serving, hosts, cluster?.members].every((list) => list?.length === members.length)
   if (operation !== 'deploy' || !isComplete) return undefined
-  const probe = startHealthReads(run, sites)
+  const probe = withReadsAhead(withQueryTimeout(run, probeFromHosts(run, sites)), recentReads)
   // Planning blocks the event loop, so the commands must be sent first.
   await setImmediate()
   return probe

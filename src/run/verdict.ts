@@ -41,7 +41,6 @@ import {
   type HealthProbe,
   probeHealth,
   waitHealthy,
-  withReadsAhead,
 } from '../observe/health.js'
 import { observe } from '../observe/observe.js'
 import { daysLeft, expiresSoon, issuerIn } from '../pki/trust.js'
@@ -195,17 +194,10 @@ export const commandTimeoutMs = (timeoutMs: number): number => Math.min(5000, Ma
 /**
  * Returns a health probe with the time limit for each of its queries, which follows from `health-timeout`.
  */
-const withQueryTimeout = ({ inputs: { desired } }: Run, probe: HealthProbe): HealthProbe => ({
+export const withQueryTimeout = ({ inputs: { desired } }: Run, probe: HealthProbe): HealthProbe => ({
   ...probe,
   commandTimeoutMs: commandTimeoutMs(desired.health.timeoutMs),
 })
-
-/**
- * Starts the reads of a health check on the hosts without waiting for them, and returns a probe that uses
- * their replies, for `GateOptions.first`.
- */
-export const startHealthReads = (run: Run, sites: readonly Site[]): HealthProbe =>
-  withReadsAhead(withQueryTimeout(run, probeFromHosts(run, sites)))
 
 export interface GateOptions {
   /** The probe for the first check, if its reads began a moment ago and nothing has changed since. */
@@ -376,6 +368,8 @@ export interface Running {
   /** etcd's own request timeout, in milliseconds. */
   readonly requestMs: number
   readonly readings: readonly MemberReading[]
+  /** False if every host has said that it has no record of an unfinished restore. */
+  readonly mayBeRestoring: boolean
 }
 
 /**
@@ -423,6 +417,7 @@ export const inspectRunningMembers = async (
         (error: unknown) => ({
           pems: { certificate: '', ca: '' },
           process: undefined,
+          isRestoring: true,
           quota: undefined,
           warnings: [],
           silent: `${site.member}: ${errorClause(error)}`,
@@ -436,6 +431,7 @@ export const inspectRunningMembers = async (
   return {
     certificates: replies.map(({ pems }) => pems),
     requestMs: requestTimeoutMs(desired, replies),
+    mayBeRestoring: replies.some(({ isRestoring }) => isRestoring),
     readings: replies.map(({ pems, quota }, index) => ({
       of: sites[index]!.member,
       certificateDaysLeft: daysLeft(pems.certificate, startedAt),

@@ -1,6 +1,6 @@
 # Prints a member's certificate, CA, command line, environment and sockets. Starts few processes, because
 # every health check runs it.
-# Arguments: service, certificate, CA, unit.
+# Arguments: service, certificate, CA, unit, the action's state folder.
 
 pid=''
 for cgroup in /sys/fs/cgroup /sys/fs/cgroup/systemd; do
@@ -16,6 +16,7 @@ pid=${pid#MainPID=} pid=${pid:-0}
 [ ! -f "$2" ] || { printf 'certificate\t' && coded 262144 "$2"; }
 [ ! -f "$3" ] || { printf 'ca\t' && coded 262144 "$3"; }
 [ "$pid" -eq 0 ] || { printf 'process\t' && coded 131072 "/proc/$pid/cmdline"; }
+for file in "$5"/*/restore; do [ ! -f "$file" ] || echo restoring; done
 # A sandbox of systemd gives the process mounts of its own.
 [ ! "/proc/$pid/ns/mnt" -ef /proc/1/ns/mnt ] || echo unconfined
 {

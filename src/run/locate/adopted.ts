@@ -9,7 +9,7 @@ import { startSettings, startsContainer } from '../../etcd/found-start.js'
 import { describePaths } from '../../host/entries.js'
 import { checkMemberFiles, readService } from '../../host/find-etcds.js'
 import { addressesOfName } from '../../host/network.js'
-import { glanceAt } from '../../observe/observe.js'
+import { type Glance, glanceAt } from '../../observe/observe.js'
 import {
   asRunningEtcd,
   describeAdopted,
@@ -34,6 +34,7 @@ import { type Located, makeSites } from './sites.js'
 /** A cluster whose members were found, and what they showed. */
 export interface LocatedAndObserved extends Located {
   readonly observed: Observed
+  readonly recentReads?: Glance['recentReads']
 }
 
 interface ExaminedHost {
@@ -109,7 +110,7 @@ export const lookAtAdopted = async (
     run,
     located.sites.filter(({ discovery }, index) => discovery && etcds[index]?.running),
   )
-  return withPathFacts({ ...located, observed: await glance.complete() })
+  return withPathFacts({ ...located, observed: await glance.complete(), recentReads: glance.recentReads })
 }
 
 const joinedMemberNames = (desired: Desired): string =>

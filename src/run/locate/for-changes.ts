@@ -61,7 +61,8 @@ export const newMemberFinder = (
     if (found) return found
     search = undefined
     asked = withSettledInputs(asked, last)
-    return { desired, sites: makeSites(sessions, desired), observed: await glance.complete() }
+    const { complete, recentReads } = glance
+    return { desired, sites: makeSites(sessions, desired), observed: await complete(), recentReads }
   }
 }
 
