@@ -100,7 +100,7 @@ describe.each(SHELLS)('the sizes of keys under $name', ({ argv }) => {
     const file = Buffer.from(SAMPLE).fill(0, 5 * 4096, 6 * 4096)
     expect((await read(file)).contents).toMatchObject({
       keys: 17,
-      estimates: [expect.stringContaining('damaged')],
+      estimates: [expect.stringContaining('could not be read')],
     })
   })
 

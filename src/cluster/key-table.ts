@@ -3,8 +3,8 @@
  * a hash of each key. If there are too many, it keeps every second, then every fourth, and so on.
  */
 
-/** 34 bytes each, so 48 MB. */
-const MAX_SLOTS = 1_400_000
+/** 34 bytes each, so 44 MB. */
+const MAX_SLOTS = 1_300_000
 const MAX_LOAD = 0.85
 
 /** One revision of a key. */
@@ -93,7 +93,8 @@ export const keyTable = (keys: number) => {
       if (row.revision >= newest[slot]!) {
         newest[slot] = row.revision
         live[slot] = row.isDeletion ? 0 : row.bytes
-        leases[slot] = row.lease
+        // Memory that is never written is never taken, and most keys have no lease.
+        if (leases[slot] !== row.lease) leases[slot] = row.lease
         nodes[slot] = row.node
       }
       return tallyAt(slot)
@@ -102,10 +103,12 @@ export const keyTable = (keys: number) => {
       for (let slot = 0; slot < slots; slot++) if (hashes[slot] !== 0) visit(tallyAt(slot))
     },
     /** Returns the number of different leases that the kept keys have. */
-    leasesInUse: (): number =>
-      leases
-        .toSorted()
-        .reduce((sum, lease, at, sorted) => sum + Number(lease !== 0 && lease !== sorted[at - 1]), 0),
+    leasesInUse: (): number => {
+      const leased = new Uint32Array(leases.reduce((sum, lease) => sum + Number(lease !== 0), 0))
+      let next = 0
+      for (const lease of leases) if (lease !== 0) leased[next++] = lease
+      return leased.sort().reduce((sum, lease, at) => sum + Number(lease !== leased[at - 1]), 0)
+    },
     /** 1 as long as every key is kept. */
     oneIn: (): number => oneIn,
   }

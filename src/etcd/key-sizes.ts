@@ -53,11 +53,15 @@ type Reading = ReturnType<typeof emptyReading>
 
 const wholeNumber = (text = ''): number => (Number.isSafeInteger(Number(text)) ? Number(text) : 0)
 
+/** Every name is decoded here: a buffer for each would be megabytes of garbage a second. */
+const SCRATCH = Buffer.alloc(8192)
+
 /** Counts one revision, from the words of its line. */
 const countRevision = ({ tree, table, rewritten, largest, counts }: Reading, words: readonly string[]) => {
   const [revision = 0, value = 0, lease = 0, length = 0, skip = 0] = words.slice(1, 6).map(wholeNumber)
   if (length < 1) return
-  const key = Buffer.from(words[6] ?? '', 'base64').toString('latin1', skip, skip + length)
+  const decoded = SCRATCH.write(words[6] ?? '', 'base64')
+  const key = SCRATCH.toString('latin1', skip, Math.min(decoded, skip + length))
   const bytes = length + Math.max(0, value)
   const hash = hashOfKey(key, length)
   // The golden ratio gives each revision of a key another lot.
@@ -102,7 +106,8 @@ const contentsRead = (reading: Reading, isSteady: boolean): DatabaseContents => 
   const isSampled = table.oneIn() > 1
   const leasesInUse = isSampled ? counts.leasedRevisions : table.leasesInUse()
   const estimates = [
-    !isSteady && 'all figures of keys, because the database changed under the reading, or a page is damaged',
+    !isSteady &&
+      'all figures of keys, because the database changed under the reading, or a page could not be read',
     isSampled &&
       `the numbers of keys, the shares of history and the keys most often rewritten, which come from one key in ${table.oneIn()}`,
     isEstimate && 'the bytes of each prefix, which may be a little low, because there are very many prefixes',
