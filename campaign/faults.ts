@@ -81,6 +81,8 @@ const COMMANDS: Readonly<Record<string, number>> = {
   restore: 12,
   backup: 3,
   defrag: 3,
+  restart: 5,
+  reboot: 5,
   destroy: 3,
 }
 /** A run that adds members has these words in its plan, and sends this many more commands to a new host. */

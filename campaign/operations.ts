@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import type { Backup, Cluster } from './cluster.js'
 import { below, headerOf } from './etcd.js'
+import { Harm } from './harm.js'
 import { eventually, loseData, reinstall, releasesOf, removeDependent } from './hosts.js'
 import { DEPLOY, type Job } from './jobs.js'
 import { FIXED, judgeBackup, judgeDiagnosis } from './judges.js'
@@ -75,6 +76,29 @@ const restoreJob = (cluster: Cluster, more: Record<string, string>, operation = 
   },
 })
 
+/**
+ * Returns a job that may only pass once `line` prints something new on each of `hosts`. A host that an earlier
+ * step has left with a note counts as done, so it is not judged.
+ */
+const restartJob = async (
+  { lab, wanted, service }: Cluster,
+  operation: string,
+  line: string,
+  hosts = wanted.members,
+): Promise<Job> => {
+  const unlessNoted = `[ -f /var/lib/etcd-deploy/${service}/${operation} ] || ${line}`
+  const before = await Promise.all(hosts.map((host) => lab.on(host, unlessNoted)))
+  return {
+    operation,
+    after: async () => {
+      // A fault may have switched a host off after the run's last look.
+      const now = await Promise.all(hosts.map((host) => lab.on(host, line).catch(() => undefined)))
+      const left = hosts.filter((_, at) => now[at] === before[at])
+      if (left.length > 0) throw new Harm('false-green', `no ${operation} on host ${left.join(', ')}`)
+    },
+  }
+}
+
 const loseDataOf = (cluster: Cluster, hosts: readonly number[]) =>
   Promise.all(hosts.map((host) => loseData(cluster.lab, host, cluster.service)))
 
@@ -102,6 +126,29 @@ const EVENTS = {
       // After an interruption no member may serve, and then there is nothing to gain.
       await leaveUnusedSpace(cluster).catch(() => undefined)
       return [{ operation: 'defrag', inputs: { 'defrag-threshold': '1% 1MiB' } }]
+    },
+  },
+  restart: {
+    runs: ['restart'],
+    allows: 'others',
+    begin: async (cluster) => [
+      await restartJob(
+        cluster,
+        'restart',
+        `systemctl show -P ExecMainStartTimestampMonotonic ${cluster.service}`,
+      ),
+    ],
+  },
+  reboot: {
+    runs: ['reboot'],
+    allows: 'others',
+    begin: async (cluster, random) => {
+      const when = random.pick('when', ['always', 'needed'])
+      const { members } = cluster.wanted
+      const hosts = when === 'always' ? members : [random.pick('host', members)]
+      if (when === 'needed') await cluster.lab.on(hosts[0]!, 'touch /run/reboot-required')
+      const job = await restartJob(cluster, 'reboot', 'cat /proc/sys/kernel/random/boot_id', hosts)
+      return [{ ...job, inputs: { 'reboot-when': when, 'reboot-timeout': '60s' } }]
     },
   },
   'bad-setting': {

@@ -31,7 +31,7 @@ inputs:
   operation: >-
     `deploy`：新建或更新集群，只修改有差异的部分，最后检查每个 endpoint。`plan`：显示 `deploy` 将要做什么，并给出供 `expect-plan` 使用的
     SHA-256，不做任何修改。`health`：检查每个 endpoint，不做任何修改；只要有一个不健康就失败。`status`：与 `health` 相同，但不等待，只输出一张成员表格。`diagnose`：查明集群为什么满或慢，不做任何修改；无论发现什么都算成功。`backup`：在一个健康的成员上创建快照，校验后保留，不重启任何成员。`defrag`：逐个成员回收数据库中未使用的空间，leader
-    最后。`snapshots`：列出所有主机上的快照和旧数据。`restore`：用快照中的数据在这些主机上建立集群。`restore-keys`：把快照中的部分 key 写回运行中的集群。`destroy`：停止并禁用所有成员，把数据移到一旁保留。`plan-backup`、`plan-defrag`、`plan-restore`、`plan-restore-keys` 和 `plan-destroy` 只显示将要做什么。`clusters`：不连接主机，检查整个 `etcd-clusters.yml` 并列出各批次。`overview`：把所有集群的报告汇总为一页。
+    最后。`restart`：以同样的方式重启 etcd；`reboot`：以同样的方式重启主机。`snapshots`：列出所有主机上的快照和旧数据。`restore`：用快照中的数据在这些主机上建立集群。`restore-keys`：把快照中的部分 key 写回运行中的集群。`destroy`：停止并禁用所有成员，把数据移到一旁保留。`plan-backup`、`plan-defrag`、`plan-restart`、`plan-reboot`、`plan-restore`、`plan-restore-keys` 和 `plan-destroy` 只显示将要做什么。`clusters`：不连接主机，检查整个 `etcd-clusters.yml` 并列出各批次。`overview`：把所有集群的报告汇总为一页。
   cluster: '`etcd-clusters.yml` 中某个集群的名称；此处未设置的输入都取自该文件。请先检出仓库。若设置了 `config` 且文件中只有一个集群，可以省略。'
   config: '描述各集群的文件的路径。只设置 `cluster` 时为 `etcd-clusters.yml`。'
   reports: '用于 `overview`：存放其他运行的 JSON 报告的目录，层级不限。没有报告的集群显示为红色。'
@@ -159,15 +159,18 @@ inputs:
 
   # 变更运行中的集群
   allow-downtime: >-
-    `true`：即使会中断写入，也允许 `deploy` 重启成员、`defrag` 对成员做碎片整理。只有一个或两个成员的集群，重启、整理或迁移成员时必须设置。
+    `true`：即使会中断写入，也允许让成员暂停服务。只有一个或两个成员的集群，重启成员或其主机、整理或迁移成员时必须设置。
   soak: 每个成员需要持续健康多久，才会开始处理下一个，例如 `5s`。
   max-write-gap: 写入中断超过此值时，滚动更新在处理下一个成员之前停止，例如 `2s`。需要启用 `canary`。默认不限制。
   canary: '`true`：在滚动更新期间持续写入一个带租约的 key，并测量最长写入中断时间。'
   before-member: >-
-    在每个成员重启、碎片整理、加入、移除或迁移之前，在 runner 上执行的 shell 命令，例如从负载均衡器摘除该成员。环境变量中有
-    `ETCD_DEPLOY_MEMBER`、`ETCD_DEPLOY_ENDPOINT` 和 `ETCD_DEPLOY_STEP`（`roll`、`defrag`、`join`、`remove`、`move` 或 `restore`）。最长执行 10
+    在每个成员重启、主机重启、碎片整理、加入、移除或迁移之前，在 runner 上执行的 shell 命令，例如从负载均衡器摘除该成员。环境变量中有
+    `ETCD_DEPLOY_MEMBER`、`ETCD_DEPLOY_ENDPOINT` 和 `ETCD_DEPLOY_STEP`（`roll`、`reboot`、`defrag`、`join`、`remove`、`move` 或 `restore`）。最长执行 10
     分钟。命令失败时，作业会在改动该成员之前终止。
   after-member: 与 `before-member` 相同，但在每个成员恢复健康之后执行。
+  reboot-when: >-
+    `reboot` 重启哪些主机。`needed`：需要重启的主机，例如内核更新之后。设置了 `before-member` 时，在它执行之后才询问每台主机，因此可以在其中安装更新。`always`：所有主机。
+  reboot-timeout: '`reboot` 等待一台主机关机并重新启动的最长时间。超时则本次运行停止。'
   expect-plan: 已审批计划的 SHA-256，来自输出 `plan-digest`。计划有变化、不再与它一致时，会做出变更的操作将失败。
 
   # 快照

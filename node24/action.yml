@@ -18,10 +18,11 @@ inputs:
       without waiting, and prints only a table of the members. `diagnose` finds out why the cluster is full or slow,
       changes nothing, and passes whatever it finds. `backup` takes a
       snapshot of a healthy member, verifies and keeps it, and restarts nothing. `defrag` reclaims unused space in the
-      databases, one member at a time, the leader last. `snapshots` lists the snapshots and the old data on all hosts. `restore` makes the
+      databases, one member at a time, the leader last. `restart` restarts etcd in the same way, and `reboot` the hosts.
+      `snapshots` lists the snapshots and the old data on all hosts. `restore` makes the
       hosts a cluster with the data of a snapshot. `restore-keys` writes single keys of a snapshot into the running
-      cluster. `destroy` stops and disables all members, and sets their data aside. `plan-backup`, `plan-defrag`,
-      `plan-restore`, `plan-restore-keys` and `plan-destroy` show what these would do. `clusters` checks all of
+      cluster. `destroy` stops and disables all members, and sets their data aside. `plan-backup`, `plan-defrag`, `plan-restart`,
+      `plan-reboot`, `plan-restore`, `plan-restore-keys` and `plan-destroy` show what these would do. `clusters` checks all of
       `etcd-clusters.yml` without a host, and names its waves. `overview` makes one page from the reports of all clusters.
     default: deploy
   cluster:
@@ -281,8 +282,8 @@ inputs:
   # Changing a running cluster
   allow-downtime:
     description: >-
-      `true` allows `deploy` to restart a member, and `defrag` to defragment it, even if that interrupts
-      writes. Required to restart, defragment or move a member of a cluster with one or two members. Default: `false`.
+      `true` allows a run to take a member out of service even if that interrupts writes. Required to restart, reboot,
+      defragment or move a member of a cluster with one or two members. Default: `false`.
   soak:
     description: >-
       How long each member must stay healthy before the next one is changed, for example `5s`. Default: `5s`.
@@ -296,12 +297,19 @@ inputs:
       Default: `true`.
   before-member:
     description: >-
-      Shell command to run on the runner before each member is restarted, defragmented, added, removed or moved,
+      Shell command to run on the runner before each member is restarted, rebooted, defragmented, added, removed or moved,
       for example to drain a load balancer. `ETCD_DEPLOY_MEMBER`, `ETCD_DEPLOY_ENDPOINT` and `ETCD_DEPLOY_STEP`
-      (`roll`, `defrag`, `join`, `remove`, `move` or `restore`) are in its environment. It has 10 minutes. If it fails,
+      (`roll`, `reboot`, `defrag`, `join`, `remove`, `move` or `restore`) are in its environment. It has 10 minutes. If it fails,
       the run stops before that member is touched.
   after-member:
     description: Like `before-member`, but run after each member is healthy again.
+  reboot-when:
+    description: >-
+      Which hosts `reboot` reboots. `needed`: those that ask for it, as after an update of the kernel. With
+      `before-member`, each host is asked after that has run, so the hook can install updates. `always`: all. Default: `needed`.
+  reboot-timeout:
+    description: >-
+      How long `reboot` waits for a host to go down and come back. If it does not, the run stops. Default: `15m`.
   expect-plan:
     description: >-
       Digest of an approved plan, from the `plan-digest` output. An operation that changes something fails if its plan

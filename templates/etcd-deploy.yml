@@ -33,12 +33,12 @@ spec:
         does the same without waiting, and prints only a table of the members. `diagnose` finds out why the cluster is
         full or slow, changes nothing, and passes whatever it finds. `backup` takes a snapshot of a healthy member,
         verifies and keeps it, and restarts nothing. `defrag` reclaims unused space in the databases, one member at a
-        time, the leader last. `snapshots` lists the snapshots and the old data on all hosts. `restore` makes the hosts
-        a cluster with the data of a snapshot. `restore-keys` writes single keys of a snapshot into the running cluster.
-        `destroy` stops and disables all members, and sets their data aside. `plan-backup`, `plan-defrag`,
-        `plan-restore`, `plan-restore-keys` and `plan-destroy` show what these would do. `clusters` checks all of
-        `etcd-clusters.yml` without a host, and names its waves. `overview` makes one page from the reports of all
-        clusters."
+        time, the leader last. `restart` restarts etcd in the same way, and `reboot` the hosts. `snapshots` lists the
+        snapshots and the old data on all hosts. `restore` makes the hosts a cluster with the data of a snapshot.
+        `restore-keys` writes single keys of a snapshot into the running cluster. `destroy` stops and disables all
+        members, and sets their data aside. `plan-backup`, `plan-defrag`, `plan-restart`, `plan-reboot`, `plan-restore`,
+        `plan-restore-keys` and `plan-destroy` show what these would do. `clusters` checks all of `etcd-clusters.yml`
+        without a host, and names its waves. `overview` makes one page from the reports of all clusters."
       default: deploy
     cluster:
       description: The name of a cluster in `etcd-clusters.yml`, which then gives every input that is not set here. Check out
@@ -256,8 +256,8 @@ spec:
         default.
       default: ""
     allow-downtime:
-      description: "`true` allows `deploy` to restart a member, and `defrag` to defragment it, even if that interrupts writes.
-        Required to restart, defragment or move a member of a cluster with one or two members. Default: `false`."
+      description: "`true` allows a run to take a member out of service even if that interrupts writes. Required to restart,
+        reboot, defragment or move a member of a cluster with one or two members. Default: `false`."
       default: ""
     soak:
       description: "How long each member must stay healthy before the next one is changed, for example `5s`. Default: `5s`."
@@ -271,13 +271,21 @@ spec:
         successful write. Default: `true`."
       default: ""
     before-member:
-      description: Shell command to run on the runner before each member is restarted, defragmented, added, removed or moved,
-        for example to drain a load balancer. `ETCD_DEPLOY_MEMBER`, `ETCD_DEPLOY_ENDPOINT` and `ETCD_DEPLOY_STEP`
-        (`roll`, `defrag`, `join`, `remove`, `move` or `restore`) are in its environment. It has 10 minutes. If it
-        fails, the run stops before that member is touched.
+      description: Shell command to run on the runner before each member is restarted, rebooted, defragmented, added, removed
+        or moved, for example to drain a load balancer. `ETCD_DEPLOY_MEMBER`, `ETCD_DEPLOY_ENDPOINT` and
+        `ETCD_DEPLOY_STEP` (`roll`, `reboot`, `defrag`, `join`, `remove`, `move` or `restore`) are in its environment.
+        It has 10 minutes. If it fails, the run stops before that member is touched.
       default: ""
     after-member:
       description: Like `before-member`, but run after each member is healthy again.
+      default: ""
+    reboot-when:
+      description: "Which hosts `reboot` reboots. `needed`: those that ask for it, as after an update of the kernel. With
+        `before-member`, each host is asked after that has run, so the hook can install updates. `always`: all. Default:
+        `needed`."
+      default: ""
+    reboot-timeout:
+      description: "How long `reboot` waits for a host to go down and come back. If it does not, the run stops. Default: `15m`."
       default: ""
     expect-plan:
       description: Digest of an approved plan, from the `plan-digest` output. An operation that changes something fails if its
@@ -441,6 +449,8 @@ spec:
     ETCD_DEPLOY_CANARY: '$[[ inputs.canary ]]'
     ETCD_DEPLOY_BEFORE_MEMBER: { value: '$[[ inputs.before-member ]]', expand: false }
     ETCD_DEPLOY_AFTER_MEMBER: { value: '$[[ inputs.after-member ]]', expand: false }
+    ETCD_DEPLOY_REBOOT_WHEN: '$[[ inputs.reboot-when ]]'
+    ETCD_DEPLOY_REBOOT_TIMEOUT: '$[[ inputs.reboot-timeout ]]'
     ETCD_DEPLOY_EXPECT_PLAN: '$[[ inputs.expect-plan ]]'
     ETCD_DEPLOY_SNAPSHOT: '$[[ inputs.snapshot ]]'
     ETCD_DEPLOY_SNAPSHOT_DIR: '$[[ inputs.snapshot-dir ]]'

@@ -28,6 +28,7 @@ const runOf = () => {
   const run = {
     place: { runUrl: '', actor: '' },
     startedAt: new Date(),
+    locks: new Set(),
     live: makeActivityReporter(() => {}),
     signal: controller.signal,
     abort: (reason: Failure) => {
@@ -41,6 +42,22 @@ const runOf = () => {
 const settle = () => new Promise((resolve) => setImmediate(resolve))
 
 describe('locks', () => {
+  it('outlast a reboot, and count again once they are taken again', async () => {
+    const host = hostOf('etcd-1')
+    const { run, reasons } = runOf()
+    await withLocks(run, [{ session: host.session, serviceName: 'etcd' }], async () => {
+      const [lock] = run.locks
+      lock!.expectLoss()
+      host.lose()
+      await lock!.take()
+      await settle()
+      expect(reasons).toEqual([])
+      host.lose()
+      await settle()
+    })
+    expect([reasons.length, run.locks.size]).toEqual([1, 0])
+  })
+
   it('end the run, naming the host, where one is lost', async () => {
     const hosts = ['etcd-1', 'etcd-2', 'etcd-3'].map(hostOf)
     const { run, reasons } = runOf()

@@ -2,6 +2,7 @@ import { defragmentEngine, DEFRAGMENT_RULES } from '../../src/engine/defragment.
 import type { RollPolicy, RollResult, RollTask, RollWorld } from '../../src/engine/port.js'
 import { RollFailure } from '../../src/engine/stop.js'
 import { Cluster } from './cluster.js'
+import type { Host } from './host.js'
 import { mendDisks } from './lives.js'
 import { CLUSTER_ID } from './look.js'
 import { buildOf, QUIET, randomFrom, type RunOfScenario, type Scenario } from './scenario.js'
@@ -18,6 +19,7 @@ const withRules: Engine = (task, policy, world, signal) =>
 export const simulateDefragment = async (
   scenario: Scenario,
   engine: Engine = withRules,
+  isDone = ({ defragmented }: Host): boolean => defragmented,
 ): Promise<Simulated> => {
   const random = randomFrom(scenario.seed)
   const build = buildOf(scenario, 'good', 'same', scenario.from)
@@ -32,7 +34,7 @@ export const simulateDefragment = async (
   const [story, endings]: [string[], string[]] = [[], []]
 
   const play = async (run: RunOfScenario): Promise<void> => {
-    const task = taskOf(cluster)
+    const task = taskOf(cluster, isDone)
     if (!task) return
     const { world, signal, died, done } = startRun(cluster, run, random)
     const ended = await Promise.race([
@@ -65,7 +67,7 @@ export const simulateDefragment = async (
   for (const host of cluster.hosts) if (!host.process && host.againAt === undefined) cluster.start(host)
   cluster.advance(20_000)
   for (let run = 0; run < RUNS_TO_CONVERGE; run++) await play(QUIET)
-  if (taskOf(cluster)) cluster.violations.push('law 7: the runs did not converge')
+  if (taskOf(cluster, isDone)) cluster.violations.push('law 7: the runs did not converge')
   return { violations: [...new Set(cluster.violations)], story, endings }
 }
 
@@ -85,16 +87,16 @@ const endOf = async (
   }
 }
 
-/** As a plan would have it; undefined: every database has been written anew. */
-const taskOf = ({ hosts }: Cluster): RollTask | undefined =>
-  hosts.every(({ defragmented }) => defragmented)
+/** As a plan would have it; undefined: every member is done. */
+const taskOf = ({ hosts }: Cluster, isDone: (host: Host) => boolean): RollTask | undefined =>
+  hosts.every(isDone)
     ? undefined
     : {
-        members: hosts.map(({ name, defragmented }) => ({
-          name,
+        members: hosts.map((host) => ({
+          name: host.name,
           votes: true,
           version: '',
-          roll: !defragmented,
+          roll: !isDone(host),
         })),
         act: 'defragment',
         clusterId: CLUSTER_ID,

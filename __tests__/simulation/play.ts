@@ -40,7 +40,7 @@ interface Simulated {
 }
 
 /** Plays random scenarios, expects that none breaks a law, and that runs end in each of the `endings` often enough. */
-const play = async <S>(
+export const play = async <S>(
   among: fc.Arbitrary<S>,
   simulation: (scenario: S) => Promise<Simulated>,
   endings: readonly string[],

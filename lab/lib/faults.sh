@@ -68,6 +68,8 @@ fault_disk() {
   local path
   path=$(host_dir "$1")/root$2
   mkdir -p "$path" && mount -t tmpfs -o "size=$3,mode=755" lab-disk "$path"
+  # As on machines with systemd. The host then sees that this mount comes from outside, and outlasts its boot.
+  mount --make-shared "$path"
 }
 
 fault_readonly() {

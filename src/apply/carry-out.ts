@@ -23,6 +23,7 @@ import * as members from './stages/members.js'
 import { prepareNewLayout } from './stages/new-layout.js'
 import { removeOldData } from './stages/old-data.js'
 import { relocate, settleLeftovers } from './stages/relocate.js'
+import * as restart from './stages/restart.js'
 import * as restore from './stages/restore.js'
 import * as raft from './stages/save-snapshots.js'
 import { startStoppedMembers } from './stages/start.js'
@@ -53,6 +54,8 @@ interface Contexts {
   readonly deploy: VerifyingContext
   readonly backup: ApplyContext
   readonly defrag: VerifyingContext
+  readonly restart: restart.RestartContext
+  readonly reboot: restart.RestartContext
   readonly restore: RestoreContext
   readonly 'restore-keys': KeysContext
   readonly destroy: StageContext
@@ -63,6 +66,14 @@ type Executors<Kinds extends StageKind, C> = {
 }
 
 const verify = (_: unknown, context: VerifyingContext): Promise<void> => context.verify()
+
+const AROUND_TURNS = {
+  'cancel-downgrade': raft.cancelLeftDowngrade,
+  'finish-turns': restart.finishEarlierTurns,
+  'save-snapshots': raft.saveRaftSnapshots,
+  verify,
+  'forget-turns': restart.forgetTurns,
+}
 
 /** The executor of each stage of each operation. All throw a Failure that names the state of the hosts. */
 const EXECUTORS: { readonly [O in keyof Contexts]: Executors<StageKindOf<O>, Contexts[O]> } = {
@@ -109,6 +120,8 @@ const EXECUTORS: { readonly [O in keyof Contexts]: Executors<StageKindOf<O>, Con
     disarm: defrag.disarmNoSpaceAlarm,
     verify,
   },
+  restart: { ...AROUND_TURNS, restart: restart.restartInTurn },
+  reboot: { ...AROUND_TURNS, reboot: restart.restartInTurn },
   restore: {
     fetch: bootstrap.fetchReleases,
     'restore-prepare': restore.prepareRestoreHosts,

@@ -1,6 +1,7 @@
 import { count } from '../text.js'
 import { type Member, type SshTarget, portOf } from './member.js'
 import type { Asked } from './operations.js'
+import type { RebootAsked } from './restarts.js'
 import type { DestroyAsked, RestoreAsked } from './snapshots.js'
 
 export type CertificateMode = 'per-member' | 'shared'
@@ -302,6 +303,8 @@ export interface Desired extends Asked {
   readonly force?: ForceNewCluster
   /** Only a restore has it. */
   readonly restore?: RestoreAsked
+  /** Only `reboot` has it. */
+  readonly reboot?: RebootAsked
   /** Only `destroy` has it. */
   readonly destroy?: DestroyAsked
   /** Keys of the v2 API may become unreachable; absent: a run that would do that is refused. */

@@ -2,6 +2,7 @@ import type { MemberListed } from './answers.js'
 import type { Divergence } from './divergence.js'
 import type { DataIdentity, HostObserved } from './observed-host.js'
 import type { OldDataListing } from './old-data.js'
+import type { BootFacts } from './restarts.js'
 import type { SnapshotListing, SourceCompared } from './snapshots.js'
 import type { V2Keys } from './v2-keys.js'
 
@@ -150,6 +151,8 @@ export interface Observed {
   readonly offlineData?: readonly OfflineData[]
   /** The stored snapshots; read only if the first step of a run takes one, as no other step deletes any. */
   readonly snapshots?: SnapshotListing
+  /** One for each host; read only for `restart` and `reboot`. */
+  readonly boots?: readonly BootFacts[]
   /** The data that was set aside; read only for `remove-old-data`. */
   readonly oldData?: OldDataListing
   /** The comparison of the member that gives a backup with the others; absent for other operations. */

@@ -10,6 +10,9 @@ export interface Modes {
   readonly diagnose: 'do'
   readonly backup: 'plan' | 'do'
   readonly defrag: 'plan' | 'do'
+  /** Restarts etcd, or the whole host, one member at a time, and changes no file of etcd. */
+  readonly restart: 'plan' | 'do'
+  readonly reboot: 'plan' | 'do'
   readonly snapshots: 'do'
   readonly restore: 'plan' | 'do'
   /** Writes single keys into the running cluster. `restore` with the input `restore-keys` asks for it too. */
@@ -51,6 +54,23 @@ const HEALTH_CHECK: OperationNeeds = {
 /** Checks whether an operation does nothing but check the health: `health` and `status`. */
 export const isHealthCheck = (operation: Operation): boolean => OPERATIONS[operation] === HEALTH_CHECK
 
+/** An operation that takes each member out of service for a while, and configures none. */
+const IN_TURN: OperationNeeds = {
+  hosts: 'all',
+  endpoints: false,
+  locks: true,
+  ca: false,
+  configuresMembers: false,
+  reportsChange: true,
+  judgesHealth: true,
+}
+
+export type RestartOperation = 'restart' | 'reboot'
+
+/** Checks whether an operation starts members again with the files that they have. */
+export const isRestartOperation = (operation: Operation): operation is RestartOperation =>
+  operation === 'restart' || operation === 'reboot'
+
 export const OPERATIONS: Readonly<Record<Operation, OperationNeeds>> = {
   deploy: {
     hosts: 'all',
@@ -74,15 +94,9 @@ export const OPERATIONS: Readonly<Record<Operation, OperationNeeds>> = {
     reportsChange: false,
     judgesHealth: false,
   },
-  defrag: {
-    hosts: 'all',
-    endpoints: false,
-    locks: true,
-    ca: false,
-    configuresMembers: false,
-    reportsChange: true,
-    judgesHealth: true,
-  },
+  defrag: IN_TURN,
+  restart: IN_TURN,
+  reboot: IN_TURN,
   snapshots: {
     hosts: 'reachable',
     endpoints: false,
@@ -139,6 +153,10 @@ export const OPERATION_WORDS = [
   'plan-backup',
   'defrag',
   'plan-defrag',
+  'restart',
+  'plan-restart',
+  'reboot',
+  'plan-reboot',
   'snapshots',
   'restore',
   'plan-restore',
@@ -159,6 +177,10 @@ const WORDS: Readonly<Record<OperationWord, Asked>> = {
   'plan-backup': { operation: 'backup', mode: 'plan' },
   defrag: { operation: 'defrag', mode: 'do' },
   'plan-defrag': { operation: 'defrag', mode: 'plan' },
+  restart: { operation: 'restart', mode: 'do' },
+  'plan-restart': { operation: 'restart', mode: 'plan' },
+  reboot: { operation: 'reboot', mode: 'do' },
+  'plan-reboot': { operation: 'reboot', mode: 'plan' },
   snapshots: { operation: 'snapshots', mode: 'do' },
   restore: { operation: 'restore', mode: 'do' },
   'plan-restore': { operation: 'restore', mode: 'plan' },

@@ -9,6 +9,8 @@ export type RollPhase =
   | 'arm'
   | 'swap'
   | 'restart'
+  /** The member's host is rebooted, until it is back and has got as far as etcd. */
+  | 'reboot'
   /** The member rewrites its database, and does not respond during that. */
   | 'defragment'
   /** The member is added as a learner, is started, receives all data, and gets its vote. */

@@ -55,6 +55,11 @@ const ENTRIES: Readonly<Record<Operation, Entry>> = {
     examples: ['--restore-from latest --confirm cdf818194e3a8c32'],
   },
   defrag: { does: 'reclaims unused space in the databases, one member at a time', examples: [''] },
+  restart: { does: 'restarts etcd, one member at a time', examples: [''] },
+  reboot: {
+    does: 'reboots the hosts that need it, one at a time',
+    examples: ['', 'production --reboot-when always'],
+  },
   destroy: {
     does: 'stops and disables all members, and sets their data aside',
     examples: ['staging --confirm cdf818194e3a8c32'],
@@ -100,10 +105,8 @@ const mainHelp = (): string =>
       listedWord('overview', 'makes one table from the reports of all clusters'),
       listedWord('etcdctl', 'runs etcdctl against the cluster, with the words after --'),
     ],
-    wrapText(
-      'CLUSTER is a name in etcd-clusters.yml. With only one there, leave it out. --all in its place means every cluster, wave by wave.',
-    ),
     [
+      'CLUSTER, or --all              which of etcd-clusters.yml, if it has several',
       'etcd-deploy OPERATION --help   the inputs of one operation, and examples',
       'etcd-deploy help TOPIC         inputs, outputs, completion, replay, or an input',
     ],

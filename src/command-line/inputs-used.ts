@@ -116,6 +116,14 @@ const USED: Readonly<Record<Operation, InputsUsed>> = {
     own: ['defrag-threshold', 'recover-space', ...IN_TURN, ...VERDICT, ...APPROVAL],
     access: [...ON_HOSTS, ...LOGIN, ...CLIENT, 'ca-key'],
   },
+  restart: {
+    own: [...IN_TURN, ...VERDICT, ...APPROVAL],
+    access: [...ON_HOSTS, ...LOGIN, ...CLIENT, 'ca-key'],
+  },
+  reboot: {
+    own: ['reboot-when', 'reboot-timeout', ...IN_TURN, ...VERDICT, ...APPROVAL],
+    access: [...ON_HOSTS, ...LOGIN, ...CLIENT, 'ca-key'],
+  },
   snapshots: { own: ['snapshot-dir'], access: ON_HOSTS },
   restore: {
     own: [...OLD_SNAPSHOT, ...APPROVAL, ...HOOKS, 'confirm', 'gone-members', 'allow-v2-loss', 'snapshot'],

@@ -3,7 +3,7 @@ import { errorClause, errorSentence } from '../failure.js'
 import { defineEngine, requireSameData, waitForCluster } from './engine.js'
 import { judgeCluster, judgeMember } from './gates.js'
 import { type ClusterView, refusalFacts, type Verdict, type RollResult } from './port.js'
-import { cancelledBefore, rollFailure, type RollFailure } from './stop.js'
+import { cancelledBefore, rollFailure, type RollFailure, wordsForTask } from './stop.js'
 import { type Act, oneByOne, refuseDowntime, changeMemberWithChecks } from './turns.js'
 import { findLeader, findMember, voterNames } from './view.js'
 import { waitFor, type WaitResult } from './wait.js'
@@ -25,7 +25,7 @@ import {
  */
 export const defragmentMember: Act = async (work, { member }, before) => {
   const { world } = work
-  const view = await checkBeforeDefragment(work, member, before)
+  const view = await checkBeforeOutage(work, member, before)
   const dbSize = findMember(view, member)?.status?.dbSize ?? 0
   enterPhase(work, member, 'defragment')
   try {
@@ -54,7 +54,7 @@ export const defragmentMember: Act = async (work, { member }, before) => {
  * Waits until all members are healthy, and returns that view. Throws RollFailure if they are not in time, if
  * the member has become the leader again, or if the run is cancelled.
  */
-const checkBeforeDefragment = async (
+export const checkBeforeOutage = async (
   work: EngineState,
   member: string,
   before: ClusterView,
@@ -71,7 +71,7 @@ const checkBeforeDefragment = async (
   const { verdict, view, cancelled } = await waitFor(work, judge, wait)
   if (cancelled) throw cancelledBefore(work, `${member} was touched`)
   if (verdict.ok) return view ?? before
-  throw rollFailure(work, { what: `${member} was not defragmented`, ...refusalFacts(verdict) })
+  throw rollFailure(work, { what: `${member} was not ${wordsForTask(task).done}`, ...refusalFacts(verdict) })
 }
 
 /**

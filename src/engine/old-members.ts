@@ -4,7 +4,13 @@ import { RollFailure, rollFailure } from './stop.js'
 import { findMember } from './view.js'
 import { look, type EngineState } from './work.js'
 
-const RESTARTING_ACTS: ReadonlySet<RollTask['act']> = new Set([undefined, 'roll', 'move'] as const)
+const RESTARTING_ACTS: ReadonlySet<RollTask['act']> = new Set([
+  undefined,
+  'roll',
+  'restart',
+  'reboot',
+  'move',
+] as const)
 
 /**
  * Runs `act`, then throws RollFailure if the member restarted with an outdated member list in its raft, a bug

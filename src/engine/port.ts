@@ -224,7 +224,7 @@ export interface RollTask {
     readonly isOld?: true
   }[]
   /** The kind of change; default `roll`. `renew` replaces keys and certificates without a restart. */
-  readonly act?: 'roll' | 'renew' | 'defragment' | 'join' | 'remove' | 'move'
+  readonly act?: 'roll' | 'renew' | 'restart' | 'reboot' | 'defragment' | 'join' | 'remove' | 'move'
   /** Members that this run has already reverted because an earlier run left them unconfirmed. */
   readonly undone?: readonly string[]
   /** The cluster ID; empty if it is unknown because there is no quorum. */

@@ -41,6 +41,23 @@ const RENEWAL_WORDS: RollWords = {
   blocked: 'no certificate may be replaced while another member is unhealthy',
 }
 
+const RESTART_WORDS: RollWords = {
+  ...ROLL_WORDS,
+  done: 'restarted',
+  finished: 'finished',
+  none: 'this run has finished no member',
+}
+
+const REBOOT_WORDS: RollWords = {
+  ...RESTART_WORDS,
+  done: 'rebooted',
+  began: 'the first host was rebooted',
+  cannot: 'no host can be rebooted',
+  blocked: 'no host may be rebooted while a member is unhealthy',
+  act: 'reboot',
+  during: 'reboots',
+}
+
 const DEFRAGMENT_WORDS: RollWords = {
   done: 'defragmented',
   finished: 'defragmented and healthy',
@@ -88,6 +105,8 @@ const MOVE_WORDS: RollWords = {
 const WORDS = {
   roll: ROLL_WORDS,
   renew: RENEWAL_WORDS,
+  restart: RESTART_WORDS,
+  reboot: REBOOT_WORDS,
   defragment: DEFRAGMENT_WORDS,
   join: JOIN_WORDS,
   remove: REMOVE_WORDS,

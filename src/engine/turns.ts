@@ -210,14 +210,24 @@ export type Act = (work: EngineState, turn: Turn, view: ClusterView) => Promise<
  * RollFailure.
  */
 export const changeMemberWithChecks = async (work: EngineState, turn: Turn, act: Act): Promise<void> => {
+  await runBeforeHook(work, turn.member)
+  await actBetweenGates(work, turn, act)
+  await finishTurn(work, turn.member)
+}
+
+/** Runs the part of a turn between its hooks. Throws RollFailure. */
+export const actBetweenGates = async (work: EngineState, turn: Turn, act: Act): Promise<void> => {
   const { member } = turn
-  await runBeforeHook(work, member)
   const view = await transferLeadership(work, member, await gateBefore(work, turn))
   if (work.signal.aborted) throw cancelledBefore(work, `${member} was touched`)
   await withMembershipCheck(work, member, async () => {
     await act(work, turn, view)
     await gateAfter(work, turn)
   })
+}
+
+/** Runs `after-member`, and checks the units that depend on the member. Throws RollFailure. */
+export const finishTurn = async (work: EngineState, member: string): Promise<void> => {
   await runAfterHook(work, member)
   await requireDependents(work, member)
 }
@@ -275,7 +285,7 @@ const gateAfter = async (work: EngineState, { member, sick }: Turn): Promise<voi
 }
 
 /** Runs `before-member`. Throws RollFailure if it fails. */
-const runBeforeHook = async (work: EngineState, member: string): Promise<void> => {
+export const runBeforeHook = async (work: EngineState, member: string): Promise<void> => {
   enterPhase(work, member, 'before-member')
   try {
     await callHook(work, 'before', member)

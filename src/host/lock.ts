@@ -24,6 +24,20 @@ export interface HeldLock {
   release(): Promise<void>
 }
 
+/** A lock that a run keeps until its end, also across a reboot of the host. */
+export interface RunLock {
+  /** The `target` of the session to its host. */
+  readonly target: string
+  readonly serviceName: string
+  /** Tells that the lock is about to end with its host, which must not end the run. */
+  expectLoss(): void
+  /** Takes the lock, also after such a loss, unless it is held. Throws Failure. */
+  take(): Promise<void>
+}
+
+/** The `what` of the failure for a lock that another run holds. */
+export const LOCKED_BY_OTHER = 'another run is working on this host'
+
 /** Interval of the heartbeat. The host releases the lock after four missed beats. */
 const HEARTBEAT_MS = 15_000
 
@@ -89,7 +103,7 @@ const explainLockError = (session: HostSession, serviceName: string, error: unkn
   const holder = /locked-by ?([A-Za-z0-9+/=]*)/.exec(why)
   if (!holder) return error
   return new Failure({
-    what: 'another run is working on this host',
+    what: LOCKED_BY_OTHER,
     where,
     why: describeHolder(holder[1] ?? ''),
     next: 'wait for it to finish, then run again; its lock is released when it ends, at most a minute after it loses its network',

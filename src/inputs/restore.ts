@@ -1,17 +1,18 @@
-/** Reads the inputs of `restore` and `destroy`, and `max-snapshot-age`. */
+/** Reads the inputs of `restore`, `reboot` and `destroy`, and `max-snapshot-age`. */
 import { bech32 } from '@scure/base'
 import { existsSync } from 'node:fs'
 import type { Desired } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import type { Asked, Operation } from '../cluster/operations.js'
 import { withoutEndingSlashes } from '../cluster/places.js'
+import type { RebootAsked } from '../cluster/restarts.js'
 import type { DestroyAsked, RestoreAsked } from '../cluster/snapshots.js'
 import { type Form, ifComplete } from './form.js'
 import { durationUpTo, parseBoolean, parseClusterId, parseMemberName, oneOf } from './parse.js'
 import { parsePrefixes, PREFIX_EXAMPLE } from './prefixes.js'
 import { parseRestoreFrom } from './restore-from.js'
 import { decodeLayers } from './secret-text.js'
-import { bad, good, type InputName, type Parsed, quoted } from './table.js'
+import { defaultOf, bad, good, type InputName, type Parsed, quoted } from './table.js'
 
 const IDENTITY = /AGE-SECRET-KEY-(?:PQ-)?1[A-Z0-9]{1,58}/gi
 
@@ -137,6 +138,13 @@ const checkBackupByEndpoints = (form: Form): void => {
     if (form.isSet(input)) form.warnUnused(input, 'a backup with endpoints deletes nothing')
 }
 
+/** Reads `reboot-when` and `reboot-timeout`. Returns undefined if one is malformed. */
+const readReboot = (form: Form): RebootAsked | undefined =>
+  ifComplete<RebootAsked>({
+    when: form.ask('reboot-when', oneOf(['needed', 'always'])),
+    timeoutMs: form.ask('reboot-timeout', durationUpTo(24 * 3_600_000, '15m')),
+  })
+
 /** The operations that take the inputs of another one. */
 const SAME_INPUTS_AS: Partial<Record<Operation, Operation>> = { 'restore-keys': 'restore', status: 'health' }
 
@@ -149,6 +157,8 @@ const USED_BY: readonly (readonly [InputName, Operation, 'switch'?])[] = [
   ['restore-leases', 'restore'],
   ['allow-unhashed-snapshot', 'restore', 'switch'],
   ['cancel-restore', 'deploy', 'switch'],
+  ['reboot-when', 'reboot'],
+  ['reboot-timeout', 'reboot'],
   ['remove-data', 'destroy', 'switch'],
   ['remove-old-data', 'backup'],
   ['max-snapshot-age', 'health'],
@@ -164,18 +174,22 @@ export const readOperationSpecificInputs = (
   members: readonly Member[] = [],
 ): Pick<
   Desired,
-  'restore' | 'destroy' | 'maxSnapshotAgeMs' | 'allowV2Loss' | 'cancelRestore' | 'removeOldDataMs'
+  'restore' | 'reboot' | 'destroy' | 'maxSnapshotAgeMs' | 'allowV2Loss' | 'cancelRestore' | 'removeOldDataMs'
 > => {
   if (asked === undefined) return {}
   const operation = SAME_INPUTS_AS[asked.operation] ?? asked.operation
   for (const [input, user, isSwitch] of USED_BY) {
     const isUsed = user === operation || (user === 'restore-keys' && operation === 'restore')
-    if (!isUsed && (isSwitch ? form.ask(input, parseBoolean) : form.isSet(input)))
+    if (
+      !isUsed &&
+      (isSwitch ? form.ask(input, parseBoolean) : !['', defaultOf(input)].includes(form.text(input)))
+    )
       form.warnUnused(input, `only operation ${user} uses it`)
   }
   if (operation === 'backup' && form.isSet('endpoints')) checkBackupByEndpoints(form)
   const restore = operation === 'restore' && readRestore(form, asked, members)
   const destroy = operation === 'destroy' && readDestroy(form, asked, members)
+  const reboot = operation === 'reboot' && readReboot(form)
   const maxSnapshotAgeMs = operation === 'health' && readMaxSnapshotAge(form)
   const allowV2Loss = form.ask('allow-v2-loss', parseBoolean)
   const cancelRestore = operation === 'deploy' && form.ask('cancel-restore', parseBoolean)
@@ -186,6 +200,7 @@ export const readOperationSpecificInputs = (
     ...(cancelRestore && { cancelRestore }),
     ...(typeof removeOldDataMs === 'number' && { removeOldDataMs }),
     ...(restore && { restore }),
+    ...(reboot && { reboot }),
     ...(destroy && { destroy }),
     ...(typeof maxSnapshotAgeMs === 'number' && { maxSnapshotAgeMs }),
   }

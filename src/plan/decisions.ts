@@ -62,6 +62,7 @@ import { refusalIfCannotStart } from './recovery/cannot-start.js'
 import { planForceNewCluster } from './recovery/force.js'
 import { planStartElsewhere } from './recovery/start-elsewhere.js'
 import { planStart, withAdviceToDeploy } from './recovery/stopped.js'
+import { planRestart } from './restart/restart.js'
 import { membersIn } from './stage.js'
 import { certifiedIn } from './stages/planners.js'
 import { type Waypoints, waypointsTo } from './steps/waypoints.js'
@@ -137,8 +138,8 @@ const firstDecisionThatApplies = (asked: Desired, observed: Observed, options: O
   const question = { ...options, asked, desired, observed }
   const answer = (plan: Plan | undefined) => plan && interimStep({ plan, desired })
   return (
-    // 1. The operation is backup or defrag: plan that, and leave the members as they are.
-    planBackupOrDefrag(question) ??
+    // 1. The operation configures no member, such as a backup: plan that, and leave their files as they are.
+    planOtherOperation(question) ??
     //    A host has a move of data on record: finish or undo it. Until then its member may look lost.
     answer(planUnfinishedMoves(desired, observed)) ??
     // 2. Members run in containers, or cannot start for a reason that only a person can fix: leave them.
@@ -196,7 +197,7 @@ const finalStep = (plan: Plan, desired: Desired): PlanFor => ({
 
 /** The planners of operations that leave the members as they are. */
 const OPERATION_PLANNERS: Readonly<
-  Record<Operation, ((desired: Desired, observed: Observed) => Plan) | undefined>
+  Record<Operation, ((desired: Desired, observed: Observed, now: Date) => Plan) | undefined>
 > = {
   deploy: undefined,
   health: undefined,
@@ -204,15 +205,17 @@ const OPERATION_PLANNERS: Readonly<
   diagnose: undefined,
   backup: planBackup,
   defrag: planDefrag,
+  restart: planRestart,
+  reboot: planRestart,
   snapshots: undefined,
   restore: undefined,
   'restore-keys': undefined,
   destroy: undefined,
 }
 
-/** Plans `backup` or `defrag` as the only step of a run; undefined for any other operation. */
-const planBackupOrDefrag = ({ asked, observed, now }: Question): PlanFor | undefined => {
-  const plan = OPERATION_PLANNERS[asked.operation]?.(asked, observed)
+/** Plans such an operation as the only step of a run; undefined for any other. */
+const planOtherOperation = ({ asked, observed, now }: Question): PlanFor | undefined => {
+  const plan = OPERATION_PLANNERS[asked.operation]?.(asked, observed, now)
   return plan && finalStep(withAdviceToDeploy(plan, asked, observed, now), asked)
 }
 

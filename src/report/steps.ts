@@ -156,8 +156,11 @@ export const describeImpact = (plan: ReadyShown): readonly Answer[] => {
   if (planKind(plan) !== 'change') return []
   if (membersIn(plan.stages, 'shut-down').length > 0)
     return [{ about: 'Stops', text: 'all members, permanently' }]
-  const restarted = [...itemsOf(plan, 'relocate'), ...itemsOf(plan, 'roll')]
+  const restarted = [...itemsOf(plan, 'relocate'), ...itemsOf(plan, 'roll'), ...itemsOf(plan, 'restart')]
+  const rebooted = itemsOf(plan, 'reboot')
   const defragmented = itemsOf(plan, 'defragment')
+  const quorum = plan.quorum === undefined ? [] : [{ about: 'Quorum', text: plan.quorum.note }]
+  if (rebooted.length > 0) return [{ about: 'Reboots', text: describeOrder(rebooted) }, ...quorum]
   return [
     {
       about: 'Restarts',
@@ -169,7 +172,7 @@ export const describeImpact = (plan: ReadyShown): readonly Answer[] => {
             : describeOrder(restarted),
     },
     ...(defragmented.length === 0 ? [] : [{ about: 'Defragmented', text: describeOrder(defragmented) }]),
-    ...(plan.quorum === undefined ? [] : [{ about: 'Quorum', text: plan.quorum.note }]),
+    ...quorum,
   ]
 }
 

@@ -54,6 +54,12 @@ const changeClauses = (turn: EndedTurn, course: Course): readonly string[] => {
     const unconfirmed = span('confirm')?.ok === false ? ['not confirmed'] : []
     return [`${what} ${at(restart.from)}`, ...recoveryClauses(course, restart), ...unconfirmed]
   }
+  const reboot = span('reboot')
+  if (reboot) {
+    const asked = `its host was asked to reboot ${at(reboot.from)}`
+    if (!reboot.ok) return [asked, 'not seen back']
+    return [asked, `back ${at(reboot.to)} with a new boot ID`, ...recoveryClauses(course, reboot)]
+  }
   if (defragment) {
     const { sizes } = turn
     return [

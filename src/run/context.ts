@@ -37,6 +37,7 @@ const PHASE_DESCRIPTIONS: Readonly<Record<RollPhase, string>> = {
   arm: 'starting the timer that would revert it',
   swap: 'swapping its files',
   restart: 'restarting',
+  reboot: 'rebooting its host',
   defragment: 'defragmenting its database',
   add: 'being added as a learner',
   start: 'being started for the first time',
@@ -149,10 +150,12 @@ const CANARY_STOP_MS = 1200
 const HOOK_MS = 600_000
 
 /** The value of `ETCD_DEPLOY_STEP` for hooks. */
-type Step = 'roll' | 'defrag' | 'join' | 'remove' | 'move' | 'restore'
+type Step = 'roll' | 'reboot' | 'defrag' | 'join' | 'remove' | 'move' | 'restore'
 const STEPS: Readonly<Record<NonNullable<RollTask['act']>, Step>> = {
   roll: 'roll',
   renew: 'roll',
+  restart: 'roll',
+  reboot: 'reboot',
   defragment: 'defrag',
   join: 'join',
   remove: 'remove',

@@ -1,7 +1,7 @@
 /** Connects to a cluster, locks it and looks at it. */
 import type { HostObserved } from '../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../cluster/observed.js'
-import { OPERATIONS } from '../cluster/operations.js'
+import { isRestartOperation, OPERATIONS } from '../cluster/operations.js'
 import { Failure } from '../failure.js'
 import type { Site } from '../host/site.js'
 import type { RecentReads } from '../observe/cluster.js'
@@ -36,7 +36,8 @@ type ClusterWork = (look: () => Promise<Look>) => Promise<void>
  */
 export const withCluster = (asked: Run, work: ClusterWork): Promise<void> => {
   const { operation, mode } = asked.inputs.desired
-  if (!OPERATIONS[operation].configuresMembers) {
+  // Only the service and its files show whether a member would start again.
+  if (!OPERATIONS[operation].configuresMembers && !isRestartOperation(operation)) {
     return withLocatedMembers(asked, (run, sites, cleanupSites) =>
       work(async () => ({ run, sites, cleanupSites, observed: await lookAtHosts(run, sites) })),
     )

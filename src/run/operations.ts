@@ -4,6 +4,7 @@ import { deploy, showDeployPlan } from './deploy.js'
 import { destroy } from './destroy.js'
 import { diagnose } from './diagnose.js'
 import { health, healthWithoutWaiting } from './health.js'
+import { restartOrReboot } from './restart.js'
 import { restore } from './restore.js'
 import { restoreKeys } from './restore-keys.js'
 import type { Run } from './run.js'
@@ -20,6 +21,8 @@ const WORK: { readonly [O in Operation]: Readonly<Record<Modes[O], Work>> } = {
   backup: { plan: showBackupPlan, do: backup },
   // Defragmentation uses the loop of a deploy, with another plan.
   defrag: { plan: showDeployPlan, do: deploy },
+  restart: { plan: restartOrReboot('restart'), do: restartOrReboot('restart') },
+  reboot: { plan: restartOrReboot('reboot'), do: restartOrReboot('reboot') },
   restore: { plan: restore, do: restore },
   snapshots: { do: listSnapshotsAndOldData },
   'restore-keys': { plan: restoreKeys, do: restoreKeys },

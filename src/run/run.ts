@@ -2,6 +2,7 @@ import { type Ci, STATE } from '../ci/port.js'
 import type { Desired } from '../cluster/desired.js'
 import { isOperationWord } from '../cluster/operations.js'
 import { type Failure, failureFacts } from '../failure.js'
+import type { RunLock } from '../host/lock.js'
 import type { Inputs } from '../inputs/read.js'
 import type { Outcome, RunResults } from '../report/outcome.js'
 import { formatDuration } from '../time/format.js'
@@ -36,6 +37,8 @@ export interface Run {
   /** The progress lines of the current part. */
   readonly live: Live
   readonly progress: Progress
+  /** The locks that the run holds now. */
+  readonly locks: Set<RunLock>
   readonly startedAt: Date
   /** Aborted when the run is cancelled; its reason is a Failure. */
   readonly signal: AbortSignal
@@ -91,6 +94,7 @@ export const newRun = ({ ci: log, inputs, place, startedAt, signal, abort, keepS
     signal,
     abort,
     progress,
+    locks: new Set(),
     part: async (title, work, changesHosts) => {
       signal.throwIfAborted()
       reach(`during "${title}"`)

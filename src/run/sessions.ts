@@ -3,7 +3,7 @@ import { groupBy } from '../cluster/group-by.js'
 import { isHealthCheck, type Operation, OPERATIONS } from '../cluster/operations.js'
 import { Failure, errorSentence } from '../failure.js'
 import { isOutputSafeToLog } from '../host/harmless.js'
-import { holdLock } from '../host/lock.js'
+import { type HeldLock, holdLock, type RunLock } from '../host/lock.js'
 import type { EtcdSession, Site } from '../host/site.js'
 import { environmentWithCredentials, startLocalCommand } from '../runner/shell.js'
 import { isUnreachable } from '../ssh/connect-failure.js'
@@ -211,22 +211,9 @@ export const withLocks = async <T>(
   wanted: readonly ServiceLock[],
   work: () => Promise<T>,
 ): Promise<T> => {
-  const info = {
-    run: run.place.runUrl || 'a run from a command line',
-    actor: run.place.actor || 'someone',
-    since: run.startedAt.toISOString(),
-  }
-  const outcomes = await Promise.allSettled(
-    wanted.map(({ session, serviceName }) => holdLock(session, { serviceName, info })),
-  )
-  const locks = outcomes.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []))
-  let releasing = false
-  outcomes.forEach((outcome, index) => {
-    if (outcome.status !== 'fulfilled') return
-    void outcome.value.ended.then(() => {
-      if (!releasing) run.abort(lostLockFailure(wanted[index]!))
-    })
-  })
+  const locks = wanted.map((lock) => newRunLock(run, lock))
+  const outcomes = await Promise.allSettled(locks.map((lock) => lock.take()))
+  for (const lock of locks) run.locks.add(lock)
   try {
     const refused = outcomes.find((outcome) => outcome.status === 'rejected')
     if (refused) {
@@ -235,10 +222,41 @@ export const withLocks = async <T>(
     }
     return await work()
   } finally {
-    releasing = true
-    // The release is not awaited. Locks end with the connections at the latest, and the next run waits a
-    // moment for them (host/sh/lock.sh).
-    for (const lock of locks) void lock.release()
+    for (const lock of locks) {
+      run.locks.delete(lock)
+      lock.release()
+    }
+  }
+}
+
+/** Returns a lock that is not taken yet. Once it is, a loss that was not expected aborts the run. */
+const newRunLock = (run: Run, wanted: ServiceLock): RunLock & { release(): void } => {
+  const { session, serviceName } = wanted
+  const info = {
+    run: run.place.runUrl || 'a run from a command line',
+    actor: run.place.actor || 'someone',
+    since: run.startedAt.toISOString(),
+  }
+  let held: HeldLock | undefined
+  let isNeeded = false
+  return {
+    target: session.target,
+    serviceName,
+    expectLoss: () => void (isNeeded = false),
+    take: async () => {
+      if (isNeeded) return
+      const taken = (held = await holdLock(session, { serviceName, info }))
+      isNeeded = true
+      void taken.ended.then(() => {
+        if (isNeeded && held === taken) run.abort(lostLockFailure(wanted))
+      })
+    },
+    release: () => {
+      isNeeded = false
+      // The release is not awaited. Locks end with the connections at the latest, and the next run waits a
+      // moment for them (host/sh/lock.sh).
+      void held?.release()
+    },
   }
 }
 

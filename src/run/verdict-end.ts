@@ -21,6 +21,7 @@ import { readPeersAndLeaderChanges } from '../observe/loopback.js'
 import { askRaftMembers } from '../observe/raft-members.js'
 import { touchesMembers } from '../plan/plan-kind.js'
 import { type ReadyPlan } from '../plan/plan.js'
+import { membersIn } from '../plan/stage.js'
 import { certifiedIn } from '../plan/stages/planners.js'
 import { commitLatencyLines } from '../report/lines.js'
 import { formatDuration } from '../time/format.js'
@@ -201,7 +202,9 @@ const reportLinks = (run: Run, replies: readonly PeerReport[], strict: boolean):
  */
 const rollComparison = ({ progress }: Run, { stages }: ReadyPlan): DataCompared | undefined => {
   const last = progress.phases?.at(-1)
-  return stages.some(({ kind }) => kind === 'roll') && last?.phase === 'compare data' && last.ok
+  return membersIn(stages, 'roll', 'restart', 'reboot').length > 0 &&
+    last?.phase === 'compare data' &&
+    last.ok
     ? {}
     : undefined
 }

@@ -46,6 +46,12 @@ export const isUnreachable = (error: unknown): boolean => {
   return trouble?.kind === 'forward' && trouble.failure.kind !== 'prohibited'
 }
 
+/** Checks whether a connection failed because the host's key was not the expected one. */
+export const showsOtherHostKey = (error: unknown): boolean =>
+  error instanceof Failure &&
+  error.facts.cause instanceof TroubleError &&
+  error.facts.cause.trouble.kind === 'host-key'
+
 /** Returns the reason and the advice for any kind of failed connection. */
 const explainFailedConnection = (
   trouble: ConnectTrouble,

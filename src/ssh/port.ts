@@ -79,6 +79,11 @@ export interface HostSession {
    * everything else on the connection waits while sshd resolves a name.
    */
   openTcp(address: string, port: number, timeoutMs: number): Promise<Duplex>
+  /**
+   * Ends the connection, and logs in again to a host that has rebooted. It must show the same host key.
+   * Throws Failure, and all other calls fail until this one has succeeded.
+   */
+  readonly reconnect?: () => Promise<void>
   close(): Promise<void>
 }
 

@@ -242,11 +242,19 @@ export const openSessionOver = async (
     connect({ ...how, hostKeys, target, dial: jumps.dial }).catch((error: unknown) => {
       throw connectFailure(error, { what: 'cannot connect over SSH', where, target })
     })
-  const connection = await logIn()
-  const pool = createConnectionPool(connection, logIn)
-  const context: ExecContext = { pool, where: `${member} (${name})`, sudo: target.user !== 'root' }
+  let connection = await logIn()
+  let isClosed = false
+  const context = {
+    pool: createConnectionPool(connection, logIn),
+    where: `${member} (${name})`,
+    sudo: target.user !== 'root',
+  }
+  const close = (): Promise<void> => {
+    isClosed = true
+    return context.pool.close()
+  }
   const closeAndThrow = async (error: unknown): Promise<never> => {
-    await pool.close()
+    await close()
     throw error
   }
   const rights = await checkLogin(context, target.user, firstCommand).catch(closeAndThrow)
@@ -254,7 +262,13 @@ export const openSessionOver = async (
     member,
     target: name,
     openTcp: (address, port, timeoutMs) => openTcpOver(connection, address, port, timeoutMs),
-    close: pool.close,
+    reconnect: async () => {
+      await context.pool.close()
+      connection = await logIn()
+      context.pool = createConnectionPool(connection, logIn)
+      if (isClosed) await close()
+    },
+    close,
   }
   if ('whyNotRoot' in rights) {
     const refuse = (): Promise<never> => Promise.reject(rights.whyNotRoot)

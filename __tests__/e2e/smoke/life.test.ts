@@ -15,6 +15,7 @@ import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { base64 } from '../support/member-gateway.js'
 import { turnsIn } from '../support/readable-log.js'
 import { failed } from '../support/refusal.js'
+import { BOOT_ID } from '../support/restarting.js'
 import { FROM } from '../support/roll-faults.js'
 import { LEFT } from '../support/roll-kill.js'
 import { passed, shownLog } from '../support/shape.js'
@@ -236,6 +237,22 @@ step('defrag gives unused space back', async () => {
     passed(await cluster.go('defrag', asked))
   })
   expect(Math.max(...(await sizes()))).toBeLessThan(4 * MIB)
+})
+
+step('restart gives every member a new process', async () => {
+  const before = await pids()
+  const plan = await cluster.look('plan-restart')
+  passed(await cluster.underWrites(() => cluster.go('restart', approving(plan))))
+  expect((await pids()).filter((pid) => before.includes(pid))).toEqual([])
+})
+
+step('reboot takes the one host that needs it', async () => {
+  const before = await onAll(lab, BOOT_ID)
+  await lab.on(2, 'touch /run/reboot-required')
+  const plan = await cluster.look('plan-reboot')
+  passed(await cluster.underWrites(() => cluster.go('reboot', approving(plan))))
+  expect((await onAll(lab, BOOT_ID)).map((id, at) => id !== before[at])).toEqual([false, true, false])
+  await expectNothingLeft()
 })
 
 step('restore-keys brings a deleted key back, and leaves a newer value', async () => {

@@ -100,8 +100,15 @@ const put = (session: ClientHttp2Session, key: string): Promise<boolean> =>
     call.resume().end(Buffer.from([0, 0, 0, 0, key.length + 2, 0x0a, key.length, ...Buffer.from(key)]))
   })
 
+/** What a writer needs of a cluster. */
+interface Written extends Pick<LaidOut, 'clientUrls' | 'etcdctl'> {
+  readonly ca: Pick<LaidOut['ca'], 'certificate'>
+  readonly client: Pick<LaidOut['client'], 'certificate' | 'key'>
+  readonly form: Pick<LaidOut['form'], 'tls'>
+}
+
 /** Returns a client that stays with one member until a write fails there, and then tries each of the others. */
-const failOverClient = ({ clientUrls, ca, client, form }: LaidOut) => {
+const failOverClient = ({ clientUrls, ca, client, form }: Written) => {
   const tls =
     form.tls === 'auto'
       ? { rejectUnauthorized: false }
@@ -118,7 +125,7 @@ const failOverClient = ({ clientUrls, ca, client, form }: LaidOut) => {
   return { write, close: () => session.destroy() }
 }
 
-export const underWrites = async <T>(cluster: LaidOut, work: () => Promise<T>): Promise<T> => {
+export const underWrites = async <T>(cluster: Written, work: () => Promise<T>): Promise<T> => {
   const client = failOverClient(cluster)
   const prefix = `writes/${randomUUID()}/`
   const [keys, failed]: [string[], string[]] = [[], []]

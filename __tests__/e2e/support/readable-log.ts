@@ -5,7 +5,7 @@ import { findingsOf, reportOf } from './findings.js'
 import { shownLog } from './shape.js'
 
 /** The phases in which a member is taken out of service, or gets a certificate, a vote or its leave. */
-const CHANGING = new Set(['restart', 'prove', 'defragment', 'add', 'remove', 'move'])
+const CHANGING = new Set(['restart', 'reboot', 'prove', 'defragment', 'add', 'remove', 'move'])
 
 /** Returns the lines that tell a member's turn, in order, each as the member and the rest. */
 export const turnsIn = ({ log }: RunResult): readonly { readonly member: string; readonly said: string }[] =>

@@ -81,7 +81,7 @@ export const withDropIn = (host: AdoptedMember, { settled: unitText, config }: P
  * Returns "NAME (source)" for each of etcd's variables whose value in the files differs from that in the
  * process. Those that matter only at the bootstrap are left out.
  */
-const editedVariables = ({ environment }: HostObserved): readonly string[] => {
+export const editedVariables = ({ environment }: HostObserved): readonly string[] => {
   const now = environment && processVariables(environment)
   if (environment === undefined || now === undefined) return []
   const next = nextStartVariables(environment)

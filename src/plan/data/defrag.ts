@@ -25,18 +25,21 @@ import { NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
 import { quotaOfMember } from '../warnings/risks.js'
 
-/** Reports everything that keeps `members` from being defragmented safely. */
-export const defragFindings = (
+/**
+ * Reports what keeps every member from being taken out of service: the others are not all there, or do not
+ * let the action in. `work` completes "it needs the role root to", and `done` "no member is".
+ */
+export const wholeClusterFindings = (
   desired: Desired,
   observed: Observed,
-  members: readonly string[],
+  { work, done }: { readonly work: string; readonly done: string },
 ): readonly Finding[] => {
   const { cluster } = observed
-  const denied = authenticationFindings(observed, 'defragment members')
+  const denied = authenticationFindings(observed, work)
   if (cluster === undefined) {
     const next = 'look at the services on the hosts (operation: health shows more), or check hosts'
     const mute = { kind: 'no-member-answers', about: ABOUT_CLUSTER, problem: 'no member answers', next }
-    return [...(denied.length > 0 ? denied : [mute]), ...silentFindings(desired, observed)]
+    return [...(denied.length > 0 ? denied : [mute]), ...silentFindings(desired, observed, done)]
   }
   return [
     ...membershipDifferences(desired, cluster).map(({ kind, about, detail }) => ({
@@ -45,17 +48,31 @@ export const defragFindings = (
       problem: detail,
       next: ['learner', 'never-started'].includes(kind)
         ? 'run deploy first, which finishes adding it'
-        : 'list exactly the members of the cluster in hosts: no member is defragmented while another one may be down',
+        : `list exactly the members of the cluster in hosts: no member is ${done} while another one may be down`,
     })),
     ...denied,
-    ...silentFindings(desired, observed),
-    // While a member rewrites its database, the others must be able to work without it.
+    ...silentFindings(desired, observed, done),
+    // While a member is out of service, the others must be able to work without it.
     ...membersWithOutdatedList(observed).map(({ member, says }) => ({
       kind: 'old-members',
       about: aboutMembers(member),
       problem: says,
       next: OLD_MEMBERS_ADVICE,
     })),
+  ]
+}
+
+/** Reports everything that keeps `members` from being defragmented safely. */
+export const defragFindings = (
+  desired: Desired,
+  observed: Observed,
+  members: readonly string[],
+): readonly Finding[] => {
+  const { cluster } = observed
+  const whole = wholeClusterFindings(desired, observed, { work: 'defragment members', done: 'defragmented' })
+  if (cluster === undefined) return whole
+  return [
+    ...whole,
     ...fullDatabaseFindings(desired, observed),
     ...alarmFindings({
       ...cluster,
@@ -65,6 +82,14 @@ export const defragFindings = (
     ...defragDowntimeFindings(desired, members),
   ]
 }
+
+/** Reports a member on which an earlier run has left a change that is neither confirmed nor reverted. */
+export const unconfirmedChangeFinding = (name: string): Finding => ({
+  kind: 'unconfirmed-change',
+  about: aboutMembers(name),
+  problem: 'an earlier run left an unconfirmed change on it',
+  next: 'run deploy, which confirms or reverts it, or wait a few minutes: its host reverts it on its own',
+})
 
 /** Reports each member that raised the alarm NOSPACE, unless `recover-space` is set. */
 const fullDatabaseFindings = ({ defrag }: Desired, observed: Observed): readonly Finding[] => {
@@ -88,6 +113,7 @@ const fullDatabaseFindings = ({ defrag }: Desired, observed: Observed): readonly
 const silentFindings = (
   { members }: Desired,
   { cluster, silent = [], hosts }: Observed,
+  done: string,
 ): readonly Finding[] =>
   members
     .filter(({ name }) => !cluster?.statuses?.some(({ member }) => member === name))
@@ -102,7 +128,7 @@ const silentFindings = (
           state === 'active'
             ? `does not answer${why === undefined ? '' : ` (${why})`}`
             : `its service is ${state}`,
-        next: 'look at its journal and bring it back first: no member is defragmented while another one is down',
+        next: `look at its journal and bring it back first: no member is ${done} while another one is down`,
         down: true,
       }
     })
@@ -121,13 +147,7 @@ const defragHostFindings = (
   const { hosts, cluster } = observed
   const host = hosts.find(({ member }) => member === name)
   const about = aboutMembers(name)
-  if (host?.unconfirmed === true) {
-    const next =
-      'run deploy, which confirms or reverts it, or wait a few minutes: its host reverts it on its own'
-    return [
-      { kind: 'unconfirmed-change', about, problem: 'an earlier run left an unconfirmed change on it', next },
-    ]
-  }
+  if (host?.unconfirmed === true) return [unconfirmedChangeFinding(name)]
   if (host === undefined || !members.includes(name)) return []
   if (!host.hasMemberData) {
     const next =

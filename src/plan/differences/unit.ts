@@ -151,7 +151,7 @@ const nextStartChanges = (have: Settings, want: Settings): readonly string[] =>
   })
 
 /** Returns the flags of a command line. Those in `ONLY_AT_BOOTSTRAP` are left out unless `isBootstrap`. */
-const relevantFlags = (argv: readonly string[], { isBootstrap }: UnitComparison): Settings =>
+export const relevantFlags = (argv: readonly string[], { isBootstrap }: UnitComparison): Settings =>
   new Map([...flagsIn(argv)].filter(([name]) => isBootstrap || !ONLY_AT_BOOTSTRAP.includes(name)))
 
 /** Parses a unit into its settings, with each relevant flag of etcd as a setting of its own. */

@@ -4,6 +4,7 @@
 import { type Desired, stayingAndLeavingMembers, isGiven } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
+import { isRestartOperation } from '../../cluster/operations.js'
 import { type GivenPlaces, overridePaths } from '../../cluster/places.js'
 import { isOurUnit } from '../../etcd/unit.js'
 import { hostOf } from '../bootstrap/evidence.js'
@@ -64,7 +65,7 @@ export const placesToSearchFor = (
 ): GivenPlaces | undefined => {
   const { hosts } = observed
   if (isOtherServiceMeant(desired, observed, given)) return given
-  if (isTakeOverByInputs(desired, hosts)) return undefined
+  if (!isRestartOperation(desired.operation) && isTakeOverByInputs(desired, hosts)) return undefined
   if (hosts.some(hostHasOurUnit))
     return hosts.some(hasOtherUnit) ? { ...given, serviceName: desired.layout.serviceName } : undefined
   const hasEtcd = (host: HostObserved): boolean =>

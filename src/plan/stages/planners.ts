@@ -12,6 +12,7 @@ import { newPlaces } from './new-places.js'
 import { removeOldData } from './old-data.js'
 import type { PlannedWork } from './planned-work.js'
 import type { StageRecord } from './record.js'
+import * as restart from './restart.js'
 import * as restore from './restore.js'
 import * as raft from './save-snapshots.js'
 import { tlsFiles } from './tls-files.js'
@@ -28,6 +29,13 @@ export interface Chapter {
 }
 
 const raftSnapshotTitle = (n: number): string => `Save a raft snapshot of ${count(n, 'member')}`
+
+/** The stages before the first restart of `restart` and `reboot`. */
+const BEFORE_TURNS = [
+  { title: () => 'Cancel the downgrade of an earlier run', stages: [raft.cancelDowngrade] },
+  { title: (n) => `Finish ${count(n, 'turn')} of an earlier run`, stages: [restart.finishTurns] },
+  { title: raftSnapshotTitle, stages: [raft.saveSnapshots] },
+] satisfies readonly Chapter[]
 
 /**
  * Every stage that an operation may carry out, in order. Nothing changes a host outside of these stages.
@@ -85,6 +93,16 @@ const CONTENTS = {
     { title: (n) => `Defragment ${count(n, 'member')}`, stages: [defrag.defragment] },
     { title: () => 'Disarm the alarm NOSPACE', stages: [defrag.disarm] },
     { stages: [change.verify] },
+  ],
+  restart: [
+    ...BEFORE_TURNS,
+    { title: (n) => `Restart ${count(n, 'member')}`, stages: [restart.restart] },
+    { stages: [change.verify, restart.forgetTurns] },
+  ],
+  reboot: [
+    ...BEFORE_TURNS,
+    { title: (n) => `Reboot ${count(n, 'host')}`, stages: [restart.reboot] },
+    { stages: [change.verify, restart.forgetTurns] },
   ],
   restore: [
     { title: () => 'Fetch the release', stages: [bootstrap.fetch] },

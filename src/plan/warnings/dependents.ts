@@ -20,6 +20,9 @@ const STARTING: readonly StageKind[] = [
   'join',
   'relocate',
   'roll',
+  'finish-turns',
+  'restart',
+  'reboot',
   'restore-open',
 ]
 
@@ -50,7 +53,7 @@ export const startedIn = (stages: readonly Stage[]): readonly string[] =>
 
 /** Returns the members that these stages stop for longer than a restart. */
 const pausedIn = (stages: readonly Stage[]): readonly string[] => [
-  ...membersIn(stages, 'disband', 'force', 'relocate', 'restore-stop'),
+  ...membersIn(stages, 'disband', 'force', 'relocate', 'reboot', 'restore-stop'),
   ...stages.flatMap(({ kind, items }) =>
     kind === 'make-ready' ? items.flatMap(({ act, member }) => (act === 'clear' ? member : [])) : [],
   ),
@@ -69,7 +72,9 @@ export const listUnits = (units: readonly string[]): string => visibleLine([...u
 const effectOnRunningDependents = (stages: readonly Stage[], member: string): string | undefined => {
   if (stoppedForGood(stages).includes(member)) return 'stopped with etcd, and not started again'
   if (pausedIn(stages).includes(member)) return 'stopped with etcd, and started again once it is back'
-  return membersIn(stages, 'roll', 'bootstrap').includes(member) ? 'restarted with etcd' : undefined
+  return membersIn(stages, 'roll', 'restart', 'bootstrap').includes(member)
+    ? 'restarted with etcd'
+    : undefined
 }
 
 /**

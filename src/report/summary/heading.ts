@@ -65,13 +65,13 @@ const describeResult = (outcome: Outcome): string => {
 }
 
 /** Describes how far a run got before it failed or was cancelled. */
-const describeProgress = ({ changed, roll }: Outcome): string => {
+const describeProgress = ({ operation, changed, roll }: Outcome): string => {
   if (roll === undefined)
     return changed ? 'hosts were changed, but the change is not complete' : 'nothing was changed'
   const { rolled, reverted, untouched } = roll
   return [
     ...(reverted === undefined ? [] : [`${reverted} was reverted`]),
-    `${count(rolled.length, 'member')} updated`,
+    `${count(rolled.length, 'member')} ${operation === 'restart' || operation === 'reboot' ? `${operation}ed` : 'updated'}`,
     ...(untouched.length === 0 ? [] : [`${untouched.length} not touched`]),
   ].join(', ')
 }
@@ -96,6 +96,7 @@ const describeSuccess = (outcome: Outcome): string => {
   const health = healthLine(outcome)
   if (plan !== undefined && planKind(plan) === 'bootstrap') return `${health}, ${plan.summary}`
   if (defragmented.length > 0) return `${health}, ${count(defragmented.length, 'member')} defragmented`
+  if (operation === 'reboot') return `${health}, ${count(roll?.rolled.length ?? 0, 'host')} rebooted`
   const planned =
     plan?.kind === 'ready'
       ? membersIn(allStages(plan), 'relocate', ...(plan.steps ? (['roll'] as const) : []))

@@ -1,8 +1,10 @@
 import type { EndpointHealth } from '../../cluster/health.js'
+import { isRestartOperation, operationAndMode, type RestartOperation } from '../../cluster/operations.js'
 import type { MemberSeen } from '../../cluster/roll-phase.js'
 import { inMebibytes } from '../../cluster/sizes.js'
 import { planKind } from '../../plan/plan-kind.js'
 import { allStages } from '../../plan/plan.js'
+import { membersIn } from '../../plan/stage.js'
 import { touchedBy } from '../../plan/stages/planners.js'
 import { formatDuration } from '../../time/format.js'
 import { type Piece, table } from '../markdown.js'
@@ -118,11 +120,24 @@ const writeGapCell = ({ writeGap }: Outcome, member: string): string => {
   return gaps.length === 0 ? '' : formatDuration(Math.max(...gaps))
 }
 
-/** Describes what the run did to a member. Of a change that never began, only a restart is named. */
-const describeChange = (
-  { plan, roll, defragmented = [], changed, failure }: Outcome,
+/** Describes what `restart` or `reboot` did to a member, or would do. */
+const describeRestart = (
+  { plan, roll, phases = [] }: Outcome,
+  operation: RestartOperation,
   name: string,
 ): string => {
+  if (roll?.rolled.includes(name)) return `${operation}ed`
+  if (phases.some(({ member, phase }) => member === name && phase === operation))
+    return `may be incomplete: ${operation}`
+  if (plan?.kind !== 'ready' || !membersIn(plan.stages, operation).includes(name)) return ''
+  return roll ? `not ${operation}ed` : `planned: ${operation}`
+}
+
+/** Describes what the run did to a member. Of a change that never began, only a restart is named. */
+const describeChange = (outcome: Outcome, name: string): string => {
+  const { plan, roll, defragmented = [], changed, failure } = outcome
+  const { operation } = operationAndMode(outcome.operation)
+  if (isRestartOperation(operation)) return describeRestart(outcome, operation, name)
   const size = defragmented.find(({ member }) => member === name)
   if (size) return `defragmented: ${inMebibytes(size.before)} → ${inMebibytes(size.after)}`
   const stages = plan?.kind === 'ready' ? allStages(plan) : []

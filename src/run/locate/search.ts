@@ -2,6 +2,7 @@
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { type Member, portOf } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
+import { isRestartOperation } from '../../cluster/operations.js'
 import type { Discovery } from '../../cluster/places.js'
 import { Failure, type FailureFacts } from '../../failure.js'
 import { canQuery } from '../../host/as-member.js'
@@ -99,14 +100,15 @@ const withSnapshotTool = async (site: Site, { toolkit }: Discovery): Promise<Dis
 }
 
 /**
- * Throws Failure unless enough hosts can query their running members: all for `defrag`, otherwise one. Warns
- * of those that cannot.
+ * Throws Failure unless enough hosts can query their running members: all if the members take turns,
+ * otherwise one. Warns of those that cannot.
  */
 export const requireToolkits = ({ ci, inputs: { desired } }: Looking, sites: readonly Site[]): void => {
   const each = sites.flatMap(({ member, discovery }) =>
     discovery?.process && typeof discovery.toolkit === 'string' ? [`${member}: ${discovery.toolkit}`] : [],
   )
-  if (each.length > 0 && (desired.operation === 'defrag' || !sites.some(canQuery))) {
+  const needsAll = desired.operation === 'defrag' || isRestartOperation(desired.operation)
+  if (each.length > 0 && (needsAll || !sites.some(canQuery))) {
     const what = 'etcd is running, but a program or certificate to query it is missing'
     throw failureBeforeAnyChange({ what, next: 'fix the problems listed here, then run again', each })
   }

@@ -28,7 +28,7 @@ export const withEtcdLogin = (sessions: readonly HostSession[], inputs: Inputs):
 
 /** Returns the site of a session's member. Without a discovery, it lives where `desired` says. */
 export const makeSite = (session: EtcdSession, desired: Desired, discovery?: Discovery): Site => {
-  const { member, target, run, hold, openTcp, close, login } = session
+  const { member, target, run, hold, openTcp, close, reconnect, login } = session
   const wanted = layoutOf(desired, { name: member })
   return {
     member,
@@ -37,6 +37,7 @@ export const makeSite = (session: EtcdSession, desired: Desired, discovery?: Dis
     hold,
     openTcp,
     close,
+    ...(reconnect && { reconnect }),
     ...(login && { login }),
     layout: discovery ? (discovery.layout ?? layoutWithoutFiles(wanted, discovery)) : wanted,
     metricsUrl: discovery ? discovery.metricsUrl : metricsUrlAt(desired.etcd.metricsPort),

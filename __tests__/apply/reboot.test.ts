@@ -1,0 +1,96 @@
+import { describe, expect, it } from 'vitest'
+import { rebootAndWait } from '../../src/apply/reboot.js'
+import type { Failure } from '../../src/failure.js'
+import sh from '../../src/host/sh.json'
+import type { Site } from '../../src/host/site.js'
+import { connectFailure } from '../../src/ssh/connect-failure.js'
+import { type ConnectTrouble, TroubleError } from '../../src/ssh/trouble.js'
+import { desiredOf } from '../etcd/desired.fixture.js'
+
+/** What a look finds: the answer of the host, or that the connection is gone and how the next login ends. */
+type Moment = string | { readonly login: ConnectTrouble | 'works' }
+
+const [OLD, BOOTING, UP] = ['old\nstopping\nactive', 'new\nstarting\ninactive', 'new\nstarting\nactive']
+const AWAY = { login: { kind: 'socket', code: 'ECONNREFUSED', message: '' } } as const
+const BACK = { login: 'works' } as const
+
+/** Reboots a host that goes through these moments, and stays in the last. */
+const rebooting = (moments: Moment[], { code = 0, timeoutMs = 60_000, cancelsAt = Infinity } = {}) => {
+  const events: string[] = []
+  const controller = new AbortController()
+  const next = (): Moment => (moments.length > 1 ? moments.shift()! : moments[0]!)
+  const site = {
+    member: 'etcd-1',
+    target: 'root@10.0.0.1:22',
+    layout: desiredOf().layout,
+    run: ({ script }) => {
+      if (script === sh.reboot) return Promise.resolve({ code, stdout: '', stderr: 'Operation inhibited' })
+      if (events.push('look') >= cancelsAt) controller.abort()
+      if (typeof moments[0] !== 'string') return Promise.reject(new Error('the connection is lost'))
+      return Promise.resolve({ code: 0, stdout: next() as string, stderr: '' })
+    },
+    reconnect: () => {
+      const { login } = next() as Exclude<Moment, string>
+      events.push('login')
+      if (login === 'works') return Promise.resolve()
+      const place = {
+        what: 'cannot connect',
+        where: '',
+        target: { user: 'root', host: '10.0.0.1', port: 22 },
+      }
+      return Promise.reject(connectFailure(new TroubleError(login), place))
+    },
+  } as Site
+  const take = () => Promise.resolve(void events.push('lock'))
+  const done = rebootAndWait(site, {
+    bootId: 'old',
+    entry: { what: '', run: '', actor: '' },
+    locks: [{ target: site.target, serviceName: 'etcd', expectLoss: () => {}, take }],
+    timeoutMs,
+    signal: controller.signal,
+    onWaiting: () => {},
+    everyMs: 1,
+  })
+  return {
+    events,
+    done,
+    failure: () =>
+      done.then(
+        () => undefined,
+        (error: unknown) => (error as Failure).facts,
+      ),
+  }
+}
+
+describe('a reboot', () => {
+  it('keeps the old connection while it answers, and locks the new boot before that has ended', async () => {
+    const { done, events } = rebooting([OLD, AWAY, BACK, BOOTING, UP])
+    await done
+    expect(events.join(' ')).toBe('look look login look login look lock look lock')
+  })
+
+  it('is not proven by a host that answers with the same boot ID', async () =>
+    expect(await rebooting([AWAY, BACK, 'old\nrunning\nactive'], { timeoutMs: 200 }).failure()).toMatchObject(
+      {
+        kinds: ['host-not-back'],
+      },
+    ))
+
+  it('ends at once at another host key, and locks nothing there', async () => {
+    const key = { type: 'ssh-ed25519', fingerprint: 'SHA256:a' }
+    const login = { kind: 'host-key', verdict: { kind: 'not-the-first', first: key }, key, line: '' } as const
+    const { failure, events } = rebooting([{ login }, BACK, UP])
+    expect([(await failure())?.why, events]).toEqual([
+      expect.stringContaining('earlier in this run'),
+      ['look', 'login'],
+    ])
+  })
+
+  it('is not waited for if the host refuses it', async () => {
+    const { failure, events } = rebooting([OLD], { code: 24 })
+    expect([(await failure())?.why, events]).toEqual(['Operation inhibited', []])
+  })
+
+  it('is not waited for after a cancel', async () =>
+    expect(await rebooting([AWAY], { cancelsAt: 3 }).failure()).toMatchObject({ what: 'it is rebooting' }))
+})

@@ -1,0 +1,54 @@
+/** `restart` and `reboot` of clusters that other tools have set up. */
+import { expect, test } from 'vitest'
+import { adopt } from '../support/adopted.js'
+import { finding, findingsOf, reportOf } from '../support/findings.js'
+import { e2eLab } from '../support/lab.js'
+import { BOOT_ID } from '../support/restarting.js'
+import { shownLog } from '../support/shape.js'
+
+const HOSTS = [1, 2, 3]
+
+test('kubespray: a host with two members reboots, while its sshd first turns users away', async () => {
+  const lab = await e2eLab()
+  const cluster = await adopt(lab, 'kubespray')
+  const onAll = (line: string) => Promise.all(HOSTS.map((host) => lab.on(host, line)))
+  for (const host of HOSTS) await lab.command('sudoer', String(host), 'deployer')
+  const slow = '/etc/systemd/system/systemd-user-sessions.service.d'
+  await lab.on(
+    2,
+    `mkdir -p ${slow}; printf '[Service]\\nExecStartPre=/bin/sleep 3\\n' >${slow}/slow.conf; systemctl daemon-reload; touch /run/reboot-required`,
+  )
+  // With a hook, the members are found again before each turn.
+  const inputs = { 'ssh-user': 'deployer', 'before-member': 'true' }
+  const before = await onAll(BOOT_ID)
+  const result = await cluster.underWrites(() => cluster.succeed('reboot', inputs))
+  if (process.env['E2E_SAY']) console.log(shownLog(result), await lab.on(2, 'journalctl -b -u ssh'))
+  expect((await onAll(BOOT_ID)).map((id, index) => id !== before[index])).toEqual([false, true, false])
+  expect(result.warnings).toContainEqual(expect.stringMatching(/another etcd stops .*etcd-events\.service/))
+  expect(await lab.on(2, 'systemctl is-active etcd etcd-events')).toBe('active\nactive\n')
+  expect(await lab.on(2, 'journalctl -b -u ssh')).toMatch(/nologin|booting up|PAM account/)
+  await cluster.expectFilesUnchanged()
+
+  await lab.on(1, 'echo ETCD_MAX_WALS=9 >>/etc/etcd.env')
+  await lab.on(3, 'systemctl stop etcd-events')
+  expect(findingsOf(await cluster.refusal('plan-reboot', { 'reboot-when': 'always' }))).toEqual([
+    finding('edited-since-start', undefined, 'ETCD_MAX_WALS'),
+    finding('other-cluster-member-down', undefined, 'etcd-events.service'),
+  ])
+})
+
+test.for(['motley', 'plain-http'] as const)(
+  '%s: every member is restarted',
+  { tags: ['long'] },
+  async (form) => {
+    const cluster = await adopt(await e2eLab(), form)
+    const result = await cluster.underWrites(() => cluster.succeed('restart'))
+    expect(reportOf(result).roll?.rolled).toHaveLength(3)
+    await cluster.expectFilesUnchanged()
+  },
+)
+
+test('members in containers are refused', { tags: ['long'] }, async () => {
+  const cluster = await adopt(await e2eLab(), 'static-pod')
+  expect(findingsOf(await cluster.refusal('reboot'))).toEqual(HOSTS.map(() => finding('runs-in-container')))
+})

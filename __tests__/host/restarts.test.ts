@@ -1,0 +1,191 @@
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { closeTurn, forgetTurn, openTurn, readBootFacts } from '../../src/host/restarts.js'
+import { ENVIRONMENT } from '../../src/ssh/shell.js'
+import { desiredOf } from '../etcd/desired.fixture.js'
+import { localSession, SHELLS } from './local-session.js'
+import { ownFolder } from './own-folder.js'
+
+/** The programs of the machine that the scripts may use. Those that tell of packages and disks are stand-ins. */
+const TOOLS =
+  'sh dash bash env timeout cat cut date grep head id mkdir chmod mv readlink rm sed sleep sort stat sync tail tr'
+
+describe.each(SHELLS)('under $name', ({ argv }) => {
+  let root: string
+  const put = (path: string, text = '', mode = 0o644): void => {
+    mkdirSync(dirname(root + path), { recursive: true, mode: 0o755 })
+    writeFileSync(root + path, text, { mode })
+  }
+  const program = (name: string, script: string): void => put(`/bin/${name}`, `#!/bin/sh\n${script}\n`, 0o755)
+  const site = () => ({
+    ...localSession(argv, { PATH: `${root}/bin` }),
+    layout: desiredOf().layout,
+    metricsUrl: undefined,
+    root,
+  })
+  const real = (name: string): string =>
+    ENVIRONMENT.PATH.split(':')
+      .map((folder) => `${folder}/${name}`)
+      .find(existsSync)!
+  beforeEach(() => {
+    root = ownFolder('restarts-')
+    mkdirSync(`${root}/bin`)
+    for (const name of TOOLS.split(' ')) symlinkSync(real(name), `${root}/bin/${name}`)
+    program('systemctl', '')
+  })
+  afterEach(() => rmSync(root, { recursive: true }))
+
+  describe('whether a reboot is needed', () => {
+    const exits =
+      (name: string, code: number, says = '') =>
+      () =>
+        program(name, `echo '${says}'; exit ${code}`)
+    const file =
+      (path: string, text = '') =>
+      () =>
+        put(path, text)
+    const [debian, container] = [exits('dpkg', 0), exits('systemd-detect-virt', 0, 'lxc')]
+    const oldKernel = () => {
+      mkdirSync(`${root}/boot`)
+      symlinkSync(real('env'), `${root}/boot/vmlinuz-6.1.0-17`)
+      // No file can be given an older time of change.
+      rmSync(`${root}/bin/stat`)
+      program('stat', `[ "$3" != %Z ] || exec echo 1; exec ${real('stat')} "$@"`)
+    }
+
+    it.each<[string, readonly (() => void)[], string, string]>([
+      [
+        'Ubuntu',
+        [file('/run/reboot-required'), file('/run/reboot-required.pkgs', 'libc6\nlibc6\n')],
+        'yes',
+        '(libc6)',
+      ],
+      ['SUSE, by its file', [file('/run/reboot-needed')], 'yes', 'reboot-needed'],
+      ['SUSE, by zypper', [exits('zypper', 102)], 'yes', 'zypper'],
+      [
+        'RHEL',
+        [exits('needs-restarting', 1, 'Reboot is required to fully utilize these updates.')],
+        'yes',
+        'needs-restarting',
+      ],
+      ['RHEL, up to date', [exits('needs-restarting', 0)], 'no', 'needs-restarting'],
+      ['dnf without its plugin', [exits('dnf', 1, 'No such command')], 'unknown', 'No such command'],
+      ['Debian with a new kernel', [debian, file('/boot/vmlinuz-6.1.0-18')], 'yes', '6.1.0-18'],
+      ['Debian, up to date', [debian, oldKernel], 'no', 'no new kernel'],
+      ['Debian whose kernel is elsewhere', [debian], 'unknown', '/boot'],
+      ["a container, whose kernel is its machine's", [debian, container, file('/boot/vmlinuz-6')], 'no', ''],
+      ['another system', [oldKernel], 'unknown', 'none of'],
+    ])('%s', async (_, setUp, answer, words) => {
+      for (const step of setUp) step()
+      const { need } = await readBootFacts(site(), 'reboot', [])
+      expect(need).toEqual({ answer, reason: expect.stringContaining(words) as unknown })
+    })
+  })
+
+  describe('whether a disk comes back', () => {
+    interface Disk {
+      readonly type?: string
+      readonly fstab?: string
+      readonly unit?: string
+      readonly crypttab?: string
+      readonly tokens?: string
+    }
+    /** The real findmnt reads a table of mounts in which /data is a disk. */
+    const faultsOf = async ({
+      type = 'ext4',
+      fstab = '',
+      unit = 'FragmentPath=',
+      crypttab,
+      tokens = '',
+    }: Disk) => {
+      put('/data/etcd/db')
+      put('/mounts', `1 0 8:1 / / rw - ext4 /dev/a rw\n2 1 8:2 / ${root}/data rw - ${type} /dev/b rw\n`)
+      put('/etc/fstab', fstab && `/dev/b ${root}/data ${type} ${fstab} 0 0\n`)
+      program('findmnt', `[ "$2" = -s ] || set -- -F ${root}/mounts "$@"; exec ${real('findmnt')} "$@"`)
+      program('systemctl', `case $3 in FragmentPath,SourcePath*) printf '%s\\n' ${unit} ;; esac`)
+      program('cryptsetup', `echo ${tokens}`)
+      if (crypttab !== undefined) {
+        put('/etc/crypttab', crypttab)
+        put('/etc/key')
+        program(
+          'lsblk',
+          `[ "$8" != /dev/b ] || printf '%s\\n' 'lvm /dev/b' 'crypt /dev/mapper/vault' 'part /dev/c'`,
+        )
+      }
+      const { fleeting } = await readBootFacts(site(), 'reboot', [`${root}/data/etcd`])
+      return fleeting.map(({ kind }) => kind).join()
+    }
+    const listed = { fstab: 'defaults' }
+
+    it.each<[string, Disk, string]>([
+      ['in fstab', listed, ''],
+      ['mounted by hand', {}, 'unlisted'],
+      ['noauto', { fstab: 'noatime,noauto' }, 'noauto'],
+      ['mounted on demand', { fstab: 'noauto,x-systemd.automount' }, ''],
+      ['tmpfs, although in fstab', { ...listed, type: 'tmpfs' }, 'memory'],
+      ['an enabled unit', { unit: 'FragmentPath=/etc/systemd/system/data.mount UnitFileState=enabled' }, ''],
+      [
+        'a unit that nothing wants',
+        { unit: 'FragmentPath=/etc/systemd/system/data.mount WantedBy=' },
+        'unlisted',
+      ],
+      [
+        'a line that has left fstab',
+        { unit: 'FragmentPath=/run/x SourcePath=/etc/fstab RequiredBy=a.target' },
+        'unlisted',
+      ],
+      ['a passphrase', { ...listed, crypttab: 'vault /dev/c none luks\n' }, 'passphrase'],
+      ['opened by hand', { ...listed, crypttab: '', tokens: 'clevis' }, 'passphrase'],
+      ['a key file', { ...listed, crypttab: 'vault /dev/c /etc/key\n' }, ''],
+      ['a key file that is gone', { ...listed, crypttab: 'vault /dev/c /etc/gone luks\n' }, 'passphrase'],
+      ['a TPM', { ...listed, crypttab: 'vault /dev/c - tpm2-device=auto\n' }, ''],
+      ['clevis', { ...listed, crypttab: 'vault /dev/c none _netdev\n', tokens: '0: clevis' }, ''],
+    ])('%s', async (_, disk, faults) => expect(await faultsOf(disk)).toBe(faults))
+
+    it('a file below /run does not, and one that is missing is named', async () => {
+      put('/run/secrets/key.pem')
+      const [key, gone] = [`${root}/run/secrets/key.pem`, `${root}/gone`]
+      expect(await readBootFacts(site(), 'reboot', [key, gone])).toMatchObject({
+        fleeting: [{ kind: 'memory', path: key, place: '/run' }],
+        missing: [gone],
+      })
+    })
+  })
+
+  it('the note of a turn tells how far it came, and how long ago', async () => {
+    const note = async () => (await readBootFacts(site(), 'restart', [])).note
+    const startedAt = (time: number) => program('systemctl', `[ "$1" != show ] || echo Started=${time}`)
+    startedAt(1)
+    expect(await openTurn(site(), 'restart')).toBe(
+      readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim(),
+    )
+    expect(await note()).toMatchObject({ hadEffect: false, isOpen: true })
+    startedAt(2)
+    expect(await note()).toMatchObject({ hadEffect: true, isOpen: true })
+    expect(await closeTurn(site(), 'restart', 0)).toEqual([])
+    const dayAgo = new Date(Date.now() - 86_400_000)
+    utimesSync(`${root}/var/lib/etcd-deploy/etcd/restart`, dayAgo, dayAgo)
+    expect(await note()).toEqual({
+      hadEffect: true,
+      isOpen: false,
+      ageMs: expect.closeTo(86_400_000, -6) as unknown,
+    })
+    await forgetTurn(site(), 'restart')
+    expect(await note()).toBeUndefined()
+  })
+
+  it.each([
+    ['runs', 'boot', 'ActiveState=active', undefined, false],
+    ['has failed', 'boot', 'ActiveState=failed Result=exit-code', 'failed', true],
+    ['was not started', 'boot', 'Result=success ExecMainStartTimestampMonotonic=0', 'inactive', true],
+    ['waits for a person', 'manual', 'Result=success ExecMainStartTimestampMonotonic=0', 'inactive', false],
+    ['had nothing to do', 'boot', 'Result=success ExecMainStartTimestampMonotonic=5', 'ended', false],
+    ['was disabled since', 'boot', 'Result=exit-code UnitFileState=disabled', 'ended', false],
+  ])('law 24: a service that %s after the reboot', async (_, kind, facts, state, isOpen) => {
+    put('/var/lib/etcd-deploy/etcd/reboot', `earlier\nopen\nshop.service\t${kind}\n`)
+    program('systemctl', `printf '%s\\n' ${facts}`)
+    expect(await closeTurn(site(), 'reboot', 0)).toEqual(state ? [{ unit: 'shop.service', state }] : [])
+    expect((await readBootFacts(site(), 'reboot', [])).note).toMatchObject({ isOpen })
+  })
+})

@@ -1,0 +1,274 @@
+import { describe, expect, it } from 'vitest'
+import type { Desired } from '../../../src/cluster/desired.js'
+import type { Observed } from '../../../src/cluster/observed.js'
+import type { BootFacts, FleetingPath, TurnNote } from '../../../src/cluster/restarts.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import type { Plan } from '../../../src/plan/plan.js'
+import { membersIn } from '../../../src/plan/stage.js'
+import { planDigest } from '../../../src/plan/steps/digest.js'
+import { planLines } from '../../../src/report/lines.js'
+import { findingsOf, readyOf, stagesOf } from '../acts.js'
+import { type Change, changed, cluster, down, runs, service, statuses, unit } from '../change/worlds.js'
+import { expectWording, finding, mentioning } from '../findings.js'
+import * as w from '../world.js'
+
+const [one, two, three] = w.names as [string, string, string]
+const HOUR_MS = 3_600_000
+
+const RESTART: Desired = { ...w.desired, operation: 'restart' }
+const NEEDED: Desired = { ...w.desired, operation: 'reboot', reboot: { when: 'needed', timeoutMs: 900_000 } }
+const ALWAYS: Desired = { ...NEEDED, reboot: { when: 'always', timeoutMs: 900_000 } }
+const PATCHING: Desired = { ...NEEDED, roll: { ...NEEDED.roll, beforeMember: 'patch' } }
+
+type Boots = Readonly<Record<number, Partial<BootFacts>>>
+
+const withBoots = (boots: Boots, observed = changed({})): Observed => ({
+  ...observed,
+  boots: observed.hosts.map(({ member }, index) => ({
+    member,
+    bootId: `boot-${index}`,
+    isShuttingDown: false,
+    missing: [],
+    need: { answer: 'no', reason: 'nothing asks for it' },
+    fleeting: [],
+    services: [],
+    route: { from: '10.0.0.99', to: `10.0.0.${index + 1}` },
+    ...boots[index],
+  })),
+})
+const planFor = (desired: Desired, boots: Boots = {}, observed?: Observed): Plan =>
+  makePlan(desired, withBoots(boots, observed), { now: w.now })
+const turnsOf = (plan: Plan) => membersIn(readyOf(plan).stages, 'restart', 'reboot')
+
+const NEEDS = { need: { answer: 'yes', reason: 'it has a new kernel' } } as const
+const CANNOT_TELL = { need: { answer: 'unknown', reason: 'it has no kernel in /boot' } } as const
+const noted = (more: Partial<TurnNote> = {}) => ({
+  note: { ageMs: HOUR_MS, hadEffect: true, isOpen: false, ...more },
+})
+
+describe('who has a turn, when the first member leads', () => {
+  it.each<[string, Desired, Boots, readonly string[]]>([
+    ['restart: all, the leader last', RESTART, {}, [two, three, one]],
+    ['always: all', ALWAYS, {}, [two, three, one]],
+    ['needed: those that ask', NEEDED, { 0: NEEDS, 2: NEEDS }, [three, one]],
+    ['needed: not one that cannot tell', NEEDED, { 1: CANNOT_TELL }, []],
+    ['needed, with a hook that may patch: all', PATCHING, {}, [two, three, one]],
+    ['restart: not one that an unfinished run has done', RESTART, { 1: noted() }, [three, one]],
+    ['always: the same', ALWAYS, { 1: noted(), 0: noted() }, [three]],
+    ['needed, with a hook: the same', PATCHING, { 1: noted() }, [three, one]],
+    ['needed: one that was done, and asks again', NEEDED, { 1: { ...noted(), ...NEEDS } }, [two]],
+    [
+      'first the one that was begun',
+      ALWAYS,
+      { 2: noted({ hadEffect: false, isOpen: true }) },
+      [three, two, one],
+    ],
+    ['all on the next night', ALWAYS, { 1: noted({ ageMs: 23 * HOUR_MS }) }, [two, three, one]],
+    ['all if a note is from the future', ALWAYS, { 1: noted({ ageMs: -HOUR_MS }) }, [two, three, one]],
+  ])('%s', (_, desired, boots, turns) => expect(turnsOf(planFor(desired, boots))).toEqual(turns))
+
+  it('law 6: nothing is planned if no host asks, whatever an old note says', () =>
+    expect(stagesOf(planFor(NEEDED, { 0: noted({ ageMs: 720 * HOUR_MS, isOpen: true }) }))).toEqual([]))
+
+  it('law 22: the last turn is finished, although no member is left', () => {
+    const plan = planFor(ALWAYS, { 0: noted({ isOpen: true }), 1: noted(), 2: noted() })
+    expect(stagesOf(plan).map(({ kind, items }) => [kind, items.length])).toEqual([
+      ['finish-turns', 1],
+      ['verify', 3],
+      ['forget-turns', 3],
+    ])
+  })
+
+  it('law 21: a host that cannot tell is named', () =>
+    expect(planFor(NEEDED, { 1: CANNOT_TELL })).toMatchObject({
+      summary: mentioning('nothing to change', two, 'cannot tell'),
+      warnings: [mentioning(two, 'no kernel in /boot', 'reboot-when')],
+    }))
+
+  it('an approval is for these hosts and this operation, whoever leads', () => {
+    const digest = (desired: Desired, boots: Boots, leader = 0) =>
+      planDigest(
+        planFor(desired, boots, changed({}, { cluster: { ...cluster, statuses: statuses(leader) } })),
+        desired,
+      )
+    expect(digest(NEEDED, { 1: NEEDS }, 1)).toBe(digest(NEEDED, { 1: NEEDS }))
+    const all = [
+      digest(NEEDED, { 1: NEEDS }),
+      digest(NEEDED, { 2: NEEDS }),
+      digest(RESTART, {}),
+      digest(ALWAYS, {}),
+    ]
+    expect(new Set(all).size).toBe(all.length)
+  })
+})
+
+const EVENTS = { pid: 7, unit: 'etcd-events.service', argv: ['etcd'] }
+
+it('the plan of a reboot says what else goes down', () => {
+  const services = [
+    { unit: 'api.service', start: 'manual' },
+    { unit: 'cron.service', start: 'boot' },
+    { unit: 'patroni.service', start: 'manual' },
+    { unit: 'run-r1.service', start: 'transient' },
+  ] as const
+  const host: Change = (seen) => ({
+    ...service({ dependents: ['api.service'] })(seen),
+    binaries: runs('3.6.15')(seen).binaries!,
+    foreignEtcd: [EVENTS],
+  })
+  const plan = readyOf(planFor(NEEDED, { 1: { ...NEEDS, services }, 2: noted() }, changed({ 1: host })))
+  expect([...planLines(plan), ...plan.warnings!].join('\n')).toMatchInlineSnapshot(`
+    "reboot 1 of 3 hosts of cluster cdf818194e3a8c32, one at a time
+      Reboots: etcd-10.0.0.2
+      Quorum: 3 voters, 1 down at a time, quorum 2 held; each host has 15 min to come back (reboot-timeout)
+      ~ reboot etcd-10.0.0.2: it has a new kernel
+        check all 3 members: every endpoint is healthy, and all hold the same data
+        delete the note of the turn on etcd-10.0.0.2, etcd-10.0.0.3: the next run begins anew
+      clients will notice: etcd-10.0.0.2: these services stop with the host, and must run again before the next one: cron.service
+      note: etcd-10.0.0.1: needs no reboot: nothing asks for it
+      note: etcd-10.0.0.3: had its reboot 1 h ago, in a run that did not finish
+      note: etcd-10.0.0.2: runs etcd 3.6.14, and will start as 3.6.15
+    etcd-10.0.0.2: these services do not start at boot, so the run stops unless after-member starts them: patroni.service
+    etcd-10.0.0.2: these services end with the reboot, and nothing starts them again: run-r1.service
+    etcd-10.0.0.2: another etcd stops with the host, without a check of its cluster or a hand-over: etcd-events.service"
+  `)
+})
+
+const fleeting = (kind: FleetingPath['kind'], place: string): Partial<BootFacts> => ({
+  fleeting: ['/data/etcd', '/data/wal'].map((path) => ({ kind, path, place })),
+})
+const installed =
+  (version: string): Change =>
+  (host) => ({ binaries: { ...host.binaries, etcd: { sha256: 'new', version } } })
+const DORMANT = {
+  kind: 'unit',
+  name: EVENTS.unit,
+  state: 'failed',
+  enabled: true,
+  dataIn: [],
+  argv: [],
+} as const
+
+/** A fault of the second host, the kind of its finding, and whether it keeps only a reboot from being done. */
+const FAULTS: readonly (readonly [string, Change, Partial<BootFacts>, string, 'reboot'?])[] = [
+  ['a flag was edited', unit('--name=', '--max-wals=9 --name='), {}, 'edited-since-start'],
+  ['systemd has an older unit', service({ needsReload: true }), {}, 'unit-not-loaded'],
+  ['the unit is masked', service({ loadState: 'masked', unitFileState: 'masked' }), {}, 'unit-masked'],
+  ['another minor is installed', installed('3.7.1'), {}, 'program-changed'],
+  ['an older patch is installed', installed('3.6.1'), {}, 'program-changed'],
+  ['the program does not run', installed(''), {}, 'program-broken'],
+  ['a file is gone', () => ({}), { missing: ['/etc/ca.pem'] }, 'file-missing'],
+  ['the data is gone', () => ({ hasMemberData: false }), { missing: ['/var/lib/etcd'] }, 'data-missing'],
+  ['its key does not fit', () => ({ handshake: { kind: 'broken' } }), {}, 'certificate-unusable'],
+  [
+    'the CA was replaced',
+    (host) => ({
+      ...w.files({ ca: w.publicFile(w.otherCa.certPem) })(host),
+      process: { ...host.process!, caChangedSince: true },
+    }),
+    {},
+    'ca-edited',
+  ],
+  ['the disk is full', ({ dataDir }) => ({ dataDir: { ...dataDir, availableBytes: 9 } }), {}, 'no-space'],
+  ['a change is unconfirmed', () => ({ unconfirmed: true }), {}, 'unconfirmed-change'],
+  ['it is shutting down', () => ({}), { isShuttingDown: true }, 'host-shutting-down'],
+  ['the unit is disabled', service({ unitFileState: 'disabled' }), {}, 'unit-not-enabled', 'reboot'],
+  [
+    'it is enabled until the boot',
+    service({ unitFileState: 'enabled-runtime' }),
+    {},
+    'unit-not-enabled',
+    'reboot',
+  ],
+  ...(['memory', 'temporary', 'unlisted', 'noauto', 'other-device', 'passphrase', 'unknown'] as const).map(
+    (kind) => [`its disk: ${kind}`, () => ({}), fleeting(kind, '/data'), 'lost-at-boot', 'reboot'] as const,
+  ),
+  ['the action runs there', () => ({}), { runsAction: true }, 'runs-the-action', 'reboot'],
+  [
+    'it is reached through itself',
+    () => ({}),
+    { route: { from: '10.0.0.2', to: '10.0.0.2' } },
+    'is-jump-host',
+    'reboot',
+  ],
+]
+
+describe('refusals', () => {
+  const findingsFor = (desired: Desired, change: Change, boot: Partial<BootFacts> = {}) =>
+    findingsOf(planFor(desired, { 1: boot }, changed({ 1: change })))
+
+  it.for(FAULTS)('%s', ([, change, boot, kind, only]) => {
+    expect(findingsFor(ALWAYS, change, boot)).toEqual([finding(kind, two)])
+    expect(findingsFor(RESTART, change, boot)).toEqual(only ? [] : [finding(kind, two)])
+  })
+
+  it('words each fault', () =>
+    expectWording(
+      'restarts',
+      FAULTS.flatMap(([, change, boot]) => findingsFor(ALWAYS, change, boot)),
+    ))
+
+  it('a force-new-cluster that the member already runs with', () => {
+    const forced: Change = (host) => ({
+      ...unit('--name=', '--force-new-cluster=true --name=')(host),
+      process: { ...host.process!, argv: [...host.process!.argv, '--force-new-cluster=true'] },
+    })
+    expect(findingsFor(RESTART, forced)).toEqual([finding('force-flag-left', two)])
+  })
+
+  it('none for a host that has no turn', () =>
+    expect(turnsOf(planFor(NEEDED, { 1: fleeting('memory', '/data'), 2: NEEDS }))).toEqual([three]))
+
+  it('a member that is down, also if no host asks for a reboot', () => {
+    const others = { ...cluster, statuses: statuses().filter(({ member }) => member !== two) }
+    const plan = planFor(NEEDED, {}, changed({ 1: down }, { cluster: others }))
+    expect(findingsOf(plan)).toEqual([finding('member-down', two)])
+  })
+
+  it('an unfinished restore, with its own advice', () =>
+    expect(findingsFor(RESTART, () => ({ restoring: true }))).toMatchObject([
+      { kind: 'restore-unfinished', advice: expect.anything() as unknown },
+    ]))
+
+  it('members in containers', () =>
+    expect(findingsFor(ALWAYS, () => ({ runBy: 'the container etcd' }))).toEqual([
+      finding('runs-in-container', two),
+    ]))
+
+  it('two members on one machine', () =>
+    expect(findingsOf(planFor(ALWAYS, { 1: { bootId: 'boot-0' } }))).toEqual([
+      finding('members-share-host', `${one}, ${two}`),
+    ]))
+
+  it('another cluster on the hosts that has lost a member', () => {
+    const observed = changed({ 1: () => ({ foreignEtcd: [EVENTS] }), 2: () => ({ dormantEtcd: [DORMANT] }) })
+    expect(findingsOf(planFor(NEEDED, { 1: NEEDS }, observed))).toEqual([
+      finding('other-cluster-member-down', three),
+    ])
+    expect(turnsOf(planFor(NEEDED, { 2: NEEDS }, observed))).toEqual([three])
+  })
+
+  it('a jump host that is a member, but not the agent of a tunnel', () => {
+    const through = (host: string) => ({
+      ...ALWAYS,
+      ssh: { ...ALWAYS.ssh, jumps: [{ ...w.members[1]!.ssh, host }] },
+    })
+    const fromLoopback = { 1: { route: { from: '127.0.0.1', to: '127.0.0.1' } } }
+    expect(findingsOf(planFor(through('10.0.0.2')))).toEqual([finding('is-jump-host', two)])
+    expect(findingsOf(planFor(through('bastion'), fromLoopback))).toEqual([finding('is-jump-host', two)])
+    expect(findingsOf(planFor(ALWAYS, fromLoopback))).toEqual([])
+  })
+
+  it('a single member, unless downtime is allowed', () => {
+    const members = w.members.slice(0, 1)
+    const alone = w.world(changed({}).hosts.slice(0, 1), {
+      cluster: { ...cluster, members: cluster.members.slice(0, 1), statuses: statuses().slice(0, 1) },
+    })
+    const allowed = { ...ALWAYS, members, roll: { ...ALWAYS.roll, allowDowntime: true } }
+    expect(findingsOf(planFor({ ...ALWAYS, members }, {}, alone))).toEqual([
+      finding('downtime-not-allowed', one),
+    ])
+    expect(turnsOf(planFor(allowed, {}, alone))).toEqual([one])
+    expect(stagesOf(readyOf(planFor({ ...NEEDED, members }, {}, alone)))).toEqual([])
+  })
+})

@@ -1,0 +1,37 @@
+import fc from 'fast-check'
+import { expect, it } from 'vitest'
+import { PASSED } from '../../src/engine/port.js'
+import { RESTART_RULES, restartEngine } from '../../src/engine/restart.js'
+import { simulateDefragment } from './defragment.js'
+import { play } from './play.js'
+import { type Scenario, scenarios } from './scenario.js'
+import type { Engine } from './simulate.js'
+
+/** Plays the turns of a defragmentation as restarts. To the cluster, a reboot is a restart that takes longer. */
+const simulateRestart = (scenario: Scenario, act: 'restart' | 'reboot', rules = RESTART_RULES) => {
+  const engine: Engine = (task, policy, world, signal) =>
+    restartEngine({
+      isDue: () => Promise.resolve(true),
+      openTurn: (member) => world.audit(member, ''),
+      reboot: (member, wake) => world.restart(member).then(() => world.sleep(5_000, wake)),
+      closeTurn: (member) => world.audit(member, '').then(() => []),
+    })({ ...task, act }, policy, world, signal, rules)
+  return simulateDefragment(scenario, engine, ({ stops }) => stops > 0)
+}
+
+it.each(['restart', 'reboot'] as const)('%s holds the laws in 100 random scenarios', (act) =>
+  play(scenarios, (scenario) => simulateRestart(scenario, act), ['done', 'stopped', 'died'], {
+    numRuns: 100,
+  }),
+)
+
+it('the simulation catches restarts without gates', async () => {
+  const rules = { ...RESTART_RULES, judgeMember: () => PASSED, judgeCluster: () => PASSED }
+  const holdsLaw2 = async (scenario: Scenario) =>
+    !(await simulateRestart(scenario, 'restart', rules)).violations.some((one) => one.startsWith('law 2'))
+  const { failed, errorInstance } = await fc.check(fc.asyncProperty(scenarios, holdsLaw2), {
+    numRuns: 500,
+    endOnFailure: true,
+  })
+  expect([failed, String(errorInstance)]).toEqual([true, expect.stringContaining('returning false')])
+})

@@ -1,0 +1,101 @@
+/** Takes a host through a reboot: from the request until the run has its connection and its locks back. */
+import { errorClause, Failure } from '../failure.js'
+import { LOCKED_BY_OTHER, type RunLock } from '../host/lock.js'
+import { readBootState, requestReboot } from '../host/restarts.js'
+import type { AuditEntry } from '../host/service.js'
+import type { Site } from '../host/site.js'
+import { isUnreachable, showsOtherHostKey } from '../ssh/connect-failure.js'
+import { pause, untilAborted } from '../time/abort.js'
+import { formatAge } from '../time/format.js'
+import { pollUntil } from '../time/poll.js'
+
+export interface Reboot {
+  /** The boot that is to end. */
+  readonly bootId: string
+  readonly entry: AuditEntry
+  /** The locks that the run holds on this host. */
+  readonly locks: readonly RunLock[]
+  readonly timeoutMs: number
+  readonly signal: AbortSignal
+  /** Gets a clause on what is being waited for. */
+  readonly onWaiting: (reason: string) => void
+  /** The pause between two looks, milliseconds; for tests. */
+  readonly everyMs?: number
+}
+
+const LOOK_EVERY_MS = 500
+/** sshd and fail2ban ban an address whose logins fail often, as they do while "System is booting up". */
+const PAUSES_AFTER_REFUSED_LOGIN = 10
+/** A run that the other hosts refuse holds the lock of this one for a few seconds. */
+const RELOCK_MS = 10_000
+
+/**
+ * Reboots a host, and waits until it has another boot ID, is locked again, and has got as far as etcd. The
+ * locks on the other hosts keep other runs out meanwhile. Throws Failure, at once if the run is cancelled,
+ * the host shows another key, or another run has taken it.
+ */
+export const rebootAndWait = async (site: Site, reboot: Reboot): Promise<void> => {
+  const { bootId, entry, locks, timeoutMs, signal, onWaiting, everyMs = LOOK_EVERY_MS } = reboot
+  for (const lock of locks) lock.expectLoss()
+  /** Returns what is still missing, or undefined. */
+  const look = async (): Promise<string | undefined> => {
+    // The old connection stays while it answers, because it holds the locks.
+    const state = await readBootState(site).catch(async () => {
+      for (const lock of locks) lock.expectLoss()
+      await site.reconnect?.()
+      return readBootState(site)
+    })
+    if (state.bootId === bootId) return 'it has not gone down: its boot ID is the same'
+    await lockAgain(locks, signal)
+    return state.isBooting ? 'it is still booting, and etcd does not serve yet' : undefined
+  }
+  const lookOrExplain = (): Promise<string | undefined> =>
+    look().catch(async (error: unknown) => {
+      if (isBeyondWaiting(error)) throw error
+      if (!isUnreachable(error)) await pause(PAUSES_AFTER_REFUSED_LOGIN * everyMs, signal)
+      return errorClause(error)
+    })
+  const wait = async (): Promise<string | undefined> => {
+    await requestReboot(site, bootId, entry)
+    const patience = { timeoutMs, everyMs, signal, onWaiting: (reason = '') => onWaiting(reason) }
+    return pollUntil(lookOrExplain, (reason) => reason === undefined, patience)
+  }
+  const missing = await untilAborted(wait(), signal).catch((error: unknown) => {
+    if (!signal.aborted) throw error
+    const next = 'wait until it is back, then run again'
+    throw new Failure({ what: 'it is rebooting', why: 'the run has stopped waiting for it', next })
+  })
+  if (missing === undefined) return
+  throw new Failure({
+    what: 'it is not back',
+    why: `it is not back after ${formatAge(timeoutMs)} (${missing})`,
+    next: 'look at its console, and raise reboot-timeout if it only needs longer; wait until its member is healthy, then run again',
+    kinds: ['host-not-back'],
+  })
+}
+
+/** Checks whether waiting longer for a host would be of no use, or unsafe. */
+const isBeyondWaiting = (error: unknown): boolean =>
+  showsOtherHostKey(error) || (error instanceof Failure && error.facts.kinds?.includes('lock-taken') === true)
+
+/** Takes the locks of a host again. Throws Failure, of the kind `lock-taken` if another run has one. */
+const lockAgain = async (locks: readonly RunLock[], signal: AbortSignal): Promise<void> => {
+  for (const lock of locks) {
+    const take = () => lock.take().catch((error: unknown) => error as Error)
+    const error = await pollUntil(take, (result) => !isHeldByOther(result), {
+      timeoutMs: RELOCK_MS,
+      everyMs: LOOK_EVERY_MS,
+      signal,
+    })
+    if (error === undefined) continue
+    if (!isHeldByOther(error)) throw error
+    throw error.withFacts({
+      why: `it is back, but another run has locked it first (${error.facts.why})`,
+      next: 'wait for that one, then run again',
+      kinds: ['lock-taken'],
+    })
+  }
+}
+
+const isHeldByOther = (error: unknown): error is Failure =>
+  error instanceof Failure && error.facts.what === LOCKED_BY_OTHER

@@ -1,0 +1,127 @@
+/** The stages of `restart` and `reboot`. */
+import type { Desired } from '../../cluster/desired.js'
+import type { Observed } from '../../cluster/observed.js'
+import type { RestartOperation } from '../../cluster/operations.js'
+import type { RollResult, RollTask } from '../../engine/port.js'
+import { finishTurnsEngine, RESTART_RULES, restartEngine, type RestartHosts } from '../../engine/restart.js'
+import { RollFailure } from '../../engine/stop.js'
+import { Failure, kindsOf } from '../../failure.js'
+import type { RunLock } from '../../host/lock.js'
+import { closeTurn, forgetTurn, openTurn } from '../../host/restarts.js'
+import type { AuditEntry } from '../../host/service.js'
+import type { Site } from '../../host/site.js'
+import { comebackFindings } from '../../plan/restart/comeback.js'
+import { bootFactsOf, unknownNeedWarning } from '../../plan/restart/turns.js'
+import type { Item, StageItems } from '../../plan/stage.js'
+import { listUnits } from '../../plan/warnings/dependents.js'
+import { hostsOfItems, onAllHosts, type VerifyingContext } from '../context.js'
+import { waitingForDependentUnits } from '../dependents.js'
+import { rebootAndWait } from '../reboot.js'
+import { defragmentTask } from '../tasks.js'
+
+export interface RestartContext extends VerifyingContext {
+  readonly operation: RestartOperation
+  /** The locks that the run holds, on all hosts. */
+  readonly locks: ReadonlySet<RunLock>
+  /** The run, for the hosts' journals. */
+  readonly caller: Omit<AuditEntry, 'what'>
+  /** Finds the members again, and reads all that a plan reads. Throws Failure. */
+  readonly lookAgain: () => Promise<{ readonly desired: Desired; readonly observed: Observed }>
+}
+
+type Turn = StageItems['reboot']
+
+/** Builds the engine's task, with the members in the order of their turns. */
+const restartTask = (context: RestartContext, items: readonly Item[]): RollTask => {
+  const { members, ...task } = defragmentTask(context, items)
+  const place = ({ name }: { name: string }): number => items.findIndex(({ member }) => member === name)
+  return { ...task, act: context.operation, members: members.toSorted((a, b) => place(a) - place(b)) }
+}
+
+/**
+ * Checks whether a member is restarted after its `before-member`. That may have patched the host, so all that
+ * the plan has judged of it is judged again. Throws Failure if the member would not come back.
+ */
+const isDueAfterHook = async (context: RestartContext, { member, ifNeeded }: Turn): Promise<boolean> => {
+  if (context.desired.roll.beforeMember === '') return true
+  const { desired, observed } = await context.lookAgain()
+  const facts = bootFactsOf(observed, member)
+  if (ifNeeded && facts.need?.answer === 'unknown') context.warn(unknownNeedWarning(facts))
+  else if (ifNeeded)
+    context.say(`${member}: needs ${facts.need?.answer === 'yes' ? 'a' : 'no'} reboot: ${facts.need?.reason}`)
+  if (ifNeeded && facts.need?.answer !== 'yes') return false
+  const findings = comebackFindings(desired, observed, member, new Date())
+  if (findings.length === 0) return true
+  throw new Failure({
+    what: 'it would not come back',
+    why: findings.map(({ problem }) => problem).join('; '),
+    state: 'it runs as before, and after-member has not run for it',
+    next: findings.map(({ next }) => next).join('; '),
+    kinds: kindsOf(findings),
+  })
+}
+
+/** Returns the engine's access to the hosts. Adds the members that turn out not to be due to `spared`. */
+const restartHosts = (context: RestartContext, items: readonly Turn[], spared: Set<string>): RestartHosts => {
+  const { operation, desired, cleanupSites, live } = context
+  const siteOf = (name: string): Site => cleanupSites.find(({ member }) => member === name)!
+  let bootId = ''
+  return {
+    isDue: async (member) => {
+      const isDue = await isDueAfterHook(
+        context,
+        items.find((item) => item.member === member)!,
+      )
+      if (!isDue) spared.add(member)
+      return isDue
+    },
+    openTurn: async (member) => void (bootId = await openTurn(siteOf(member), operation)),
+    reboot: (member, signal) =>
+      rebootAndWait(siteOf(member), {
+        bootId,
+        entry: { ...context.caller, what: 'rebooting' },
+        locks: [...context.locks].filter(({ target }) => target === siteOf(member).target),
+        timeoutMs: desired.reboot!.timeoutMs,
+        signal,
+        onWaiting: (reason) => live.set(`${member}: rebooting its host: ${reason}`),
+      }),
+    closeTurn: async (member) => {
+      // After a cancel there is no time to wait for services, so the next run ends the turn.
+      if (spared.has(member) || context.signal.aborted) return []
+      const units = await closeTurn(siteOf(member), operation, desired.health.timeoutMs)
+      const ended = units.flatMap(({ unit, state }) => (state === 'ended' ? unit : []))
+      if (ended.length > 0) context.warn(`${member}: ran before the reboot, and not now: ${listUnits(ended)}`)
+      return units.flatMap(({ unit, state }) => (state === 'ended' ? [] : `${unit} is ${state}`))
+    },
+  }
+}
+
+/** Runs `after-member`, and checks the other units, where an earlier run did not. Throws Failure. */
+export const finishEarlierTurns = (items: readonly Item[], context: RestartContext): Promise<void> => {
+  const members = items.map(({ member }) => member)
+  const engine = finishTurnsEngine(restartHosts(context, [], new Set()), members)
+  return context.runEngine(restartTask(context, []), waitingForDependentUnits(context, engine), RESTART_RULES)
+}
+
+/** Restarts members, or reboots their hosts, one at a time between health checks. Throws Failure. */
+export const restartInTurn = async (items: readonly Turn[], context: RestartContext): Promise<void> => {
+  const spared = new Set<string>()
+  const engine = waitingForDependentUnits(context, restartEngine(restartHosts(context, items, spared)))
+  const keep = (result: RollResult): void =>
+    context.keep.rolled({ ...result, rolled: result.rolled.filter((member) => !spared.has(member)) })
+  try {
+    keep(await context.runEngine(restartTask(context, items), engine, RESTART_RULES))
+  } catch (error) {
+    if (error instanceof RollFailure) keep(error.result)
+    throw error
+  }
+}
+
+/** Deletes the notes of the members' turns. Throws Failure. */
+export const forgetTurns = (items: readonly Item[], context: RestartContext): Promise<void> =>
+  onAllHosts(
+    hostsOfItems(context, items),
+    'all members have had their turn, and the cluster is healthy',
+    ({ site }) => forgetTurn(site, context.operation),
+    context.signal,
+  )

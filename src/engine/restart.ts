@@ -1,0 +1,152 @@
+/** Restarts members, or reboots their hosts, with the files that they have. Nothing can be reverted here. */
+import { errorClause, Failure } from '../failure.js'
+import { formatDuration } from '../time/format.js'
+import { checkBeforeOutage, DEFRAGMENT_RULES } from './defragment.js'
+import { defineEngine, type Engine, requireSameData, ROLL_RULES, waitForCluster } from './engine.js'
+import type { ClusterView, RollResult, Verdict } from './port.js'
+import { cancelledBefore, causeFacts, rollFailure, type Stop, wordsForTask } from './stop.js'
+import { type Act, actBetweenGates, finishTurn, oneByOne, refuseDowntime, runBeforeHook } from './turns.js'
+import { findMember } from './view.js'
+import { waitFor, whyUnhealthy } from './wait.js'
+import {
+  enterPhase,
+  type EngineState,
+  memberRequirements,
+  type RollRules,
+  steadyMemberCheck,
+  successResult,
+} from './work.js'
+
+/** What these engines need beyond `RollWorld`. Every call may throw Failure. */
+export interface RestartHosts {
+  /** Checks after `before-member` whether the member is still to be restarted. Throws if it must not be. */
+  isDue(member: string): Promise<boolean>
+  /** Notes on the host that the turn has begun, so that a later run can tell how far it came. */
+  openTurn(member: string): Promise<void>
+  /** Reboots the host, and waits until it is back and locked again, or `wake` is aborted. */
+  reboot(member: string, wake: AbortSignal): Promise<void>
+  /** Notes that the turn is over. Returns a clause for each service that ran before a reboot, and is down. */
+  closeTurn(member: string): Promise<readonly string[]>
+}
+
+/** The rules of a roll, except that a restart repairs nothing: any unhealthy member blocks it. */
+export const RESTART_RULES: RollRules = { ...ROLL_RULES, nextMember: DEFRAGMENT_RULES.nextMember }
+
+/** Makes a call on a member's host. Throws RollFailure with `stop` and the facts of its error. */
+const callOrStop = async <T>(work: EngineState, stop: Stop, call: () => Promise<T>): Promise<T> => {
+  work.cachedLook = undefined
+  try {
+    return await call()
+  } catch (cause) {
+    if (work.signal.aborted && !stop.inHand) throw cancelledBefore(work, 'the next member was touched')
+    const kinds = cause instanceof Failure ? cause.facts.kinds : undefined
+    const cancelled = work.signal.aborted
+    throw rollFailure(work, { ...stop, ...causeFacts(cause), ...(kinds && { kinds }), cancelled, cause })
+  }
+}
+
+/** Returns the act that restarts a member or reboots its host, and waits until the member stays healthy. */
+const restartAsItIs =
+  (hosts: RestartHosts): Act =>
+  async (work, { member }, before) => {
+    const { world, task, signal } = work
+    const { done } = wordsForTask(task)
+    await callOrStop(work, { what: `it was not ${done}`, member, shown: true }, () => hosts.openTurn(member))
+    const view = await checkBeforeOutage(work, member, before)
+    const isReboot = task.act === 'reboot'
+    const what = isReboot ? 'the reboot of its host is not complete' : 'it could not be restarted'
+    enterPhase(work, member, isReboot ? 'reboot' : 'restart')
+    await callOrStop(work, { what, member, inHand: true, shown: isReboot }, () =>
+      isReboot
+        ? hosts.reboot(member, signal).finally(() => world.noteRestart(member))
+        : world.restart(member),
+    )
+    // A new boot may give etcd the PID that it had before.
+    await requireHealthyAgain(work, member, isReboot ? undefined : findMember(view, member)?.mainPid)
+    work.rolled.push(member)
+    await world
+      .audit(member, `${done}, and healthy again`)
+      .catch((error: unknown) =>
+        world.say(`${member}: could not write the audit line to its journal: ${errorClause(error)}`),
+      )
+  }
+
+/** Waits until a member has stayed healthy in another process than `notPid`. Otherwise throws RollFailure. */
+const requireHealthyAgain = async (work: EngineState, member: string, notPid?: number): Promise<void> => {
+  const { world, policy, task } = work
+  const check = steadyMemberCheck(work, { ...memberRequirements(work, member), notPid })
+  const judge = (view: ClusterView, index: string | undefined): Verdict => {
+    const verdict = check(view, index)
+    // At a boot, etcd may exit until the host has its address, and systemd then tries again.
+    const isRetried = task.act === 'reboot' && findMember(view, member)?.subState.startsWith('auto-restart')
+    return !verdict.ok && isRetried ? { ...verdict, final: false } : verdict
+  }
+  enterPhase(work, member, 'join')
+  const { verdict, view, cancelled } = await waitFor(work, judge, {
+    until: world.now() + policy.timeoutMs + policy.soakMs,
+    steadyMs: policy.soakMs,
+    closely: [member],
+    onCancel: 'finish',
+    onPass: (at) => enterPhase(work, member, 'soak', at),
+  })
+  const stop = { member, inHand: true, shown: true, cancelled }
+  if (cancelled)
+    throw rollFailure(work, { ...stop, what: 'the run was cancelled before it was seen to be healthy again' })
+  if (verdict.ok) return
+  const late = verdict.final ? '' : ` within ${formatDuration(policy.timeoutMs)}`
+  throw rollFailure(work, {
+    ...stop,
+    what: `it did not become healthy after its ${wordsForTask(task).act}${late}`,
+    why: await whyUnhealthy(work, member, verdict.reason, view),
+    state: 'none of its files was changed, so there is nothing to revert',
+  })
+}
+
+/**
+ * Ends the turn of a member that is healthy again. Throws RollFailure if a unit that ran before does not run
+ * now, because the same would happen on the next host.
+ */
+const finishAndCloseTurn = async (work: EngineState, hosts: RestartHosts, member: string): Promise<void> => {
+  await finishTurn(work, member)
+  const stop = { what: 'the end of its turn could not be noted', member, shown: true }
+  const down = await callOrStop(work, stop, () => hosts.closeTurn(member))
+  if (down.length === 0) return
+  throw rollFailure(work, {
+    ...stop,
+    what: 'services that ran before the reboot do not run again',
+    why: down.join(', '),
+    next: 'read the journal of each there (journalctl -b -u UNIT), and start or disable it, then run again: the next run continues from here',
+    kinds: ['service-down'],
+  })
+}
+
+/**
+ * Returns the engine that restarts members or, with the act `reboot`, their hosts: one at a time between
+ * gates, never while they lead, and the leader last. Needs `RESTART_RULES`. Its result also has the members
+ * that were not due after their `before-member`. It throws RollFailure.
+ */
+export const restartEngine = (hosts: RestartHosts): Engine<RollResult> =>
+  defineEngine(async (work) => {
+    const { act, done } = wordsForTask(work.task)
+    refuseDowntime(work)
+    await requireSameData(work, `before the first ${act}`)
+    await oneByOne(work, async (turn) => {
+      const { member } = turn
+      await runBeforeHook(work, member)
+      const stop = { what: `it was not ${done} after before-member`, member, shown: true }
+      if (await callOrStop(work, stop, () => hosts.isDue(member)))
+        await actBetweenGates(work, turn, restartAsItIs(hosts))
+      else work.rolled.push(member)
+      await finishAndCloseTurn(work, hosts, member)
+    })
+    await waitForCluster(work, [], 'all members have had their turn, but the cluster is not healthy', false)
+    await requireSameData(work, `after the last ${act}`)
+    return successResult(work)
+  })
+
+/** Returns the engine that ends the turns of `members`, which an earlier run has restarted. */
+export const finishTurnsEngine = (hosts: RestartHosts, members: readonly string[]): Engine<void> =>
+  defineEngine(async (work) => {
+    await waitForCluster(work, [], 'the cluster is not healthy, so the work of an earlier run stays open')
+    for (const member of members) await finishAndCloseTurn(work, hosts, member)
+  })

@@ -1,0 +1,148 @@
+/** The work of `restart` and `reboot` on a host. sh/lib/boot.sh describes the note of a member's turn. */
+import type { RestartOperation } from '../cluster/operations.js'
+import { STATE_DIR } from '../cluster/places.js'
+import type { BootFacts, FleetingPath, RunningService } from '../cluster/restarts.js'
+import { visibleLine } from '../text.js'
+import type { UnitState } from './dependents.js'
+import { linesIn } from './etcdctl.js'
+import { commandFailure, runScript } from './refusal.js'
+import { type AuditEntry, auditLine } from './service.js'
+import sh from './sh.json'
+import type { Site } from './site.js'
+
+/** Only tests give `root`, a folder that stands for the host's root. */
+type BootSite = Site & { readonly root?: string }
+
+const bootArguments = ({ layout: { serviceName }, root = '' }: BootSite, operation: RestartOperation) => [
+  `${root}${STATE_DIR}/${serviceName}`,
+  serviceName,
+  operation,
+]
+
+/** Splits a script's output into rows of fields that are fit for messages. */
+const harmlessRows = (stdout: string): readonly (readonly string[])[] =>
+  linesIn(stdout).map((line) => line.split('\t').map((field) => visibleLine(field)))
+
+const NEEDS = ['yes', 'no'] as const
+const STARTS: readonly RunningService['start'][] = ['manual', 'transient']
+const FLEETING: readonly FleetingPath['kind'][] = [
+  'memory',
+  'temporary',
+  'unlisted',
+  'noauto',
+  'other-device',
+  'passphrase',
+]
+
+/** Reads what decides whether a member would come back. It needs `paths` to start. Throws Failure. */
+export const readBootFacts = async (
+  site: BootSite,
+  operation: RestartOperation,
+  paths: readonly string[],
+): Promise<BootFacts> => {
+  const { stdout } = await runScript(site, {
+    label: `read what a ${operation} needs`,
+    script: sh['boot-facts'],
+    args: [...bootArguments(site, operation), site.root ?? '', ...paths],
+    timeoutMs: 120_000,
+  })
+  const rows = harmlessRows(stdout)
+  const all = (key: string) => rows.flatMap(([first, ...fields]) => (first === key ? [fields] : []))
+  const [[bootId = '', system] = []] = all('boot')
+  const [[note], [need], [route]] = [all('note'), all('need'), all('route')]
+  return {
+    member: site.member,
+    bootId,
+    isShuttingDown: system === 'stopping',
+    ...(note && {
+      note: { ageMs: Number(note[0]) * 1000, hadEffect: note[1] === 'yes', isOpen: note[2] === 'open' },
+    }),
+    missing: all('missing').map(([path = '']) => path),
+    ...(need && {
+      need: { answer: NEEDS.find((one) => one === need[0]) ?? 'unknown', reason: need[1] ?? '' },
+    }),
+    fleeting: all('fleeting').map(([kind, path = '', place = '']) => ({
+      kind: FLEETING.find((one) => one === kind) ?? 'unknown',
+      path,
+      place,
+    })),
+    services: all('service').map(([unit = '', start]) => ({
+      unit,
+      start: STARTS.find((one) => one === start) ?? 'boot',
+    })),
+    ...(route && { route: { from: route[0] ?? '', to: route[1] ?? '' } }),
+  }
+}
+
+/** Notes on the host that the member's turn has begun, and returns the boot ID. Throws Failure. */
+export const openTurn = async (site: BootSite, operation: RestartOperation): Promise<string> => {
+  const { stdout } = await runScript(site, {
+    label: `note the ${operation}`,
+    script: sh['open-turn'],
+    args: bootArguments(site, operation),
+    timeoutMs: 30_000,
+  })
+  return stdout.trim()
+}
+
+/** The exit code of sh/reboot.sh if no reboot is under way. */
+const NOT_REBOOTING = 24
+
+/**
+ * Asks the host to end the boot `bootId`. Throws Failure only if it refuses. The connection may end before
+ * the answer, or fall silent, so only the boot ID can tell the outcome.
+ */
+export const requestReboot = async (site: BootSite, bootId: string, entry: AuditEntry): Promise<void> => {
+  const args = [...bootArguments(site, 'reboot'), bootId, auditLine(site, entry)]
+  const result = await site
+    .run({ label: 'reboot the host', script: sh.reboot, args, timeoutMs: 15_000 })
+    .catch(() => undefined)
+  if (result?.code === NOT_REBOOTING) throw commandFailure(site, 'it refuses to reboot', result)
+}
+
+/** How far a host has come. */
+export interface BootState {
+  readonly bootId: string
+  /** True until the boot has started etcd, or has ended without that. */
+  readonly isBooting: boolean
+}
+
+/** Reads how far a host has come. Throws Failure, also if it does not answer within five seconds. */
+export const readBootState = async (site: BootSite): Promise<BootState> => {
+  const { stdout } = await runScript(site, {
+    label: 'read the boot ID',
+    script: sh['boot-state'],
+    args: bootArguments(site, 'reboot'),
+    timeoutMs: 5000,
+  })
+  const [bootId = '', system = '', service] = stdout.split('\n')
+  return { bootId, isBooting: service !== 'active' && !['running', 'degraded'].includes(system) }
+}
+
+/**
+ * Waits up to `timeoutMs` for the services that ran before a reboot, and notes that the member's turn is
+ * over. Returns those that do not run; the state `ended` is no fault. Throws Failure.
+ */
+export const closeTurn = async (
+  site: BootSite,
+  operation: RestartOperation,
+  timeoutMs: number,
+): Promise<readonly UnitState[]> => {
+  const { stdout } = await runScript(site, {
+    label: `note the end of the ${operation}`,
+    script: sh['close-turn'],
+    args: [...bootArguments(site, operation), String(Math.ceil(timeoutMs / 1000))],
+    timeoutMs: timeoutMs + 60_000,
+  })
+  return harmlessRows(stdout).map(([unit = '', state = '']) => ({ unit, state }))
+}
+
+/** Deletes the note of the member's turn, so that the next run begins anew. Throws Failure. */
+export const forgetTurn = async (site: BootSite, operation: RestartOperation): Promise<void> => {
+  await runScript(site, {
+    label: `delete the note of the ${operation}`,
+    script: sh['forget-turn'],
+    args: bootArguments(site, operation),
+    timeoutMs: 30_000,
+  })
+}

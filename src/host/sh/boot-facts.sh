@@ -1,0 +1,41 @@
+# Reads what decides whether a member may be restarted, or its host rebooted, and writes nothing. Prints rows
+# `KEY<TAB>VALUE...`.
+# Arguments: those of lib/boot.sh, the folder that stands for / (empty but in tests), then the paths that etcd
+# needs to start.
+
+. lib/boot.sh
+root=$1
+shift
+say() { printf '%s\t%s\t%s\t%s\n' "$1" "${2-}" "${3-}" "${4-}"; }
+
+say boot "$boot_id" "$(system_state)"
+if [ -f "$note" ]; then
+  { read -r before; read -r turn; } <"$note"
+  [ "$before" = "$(mark)" ] && effect=no || effect=yes
+  say note $(($(date +%s) - $(stat -c %Y -- "$note"))) "$effect" "$turn"
+fi
+for path; do [ -e "$path" ] || say missing "$path"; done
+[ "$operation" = reboot ] || exit 0
+
+in_container=$(systemd-detect-virt --container 2>/dev/null) || in_container=
+. facts/reboot-need.sh
+. facts/lasting.sh
+reboot_need
+running_services | sed 's/^/service	/'
+
+for path; do [ ! -e "$path" ] || lasting "$path"; done
+for word in $(systemctl show -p FragmentPath,DropInPaths,EnvironmentFiles -- "$service.service"); do
+  # Generators write their files again at each boot, also those for all services.
+  case ${word#*=} in
+    /run/systemd/generator* | */service.d/*) ;;
+    /*) [ ! -e "${word#*=}" ] || lasting "${word#*=}" ;;
+  esac
+done
+
+# Scripts get a clean environment, so only a process further up knows where this connection comes from.
+pid=$$
+while [ "${pid:-0}" -gt 1 ]; do
+  ends=$(tr '\0' '\n' 2>/dev/null <"/proc/$pid/environ" | sed -n 's/^SSH_CONNECTION=//p')
+  [ -z "$ends" ] || { say route "${ends%% *}" "$(echo "$ends" | cut -d' ' -f3)"; break; }
+  pid=$(sed -n 's/^PPid:[[:space:]]*//p' "/proc/$pid/status" 2>/dev/null)
+done

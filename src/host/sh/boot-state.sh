@@ -1,0 +1,4 @@
+# Prints the boot ID, the state of the system and that of the service, a line each. Arguments: see lib/boot.sh.
+
+. lib/boot.sh
+printf '%s\n' "$boot_id" "$(systemctl is-system-running 2>/dev/null)" "$(property "$service" ActiveState 2>/dev/null)"

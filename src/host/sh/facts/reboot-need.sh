@@ -1,0 +1,38 @@
+# `reboot_need` prints the row `need` with `yes`, `no` or `unknown`, and a reason. Files are read below `$root`.
+
+reboot_need() {
+  # Packages of Debian and Ubuntu leave the first, those of SUSE the second.
+  for flag in /run/reboot-required /run/reboot-needed; do
+    [ -e "$root$flag" ] || continue
+    packages=$(sort -u -- "$root$flag.pkgs" 2>/dev/null | head -n 10 | tr '\n' ' ')
+    say need yes "$flag exists${packages:+ (${packages% })}"
+    return
+  done
+  # Version numbers would call for a reboot for ever where the boot loader is told to keep an older kernel.
+  sees_kernel=$in_container
+  if [ -z "$in_container" ]; then
+    booted=$(sed -n 's/^btime //p' /proc/stat)
+    for image in "$root"/boot/vmlinu[xz]-* "$root"/boot/Image-*; do
+      [ -e "$image" ] || continue
+      sees_kernel=yes
+      [ "$(stat -L -c %Z -- "$image")" -gt "$booted" ] || continue
+      say need yes "${image#"$root"} was installed after the boot"
+      return
+    done
+  fi
+  for tool in 'zypper needs-rebooting' 'needs-restarting -r' 'dnf -C needs-restarting -r'; do
+    command -v "${tool%% *}" >/dev/null || continue
+    # shellcheck disable=SC2086 # a command with its words
+    said=$(timeout 60 $tool 2>&1 </dev/null)
+    # dnf also exits with 1 for an error, such as a missing plugin.
+    case $?,$said in
+      0,*) say need no "$tool asks for none" ;;
+      102,* | 1,*'Reboot is required'* | 1,*'Reboot is suggested'*) say need yes "$tool asks for it" ;;
+      *) say need unknown "$tool has failed: $(printf '%s' "$said" | tail -n 1 | head -c 200)" ;;
+    esac
+    return
+  done
+  if ! command -v dpkg >/dev/null; then say need unknown 'it has none of dpkg, needs-restarting and zypper'
+  elif [ -z "$sees_kernel" ]; then say need unknown 'it has no kernel in /boot'
+  else say need no 'there is no /run/reboot-required, and no new kernel'; fi
+}

@@ -1,0 +1,7 @@
+# Notes that a member is about to be restarted, or its host rebooted, and prints the boot ID.
+# Arguments: see lib/boot.sh.
+
+. lib/boot.sh
+own_state "$state" || exit 23
+{ mark; echo open; [ "$operation" != reboot ] || running_services; } | put_note || exit 23
+echo "$boot_id"

@@ -1,0 +1,12 @@
+# Asks systemd to reboot the host, unless that has happened. Exits with 24 if no reboot is under way.
+# Arguments: those of lib/boot.sh, the ID of the boot that is to end, and a line for the journal.
+
+. lib/boot.sh
+. lib/dependents.sh
+. lib/journal.sh
+
+[ "$boot_id" = "$1" ] || exit 0
+note_dependents "$service" || { echo "cannot write in $state" >&2; exit 24; }
+journal "$2"
+# The shutdown may end systemctl before that has its answer.
+systemctl reboot || [ $? -gt 128 ] || [ "$(system_state)" = stopping ] || exit 24

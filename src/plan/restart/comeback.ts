@@ -1,0 +1,238 @@
+/** Finds what would keep a member from coming back. A restart changes no file, so no revert could help. */
+import { type Desired, desiredFor, layoutOf } from '../../cluster/desired.js'
+import { groupBy } from '../../cluster/group-by.js'
+import type { Member } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import { STATE_DIR, tlsFilePaths, toolPath, unitName } from '../../cluster/places.js'
+import type { BootFacts, FleetingPath } from '../../cluster/restarts.js'
+import { isDowngrade, minorOf } from '../../cluster/version.js'
+import { isTrustedBy } from '../../pki/trust.js'
+import { editedVariables, isAdopted, pendingEditFindings } from '../adopted/start.js'
+import { hostOf } from '../bootstrap/evidence.js'
+import { isCutOff } from '../change/links.js'
+import { checkHost, privatePathsCheck } from '../checks/checks.js'
+import { nextStartOf } from '../checks/environment.js'
+import type { WorkOnHost } from '../checks/space.js'
+import { changesBetween, flagChanges, relevantFlags } from '../differences/unit.js'
+import { type HostFinding, when } from '../findings.js'
+import { bootFactsOf } from './turns.js'
+
+/** Returns the paths without which a member does not start, apart from those that systemd knows. */
+export const pathsToStart = (desired: Desired, { member, adopted }: HostObserved): readonly string[] => {
+  const layout = adopted?.layout ?? layoutOf(desired, { name: member })
+  const files = layout.adopted
+    ? [layout.adopted.program, ...Object.values(layout.adopted.files).map(({ path }) => path)]
+    : [toolPath(layout, 'etcd'), ...Object.values(tlsFilePaths(layout))]
+  const config = (adopted?.override.config ?? adopted?.config)?.path ?? ''
+  return [...new Set([layout.dataDir, layout.walDir, ...files, config])].filter((path) =>
+    path.startsWith('/'),
+  )
+}
+
+/** Reports everything on a member's host that stands in the way of its restart, or of the host's reboot. */
+export const comebackFindings = (
+  asked: Desired,
+  observed: Observed,
+  name: string,
+  now: Date,
+): readonly HostFinding[] => {
+  const member = asked.members.find((one) => one.name === name)!
+  const [desired, host, facts] = [
+    desiredFor(asked, member),
+    hostOf(observed, member),
+    bootFactsOf(observed, name),
+  ]
+  const planned: WorkOnHost = { desired, observed, host, works: new Set(['start']) }
+  const all = [
+    ...checkHost(planned),
+    ...noteFindings(planned),
+    ...missingPathFindings(desired, host, facts),
+    ...editFindings(desired, host),
+    ...programFindings(observed, host),
+    ...unusableTlsFindings(host, observed.hosts, now),
+    ...(desired.reboot ? [...bootStartFindings(desired, host), ...fleetingFindings(facts)] : []),
+    ...(desired.reboot ? routeFindings(desired, member, facts) : []),
+  ]
+  // Two checks know of missing environment files.
+  return groupBy(all, ({ kind, problem }) => (kind === 'environment-file-missing' ? kind : problem)).map(
+    ([first]) => first,
+  )
+}
+
+/** Reports a state directory in which the turn cannot be noted. */
+const noteFindings = ({ host, ...planned }: WorkOnHost): readonly HostFinding[] => [
+  ...privatePathsCheck.find({
+    ...planned,
+    host: { ...host, exposed: (host.exposed ?? []).filter(({ of }) => of === 'state') },
+  }),
+  ...when(host.stateDir?.writable === false, {
+    kind: 'not-writable',
+    problem: `${STATE_DIR} cannot be written to`,
+    next: 'mount its file system read-write',
+  }),
+]
+
+/** Reports data and files that the running etcd holds open or has read, and that a new one would not find. */
+const missingPathFindings = (
+  { layout }: Desired,
+  { hasMemberData }: HostObserved,
+  { missing }: BootFacts,
+): readonly HostFinding[] => [
+  ...when(!hasMemberData, {
+    kind: 'data-missing',
+    problem: `its data is not in ${layout.dataDir}`,
+    next: 'correct data-dir and wal-dir, or leave them out; if the data is gone, take a backup, and replace the member',
+  }),
+  ...missing
+    .filter((path) => hasMemberData || ![layout.dataDir, layout.walDir].includes(path))
+    .map((path) => ({
+      kind: 'file-missing',
+      problem: `there is no ${path}, which it needs to start`,
+      next: 'put it back, or correct the input that names its directory',
+    })),
+]
+
+/** Reports settings that were edited since the member started. Nobody has seen etcd run with them. */
+const editFindings = (desired: Desired, host: HostObserved): readonly HostFinding[] => {
+  const edited = isAdopted(host) ? pendingEditFindings(host) : ownEditFindings(desired, host)
+  if (edited.length > 0) return edited
+  return when(host.service.needsReload, {
+    kind: 'unit-not-loaded',
+    problem: `systemd has not read the latest ${unitName(desired.layout)}`,
+    next: 'check what was changed (systemctl cat), then run systemctl daemon-reload there',
+  })
+}
+
+/** Does the work of `pendingEditFindings` for a member in this action's layout. */
+const ownEditFindings = (desired: Desired, host: HostObserved): readonly HostFinding[] => {
+  if (host.process === undefined || host.unconfirmed) return []
+  const { argv } = host.process
+  const replaced = nextStartOf(desired, host)?.replaced?.argv
+  const comparison = { isBootstrap: false }
+  const edited = [
+    ...(replaced
+      ? changesBetween(relevantFlags(argv, comparison), relevantFlags(replaced, comparison))
+      : flagChanges(argv, host.service.unit?.text ?? '', comparison)),
+    ...editedVariables(host),
+  ]
+  return when(edited.length > 0, {
+    kind: 'edited-since-start',
+    problem: `its settings were edited after it started, and a restart would apply them: ${edited.join(', ')}`,
+    next: 'undo those edits; to keep them, put them in etcd-args and run deploy, which can revert a restart',
+  })
+}
+
+/** Returns the release that a member serves and the one that its next start runs, if they differ. */
+export const pendingRelease = ({ cluster }: Observed, { member, binaries }: HostObserved) => {
+  const from = cluster?.statuses?.find((status) => status.member === member)?.version
+  const to = binaries.etcd?.version
+  return from && to && from !== to ? { from, to } : undefined
+}
+
+/** Reports a program that does not run, or that is another release than a later patch of the running one. */
+const programFindings = (observed: Observed, host: HostObserved): readonly HostFinding[] => {
+  const change = pendingRelease(observed, host)
+  if (change && (minorOf(change.from) !== minorOf(change.to) || isDowngrade([change.from], change.to))) {
+    return [
+      {
+        kind: 'program-changed',
+        problem: `runs etcd ${change.from}, and would start as ${change.to}`,
+        next: 'run deploy with the version that you want, which checks that change and can revert it',
+      },
+    ]
+  }
+  // The program of another tool may be a script that tells no version.
+  return when(!host.adopted && host.binaries.etcd?.version === '', {
+    kind: 'program-broken',
+    problem: 'its etcd program does not run any more',
+    next: 'run deploy with version, which installs it again',
+  })
+}
+
+/** Reports TLS files with which a member's new connections would fail. Its open ones hide that. */
+const unusableTlsFindings = (
+  host: HostObserved,
+  hosts: readonly HostObserved[],
+  now: Date,
+): readonly HostFinding[] => {
+  const peerCa = host.adopted?.peerCaPem ?? host.files.ca?.text ?? ''
+  // Peers with plain HTTP, or with certificates of their own making, have none.
+  if (host.adopted && peerCa === '') return []
+  const distrusted = hosts.filter(
+    ({ files: { peerCertificate } }) => peerCertificate && !isTrustedBy(peerCertificate.text, peerCa),
+  )
+  if (host.process?.caChangedSince && distrusted.length > 0) {
+    return [
+      {
+        kind: 'ca-edited',
+        problem: `its CA file was changed after it started, and does not cover ${distrusted.map(({ member }) => member).join(', ')}`,
+        next: 'put the CA of those certificates back into that file',
+      },
+    ]
+  }
+  return when(isCutOff(host, hosts, now), {
+    kind: 'certificate-unusable',
+    problem: 'its certificate has expired, does not fit its key, or is trusted by no member',
+    next: 'run deploy, which renews it without a restart',
+  })
+}
+
+/** Reports a unit that systemd does not start at boot. A masked one has its own finding. */
+const bootStartFindings = ({ layout }: Desired, { service }: HostObserved): readonly HostFinding[] =>
+  when(!['enabled', 'generated'].includes(service.unitFileState) && service.loadState !== 'masked', {
+    kind: 'unit-not-enabled',
+    problem: `${unitName(layout)} is ${service.unitFileState || 'not there'}, so it would not start at boot`,
+    next: `run systemctl enable ${layout.serviceName} there`,
+  })
+
+const MOVE_IT = 'move that to a disk'
+
+const FLEETING_WORDS: Readonly<Record<FleetingPath['kind'], (place: string) => readonly [string, string]>> = {
+  memory: (place) => [`${place}, which is in memory`, MOVE_IT],
+  temporary: (place) => [`${place}, which a boot may empty`, 'move that to another directory'],
+  unlisted: (place) => [
+    `${place}, which neither /etc/fstab nor a unit mounts at boot`,
+    'add it to /etc/fstab',
+  ],
+  noauto: (place) => [`${place}, which has noauto in /etc/fstab`, 'remove that option'],
+  'other-device': (place) => [
+    `${place}, for which /etc/fstab names another device than the mounted one`,
+    'correct that line (findmnt --verify)',
+  ],
+  passphrase: (place) => [
+    `${place}, which is encrypted, and is not opened at boot without a person`,
+    'give it a key file, a TPM or clevis, or reboot that host by hand',
+  ],
+  unknown: () => ['a mount that findmnt does not show', 'install util-linux there'],
+}
+
+/** Reports the paths that a reboot would lose, together if they share the cause. */
+const fleetingFindings = ({ fleeting }: BootFacts): readonly HostFinding[] =>
+  groupBy(fleeting, ({ kind, place }) => `${kind} ${place}`).map((alike) => {
+    const [where, next] = FLEETING_WORDS[alike[0].kind](alike[0].place)
+    const paths = [...new Set(alike.map(({ path }) => path))].join(', ')
+    return { kind: 'lost-at-boot', problem: `needs ${paths} on ${where}`, next }
+  })
+
+/** Reports a host whose reboot would end the run itself, or its way to all hosts. */
+const routeFindings = (
+  { ssh: { jumps } }: Desired,
+  { ssh, address }: Member,
+  { route, runsAction }: BootFacts,
+): readonly HostFinding[] => {
+  if (runsAction) {
+    const problem = 'is the machine on which this runs, so nothing would see it come back'
+    return [{ kind: 'runs-the-action', problem, next: 'run this from another machine' }]
+  }
+  const isNamed = jumps.some(({ host, port }) => [ssh.host, address].includes(host) && port === ssh.port)
+  // A host that connects to its own address uses that as the source. The agent of a cloud's tunnel connects
+  // over loopback, and comes back by itself.
+  const isLoopback = route !== undefined && (route.from.startsWith('127.') || route.from === '::1')
+  const isFromItself = isLoopback ? jumps.length > 0 : route !== undefined && route.from === route.to
+  return when(isNamed || isFromItself, {
+    kind: 'is-jump-host',
+    problem: 'is the jump host of this run, whose connections and locks would all end with its reboot',
+    next: 'reach the hosts through a machine that is no member, or directly',
+  })
+}

@@ -1,0 +1,195 @@
+/** Plans `restart` and `reboot`. */
+import type { Desired } from '../../cluster/desired.js'
+import { faultTolerance, quorumOf } from '../../cluster/member.js'
+import { clusterNamed, type Observed } from '../../cluster/observed.js'
+import { count } from '../../text.js'
+import { formatAge } from '../../time/format.js'
+import { containerFindings } from '../adopted/not-ours.js'
+import { blocked, blockedIfAny, refusalOfDivergence, refusalOfOtherCluster } from '../blocked.js'
+import { hostOf } from '../bootstrap/evidence.js'
+import { linkFindings } from '../change/links.js'
+import { describeSnapshotObstacle, raftSnapshotsNeeded, snapshotObstacle } from '../change/raft-snapshots.js'
+import { alarmFindings } from '../checks/checks.js'
+import { unconfirmedChangeFinding, wholeClusterFindings } from '../data/defrag.js'
+import { when, withSubject } from '../findings.js'
+import { ALLOW_DOWNTIME, aboutMembers, type Finding, type Plan, type QuorumPlan } from '../plan.js'
+import { membersIn, type Stage } from '../stage.js'
+import { NO_WORK } from '../stages/planned-work.js'
+import { stagesFor } from '../stages/planners.js'
+import { fullDatabases } from '../warnings/risks.js'
+import { comebackFindings, pendingRelease } from './comeback.js'
+import { neighbourFindings, neighbourRemarks } from './neighbours.js'
+import { bootFactsOf, recentNote, type RestartTurn, restartTurns, unknownNeedWarning } from './turns.js'
+
+/** Plans a restart of the members, or a reboot of their hosts, or refuses it. */
+export const planRestart = (desired: Desired, observed: Observed, now: Date): Plan => {
+  const refusal =
+    refusalOfOtherCluster(desired, observed) ??
+    refusalOfDivergence(observed) ??
+    blockedIfAny(
+      'this action cannot start members in containers, nor tell that they would come back',
+      containerFindings(observed),
+    )
+  if (refusal) return refusal
+  const turns = restartTurns(desired, observed)
+  const names = turns.map(({ member }) => member)
+  const findings = [
+    ...unsettledFindings(desired, observed),
+    ...(names.length > 0 && observed.cluster ? turnFindings(desired, observed, names, now) : []),
+  ]
+  if (findings.length > 0)
+    return blocked(`no ${desired.reboot ? 'host can be rebooted' : 'member can be restarted'} now`, {
+      findings,
+    })
+  const stages = plannedRestartStages(desired, observed, names)
+  const remarks = Object.entries(restartRemarks(desired, observed, turns))
+  return {
+    kind: 'ready',
+    stages,
+    summary: summariseRestart(desired, observed, turns, stages),
+    units: [],
+    clusterId: observed.cluster?.clusterId,
+    quorum: names.length > 0 ? restartQuorumPlan(desired) : undefined,
+    ...Object.fromEntries(remarks.filter(([, lines]) => lines.length > 0)),
+  }
+}
+
+/** Returns the stages. Raft snapshots are saved only for the sake of a restart. */
+const plannedRestartStages = (desired: Desired, observed: Observed, names: readonly string[]) => {
+  const stages = stagesFor({ ...NO_WORK, desired, observed, skipsVerdict: false }).filter(
+    ({ kind }) => kind !== 'save-snapshots' || names.length > 0,
+  )
+  return stages.every(({ kind }) => kind === 'verify') ? [] : stages
+}
+
+/** Reports what fails the run even without a turn: the cluster is not whole, or other work is open. */
+const unsettledFindings = (desired: Desired, observed: Observed): readonly Finding[] => [
+  ...wholeClusterFindings(desired, observed, { work: 'restart members one at a time', done: 'restarted' }),
+  ...alarmFindings(observed.cluster),
+  ...observed.hosts.flatMap(({ member, unconfirmed, restoring }) => [
+    ...when(unconfirmed, unconfirmedChangeFinding(member)),
+    // The finding of the unfinished restore takes the place of this one (restore/cancel.ts).
+    ...when(restoring, {
+      kind: 'restore-unfinished',
+      about: aboutMembers(member),
+      problem: 'is kept from starting by an unfinished restore',
+      next: 'finish or cancel that',
+      down: true,
+    }),
+    ...when(bootFactsOf(observed, member).isShuttingDown, {
+      kind: 'host-shutting-down',
+      about: aboutMembers(member),
+      problem: 'its host is shutting down',
+      next: 'wait until it is back',
+    }),
+  ]),
+]
+
+/** Reports what keeps these members from having their turns. */
+const turnFindings = (
+  desired: Desired,
+  observed: Observed,
+  names: readonly string[],
+  now: Date,
+): readonly Finding[] => {
+  const { members, roll, reboot, operation } = desired
+  const owed = raftSnapshotsNeeded(observed)
+  const obstacle = owed?.next.some((name) => names.includes(name)) && snapshotObstacle(desired, observed)
+  // A member that is down has its finding, and no process to compare its files with.
+  const running = names.filter((name) => hostOf(observed, { name }).process !== undefined)
+  return [
+    ...running.flatMap((name) =>
+      withSubject(aboutMembers(name), comebackFindings(desired, observed, name, now)),
+    ),
+    ...(reboot ? neighbourFindings(observed, names) : []),
+    ...linkFindings(desired, observed, new Map()),
+    ...fullDatabases(observed).map((name) => ({
+      kind: 'near-quota',
+      about: aboutMembers(name),
+      problem: 'its database holds 80 % or more of its quota',
+      next: 'run defrag, or deploy with a larger --quota-backend-bytes in etcd-args',
+    })),
+    ...(obstacle
+      ? [{ ...obstacle, kind: 'raft-snapshots-needed', problem: `${obstacle.problem}; and ${owed?.reason}` }]
+      : []),
+    ...when(faultTolerance(members.length) === 0 && !roll.allowDowntime, {
+      kind: 'downtime-not-allowed',
+      about: aboutMembers(...names),
+      problem: `is down during its ${operation}, and with ${count(members.length, 'voter')} that stops writes`,
+      ...ALLOW_DOWNTIME,
+    }),
+  ]
+}
+
+/** Returns the plan's sentences on members that are left alone, and on what else the turns bring about. */
+const restartRemarks = (desired: Desired, observed: Observed, turns: readonly RestartTurn[]) => {
+  const { reboot, operation } = desired
+  const hasTurn = (name: string): boolean => turns.some(({ member }) => member === name)
+  const inTurn = observed.hosts.filter(({ member }) => hasTurn(member))
+  const spared = observed.hosts.flatMap(({ member }) =>
+    hasTurn(member) ? [] : bootFactsOf(observed, member),
+  )
+  const neighbours = reboot
+    ? inTurn.map((host) => neighbourRemarks(host, bootFactsOf(observed, host.member)))
+    : []
+  const owed = turns.length > 0 ? raftSnapshotsNeeded(observed) : undefined
+  const obstacle = owed && snapshotObstacle(desired, observed)
+  return {
+    clientEffects: neighbours.flatMap(({ clientEffects }) => clientEffects),
+    notes: [
+      ...spared.flatMap((facts) => {
+        const [note, { member, need }] = [recentNote(facts), facts]
+        if (note?.hadEffect)
+          return `${member}: had its ${operation} ${formatAge(Math.max(0, note.ageMs))} ago, in a run that did not finish`
+        return need?.answer === 'no' ? `${member}: needs no reboot: ${need.reason}` : []
+      }),
+      ...inTurn.flatMap((host) => {
+        const change = pendingRelease(observed, host)
+        return change ? `${host.member}: runs etcd ${change.from}, and will start as ${change.to}` : []
+      }),
+    ],
+    warnings: [
+      ...cannotTell(desired, observed, turns).map(unknownNeedWarning),
+      ...neighbours.flatMap(({ warnings }) => warnings),
+      ...(obstacle ? [describeSnapshotObstacle(owed, obstacle)] : []),
+    ],
+  }
+}
+
+/** Returns the facts of the hosts that get no turn because they cannot tell whether they need a reboot. */
+const cannotTell = ({ reboot, members }: Desired, observed: Observed, turns: readonly RestartTurn[]) =>
+  members
+    .filter(({ name }) => reboot?.when === 'needed' && !turns.some(({ member }) => member === name))
+    .map(({ name }) => bootFactsOf(observed, name))
+    .filter((facts) => facts.need?.answer !== 'no' && !recentNote(facts)?.hadEffect)
+
+/** Returns the plan in one line. */
+const summariseRestart = (
+  desired: Desired,
+  observed: Observed,
+  turns: readonly RestartTurn[],
+  stages: readonly Stage[],
+): string => {
+  const { operation, members, reboot } = desired
+  const named = clusterNamed(observed.cluster?.clusterId)
+  const unknown = cannotTell(desired, observed, turns).map(({ member }) => member)
+  const doubt = unknown.length > 0 ? `; ${unknown.join(', ')} cannot tell whether a reboot is needed` : ''
+  if (turns.length > 0) {
+    const share = `${turns.length} of ${count(members.length, reboot ? 'host' : 'member')}`
+    return `${operation} ${turns[0]?.ifNeeded ? 'up to ' : ''}${share} of ${named}, one at a time${doubt}`
+  }
+  return stages.length === 0
+    ? `nothing to change: no host of ${named} asks for a reboot${doubt}`
+    : `finish ${membersIn(stages, 'forget-turns').length > 0 ? `the ${operation}` : 'the work'} of an earlier run in ${named}: no member is left${doubt}`
+}
+
+/** Returns the cluster's quorum, with the plan's note on what the turns interrupt. */
+const restartQuorumPlan = ({ members: { length: voters }, reboot, operation }: Desired): QuorumPlan => {
+  const [quorum, tolerance] = [quorumOf(voters), faultTolerance(voters)]
+  const effect =
+    tolerance > 0
+      ? `1 down at a time, quorum ${quorum} held`
+      : `quorum ${quorum}: writes stop for as long as each ${operation} takes`
+  const limit = reboot ? `; each host has ${formatAge(reboot.timeoutMs)} to come back (reboot-timeout)` : ''
+  return { voters, quorum, tolerance, note: `${count(voters, 'voter')}, ${effect}${limit}` }
+}

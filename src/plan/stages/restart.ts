@@ -1,0 +1,57 @@
+import { bootFactsOf, recentNote, type RestartTurn, restartTurns } from '../restart/turns.js'
+import type { StageRecord } from './record.js'
+
+declare module '../stage.js' {
+  interface StageItems {
+    readonly 'finish-turns': Item
+    readonly restart: RestartTurn
+    readonly reboot: RestartTurn
+    readonly 'forget-turns': Item
+  }
+}
+
+/** `before-member` may have taken the member out of a load balancer, so its counterpart must not be lost. */
+export const finishTurns: StageRecord<'finish-turns'> = {
+  kind: 'finish-turns',
+  description: 'Runs `after-member`, and checks the other units, where an earlier run did not get to that.',
+  words: { mark: '~', action: 'finish the turn of', noun: 'member' },
+  writes: true,
+  closes: true,
+  plan: ({ desired, observed }) =>
+    desired.members.flatMap(({ name: member }) => {
+      const note = recentNote(bootFactsOf(observed, member))
+      const reason = `an earlier run did not see the end of its ${desired.operation}`
+      return note?.hadEffect && note.isOpen ? { member, reason } : []
+    }),
+}
+
+export const restart: StageRecord<'restart'> = {
+  kind: 'restart',
+  description: 'Restarts one member at a time with the files that it has, the leader last.',
+  words: { mark: '~', action: 'restart', noun: 'member', oneAtATime: true },
+  writes: true,
+  affectsMember: true,
+  plan: ({ desired, observed }) => restartTurns(desired, observed),
+}
+
+export const reboot: StageRecord<'reboot'> = {
+  ...restart,
+  kind: 'reboot',
+  description: "Reboots one host at a time, the leader's last, and locks it again when it is back.",
+  words: { mark: '~', action: 'reboot', noun: 'host', oneAtATime: true },
+}
+
+export const forgetTurns: StageRecord<'forget-turns'> = {
+  kind: 'forget-turns',
+  description: 'Deletes the notes by which a later run would know the members that have had their turn.',
+  words: { mark: ' ', action: 'delete the note of the turn on', noun: 'host' },
+  writes: false,
+  closes: true,
+  digest: 'nothing',
+  plan: ({ desired, observed }) => {
+    const turns = restartTurns(desired, observed).map(({ member }) => member)
+    return desired.members
+      .filter(({ name }) => turns.includes(name) || recentNote(bootFactsOf(observed, name)))
+      .map(({ name }) => ({ member: name, reason: 'the next run begins anew' }))
+  },
+}

@@ -1,0 +1,89 @@
+/** The operations `restart` and `reboot`, and their plans. Each has one step. */
+import { readFile } from 'node:fs/promises'
+import { carryOut } from '../apply/carry-out.js'
+import type { Observed } from '../cluster/observed.js'
+import type { RestartOperation } from '../cluster/operations.js'
+import { readBootFacts } from '../host/restarts.js'
+import { describeStateBeforeStep } from '../plan/blocked.js'
+import { hostOf } from '../plan/bootstrap/evidence.js'
+import { pathsToStart } from '../plan/restart/comeback.js'
+import { otherEtcdUnits } from '../plan/restart/neighbours.js'
+import { membersIn } from '../plan/stage.js'
+import { createApplyContext } from './context.js'
+import { decideNextStep } from './deploy.js'
+import { newMemberFinder } from './locate/for-changes.js'
+import type { ServiceLock } from './locate/sites.js'
+import { type Look, withCluster } from './look.js'
+import { type Run, runFor } from './run.js'
+import { withLocks } from './sessions.js'
+import { finalChecks } from './verdict-end.js'
+
+/** Returns the boot ID of this machine, which its containers share; empty if it is not Linux. */
+const ownBootId = (): Promise<string> =>
+  readFile('/proc/sys/kernel/random/boot_id', 'utf8').then(
+    (text) => text.trim(),
+    () => '',
+  )
+
+/** Completes a look with the facts that only these operations need. Throws Failure. */
+const withBootFacts = async (
+  operation: RestartOperation,
+  { run, sites, observed }: Omit<Look, 'cleanupSites'>,
+): Promise<Observed> => {
+  const own = await ownBootId()
+  const boots = sites.map(async (site) => {
+    const paths = pathsToStart(run.inputs.desired, hostOf(observed, { name: site.member }))
+    const facts = await readBootFacts(site, operation, paths)
+    return facts.bootId === own ? { ...facts, runsAction: true as const } : facts
+  })
+  return { ...observed, boots: await Promise.all(boots) }
+}
+
+/**
+ * Returns the locks of the other etcds on the hosts. A run on their cluster must not take a member down while
+ * a reboot takes another.
+ */
+const locksOfOtherEtcds = ({ run, sites, observed }: Look): readonly ServiceLock[] =>
+  sites.flatMap((session) =>
+    otherEtcdUnits(hostOf(observed, { name: session.member }))
+      .map((unit) => ({ session, serviceName: unit.slice(0, -'.service'.length) }))
+      .filter(({ serviceName }) =>
+        [...run.locks].every((held) => held.target !== session.target || held.serviceName !== serviceName),
+      ),
+  )
+
+/** Returns the work of an operation: it plans and, unless only that is asked, does it. Throws Failure. */
+export const restartOrReboot =
+  (operation: RestartOperation) =>
+  (asked: Run): Promise<void> =>
+    withCluster(asked, async (look) => {
+      const seen = await look()
+      const { sites, cleanupSites } = seen
+      const { observed, plan, target } = await asked.part('Plan', async () => {
+        const observed = await withBootFacts(operation, seen)
+        return { observed, ...decideNextStep(seen.run, observed) }
+      })
+      if (target.mode === 'plan') return
+      const run = runFor(seen.run, target)
+      const end = finalChecks(run, { plan, observed, sites })
+      const hosts = { observed, sites, cleanupSites, undone: [], untouched: describeStateBeforeStep() }
+      const find = newMemberFinder(asked, sites)
+      const lookAgain = async () => {
+        const { desired, ...found } = await find()
+        return {
+          desired,
+          observed: await withBootFacts(operation, { ...found, run: runFor(asked, desired) }),
+        }
+      }
+      const context = {
+        ...createApplyContext(run, plan, hosts),
+        verify: end.verify,
+        operation,
+        locks: run.locks,
+        caller: { run: run.place.runUrl, actor: run.place.actor },
+        lookAgain,
+      }
+      const further = membersIn(plan.stages, 'reboot').length > 0 ? locksOfOtherEtcds(seen) : []
+      await withLocks(run, further, () => carryOut(operation, plan.stages, context))
+      await end.close()
+    })
