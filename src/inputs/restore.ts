@@ -189,7 +189,7 @@ export const readOperationSpecificInputs = (
   if (operation === 'backup' && form.isSet('endpoints')) checkBackupByEndpoints(form)
   const restore = operation === 'restore' && readRestore(form, asked, members)
   const destroy = operation === 'destroy' && readDestroy(form, asked, members)
-  const reboot = operation === 'reboot' && readReboot(form)
+  const reboot = readReboot(form)
   const maxSnapshotAgeMs = operation === 'health' && readMaxSnapshotAge(form)
   const allowV2Loss = form.ask('allow-v2-loss', parseBoolean)
   const cancelRestore = operation === 'deploy' && form.ask('cancel-restore', parseBoolean)
@@ -200,7 +200,7 @@ export const readOperationSpecificInputs = (
     ...(cancelRestore && { cancelRestore }),
     ...(typeof removeOldDataMs === 'number' && { removeOldDataMs }),
     ...(restore && { restore }),
-    ...(reboot && { reboot }),
+    ...(reboot && operation === 'reboot' && { reboot }),
     ...(destroy && { destroy }),
     ...(typeof maxSnapshotAgeMs === 'number' && { maxSnapshotAgeMs }),
   }
