@@ -284,6 +284,10 @@ inputs:
     description: >-
       `true` allows a run to take a member out of service even if that interrupts writes. Required to restart, reboot,
       defragment or move a member of a cluster with one or two members. Default: `false`.
+  allow-downgrade:
+    description: >-
+      `true` lets `deploy` go back one minor version, from 3.7 to 3.6 or from 3.6 to 3.5, if `version` asks for that.
+      It is for one run, and cannot stand in `etcd-clusters.yml`. Default: `false`.
   soak:
     description: >-
       How long each member must stay healthy before the next one is changed, for example `5s`. Default: `5s`.

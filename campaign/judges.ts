@@ -184,12 +184,13 @@ const differencesOn = (cluster: Cluster, host: number): Promise<readonly string[
       host,
       `ps -ww -o user:32=,args= -p $(systemctl show -P MainPID ${cluster.service})`,
     )
+    const status = await member.ask('Maintenance/Status', {}, SLOW_MS)
     const seen = {
       members: rows
         .map((row) => `${row.text(3)}${row.number(5) ? ' learner' : ''}`)
         .sort()
         .join(),
-      version: (await member.ask('Maintenance/Status', {}, SLOW_MS)).text(2),
+      version: status.text(2),
       issuer: certificate?.issuer,
       plain: await plain.ping().then(Boolean, () => false),
     }
@@ -217,6 +218,7 @@ const differencesOn = (cluster: Cluster, host: number): Promise<readonly string[
       ...(['members', 'version', 'issuer', 'plain'] as const).flatMap((fact) =>
         seen[fact] === expected[fact] ? [] : `${fact} ${seen[fact]} instead of ${expected[fact]}`,
       ),
+      ...(status.message(13).number(1) ? ['a downgrade is enabled'] : []),
       ...inProcess.filter((input) => lacks(input, process)),
       ...(lacks('certificate-sans', certificate?.subjectAltName) ? ['certificate-sans'] : []),
     ].map((difference) => `host ${host}: ${difference}`)

@@ -48,6 +48,9 @@ const members = (added: number, removed: number): Wish => ({
 const minorOf = (version = ''): string => version.slice(0, version.lastIndexOf('.'))
 const nextMinor = ({ inputs }: Wanted, releases: readonly string[]): string | undefined =>
   releases.find((release) => minorOf(release) > minorOf(inputs['version']))
+/** The last patch of the minor before, from 3.6 on. */
+const minorBefore = ({ inputs }: Wanted, releases: readonly string[]): string | undefined =>
+  releases.findLast((release) => minorOf(release) >= '3.5' && minorOf(release) < minorOf(inputs['version']))
 const PATCHES = ['3.5.16', '3.5.30']
 
 export const WISHES = {
@@ -103,6 +106,12 @@ export const WISHES = {
     isFinal: true,
     fits: (wanted, releases) => nextMinor(wanted, releases) !== undefined,
     edit: (wanted, _, releases) => withInputs(wanted, { version: nextMinor(wanted, releases)! }),
+  },
+  // The consent is for one run, so each job gets it from the advice of its refusal.
+  downgrade: {
+    inputs: ['version'],
+    fits: (wanted, releases) => minorBefore(wanted, releases) !== undefined,
+    edit: (wanted, _, releases) => withInputs(wanted, { version: minorBefore(wanted, releases)! }),
   },
   tls: {
     inputs: ['tls'],

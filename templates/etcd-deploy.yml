@@ -259,6 +259,10 @@ spec:
       description: "`true` allows a run to take a member out of service even if that interrupts writes. Required to restart,
         reboot, defragment or move a member of a cluster with one or two members. Default: `false`."
       default: ""
+    allow-downgrade:
+      description: "`true` lets `deploy` go back one minor version, from 3.7 to 3.6 or from 3.6 to 3.5, if `version` asks for
+        that. It is for one run, and cannot stand in `etcd-clusters.yml`. Default: `false`."
+      default: ""
     soak:
       description: "How long each member must stay healthy before the next one is changed, for example `5s`. Default: `5s`."
       default: ""
@@ -444,6 +448,7 @@ spec:
     ETCD_DEPLOY_COMMIT_PROBE: '$[[ inputs.commit-probe ]]'
     ETCD_DEPLOY_MAX_FSYNC: '$[[ inputs.max-fsync ]]'
     ETCD_DEPLOY_ALLOW_DOWNTIME: '$[[ inputs.allow-downtime ]]'
+    ETCD_DEPLOY_ALLOW_DOWNGRADE: '$[[ inputs.allow-downgrade ]]'
     ETCD_DEPLOY_SOAK: '$[[ inputs.soak ]]'
     ETCD_DEPLOY_MAX_WRITE_GAP: '$[[ inputs.max-write-gap ]]'
     ETCD_DEPLOY_CANARY: '$[[ inputs.canary ]]'

@@ -54,6 +54,10 @@ on:
         description: The input of the action.
         type: boolean
         default: false
+      allow-downgrade:
+        description: The input of the action.
+        type: boolean
+        default: false
       # Commands. The file may have them only if no pull request is planned with it.
       before-member:
         description: The input of the action.
@@ -189,6 +193,7 @@ jobs:
           restore-keys: ${{ inputs.restore-keys }}
           force-new-cluster: ${{ inputs.force-new-cluster }}
           remove-data: ${{ inputs.remove-data }}
+          allow-downgrade: ${{ inputs.allow-downgrade }}
           before-member: ${{ inputs.before-member }}
           after-member: ${{ inputs.after-member }}
           ca-sign-command: ${{ inputs.ca-sign-command }}

@@ -68,6 +68,12 @@ describe('a verdict with the members that each member works with', () => {
     })
   })
 
+  it('tells of a cluster version below a release', () => {
+    const heldAt = (storageVersion: string) =>
+      judgeClusterHealth(withStatus(0, { version: '3.6.15', storageVersion }), expected).heldAt
+    expect(['3.5.0', '3.6.0', ''].map(heldAt)).toEqual(['3.5', undefined, undefined])
+  })
+
   it('tells of a downgrade that was left enabled', () => {
     expect(judgeClusterHealth(withStatus(0, { downgradeTo: '3.5.0' }), expected)).toMatchObject({
       healthy: true,

@@ -70,6 +70,15 @@ describe('healthWarnings', () => {
       expect.stringMatching(/^etcd-192\.168\.1\.1 serves clients without TLS at http:\/\/10\.0\.0\.1:2378: /),
     ])
   })
+  it('names a cluster version that stays below the releases, unless the run may just have changed them', () => {
+    const held = verdict({ heldAt: '3.4' })
+    expect(healthWarnings(held, OF)).toMatchInlineSnapshot(`
+      [
+        "the cluster version stays at 3.4, below the release of etcd-192.168.1.1, etcd-192.168.1.2, etcd-192.168.1.3: it rises once all members are up and run that minor, and no downgrade is enabled; deploy the version that all should run",
+      ]
+    `)
+    expect(healthWarnings(held, { ...OF, changesRelease: true })).toEqual([])
+  })
   it('names a member whose next restart brings old members back, and a downgrade that was left enabled', () => {
     const atOdds = [
       { member: 'etcd-1', works: 'until-restart', says: 'would come back with old members' },

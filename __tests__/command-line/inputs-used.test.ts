@@ -15,6 +15,7 @@ const VALUES: Partial<Record<InputName, string>> = {
   'allow-unhashed-snapshot': 'true',
   'restore-leases': 'keep',
   'cancel-restore': 'true',
+  'allow-downgrade': 'true',
   'remove-data': 'true',
   'remove-old-data': '30d',
   'recover-space': 'true',

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { knownMembers } from '../../src/etcd/database.js'
+import { isDowngradeEnabledIn, knownMembers } from '../../src/etcd/database.js'
 import { pagesIn } from './database-pages.js'
 import { GROWN, RESTORED } from './database.fixture.js'
 
@@ -56,4 +56,9 @@ describe('members that a database knows', () => {
     expect(knownMembers([header], FIRST)).toEqual(none)
     expect(knownMembers([header.replace(/\t..../, '\tAAAA'), ...pages], FIRST)).toEqual(none)
   })
+})
+
+describe('a downgrade in a database', () => {
+  it('is not enabled if there never was one, and unknown without pages', () =>
+    expect([pagesIn(GROWN), []].map(isDowngradeEnabledIn)).toEqual([false, undefined]))
 })

@@ -374,3 +374,58 @@ it('words each refusal', () =>
     'drop-in',
     REFUSED.flatMap(([, start, wish]) => plan(start, wish).findings),
   ))
+
+describe('on the way back', () => {
+  const [TO_35, ON_35] = [upgrade('3.6.14', '3.5.33'), { runs: '3.5.33', version: '3.5.33' }]
+  const OLDER = { 'experimental-initial-corrupt-check': 'true', 'experimental-corrupt-check-time': '5m' }
+
+  it.each([
+    ['flags', started('/bin/etcd --feature-gates=InitialCorruptCheck=true --corrupt-check-time=5m')],
+    [
+      'variables',
+      started('/bin/etcd', { ETCD_FEATURE_GATES: 'InitialCorruptCheck=true', ETCD_CORRUPT_CHECK_TIME: '5m' }),
+    ],
+    ['keys', configured('feature-gates: InitialCorruptCheck=true\ncorrupt-check-time: 300000000000\n')],
+    [
+      'recorded etcd-args',
+      applied(started('/bin/etcd'), {
+        runs: '3.6.14',
+        version: '3.6.14',
+        ...args({ 'feature-gates': 'InitialCorruptCheck=true', 'corrupt-check-time': '5m' }),
+      }),
+    ],
+  ])('%s are translated, stay so, and are as before on the way up', (_, start) => {
+    const older = applied(start, TO_35)
+    expect(settings(older)).toEqual(OLDER)
+    expectEmpty(older, ON_35)
+    expect(settings(applied(older, upgrade('3.5.33', '3.6.14')))).toEqual(settings(start))
+  })
+
+  it('the gates that 3.6 has stay', () => {
+    const start = started('/bin/etcd', { ETCD_FEATURE_GATES: 'PriorityRequest=false,CompactHashCheck=true' })
+    const older = applied(start, upgrade('3.7.1', '3.6.14'))
+    expect(settings(older)).toEqual({ 'feature-gates': 'CompactHashCheck=true' })
+    expectEmpty(older, { runs: '3.6.14', version: '3.6.14' })
+  })
+
+  it('a config file gets the mode of compaction, without which 3.5 exits', () => {
+    const older = applied(configured('auto-compaction-retention: 1h\n'), TO_35)
+    expect(settings(older)).toEqual({ 'auto-compaction-retention': '1h', 'auto-compaction-mode': 'periodic' })
+    expectEmpty(older, ON_35)
+  })
+
+  it('what 3.5 has always ignored stays ignored', () => {
+    expectEmpty(started('/bin/etcd', { ETCD_CORRUPT_CHECK_TIME: '5m', ETCD_LOG_FORMAT: 'console' }))
+    expectEmpty(configured('auto-compaction-retention: "1"\n'))
+  })
+
+  it('a setting that cannot be translated is refused', () =>
+    expect(plan(started('/bin/etcd', { ETCD_LOG_FORMAT: 'console' }), TO_35).findings).toEqual([
+      {
+        kind: 'setting-dropped',
+        problem:
+          'it runs with --log-format (/etc/etcd.env), which etcd 3.5.33 does not have in that form, and which cannot be translated',
+        next: 'if nothing needs it, remove it there and restart the member',
+      },
+    ]))
+})

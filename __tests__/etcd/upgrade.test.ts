@@ -82,7 +82,7 @@ describe('an upgrade that is refused', () => {
     [['3.4.45'], '3.5.2', /3\.5\.2 can end up with different data/, '3.4.45 3.5.33'],
     [['3.5.16'], '3.5.1', /3\.5\.1 can end up with different data/, '3.5.16 3.5.33'],
     [['3.5.33'], '3.6.4', /3\.6\.4 may not start/, '3.5.33 3.6.15'],
-    [['3.6.14'], '3.5.33', /cannot be read by 3\.5 until a downgrade has been enabled/, ''],
+    [['3.6.14'], '3.5.33', /changes the format of the data, and allow-downgrade is not set/, ''],
     [['3.7.1'], '3.5.33', /goes back one minor version at a time, and 3\.7 to 3\.5 skips 3\.6/, ''],
     [['3.5.33'], '3.4.45', /cannot go back from 3\.5 to 3\.4/, ''],
     [['3.7.1'], '3.8.0', /no rule is known for an upgrade from 3\.7\.1 to 3\.8\.0/, ''],
@@ -168,7 +168,7 @@ describe('an upgrade that is refused', () => {
     })
     expect(judgement).toMatchObject({ ok })
     if (judgement.ok) expect(judgement.minor).toBe(false)
-    else expect(judgement.next).toMatch(/etcdctl downgrade (cancel|enable 3\.5)/)
+    else expect(judgement.next).toMatch(/etcdctl downgrade cancel|allow-downgrade/)
   })
 })
 

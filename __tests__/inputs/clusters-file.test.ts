@@ -103,9 +103,15 @@ describe('a problem of the file', () => {
       cluster(`hosts: ${'['.repeat(30)}${']'.repeat(30)}`),
       'nested more than 20 deep',
     ],
-    ...['operation', 'confirm', 'force-new-cluster', 'restore-from', 'remove-data', 'expect-plan'].map(
-      (key) => [key, cluster(`${key}: a`), `f:3: ${key} is for one run`],
-    ),
+    ...[
+      'operation',
+      'confirm',
+      'force-new-cluster',
+      'restore-from',
+      'remove-data',
+      'allow-downgrade',
+      'expect-plan',
+    ].map((key) => [key, cluster(`${key}: a`), `f:3: ${key} is for one run`]),
   ])('%s', (_, text, problem) => expect(problemsOf(text)[0]).toContain(problem))
 
   it.each([...HIDDEN_INPUTS])('%s is refused, and not shown', (key) => {

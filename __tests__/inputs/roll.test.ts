@@ -137,3 +137,27 @@ describe('what is said of changing a running cluster', () => {
     ])
   })
 })
+
+describe('allow-downgrade', () => {
+  const older = { ...deploy, version: '3.5.33', 'etcd-args': '--corrupt-check-time=5m,--log-format=json' }
+  const allowed = { ...older, 'allow-downgrade': 'true' }
+
+  it('translates etcd-args for the older release, and says what to write', () => {
+    const { desired, warnings } = readWith(allowed)
+    expect(desired).toMatchObject({
+      allowDowngrade: true,
+      etcd: { args: [{ name: 'experimental-corrupt-check-time', value: '5m' }] },
+    })
+    expect(warnings.filter((warning) => warning.startsWith('etcd-args'))).toMatchInlineSnapshot(`
+      [
+        "etcd-args: --corrupt-check-time is given to etcd 3.5.33 as --experimental-corrupt-check-time=5m: write that before the next run",
+        "etcd-args: --log-format is left out, because etcd 3.5.33 needs none: remove it before the next run",
+      ]
+    `)
+  })
+
+  it.each<[string, Texts, string]>([
+    ['is needed for that', older, '--corrupt-check-time'],
+    ['refuses what has no older form', { ...allowed, 'etcd-args': '--log-format=console' }, '--log-format'],
+  ])('%s', (_, texts, flag) => expect(JSON.stringify(problemsIn(texts))).toContain(flag))
+})

@@ -22,6 +22,9 @@ on:
       cluster:
         description: One cluster; empty for all
         type: string
+      allow-downgrade:
+        description: Let a deploy go back one minor version
+        type: boolean
 
 permissions: {}
 
@@ -39,6 +42,7 @@ jobs:
     with:
       operation: ${{ inputs.operation || (github.event_name == 'push' && 'deploy' || 'health') }}
       cluster: ${{ inputs.cluster }}
+      allow-downgrade: ${{ inputs.allow-downgrade || false }}
       # A runner that reaches the hosts. GitHub's own (ubuntu-latest) reach public addresses only.
       runs-on: self-hosted
     # These lines only name the secrets. Their values come from each cluster's environment.

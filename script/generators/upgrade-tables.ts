@@ -50,9 +50,7 @@ const paths = (): string => {
     ['you run', ...targets.map((target) => `you want ${target}`)],
     STARTS.map((start) => [
       start,
-      ...targets.map(
-        (target) => pathBetween(start, target).join(' → ') || 'downgrade: see [Going back](#going-back)',
-      ),
+      ...targets.map((target) => pathBetween(start, target).join(' → ') || 'see [Going back](#going-back)'),
     ]),
   )
 }

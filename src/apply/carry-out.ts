@@ -17,6 +17,7 @@ import { cancelRestore } from './stages/cancel-restore.js'
 import * as change from './stages/change.js'
 import * as defrag from './stages/defrag.js'
 import * as destroy from './stages/destroy.js'
+import * as downgrade from './stages/downgrade.js'
 import { type KeysContext, writeKeys } from './stages/keys.js'
 import { completeStoredMemberLists } from './stages/member-rows.js'
 import * as members from './stages/members.js'
@@ -68,7 +69,7 @@ type Executors<Kinds extends StageKind, C> = {
 const verify = (_: unknown, context: VerifyingContext): Promise<void> => context.verify()
 
 const AROUND_TURNS = {
-  'cancel-downgrade': raft.cancelLeftDowngrade,
+  'cancel-downgrade': downgrade.cancelLeftDowngrade,
   'finish-turns': restart.finishEarlierTurns,
   'save-snapshots': raft.saveRaftSnapshots,
   verify,
@@ -94,7 +95,7 @@ const EXECUTORS: { readonly [O in keyof Contexts]: Executors<StageKindOf<O>, Con
     tools: change.installTools,
     certificates: change.renewCertificatesBeforeRoll,
     start: startStoppedMembers,
-    'cancel-downgrade': raft.cancelLeftDowngrade,
+    'cancel-downgrade': downgrade.cancelLeftDowngrade,
     'save-snapshots': raft.saveRaftSnapshots,
     'member-rows': completeStoredMemberLists,
     snapshot: change.takePlannedSnapshots,
@@ -106,8 +107,10 @@ const EXECUTORS: { readonly [O in keyof Contexts]: Executors<StageKindOf<O>, Con
     retire: members.retireRemovedMembers,
     readdress: members.updatePeerUrls,
     relocate,
+    'enable-downgrade': downgrade.lowerStorageVersion,
     roll: change.rollMembers,
     prune: change.pruneOldReleases,
+    'end-downgrade': downgrade.finishDowngrade,
     'late-save-snapshots': raft.saveRaftSnapshots,
     'late-certificates': change.renewCertificatesAfterRoll,
     verify,

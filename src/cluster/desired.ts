@@ -309,6 +309,8 @@ export interface Desired extends Asked {
   readonly destroy?: DestroyAsked
   /** Keys of the v2 API may become unreachable; absent: a run that would do that is refused. */
   readonly allowV2Loss?: true
+  /** A deploy may take the cluster back by one minor version; absent: a run that would is refused. */
+  readonly allowDowngrade?: true
   /** A deploy may put the old cluster back after a restore that was interrupted before its commit. */
   readonly cancelRestore?: true
   /** A backup deletes data that was set aside longer ago, milliseconds; absent: it deletes none. */

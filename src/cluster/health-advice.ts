@@ -10,6 +10,7 @@ import {
 } from './health.js'
 import { OLD_MEMBERS_ADVICE } from './raft-members.js'
 import { isNearQuota } from './sizes.js'
+import { minorOf } from './version.js'
 
 /** An alarm with the name of the member that raised it. */
 export interface RaisedAlarm extends AlarmEntry {
@@ -101,6 +102,8 @@ export interface WarningContext {
   readonly quotaOf: (member: string) => number | undefined
   /** The members' listeners are warned of elsewhere, from their settings. */
   readonly knowsListeners?: boolean
+  /** The run may just have changed the release, which the cluster version follows within seconds. */
+  readonly changesRelease?: boolean
   /** Returns a warning about a release, or undefined if there is none. */
   readonly releaseWarning: (version: string) => string | undefined
 }
@@ -115,6 +118,7 @@ export const healthWarnings = (verdict: HealthVerdict, context: WarningContext):
   ...releaseWarnings(verdict, context),
   ...(context.knowsListeners ? [] : plaintextWarnings(verdict)),
   ...raftWarnings(verdict),
+  ...downgradeWarnings(verdict, context),
 ]
 
 /** Warns of each alarm, with advice on how to clear it. */
@@ -157,17 +161,27 @@ const plaintextWarnings = ({ members }: HealthVerdict): readonly string[] =>
         ]
   })
 
-/**
- * Warns of members that would come back from a restart with an outdated raft configuration, and of an enabled
- * downgrade.
- */
-const raftWarnings = ({ atOdds = [], downgradeTo }: HealthVerdict): readonly string[] => [
-  ...atOdds.flatMap(({ member, works, says }) =>
+/** Warns of members that would come back from a restart with an outdated raft configuration. */
+const raftWarnings = ({ atOdds = [] }: HealthVerdict): readonly string[] =>
+  atOdds.flatMap(({ member, works, says }) =>
     works === 'until-restart' ? [`${member} ${says}: to prevent that, run deploy before you restart it`] : [],
-  ),
-  ...(downgradeTo === undefined
+  )
+
+/** Warns of an enabled downgrade, and of a cluster version that is below what members run. */
+const downgradeWarnings = (
+  { downgradeTo, heldAt, endpoints }: HealthVerdict,
+  { changesRelease }: WarningContext,
+): readonly string[] => {
+  const ahead = endpoints.filter(({ version }) => version !== '' && minorOf(version) !== heldAt)
+  const held = `the cluster version stays at ${heldAt}, below the release of ${ahead.map(({ name, endpoint }) => name || endpoint).join(', ')}`
+  if (downgradeTo !== undefined) {
+    return [
+      `a downgrade to etcd ${downgradeTo} is enabled, and the cluster accepts no new members until it is finished${heldAt === undefined ? '' : `; ${held}`}: to finish it, deploy that minor with allow-downgrade; to undo it, deploy the later one, after etcdctl downgrade cancel if a person enabled it`,
+    ]
+  }
+  return heldAt === undefined || changesRelease
     ? []
     : [
-        `a downgrade to etcd ${downgradeTo} is enabled, and the cluster accepts no new members until it is finished: if it is not intended, run etcdctl downgrade cancel on a member (if an earlier deploy left it enabled, the next one cancels it)`,
-      ]),
-]
+        `${held}: it rises once all members are up and run that minor, and no downgrade is enabled; deploy the version that all should run`,
+      ]
+}

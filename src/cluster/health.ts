@@ -120,6 +120,8 @@ export interface HealthVerdict {
   readonly atOdds?: readonly AtOdds[]
   /** The target (X.Y.Z) of `etcdctl downgrade enable`; absent if no downgrade is enabled. */
   readonly downgradeTo?: string
+  /** The cluster version (X.Y); absent unless a member runs a later minor. */
+  readonly heldAt?: string
 }
 
 interface AlarmTexts {

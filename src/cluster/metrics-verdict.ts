@@ -10,12 +10,14 @@ import {
   problemsOfKind,
   type Unchecked,
 } from './health.js'
-import { lowestVersion } from './version.js'
+import { lowestVersion, minorIfBelow } from './version.js'
 
 /** What a member says about itself at its metrics port. IDs are lower-case hex without leading zeros. */
 export interface SelfReport {
   readonly memberId: string
   readonly version: string
+  /** X.Y.0; undefined if it reports none. */
+  readonly clusterVersion?: string | undefined
   readonly hasLeader: boolean
   readonly isLeader: boolean
   readonly isLearner: boolean
@@ -103,6 +105,9 @@ export const judgeByMetrics = (
     ),
     ...problemsOfKind('latency', latencyProblems(endpoints, maxLatencyMs)),
   ]
+  const [heldAt] = members.flatMap(({ report }) =>
+    report.ok ? (minorIfBelow(report.value.clusterVersion ?? '', report.value.version) ?? []) : [],
+  )
   return {
     healthy: problems.length === 0,
     endpoints,
@@ -113,6 +118,7 @@ export const judgeByMetrics = (
     version: lowestVersion(endpoints.map(({ version }) => version)),
     members: [],
     ...(alarms.length > 0 && { alarms }),
+    ...(heldAt && { heldAt }),
   }
 }
 

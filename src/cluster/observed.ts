@@ -159,6 +159,10 @@ export interface Observed {
   readonly source?: SourceCompared
 }
 
+/** Checks whether an earlier run has enabled a downgrade, and has not seen it to its end. */
+export const hasDowngradeNote = (hosts: readonly Pick<HostObserved, 'downgradeNote'>[]): boolean =>
+  hosts.some(({ downgradeNote }) => downgradeNote)
+
 /** Names a cluster for messages: "cluster 8149bcdbc6aad324", or "a cluster of unknown id". */
 export const clusterNamed = (id: string | undefined): string =>
   id === undefined || id === '' ? 'a cluster of unknown id' : `cluster ${id}`

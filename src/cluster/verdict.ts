@@ -28,7 +28,7 @@ import {
 import { hasPeerUrl } from './member.js'
 import { isUnasked } from './metrics-verdict.js'
 import type { AtOdds } from './raft-members.js'
-import { lowestVersion } from './version.js'
+import { lowestVersion, minorIfBelow } from './version.js'
 
 type ExpectedMembers = NonNullable<Expectations['members']>
 
@@ -160,6 +160,9 @@ export const judgeClusterHealth = (answers: ClusterAnswers, expected: Expectatio
   const downgradeTo = answers.endpoints
     .map(({ status }) => (status.ok ? status.value.downgradeTo : undefined))
     .find((version) => version !== undefined)
+  const [heldAt] = endpointStatuses(answers).flatMap(
+    ({ status }) => minorIfBelow(status.storageVersion, status.version) ?? [],
+  )
   return {
     healthy: problems.length === 0 && endpoints.length > 0 && endpoints.every(({ healthy }) => healthy),
     endpoints,
@@ -173,6 +176,7 @@ export const judgeClusterHealth = (answers: ClusterAnswers, expected: Expectatio
     members: listed,
     ...(alarms.length > 0 ? { alarms } : {}),
     ...(downgradeTo === undefined ? {} : { downgradeTo }),
+    ...(heldAt && { heldAt }),
   }
 }
 

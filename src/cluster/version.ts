@@ -38,6 +38,10 @@ export const compareMinors = (a: string, b: string): number => {
   return left!.major - right!.major || left!.minor - right!.minor
 }
 
+/** Returns the minor (X.Y) of a cluster's or storage's version if that is below a member's own release. */
+export const minorIfBelow = (version: string, release: string): string | undefined =>
+  version !== '' && compareMinors(version, release) < 0 ? minorOf(version) : undefined
+
 /** Returns the oldest of several versions. If none is valid, returns the first text that is not empty. */
 export const lowestVersion = (texts: readonly string[]): string => {
   const versions = texts.map(parseVersion).filter((version) => version !== undefined)

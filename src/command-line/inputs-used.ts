@@ -92,6 +92,7 @@ const USED: Readonly<Record<Operation, InputsUsed>> = {
       'layout',
       'tls',
       'move-data',
+      'allow-downgrade',
       'cluster-token',
       'cluster-state',
       'cancel-restore',
@@ -131,7 +132,7 @@ const USED: Readonly<Record<Operation, InputsUsed>> = {
   },
   'restore-keys': {
     own: [...OLD_SNAPSHOT, ...APPROVAL, 'restore-keys', 'restore-overwrite'],
-    access: [...ON_HOSTS, ...LOGIN, ...VERDICT],
+    access: [...ON_HOSTS, ...LOGIN, ...VERDICT, ...RELEASE],
   },
   destroy: { own: [...APPROVAL, 'confirm', 'gone-members', 'remove-data'], access: ON_HOSTS },
 }

@@ -4,7 +4,7 @@ import { clusterNamed } from '../cluster/observed.js'
 import { type MemberCondition, CLUSTER_CONDITIONS, type ClusterCondition } from '../cluster/roll-phase.js'
 import { isNearQuota } from '../cluster/sizes.js'
 import type { MendsLinks } from '../cluster/verdict.js'
-import { minorOf } from '../cluster/version.js'
+import { compareMinors, minorOf } from '../cluster/version.js'
 import {
   type ClusterView,
   PASSED,
@@ -351,6 +351,25 @@ const judgeClusterVersion = (view: ClusterView, { task, done }: ClusterRequireme
   if (!settled || view.clusterVersion === undefined || minorOf(view.clusterVersion) === asked[0])
     return PASSED
   return notYet(`all members serve ${asked[0]}, but the cluster version is still ${view.clusterVersion}`)
+}
+
+/**
+ * Returns why no member may be restarted with the release `target` now, if that is of an older minor than
+ * some run. Their data must have its format, and keep it: the cluster version rises within seconds unless a
+ * downgrade is enabled or some member holds it down. The flag alone says nothing, because a leader on 3.5
+ * ends a downgrade while others still run 3.6 (server/etcdserver/cluster_util.go, isMatchedVersions).
+ */
+export const whyCannotGoBack = ({ members }: ClusterView, target: string): string | undefined => {
+  const ahead = members.flatMap(({ name, status }) =>
+    target !== '' && status?.storageVersion && compareMinors(status.version, target) > 0
+      ? [{ name, ...status }]
+      : [],
+  )
+  const unready = ahead.find(({ storageVersion }) => compareMinors(storageVersion, target) > 0)
+  if (unready) return `the data of ${unready.name} has the format of ${minorOf(unready.storageVersion)}`
+  return ahead.length === members.length && ahead.every(({ downgradeTo }) => downgradeTo === undefined)
+    ? 'no downgrade is enabled any more, so the cluster version is about to rise'
+    : undefined
 }
 
 /** Checks the peer connections between all members outside `except`. */

@@ -2,7 +2,7 @@ import { isPlainUrl } from '../cluster/member.js'
 import { minorOf } from '../cluster/version.js'
 import { errorClause } from '../failure.js'
 import { defineEngine, requireSameData, waitForCluster } from './engine.js'
-import type { MemberRequirements } from './gates.js'
+import { type MemberRequirements, whyCannotGoBack } from './gates.js'
 import { retryRequest, chooseCoordinator } from './members.js'
 import { type ClusterView, type RollTask, describeRefusal, type Verdict, type RollResult } from './port.js'
 import { revertAndExplain, RESERVE_MS, type PendingChange, settleUnconfirmedMembers } from './revert.js'
@@ -32,6 +32,12 @@ import {
  */
 const rollMember: Act = async (work, turn, view) => {
   const { member } = turn
+  const target = targetVersion(work, member)
+  const why = whyCannotGoBack(view, target)
+  if (why !== undefined) {
+    const next = 'run again, with allow-downgrade set to true: that prepares the data again'
+    throw rollFailure(work, { what: `it would not start on etcd ${target}`, member, why, shown: true, next })
+  }
   const moves = work.task.members.find(({ name }) => name === member)?.moves
   // Changing the member list needs a quorum, which may only return with this restart.
   const canReaddressNow = servingVoters(work, view).length > 0

@@ -32,6 +32,12 @@ export const readDatabase = (lines: readonly string[]): ((bucket: string) => Buc
   }
 }
 
+/** Checks whether a database has a downgrade enabled. Undefined if the lines do not show its cluster. */
+export const isDowngradeEnabledIn = (lines: readonly string[]): boolean | undefined => {
+  const cluster = readDatabase(lines)('cluster')
+  return cluster && cluster.get('downgrade')?.includes('"enabled":true') === true
+}
+
 /** Decodes a line from host/sh/lib/database-pages.sh: a page number, a tab and the page in base64. */
 const decodePageLine = (line: string): { readonly number: number; readonly octets: Buffer } => {
   const [number = '', text = ''] = line.split('\t')

@@ -6,7 +6,7 @@
  * Its comments record what was requested. Each plan derives it again from these and the files below it.
  */
 import type { EtcdFlag } from '../cluster/desired.js'
-import { minorOf } from '../cluster/version.js'
+import { configDefaultsFor } from './config-defaults.js'
 import {
   canonicalValue,
   configDefaultsNeededBy,
@@ -14,6 +14,7 @@ import {
   whyNotInConfigFile,
   editConfigText,
 } from './config-keys.js'
+import { isTooNew, translateBack } from './downgrade-flags.js'
 import {
   DROP_IN_HEAD,
   type DropInRequests,
@@ -117,8 +118,8 @@ const settingAsFlag = ({ name, value = '' }: Setting): EtcdFlag => ({ name, valu
 
 /**
  * Decides which flags a drop-in sets and which of the other tool's it removes, so that the target release
- * runs with the requested settings. Flags that the release has dropped are translated; one that cannot be, or
- * a listener that cannot be applied, is a finding.
+ * runs with the requested settings. Flags that the release has dropped, or does not have yet, are translated;
+ * one that cannot be, or a listener that cannot be applied, is a finding.
  */
 const dropInFlagEdits = (theirs: readonly Setting[], requests: RecordedRequests, wish: DropInWish): Edits => {
   const { args = [], peers = [], metricsUrls, localHttpListener } = requests
@@ -141,14 +142,17 @@ const dropInFlagEdits = (theirs: readonly Setting[], requests: RecordedRequests,
     ...left.filter((flag) => !twins.includes(flag)),
     ...[...set].map(([name, value]): Setting => ({ name, value, source: 'etcd-args', from: 'flag' })),
   ]
-  const matters = (flag: Setting): boolean =>
-    flag.from === 'flag' ||
-    requests.translated.includes(flag.name) ||
-    !isDropped(wish.runs, settingAsFlag(flag))
-  const dropped = all.filter((flag) => isDropped(wish.version, settingAsFlag(flag)) && matters(flag))
+  // A setting that the running release ignores stays ignored, unless a drop-in has translated it.
+  const isUnknownBy = (test: typeof isDropped, flag: Setting, isObeyed: boolean): boolean =>
+    test(wish.version, settingAsFlag(flag)) &&
+    (isObeyed || requests.translated.includes(flag.name) || !test(wish.runs, settingAsFlag(flag)))
+  const tooNew = all.filter((flag) => isUnknownBy(isTooNew, flag, false))
+  const dropped = [...all.filter((flag) => isUnknownBy(isDropped, flag, flag.from === 'flag')), ...tooNew]
+  const translate = (flag: Setting) =>
+    (tooNew.includes(flag) ? translateBack : translateFlag)(wish.version, flag)
   const staying = all.filter((flag) => !dropped.includes(flag)).map(settingAsFlag)
   for (const { name } of dropped) set.delete(name)
-  for (const successor of dropped.flatMap((flag) => translateFlag(wish.version, flag) ?? [])) {
+  for (const successor of dropped.flatMap((flag) => translate(flag) ?? [])) {
     if (isAlreadySetIn(staying, successor)) continue
     const gates = set.get(GATES) ?? staying.find(({ name }) => name === GATES)?.value
     set.set(
@@ -156,11 +160,14 @@ const dropInFlagEdits = (theirs: readonly Setting[], requests: RecordedRequests,
       successor.name === GATES && gates ? `${gates},${successor.value}` : successor.value,
     )
   }
-  const lost = dropped.filter((flag) => translateFlag(wish.version, flag) === undefined)
+  const lost = dropped.filter((flag) => translate(flag) === undefined)
   return {
     set: [...set].map(([name, value]) => ({ name, value })),
     removed: [...twins, ...dropped].map(({ name }) => name),
-    findings: [...listener.findings, ...lost.map((flag) => droppedSettingFinding(flag, wish))],
+    findings: [
+      ...listener.findings,
+      ...lost.map((flag) => droppedSettingFinding(flag, wish, tooNew.includes(flag))),
+    ],
   }
 }
 
@@ -176,38 +183,18 @@ const isRequestedUnderOtherName = (flag: EtcdFlag, asked: readonly EtcdFlag[]): 
   )
 }
 
-/**
- * Returns the finding for a setting in use that the target release has dropped, and that cannot be
- * translated.
- */
-const droppedSettingFinding = ({ name, source }: Setting, { runs, version }: DropInWish): Obstacle => ({
+/** Returns the finding for a setting in use that the target release lacks, and that cannot be translated. */
+const droppedSettingFinding = (
+  { name, source }: Setting,
+  { runs, version }: DropInWish,
+  isNew: boolean,
+): Obstacle => ({
   kind: 'setting-dropped',
-  problem: `it runs with --${name} (${source}), which etcd ${version} has dropped, and which cannot be translated`,
+  problem: `it runs with --${name} (${source}), which etcd ${version} ${isNew ? 'does not have in that form' : 'has dropped'}, and which cannot be translated`,
   next: isBooleanFlag(name)
     ? `if nothing needs it, first deploy ${runs} with --${name}=false in etcd-args`
     : 'if nothing needs it, remove it there and restart the member',
 })
-
-/**
- * Returns the edits plus the settings that they need in a config file before etcd 3.6, such as
- * `auto-compaction-mode` for a retention. From 3.6 on, adds only those that the member already has, so that
- * an upgrade keeps them. Adds nothing for a member without a config file.
- */
-const withConfigDefaults = (
-  edits: Edits,
-  theirs: ForeignSettings,
-  now: ForeignSettings,
-  version: string,
-): Edits => {
-  if (theirs.config === undefined) return edits
-  const isIn = (flags: readonly Pick<EtcdFlag, 'name'>[], flag: EtcdFlag): boolean =>
-    flags.some(({ name }) => name === flag.name)
-  const implied = edits.set
-    .flatMap(configDefaultsNeededBy)
-    .filter((flag) => !isIn([...edits.set, ...theirs.all], flag))
-    .filter((flag) => ['3.4', '3.5'].includes(minorOf(version)) || isIn(now.all, flag))
-  return { ...edits, set: [...edits.set, ...implied] }
-}
 
 /**
  * With a config file etcd ignores flags, so the edits go into a copy, returned as `config` if needed.
@@ -224,7 +211,7 @@ const moveEditsToConfigCopy = (
   const { path, text } = theirs.config
   // etcd parses its flags although it does not use them. A dropped key needs no copy, because it is ignored.
   const removed = execStartFlags(start, theirs.line)
-    .filter((flag) => isDropped(version, settingAsFlag(flag)))
+    .filter((flag) => [isDropped, isTooNew].some((lacks) => lacks(version, settingAsFlag(flag))))
     .map(({ name }) => name)
   if (text !== undefined && edits.set.length === 0) return { onLine: { ...edits, removed } }
   const copy = text === undefined ? undefined : editConfigText(text, edits.set, edits.removed)
@@ -368,7 +355,8 @@ export const planDropIn = (start: ForeignStart, wish: DropInWish): DropInPlan =>
   const now = foreignSettings(start)
   const theirs = foreignSettings(start, withDropInFiles(start, wish.folder))
   const requests = mergeWithRecordedRequests(start, wish)
-  const edits = withConfigDefaults(dropInFlagEdits(theirs.all, requests, wish), theirs, now, wish.version)
+  const asked = dropInFlagEdits(theirs.all, requests, wish)
+  const edits = { ...asked, set: [...asked.set, ...configDefaultsFor(asked.set, { theirs, now }, wish)] }
   const program = requests.program ?? theirs.program
   const unchanged = {
     findings: [],

@@ -9,6 +9,7 @@ import {
 import { type Member, bareHost, isIpAddress } from '../cluster/member.js'
 import { tlsFilePaths, walFolder } from '../cluster/places.js'
 import { Failure } from '../failure.js'
+import { inFormOf } from './downgrade-flags.js'
 import { isGoFalse } from './flag-catalogue.js'
 import { ALLOWED_CN, ALLOWED_HOSTNAME, canBeAllowed, commonNameIn } from './peer-names.js'
 import { QUOTA_FLAG, quotaFor } from './quota.js'
@@ -90,8 +91,9 @@ export const metricsPorts = ({
 
 /**
  * Returns the flags, URLs and unit lines that a member keeps from another tool's unit, or undefined if it had
- * none. Flags that `etcd-args` sets are left out, and those that the release has dropped are translated. One
- * that cannot be translated stays, so that the upgrade is refused. `tls: only` ends plain HTTP in the URLs.
+ * none. Flags that `etcd-args` sets are left out, and those that the release has dropped or does not have
+ * yet are translated. One that cannot be translated stays, so that the change of release is refused.
+ * `tls: only` ends plain HTTP in the URLs.
  */
 export const inheritedBy = (
   { etcd, tls, release: { version } }: Desired,
@@ -103,7 +105,8 @@ export const inheritedBy = (
   for (const old of inherited.flags) {
     for (const { name, value } of (version !== '' &&
       isDropped(version, old) &&
-      translateFlag(version, old)) || [old]) {
+      translateFlag(version, old)) ||
+      inFormOf(version, old)) {
       flags.set(name, name === 'feature-gates' && flags.has(name) ? `${flags.get(name)},${value}` : value)
     }
   }

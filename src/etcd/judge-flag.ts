@@ -19,6 +19,9 @@ const TABLED_MINORS: readonly string[] = [...new Set(TABLED_RELEASES.map(minorOf
 const minorsWith = (name: string): readonly string[] =>
   Object.hasOwn(FLAGS, name) ? Object.keys(FLAGS[name] ?? {}) : []
 
+/** Returns the first minor (X.Y) that has a flag; undefined if flag-table.json does not know the flag. */
+export const firstMinorWith = (name: string): string | undefined => minorsWith(name)[0]
+
 /**
  * The removal of a flag from etcd. An unknown flag makes etcd exit with status 2 (server/etcdmain/config.go
  * parse).
@@ -99,7 +102,7 @@ export const explainUnknownFlag = (version: string, flag: EtcdFlag): UnknownFlag
       use: removal.instead === '' ? 'leave it out' : `use ${removal.instead}`,
     }
   }
-  const since = FLAG_CATALOGUE.get(flag.name)?.neverBackported && minorsWith(flag.name)[0]
+  const since = FLAG_CATALOGUE.get(flag.name)?.neverBackported && firstMinorWith(flag.name)
   return since !== undefined && isBeforeMinor(version, since)
     ? { flag: `--${flag.name}`, why: `it came with ${since}`, use: '' }
     : undefined

@@ -32,7 +32,7 @@ export const successorOf = (flag: EtcdFlag): EtcdFlag | undefined => {
 }
 
 /** Returns NAME of a feature gate that is written `NAME=VALUE`. */
-const gateName = (gate: string): string => gate.split('=')[0]?.trim() ?? ''
+export const gateName = (gate: string): string => gate.split('=')[0]?.trim() ?? ''
 
 /**
  * Checks whether `flags` have a flag with the name of `flag`, whatever its value. For `--feature-gates`, they
@@ -45,7 +45,7 @@ export const isAlreadySetIn = (flags: readonly EtcdFlag[], flag: EtcdFlag): bool
   )
 
 /** Options of the v2 proxy and of discovery, which a member with data never uses. */
-const UNUSED_BY_MEMBERS = /^(?:proxy-|discovery)/
+export const UNUSED_BY_MEMBERS = /^(?:proxy-|discovery)/
 
 /**
  * Returns the flags that replace a flag which release `version` has dropped; an empty list if the flag had no

@@ -1,6 +1,7 @@
 import type { EtcdFlag } from '../cluster/desired.js'
 import type { UpgradeFacts, V2Fact } from '../cluster/observed.js'
-import { minorOf, compareVersions, parseVersion, type Version } from '../cluster/version.js'
+import { compareMinors, minorOf, compareVersions, parseVersion, type Version } from '../cluster/version.js'
+import type { AdvisedRun } from '../failure.js'
 import { unknownFlags } from './judge-flag.js'
 import { pinnedDigest } from './release.js'
 import { HOPS, BEST_PATCH, oldLogObstacle, BAD_RELEASES, type Hop } from './upgrade-rules.js'
@@ -24,13 +25,17 @@ export interface UpgradeQuestion {
   readonly flags: readonly EtcdFlag[]
   /** The results of the checks for this upgrade. An absent result is unknown. */
   readonly facts?: UpgradeFacts | undefined
+  /** The run may enable a downgrade by one minor. */
+  readonly allowDowngrade?: boolean | undefined
 }
 
 export type UpgradeJudgement =
   | {
       readonly ok: true
-      /** The upgrade goes to a higher minor. Once the last member runs it, none can go back. */
+      /** The upgrade goes to a higher minor. Once the last member runs it, none can be reverted. */
       readonly minor: boolean
+      /** The data must be prepared for an older minor first. */
+      readonly enablesDowngrade?: true
       readonly notes: readonly string[]
     }
   | {
@@ -43,56 +48,69 @@ export type UpgradeJudgement =
       readonly path: readonly string[]
       /** The advice, as one clause. */
       readonly next: string
+      readonly advice?: AdvisedRun
     }
 
+type UpgradeRefusal = Extract<UpgradeJudgement, { readonly ok: false }>
+
 /**
- * Judges a downgrade: one minor at a time, never to 3.4 or 3.3, and only after `etcdctl downgrade enable`
- * (3.6 and later). Every member must then report the older minor as its storage version (etcd.io
- * docs/v3.6/downgrades).
+ * Judges a downgrade of members that all run a later minor than `to`: one minor at a time, never to 3.4 or
+ * 3.3, and only to a patch that may be upgraded again (etcd.io docs/v3.6/downgrades). One that a person has
+ * enabled, and for which every member has lowered its storage version, needs no further consent.
  */
-export const judgeDowngrade = (members: readonly MemberVersion[], to: string): UpgradeJudgement => {
+const judgeDowngrade = (
+  { to, allowDowngrade }: UpgradeQuestion,
+  members: readonly MemberVersion[],
+): UpgradeJudgement => {
   const target = minorOf(to)
-  const from = [...new Set(members.map(({ version }) => minorOf(version)))].join(', ')
-  const before = HOPS.find((hop) => hop.to === from)?.from
+  const minors = [...new Set(members.map(({ version }) => minorOf(version)))].sort()
+  const from = minors.join(', ')
   if (target === '3.4' || target === '3.3') {
-    return {
-      ok: false,
-      reason: `this action cannot go back from ${from} to ${target}`,
-      path: [],
-      next: 'restore a snapshot that was taken before the upgrade into a new cluster: see docs/backup.md#restore-a-snapshot',
-    }
+    return refuseUpgrade(
+      `this action cannot go back from ${from} to ${target}`,
+      'restore a snapshot that was taken before the upgrade into a new cluster: see docs/backup.md#restore-a-snapshot',
+    )
   }
-  if (before !== undefined && before !== target) {
-    return {
-      ok: false,
-      reason: `etcd goes back one minor version at a time, and ${from} to ${target} skips ${before}`,
-      path: [],
-      next: `go back to ${BEST_PATCH[before] ?? before} first: ${downgradeInstructions(before)}`,
-    }
+  const hop = HOPS.find((candidate) => candidate.to === minors.at(-1))
+  if (hop !== undefined && hop.from !== target) {
+    return refuseUpgrade(
+      `etcd goes back one minor version at a time, and ${from} to ${target} skips ${hop.from}`,
+      `go back to ${BEST_PATCH[hop.from] ?? hop.from} first, with allow-downgrade set to true`,
+    )
   }
   const ready = members.every(
     ({ storageVersion = '', downgradeTo = '' }) =>
       minorOf(storageVersion) === target && minorOf(downgradeTo) === target,
   )
   if (ready) {
+    const notes = [`a downgrade to ${target} is enabled, and the data is ready for it`]
+    return { ok: true, minor: false, notes }
+  }
+  if (hop === undefined) {
+    return refuseUpgrade(`no rule is known for a downgrade from ${from}`, 'use a newer release of the action')
+  }
+  if (compareReleases(to, hop.minimumFrom) < 0) {
+    const version = BEST_PATCH[target] ?? hop.minimumFrom
     return {
-      ok: true,
-      minor: false,
-      notes: [`a downgrade to ${target} is enabled, and the data is ready for it`],
+      ...refuseUpgrade(
+        `a downgrade goes only to ${hop.minimumFrom} or later, from which the members can return to ${from}: ${hop.why}`,
+        `set version to ${version}, and allow-downgrade to true`,
+      ),
+      advice: { set: { version, 'allow-downgrade': 'true' } },
     }
   }
-  return {
-    ok: false,
-    reason: `the data of ${from} cannot be read by ${target} until a downgrade has been enabled in etcd`,
-    path: [],
-    next: downgradeInstructions(target),
+  if (allowDowngrade !== true) {
+    return {
+      ...refuseUpgrade(
+        `going back from ${from} to ${target} changes the format of the data, and allow-downgrade is not set`,
+        'set allow-downgrade to true for this run',
+      ),
+      advice: { set: { 'allow-downgrade': 'true' } },
+    }
   }
+  const note = `snapshots that were taken on ${from} can be restored as a whole only with ${from}: take a backup after this run`
+  return { ok: true, minor: false, enablesDowngrade: true, notes: [note] }
 }
-
-/** Returns the advice on how to enable a downgrade to this minor. */
-const downgradeInstructions = (minor: string): string =>
-  `run etcdctl downgrade validate ${minor} and etcdctl downgrade enable ${minor} on a member, wait until etcdctl endpoint status shows the ` +
-  `storage version ${minor}.0 for every member, then run this again`
 
 /**
  * Returns the releases to deploy in turn for an upgrade, one minor at a time, beginning with `from`. It ends
@@ -224,7 +242,7 @@ export const judgeUpgrade = (question: UpgradeQuestion): UpgradeJudgement => {
     minorOf(oldest.version) === minorOf(to)
       ? judgePatch(known, to)
       : compareReleases(oldest.version, to) > 0
-        ? judgeDowngrade(known, to)
+        ? judgeDowngrade(question, known)
         : judgeMinorUpgrade(question, known, oldest.version)
   if (!judgement.ok || bad === undefined) return judgement
   return { ...judgement, notes: [...judgement.notes, `etcd ${to} ${bad.why}`] }
@@ -232,10 +250,23 @@ export const judgeUpgrade = (question: UpgradeQuestion): UpgradeJudgement => {
 
 /**
  * Allows a change of release within a minor, or back to a minor that some members never left. Its notes name
- * the members that go back to an older release.
+ * the members that go back to an older release. A member that has the older minor and does not answer proves
+ * nothing: it may have got that release too early, which the storage version of the others shows.
  */
 const judgePatch = (known: readonly MemberVersion[], to: string): UpgradeJudgement => {
   const ahead = known.filter(({ version }) => minorOf(version) !== minorOf(to))
+  const isHeld = known.some((member) => !ahead.includes(member) && member.storageVersion !== undefined)
+  const unready = ahead.find(({ storageVersion = '' }) => compareMinors(storageVersion, to) > 0)
+  if (unready !== undefined && !isHeld) {
+    const early = known.filter((member) => !ahead.includes(member))
+    return {
+      ...refuseUpgrade(
+        `${memberNames(early)} cannot start on ${minorOf(to)}, because the data has the format of ${minorOf(unready.version)}`,
+        `first deploy ${unready.version}, then go back with allow-downgrade set to true`,
+      ),
+      advice: { set: { version: unready.version }, isFirst: true },
+    }
+  }
   const newer = known.filter(
     ({ version }) => minorOf(version) === minorOf(to) && compareReleases(version, to) > 0,
   )
@@ -308,7 +339,7 @@ const minorUpgradeNotes = (
 ): readonly string[] => {
   const log = oldLogObstacle(hop, to)?.warning
   return [
-    `once the last member runs ${to}, none can go back to ${hop.from}`,
+    `once the last member runs ${to}, none can go back to ${hop.from}${hop.from === '3.4' ? '' : ' except with allow-downgrade'}`,
     ...(old.some(({ version }) => compareReleases(version, hop.recommendedFrom) < 0) ? [hop.advice] : []),
     ...(log === undefined ? [] : [log]),
     ...(hop.from === '3.4' && authentication === undefined
@@ -320,7 +351,7 @@ const minorUpgradeNotes = (
 }
 
 /** Returns a refusal with advice and without an upgrade path. */
-const refuseUpgrade = (reason: string, next: string): UpgradeJudgement => ({
+const refuseUpgrade = (reason: string, next: string): UpgradeRefusal => ({
   ok: false,
   reason,
   path: [],

@@ -105,13 +105,14 @@ export interface DataExcerpts {
 
 /**
  * Reads the database pages that hold the member list, in the form that readDatabase parses. Returns none if
- * the database keeps changing while it is read. Throws Failure.
+ * the database keeps changing while it is read. With `quick`, reads only the smallest buckets, such as
+ * `cluster`, but also from a busy database. Throws Failure.
  */
-export const readMemberRows = async (site: Site): Promise<readonly string[]> => {
+export const readMemberRows = async (site: Site, ...how: readonly 'quick'[]): Promise<readonly string[]> => {
   const { stdout } = await runScript(site, {
     label: 'read the members in its database',
     script: sh['member-rows'],
-    args: [databasePath(site.layout)],
+    args: [databasePath(site.layout), ...how],
     timeoutMs: 60_000,
     mostBytes: 4 * 1024 * 1024,
   })

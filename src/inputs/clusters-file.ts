@@ -48,6 +48,7 @@ const FOR_ONE_RUN: readonly string[] = [
   'force-new-cluster',
   'restore-from',
   'remove-data',
+  'allow-downgrade',
   'expect-plan',
 ] satisfies InputName[]
 

@@ -4,6 +4,8 @@ import type { DesiredEtcd, EtcdFlag, DesiredRelease } from '../cluster/desired.j
 import { bareHost, type Member } from '../cluster/member.js'
 import { type Asked, operationNeeds } from '../cluster/operations.js'
 import { compareMinors, minorOf } from '../cluster/version.js'
+import { isTooNew, translateBack } from '../etcd/downgrade-flags.js'
+import { flagAsArgument } from '../etcd/drop-in-text.js'
 import { weaknessOf } from '../etcd/flag-catalogue.js'
 import {
   isWildcardUrl,
@@ -141,6 +143,8 @@ export interface EtcdNeeds {
    * rejected flag from an earlier version of this action.
    */
   readonly writesUnits: boolean
+  /** `allow-downgrade` is set, so `etcd-args` may still be written for the next minor. */
+  readonly goesBack?: boolean
 }
 
 /**
@@ -149,7 +153,7 @@ export interface EtcdNeeds {
  */
 export const readEtcdInputs = (
   form: Form,
-  { ports, user, members, version, writesUnits }: EtcdNeeds,
+  { ports, user, members, version, writesUnits, goesBack = false }: EtcdNeeds,
 ): DesiredEtcd | undefined => {
   const localHttpListener = form.ask('local-http-listener', parseBoolean)
   const hardening = form.ask('hardening', parseBoolean)
@@ -165,7 +169,7 @@ export const readEtcdInputs = (
     localHttpListener,
     keepProxy: form.ask('keep-proxy', parseBoolean),
     hardening,
-    args: readEtcdArgs(form, version, writesUnits),
+    args: readEtcdArgs(form, version, { writesUnits, goesBack }),
   })
   return etcd && metricsUrls.length > 0 ? { ...etcd, metricsUrls } : etcd
 }
@@ -177,8 +181,13 @@ const EXAMPLE = '--heartbeat-interval=200'
  * each flag for `version` (empty if unknown), which may add warnings and doubts. A comma separates flags only
  * before `--`.
  */
-const readEtcdArgs = (form: Form, version: string, writesUnits: boolean): readonly EtcdFlag[] | undefined => {
-  const { values, faults } = parseList(form.text('etcd-args'), parseEtcdFlag, BETWEEN_FLAGS)
+const readEtcdArgs = (
+  form: Form,
+  version: string,
+  { writesUnits, goesBack }: Pick<EtcdNeeds, 'writesUnits' | 'goesBack'>,
+): readonly EtcdFlag[] | undefined => {
+  const { values: given, faults } = parseList(form.text('etcd-args'), parseEtcdFlag, BETWEEN_FLAGS)
+  const values = goesBack ? given.flatMap((flag) => argsForOlderMinor(form, version, flag)) : given
   for (const fault of faults) form.fault('etcd-args', fault)
   const names = new Set<string>()
   const wrong = values.flatMap((flag) => {
@@ -197,6 +206,22 @@ const readEtcdArgs = (form: Form, version: string, writesUnits: boolean): readon
   })
   for (const fault of wrong) form.fault('etcd-args', { ...fault, example: EXAMPLE })
   return faults.length + wrong.length === 0 ? values : undefined
+}
+
+/**
+ * Returns a flag of `etcd-args` as the older release `version` takes it, and warns that later runs need it in
+ * that form. One that cannot be translated stays, and is refused.
+ */
+const argsForOlderMinor = (form: Form, version: string, flag: EtcdFlag): readonly EtcdFlag[] => {
+  const older = isTooNew(version, flag) ? translateBack(version, flag) : undefined
+  if (older === undefined) return [flag]
+  const written = older.map(flagAsArgument).join(' ')
+  form.warn(
+    written === ''
+      ? `etcd-args: --${flag.name} is left out, because etcd ${version} needs none: remove it before the next run`
+      : `etcd-args: --${flag.name} is given to etcd ${version} as ${written}: write that before the next run`,
+  )
+  return older
 }
 
 /**

@@ -346,6 +346,7 @@ export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKe
   checkCaNames(form, { asked, members, certificates, now })
   const layout = readLayout(form, asked)
   const release = readRelease(form, asked)
+  const specific = readOperationSpecificInputs(form, asked, members)
   const desired = ifComplete<Desired>({
     operation: asked?.operation,
     mode: asked?.mode,
@@ -365,13 +366,14 @@ export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKe
       members: members ?? [],
       version: release?.version ?? '',
       writesUnits: operationNeeds(asked)?.configuresMembers ?? true,
+      goesBack: specific.allowDowngrade === true,
     }),
     certificates,
     health: readHealthPolicy(form),
     roll: readRollSettings(form),
     snapshot: readSnapshotPolicy(form),
     defrag: readDefragPolicy(form, asked),
-    ...readOperationSpecificInputs(form, asked, members),
+    ...specific,
     expectPlan: form.askOr('expect-plan', parseSha256, ''),
   })
   // This only validates it. `wantsSummary` reads the value, which is needed even if other inputs are invalid.

@@ -157,6 +157,7 @@ const USED_BY: readonly (readonly [InputName, Operation, 'switch'?])[] = [
   ['restore-leases', 'restore'],
   ['allow-unhashed-snapshot', 'restore', 'switch'],
   ['cancel-restore', 'deploy', 'switch'],
+  ['allow-downgrade', 'deploy', 'switch'],
   ['reboot-when', 'reboot'],
   ['reboot-timeout', 'reboot'],
   ['remove-data', 'destroy', 'switch'],
@@ -174,7 +175,14 @@ export const readOperationSpecificInputs = (
   members: readonly Member[] = [],
 ): Pick<
   Desired,
-  'restore' | 'reboot' | 'destroy' | 'maxSnapshotAgeMs' | 'allowV2Loss' | 'cancelRestore' | 'removeOldDataMs'
+  | 'restore'
+  | 'reboot'
+  | 'destroy'
+  | 'maxSnapshotAgeMs'
+  | 'allowV2Loss'
+  | 'allowDowngrade'
+  | 'cancelRestore'
+  | 'removeOldDataMs'
 > => {
   if (asked === undefined) return {}
   const operation = SAME_INPUTS_AS[asked.operation] ?? asked.operation
@@ -193,11 +201,13 @@ export const readOperationSpecificInputs = (
   const maxSnapshotAgeMs = operation === 'health' && readMaxSnapshotAge(form)
   const allowV2Loss = form.ask('allow-v2-loss', parseBoolean)
   const cancelRestore = operation === 'deploy' && form.ask('cancel-restore', parseBoolean)
+  const allowDowngrade = operation === 'deploy' && form.ask('allow-downgrade', parseBoolean)
   const removeOldDataMs =
     operation === 'backup' && form.askOr('remove-old-data', durationUpTo(10 * YEAR_MS, '30d'), undefined)
   return {
     ...(allowV2Loss && { allowV2Loss }),
     ...(cancelRestore && { cancelRestore }),
+    ...(allowDowngrade && { allowDowngrade }),
     ...(typeof removeOldDataMs === 'number' && { removeOldDataMs }),
     ...(restore && { restore }),
     ...(reboot && operation === 'reboot' && { reboot }),

@@ -56,7 +56,10 @@ export const observeUpgrade = async (
   cluster: ClusterObserved | undefined,
   v2Keys?: Promise<V2Keys | undefined>,
 ): Promise<UpgradeFacts | undefined> => {
-  const targetIsAbove = (minor: string): boolean => compareMinors(desired.release.version, `${minor}.0`) > 0
+  // Without `version`, half a downgrade is undone: the members that it has not reached show the target.
+  const noted = hosts.filter(({ host }) => host.downgradeNote).map((seen) => memberVersion(seen, cluster))
+  const targets = desired.release.version === '' ? noted : [desired.release.version]
+  const targetIsAbove = (minor: string): boolean => targets.some((to) => compareMinors(to, `${minor}.0`) > 0)
   const hostsOn = (minor: string): readonly HostWithRaftSnapshot[] =>
     hosts.filter((seen) => seen.host.hasMemberData && minorOf(memberVersion(seen, cluster)) === minor)
   const [on34, on35] = [

@@ -9,7 +9,7 @@ import {
 } from '../cluster/metrics-verdict.js'
 import { compareMinors, parseVersion } from '../cluster/version.js'
 import { jsonFields, visibleLine } from '../text.js'
-import { type AskLoopback, type LoopbackReply, parseActivePeers } from './loopback.js'
+import { type AskLoopback, type LoopbackReply, parseActivePeers, parseClusterVersion } from './loopback.js'
 
 const SERVER_ID = /^etcd_server_id\{server_id="([0-9a-f]{1,16})"\} 1$/m
 const SERVER_VERSION = /^etcd_server_version\{server_version="([\w.+-]{1,40})"\} 1$/m
@@ -27,6 +27,7 @@ export const parseSelfReport = (metrics: string): SelfReport | undefined => {
   return {
     memberId,
     version,
+    clusterVersion: parseClusterVersion(metrics),
     hasLeader: hasLeader === 1,
     isLeader: gauge('etcd_server_is_leader') === 1,
     isLearner: gauge('etcd_server_is_learner') === 1,

@@ -6,7 +6,7 @@ import { type Desired, lastFlag, stayingAndLeavingMembers, type Target } from '.
 import { clusterNamed, type ClusterObserved, type Observed } from '../cluster/observed.js'
 import { ALLOWED_CN } from '../etcd/peer-names.js'
 import { describeFinding } from './blocked.js'
-import { withoutOurDowngrade } from './change/raft-snapshots.js'
+import { withoutOurDowngrade } from './change/downgrade.js'
 import { describeWaypoint } from './change/upgrade.js'
 import { type PlanFor, planNextStep } from './decisions.js'
 import { membersWithOutdatedList } from './members/outdated-list.js'
@@ -38,7 +38,7 @@ export const makePlan = (asked: Desired, observed: Observed, options: PlanOption
 
 /** Returns the plan of a whole run, with the target and the log lines of its first step. */
 export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): PlanFor => {
-  const observed = withoutOurDowngrade(asked, sortObserved(asked, seen))
+  const observed = withoutOurDowngrade(sortObserved(asked, seen))
   const early =
     asked.operation === 'deploy' &&
     (refusalOfUnknownSurvivor(asked) ?? planUnfinishedRestore(asked, observed))

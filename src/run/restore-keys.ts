@@ -12,6 +12,7 @@ import { type KeyStores, surveyPrefixes } from '../observe/compare-keys.js'
 import { clusterKeys, countKeysIn } from '../observe/keys.js'
 import { describeStateBeforeStep } from '../plan/blocked.js'
 import { doAllMembersServe, planRestoreKeys, refusalOfWrites, writableMembers } from '../plan/restore/keys.js'
+import { programsToOpen } from '../plan/restore/programs.js'
 import { createApplyContext } from './context.js'
 import { type Look, lookAtHosts } from './look.js'
 import { type Run, runFor } from './run.js'
@@ -42,7 +43,7 @@ export const restoreKeys = async (asked: Run): Promise<void> => {
     const source = await choose(sites, { placed: run, clusterId: observed.cluster?.clusterId ?? '' })
     const look = { run, sites, cleanupSites, observed }
     const place = chooseHostForKeyRestore(look, source.snapshot)
-    await withOpenSnapshot(run, place, source, (scratch) =>
+    await withOpenSnapshot(look, place, source, (scratch) =>
       planAndWriteKeys(look, place, source.snapshot, scratch),
     ).catch((error: unknown) => {
       throw run.progress.plan === undefined ? withState(error, describeStateBeforeStep()) : error
@@ -69,15 +70,16 @@ const chooseHostForKeyRestore = ({ run, sites, observed }: Look, snapshot: Chose
  * a temporary folder there if it is elsewhere, or is data that was set aside.
  */
 const withOpenSnapshot = (
-  run: Run,
+  { run, observed }: Look,
   { site }: Workplace,
   source: SnapshotSource,
   work: (scratch: ScratchMember) => Promise<void>,
 ): Promise<void> => {
   const { snapshot } = source
+  const programs = programsToOpen(run.inputs.desired, observed, site.member, snapshot)
   const open = (path: string): Promise<void> => {
     run.ci.info(`${site.member}: opening the snapshot in a temporary etcd`)
-    return withScratchMember(run, site, { path, programs: 'installed', skipHash: !snapshot.hasHash }, work)
+    return withScratchMember(run, site, { path, programs, skipHash: !snapshot.hasHash }, work)
   }
   // The user of etcd controls the path to old data, so that is copied first.
   if (snapshot.member === site.member && !snapshot.isOldData) return open(snapshot.path)

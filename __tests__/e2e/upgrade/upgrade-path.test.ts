@@ -139,12 +139,12 @@ describe('a cluster of three, from 3.4 on', () => {
     },
   )
 
-  test('goes back to 3.5 once etcd was told to, and not before', { tags: ['long'] }, async (context) => {
+  test('goes back to 3.5 once a person has told etcd to', { tags: ['long'] }, async (context) => {
     const newest = newestIn(lab)
     if (newest === VERSION) return context.skip()
     await leave34()
     passed(await go(newest))
-    expect(await refuses(VERSION)).toContainEqual(unreachable('etcdctl downgrade enable 3.5'))
+    expect(await refuses(VERSION)).toContainEqual(unreachable('allow-downgrade'))
 
     const at = etcdctl(lab, 1)
     await lab.on(1, `${at} downgrade validate 3.5 && ${at} downgrade enable 3.5`)

@@ -139,7 +139,9 @@ describe('an upgrade', () => {
   it('says that there is no way back from another minor', () => {
     const plan = planOf(running('3.5.33', '3.5.33', '3.5.33'))
     expect(readyOf(plan).upgrade?.minor).toBe(true)
-    expect(readyOf(plan).notes).toContain('once the last member runs 3.6.14, none can go back to 3.5')
+    expect(readyOf(plan).notes).toContain(
+      'once the last member runs 3.6.14, none can go back to 3.5 except with allow-downgrade',
+    )
   })
 
   it('goes on where it was interrupted', () => {

@@ -22,7 +22,7 @@ describe('a version that was left behind by an upgrade', () => {
     expect(planKind(plan)).toBe('blocked')
     expect(findingsOf(plan)[0]).toMatchObject({
       kind: 'release-unreachable',
-      next: mentioning('set version', '3.6.14', 'etcdctl downgrade'),
+      next: mentioning('set version', '3.6.14', 'allow-downgrade'),
     })
   })
 

@@ -26,6 +26,7 @@ import { requireEtcdAcceptsKeptPair, requireEtcdAcceptsNewPair } from '../judge-
 import { etcdBinary, sendRelease, installRelease, type StoredRelease } from '../release.js'
 import { correctAndCheckServing } from '../serving.js'
 import { leftoversTask, renewalTask, rollTask } from '../tasks.js'
+import { withDowngradeState } from './downgrade.js'
 import { stageNewLayout } from './new-layout.js'
 
 export { takePlannedSnapshots } from './snapshot.js'
@@ -254,7 +255,11 @@ export const revertLeftovers = async (_: unknown, context: ApplyContext): Promis
 
 /** Restarts members with their staged files, one at a time between health checks. Throws Failure. */
 export const rollMembers = async (_: unknown, context: ApplyContext): Promise<void> => {
-  const result = await context.runEngine(rollTask(context), waitingForDependentUnits(context, rollEngine))
+  const result = await context
+    .runEngine(rollTask(context), waitingForDependentUnits(context, rollEngine))
+    .catch((error: unknown) => {
+      throw withDowngradeState(error, context)
+    })
   context.keep.rolled(result)
   if (result.rolled.length === 0) context.say('no member needed a restart')
 }

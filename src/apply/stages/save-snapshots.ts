@@ -16,7 +16,6 @@ import { removeDowngradeNote, writeDowngradeNote } from '../../host/files.js'
 import { readRaftSnapshot } from '../../host/raft-members.js'
 import type { Site } from '../../host/site.js'
 import { hostOf } from '../../plan/bootstrap/evidence.js'
-import { isOurLeftoverDowngrade } from '../../plan/change/raft-snapshots.js'
 import { ownPlaces } from '../../plan/other-etcds/other-etcds.js'
 import { type Item, membersIn } from '../../plan/stage.js'
 import { waitAtMost } from '../../time/abort.js'
@@ -65,7 +64,7 @@ export const raftSnapshotFailure = (facts: Omit<FailureFacts, 'what'>): Failure 
  * Runs etcdctl against a member from its own host, or from the other hosts if that etcdctl does not know the
  * command. An upgrade by hand may have left an older etcdctl.
  */
-const runEtcdctlAgainstMember = async ({ site, others }: SavingMember, command: EtcdctlCommand) => {
+export const runEtcdctlAgainstMember = async ({ site, others }: SavingMember, command: EtcdctlCommand) => {
   const ask = async (through: Site) => toAnswer(await runEtcdctl(through, command), () => undefined)
   let answer = await ask(site)
   for (const other of others) {
@@ -80,7 +79,7 @@ export const readStatuses = (savers: readonly SavingMember[]): Promise<readonly 
   Promise.all(savers.map(({ site, access }) => readStatusOn(site, access)))
 
 /** Enables a downgrade of the cluster to the version `before`. Throws Failure if etcd rejects it. */
-export const enableDowngrade = async (saver: SavingMember, before: string): Promise<void> => {
+const enableBriefly = async (saver: SavingMember, before: string): Promise<void> => {
   const answer = await runEtcdctlAgainstMember(saver, downgradeEnable(saver.access, before))
   if (answer.ok) return
   throw raftSnapshotFailure({
@@ -100,6 +99,7 @@ export const waitForClusterVersion = (
   before: string,
 ): Promise<void> =>
   waitForEachMember(context, savers, {
+    what: 'the cluster version has not risen',
     doing: 'waiting for the cluster version to be updated on',
     check: async (saver) => {
       const answer = await runEtcdctlAgainstMember(saver, downgradeValidate(saver.access, before))
@@ -108,18 +108,28 @@ export const waitForClusterVersion = (
   })
 
 interface WaitCondition {
+  /** What has failed if the time runs out; by default, the raft snapshots. */
+  readonly what?: string
   readonly doing: string
   /** Returns why a member must still be waited for as one clause, or undefined once it is done. */
   readonly check: (saver: SavingMember) => Promise<string | undefined>
 }
 
+/** Returns how long and how often to look for something that etcd does in its own time. */
+export const patienceWithEtcd = ({ desired: { health }, signal }: ApplyContext) => ({
+  timeoutMs: Math.max(health.timeoutMs, MIN_TIMEOUT_MS),
+  everyMs: LOOK_EVERY_MS,
+  signal,
+})
+
 /** Polls the members until each passes the check. Throws Failure on timeout, or the reason of a cancel. */
 export const waitForEachMember = async (
-  { desired: { health }, live, signal }: ApplyContext,
+  context: ApplyContext,
   savers: readonly SavingMember[],
-  { doing, check }: WaitCondition,
+  { what, doing, check }: WaitCondition,
 ): Promise<void> => {
-  const timeoutMs = Math.max(health.timeoutMs, MIN_TIMEOUT_MS)
+  const { live, signal } = context
+  const patience = patienceWithEtcd(context)
   const reasons = new Map<SavingMember, string | undefined>()
   const isDone = async (saver: SavingMember): Promise<boolean> => {
     signal.throwIfAborted()
@@ -128,16 +138,16 @@ export const waitForEachMember = async (
   const namesOf = (some: readonly SavingMember[]): string => some.map(({ name }) => name).join(', ')
   const onWaiting = (waiting: readonly SavingMember[]): void =>
     live.set(`${doing} ${namesOf(waiting)}`, PROGRESS_KEY)
-  const late = await pollEach(savers, isDone, { timeoutMs, everyMs: LOOK_EVERY_MS, signal, onWaiting })
+  const late = await pollEach(savers, isDone, { ...patience, onWaiting })
   live.clear(PROGRESS_KEY)
   const why = late[0] && reasons.get(late[0])
   if (why === undefined) return
   throw raftSnapshotFailure({
     where: namesOf(late),
-    why: `${why}, after ${formatDuration(timeoutMs)}`,
+    why: `${why}, after ${formatDuration(patience.timeoutMs)}`,
     next: adviceOnAuthenticationError(why) ?? 'look at the journals of all members, then run again',
     member: late[0]?.name,
-  })
+  }).withFacts(what === undefined ? {} : { what })
 }
 
 const PROGRESS_KEY = 'raft snapshots'
@@ -170,7 +180,7 @@ export const cancelDowngrade = async (
   if (why === undefined) return
   throw new Failure({
     what: 'a downgrade of the cluster is still enabled',
-    why: `it was enabled so that members save raft snapshots, and could not be cancelled: ${why}`,
+    why: `this action enabled it, and could not cancel it: ${why}`,
     state: 'the cluster keeps serving, but accepts no new members',
     next: 'run again, which cancels it first, or run etcdctl downgrade cancel on a member',
   })
@@ -189,7 +199,7 @@ const ALREADY_ENABLED = /downgrade job in progress/
  * No downgrade stays enabled, unless the Failure says so.
  */
 export const saveRaftSnapshots = async (items: readonly Item[], context: ApplyContext): Promise<void> => {
-  const savers = membersForRaftSnapshots(context, items)
+  const savers = membersToAsk(context, items)
   const began = performance.now()
   const statuses = await Promise.all(savers.map(requireStatusBeforeSave))
   const committed = statuses.map(({ raftIndex }) => BigInt(raftIndex)).reduce((a, b) => (a > b ? a : b), 0n)
@@ -200,7 +210,7 @@ export const saveRaftSnapshots = async (items: readonly Item[], context: ApplyCo
   try {
     await Promise.all(savers.map(({ site }) => writeDowngradeNote(site)))
     enabling = true
-    await enableDowngrade(savers[0]!, before)
+    await enableBriefly(savers[0]!, before)
     await waitForEachMember(context, savers, {
       doing: 'waiting for the raft snapshot of',
       check: (saver) => whyNotSaved(saver, committed),
@@ -221,35 +231,10 @@ export const saveRaftSnapshots = async (items: readonly Item[], context: ApplyCo
 }
 
 /**
- * Cancels a downgrade that an earlier run has left enabled, unless it leads to the requested minor version,
- * and waits for the cluster version if all are up. Removes the hosts' notes of it. Throws Failure.
+ * Returns what is needed to ask each item's member: its current endpoint, its site, and the other members'
+ * sites. The sessions of these sites keep working after a cancel.
  */
-export const cancelLeftDowngrade = async (_: readonly Item[], context: ApplyContext): Promise<void> => {
-  const { desired, observed, hosts } = context
-  const savers = membersForRaftSnapshots(
-    context,
-    (observed.cluster?.statuses ?? []).filter((status) =>
-      hosts.some(({ member }) => member.name === status.member),
-    ),
-  )
-  const statuses = (await readStatuses(savers)).flatMap((answer) => (answer.ok ? [answer.value] : []))
-  const to = statuses.find(({ downgradeTo }) => downgradeTo !== undefined)?.downgradeTo
-  if (isOurLeftoverDowngrade(to, desired, observed.hosts)) {
-    await cancelDowngrade(context, savers)
-    context.say('the downgrade that an earlier run had left enabled is cancelled')
-    // New members are rejected until then. While a member is down, the version stays.
-    if (observed.cluster?.members.length === statuses.length) {
-      await waitForClusterVersion(context, savers, minorBefore(statuses))
-    }
-  }
-  await removeDowngradeNotes(context, hosts)
-}
-
-/**
- * Returns what is needed to make each item's member save a raft snapshot: its current endpoint, its site, and
- * the other members' sites. The sessions of these sites keep working after a cancel.
- */
-const membersForRaftSnapshots = (
+export const membersToAsk = (
   context: ApplyContext,
   items: readonly Pick<Item, 'member'>[],
 ): readonly SavingMember[] =>
@@ -284,7 +269,7 @@ const withDataInUse = ({ observed }: ApplyContext, site: Site): Site => {
  * Removes from the hosts the files which record that this action has enabled a downgrade. After a cancel it
  * waits only briefly, so a file may stay until the next run.
  */
-const removeDowngradeNotes = async (
+export const removeDowngradeNotes = async (
   { signal }: ApplyContext,
   on: readonly Pick<SavingMember, 'site'>[],
 ): Promise<void> => {

@@ -1,4 +1,5 @@
-# Prints the database pages that hold the member list. Argument: the database, which may be in use.
+# Prints the database pages that hold the member list. Arguments: the database, which may be in use, and
+# optionally `quick`.
 
 . lib/database-pages.sh
-database_pages "$1"
+database_pages "$@"

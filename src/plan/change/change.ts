@@ -29,6 +29,12 @@ import { snapshotBeforeRoll, snapshotMember } from '../stages/change.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
 import { otherEtcdNotes, riskWarnings } from '../warnings/risks.js'
+import {
+  enablingFindings,
+  goesBackAMinor,
+  revivedSettingWarnings,
+  untranslatedFlagFindings,
+} from './downgrade.js'
 import { linkFindings, proxyWarnings } from './links.js'
 import { type MemberChange, memberChange } from './member.js'
 import { judgeReadiness, judgeQuorum, type QuorumJudgement, type Readiness } from './quorum.js'
@@ -280,14 +286,23 @@ const NO_QUORUM = 'the cluster has no quorum until these members are back'
  * upgrade of a member that is down with an incomplete member list.
  */
 const refusalOfRelease = (change: Assessment): BlockedPlan | undefined => {
-  const { desired, observed, releases, rolling, release, staleAdvice } = change
+  const { desired, observed, releases, changes, rolling, release, staleAdvice } = change
   const advice = staleAdvice === undefined ? '' : `${staleAdvice}; to downgrade anyway: `
   return blockedIfAny('the members cannot be restarted with these inputs', [
     ...(release?.ok === false ? [releaseFinding({ ...release, next: advice + release.next })] : []),
+    ...(enablesDowngrade(change) ? enablingFindings(changes) : []),
+    ...(goesBack(change) ? untranslatedFlagFindings(desired, changes) : []),
     ...laterFindings(desired, releases, observed),
     ...(rolling.length === 0 ? [] : incompleteMemberListFindings(desired, observed)),
   ])
 }
+
+const enablesDowngrade = ({ release }: Assessment): boolean =>
+  release?.ok === true && release.enablesDowngrade === true
+
+/** Checks whether the release is allowed, and is of an older minor than a member runs. */
+const goesBack = ({ desired, rolling, changes, release }: Assessment): boolean =>
+  release?.ok === true && goesBackAMinor(upgradeOf(desired, rolling, changes, false))
 
 /** Refuses restarts and new certificates that would put the quorum or the member list at risk. */
 const refusalOfUnsafe = ({
@@ -328,6 +343,7 @@ const planAllowedChange = (change: Assessment): ReadyPlan => {
     changes,
     snapshotOn,
     upgrade,
+    enablesDowngrade: enablesDowngrade(change),
     skipsVerdict: false,
   })
   const units = plannedUnits(changes)
@@ -385,11 +401,12 @@ const notesAndWarnings = (
     ...otherEtcdNotes(desired, observed),
   ]
   const warnings = [
-    ...(staleAdvice === undefined
+    ...(staleAdvice === undefined || enablesDowngrade(change)
       ? []
       : [
           `version asks for etcd ${desired.release.version}, which is older than what the members run: unless that is intended, ${staleAdvice}`,
         ]),
+    ...(goesBack(change) ? revivedSettingWarnings(desired, changes) : []),
     ...caWarnings(desired, waypoints, observed.hosts),
     ...environment.warnings,
     ...observed.hosts.flatMap((host) => riskWarnings(desired, host, host.adopted && !desired.ownLayout)),

@@ -7,12 +7,12 @@ import {
   raftMembersOf,
   judgeRaftAgreement,
 } from '../../cluster/raft-members.js'
-import { minorOf } from '../../cluster/version.js'
 import { computeClusterId } from '../../etcd/data.js'
 import { authenticationFindings } from '../checks/authentication.js'
 import { when } from '../findings.js'
 import { listedAt } from '../members/member-list.js'
 import { aboutMembers, subjectName, type Finding } from '../plan.js'
+import { enabledDowngradeFindings } from './downgrade.js'
 import type { MemberChange } from './member.js'
 
 export { canLoseMembers }
@@ -112,15 +112,7 @@ export const snapshotObstacle = (desired: Desired, observed: Observed): Finding 
       next: 'finish the upgrade first, without any other change',
     }
   }
-  const to = downgradeTarget(cluster)
-  return to === undefined
-    ? undefined
-    : {
-        kind: 'downgrade-enabled',
-        about: { kind: 'cluster' },
-        problem: `has a downgrade to ${minorOf(to)} enabled, which must end first`,
-        next: 'finish the downgrade, or run etcdctl downgrade cancel',
-      }
+  return enabledDowngradeFindings(observed)[0]
 }
 
 /** Returns the warning that raft snapshots are needed and cannot be saved. */
@@ -129,35 +121,6 @@ export const describeSnapshotObstacle = (
   { about, problem, next }: Finding,
 ): string =>
   `${reason}. Members cannot save new raft snapshots now, which would prevent it: ${subjectName(about)} ${problem}; ${next}`
-
-/** Returns the target of an enabled downgrade, X.Y.Z, if there is one. */
-const downgradeTarget = (cluster: ClusterObserved | undefined): string | undefined =>
-  cluster?.statuses?.find(({ downgradeTo }) => downgradeTo !== undefined)?.downgradeTo
-
-/**
- * Checks whether an earlier run, and not the user, enabled the downgrade to `downgradeTo`: a host has the
- * note that a run leaves then, and `downgradeTo` is not in the requested minor.
- */
-export const isOurLeftoverDowngrade = (
-  downgradeTo: string | undefined,
-  { release }: Pick<Desired, 'release'>,
-  hosts: readonly Pick<HostObserved, 'downgradeNote'>[],
-): boolean =>
-  downgradeTo !== undefined &&
-  minorOf(downgradeTo) !== minorOf(release.version) &&
-  hosts.some(({ downgradeNote }) => downgradeNote)
-
-/**
- * Returns `observed` as if a downgrade that an earlier run left enabled were cancelled already. The run
- * cancels it before other changes.
- */
-export const withoutOurDowngrade = (desired: Desired, observed: Observed): Observed => {
-  const { hosts, cluster } = observed
-  if (cluster?.statuses === undefined || !isOurLeftoverDowngrade(downgradeTarget(cluster), desired, hosts))
-    return observed
-  const statuses = cluster.statuses.map(({ downgradeTo, ...status }) => status)
-  return { ...observed, cluster: { ...cluster, statuses } }
-}
 
 /** Checks whether the members need to save raft snapshots and cannot do so now. */
 export const snapshotsMustWait = (desired: Desired, observed: Observed): boolean =>

@@ -31,6 +31,7 @@ export const judgeRelease = (
       version,
     })),
     facts: upgrade,
+    allowDowngrade: desired.allowDowngrade,
     to: desired.release.version,
     flags:
       first === undefined || later.length > 0 || desired.layout.adopted ? [] : memberFlags(desired, first),
@@ -50,11 +51,13 @@ export const staleVersionAdvice = (to: string, runs: readonly string[]): string 
 export const releaseFinding = ({
   reason,
   next,
+  advice,
 }: Extract<UpgradeJudgement, { readonly ok: false }>): Finding => ({
   kind: 'release-unreachable',
   about: aboutInput('version'),
   problem: reason,
   next,
+  ...(advice && { advice }),
 })
 
 /**

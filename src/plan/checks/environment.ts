@@ -3,6 +3,7 @@ import type { Member } from '../../cluster/member.js'
 import type { EnvironmentFact, HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { unitPath } from '../../cluster/places.js'
+import { isTooNew } from '../../etcd/downgrade-flags.js'
 import {
   PROXY_VARIABLES,
   nextStartVariables,
@@ -217,8 +218,11 @@ const droppedVariableFindings = (
 }
 
 /** Returns why a release ignores a variable; undefined if it does not, or if the value means "off" anyway. */
-const whyIgnored = ({ name, value = '' }: Variable, version: string): string | undefined =>
-  /^(?:|0|f|false|off)$/i.test(value) ? undefined : whyVariableIgnored(version, name, value)
+const whyIgnored = ({ name, value = '' }: Variable, version: string): string | undefined => {
+  if (/^(?:|0|f|false|off)$/i.test(value)) return undefined
+  const isNew = isTooNew(version, { name: flagForVariable(name) ?? '', value })
+  return whyVariableIgnored(version, name, value) ?? (isNew ? 'it came with a later minor' : undefined)
+}
 
 /**
  * The values that Go accepts for the TLS settings in GODEBUG. Any other value ends the program

@@ -1,6 +1,6 @@
 import { type Desired, desiredFor, type EtcdFlag, layoutOf } from '../../cluster/desired.js'
 import { type Member, quorumOf } from '../../cluster/member.js'
-import { type Observed, clusterNamed } from '../../cluster/observed.js'
+import { type Observed, clusterNamed, hasDowngradeNote } from '../../cluster/observed.js'
 import { lowestVersion } from '../../cluster/version.js'
 import { renderUnit } from '../../etcd/unit.js'
 import { droppedCaNames } from '../../pki/trust.js'
@@ -10,6 +10,7 @@ import { blocked } from '../blocked.js'
 import { newMemberFindings, reachabilityFindings } from '../bootstrap/bootstrap.js'
 import { isLocalUrl } from '../locate/places.js'
 import { hostOf } from '../bootstrap/evidence.js'
+import { enabledDowngradeFindings } from '../change/downgrade.js'
 import { foreignDataFindings } from '../change/identity.js'
 import { linkFindings } from '../change/links.js'
 import { differentCaCause } from '../change/quorum.js'
@@ -84,6 +85,7 @@ export const memberChangeFindings = (
     ...staying.flatMap((member) => localPeerFindings(desired, observed, member, coming)),
     ...reachabilityFindings([...old, ...coming], observed),
     ...takenNameFindings(coming, leaving),
+    ...(joining.length > 0 ? enabledDowngradeFindings(observed, 'no new member can start meanwhile') : []),
     ...(joining.length > 0 ? joinReleaseFindings(desired, asked) : []),
   ]
 }
@@ -381,12 +383,12 @@ const planJoinerHost = (
 
 /**
  * Returns the release that the members run. If they differ, it returns the oldest if `version` is set,
- * because an upgrade may be under way, and otherwise findings.
+ * because an upgrade may be under way, or if a downgrade is, and otherwise findings.
  */
 const runningRelease = (asked: Desired, observed: Observed): ResolvedRelease => {
   const { release } = asked
   const version = lowestVersion(observed.hosts.map((host) => servedVersion(host, observed.cluster)))
-  return release.version === '' || version === ''
+  return (release.version === '' && !hasDowngradeNote(observed.hosts)) || version === ''
     ? resolveRelease({ ...asked, release: { ...release, version: '' } }, observed, 'existing')
     : { ok: true, release: { ...release, version }, logLine: '' }
 }

@@ -63,6 +63,8 @@ export interface PlannedWork {
   readonly snapshotOn: Item | undefined
   /** Undefined if no version changes. */
   readonly upgrade: UpgradePlan | undefined
+  /** The data must be prepared for an older minor before the restarts. */
+  readonly enablesDowngrade?: boolean
   /** The step ends without the health verdict, because another look at the hosts follows. */
   readonly skipsVerdict: boolean
 }

@@ -6,6 +6,7 @@ import * as change from './change.js'
 import * as defrag from './defrag.js'
 import { resume } from './dependents.js'
 import * as destroy from './destroy.js'
+import * as downgrade from './downgrade.js'
 import { writeKeys } from './keys.js'
 import * as members from './members.js'
 import { newPlaces } from './new-places.js'
@@ -32,7 +33,7 @@ const raftSnapshotTitle = (n: number): string => `Save a raft snapshot of ${coun
 
 /** The stages before the first restart of `restart` and `reboot`. */
 const BEFORE_TURNS = [
-  { title: () => 'Cancel the downgrade of an earlier run', stages: [raft.cancelDowngrade] },
+  { title: () => 'Cancel the downgrade of an earlier run', stages: [downgrade.cancelDowngrade] },
   { title: (n) => `Finish ${count(n, 'turn')} of an earlier run`, stages: [restart.finishTurns] },
   { title: raftSnapshotTitle, stages: [raft.saveSnapshots] },
 ] satisfies readonly Chapter[]
@@ -64,7 +65,7 @@ const CONTENTS = {
       title: (n) => `Start ${count(n, 'member')} that ${n === 1 ? 'is' : 'are'} stopped`,
       stages: [change.start],
     },
-    { title: () => 'Cancel the downgrade of an earlier run', stages: [raft.cancelDowngrade] },
+    { title: () => 'Cancel the downgrade of an earlier run', stages: [downgrade.cancelDowngrade] },
     { title: raftSnapshotTitle, stages: [raft.saveSnapshots] },
     { title: (n) => `Complete the member list on ${count(n, 'host')}`, stages: [members.memberRows] },
     // Both take long.
@@ -76,7 +77,9 @@ const CONTENTS = {
     { title: (n) => `Stop etcd on ${count(n, 'host')} without a member`, stages: [members.retire] },
     { title: (n) => `Correct the address of ${count(n, 'member')}`, stages: [members.readdress] },
     { title: (n) => `Move the data of ${count(n, 'member')}`, stages: [members.relocate] },
+    { title: () => 'Prepare the data for the older minor', stages: [downgrade.enableDowngrade] },
     { title: (n) => `Roll ${count(n, 'member')}`, stages: [change.roll, change.prune] },
+    { title: () => 'End the downgrade', stages: [downgrade.endDowngrade] },
     { title: raftSnapshotTitle, stages: [raft.lateSaveSnapshots] },
     { title: (n) => `Renew the certificate of ${count(n, 'member')}`, stages: [change.lateCertificates] },
     { stages: [change.verify, bootstrap.confirm] },

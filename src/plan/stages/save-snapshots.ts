@@ -6,35 +6,15 @@ import type { StageRecord } from './record.js'
 
 declare module '../stage.js' {
   interface StageItems {
-    readonly 'cancel-downgrade': Item
     readonly 'save-snapshots': Item
     readonly 'late-save-snapshots': Item
   }
 }
 
-/** etcd rejects new members while a downgrade is enabled, so this comes before any change of members. */
-export const cancelDowngrade: StageRecord<'cancel-downgrade'> = {
-  kind: 'cancel-downgrade',
-  description: 'Cancels a downgrade that an earlier run enabled to save raft snapshots.',
-  words: { mark: '~', action: 'cancel the downgrade of the cluster' },
-  writes: true,
-  closes: true,
-  digest: 'nothing',
-  plan: ({ observed }) =>
-    observed.cluster === undefined
-      ? []
-      : observed.hosts
-          .filter(({ downgradeNote }) => downgradeNote)
-          .map(({ member }) => ({
-            member,
-            reason:
-              'an earlier run enabled it so that members save raft snapshots, and was stopped before it cancelled it',
-          })),
-}
-
 /**
  * Raft snapshots are saved before any restart, but after members are added or removed. They need no approval:
- * they restart nothing, and etcd may have saved them by itself since the plan was made.
+ * they restart nothing, and etcd may have saved them by itself since the plan was made. A downgrade saves
+ * them too.
  */
 export const saveSnapshots: StageRecord<'save-snapshots'> = {
   kind: 'save-snapshots',
@@ -45,7 +25,7 @@ export const saveSnapshots: StageRecord<'save-snapshots'> = {
   digest: 'nothing',
   plan: (facts) => {
     const { desired, observed, membership, unlisted } = facts
-    const owed = raftSnapshotsNeeded(observed)
+    const owed = facts.enablesDowngrade ? undefined : raftSnapshotsNeeded(observed)
     if (owed === undefined || unlisted || changesList(membership) || snapshotObstacle(desired, observed))
       return []
     return desired.members.map(({ name }) => ({ member: name, reason: owed.reason }))

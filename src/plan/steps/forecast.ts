@@ -7,9 +7,16 @@ import type { MemberListed } from '../../cluster/answers.js'
 import { type Desired, stayingAndLeavingMembers, desiredFor } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { DirectoryFact, HostObserved } from '../../cluster/observed-host.js'
-import type { ClusterObserved, MemberStatus, Observed, UpgradeFacts } from '../../cluster/observed.js'
+import {
+  type ClusterObserved,
+  hasDowngradeNote,
+  type MemberStatus,
+  type Observed,
+  type UpgradeFacts,
+} from '../../cluster/observed.js'
 import { tlsFilePaths } from '../../cluster/places.js'
 import { sameMembers } from '../../cluster/raft-members.js'
+import { minorOf } from '../../cluster/version.js'
 import { parseExecStart } from '../../etcd/parse-unit.js'
 import { hasV2DataInStore } from '../../etcd/upgrade.js'
 import { withRenewedInPlace } from '../adopted/certificates.js'
@@ -47,13 +54,18 @@ export const observedAfter = (observed: Answering, step: StepWork): Observed => 
   })
   const serving = servingAfter(step)
   const certified = certifiedIn(step.stages)
+  const statuses = cluster.statuses && statusesAfter(cluster.statuses, hosts, step)
+  // The notes of a downgrade stay until all members run the same minor.
+  const isHalfWay =
+    hasDowngradeNote(observed.hosts) && new Set(statuses?.map(({ version }) => minorOf(version))).size > 1
+  const noted = hosts.map((host) => (isHalfWay ? { ...host, downgradeNote: true as const } : host))
   return {
-    hosts: withLivePeers(hosts, members, serving),
+    hosts: withLivePeers(noted, members, serving),
     links: observed.links.filter(({ to }) => !serving.includes(to)),
     cluster: {
       ...cluster,
       members,
-      ...(cluster.statuses && { statuses: statusesAfter(cluster.statuses, hosts, step) }),
+      ...(statuses && { statuses }),
     },
     silent: silent.filter(({ member }) => !serving.includes(member)),
     // A new certificate may have a name that etcd's authentication accepts.

@@ -4,8 +4,9 @@
  */
 import type { Desired, EtcdFlag, DesiredRelease } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import type { ClusterObserved, Observed } from '../../cluster/observed.js'
+import { type ClusterObserved, hasDowngradeNote, type Observed } from '../../cluster/observed.js'
 import { toolPath } from '../../cluster/places.js'
+import { compareMinors } from '../../cluster/version.js'
 import { TUNING, type TuningFlag, flagsToKeep, TOKEN } from '../../etcd/flags.js'
 import { whyFlagUnknown, judgeFlag } from '../../etcd/judge-flag.js'
 import { parseExecStart } from '../../etcd/parse-unit.js'
@@ -127,7 +128,10 @@ export const resolveRelease = (
 
 const SET_VERSION = 'set version to the release that every member should run'
 
-/** Returns the release that all members run and would start again, or findings if there is none. */
+/**
+ * Returns the release that all members run and would start again, or findings if there is none. Half a
+ * downgrade is undone, because the consent to it was for one run.
+ */
 const releaseOfCluster = (desired: Desired, { hosts, cluster }: Observed): ResolvedRelease => {
   const members = hosts.map((host) => ({ host, runs: servedVersion(host, cluster) }))
   const versions = new Set(members.map(({ runs }) => runs))
@@ -143,6 +147,11 @@ const releaseOfCluster = (desired: Desired, { hosts, cluster }: Observed): Resol
       next: SET_VERSION,
     })
   })
+  const newest = [...versions].sort(compareMinors).at(-1) ?? ''
+  if (findings.length > 0 && newest !== '' && hasDowngradeNote(hosts)) {
+    const logLine = `version is not set, and an earlier run did not finish a downgrade: all members get etcd ${newest}`
+    return { ok: true, release: { ...desired.release, version: newest }, logLine }
+  }
   const [version = ''] = versions
   if (findings.length > 0 || version === '') return { ok: false, findings }
   return {

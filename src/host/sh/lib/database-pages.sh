@@ -5,6 +5,9 @@
 # The excerpt has the pages that lead to the buckets, and the first page of each bucket, which is all of a
 # small one. Free pages hold stale rows, and are never read. The format is that of go.etcd.io/bbolt (page.go,
 # bucket.go, db.go), in the machine's byte order.
+#
+# `database_pages FILE quick` prints only the pages that lead to the buckets, which hold the smallest ones, in
+# one pass. That works on a busy database too. A page may then be of a later transaction, never of an earlier.
 
 # `db_numbers SIZE OFFSET LENGTH` prints a range of the file as numbers of SIZE bytes each.
 db_numbers() { od -An -v -w16 -t "u$1" -j "$2" -N "$3" -- "$db_file" 2>/dev/null; }
@@ -34,6 +37,7 @@ db_walk() {
         shift 2
       done ;;
     2)
+      [ -z "$db_quick" ] || return 0
       db_at=$((db_at + 16))
       # shellcheck disable=SC2046
       set -- $(db_numbers 4 $db_at $((16 * $2)))
@@ -55,7 +59,7 @@ db_newest() {
   if [ "$((db_first))" -gt "$((db_second))" ]; then db_header=0 db_change=$((db_first)); else db_header=$db_size db_change=$((db_second)); fi
 }
 database_pages() {
-  db_file=$1 db_tries=0
+  db_file=$1 db_quick=${2-} db_tries=0
   [ -f "$db_file" ] || return 0
   db_size=$(db_numbers 4 24 4)
   db_size=$((db_size))
@@ -72,7 +76,7 @@ database_pages() {
     ) || return 0
     # An unchanged header proves the excerpt consistent: only a later transaction reuses the pages that one
     # frees.
-    db_newest
+    [ -n "$db_quick" ] || db_newest
     [ "$db_change" -ne "$db_seen" ] || { printf '%s\n' "$db_found"; return 0; }
   done
 }

@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest'
+import { programsToOpen } from '../../../src/plan/restore/programs.js'
+import { running } from '../change/worlds.js'
+import * as w from '../world.js'
+
+it.each<[runs: string, minor: string, taken: string, asked: string, opens: string]>([
+  ['3.6.14', '3.6', '3.6.15', '', 'installed'],
+  ['3.7.1', '3.6', '', '', 'installed'],
+  ['3.6.14', '', '', '', 'installed'],
+  ['3.5.33', '3.6', '3.6.15', '', 'installed'],
+  ['3.6.14', '3.7', '3.7.1', '3.6.14', '3.7.1'],
+  ['3.6.14', '3.7', '3.7.1', '3.7.2', '3.7.2'],
+  ['3.6.14', '3.7', '', '', '3.7.3'],
+])('on %s, a snapshot of %j (%j) with version %j is opened by %s', (runs, minor, release, version, opens) => {
+  const desired = { release: { ...w.desired.release, version } }
+  const programs = programsToOpen(desired, running(runs, runs, runs), w.names[0]!, { minor, release })
+  expect(programs === 'installed' ? programs : programs.version).toBe(opens)
+})

@@ -1,0 +1,152 @@
+/*
+ * The stages around the restarts of a downgrade by one minor version. etcd's answers to `downgrade enable`
+ * and `downgrade cancel` prove nothing, so each stage reads the state that it is after.
+ */
+import { hasDowngradeNote } from '../../cluster/observed.js'
+import { minorOf } from '../../cluster/version.js'
+import { isDowngradeEnabledIn } from '../../etcd/database.js'
+import { downgradeEnable } from '../../etcd/etcdctl.js'
+import { Failure } from '../../failure.js'
+import { readMemberRows } from '../../host/data.js'
+import { writeDowngradeNote } from '../../host/files.js'
+import { downgradeTarget, goesBackAMinor } from '../../plan/change/downgrade.js'
+import { type Item, membersIn } from '../../plan/stage.js'
+import { formatDuration } from '../../time/format.js'
+import { pollUntil } from '../../time/poll.js'
+import { type ApplyContext, itemsWithHosts, withState } from '../context.js'
+import { readStatusOn } from '../snapshot.js'
+import {
+  cancelDowngrade,
+  membersToAsk,
+  minorBefore,
+  patienceWithEtcd,
+  readStatuses,
+  removeDowngradeNotes,
+  runEtcdctlAgainstMember,
+  type SavingMember,
+  waitForClusterVersion,
+  waitForEachMember,
+} from './save-snapshots.js'
+
+/**
+ * Enables the downgrade to the requested minor unless it is enabled, and waits until every member reports
+ * that minor as its storage version. Throws Failure, after it has cancelled a downgrade that is not a
+ * person's.
+ */
+export const lowerStorageVersion = async (items: readonly Item[], context: ApplyContext): Promise<void> => {
+  const { desired, observed } = context
+  const members = membersToAsk(context, items)
+  const minor = minorOf(desired.release.version)
+  const isByHand = downgradeTarget(observed.cluster) !== undefined && !hasDowngradeNote(observed.hosts)
+  const began = performance.now()
+  const whyNotReady = async (member: SavingMember): Promise<string | undefined> => {
+    const status = await readStatusOn(member.site, member.access)
+    if (!status.ok) return `it does not return its status (${status.reason})`
+    const { downgradeTo, storageVersion } = status.value
+    if (downgradeTo !== undefined)
+      return minorOf(storageVersion) === minor ? undefined : `its storage version is still ${storageVersion}`
+    if (member !== members[0] || isByHand) return 'it has no downgrade enabled'
+    // etcd rejects this for some seconds after an upgrade or a cancel, until the cluster version has risen.
+    const answer = await runEtcdctlAgainstMember(member, downgradeEnable(member.access, `${minor}.0`))
+    return answer.ok ? 'it has no downgrade enabled' : `etcd rejects the downgrade: ${answer.reason}`
+  }
+  try {
+    if (!isByHand) await Promise.all(members.map(({ site }) => writeDowngradeNote(site)))
+    await waitForEachMember(context, members, {
+      what: `not every member has prepared its data for etcd ${minor}`,
+      doing: `waiting for the storage version ${minor} on`,
+      check: whyNotReady,
+    })
+  } catch (error) {
+    if (isByHand) throw withState(error, 'no member was restarted')
+    await cancelDowngrade(context, members)
+    // The note stays on a host that cannot be reached, and the next run removes it.
+    await removeDowngradeNotes(context, members).catch(() => undefined)
+    throw withState(error, 'no member was restarted, and this run left no downgrade enabled')
+  }
+  for (const { host } of itemsWithHosts(context, items))
+    void context.audit(host, `storage version lowered to ${minor}`)
+  const took = formatDuration(performance.now() - began)
+  context.say(`every member has its data in the format of etcd ${minor}, in ${took}`)
+}
+
+/** Adds to the failure of the restarts that a downgrade is left half-way, if one is, and the way out. */
+export const withDowngradeState = (error: unknown, { plan, observed }: ApplyContext): unknown => {
+  const isOurs = hasDowngradeNote(observed.hosts) || downgradeTarget(observed.cluster) === undefined
+  const isUnderWay = goesBackAMinor(plan.upgrade) && membersIn(plan.stages, 'end-downgrade').length > 0
+  if (!(error instanceof Failure) || !isOurs || !isUnderWay) return error
+  const left = 'the downgrade is unfinished, and a deploy with the earlier version undoes it'
+  return error.withFacts({ state: [error.facts.state ?? [], left].flat().join('; ') })
+}
+
+/** Ends the downgrade after the last restart, and removes the hosts' notes of it. Throws Failure. */
+export const finishDowngrade = async (items: readonly Item[], context: ApplyContext): Promise<void> => {
+  const members = membersToAsk(context, items)
+  try {
+    if ((await leaveNoneEnabled(context, members, members.length)) !== 'unknown')
+      context.say('no downgrade is enabled any more')
+  } catch (error) {
+    throw withState(error, `every member runs etcd ${context.desired.release.version}`)
+  }
+}
+
+/** Cancels a downgrade that an earlier run has left enabled, through the members that are up. */
+export const cancelLeftDowngrade = async (_: readonly Item[], context: ApplyContext): Promise<void> => {
+  const { statuses = [], members: listed = [] } = context.observed.cluster ?? {}
+  const up = statuses.filter((status) => context.hosts.some(({ member }) => member.name === status.member))
+  if ((await leaveNoneEnabled(context, membersToAsk(context, up), listed.length)) === 'cancelled')
+    context.say('the downgrade that an earlier run had left enabled is cancelled')
+}
+
+/**
+ * Cancels an enabled downgrade or, on 3.5, waits for its end. Then removes the hosts' notes, unless members
+ * run different minors: the notes show a later run that this is half a downgrade. `listed` is the number of
+ * all members. Throws Failure.
+ */
+const leaveNoneEnabled = async (
+  context: ApplyContext,
+  members: readonly SavingMember[],
+  listed: number,
+): Promise<'cancelled' | 'none' | 'unknown'> => {
+  const statuses = (await readStatuses(members)).flatMap((answer) => (answer.ok ? [answer.value] : []))
+  const minors = new Set(statuses.map(({ version }) => minorOf(version)))
+  // While a member is down or runs another minor, the cluster version stays.
+  const isWhole = statuses.length === listed && minors.size === 1
+  const isEnabled = statuses.some(({ downgradeTo }) => downgradeTo !== undefined)
+  if (isEnabled) await cancelDowngrade(context, members)
+  // New members are rejected until then.
+  if (isEnabled && isWhole) await waitForClusterVersion(context, members, minorBefore(statuses))
+  const isHidden = minors.size === 1 && minors.has('3.5')
+  const isOver = isHidden ? await awaitEndByLeader(context, members, isWhole) : minors.size > 0
+  if (minors.size === 1 && (isOver || isWhole)) await removeDowngradeNotes(context, context.hosts)
+  return isEnabled ? 'cancelled' : isOver ? 'none' : 'unknown'
+}
+
+/**
+ * Waits until a leader on 3.5 has ended the downgrade, which it considers every 5 s. 3.5 has it neither in
+ * its status nor in its etcdctl, so the databases are read. Returns false if all stay too busy for that, or
+ * if it cannot end because not all members are up (`isWhole`). Throws Failure if it stays enabled otherwise.
+ */
+const awaitEndByLeader = async (
+  context: ApplyContext,
+  members: readonly SavingMember[],
+  isWhole: boolean,
+): Promise<boolean> => {
+  const look = () =>
+    Promise.all(
+      members.map(({ site }) => readMemberRows(site, 'quick').then(isDowngradeEnabledIn, () => undefined)),
+    )
+  const patience = { ...patienceWithEtcd(context), everyMs: 500 }
+  const seen = await pollUntil(look, (all) => all.includes(false) || !isWhole, patience)
+  if (seen.includes(false) || !isWhole) return seen.includes(false)
+  if (!seen.includes(true)) {
+    context.warn("could not check that etcd has ended the downgrade: no member's database could be read")
+    return false
+  }
+  throw new Failure({
+    what: 'a downgrade of the cluster is still enabled',
+    why: `the leader has not ended it within ${formatDuration(patience.timeoutMs)}`,
+    state: 'the cluster keeps serving, but accepts no new members',
+    next: 'run downgrade cancel with an etcdctl of 3.6, then run again',
+  })
+}

@@ -1,0 +1,24 @@
+import type { Desired } from '../../cluster/desired.js'
+import type { Observed } from '../../cluster/observed.js'
+import { compareMinors, minorOf } from '../../cluster/version.js'
+import { BEST_PATCH } from '../../etcd/upgrade-rules.js'
+import { hostOf } from '../bootstrap/evidence.js'
+
+/**
+ * Chooses the programs that open a snapshot on a member's host for `restore-keys`: its own, unless the
+ * snapshot is of a later minor, as after a downgrade. From 3.6 on etcd refuses such data
+ * (server/storage/schema/schema.go, Validate), so a release of that minor is sent.
+ */
+export const programsToOpen = (
+  { release }: Pick<Desired, 'release'>,
+  observed: Observed,
+  member: string,
+  snapshot: { readonly minor: string; readonly release: string },
+): 'installed' | { readonly machine: string; readonly version: string } => {
+  const runs = observed.cluster?.statuses?.find((status) => status.member === member)?.version ?? ''
+  const isRefused = compareMinors(runs, '3.6.0') >= 0 && compareMinors(`${snapshot.minor}.0`, runs) > 0
+  const version = [release.version, snapshot.release, BEST_PATCH[snapshot.minor] ?? ''].find(
+    (candidate) => minorOf(candidate) === snapshot.minor,
+  )
+  return isRefused && version ? { machine: hostOf(observed, { name: member }).machine, version } : 'installed'
+}

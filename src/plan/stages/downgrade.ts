@@ -1,0 +1,67 @@
+import { hasDowngradeNote } from '../../cluster/observed.js'
+import { minorOf } from '../../cluster/version.js'
+import { downgradeTarget, goesBackAMinor } from '../change/downgrade.js'
+import type { StageRecord } from './record.js'
+
+declare module '../stage.js' {
+  interface StageItems {
+    readonly 'cancel-downgrade': Item
+    readonly 'enable-downgrade': Item
+    readonly 'end-downgrade': Item
+  }
+}
+
+/**
+ * etcd rejects new members while a downgrade is enabled, so this comes before any change of members. A step
+ * that goes back needs the downgrade, and ends it afterwards.
+ */
+export const cancelDowngrade: StageRecord<'cancel-downgrade'> = {
+  kind: 'cancel-downgrade',
+  description: 'Cancels a downgrade that an earlier run left enabled, unless this step goes on with it.',
+  words: { mark: '~', action: 'cancel the downgrade of the cluster' },
+  writes: true,
+  closes: true,
+  digest: 'nothing',
+  plan: ({ observed, upgrade }) =>
+    observed.cluster === undefined || goesBackAMinor(upgrade)
+      ? []
+      : observed.hosts
+          .filter(({ downgradeNote }) => downgradeNote)
+          .map(({ member }) => ({
+            member,
+            reason: 'an earlier run enabled it, and was stopped before its end',
+          })),
+}
+
+/** It follows the snapshot and the staging, so that whatever fails there leaves the cluster as it was. */
+export const enableDowngrade: StageRecord<'enable-downgrade'> = {
+  kind: 'enable-downgrade',
+  description:
+    "Enables etcd's downgrade, and waits until every member has its data in the format of the older minor.",
+  words: { mark: '~', action: 'enable the downgrade on', noun: 'member' },
+  writes: true,
+  stagesFiles: true,
+  plan: ({ desired: { members, release }, enablesDowngrade }) =>
+    (enablesDowngrade ? members : []).map(({ name }) => ({
+      member: name,
+      reason: `etcd ${minorOf(release.version)} starts only on data in its own format`,
+    })),
+}
+
+/** A step that undoes half a downgrade has it too: the hosts keep their notes until all run one minor. */
+export const endDowngrade: StageRecord<'end-downgrade'> = {
+  kind: 'end-downgrade',
+  description: 'Sees to it that no downgrade stays enabled once all members run the same minor.',
+  words: { mark: '~', action: 'end the downgrade of the cluster' },
+  writes: true,
+  digest: 'nothing',
+  plan: ({ desired, observed, upgrade, enablesDowngrade }) => {
+    const changesMinor = upgrade?.from.some(({ version }) => minorOf(version) !== minorOf(upgrade.to))
+    const isUnderWay =
+      enablesDowngrade || hasDowngradeNote(observed.hosts) || downgradeTarget(observed.cluster) !== undefined
+    return (changesMinor && isUnderWay ? desired.members : []).map(({ name }) => ({
+      member: name,
+      reason: 'until then etcd accepts no new members, and no upgrade',
+    }))
+  },
+}
