@@ -173,7 +173,9 @@ export class Cluster {
 
   /** Returns the way without TLS to the member on a host; none unless the cluster was made with one. */
   plainWaysTo(host: number): readonly Way[] {
-    return this.wanted.beganPlain ? [{ url: `http://${this.address(host)}:${CLIENT_PORTS[0]}` }] : []
+    // Until there is a CA, the hosts may still have the cluster of the chain before.
+    const isThere = this.wanted.beganPlain && this.contexts.length > 0
+    return isThere ? [{ url: `http://${this.address(host)}:${CLIENT_PORTS[0]}` }] : []
   }
 
   /** Does `work` with a new connection to the member on a host. */

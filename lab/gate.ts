@@ -90,5 +90,6 @@ const nameOf = (command: string): string => {
   const pieces = [...rest.matchAll(/'([^']*)'/g)].map(([, piece = '']) => piece).slice(2)
   // The script comes first, and no word of it is one of these.
   const words = [...unpackShellWords(pieces).matchAll(/ '([a-z-]+)'(?= |$)/g)].map(([, word]) => word)
-  return [plain, ...words.filter((word) => !word?.startsWith('-'))].join(' ')
+  // The tools of another tool's member are started through further shells.
+  return [plain, ...words.filter((word) => !word?.startsWith('-') && word !== 'sh')].join(' ')
 }
