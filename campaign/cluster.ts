@@ -88,7 +88,19 @@ export class Cluster {
   /** Returns the line of a host in `hosts`, without `leave`. */
   lineOf(host: number, wanted = this.wanted): string {
     const name = this.names.get(host)
-    return `${this.address(host, wanted)}${name ? ` name=${name} ssh=${this.addressesOf(host)[0]}` : ''}`
+    const [address, { address6 }] = [this.address(host, wanted), this.lab.hosts[host - 1]!]
+    const { listen, peer } = wanted.atIpv6 ?? {}
+    return [
+      address,
+      ...(name ? [`name=${name} ssh=${this.addressesOf(host)[0]}`] : []),
+      ...(listen === undefined ? [] : [`listen=${address}${listen ? `+${address6}` : ''}`]),
+      ...(peer === undefined ? [] : [`peer=${peer ? address6 : address}`]),
+    ].join(' ')
+  }
+
+  /** Returns the host of the peer URL that the workflow gives a host's member. */
+  peerHost(host: number): string {
+    return this.wanted.atIpv6?.peer ? `[${this.lab.hosts[host - 1]!.address6}]` : this.address(host)
   }
 
   /** Gives the hosts the second addresses that the workflow lists, and notes the names that they must keep. */

@@ -198,7 +198,7 @@ const differencesOn = (cluster: Cluster, host: number): Promise<readonly string[
     const scheme = hasTls(cluster.wanted) ? 'https' : 'http'
     const expected = {
       members: members
-        .map((one) => `${scheme}://${cluster.address(one)}:${inputs['peer-port'] ?? 2380}`)
+        .map((one) => `${scheme}://${cluster.peerHost(one)}:${inputs['peer-port'] ?? 2380}`)
         .sort()
         .join(),
       version: inputs['version'],
@@ -212,7 +212,9 @@ const differencesOn = (cluster: Cluster, host: number): Promise<readonly string[
       inputs[input] !== undefined && inputs[input] !== 'none' && !text.includes(inputs[input])
     const name = /^CN=(.*)$/m.exec(certificate?.subject ?? '')?.[1]
     const admitted = /--peer-cert-allowed-cn=(\S*)/.exec(process)?.[1] ?? name
+    const listensAtIpv6 = /--listen-client-urls=\S*\[/.test(process)
     return [
+      ...(listensAtIpv6 === (cluster.wanted.atIpv6?.listen ?? false) ? [] : ['listen=']),
       ...(admitted === name ? [] : [`admits ${admitted} at the peer port instead of ${name}`]),
       ...(inputs['certificate-subject']?.endsWith(`CN=${name}`) === false ? ['certificate-subject'] : []),
       ...(['members', 'version', 'issuer', 'plain'] as const).flatMap((fact) =>

@@ -15,6 +15,8 @@ export interface Wanted {
   readonly moved?: readonly number[]
   /** Set if the cluster was made with plain HTTP. */
   readonly beganPlain?: true
+  /** Whether the hosts' IPv6 addresses are in `listen=` too, and in `peer=`. Absent: no such word. */
+  readonly atIpv6?: { readonly listen?: boolean; readonly peer?: boolean }
   /** All other inputs of its deploy, but for the login and the mirror. */
   readonly inputs: Texts
 }
@@ -65,5 +67,6 @@ export const spareHosts = ({ members, leaving }: Wanted): readonly number[] =>
 export const backTo = (earlier: Wanted, now: Wanted): Wanted => ({
   ...withMembers(now, earlier.members),
   moved: earlier.moved ?? [],
+  ...(now.atIpv6 && { atIpv6: { listen: false, peer: false, ...earlier.atIpv6 } }),
   inputs: earlier.inputs,
 })

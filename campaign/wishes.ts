@@ -45,6 +45,13 @@ const members = (added: number, removed: number): Wish => ({
   },
 })
 
+/** Returns the wish that adds the hosts' IPv6 addresses to a word, or writes its default out. */
+const atIpv6 = (word: 'listen' | 'peer'): Wish => ({
+  inputs: [],
+  fits: hasOwnLayout,
+  edit: (wanted) => ({ ...wanted, atIpv6: { ...wanted.atIpv6, [word]: !wanted.atIpv6?.[word] } }),
+})
+
 const minorOf = (version = ''): string => version.slice(0, version.lastIndexOf('.'))
 const nextMinor = ({ inputs }: Wanted, releases: readonly string[]): string | undefined =>
   releases.find((release) => minorOf(release) > minorOf(inputs['version']))
@@ -91,6 +98,8 @@ export const WISHES = {
       }
     },
   },
+  listen: atIpv6('listen'),
+  'peer-network': atIpv6('peer'),
   move: oneOf({ 'data-dir': ['/srv/data-a', '/srv/data-b'], 'wal-dir': ['/srv/log'] }),
   grow: members(2, 0),
   shrink: members(0, 2),

@@ -36,8 +36,8 @@ inputs:
   config: '描述各集群的文件的路径。只设置 `cluster` 时为 `etcd-clusters.yml`。'
   reports: '用于 `overview`：存放其他运行的 JSON 报告的目录，层级不限。没有报告的集群显示为红色。'
   hosts: >-
-    集群成员，每行一个：`ADDRESS [name=NAME] [ssh=[USER@]HOST[:PORT]] [leave]`。ADDRESS 是 etcd 监听并对外通告（advertise）的地址（IPv4、IPv6
-    或域名）。NAME 默认为 `etcd-ADDRESS`。只有 SSH 的地址、用户或端口不同时才需要 `ssh=`。对运行中的集群，新增一行即增加一个成员；行尾写 `leave`
+    集群成员，每行一个：`ADDRESS [name=NAME] [ssh=[USER@]HOST[:PORT]] [listen=IP[+IP…]] [peer=ADDRESS] [leave]`。ADDRESS 是 etcd 监听并对外通告（advertise）的地址（IPv4、IPv6
+    或域名）。NAME 默认为 `etcd-ADDRESS`。只有 SSH 的地址、用户或端口不同时才需要 `ssh=`。`listen=` 指定 etcd 改在哪些地址上监听客户端（如位于 NAT 之后），`peer=` 指定供其他成员使用的地址；不写时成员保持现状。对运行中的集群，新增一行即增加一个成员；行尾写 `leave`
     则移除该成员，并停止该主机上的 etcd。`#` 之后是注释。
   endpoints: >-
     仅用于不经 SSH 的 `health`、`status` 和 `backup`，代替 `hosts`：客户端 URL，如 `https://192.168.1.1:2379`，每行一个，由 runner 使用

@@ -52,10 +52,12 @@ spec:
         red. Default: `reports`."
       default: ""
     hosts:
-      description: "The members, one per line: `ADDRESS [name=NAME] [ssh=[USER@]HOST[:PORT]] [leave]`. ADDRESS is what etcd
-        listens on and advertises (IPv4, IPv6 or DNS name). NAME defaults to `etcd-ADDRESS`. `ssh=` is needed only if
-        SSH reaches the host at another address, user or port. A new line adds a member to a running cluster; `leave`
-        removes the member of its line and stops etcd there. `#` starts a comment."
+      description: "The members, one per line: `ADDRESS [name=NAME] [ssh=[USER@]HOST[:PORT]] [listen=IP[+IP…]] [peer=ADDRESS]
+        [leave]`. ADDRESS is what etcd listens on and advertises (IPv4, IPv6 or DNS name). NAME defaults to
+        `etcd-ADDRESS`. `ssh=` is needed only if SSH reaches the host at another address, user or port. `listen=` says
+        where etcd listens for clients instead, as behind NAT, and `peer=` gives it another address for the other
+        members; a member keeps both if they are omitted. A new line adds a member to a running cluster; `leave` removes
+        the member of its line and stops etcd there. `#` starts a comment."
       default: ""
     endpoints:
       description: "For `health`, `status` and `backup` without SSH, instead of `hosts`: client URLs such as

@@ -69,6 +69,7 @@ const READS = [
   'prefetchingEtcdctl',
   'awaitInitialCheck',
   'addressesOfName',
+  'askForRoutes',
   'askWithoutTls',
   'countLastingSources',
   'describePaths',

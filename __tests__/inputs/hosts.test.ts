@@ -95,9 +95,12 @@ describe('hosts that are wrong', () => {
     ['::ffff:10.0.0.1', `"::ffff:10.0.0.1" is an IPv4 address in IPv6 form; write it as IPv4 ${V6}`],
     [
       '10.0.0.1 10.0.0.2',
-      `"10.0.0.2" is not name=, ssh= or leave; each host goes on a line of its own, or after a comma ${LINE}`,
+      `"10.0.0.2" is not name=, ssh=, listen=, peer= or leave; each host goes on a line of its own, or after a comma ${LINE}`,
     ],
-    ['10.0.0.1 port=1', `"port=1" is unknown: only name=, ssh= and leave can follow an address ${LINE}`],
+    [
+      '10.0.0.1 port=1',
+      `"port=1" is unknown: only name=, ssh=, listen=, peer= and leave can follow an address ${LINE}`,
+    ],
     ['10.0.0.1 leave name=a', `"leave" must be the last word of its line (example: 192.168.1.4 leave)`],
     ['10.0.0.1 name=a name=b', `"name=b" is a second name= on one line ${LINE}`],
     ['name=a 10.0.0.1', `"name=a 10.0.0.1" does not begin with the address ${LINE}`],

@@ -83,6 +83,30 @@ table inet lab {
 TEXT
 }
 
+# fault_nat HOST ADDRESS: NAT without a hairpin. The other hosts translate, so the machine reaches HOST as before.
+fault_nat() {
+  [ $# -eq 2 ] || die "usage: nat HOST ADDRESS"
+  local other inside
+  inside=$(network_address "$1")
+  packages_need nft nftables
+  for other in $(host_numbers); do
+    [ "$other" != "$1" ] || continue
+    touch "$(host_dir "$other")/firewall"
+    ip netns exec "edl$INDEX-$other" nft -f - <<TEXT
+table ip nat$1 {
+  chain output {
+    type nat hook output priority -100;
+    ip daddr $2 dnat to $inside
+  }
+  chain input {
+    type nat hook input priority 100;
+    ip saddr $inside snat to $2
+  }
+}
+TEXT
+  done
+}
+
 network_open() {
   [ -e "$(host_dir "$1")/firewall" ] || return 0
   ip netns exec "edl$INDEX-$1" nft flush ruleset

@@ -4,11 +4,12 @@
  */
 import type { Answer, HashKvEntry, StatusEntry } from '../cluster/answers.js'
 import type { SnapshotContents } from '../cluster/keys.js'
-import { isIpAddress, type Member } from '../cluster/member.js'
+import type { Member } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { highestKnownRevision } from '../cluster/restore-record.js'
 import { inMebibytes, isNearQuota, timeForDatabase } from '../cluster/sizes.js'
 import { compareMinors } from '../cluster/version.js'
+import { listenPeerUrls } from '../etcd/flags.js'
 import { mainLoggedError } from '../etcd/last-words.js'
 import {
   asFields,
@@ -91,14 +92,13 @@ const trialStartCommand = (
   { member, observed, programs }: ClosedMember,
   version: string,
 ): readonly string[] => {
-  const { name, address, peerUrl, clientUrl } = member
-  const usual = isIpAddress(address) ? peerUrl : peerUrl.replace(`//${address}`, '//0.0.0.0')
+  const { name, clientUrl } = member
   const given = settingOn(observed, 'election-timeout') ?? ''
   const electionMs = /^\d{1,9}$/.test(given) ? Number(given) : 1000
   return [
     programs.etcd,
     `--name=${name}`,
-    `--listen-peer-urls=${(observed.adopted && settingOn(observed, 'listen-peer-urls')) || usual}`,
+    `--listen-peer-urls=${(observed.adopted && settingOn(observed, 'listen-peer-urls')) || listenPeerUrls(member)}`,
     `--advertise-client-urls=${clientUrl}`,
     // A host may reach the others from any of its addresses.
     `--${compareMinors(version, '3.6.0') < 0 ? 'experimental-' : ''}peer-skip-client-san-verification`,

@@ -1,3 +1,4 @@
+import { peerAddressOf } from '../cluster/addresses.js'
 import { portOf } from '../cluster/member.js'
 import { Failure, errorSentence } from '../failure.js'
 import { serviceState, type ServiceState } from '../host/service.js'
@@ -16,7 +17,7 @@ export const correctAndCheckServing = async (
   { member, site }: Pick<HostContext, 'member' | 'site'>,
   correct: () => Promise<void>,
 ): Promise<void> => {
-  const served = () => servedSerial(site, member.address, portOf(member.peerUrl))
+  const served = () => servedSerial(site, peerAddressOf(member), portOf(member.peerUrl))
   const before = await served().catch(() => undefined)
   await correct()
   if (before === undefined) return

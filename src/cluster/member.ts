@@ -9,11 +9,19 @@ export interface SshTarget {
 export interface Member {
   /** etcd's `--name`, unique in the cluster. */
   readonly name: string
-  /** The address that etcd listens on and advertises: IPv4, IPv6 (no brackets) or a DNS name. */
+  /** The address that etcd advertises to clients: IPv4, IPv6 (no brackets) or a DNS name. */
   readonly address: string
+  /** The IP addresses at which it listens for clients; absent: at `address`, or as its unit has it. */
+  readonly listen?: readonly string[]
+  /** Its address for the other members; absent: `address`, or as its unit has it. */
+  readonly peer?: string
+  /** Advertised addresses that its own host may not reach, as behind NAT, each with the one to use there. */
+  readonly detours?: readonly { readonly to: string; readonly via: string }[]
+  /** Further addresses from which its host connects to the others. Only a `Target` has them. */
+  readonly sources?: readonly string[]
   /** `https://ADDRESS:CLIENT_PORT`, IPv6 in brackets. */
   readonly clientUrl: string
-  /** `https://ADDRESS:PEER_PORT`, IPv6 in brackets. */
+  /** `https://ADDRESS:PEER_PORT` with `peer` as the address if it has one, IPv6 in brackets. */
   readonly peerUrl: string
   readonly ssh: SshTarget
 }

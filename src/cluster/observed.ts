@@ -1,3 +1,4 @@
+import type { HostNetwork } from './addresses.js'
 import type { MemberListed } from './answers.js'
 import type { Divergence } from './divergence.js'
 import type { DataIdentity, HostObserved } from './observed-host.js'
@@ -143,6 +144,8 @@ export interface Observed {
   readonly refused?: readonly AccessRefused[]
   /** etcd has users or roles. Read only for a deploy on members whose peer port is open to clients. */
   readonly hasUsers?: true
+  /** The hosts' addresses and routes; read only if a member has `listen=` or `peer=`. */
+  readonly networks?: readonly HostNetwork[]
   /** Facts for a minor upgrade; absent unless one that needs them is requested. */
   readonly upgrade?: UpgradeFacts
   /** Keys of the v2 API; absent if no member enables it or shows such keys, or if they do not matter. */

@@ -1,3 +1,4 @@
+import { bindAddresses, hasAddressWords, localUrl, withAddress } from '../cluster/addresses.js'
 import {
   type Desired,
   type EtcdFlag,
@@ -74,8 +75,8 @@ export const coversLoopback = (url: string, port = METRICS_PORT): boolean => {
  * Returns a member's `--listen-metrics-urls`: those in `metrics-urls`, preceded by this action's loopback URL
  * unless one of them already answers there.
  */
-export const listenMetricsUrls = ({ etcd }: Pick<Desired, 'etcd'>, { clientUrl }: Member): string => {
-  const address = /^https:\/\/(.*):\d+$/.exec(clientUrl)?.[1] ?? ''
+export const listenMetricsUrls = ({ etcd }: Pick<Desired, 'etcd'>, member: Member): string => {
+  const address = /^https:\/\/(.*):\d+$/.exec(localUrl(member, member.clientUrl))?.[1] ?? ''
   const urls = (etcd.metricsUrls ?? []).map((url) => url.replace(OWN_ADDRESS, address))
   const covered = urls.some((url) => coversLoopback(url, etcd.metricsPort))
   return [...new Set(covered ? urls : [metricsUrlAt(etcd.metricsPort), ...urls])].join(',')
@@ -214,8 +215,7 @@ export const memberFlags = (
     { name: 'initial-advertise-peer-urls', value: member.peerUrl },
     {
       name: 'listen-peer-urls',
-      value:
-        inheritedUrls(inherited, 'listen-peer-urls', listenUrl(member.peerUrl)) ?? listenUrl(member.peerUrl),
+      value: listenPeerUrls(member, inherited),
     },
     { name: 'listen-client-urls', value: listenClientUrls(desired, member, inherited) },
     {
@@ -248,10 +248,23 @@ const limitPeerPort = ({ etcd, layout, certificates }: Desired, args: Map<string
   }
 }
 
+/** Returns a member's `--listen-peer-urls`. `listen=` and `peer=` replace those of another tool. */
+export const listenPeerUrls = (member: Member, inherited?: Inherited): string => {
+  if (hasAddressWords(member)) return urlsAt(member.peerUrl, bindAddresses(member).peer)
+  const url = listenUrl(member.peerUrl)
+  return inheritedUrls(inherited, 'listen-peer-urls', url) ?? url
+}
+
+/** Returns a list of URLs like `url`, one for each address. */
+const urlsAt = (url: string, addresses: readonly string[]): string =>
+  addresses.map((address) => withAddress(url, address)).join(',')
+
 /** Returns a member's `--listen-client-urls`. Throws Failure if the local HTTP listener would clash. */
 const listenClientUrls = ({ etcd }: Desired, member: Member, inherited: Inherited | undefined): string => {
   const url = listenUrl(member.clientUrl)
-  const urls = inheritedUrls(inherited, 'listen-client-urls', url) ?? url
+  const urls = member.listen
+    ? urlsAt(member.clientUrl, bindAddresses(member).client)
+    : (inheritedUrls(inherited, 'listen-client-urls', url) ?? url)
   if (!etcd.localHttpListener) return urls
   if (url !== member.clientUrl && urls === url) {
     throw new Failure({

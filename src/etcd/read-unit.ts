@@ -1,6 +1,7 @@
 /** The way back from a member's unit to the inputs that lead to it: the reverse of unit.ts and flags.ts. */
+import { type Addressing, addressWords, inUrl, localAddress } from '../cluster/addresses.js'
 import type { EtcdFlag, Inherited } from '../cluster/desired.js'
-import { bareHost } from '../cluster/member.js'
+import { bareHost, isIpAddress } from '../cluster/member.js'
 import { withoutEndingSlashes } from '../cluster/places.js'
 import {
   coversLoopback,
@@ -14,7 +15,7 @@ import {
 import { directoriesIn } from './found-start.js'
 import { parseExecStart, parseUnit } from './parse-unit.js'
 import { resolveSettings, type Settings } from './settings.js'
-import { INHERITED } from './unit.js'
+import { ADDRESSES, INHERITED } from './unit.js'
 
 /**
  * Returns the scheme, host, bare address and port of the first URL in a setting that is not on loopback, or
@@ -43,10 +44,13 @@ export const inputsFromUnit = (unitText: string, settings = settingsIn(unitText)
   const client = mainUrl('advertise-client-urls', settings)
   // A member that has moved keeps its first advertised peer URL, which etcd no longer reads.
   const peer = mainUrl('listen-peer-urls', settings) ?? mainUrl('initial-advertise-peer-urls', settings)
+  const words = addressWordsIn(unitText)
   return {
     ...directoriesIn(settings),
-    ...metricsInputsFromSettings(settings, client?.host ?? ''),
+    ...metricsInputsFromSettings(settings, inUrl(localAddress({ ...words, address: client?.address ?? '' }))),
     settings,
+    /** Its `listen=` and `peer=`, if they are not the defaults. */
+    words,
     name: settings.get('name').value,
     address: client?.address,
     /** The value of `--wal-dir`. */
@@ -58,6 +62,34 @@ export const inputsFromUnit = (unitText: string, settings = settingsIn(unitText)
     hardening: line('ProtectSystem') === 'strict',
     keepProxy: !line('UnsetEnvironment')?.includes('HTTPS_PROXY'),
   }
+}
+
+/** Returns the `listen=` and `peer=` that a comment in a unit of this action has. */
+const addressWordsIn = (unitText: string): Omit<Addressing, 'address'> => {
+  const words =
+    unitText
+      .split('\n')
+      .find((line) => line.startsWith(ADDRESSES))
+      ?.split(' ') ?? []
+  const [listen, peers] = ['listen=', 'peer='].map((key) => {
+    const addresses = words
+      .find((word) => word.startsWith(key))
+      ?.slice(key.length)
+      .split('+', 16)
+    return addresses?.every((one) => /^[\w.:-]{1,253}$/.test(one) && URL.canParse(`https://${inUrl(one)}`))
+      ? addresses
+      : undefined
+  })
+  return {
+    ...(listen?.every(isIpAddress) && { listen }),
+    ...(peers?.[0] !== undefined && { peer: peers[0] }),
+  }
+}
+
+/** Checks whether a unit has a member's address, with the same `listen=` and `peer=`. */
+export const hasAddressesOf = (unitText: string, member: Addressing): boolean => {
+  const { address, words } = inputsFromUnit(unitText)
+  return address === member.address && addressWords({ address, ...words }) === addressWords(member)
 }
 
 export type UnitInputs = ReturnType<typeof inputsFromUnit>
@@ -90,13 +122,18 @@ export const inheritFrom = (
   names: readonly string[],
   settings = settingsIn(unitText),
 ): Inherited => {
-  const { clientPort, peerPort } = inputsFromUnit(unitText, settings)
+  const { clientPort, peerPort, words } = inputsFromUnit(unitText, settings)
   const host = mainUrl('advertise-client-urls', settings)?.host
   const flags = names.flatMap((name): readonly EtcdFlag[] => {
     const { value } = settings.get(name)
     return value === undefined ? [] : [{ name, value }]
   })
-  const urls = URL_FLAGS.map((name) => {
+  // What `listen=` and `peer=` have made is not the other tool's any more.
+  const isReplaced = (flag: string): boolean =>
+    flag === 'listen-peer-urls'
+      ? Object.keys(words).length > 0
+      : flag === 'listen-client-urls' && 'listen' in words
+  const urls = URL_FLAGS.filter((name) => !isReplaced(name)).map((name) => {
     const port = name === 'listen-peer-urls' ? peerPort : clientPort
     const templates = settings
       .urls(name)

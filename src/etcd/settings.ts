@@ -1,4 +1,5 @@
 /** A member's settings as etcd resolves them from its flags, its variables and its config file. */
+import { localUrl, standInAddress } from '../cluster/addresses.js'
 import type { EtcdFlag } from '../cluster/desired.js'
 import { bareHost, isIpAddress, type Member, portOf } from '../cluster/member.js'
 import type { ConfigText, HostObserved } from '../cluster/observed-host.js'
@@ -315,6 +316,18 @@ export const listensAt = (settings: Settings, asked: string, to: 'peer' | 'clien
   )
 }
 
+/** Checks whether an etcd with these settings may listen at a member's peer URL, also through NAT. */
+export const listensForPeersOf = (settings: Settings, member: Member): boolean =>
+  listensAt(settings, localUrl(member, member.peerUrl))
+
+/** Checks whether an etcd with these settings may serve at a member's peer URL and client URL. */
+export const isAtAddressesOf = (settings: Settings, member: Member): boolean =>
+  listensForPeersOf(settings, member) &&
+  listensAt(settings, localUrl(member, member.clientUrl), 'client') &&
+  // Behind NAT, the addresses that it binds do not show which one it has.
+  (standInAddress(member) === undefined ||
+    settings.urls('advertise-client-urls').some((url) => hostAndPort(url)?.host === member.address))
+
 /**
  * Returns the member with the address and URLs at which it responds now. They differ from `hosts` until it is
  * restarted with a new address or port. A member that does not run is returned unchanged.
@@ -328,7 +341,7 @@ export const atCurrentAddress = (member: Member, host: ProcessFacts): Member =>
  */
 export const atAddressIn = (settings: Settings | undefined, member: Member): Member => {
   if (settings === undefined) return member
-  if (listensAt(settings, member.peerUrl) && listensAt(settings, member.clientUrl, 'client')) return member
+  if (isAtAddressesOf(settings, member)) return member
   const first = (...flags: readonly string[]): string | undefined =>
     settings.urls(...flags).find((url) => !WILDCARD_ADDRESSES.includes(hostAndPort(url)?.host ?? '0.0.0.0'))
   const clientUrl = first('advertise-client-urls', 'listen-client-urls') ?? member.clientUrl

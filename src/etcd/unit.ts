@@ -1,3 +1,4 @@
+import { addressWords } from '../cluster/addresses.js'
 import type { Layout, Desired } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import { logDirectory, toolPath, folderOf, UNIT_HEADING } from '../cluster/places.js'
@@ -88,6 +89,9 @@ const inheritedLines = (desired: Desired, member: Member): readonly string[] => 
     : []
 }
 
+/** The comment with a member's `listen=` and `peer=`, which its flags do not tell from inherited URLs. */
+export const ADDRESSES = '# These addresses stay unless its line in hosts has others:'
+
 /** Checks whether this action has written a unit. */
 export const isOurUnit = (text: string): boolean => text.split('\n').includes(UNIT_HEADING)
 
@@ -118,6 +122,7 @@ export const renderUnit = (desired: Desired, member: Member, options: UnitOption
     ...(layout.serviceUser === 'root' ? [] : [`User=${layout.serviceUser}`, `Group=${layout.serviceUser}`]),
     `WorkingDirectory=${quotePath(layout.dataDir)}`,
     ...inheritedLines(desired, member),
+    ...(addressWords(member) === '' ? [] : [`${ADDRESSES} ${addressWords(member)}`]),
     execStart.render(toolPath(layout, 'etcd'), memberFlags(desired, member, options)),
     'Restart=always',
     'RestartSec=15',

@@ -3,6 +3,7 @@
  * programs and TLS files, so they are put in here, just before a command is sent.
  */
 import type { EtcdLogin } from '../cluster/access.js'
+import { inUrl } from '../cluster/addresses.js'
 import {
   type EtcdProcess,
   folderOf,
@@ -91,15 +92,34 @@ export const withClientFiles = (
       )
     : argv
 
+/** Returns `--endpoints=…` with the addresses at which this host reaches them. Other words stay. */
+const withDetours = (detours: NonNullable<Site['detours']>, word: string): string =>
+  word.startsWith('--endpoints=')
+    ? detours.reduce((text, { to, via }) => text.replaceAll(`//${inUrl(to)}:`, `//${inUrl(via)}:`), word)
+    : word
+
+/** Returns etcdctl's JSON with the endpoint that `argv` asks for, in place of that of a detour. */
+export const withEndpointAsAsked = (
+  { detours }: Site,
+  [, word = '']: readonly string[],
+  json: string,
+): string => {
+  if (detours === undefined) return json
+  const [used, asked] = [withDetours(detours, word), word].map((one) => one.slice('--endpoints='.length))
+  // The key is `endpoint` or `Endpoint`.
+  return json.replaceAll(`ndpoint":"${used}"`, () => `ndpoint":"${asked}"`)
+}
+
 /**
  * Rewrites an `etcdctl` or `etcdutl` command line to use a host's own program. Adds no TLS flags. On a
  * searched host it has the member's rights, and a snapshot must be named snapshot.db; without a toolkit it
  * prints why and exits with 127.
  */
 export const toolCommand = (
-  { layout, discovery }: Site,
-  [name, ...words]: readonly string[],
+  { layout, discovery, detours }: Site,
+  [name, ...given]: readonly string[],
 ): readonly string[] => {
+  const words = given.map((word, index) => (index === 0 && detours ? withDetours(detours, word) : word))
   const tool = name === 'etcdutl' ? name : 'etcdctl'
   if (discovery === undefined) return [toolPath(layout, tool), ...words]
   const { toolkit } = discovery

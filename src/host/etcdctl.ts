@@ -1,7 +1,7 @@
 import { PassThrough, type Readable, type Writable } from 'node:stream'
 import type { CommandResult } from '../ssh/port.js'
 import { formatDuration } from '../time/format.js'
-import { commandAt, passwordLine } from './as-member.js'
+import { commandAt, passwordLine, withEndpointAsAsked } from './as-member.js'
 import sh from './sh.json'
 import type { Site } from './site.js'
 
@@ -100,7 +100,8 @@ const runWithTimeout = async (
     stdin: passwordLine(site),
     timeoutMs: timeoutMs + GRACE_MS,
   })
-  return { ...result, stderr: result.stderr + timeoutMessage(result, timeoutMs) }
+  const stdout = withEndpointAsAsked(site, argv, result.stdout)
+  return { ...result, stdout, stderr: result.stderr + timeoutMessage(result, timeoutMs) }
 }
 
 /**
@@ -120,7 +121,7 @@ export const prefetchingEtcdctl = (site: Site, commands: readonly TimedCommand[]
       stdin: passwordLine(site),
       timeoutMs: commands.reduce((sum, { timeoutMs }) => sum + timeoutMs, GRACE_MS),
     })
-    const [answer, ...others] = batchResults(commands, batchRows(stdout))
+    const [answer, ...others] = batchResults(site, commands, batchRows(stdout))
     others.forEach((other, index) => prefetched.set(commandKey(commands[index + 1]!.argv), other))
     return answer
   }
@@ -158,11 +159,13 @@ export const batchRows = (stdout: string): readonly (readonly string[])[] =>
 
 /** Decodes the rows of a batch into one result for each command that ran, in order. */
 export const batchResults = (
+  site: Site,
   commands: readonly TimedCommand[],
   rows: readonly (readonly string[])[],
 ): readonly CommandResult[] =>
   rows.map(([code, stdout, stderr], index) => {
-    const result = { code: Number(code), stdout: fromBase64(stdout), stderr: fromBase64(stderr) }
+    const json = withEndpointAsAsked(site, commands[index]?.argv ?? [], fromBase64(stdout))
+    const result = { code: Number(code), stdout: json, stderr: fromBase64(stderr) }
     return { ...result, stderr: result.stderr + timeoutMessage(result, commands[index]?.timeoutMs ?? 0) }
   })
 

@@ -92,7 +92,7 @@ export const readFacts = async (
   if (host.unsearched && !host.hasMemberData) throw unsearchedFailure(site, host.unsearched)
   return {
     host,
-    results: batchResults(commands, batchRows(stdout)),
+    results: batchResults(site, commands, batchRows(stdout)),
     logHead: extractWalHead(stdout),
     raftSnapshot: extractRaftSnapshot(stdout),
   }

@@ -20,6 +20,7 @@ const HARMLESS: ReadonlySet<string> = new Set([
   sh['prune-releases'],
   sh.reach,
   sh['release-installed'],
+  sh.routes,
   sh['service-state'],
   sh['start-service'],
   sh['sync-times'],

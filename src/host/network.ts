@@ -1,3 +1,4 @@
+import type { HostNetwork } from '../cluster/addresses.js'
 import { canonicalAddress, isIpAddress, type Socket } from '../cluster/member.js'
 import type { HostObserved, ProcessFact } from '../cluster/observed-host.js'
 import { STATE_DIR, tlsFilePaths, unitPath } from '../cluster/places.js'
@@ -72,6 +73,27 @@ export const addressesOfName = async (session: HostSession, name: string): Promi
     timeoutMs: 30_000,
   })
   return [...new Set(stdout.split('\n').filter(isIpAddress))]
+}
+
+/**
+ * Returns a host's addresses, and from which of them it would connect to each of these IP addresses. Both are
+ * empty on a host without `ip`. Throws Failure.
+ */
+export const askForRoutes = async (session: HostSession, peers: readonly string[]): Promise<HostNetwork> => {
+  const command = {
+    label: 'read its addresses and routes',
+    script: sh.routes,
+    args: peers,
+    timeoutMs: 10_000,
+  }
+  const rows = (await runScript(session, command)).stdout.split('\n').map((line) => line.split(' '))
+  return {
+    member: session.member,
+    addresses: rows.flatMap(([word, address = '']) => (word === 'address' ? canonicalAddress(address) : [])),
+    routes: rows.flatMap(([word, to = '', from = '']) =>
+      word === 'route' && isIpAddress(from) ? { to, from: canonicalAddress(from) } : [],
+    ),
+  }
 }
 
 /** The result of a connection attempt from a host. `word` is the first line received, if any. */

@@ -1,6 +1,7 @@
 import type { EtcdLogin } from '../cluster/access.js'
 import type { Layout } from '../cluster/desired.js'
 import { groupBy } from '../cluster/group-by.js'
+import type { Member } from '../cluster/member.js'
 import type { Discovery } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
 
@@ -19,6 +20,8 @@ export interface Site extends EtcdSession {
   readonly layout: Layout
   /** The URL at which its host reads its metrics over plain HTTP; undefined if it serves none there. */
   readonly metricsUrl: string | undefined
+  /** The host's ways to its member behind NAT. `openTcp` and etcdctl take them by themselves. */
+  readonly detours?: Member['detours']
   /** What a search of the host has shown. Absent for a member in our layout, which says it all. */
   readonly discovery?: Discovery
 }

@@ -2,12 +2,14 @@
  * Describes a cluster by the inputs that it does not keep by itself when they are left out. Nothing here
  * decides that the inputs are right. `init` asks the planner for that.
  */
+import { type Addressing, addressWords } from '../cluster/addresses.js'
 import type { Desired } from '../cluster/desired.js'
 import { type Member, defaultMemberName } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { memberFlags, TOKEN, TUNING } from '../etcd/flags.js'
 import { findPlaces } from '../etcd/found-start.js'
 import { redactValue } from '../etcd/hidden.js'
+import { isEveryAddress, isLoopbackAddress } from '../etcd/in-force.js'
 import { judgeFlag } from '../etcd/judge-flag.js'
 import { mainUrl, inputsFromUnit } from '../etcd/read-unit.js'
 import { resolveSettings, serviceSettings, type Settings } from '../etcd/settings.js'
@@ -79,9 +81,8 @@ export const inputsForMembers = (
 }
 
 /**
- * Returns a member's line for the input `hosts`, with the address and name of its etcd, if it has one: the
- * client address in our unit, else the peer address. A name that the user has chosen wins. `name=` and `ssh=`
- * are left out where they equal the default.
+ * Returns a member's line for the input `hosts`, with the addresses and name of its etcd, if it has one. A
+ * name that the user has chosen wins. Words are left out where they equal the default.
  */
 const hostLine = (
   member: Member,
@@ -89,11 +90,8 @@ const hostLine = (
   login: Omit<Member['ssh'], 'host'>,
 ): string => {
   const settings = (host && serviceSettings(host)) ?? resolveSettings({ argv: [] })
-  const address =
-    mainUrl(
-      host && isOurUnit(unitTextOf(host)) ? 'advertise-client-urls' : 'initial-advertise-peer-urls',
-      settings,
-    )?.address ?? member.address
+  const found = addressingOf(member, host ? unitTextOf(host) : '', settings)
+  const { address } = found
   const foundName = /^[\w.:-]+$/.exec(settings.value('name'))?.[0]
   const name = member.name === defaultMemberName(member.address) ? (foundName ?? member.name) : member.name
   const target = formatTarget(member.ssh)
@@ -101,7 +99,20 @@ const hostLine = (
     address,
     ...(name === defaultMemberName(address) ? [] : [`name=${name}`]),
     ...(target === formatTarget({ ...login, host: address }) ? [] : [`ssh=${target}`]),
+    ...(addressWords(found) === '' ? [] : [addressWords(found)]),
   ].join(' ')
+}
+
+/** Returns the addresses that a member's etcd has, or without one those of its line. */
+const addressingOf = (member: Member, unit: string, settings: Settings): Addressing => {
+  const [client, peer] = ['advertise-client-urls', 'initial-advertise-peer-urls'].map(
+    (flag) => mainUrl(flag, settings)?.address,
+  )
+  if (isOurUnit(unit)) return { address: client ?? member.address, ...inputsFromUnit(unit).words }
+  if (peer === undefined) return member
+  const isApart =
+    client !== undefined && [client, peer].every((one) => !isLoopbackAddress(one) && !isEveryAddress(one))
+  return { address: isApart ? client : peer, peer, ...(member.listen && { listen: member.listen }) }
 }
 
 /**

@@ -1,4 +1,5 @@
 import { resolve } from 'node:path'
+import { allAddressesOf } from '../cluster/addresses.js'
 import type { ClientAsked, DesiredCertificates } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import { type Asked, operationWord, operationNeeds } from '../cluster/operations.js'
@@ -264,7 +265,7 @@ export const checkCaNames = (form: Form, { asked, members, certificates, now }: 
   const requests = members.map((member) => memberCertificateRequest({ member, members, certificates }).sans)
   const sans = splitSansByKind(requests.flatMap(({ dns, ips }) => [...dns, ...ips]))
   const extra = splitSansByKind(certificates.sans)
-  const needed = splitSansByKind(members.map(({ address }) => address).concat('127.0.0.1', 'localhost'))
+  const needed = splitSansByKind(members.flatMap(allAddressesOf).concat('127.0.0.1', 'localhost'))
   for (const { forbidden } of violatedConstraints(certificates, sans, now)) {
     if (forbidden === undefined) continue
     const { names, by, limit } = forbidden

@@ -1,5 +1,6 @@
 import { statSync } from 'node:fs'
 import { isIP } from 'node:net'
+import { localAddress } from '../cluster/addresses.js'
 import type { DesiredEtcd, EtcdFlag, DesiredRelease } from '../cluster/desired.js'
 import { bareHost, type Member } from '../cluster/member.js'
 import { type Asked, operationNeeds } from '../cluster/operations.js'
@@ -41,7 +42,7 @@ export const readMetricsUrls = (form: Form, ports: Ports, members: readonly Memb
   const { values, faults } = parseList(form.ask(INPUT, good) ?? '', parseMetricsUrl)
   for (const one of faults) form.fault(INPUT, one)
   const urls = [...new Set(values)]
-  const named = members.find(({ address }) => isIP(address) === 0)
+  const named = members.find((member) => isIP(localAddress(member)) === 0)
   const accepted = urls.flatMap((url) => {
     const read = readMetricsUrl(url)
     if (read === undefined) return []
@@ -73,7 +74,7 @@ const parseMetricsUrl = (text: string) => {
  * members. Otherwise undefined.
  */
 const whyNotForAllMembers = ({ host }: MetricsUrl, members: readonly Member[]): string | undefined => {
-  const owner = members.find(({ address }) => address === bareHost(host))
+  const owner = members.find((member) => [member.address, member.peer].includes(bareHost(host)))
   return owner === undefined || members.length === 1
     ? undefined
     : `has the address of ${owner.name}, where no other member can listen; ${OWN_ADDRESS} stands for the address of each member`
@@ -243,7 +244,8 @@ const checkLowPorts = (form: Form, ports: Ports, user: string): void => {
  * `local-http-listener` needs for itself.
  */
 const checkLocalListener = (form: Form, members: readonly Member[]): void => {
-  for (const { address, name } of members) {
+  for (const member of members) {
+    const [address, { name }] = [localAddress(member), member]
     const why =
       isIP(address) === 0 ? 'by a DNS name, so etcd listens on every address' : 'by 127.0.0.1 itself'
     if (isIP(address) !== 0 && address !== '127.0.0.1') continue

@@ -1,3 +1,4 @@
+import { detoursTo, isLoopbackIp } from '../cluster/addresses.js'
 import type { Desired } from '../cluster/desired.js'
 import { type Member, type SshTarget, faultTolerance } from '../cluster/member.js'
 import { type Asked, operationNeeds } from '../cluster/operations.js'
@@ -38,7 +39,11 @@ export const readMembers = (
   }
   const { values: lines, faults, count } = parseList(form.text('hosts'), parseHostLine)
   for (const fault of faults) form.fault('hosts', fault)
-  const hasNoClash = checkClashes(form, lines, ssh)
+  const hasNoClash = [
+    checkClashes(form, lines, ssh),
+    checkPeerAddresses(form, lines),
+    checkListenLists(form),
+  ].every(Boolean)
   const changesMembers = operationNeeds(asked)?.configuresMembers !== false
   const staying = lines.filter(({ leaves }) => !leaves)
   if (changesMembers && evenAllowed === false)
@@ -84,13 +89,16 @@ export const resolveTarget = (
 const toMember = (line: HostLine, defaults: SshDefaults, ports: Ports): Member | undefined => {
   const ssh = resolveTarget(sshTarget(line), defaults)
   if (ssh === undefined || ports.client === undefined || ports.peer === undefined) return undefined
-  const host = hostForUrl(line.address)
+  const { address, listen, peer } = line
   return {
     name: line.name,
-    address: line.address,
-    clientUrl: `https://${host}:${ports.client}`,
-    peerUrl: `https://${host}:${ports.peer}`,
+    address,
+    clientUrl: `https://${hostForUrl(address)}:${ports.client}`,
+    peerUrl: `https://${hostForUrl(peer ?? address)}:${ports.peer}`,
     ssh,
+    ...(listen && { listen }),
+    ...(peer !== undefined && { peer }),
+    ...detoursTo(line),
   }
 }
 
@@ -129,6 +137,42 @@ const checkClashes = (form: Form, lines: readonly HostLine[], defaults: SshDefau
     'is a loopback address, so the other members cannot reach it',
   )
   return addresses.length + names.length + loginsOnly.length + loopback.length === 0
+}
+
+/** Reports each `peer=` that is another member's address too, or loopback. True if there is none. */
+const checkPeerAddresses = (form: Form, lines: readonly HostLine[]): boolean => {
+  const shared = duplicates(lines.flatMap(({ address, peer = address }) => [...new Set([address, peer])]))
+  const faults = [
+    ...new Set(lines.flatMap(({ address, peer = address }) => (peer === address ? [] : peer))),
+  ].flatMap((peer) => {
+    const isLocal = lines.length > 1 && (isLoopbackIp(peer) || peer === 'localhost')
+    const rule = isLocal
+      ? 'is a loopback address, so the other members cannot reach it'
+      : 'is the address of more than one member'
+    return isLocal || shared.includes(peer)
+      ? { value: `peer=${peer}`, rule, example: '192.168.1.1 peer=10.0.0.1' }
+      : []
+  })
+  for (const fault of faults) form.fault('hosts', fault)
+  return faults.length === 0
+}
+
+/**
+ * Reports an address that follows `listen=` or `peer=` after a comma, which would silently be another member.
+ * True if there is none.
+ */
+const checkListenLists = (form: Form): boolean => {
+  const faults = listRows(form.text('hosts')).flatMap((row) =>
+    row.slice(1).flatMap((next, index) => {
+      const word = row[index]!.split(/\s/).at(-1) ?? ''
+      const key = ['listen=', 'peer='].find((one) => word.startsWith(one))
+      if (key === undefined || next.includes(key)) return []
+      const rule = `has a comma, after which another member begins; give that one a line of its own${key === 'listen=' ? ', or join the addresses of one member with +' : ''}`
+      return { value: `${word},${next}`, rule, example: '192.168.1.1 listen=192.168.1.1+10.0.0.1' }
+    }),
+  )
+  for (const fault of faults) form.fault('hosts', fault)
+  return faults.length === 0
 }
 
 /** Checks whether lines share a name only because they share an address, which is reported already. */

@@ -1,3 +1,4 @@
+import { EVERY_ADDRESS, isLoopbackIp } from '../cluster/addresses.js'
 import { defaultMemberName } from '../cluster/member.js'
 import { parseAddress, type Address, portParser, parseMemberName } from './parse.js'
 import { bad, type Parsed, good, type Fault } from './table.js'
@@ -115,6 +116,10 @@ export interface HostLine {
   readonly address: string
   readonly loopback: boolean
   readonly name: string
+  /** Absent if the line has no `listen=`. `0.0.0.0` stands alone, and for IPv6 too. */
+  readonly listen?: readonly string[]
+  /** Absent if the line has no `peer=`. */
+  readonly peer?: string
   /** Undefined if the line has no `ssh=`. */
   readonly ssh: PartialTarget | undefined
   /** The member is marked to be removed. */
@@ -125,10 +130,11 @@ const EXAMPLE = '192.168.1.1 name=etcd-1 ssh=admin@10.0.0.1:22'
 /** The word at the end of a line that marks its member to be removed. */
 const LEAVE = 'leave'
 
-/** Parses a line of `hosts`: `ADDRESS [name=NAME] [ssh=[USER@]HOST[:PORT]] [leave]`. */
+/** Parses a line of `hosts`: `ADDRESS [name=…] [ssh=…] [listen=…] [peer=…] [leave]`. */
 export const parseHostLine = (text: string): Parsed<HostLine> => {
   const [addressText = '', ...attributes] = text.split(/\s+/)
-  if (/^(?:name|ssh)=/.test(addressText)) return bad(text, 'does not begin with the address', EXAMPLE)
+  if (/^(?:name|ssh|listen|peer)=/.test(addressText))
+    return bad(text, 'does not begin with the address', EXAMPLE)
   const address = parseMemberAddress(addressText)
   const faults: Fault[] = address.ok ? [] : [...address.faults]
   const valueOrRecordFaults = <T>(parsed: Parsed<T> | undefined): T | undefined => {
@@ -140,7 +146,7 @@ export const parseHostLine = (text: string): Parsed<HostLine> => {
   const given = new Map<string, string>()
   const leaves = attributes.at(-1) === LEAVE
   for (const attribute of leaves ? attributes.slice(0, -1) : attributes) {
-    const [, key, value] = /^(name|ssh)=(.*)$/s.exec(attribute) ?? []
+    const [, key, value] = /^(name|ssh|listen|peer)=(.*)$/s.exec(attribute) ?? []
     if (key === undefined || value === undefined) faults.push(unexpectedWordFault(attribute))
     else if (given.has(key))
       faults.push({ value: attribute, rule: `is a second ${key}= on one line`, example: EXAMPLE })
@@ -151,19 +157,59 @@ export const parseHostLine = (text: string): Parsed<HostLine> => {
   const sshText = given.get('ssh')
   const ssh = valueOrRecordFaults(sshText === undefined ? undefined : parseSshTarget(sshText))
   const name = valueOrRecordFaults(nameText === undefined ? undefined : parseMemberName(nameText))
+  const [listenText, peerText] = [given.get('listen'), given.get('peer')]
+  const listen = valueOrRecordFaults(listenText === undefined ? undefined : parseListenAddresses(listenText))
+  const peer = valueOrRecordFaults(peerText === undefined ? undefined : parsePeerAddress(peerText))
   if (!address.ok || faults.length > 0) return { ok: false, faults }
   const fallback =
     nameText === undefined ? parseMemberName(defaultMemberName(address.value.address)) : undefined
   if (fallback?.ok === false) {
     return bad(text, 'is too long to be the member name as well; set name=', `${EXAMPLE}`)
   }
+  if (listen?.every(isLoopbackIp) && !listen.includes(address.value.address))
+    return bad(`listen=${listenText}`, 'has only loopback, where no other host reaches it', LISTEN_EXAMPLE)
   return good({
     address: address.value.address,
+    ...(listen && { listen }),
+    ...(peer && { peer: peer.address }),
     loopback: isLoopbackAddressOrName(address.value),
     name: name ?? fallback?.value ?? '',
     ssh,
     leaves,
   })
+}
+
+const LISTEN_EXAMPLE = '192.168.1.1 listen=192.168.1.1+10.0.0.1'
+const PEER_EXAMPLE = '192.168.1.1 peer=10.0.0.1'
+
+/** More addresses than any host serves clients at. Each becomes a name in a certificate. */
+const MAX_LISTEN_ADDRESSES = 16
+
+/** Parses what follows `listen=`: IP addresses with `+` between them, or the address for all of them. */
+const parseListenAddresses = (text: string): Parsed<readonly string[]> => {
+  const refuse = (rule: string) => bad(`listen=${text}`, rule, LISTEN_EXAMPLE)
+  const words = text.split('+')
+  if (words.includes('')) return refuse('lacks an address; write no blank after = or around +')
+  if (words.length > MAX_LISTEN_ADDRESSES) return refuse(`has more than ${MAX_LISTEN_ADDRESSES} addresses`)
+  if (words.some((word) => [EVERY_ADDRESS, '::', '[::]'].includes(word)))
+    return words.length === 1 ? good([EVERY_ADDRESS]) : refuse('names every address, and others beside it')
+  const addresses = new Set<string>()
+  for (const word of words) {
+    const parsed = parseMemberAddress(word)
+    if (!parsed.ok) return refuse(`has ${word}, which ${parsed.faults[0]?.rule}`)
+    if (parsed.value.kind === 'name') return refuse('has a name, and etcd listens only at IP addresses')
+    addresses.add(parsed.value.address)
+  }
+  return good([...addresses])
+}
+
+/** Parses what follows `peer=`: one address or name that the other members can reach. */
+const parsePeerAddress = (text: string): Parsed<Address> => {
+  const refuse = (rule: string | undefined) => bad(`peer=${text}`, rule ?? 'is not an address', PEER_EXAMPLE)
+  if (text === '') return refuse('lacks an address; write no blank after =')
+  if (text.includes('+')) return refuse('has several addresses, and a member has one for its peers')
+  const parsed = parseMemberAddress(text)
+  return parsed.ok ? parsed : refuse(parsed.faults[0]?.rule)
 }
 
 /** Returns the fault for a word in a line of `hosts` that is unknown or in the wrong place. */
@@ -173,12 +219,12 @@ const unexpectedWordFault = (word: string): Fault => {
   return word.includes('=')
     ? {
         value: word,
-        rule: 'is unknown: only name=, ssh= and leave can follow an address',
+        rule: 'is unknown: only name=, ssh=, listen=, peer= and leave can follow an address',
         example: EXAMPLE,
       }
     : {
         value: word,
-        rule: 'is not name=, ssh= or leave; each host goes on a line of its own, or after a comma',
+        rule: 'is not name=, ssh=, listen=, peer= or leave; each host goes on a line of its own, or after a comma',
         example: EXAMPLE,
       }
 }

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { isIP } from 'node:net'
 import type { Duplex } from 'node:stream'
+import { bindAddresses, EVERY_ADDRESS, peerAddressOf, throughDetours } from '../cluster/addresses.js'
 import type { MemberListed } from '../cluster/answers.js'
 import type { Desired } from '../cluster/desired.js'
 import { bareHost, hasPeerUrl, type Member, portOf, urlHostname } from '../cluster/member.js'
@@ -131,7 +132,8 @@ export const observeLinks = async (
  * the address is at fault, which other checks report.
  */
 const blockedOwnPort = async ({ member, site }: SeenHost): Promise<readonly PeerLink[]> => {
-  const tryPort = (url: string) => tryConnection(site, member.address, portOf(url), undefined)
+  const address = throughDetours(site.detours, member.address)
+  const tryPort = (url: string) => tryConnection(site, address, portOf(url), undefined)
   const found = await tryPort(member.clientUrl)
   if (found.outcome !== 'failed' || (await tryPort(member.peerUrl)).outcome === 'failed') return []
   return [{ from: member.name, to: member.name, ...found }]
@@ -159,7 +161,7 @@ const observePeerLinks = async (
     return await Promise.all(
       pairs.map(async ({ from, to }) => {
         const word = listeners.get(to.member.name)?.word
-        const found = await tryConnection(from.site, to.member.address, etcd.peerPort, word)
+        const found = await tryConnection(from.site, peerAddressOf(to.member), etcd.peerPort, word)
         return { from: from.member.name, to: to.member.name, ...found }
       }),
     )
@@ -180,7 +182,8 @@ const listenOn = async ({ member, site, host }: SeenHost, port: number): Promise
   if (taken || ours || host.init !== 'systemd') return undefined
   const word = randomBytes(16).toString('hex')
   try {
-    const address = isIP(member.address) === 0 ? '' : member.address
+    const [bound = ''] = bindAddresses(member).peer
+    const address = isIP(bound) === 0 || bound === EVERY_ADDRESS ? '' : bound
     return { word, held: await holdProbeListener(site, address, port, word) }
   } catch (error) {
     // A connection attempt shows whether the route is open even without a listener.

@@ -1,3 +1,4 @@
+import { peerAddressOf } from '../cluster/addresses.js'
 import { type Desired, stayingAndLeavingMembers } from '../cluster/desired.js'
 import { type Member, portOf } from '../cluster/member.js'
 import type { AdoptedHost, HostObserved, HandshakeFact } from '../cluster/observed-host.js'
@@ -42,6 +43,7 @@ import {
   withoutDeadPeers,
 } from './links.js'
 import { reportsUsers } from './loopback.js'
+import { movesToUntriedAddress, observeNetworks } from './networks.js'
 import { observeOfflineData } from './offline-data.js'
 import { memberRowsOn, observeRejected, observeRaftMembers } from './raft-members.js'
 import { type HostWithRaftSnapshot, observeV2Keys } from './v2-keys.js'
@@ -235,34 +237,46 @@ const completeLook = async (
   const comparing = observeData(serving)
   const listing = observeV2Keys(desired, hosts, reported)
   const hasUsers = observeUsersBehindOpenPeerPort(desired, hosts)
-  const [{ data }, answering, refused, upgrade, links, handshake, exitReasons, counted, raftMembers] =
-    await Promise.all([
-      comparing,
-      observeMembersOutsideHosts(hosts, { cluster: reported, serving }),
-      comparing.then(({ granted }) => observeAccess(hosts, granted)),
-      observeUpgrade(
-        desired,
-        hosts.filter(({ site }) => hasLayout(site)),
-        reported,
-        listing,
-      ),
-      hosts.every(({ host, site }) => host.hasMemberData || !hasLayout(site))
-        ? []
-        : observeLinks(desired, hosts),
-      Promise.all(hosts.map(servedCertificate)),
-      Promise.all(hosts.map(({ site, host }) => observeExitReason(site, host))),
-      Promise.all(hosts.map((seen) => (isActive(seen) ? seen.peers : undefined))).then((first) =>
-        waitForPeerLinks(hosts, reported, first),
-      ),
-      Promise.all(
-        hosts.map(({ site, host, raftSnapshot }) => {
-          const { version = host.binaries.etcd?.version ?? '' } =
-            reported?.statuses?.find(({ member }) => member === host.member) ?? {}
-          const source = { version, runs: host.process !== undefined, snapshotFile: raftSnapshot }
-          return observeRaftMembers(site, source)
-        }),
-      ),
-    ])
+  const [
+    networks,
+    { data },
+    answering,
+    refused,
+    upgrade,
+    links,
+    handshake,
+    exitReasons,
+    counted,
+    raftMembers,
+  ] = await Promise.all([
+    observeNetworks(desired, hosts, reported),
+    comparing,
+    observeMembersOutsideHosts(hosts, { cluster: reported, serving }),
+    comparing.then(({ granted }) => observeAccess(hosts, granted)),
+    observeUpgrade(
+      desired,
+      hosts.filter(({ site }) => hasLayout(site)),
+      reported,
+      listing,
+    ),
+    hosts.every(({ host, site }) => host.hasMemberData || !hasLayout(site)) &&
+    !movesToUntriedAddress(hosts, reported)
+      ? []
+      : observeLinks(desired, hosts),
+    Promise.all(hosts.map(servedCertificate)),
+    Promise.all(hosts.map(({ site, host }) => observeExitReason(site, host))),
+    Promise.all(hosts.map((seen) => (isActive(seen) ? seen.peers : undefined))).then((first) =>
+      waitForPeerLinks(hosts, reported, first),
+    ),
+    Promise.all(
+      hosts.map(({ site, host, raftSnapshot }) => {
+        const { version = host.binaries.etcd?.version ?? '' } =
+          reported?.statuses?.find(({ member }) => member === host.member) ?? {}
+        const source = { version, runs: host.process !== undefined, snapshotFile: raftSnapshot }
+        return observeRaftMembers(site, source)
+      }),
+    ),
+  ])
   const cluster = reported && { ...reported, ...data, ...(answering.length > 0 ? { answering } : {}) }
   // Only now, because a temporary listener would pass for a peer.
   const peers = await withoutDeadPeers(hosts, cluster, counted)
@@ -283,6 +297,7 @@ const completeLook = async (
     ...(silent.length > 0 ? { silent } : {}),
     ...(refused.length > 0 ? { refused } : {}),
     ...((await hasUsers) && { hasUsers: true as const }),
+    ...(networks && { networks }),
     ...(upgrade === undefined ? {} : { upgrade }),
     ...(offlineData === undefined ? {} : { offlineData }),
     ...(v2Keys && { v2Keys }),
@@ -358,7 +373,7 @@ const servedCertificate = async (seen: HostWithTlsCheck): Promise<HandshakeFact 
   const { host, member, site } = seen
   if (host.process === undefined) return undefined
   if (isActive(seen)) return (await seen.handshake) ?? observeServedCertificate(site, member)
-  return observeServedCertificate(site, { address: member.address, clientUrl: member.peerUrl })
+  return observeServedCertificate(site, { address: peerAddressOf(member), clientUrl: member.peerUrl })
 }
 
 /** Adds the cluster ID and member ID from the head of the WAL to a host's facts, if they can be read. */

@@ -1,5 +1,6 @@
 import { type KeyObject, randomBytes, generateKeyPair, createPrivateKey, sign } from 'node:crypto'
 import { promisify } from 'node:util'
+import { allAddressesOf } from '../cluster/addresses.js'
 import type { CertificateKey, DesiredCertificates } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import { Failure } from '../failure.js'
@@ -251,9 +252,9 @@ export interface MemberRequestOptions {
 }
 
 /**
- * Returns the subject, key type and names for a member's certificate. The names are the member's address (all
+ * Returns the subject, key type and names for a member's certificate. The names are its addresses (all
  * members' for a shared certificate), `certificate-sans`, and 127.0.0.1 and localhost for tools on the host.
- * Peers also check that address against the source of a connection (etcd client/pkg/transport/listener_tls.go
+ * Peers also check those against the source of a connection (etcd client/pkg/transport/listener_tls.go
  * checkCertSAN).
  */
 export const memberCertificateRequest = ({
@@ -262,7 +263,7 @@ export const memberCertificateRequest = ({
   certificates,
 }: MemberRequestOptions): CertificateRequest => {
   const isShared = certificates.mode === 'shared'
-  const addresses = (isShared ? members : [member]).map(({ address }) => address)
+  const addresses = (isShared ? members : [member]).flatMap(allAddressesOf)
   return {
     subject: certificates.subject,
     sans: splitSansByKind([...addresses, '127.0.0.1', 'localhost', ...certificates.sans]),

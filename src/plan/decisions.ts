@@ -34,8 +34,11 @@ import {
   findDataMoves,
   withRunningRelease,
 } from './members/move-data.js'
+import { networkFindings, withSourcesKept } from './members/networks.js'
 import {
   hasOldAddress,
+  movedWithoutCertificate,
+  refusalWithoutCertificate,
   refusalOfClonedData,
   withNewAddresses,
   withOldAddresses,
@@ -104,7 +107,7 @@ interface Question extends Options {
  * refuse its login is refused.
  */
 export const planNextStep = (asked: Desired, observed: Observed, options: Options): PlanFor => {
-  const step = planWithAdmittedNames(asked, observed, options)
+  const step = planWithAdmittedNames(withSourcesKept(asked, observed), observed, options)
   const { plan, target } = step
   if (plan.kind === 'ready' && !target.isFinal) return step
   const refusal = refusalOfLockedOut(observed, plan.kind === 'ready' && certifiedIn(plan.stages).length > 0)
@@ -142,6 +145,8 @@ const firstDecisionThatApplies = (asked: Desired, observed: Observed, options: O
     planOtherOperation(question) ??
     //    A host has a move of data on record: finish or undo it. Until then its member may look lost.
     answer(planUnfinishedMoves(desired, observed)) ??
+    //    Members cannot have the addresses of listen= and peer=: refuse. They may seem down for that.
+    answer(blockedIfAny('the members cannot have these addresses', networkFindings(desired, observed))) ??
     // 2. Members run in containers, or cannot start for a reason that only a person can fix: leave them.
     stepForContainers(question) ??
     //    tls asks for what the members cannot get: refuse. If our layout needs it, they get it first (13).
@@ -248,10 +253,18 @@ const planNewAddresses = ({ asked, desired, observed, ...options }: Question): P
   // Data is moved while its member still has the old address.
   if (findDataMoves(desired, readdressed).length > 0 && moved.every((one) => hasOldAddress(observed, one)))
     return atOldAddresses()
+  const uncertified = movedWithoutCertificate(observed, moved)
+  if (uncertified.length > 0) {
+    const first = atOldAddresses()
+    const isStuck = first.plan.kind === 'ready' && first.plan.stages.length === 0
+    return isStuck ? finalStep(refusalWithoutCertificate(uncertified), desired) : first
+  }
   const next = planNextStep(asked, readdressed, { ...options, moved })
   // Members that join before the restarts must look for the others where those are now.
   const joins = next.plan.kind === 'ready' && membersIn(next.plan.stages, 'join').length > 0
-  return joins ? atOldAddresses() : next
+  if (joins) return atOldAddresses()
+  // Once all have moved, certificates may lose the addresses that led to the old ones.
+  return asked.members.some(({ sources }) => sources) ? asInterim(next) : next
 }
 
 /**

@@ -4,6 +4,7 @@ import { carryOut } from '../apply/carry-out.js'
 import { withState } from '../apply/context.js'
 import { type RestoreWork, withAllScopes } from '../apply/restore-work.js'
 import { undoRestore } from '../apply/stages/restore.js'
+import { peerAddressOf } from '../cluster/addresses.js'
 import { firstDestroyedMember } from '../cluster/history.js'
 import {
   FINISH_RESTORE,
@@ -228,7 +229,7 @@ const beginRestore = async (seen: LookForRestore, choose: ChooseSource): Promise
 const factsForSnapshotChoice = (situation: LookForRestore): SourceContext => {
   const [{ members }, { hosts }] = [situation.desired, situation.observed]
   const addresses = [
-    ...members.map(({ address }) => address),
+    ...members.flatMap((member) => [member.address, peerAddressOf(member)]),
     ...hosts.flatMap(etcdsOn).flatMap((etcd) => etcd.addresses),
   ]
   return {

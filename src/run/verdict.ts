@@ -1,3 +1,4 @@
+import { allAddressesOf } from '../cluster/addresses.js'
 import { CANNOT_BE_JUDGED, type ClusterAnswers } from '../cluster/answers.js'
 import { type Desired, type DesiredCertificates, stayingAndLeavingMembers } from '../cluster/desired.js'
 import {
@@ -177,7 +178,7 @@ export const logConnectedClients = async (
 
 /** Lists a member's clients other than members: remote ones by address, local ones by program name. */
 const describeClients = ({ addresses, programs }: ClientsSeen, members: readonly Member[]): string => {
-  const own = [...members.map(({ address }) => address), '127.0.0.1', '::1']
+  const own = [...members.flatMap(allAddressesOf), '127.0.0.1', '::1']
   const others = addresses.filter((address) => !own.includes(address))
   const here = programs.filter((name) => name !== 'etcd').map((name) => `${name} on its host`)
   return [...others, ...here].join(', ') || 'only members'

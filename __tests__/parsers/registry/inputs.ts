@@ -70,9 +70,17 @@ export const INPUTS: readonly Parser[] = [
   input('parse', { parseDefragThreshold }, ['40%', '40% 100MiB', '7 % 1 GiB']),
   input('parse', { durationUpTo: durationUpTo(3_600_000, '60s') }, ['1h30m', '250ms', '1.5s', '99d']),
   input('parse', { parseEtcdFlag }, ['--heartbeat-interval=200', '--a b', '-x --y']),
-  input('parse-host', { parseHostLine }, ['192.168.1.1 name=etcd-1 ssh=admin@10.0.0.1:22'], {
-    attacks: [['a ', 'name=b ', '']],
-  }),
+  input(
+    'parse-host',
+    { parseHostLine },
+    ['192.168.1.1 name=etcd-1 ssh=admin@10.0.0.1:22', '203.0.113.1 listen=10.0.0.1+fd00::1 peer=10.9.0.1'],
+    {
+      attacks: [
+        ['a ', 'name=b ', ''],
+        ['a listen=', '::1+', ''],
+      ],
+    },
+  ),
   input('parse', { integer: integerParser(1, 99, '5'), portLike: portParser('22') }, ['42', '0', '65536']),
   input(
     'list',

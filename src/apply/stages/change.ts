@@ -1,4 +1,5 @@
 import { X509Certificate } from 'node:crypto'
+import { peerAddressOf } from '../../cluster/addresses.js'
 import type { Desired } from '../../cluster/desired.js'
 import { isPlainUrl, type Member, portOf } from '../../cluster/member.js'
 import { type Prove, RENEW_RULES, createRenewalEngine } from '../../engine/renew.js'
@@ -60,19 +61,19 @@ export const newCertificateCheck =
     const pairs = await pairsOf(name)
     const site = sites.find((candidate) => candidate.member === name)
     if (!pairs || !site) throw new Error(`${name} has no new certificate, or no session`)
-    const at = (peer: Member) => ({ address: peer.address, port: portOf(peer.peerUrl), path: PATH })
+    const at = (peer: Member) => ({ address: peerAddressOf(peer), port: portOf(peer.peerUrl), path: PATH })
     // On the way to TLS, a member has its certificate before its peer port serves it.
     const hasTls = ({ peerUrl }: Member): boolean => !isPlainUrl(peerUrl)
     try {
       const ports = [
-        [member.peerUrl, hasTls(member) && pairs.peer],
-        [member.clientUrl, serves && pairs.server],
+        [peerAddressOf(member), member.peerUrl, hasTls(member) && pairs.peer],
+        [member.address, member.clientUrl, serves && pairs.server],
       ] as const
-      for (const [url, pair] of ports) {
+      for (const [address, url, pair] of ports) {
         if (!pair) continue
         const port = portOf(url)
         const wanted = serialOf(pair.certificatePem)
-        const served = await servedSerial(site, member.address, port)
+        const served = await servedSerial(site, address, port)
         if (served !== wanted) throw new Error(`port ${port} serves the certificate with serial ${served}`)
       }
       if (!pairs.peer || !hasTls(member)) return

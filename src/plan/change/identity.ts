@@ -6,7 +6,7 @@ import { withoutEndingSlashes } from '../../cluster/places.js'
 import { compareMinors, minorOf } from '../../cluster/version.js'
 import { memberFlags } from '../../etcd/flags.js'
 import { parseUnit } from '../../etcd/parse-unit.js'
-import { listensAt, serviceSettings } from '../../etcd/settings.js'
+import { listensForPeersOf, serviceSettings } from '../../etcd/settings.js'
 import { type HostFinding, when } from '../findings.js'
 import { listedAt } from '../members/member-list.js'
 import {
@@ -105,9 +105,9 @@ const identityFlagFindings = (
  * Checks whether the member listens at its requested peer URL. The advertised URL proves nothing: etcd
  * ignores that flag once it has data, and a member that moved keeps the old value.
  */
-const listensAtPeerUrl = ({ peerUrl }: Member, host: HostObserved): boolean => {
+const listensAtPeerUrl = (member: Member, host: HostObserved): boolean => {
   const settings = serviceSettings(host)
-  return settings !== undefined && listensAt(settings, peerUrl)
+  return settings !== undefined && listensForPeersOf(settings, member)
 }
 
 interface ChangedFlag {

@@ -1,10 +1,11 @@
+import { peerAddressOf } from '../../cluster/addresses.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { MendsLinks } from '../../cluster/verdict.js'
 import { formatVariable, proxyFor, processVariables, type Variable } from '../../etcd/environment.js'
-import { listensAt, runningSettings } from '../../etcd/settings.js'
+import { listensForPeersOf, runningSettings } from '../../etcd/settings.js'
 import { readCertificate } from '../../pki/certificate.js'
 import { splitSansByKind } from '../../pki/der.js'
 import { isTrustedBy } from '../../pki/trust.js'
@@ -76,9 +77,9 @@ const peerProxyVariable = (
 ): Variable | undefined => {
   const { environment } = hostOf(observed, member)
   const variables = (environment && processVariables(environment)) ?? []
-  return others.flatMap(({ address, peerUrl }) => {
+  return others.flatMap(({ peerUrl }) => {
     const port = Number(/:(\d+)$/.exec(peerUrl)?.[1])
-    return proxyFor(variables, { address, port }) ?? []
+    return proxyFor(variables, { address: peerAddressOf({ peerUrl }), port }) ?? []
   })[0]
 }
 
@@ -105,7 +106,7 @@ export const linksMendedBy = (
   member: Member,
 ): MendsLinks | undefined => {
   const settings = runningSettings(hostOf(observed, member))
-  if (settings !== undefined && !listensAt(settings, member.peerUrl)) return 'all'
+  if (settings !== undefined && !listensForPeersOf(settings, member)) return 'all'
   return proxyReasons(desired, observed, member).length > 0 ? 'own' : undefined
 }
 

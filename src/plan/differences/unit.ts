@@ -1,3 +1,4 @@
+import { hasAddressWords } from '../../cluster/addresses.js'
 import type { Layout, Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -219,6 +220,8 @@ export const unitForExistingMember = (
       return value === undefined ? [] : [[flag, value] as const]
     }),
   )
+  // A search of the hosts has only this flag to find the peer address by.
+  if (hasAddressWords(member)) kept.delete('initial-advertise-peer-urls')
   const token =
     kept.get('initial-cluster-token') ?? (text === undefined ? desired.etcd.clusterToken : DEFAULT_TOKEN)
   if (joinedAfterBootstrap(member, token, cluster)) kept.set('initial-cluster-state', 'existing')

@@ -1,4 +1,5 @@
 /** Decides which etcd on the hosts is meant, and where its members live. A given input always wins. */
+import { inUrl, localAddress } from '../../cluster/addresses.js'
 import type { MemberListed } from '../../cluster/answers.js'
 import type { Desired, Layout } from '../../cluster/desired.js'
 import {
@@ -174,7 +175,10 @@ const advertisedHostnames = (etcd: EtcdCandidate): readonly string[] =>
 
 /** Checks whether an etcd advertises the address of its host's member, or an alias of it. */
 const advertisesHost = (etcd: EtcdCandidate, { member, aliases = [] }: HostEtcds): boolean =>
-  advertisedHostnames(etcd).some((hostname) => hostname === hostnameOf(member) || aliases.includes(hostname))
+  advertisedHostnames(etcd).some(
+    (hostname) =>
+      hostname === hostnameOf(member) || hostname === inUrl(member.address) || aliases.includes(hostname),
+  )
 
 /** Returns the names that may be aliases of a member's IP address; none if an etcd advertises that itself. */
 export const possibleAliases = (host: HostEtcds): readonly string[] =>
@@ -234,13 +238,15 @@ export const withAdvertisedUrls = (
   model: EtcdCandidate,
 ): Member => {
   const hostname = hostnameOf(member)
-  const atAddress = (url: URL | undefined) => url && originOf(url, hostname)
-  const best = (urls: readonly URL[]) => {
-    const url = urls.find((one) => one.hostname === hostname) ?? urls[0]
+  const forClients = member.peer === undefined ? hostname : inUrl(member.address)
+  const atAddress = (url: URL | undefined, at = hostname) => url && originOf(url, at)
+  const best = (urls: readonly URL[], at = hostname) => {
+    const url = urls.find((one) => one.hostname === at) ?? urls[0]
     return url && originOf(url)
   }
   const clients = (etcd ? clientUrls(etcd) : []).filter((url) => !LOCAL_HOSTNAMES.includes(url.hostname))
-  const clientUrl = best(clients) ?? atAddress(clientUrls(model)[0]) ?? member.clientUrl
+  const clientUrl =
+    best(clients, forClients) ?? atAddress(clientUrls(model)[0], forClients) ?? member.clientUrl
   const peerUrl = etcd
     ? (best(peerUrlsOfEtcd(etcd)) ?? atAddress(peerUrlsOfEtcd(model)[0]) ?? DEFAULT_PEER_URL)
     : originOf(peerUrlsOfEtcd(model)[0] ?? new URL(DEFAULT_PEER_URL), hostname)
@@ -272,7 +278,7 @@ export const metricsUrlOf = (member: Member, etcd: EtcdCandidate): string | unde
   const urls = urlsIn(etcd, 'listen-metrics-urls').filter(({ protocol }) => protocol === 'http:')
   const local = urls.find(({ hostname }) => LOCAL_HOSTNAMES.includes(hostname))
   if (local) return `http://127.0.0.1:${portOf(local)}`
-  const own = urls.find(({ hostname }) => bareHost(hostname) === member.address)
+  const own = urls.find(({ hostname }) => bareHost(hostname) === localAddress(member))
   return own && originOf(own)
 }
 

@@ -3,6 +3,13 @@
  * member shows which names belong only to the model.
  */
 import {
+  allAddressesOf,
+  bindAddresses,
+  EVERY_ADDRESS,
+  standInAddress,
+  withAddress,
+} from '../../cluster/addresses.js'
+import {
   type AdoptedFile,
   type Desired,
   type EtcdFlag,
@@ -11,7 +18,7 @@ import {
   type Layout,
 } from '../../cluster/desired.js'
 import { firstStartPaths, type PathQuestion } from '../../cluster/member-setup.js'
-import { isIpAddress, type Member } from '../../cluster/member.js'
+import { bareHost, isIpAddress, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { folderOf, withoutEndingSlashes } from '../../cluster/places.js'
 import { foreignSettings, startLine } from '../../etcd/foreign-start.js'
@@ -151,17 +158,39 @@ export const boundAddresses = (host: HostObserved | undefined): readonly string[
 const addressOfSameFamily = (theirs: string, addresses: readonly string[]): string | undefined =>
   addresses.find((address) => address.includes(':') === theirs.includes(':')) ?? addresses[0]
 
+/** Returns the addresses that `listen=` and `peer=` give a flag of URLs; undefined if they give none. */
+const givenAddressesFor = (member: Member, flag: string): readonly string[] | undefined => {
+  const standIn = standInAddress(member)
+  if (!flag.startsWith('listen-')) return member.peer === undefined ? undefined : [member.address]
+  if (flag.startsWith('listen-client-')) return member.listen
+  if (flag === 'listen-peer-urls' && member.peer !== undefined) return bindAddresses(member).peer.slice(0, 1)
+  return standIn === undefined ? undefined : [standIn]
+}
+
+/** Returns URLs like another member's, at these addresses. One on loopback stays, unless all are taken. */
+const urlsAtGiven = (url: string, addresses: readonly string[]): readonly string[] => {
+  if (!url.startsWith('http') || !URL.canParse(url)) return [url]
+  const staysLocal = isLoopbackAddress(bareHost(new URL(url).hostname))
+  if (staysLocal)
+    return addresses.includes(EVERY_ADDRESS) && url.startsWith('https:')
+      ? [withAddress(url, EVERY_ADDRESS)]
+      : [url]
+  return addresses.map((address) => withAddress(url, address))
+}
+
 /**
  * Rewrites another member's URL flag for a new member: each host other than loopback or a wildcard becomes
  * the new member's. A listen flag gets one of `addresses`, or 0.0.0.0 if there is none.
  */
 const urlsForNewMember = (
-  { peerUrl }: Member,
+  member: Member,
   addresses: readonly string[],
   { name, value }: EtcdFlag,
 ): string => {
+  const given = givenAddressesFor(member, name)
+  if (given) return [...new Set(value.split(',').flatMap((url) => urlsAtGiven(url.trim(), given)))].join(',')
   const own = (theirs: string): string => {
-    if (!name.startsWith('listen-')) return new URL(peerUrl).hostname
+    if (!name.startsWith('listen-')) return new URL(member.peerUrl).hostname
     // etcd listens only at IP addresses.
     const address = addressOfSameFamily(theirs, addresses) ?? '0.0.0.0'
     return address.includes(':') ? `[${address}]` : address
@@ -231,7 +260,7 @@ export const certificateRequestForNewMember = (
   const addresses = leaf.sans.ips
     .filter((ip) => dropped.includes(ip) && !isLoopbackAddress(ip))
     .flatMap((ip) => addressOfSameFamily(ip, reachableAddresses(member, blank)) ?? [])
-  const add = [...new Set([member.address, ...addresses]), ...when(hasName, member.name), ...sans]
+  const add = [...new Set([...allAddressesOf(member), ...addresses]), ...when(hasName, member.name), ...sans]
   const request = requestLike(leaf, { replace: new Map(dropped.map((name) => [name, ''])), add })
   const commonName = (text: string): string =>
     renamedForMember(text, other?.subject.find(([type]) => type === 'CN')?.[1] ?? text, from, member).slice(

@@ -1,3 +1,10 @@
+import {
+  type Addressing,
+  allAddressesOf,
+  hasAddressWords,
+  peerAddressOf,
+  standInAddress,
+} from '../../cluster/addresses.js'
 import type { MemberListed } from '../../cluster/answers.js'
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import {
@@ -11,12 +18,14 @@ import {
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../../cluster/observed.js'
 import { walFolder } from '../../cluster/places.js'
+import { inputsFromUnit } from '../../etcd/read-unit.js'
 import { listensAt, runningSettings, unitSettings } from '../../etcd/settings.js'
 import { splitSansByKind } from '../../pki/der.js'
-import { blockedIfAny } from '../blocked.js'
+import { blocked, blockedIfAny } from '../blocked.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { when } from '../findings.js'
 import { type Finding, type Plan, aboutMembers } from '../plan.js'
+import { namesOfCertificate } from '../steps/foreseen-certificate.js'
 import { listedAt, seemsMeantBy } from './member-list.js'
 
 /** Builds a `Member` from its entry in the member list, without a usable SSH login. */
@@ -38,6 +47,8 @@ export interface Moved {
   readonly row: MemberListed
   /** The member still serves, at the old address. */
   readonly up: boolean
+  /** The addresses in its unit, if that or its line has `listen=` or `peer=`. */
+  readonly was?: Addressing
 }
 
 /** Returns a reason to restart a member whose entry in the member list has another peer URL. */
@@ -70,7 +81,10 @@ export const findMovedMembers = (desired: Desired, observed: Observed): readonly
     if (listedAt(cluster, member.peerUrl)) return []
     // The only member of a cluster has no peers that could show it to be up.
     const answers = cluster.statuses?.some((status) => status.member === member.name) === true
-    return [{ member, row, up: answers || hosts.some(({ peers }) => peers?.includes(row.id) === true) }]
+    const up = answers || hosts.some(({ peers }) => peers?.includes(row.id) === true)
+    const { address, words } = inputsFromUnit(host?.service.unit?.text ?? '')
+    const was = address === undefined || host?.adopted ? undefined : { address, ...words }
+    return [{ member, row, up, ...(was && [was, member].some(hasAddressWords) && { was }) }]
   })
 }
 
@@ -103,7 +117,9 @@ const rowOfHost = (
  */
 export const hasOldAddress = (observed: Observed, { member, row, up }: Moved): boolean => {
   const { address } = memberOfRow(row)
-  return up || address === member.address || hostOf(observed, member).addresses?.includes(address) === true
+  return (
+    up || address === peerAddressOf(member) || hostOf(observed, member).addresses?.includes(address) === true
+  )
 }
 
 /**
@@ -130,13 +146,17 @@ export const refusalOfMoving = (
  */
 const oldAddressFindings = (
   { certificates: { sans } }: Desired,
-  { cluster }: Observed,
+  { cluster, networks }: Observed,
   moved: readonly Moved[],
 ): readonly Finding[] => {
   if (cluster === undefined || cluster.members.length === 1) return []
-  const uncovered = moved.flatMap(({ member, row, up }) => {
+  const uncovered = moved.flatMap(({ member, row, up, was }) => {
+    // Its routes show which addresses it needs (networks.ts), unless NAT puts another in their place.
+    const hasRoutes = networks?.some((one) => one.member === member.name && one.routes.length > 0)
+    if (was && hasRoutes && (was.peer !== undefined || standInAddress(was) === undefined)) return []
     const [old] = splitSansByKind([memberOfRow(row).address]).ips
-    const isCovered = old === undefined || old === member.address || splitSansByKind(sans).ips.includes(old)
+    const isCovered =
+      old === undefined || splitSansByKind([...allAddressesOf(member), ...sans]).ips.includes(old)
     return up && !isCovered ? { member, old } : []
   })
   return uncovered.map(({ member, old }) => ({
@@ -185,9 +205,51 @@ export const withOldAddresses = (desired: Desired, moved: readonly Moved[]): Des
   ...desired,
   members: desired.members.map((member) => {
     const was = moved.find((one) => one.member.name === member.name)
-    return was ? { ...memberOfRow(was.row), name: member.name, ssh: member.ssh } : member
+    return was ? atListedAddress(was) : member
   }),
 })
+
+/**
+ * Returns a moved member at its old addresses. With `listen=` or `peer=`, its certificate covers the new ones
+ * too: once another member has moved, its host connects to that one from there.
+ */
+const atListedAddress = ({ member, row, was }: Moved): Member => {
+  const listed = { ...memberOfRow(row), name: member.name, ssh: member.ssh }
+  if (was === undefined) return listed
+  const { detours } = member
+  const peer = listed.address === was.address ? {} : { peer: listed.address }
+  const listen = was.listen ? { listen: was.listen } : {}
+  return {
+    ...listed,
+    address: was.address,
+    ...listen,
+    ...peer,
+    ...(detours && { detours }),
+    sources: allAddressesOf(member),
+  }
+}
+
+/** Checks whether the certificate that a member has now covers an address or a name. */
+export const isCoveredNow = (observed: Observed, member: Member, address: string): boolean =>
+  namesOfCertificate(hostOf(observed, member).files.peerCertificate).includes(address)
+
+/** Returns the moved members with `listen=` or `peer=` whose certificates lack their new peer address. */
+export const movedWithoutCertificate = (observed: Observed, moved: readonly Moved[]): readonly Moved[] =>
+  observed.cluster?.members.length === 1 || !moved.every(({ up }) => up)
+    ? []
+    : moved.filter(({ member, was }) => was && !isCoveredNow(observed, member, peerAddressOf(member)))
+
+/** Refuses to move members whose certificates cannot be renewed for that now. */
+export const refusalWithoutCertificate = (moved: readonly Moved[]): Plan =>
+  blocked('members cannot get other addresses now', {
+    findings: moved.map(({ member }) => ({
+      kind: 'new-address-not-in-certificate',
+      about: aboutMembers(member.name),
+      problem: `needs a certificate for ${peerAddressOf(member)} first, and none is renewed while the CA changes`,
+      next: 'first finish the change of the CA (ca-rotation: finish), with the earlier addresses',
+      advice: { asBefore: ['hosts'], set: { 'ca-rotation': 'finish' }, isFirst: true },
+    })),
+  })
 
 /**
  * Returns `observed` with the moved members listed at their new peer URLs, as they will be after their

@@ -126,7 +126,7 @@ const membershipObstacles = (
     kind: 'layout-with-urls',
     problem: `is not in the member list with this name, ${member.peerUrl} and ${member.clientUrl}`,
     ...remedies.urls,
-    next: `this action's layout needs TLS, and one address for peers and clients; to change an address or a port, ${remedies.urls.next}`,
+    next: `this action's layout needs TLS, and in hosts the address that the member has for clients; to change an address or a port, ${remedies.urls.next}`,
   })
 }
 

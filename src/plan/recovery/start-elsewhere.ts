@@ -1,7 +1,6 @@
 import type { Desired } from '../../cluster/desired.js'
-import type { Member } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
-import { listensAt, unitSettings } from '../../etcd/settings.js'
+import { isAtAddressesOf, unitSettings } from '../../etcd/settings.js'
 import { blocked, refusalOfOtherCluster } from '../blocked.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { memberChange } from '../change/member.js'
@@ -33,8 +32,7 @@ export const stoppedMembersToMove = (desired: Desired, observed: Observed): read
     const offlineData = holders.find((entry) => entry.member === member.name)
     const host = hostOf(observed, member)
     const settings = host.process === undefined && !host.adopted ? unitSettings(host) : undefined
-    if (offlineData === undefined || settings === undefined || listensAtRequestedUrls(settings, member))
-      return []
+    if (offlineData === undefined || settings === undefined || isAtAddressesOf(settings, member)) return []
     const { memberId: id } = offlineData.of
     // The newest data has the best member list.
     const row = holders.flatMap(({ members }) => members).find((entry) => entry.id === id)
@@ -43,12 +41,6 @@ export const stoppedMembersToMove = (desired: Desired, observed: Observed): read
 }
 
 const UNLISTED = { peerUrls: [], clientUrls: [], isLearner: false } as const
-
-/** Checks whether the settings have the member's requested peer and client URL. */
-const listensAtRequestedUrls = (
-  settings: NonNullable<ReturnType<typeof unitSettings>>,
-  { peerUrl, clientUrl }: Member,
-): boolean => listensAt(settings, peerUrl) && listensAt(settings, clientUrl, 'client')
 
 /**
  * Plans to restore the quorum by starting one member at its new address, on its present release. The plan is

@@ -8,7 +8,7 @@ import type { ChosenSnapshot } from '../../cluster/snapshots.js'
 import { compareMinors, isDowngrade, minorOf, parseVersion } from '../../cluster/version.js'
 import { directoriesIn } from '../../etcd/found-start.js'
 import { QUOTA_FLAG, quotaFor } from '../../etcd/quota.js'
-import { inputsFromUnit, settingsIn } from '../../etcd/read-unit.js'
+import { hasAddressesOf, inputsFromUnit, settingsIn } from '../../etcd/read-unit.js'
 import { RECOMMENDED } from '../../etcd/release.js'
 import { unitSettings } from '../../etcd/settings.js'
 import { BEST_PATCH } from '../../etcd/upgrade-rules.js'
@@ -134,7 +134,8 @@ export const planRestoredHost = (
   const present = host.service.unit?.text ?? ''
   const kept = { member, host, unit: present, quota: quotaFor(settingOn(host, QUOTA_FLAG)) }
   if (layoutOf(desired, member).adopted) return { ...kept, differences: [], hasOtherCa: false }
-  const keepsAddress = settingOn(host, 'advertise-client-urls') === member.clientUrl
+  const keepsAddress =
+    settingOn(host, 'advertise-client-urls') === member.clientUrl && hasAddressesOf(present, member)
   const keepsUnit =
     !hasOnlyStaleUnit(desired, host) &&
     desired.etcd.args.length === 0 &&
@@ -153,8 +154,7 @@ export const planRestoredHost = (
   const hasOtherCa =
     present !== '' && host.files.ca !== undefined && all.some(({ aspect }) => aspect === 'ca')
   const canRenew = !hasOtherCa && desired.certificates.caPem !== ''
-  const hadAddress =
-    present === '' && inputsFromUnit(host.destroyed?.unitText ?? '').address === member.address
+  const hadAddress = present === '' && hasAddressesOf(host.destroyed?.unitText ?? '', member)
   const keepsPair =
     !canRenew &&
     (keepsAddress || hadAddress) &&

@@ -17,6 +17,7 @@ import { hostOf } from '../bootstrap/evidence.js'
 import { nameListFindings, peerNameFindings } from '../change/common-name.js'
 import { directoryDifferences } from '../differences/differences.js'
 import { when, withSubject } from '../findings.js'
+import { networkFindings, withSourcesKept } from '../members/networks.js'
 import {
   aboutInput,
   aboutMembers,
@@ -69,7 +70,7 @@ export const withRestoreTarget = <S extends RestoreSituation>(
   situation: S,
   { version, token }: Pick<RestoreRecord, 'version' | 'token'>,
 ): S => {
-  const { desired, observed } = situation
+  const [{ observed }, desired] = [situation, withSourcesKept(situation.desired, situation.observed)]
   const kept = withKeptFlags(withToken(desired, desired.etcd.clusterToken || token), desired, observed)
   return { ...situation, desired: { ...kept, release: { ...desired.release, version } } }
 }
@@ -104,6 +105,7 @@ export const preflightFindings = (
       : [...peerNameFindings(desired, observed), ...nameListFindings(desired, desired)]),
     ...(risks.kind === 'blocked' && !begunRestore(situation) ? risks.findings : []),
     ...(begunRestore(situation) ? [] : v2RestoreFindings(desired, observed)),
+    ...networkFindings(desired, { ...observed, links: [] }),
     ...restoreHostFindings(situation, snapshot, now),
     ...certificateFindings(desired, planRestoredHosts(situation, now)),
   ]

@@ -71,6 +71,7 @@ export const observedAfter = (observed: Answering, step: StepWork): Observed => 
     // A new certificate may have a name that etcd's authentication accepts.
     refused: refused.filter((refusal) => !refusal.members.some((name) => certified.includes(name))),
     upgrade: upgradeFactsAfter(upgrade, cluster, step),
+    ...(observed.networks && { networks: observed.networks }),
     ...(observed.v2Keys && { v2Keys: observed.v2Keys }),
   }
 }

@@ -1,5 +1,5 @@
 import type { Desired } from '../../cluster/desired.js'
-import type { Member } from '../../cluster/member.js'
+import { canonicalAddress, type Member } from '../../cluster/member.js'
 import type { FileFact, PlacedFile } from '../../cluster/observed-host.js'
 import { tlsFilePaths } from '../../cluster/places.js'
 import { readCertificate } from '../../pki/certificate.js'
@@ -40,6 +40,13 @@ export const foreseenCertificate = (
 /** Returns the subject of a real or foreseen certificate; undefined if it is missing or cannot be read. */
 export const subjectOfCertificate = (file: FileFact | ForeseenCertificate | undefined): Subject | undefined =>
   file && ('names' in file ? file.subject : readCertificate(file.text)?.subject)
+
+/** Returns the DNS names and addresses of a real or foreseen certificate; none if it cannot be read. */
+export const namesOfCertificate = (file: FileFact | ForeseenCertificate | undefined): readonly string[] => {
+  if (file && 'names' in file) return file.names.split(', ').map(canonicalAddress)
+  const { dns = [], ips = [] } = readCertificate(file?.text ?? '')?.sans ?? {}
+  return [...dns, ...ips].map(canonicalAddress)
+}
 
 /**
  * Returns why a certificate that an earlier step will issue must be replaced again: a clause each if its

@@ -1,4 +1,5 @@
 /** Finds the inputs whose values make a deploy change something, and says where each was set. */
+import { unusualAddresses } from '../../cluster/addresses.js'
 import { type Desired, isGiven, KEPT_INPUTS, type KeptInput } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import { runningSettings } from '../../etcd/settings.js'
@@ -65,8 +66,16 @@ const inputsThatDiffer = (asked: Desired, observed: Observed): readonly string[]
   const isOtherProxy = presentMembers(asked, hosts).some(
     ({ keepProxy }) => keepProxy !== asked.etcd.keepProxy,
   )
+  const isOtherListen = presentMembers(asked, hosts).some(({ host, words }) =>
+    asked.members.some(
+      (one) => one.name === host.member && unusualAddresses(one).listen?.join() !== words.listen?.join(),
+    ),
+  )
   return [
-    ...when(cluster !== undefined && membershipDifferences(asked, cluster).length > 0, 'hosts'),
+    ...when(
+      isOtherListen || (cluster !== undefined && membershipDifferences(asked, cluster).length > 0),
+      'hosts',
+    ),
     ...when(version !== '' && cluster?.statuses?.some((one) => one.version !== version) === true, 'version'),
     ...when(isOtherCa, 'ca-cert'),
     ...when(asked.ownLayout === true && hosts.some(({ adopted }) => adopted), 'layout'),

@@ -1,5 +1,5 @@
 /** Reads what the members have now, in the terms of the inputs. */
-import type { Desired, Inherited } from '../../cluster/desired.js'
+import { type Desired, type Inherited, isGiven, type KeptInput } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { toolPath } from '../../cluster/places.js'
 import { foreignSettings } from '../../etcd/foreign-start.js'
@@ -119,3 +119,12 @@ export const mostCommon = <T>(values: readonly (T | undefined)[], usual: T): T =
   const votes = (value: T): number => texts.filter((text) => text === JSON.stringify(value)).length
   return known.reduce<T>((best, value) => (votes(value) > votes(best) ? value : best), usual)
 }
+
+/**
+ * Returns a function that gives an input its value: the one that is set, or else the most common one among
+ * the members, or else `usual`.
+ */
+export const inputChooser =
+  (asked: Desired) =>
+  <T>(input: KeptInput, value: T, found: readonly (T | undefined)[], usual = value): T =>
+    isGiven(asked, input) ? value : mostCommon(found, usual)

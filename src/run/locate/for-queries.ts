@@ -24,8 +24,10 @@ import {
   withAdvertisedUrls,
   withListedNames,
 } from '../../plan/locate/places.js'
+import { withAddressesInForce } from '../../plan/unset-inputs/kept-addresses.js'
+import { describeOurUnit } from '../../plan/unset-inputs/present.js'
 import type { HostSession } from '../../ssh/port.js'
-import type { Run } from '../run.js'
+import { type Run, runFor } from '../run.js'
 import {
   memberOn,
   searchHost,
@@ -50,17 +52,22 @@ const filesMissingOnAllHosts = (layout: Layout, replies: readonly MissingFiles[]
  * tests pass `unitDir`.
  */
 export const findMembers = async (
-  run: Run,
+  asked: Run,
   sessions: readonly HostSession[],
   unitDir = UNIT_DIR,
 ): Promise<Located> => {
-  const { desired, givenPlaces: given } = run.inputs
-  const { dropIn } = overridePaths(desired.layout, unitDir)
+  const { desired: inHosts, givenPlaces: given } = asked.inputs
+  const { dropIn } = overridePaths(inHosts.layout, unitDir)
   const unitsIn = async (layout: Layout) =>
     (await readUnits(sessions, { layout }, unitDir)).flatMap((reply, index) =>
-      reply ? { member: memberOn(desired, sessions[index]!), ...reply } : [],
+      reply ? { member: memberOn(inHosts, sessions[index]!), ...reply } : [],
     )
-  const units = await unitsIn(desired.layout)
+  const units = await unitsIn(inHosts.layout)
+  const desired = withAddressesInForce(
+    inHosts,
+    new Map(units.map(({ member, unit }) => [member.name, describeOurUnit(unit)])),
+  )
+  const run = runFor(asked, desired)
   if (units.length === 0) return locatedByInputs(desired, sessions)
   const missing = filesMissingOnAllHosts(desired.layout, units)
   // Our drop-in may start another release than the one that the unit names.

@@ -1,4 +1,5 @@
 /** Makes each member's `Site`. Beyond this folder, only the planners know a layout of the whole cluster. */
+import { throughDetours } from '../../cluster/addresses.js'
 import { type Desired, stayingAndLeavingMembers, type Layout, layoutOf } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { Discovery } from '../../cluster/places.js'
@@ -30,20 +31,26 @@ export const withEtcdLogin = (sessions: readonly HostSession[], inputs: Inputs):
 export const makeSite = (session: EtcdSession, desired: Desired, discovery?: Discovery): Site => {
   const { member, target, run, hold, openTcp, close, reconnect, login } = session
   const wanted = layoutOf(desired, { name: member })
+  const { detours } = stayingAndLeavingMembers(desired).find(({ name }) => name === member) ?? {}
   return {
     member,
     target,
     run,
     hold,
-    openTcp,
+    openTcp: takingDetours(openTcp, detours),
     close,
     ...(reconnect && { reconnect }),
+    ...(detours && { detours }),
     ...(login && { login }),
     layout: discovery ? (discovery.layout ?? layoutWithoutFiles(wanted, discovery)) : wanted,
     metricsUrl: discovery ? discovery.metricsUrl : metricsUrlAt(desired.etcd.metricsPort),
     ...(discovery && { discovery }),
   }
 }
+
+/** Returns `openTcp` for a host that reaches its own member at another address than the advertised one. */
+const takingDetours = (openTcp: Site['openTcp'], detours: Site['detours']): Site['openTcp'] =>
+  detours ? (address, ...rest) => openTcp(throughDetours(detours, address), ...rest) : openTcp
 
 /** A path at which scripts find nothing, and nobody can put anything. */
 const NOWHERE = '/dev/null/none'
@@ -87,7 +94,7 @@ export const locatedByInputs = (desired: Desired, sessions: readonly HostSession
 export const overSessions = (sites: readonly Site[], sessions: readonly HostSession[]): readonly Site[] =>
   sites.map((site, index) => {
     const { run, hold, openTcp } = sessions[index]!
-    return { ...site, run, hold, openTcp }
+    return { ...site, run, hold, openTcp: takingDetours(openTcp, site.detours) }
   })
 
 /**

@@ -1,0 +1,210 @@
+import { describe, expect, it } from 'vitest'
+import { type HostNetwork, peerAddressOf } from '../../../src/cluster/addresses.js'
+import type { Desired } from '../../../src/cluster/desired.js'
+import type { Observed } from '../../../src/cluster/observed.js'
+import { settingsIn } from '../../../src/etcd/read-unit.js'
+import { toolCommand, withEndpointAsAsked } from '../../../src/host/as-member.js'
+import { readCertificate } from '../../../src/pki/certificate.js'
+import { wantedUnit } from '../../../src/plan/differences/unit.js'
+import { firstStep, planRun } from '../../../src/plan/make-plan.js'
+import { networkFindings } from '../../../src/plan/members/networks.js'
+import { compareWithShown } from '../../../src/plan/steps/compare.js'
+import {
+  fillUnsetInputs,
+  guessUnsetInputs,
+  needsAnotherLook,
+} from '../../../src/plan/unset-inputs/kept-inputs.js'
+import { makeSite } from '../../../src/run/locate/sites.js'
+import type { HostSession } from '../../../src/ssh/port.js'
+import { deploy, problemsIn, readWith } from '../../inputs/setting.js'
+import { blockedOf, readyOf } from '../acts.js'
+import { expectWording, mentioning } from '../findings.js'
+import { carryOut, clusterBefore, inputsFor, look, type Model } from '../steps/model.js'
+import * as w from '../world.js'
+
+/** Returns `hosts` with a line for each of three hosts, in which N is the host's number. */
+const lines = (...each: readonly string[]): string =>
+  [1, 2, 3].map((number) => (each[number - 1] ?? each.at(-1)!).replaceAll('N', String(number))).join('\n')
+const asking = (hosts: string): Desired => ({
+  ...inputsFor({ size: [3, 3] }),
+  members: readWith({ ...deploy, hosts }).desired.members,
+})
+
+describe('a line of hosts', () => {
+  it.each([
+    ['10.0.0.N listen=10.0.0.N+[FD00:0::N]', '10.0.0.1 [fd00::1]', '10.0.0.1', '10.0.0.1'],
+    ['10.0.0.N peer=10.9.0.N', '10.0.0.1', '10.9.0.1', '10.9.0.1'],
+    ['10.0.0.N peer=peer-N.example.com', '10.0.0.1', '0.0.0.0', 'peer-1.example.com'],
+    ['203.0.113.N listen=10.0.0.N', '10.0.0.1 127.0.0.1', '10.0.0.1 127.0.0.1', '203.0.113.1'],
+    ['203.0.113.N listen=10.0.0.N peer=10.0.0.N', '10.0.0.1 127.0.0.1', '10.0.0.1', '10.0.0.1'],
+    ['203.0.113.N listen=::', '0.0.0.0', '0.0.0.0', '203.0.113.1'],
+    ['db-N.example.com listen=10.0.0.N', '10.0.0.1 127.0.0.1', '10.0.0.1 127.0.0.1', 'db-1.example.com'],
+  ])('%s listens for clients at %s and for peers at %s, who use %s', (line, clients, peers, peer) => {
+    const desired = asking(lines(line))
+    const units = desired.members.map((member) => wantedUnit(desired, member))
+    const at = (addresses: string, port: number) =>
+      addresses.split(' ').map((one) => `https://${one}:${port}`)
+    const settings = settingsIn(units[0]!)
+    expect(settings.urls('listen-client-urls')).toEqual(at(clients, 2379))
+    expect(settings.urls('listen-peer-urls')).toEqual(at(peers, 2380))
+    expect(settings.urls('initial-advertise-peer-urls')).toEqual(at(peer, 2380))
+    const omitted = asking(lines(line.split(' ')[0]!))
+    const hosts = desired.members.map(w.runningHost).map((host, index) => ({
+      ...host,
+      service: { ...host.service, unit: w.publicFile(units[index]!) },
+    }))
+    const kept = fillUnsetInputs(omitted, w.world(hosts))
+    expect(kept.members.map((member) => wantedUnit(kept, member))).toEqual(units)
+    expect(needsAnotherLook(guessUnsetInputs(omitted, units), kept)).toBe(false)
+  })
+
+  it.each([
+    ['10.0.0.1 listen=', 'lacks an address'],
+    ['10.0.0.1 listen=10.0.0.1+', 'lacks an address'],
+    ['10.0.0.1 listen=db.example.com', 'only at IP addresses'],
+    ['10.0.0.1 listen=10.0.0.1:2379', 'contains a port'],
+    ['10.0.0.1 listen=0.0.0.0+10.0.0.1', 'others beside it'],
+    ['10.0.0.1 listen=127.0.0.1', 'only loopback'],
+    ['10.0.0.1 listen=10.0.0.1,10.9.0.1,10.8.0.1', 'join the addresses of one member with +'],
+    ['10.0.0.1 peer=10.9.0.1+10.8.0.1', 'several addresses'],
+    ['10.0.0.1 peer=0.0.0.0', 'no other host can connect'],
+    [lines('10.0.0.N peer=10.9.0.1'), 'more than one member'],
+    [lines('10.0.0.1 peer=10.0.0.2', '10.0.0.N'), 'more than one member'],
+    [lines('10.0.0.1 peer=127.0.0.1', '10.0.0.N'), 'loopback'],
+  ])('%j is refused: %s', (hosts, words) =>
+    expect(problemsIn({ ...deploy, hosts })).toEqual([mentioning(words)]),
+  )
+
+  it('that leaves out the advertised address has only its own host ask elsewhere', () => {
+    const desired = asking(lines('203.0.113.N listen=10.0.0.N'))
+    const opened: string[] = []
+    const session = { member: desired.members[0]!.name, openTcp: (address: string) => opened.push(address) }
+    const site = makeSite(session as unknown as HostSession, desired)
+    for (const { address } of desired.members) void site.openTcp(address, 2379, 1)
+    expect(opened).toEqual(['10.0.0.1', '203.0.113.2', '203.0.113.3'])
+    const endpoints = '--endpoints=https://203.0.113.1:2379,https://203.0.113.10:2379'
+    expect(toolCommand(site, ['etcdctl', endpoints, 'put', 'https://203.0.113.1:2379']).slice(1)).toEqual([
+      '--endpoints=https://10.0.0.1:2379,https://203.0.113.10:2379',
+      'put',
+      'https://203.0.113.1:2379',
+    ])
+    const row = (endpoint: string) =>
+      JSON.stringify({ Endpoint: endpoint, clientURLs: ['https://10.0.0.1:2379'] })
+    const argv = ['etcdctl', '--endpoints=https://203.0.113.1:2379']
+    expect(withEndpointAsAsked(site, argv, row('https://10.0.0.1:2379'))).toBe(
+      row('https://203.0.113.1:2379'),
+    )
+  })
+})
+
+const NETWORKS = ['10.0.0.', '10.9.0.']
+const sourceTo = (to: string, number: number): string => `${to.slice(0, -1)}${number}`
+
+/** Each host has an address in both networks, and connects from the one in the network of its peer. */
+const networks: readonly HostNetwork[] = w.names.map((member, index) => ({
+  member,
+  addresses: NETWORKS.map((network) => `${network}${index + 1}`),
+  routes: NETWORKS.flatMap((network) => [1, 2, 3].map((number) => `${network}${number}`))
+    .filter((to) => !to.endsWith(`.${index + 1}`))
+    .map((to) => ({ to, from: sourceTo(to, index + 1) })),
+}))
+
+const planOn = (model: Model, hosts: string, more: Partial<Observed> = {}) => {
+  const observed = { ...look(model, asking(hosts)), networks, ...more }
+  return planRun(fillUnsetInputs(asking(hosts), observed), observed, { now: w.now })
+}
+const ipsOf = ({ certificate }: Model[number]) => readCertificate(certificate)!.sans.ips
+
+/** Checks that every certificate has its member's address, and those from which it reaches the others. */
+const isWhole = (model: Model): boolean =>
+  model.every((host, index) =>
+    model.every(({ member }) => ipsOf(host).includes(sourceTo(peerAddressOf(member), index + 1))),
+  )
+
+/** Carries a run out, and returns the cluster after each member's turn. Each step must have been shown. */
+const turnsOf = async (before: Model, hosts: string): Promise<readonly Model[]> => {
+  const turns = [before]
+  const shown = readyOf(planOn(before, hosts).plan).steps ?? []
+  for (let steps = 0; ; steps++) {
+    const { plan, target } = planOn(turns.at(-1)!, hosts)
+    const ready = readyOf(plan)
+    if (ready.stages.length === 0) return turns
+    if (steps > 0) expect(compareWithShown(firstStep(ready, target), shown).kind).toBe('as-shown')
+    for (const stage of ready.stages.filter(({ kind }) => kind === 'roll' || kind === 'certificates'))
+      for (const item of stage.items) {
+        const stages = [{ ...stage, items: [item] }] as typeof ready.stages
+        turns.push(await carryOut(turns.at(-1)!, { plan: { ...ready, stages }, target, remaining: [] }))
+      }
+    expect(steps).toBeLessThan(4)
+  }
+}
+
+describe('a running cluster', () => {
+  const [APART, BACK, OMITTED] = [
+    lines('10.0.0.N peer=10.9.0.N'),
+    lines('10.0.0.N peer=10.0.0.N'),
+    lines('10.0.0.N'),
+  ]
+  const before = clusterBefore({ size: [3, 3] })
+
+  it('gets a network for peers and leaves it, and nobody is turned away wherever a run ends', async () => {
+    const there = await turnsOf(await before, APART)
+    expect(there.at(-1)!.map(({ member }) => member.peerUrl)).toEqual(
+      [1, 2, 3].map((n) => `https://10.9.0.${n}:2380`),
+    )
+    expect(await turnsOf(there.at(-1)!, OMITTED)).toHaveLength(1)
+    const back = await turnsOf(there.at(-1)!, BACK)
+    expect(back.at(-1)!.map(ipsOf)).toEqual((await before).map(ipsOf))
+    for (const model of [...there, ...back])
+      for (const hosts of [OMITTED, BACK]) expect((await turnsOf(model, hosts)).every(isWhole)).toBe(true)
+  }, 120_000)
+
+  it('gets a second address for clients with its certificates first', async () => {
+    const { stages } = readyOf(planOn(await before, lines('10.0.0.N listen=10.0.0.N+10.9.0.N')).plan)
+    expect(stages.map(({ kind }) => kind).filter((kind) => /certificates|roll/.test(kind))).toEqual([
+      'certificates',
+      'roll',
+    ])
+  })
+
+  const CLOSED = {
+    links: [{ from: w.names[1]!, to: w.names[0]!, outcome: 'failed', reason: 'no answer' }],
+  } as const
+  const CASES: readonly [string, string, Partial<Observed>?][] = [
+    ['address-not-on-host', lines('10.0.0.N peer=10.7.0.N')],
+    ['address-not-on-host', lines('203.0.113.N name=etcd-10.0.0.N peer=10.9.0.N')],
+    ['address-not-served', lines('10.0.0.N listen=10.9.0.N')],
+    ['source-address-not-in-certificate', lines('10.0.0.1 peer=10.9.0.1', '10.0.0.N')],
+    ['peer-unreachable', APART, CLOSED],
+  ]
+  const refusal = async ([, hosts, more]: (typeof CASES)[number]) =>
+    blockedOf(planOn(await before, hosts, more).plan).findings
+
+  it.each(CASES)('is refused as %s for %j', async (...one) =>
+    expect(new Set((await refusal(one)).map(({ kind }) => kind))).toEqual(new Set([one[0]])),
+  )
+
+  it('is refused in these words', async () =>
+    expectWording(
+      'networks',
+      (await Promise.all(CASES.map(refusal))).map(([first]) => first!),
+    ))
+
+  it('in containers must be described as it runs', async () => {
+    const { hosts, ...observed } = look(await before, w.desired)
+    const kinds = (line: string) =>
+      networkFindings(
+        {
+          ...w.desired,
+          members: asking(lines(line)).members.map((member, at) => ({
+            ...member,
+            peerUrl: w.members[at]!.peerUrl,
+          })),
+        },
+        { ...observed, hosts: hosts.map((host) => ({ ...host, runBy: 'a container' })) },
+      ).map(({ kind }) => kind)
+    expect(kinds('10.0.0.N listen=10.0.0.N peer=10.0.0.N')).toEqual([])
+    for (const word of ['listen=10.0.0.N+10.9.0.N', 'peer=10.9.0.N'])
+      expect(kinds(`10.0.0.N ${word}`)).toEqual(w.names.map(() => 'adopted-addresses-differ'))
+  })
+})

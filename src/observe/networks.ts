@@ -1,0 +1,38 @@
+/** Looks at the hosts' addresses and routes, in a cluster whose members have `listen=` or `peer=`. */
+import { hasAddressWords, type HostNetwork, peerAddressOf } from '../cluster/addresses.js'
+import type { Desired } from '../cluster/desired.js'
+import { hasPeerUrl, isIpAddress } from '../cluster/member.js'
+import type { ClusterObserved } from '../cluster/observed.js'
+import { operationNeeds } from '../cluster/operations.js'
+import { askForRoutes } from '../host/network.js'
+import type { SeenHost } from './links.js'
+
+/**
+ * Returns each host's addresses, and its routes to where the members are and are asked to be. Asks nothing,
+ * and returns undefined, if no member has `listen=` or `peer=`, or the operation configures none.
+ */
+export const observeNetworks = async (
+  desired: Desired,
+  hosts: readonly SeenHost[],
+  cluster: ClusterObserved | undefined,
+): Promise<readonly HostNetwork[] | undefined> => {
+  const configures = operationNeeds(desired)?.configuresMembers !== false || desired.operation === 'restore'
+  if (!configures || !hosts.some(({ member }) => hasAddressWords(member))) return undefined
+  const urls = [
+    ...hosts.map(({ member }) => member.peerUrl),
+    ...(cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls).filter((url) => URL.canParse(url)),
+  ]
+  const peers = [...new Set(urls.map((peerUrl) => peerAddressOf({ peerUrl })))].filter(isIpAddress).sort()
+  return Promise.all(hosts.map(({ site }) => askForRoutes(site, peers)))
+}
+
+/** Checks whether a member with `listen=` or `peer=` is to move to a peer URL that nobody has tried yet. */
+export const movesToUntriedAddress = (
+  hosts: readonly SeenHost[],
+  cluster: ClusterObserved | undefined,
+): boolean =>
+  cluster !== undefined &&
+  hosts.some(
+    ({ member }) =>
+      hasAddressWords(member) && !cluster.members.some((row) => hasPeerUrl(row, member.peerUrl)),
+  )

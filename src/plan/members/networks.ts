@@ -1,0 +1,177 @@
+/*
+ * Members with `listen=` or `peer=`. A member accepts a peer only from an address in that peer's certificate
+ * (etcd client/pkg/transport/listener_tls.go, checkCertSAN), and the peer's host chooses that address by its
+ * routes. So a certificate follows the routes to where the others are, and to where they will be.
+ */
+import {
+  allAddressesOf,
+  bindAddresses,
+  EVERY_ADDRESS,
+  hasAddressWords,
+  isLoopbackIp,
+  localAddress,
+  peerAddressOf,
+  standInAddress,
+} from '../../cluster/addresses.js'
+import {
+  type Desired,
+  layoutOf,
+  stayingAndLeavingMembers,
+  withMembersReplaced,
+} from '../../cluster/desired.js'
+import { isIpAddress, type Member } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import { OWN_ADDRESS } from '../../etcd/flags.js'
+import { socketsOf, isEveryAddress } from '../../etcd/in-force.js'
+import { hasAddressesOf } from '../../etcd/read-unit.js'
+import { serviceSettings } from '../../etcd/settings.js'
+import { memberCertificateRequest } from '../../pki/issue.js'
+import { orOwnLayout } from '../adopted/start.js'
+import { reachabilityFindings } from '../bootstrap/bootstrap.js'
+import { hostOf } from '../bootstrap/evidence.js'
+import { type HostFinding, when, withSubject } from '../findings.js'
+import { aboutMembers, type Finding } from '../plan.js'
+import { unitTextOf } from '../unset-inputs/present.js'
+import { isCoveredNow } from './new-address.js'
+
+/** Returns the routes from a member's host to the other members; none if they are unknown. */
+const routesFrom = ({ networks }: Observed, { name }: Member) =>
+  networks?.find(({ member }) => member === name)?.routes ?? []
+
+/**
+ * Returns the inputs with the addresses that each member's certificate must keep, because its host connects
+ * from them to where another member is, or will be. No address is added on the word of a host alone.
+ */
+export const withSourcesKept = (asked: Desired, observed: Observed): Desired => {
+  if (observed.networks === undefined) return asked
+  const everyone = stayingAndLeavingMembers(asked)
+  const listed = (observed.cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls)
+  const peers = [...everyone.map(({ peerUrl }) => peerUrl), ...listed].map((peerUrl) =>
+    peerAddressOf({ peerUrl }),
+  )
+  const withSources = (member: Member): Member => {
+    const kept = routesFrom(observed, member)
+      .filter(({ to, from }) => peers.includes(to) && isCoveredNow(observed, member, from))
+      .flatMap(({ from }) => when(!allAddressesOf(member).includes(from), from))
+    return kept.length === 0
+      ? member
+      : { ...member, sources: [...new Set([...(member.sources ?? []), ...kept])] }
+  }
+  return withMembersReplaced(asked, everyone.map(withSources))
+}
+
+/** Checks whether a member is new, or gets other addresses than its unit has. */
+const getsOtherAddresses = (member: Member, host: HostObserved): boolean =>
+  !host.hasMemberData || !hasAddressesOf(unitTextOf(host), member)
+
+/**
+ * Reports what is wrong with the members' addresses, if any has `listen=` or `peer=`: another tool's member
+ * does not have them, a host lacks them, or members could not connect. Call `withSourcesKept` first.
+ */
+export const networkFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
+  const isTheirs = (member: Member): boolean => {
+    const { adopted, runBy } = hostOf(observed, member)
+    return runBy !== undefined || (adopted !== undefined && layoutOf(desired, member).adopted !== undefined)
+  }
+  const ours = desired.members.filter((member) => !isTheirs(member))
+  const changing = ours.filter((member) => getsOtherAddresses(member, hostOf(observed, member)))
+  const about = (members: readonly Member[], find: (member: Member) => readonly HostFinding[]) =>
+    members.flatMap((member) => withSubject(aboutMembers(member.name), find(member)))
+  const ofHosts = [
+    ...about(desired.members.filter(isTheirs), (member) =>
+      theirAddressFindings(member, hostOf(observed, member)),
+    ),
+    ...about(changing, (member) => bindFindings(desired, observed, member)),
+  ]
+  if (ofHosts.length > 0 || changing.length === 0 || observed.networks === undefined) return ofHosts
+  // New members have a check of their own, which knows who is lost.
+  const moving = changing.filter((member) => hostOf(observed, member).hasMemberData)
+  const links = observed.links.filter(({ to }) => moving.some(({ name }) => name === to))
+  return [
+    ...reachabilityFindings(desired.members, { ...observed, links }),
+    ...(desired.layouts ? [] : about(ours, (member) => sourceFindings(desired, observed, member))),
+  ]
+}
+
+/** Reports addresses that a member must bind and its host lacks, and one that it has and would not serve. */
+const bindFindings = ({ etcd }: Desired, { networks }: Observed, member: Member): readonly HostFinding[] => {
+  const own = networks?.find((one) => one.member === member.name)?.addresses ?? []
+  if (own.length === 0) return []
+  const { client, peer } = bindAddresses(member)
+  const metrics = when(
+    etcd.metricsUrls?.some((url) => url.includes(OWN_ADDRESS)),
+    localAddress(member),
+  )
+  const missing = [...new Set([...client, ...peer, ...metrics])].filter(
+    (address) =>
+      isIpAddress(address) && address !== EVERY_ADDRESS && !isLoopbackIp(address) && !own.includes(address),
+  )
+  const usable = own.filter((address) => !isLoopbackIp(address) && !address.startsWith('fe80:'))
+  return [
+    ...when(missing.length > 0, {
+      kind: 'address-not-on-host',
+      problem: `must listen at ${missing.join(' and ')}, which its host does not have (it has ${usable.join(', ')})`,
+      next: missing.includes(member.address)
+        ? `if NAT leads ${member.address} to that host, write listen= with the address that it leads to; otherwise correct its line in hosts`
+        : 'correct listen= or peer= in its line of hosts, or give the host that address',
+    }),
+    ...when(localAddress(member) !== member.address && own.includes(member.address), {
+      kind: 'address-not-served',
+      problem: `advertises ${member.address}, which its host has, and would not listen there`,
+      next: `write listen=${[member.address, ...(member.listen ?? [])].join('+')} in its line of hosts`,
+    }),
+    ...when(etcd.localHttpListener && member.listen?.includes(EVERY_ADDRESS), {
+      kind: 'address-takes-loopback',
+      problem: 'would listen on every address, so local-http-listener could not have 127.0.0.1',
+      next: 'name its addresses after listen=, or set local-http-listener to false',
+    }),
+  ]
+}
+
+/**
+ * Reports addresses from which a member's host would connect to the others, and which its certificate would
+ * lack. The others see another address if it is behind NAT, and look up names, so those cases are left out.
+ */
+const sourceFindings = (desired: Desired, observed: Observed, member: Member): readonly HostFinding[] => {
+  const { members, certificates, etcd } = desired
+  const { dns, ips } = memberCertificateRequest({ member, members, certificates }).sans
+  const isUnchecked = etcd.args.some(({ name }) => name.endsWith('peer-skip-client-san-verification'))
+  if (isUnchecked || standInAddress(member) !== undefined || dns.some((name) => name !== 'localhost'))
+    return []
+  const peers = members.filter(({ name }) => name !== member.name).map(peerAddressOf)
+  const route = routesFrom(observed, member).find(({ to, from }) => peers.includes(to) && !ips.includes(from))
+  if (route === undefined) return []
+  return [
+    {
+      kind: 'source-address-not-in-certificate',
+      problem: `its host connects to ${route.to} from ${route.from}, and the member there would reject a certificate without that address`,
+      next: `write peer=${route.from} in its line of hosts, or add ${route.from} to certificate-sans`,
+      advice: { set: { 'certificate-sans': [...certificates.sans, route.from].join() } },
+    },
+  ]
+}
+
+/** Reports `listen=` or `peer=` that asks another tool's member for something that it does not do. */
+const theirAddressFindings = (member: Member, host: HostObserved): readonly HostFinding[] => {
+  if (!hasAddressWords(member)) return []
+  const bound = socketsOf(serviceSettings(host)?.known ?? [], 'listen-client-urls').map(
+    ({ address }) => address,
+  )
+  const unbound =
+    bound.length === 0 || bound.some(isEveryAddress)
+      ? []
+      : (member.listen ?? []).filter((one) => !bound.includes(one))
+  const clauses = [
+    ...when(unbound.length > 0, `does not listen at ${unbound.join(' and ')}`),
+    ...when(
+      (member.peer ?? peerAddressOf(member)) !== peerAddressOf(member),
+      `has the peer URL ${member.peerUrl}`,
+    ),
+  ]
+  return when(clauses.length > 0, {
+    kind: 'adopted-addresses-differ',
+    problem: `${clauses.join(', and ')}; its addresses are in the files and certificates of another tool`,
+    next: `write listen= and peer= as it runs now${host.adopted && orOwnLayout(host) ? ', and to change them, first deploy with layout set to own' : ''}`,
+  })
+}

@@ -1,0 +1,137 @@
+/** Fills in the inputs for certificates that are left out, from the certificates that the members have. */
+import { allAddressesOf } from '../../cluster/addresses.js'
+import { type CertificateKey, type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
+import { bareHost } from '../../cluster/member.js'
+import type { Observed } from '../../cluster/observed.js'
+import { type CertificateFacts, readCertificate } from '../../pki/certificate.js'
+import { checkSubject, splitSansByKind } from '../../pki/der.js'
+import { saysShared } from '../../pki/issue.js'
+import { isTrustedBy, otherCasInAll } from '../../pki/trust.js'
+import { inputChooser, type Present } from './present.js'
+
+const KEYS: readonly CertificateKey[] = ['rsa-2048', 'rsa-3072', 'rsa-4096', 'ecdsa-p256', 'ecdsa-p384']
+
+/**
+ * Returns the members' server or peer certificates that were issued by `ca-cert`, or by a CA that all members
+ * trust. Others are ignored, or a host could get any subject and name signed by putting them into a
+ * certificate of its own.
+ */
+const trustedCertificates = (
+  { certificates: { caPem } }: Desired,
+  present: readonly Present[],
+  role: 'serverCertificate' | 'peerCertificate',
+): readonly CertificateFacts[] => {
+  const bundles = present.map(({ host }) => host.files.ca?.text ?? '')
+  const trusted = [caPem, ...otherCasInAll(bundles, caPem).map(({ pem }) => pem)].join('\n')
+  return present
+    .map(({ host }) => host.files[role]?.text ?? '')
+    .filter((pem) => isTrustedBy(pem, trusted))
+    .flatMap((pem) => readCertificate(pem) ?? [])
+}
+
+/**
+ * Returns the certificate settings with mode, subject, key type and extra names as the members' present
+ * certificates have them, unless an input sets them.
+ */
+export const keptCertificates = (
+  asked: Desired,
+  observed: Observed,
+  present: readonly Present[],
+): Desired['certificates'] => {
+  const keep = inputChooser(asked)
+  const { certificates } = asked
+  // etcd's users and `--peer-cert-allowed-cn` know a member by the pair with which it connects.
+  const leaves = trustedCertificates(asked, present, 'peerCertificate')
+  // A copy of one member's certificate on another host is a fault, and does not cover that host.
+  const fitting = present.flatMap(({ host, address = '' }) => {
+    const leaf = readCertificate(host.files.peerCertificate?.text ?? '')
+    return leaf && sansIn(leaf).includes(canonicalSans([address])[0] ?? '') ? { pem: leaf.pem, address } : []
+  })
+  const isShared =
+    2 * leaves.filter(saysShared).length >= Math.max(leaves.length, 1) ||
+    fitting.some((one) => fitting.some(({ pem, address }) => pem === one.pem && address !== one.address))
+  const subjects = leaves
+    .map(({ subject }) => subject)
+    .filter((subject) => subject.length > 0 && checkSubject(subject).length === 0)
+  const isTakenOver = present.some(({ isOurs }) => !isOurs)
+  const mode = keep('certificate-mode', certificates.mode, isShared ? (['shared'] as const) : [])
+  const coverOthers =
+    isTakenOver || isShared || mode === 'shared' || new Set(leaves.map(({ pem }) => pem)).size < leaves.length
+  // Otherwise a member's own address is in a minority of the certificates, unless there is only one.
+  const own = leaves.length < 2 ? present.flatMap(({ address }) => address ?? []) : []
+  const implied = [
+    '127.0.0.1',
+    'localhost',
+    ...(coverOthers ? memberAddresses(asked, observed, present) : own),
+    // Hosts behind NAT may all have the same private address.
+    ...present.flatMap(({ address = '', words }) => allAddressesOf({ address, ...words }).slice(1)),
+  ]
+  const names = isTakenOver
+    ? sansOfAny([...trustedCertificates(asked, present, 'serverCertificate'), ...leaves])
+    : sansOfMajority(leaves)
+  return {
+    ...certificates,
+    mode,
+    subject: keep('certificate-subject', certificates.subject, subjects),
+    key: keep(
+      'certificate-key',
+      certificates.key,
+      leaves.map(({ key }) => KEYS.find((known) => known === key)),
+    ),
+    sans: keep('certificate-sans', certificates.sans, [
+      names.filter((name) => !canonicalSans(implied).includes(name)),
+    ]),
+  }
+}
+
+/**
+ * Returns DNS names (lower case, no final dot) and then IP addresses, each once and in the form in which they
+ * are compared.
+ */
+const canonicalSans = (names: readonly string[]): readonly string[] => {
+  const { dns, ips } = splitSansByKind(names)
+  return [...dns, ...ips]
+}
+
+/** Returns the DNS names and IP addresses that a certificate covers, in canonical form. */
+const sansIn = ({ sans }: CertificateFacts): readonly string[] => canonicalSans([...sans.dns, ...sans.ips])
+
+/** Returns the DNS names and IP addresses that more than half of the certificates cover. */
+const sansOfMajority = (leaves: readonly CertificateFacts[]): readonly string[] => {
+  const all = leaves.flatMap(sansIn)
+  return canonicalSans(all).filter((name) => 2 * all.filter((other) => other === name).length > leaves.length)
+}
+
+/**
+ * Returns the DNS names and IP addresses that any of the certificates covers, because clients may connect by
+ * each of them.
+ */
+const sansOfAny = (leaves: readonly CertificateFacts[]): readonly string[] =>
+  canonicalSans(leaves.flatMap(sansIn))
+
+/**
+ * Returns the addresses of present and removed members, which are not to be kept as extra names in new
+ * certificates. The old address of a member that has moved and stays is not returned: its host still
+ * connects from there, so certificates must keep it.
+ */
+const memberAddresses = (
+  asked: Desired,
+  { cluster, hosts }: Observed,
+  present: readonly Present[],
+): readonly string[] => {
+  const staying = present.filter(({ host }) => hosts.indexOf(host) < asked.members.length)
+  const urls = [
+    ...(cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls),
+    ...present
+      .flatMap(({ settings }) => settings.value('initial-cluster').split(','))
+      .map((entry) => entry.split('='))
+      .flatMap(([name, url = '']) => (staying.some((one) => one.name === name) ? [] : url)),
+  ]
+  return [
+    ...stayingAndLeavingMembers(asked).flatMap(allAddressesOf),
+    ...present.flatMap(({ address }) => address ?? []),
+    ...urls
+      .filter((url) => url.startsWith('http') && URL.canParse(url))
+      .map((url) => bareHost(new URL(url).hostname)),
+  ]
+}
