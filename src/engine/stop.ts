@@ -44,7 +44,7 @@ const RENEWAL_WORDS: RollWords = {
 const RESTART_WORDS: RollWords = {
   ...ROLL_WORDS,
   done: 'restarted',
-  finished: 'finished',
+  finished: 'healthy after their turn',
   none: 'this run has finished no member',
 }
 

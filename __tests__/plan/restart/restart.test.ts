@@ -216,6 +216,12 @@ describe('refusals', () => {
     expect(findingsFor(RESTART, forced)).toEqual([finding('force-flag-left', two)])
   })
 
+  it('are listed in the order of hosts, whoever leads', () =>
+    expect(findingsOf(planFor(ALWAYS, { 0: { runsAction: true }, 1: { missing: ['/a'] } }))).toEqual([
+      finding('runs-the-action', one),
+      finding('file-missing', two),
+    ]))
+
   it('none for a host that has no turn', () =>
     expect(turnsOf(planFor(NEEDED, { 1: fleeting('memory', '/data'), 2: NEEDS }))).toEqual([three]))
 

@@ -6,7 +6,6 @@ import { count } from '../../text.js'
 import { formatAge } from '../../time/format.js'
 import { containerFindings } from '../adopted/not-ours.js'
 import { blocked, blockedIfAny, refusalOfDivergence, refusalOfOtherCluster } from '../blocked.js'
-import { hostOf } from '../bootstrap/evidence.js'
 import { linkFindings } from '../change/links.js'
 import { describeSnapshotObstacle, raftSnapshotsNeeded, snapshotObstacle } from '../change/raft-snapshots.js'
 import { alarmFindings } from '../checks/checks.js'
@@ -96,7 +95,9 @@ const turnFindings = (
   const owed = raftSnapshotsNeeded(observed)
   const obstacle = owed?.next.some((name) => names.includes(name)) && snapshotObstacle(desired, observed)
   // A member that is down has its finding, and no process to compare its files with.
-  const running = names.filter((name) => hostOf(observed, { name }).process !== undefined)
+  const running = observed.hosts.flatMap(({ member, process }) =>
+    process && names.includes(member) ? member : [],
+  )
   return [
     ...running.flatMap((name) =>
       withSubject(aboutMembers(name), comebackFindings(desired, observed, name, now)),
