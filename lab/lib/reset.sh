@@ -24,6 +24,10 @@ if [ -n "$units" ]; then
   systemctl stop $units 2>/dev/null
   echo "$units"
 fi
+# Drop-ins that last until the next boot are on no disk that is put back.
+for drops in /run/systemd/system/etcd*.service.d; do
+  [ ! -d "$drops" ] || { rm -rf "$drops"; echo "$drops"; }
+done
 # The slices of a static pod have no files, and outlive it.
 [ ! -d /var/lib/containerd ] || systemctl stop kubepods.slice 2>/dev/null
 # Sessions and what they left running; sshd itself stays.
