@@ -1,8 +1,10 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { readConnectedClients, readRunningFacts } from '../../src/host/network.js'
+import { STATE_DIR } from '../../src/cluster/places.js'
+import type { HostSession } from '../../src/ssh/port.js'
 import { localSession, SHELLS } from './local-session.js'
 import { siteOf } from './site.js'
 
@@ -62,4 +64,15 @@ it('a health check reads what a member shows and what it trusts, where they are 
   expect(await read()).toEqual({ certificate: '', ca: 'the CA\n' })
   writeFileSync(join(caDir, 'etcd.pem'), 'the certificate\n')
   expect(await read()).toEqual({ certificate: 'the certificate\n', ca: 'the CA\n' })
+})
+
+it('a health check sees whether any service of the host has the record of a restore', async () => {
+  const local = localSession()
+  const run: HostSession['run'] = ({ args = [], ...command }) =>
+    local.run({ ...command, args: args.map((word) => (word === STATE_DIR ? folder : word)) })
+  const site = siteOf({ ...local, run }, { serviceName: 'no-such-etcd', caDir })
+  mkdirSync(join(folder, 'other'))
+  expect((await readRunningFacts(site)).isRestoring).toBe(false)
+  writeFileSync(join(folder, 'other/restore'), '{}\n')
+  expect((await readRunningFacts(site)).isRestoring).toBe(true)
 })
