@@ -1,5 +1,6 @@
 /** What `diagnose` reads on a host. Nothing here writes, and no value of a key leaves the host. */
 import { Writable } from 'node:stream'
+import { throughDetours } from '../cluster/addresses.js'
 import { bareHost, type Member, portOf } from '../cluster/member.js'
 import { dataDirOnHost } from '../cluster/places.js'
 import { timeForBytes } from '../cluster/sizes.js'
@@ -77,7 +78,8 @@ export const watchVitalSigns = async (
   const { certificate, key } = clientFiles(site)
   const watch = async (url: string): Promise<VitalSigns> => {
     const tls = url.startsWith('https:') ? [certificate, key, ...(toolkit ? memberPrefix(toolkit) : [])] : []
-    const place = [portOf(peerUrl), dataDirAt(site), bareHost(new URL(url).hostname), portOf(url)]
+    const address = throughDetours(site.detours, bareHost(new URL(url).hostname))
+    const place = [portOf(peerUrl), dataDirAt(site), address, portOf(url)]
     const { stdout, stderr } = await site.run({
       label: 'watch the metrics',
       script: sh['vital-signs'],
