@@ -9,7 +9,7 @@ import type { Backup, Cluster } from './cluster.js'
 import { below, type Connection, connectionTo, headerOf } from './etcd.js'
 import { Harm, type Judge } from './harm.js'
 import { DEPENDENT, eventually } from './hosts.js'
-import { hasOwnLayout, hasTls } from './wanted.js'
+import { hasOwnLayout, hasTls, type Texts } from './wanted.js'
 
 /** The keys below this prefix are written once, and every member must always have them. */
 export const FIXED = 'fixed/'
@@ -226,13 +226,32 @@ const differencesOn = (cluster: Cluster, host: number): Promise<readonly string[
     ].map((difference) => `host ${host}: ${difference}`)
   })
 
+/** Returns how the authentication of a member differs from the workflow's inputs. */
+const userDifferencesOn = (cluster: Cluster, host: number): Promise<readonly string[]> =>
+  cluster.at(host, async (member) => {
+    const { authentication, users = '{}', 'user-passwords': passwords = '' } = cluster.wanted.inputs
+    const ask = (method: string, request = {}) => member.ask(`Auth/${method}`, request, SLOW_MS)
+    const isOn = (await ask('AuthStatus')).number(2) === 1n
+    const found = authentication === undefined || authentication === String(isOn) ? [] : ['authentication']
+    for (const [name, { read, readwrite }] of Object.entries(JSON.parse(users) as Record<string, Texts>)) {
+      const role = await ask('RoleGet', { 1: (await ask('UserGet', { 1: name })).text(2) })
+      const rights = role.messages(2).map((one) => `${one.number(1)} ${one.text(2)}`)
+      if (rights.join() !== (read ? `0 ${read}` : `2 ${readwrite}`))
+        found.push(`${name} has ${rights.join()}`)
+    }
+    for (const [name, password] of passwords.split('\n').map((line) => line.split('=')))
+      if (isOn && password)
+        await ask('Authenticate', { 1: name, 2: password }).catch(() => found.push(`the password of ${name}`))
+    return found.map((difference) => `host ${host}: ${difference}`)
+  })
+
 export const SNAPSHOTS_KEPT = 3
 export const SNAPSHOT_DIR = '/srv/snapshots'
 
 const leftOvers = (clusterId: string): string => `
 systemctl list-units --all --plain --no-legend 'etcd-deploy-*'
 find /etc /var/lib /var/lib/etcd /srv /opt /usr/local -xdev \\( -name '.etcd-deploy-*' -o -name '.upload-*' -o -name '*.etcd-deploy-restore' \\) -prune -print
-cd /var/lib/etcd-deploy && ls -d */next */previous */restore
+cd /var/lib/etcd-deploy && ls -d */next */previous */restore */authentication
 ls ${SNAPSHOT_DIR}/etcd-${clusterId}-*.db | tail -n +${SNAPSHOTS_KEPT + 2}
 true`
 
@@ -327,6 +346,7 @@ export const judgeStep = async (
   judgeCalls(cluster.ground.checker, seen.calls)
   judgeQuorum(seen, steady)
   mustBeNone('job-done', (await Promise.all(members.map((host) => differencesOn(cluster, host)))).flat())
+  mustBeNone('job-done', (await Promise.all(members.map((host) => userDifferencesOn(cluster, host)))).flat())
   const { ignored } = cluster.ground
   if (!ignored.includes('dependents')) await judgeDependents(cluster, withDependent)
   if (!ignored.includes('piled-up')) await judgeLeftOvers(cluster)

@@ -101,6 +101,27 @@ export const WISHES = {
   listen: atIpv6('listen'),
   'peer-network': atIpv6('peer'),
   move: oneOf({ 'data-dir': ['/srv/data-a', '/srv/data-b'], 'wal-dir': ['/srv/log'] }),
+  users: {
+    inputs: ['users', 'user-passwords'],
+    edit: (wanted, random) => {
+      const readwrite = random.pick('prefix', ['/a/', '/b/', '/c/'])
+      const login = random.pick('login', ['certificate', 'password'])
+      const users = { gateway: { login: 'password', readwrite }, other: { login, read: readwrite } }
+      const password = random.pick('password', ['first-password', 'second-password'])
+      const names = login === 'password' ? Object.keys(users) : ['gateway']
+      return withInputs(wanted, {
+        users: JSON.stringify(users),
+        'user-passwords': names.map((name) => `${name}=${password}`).join('\n'),
+      })
+    },
+  },
+  authentication: {
+    inputs: ['authentication'],
+    // With other tools each member may have a name of its own, for which a new member would need a user first.
+    fits: ({ inputs }) => 'certificate-subject' in inputs,
+    edit: (wanted) =>
+      withInputs(wanted, { authentication: String(wanted.inputs['authentication'] !== 'true') }),
+  },
   grow: members(2, 0),
   shrink: members(0, 2),
   exchange: members(1, 1),

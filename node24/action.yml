@@ -127,13 +127,26 @@ inputs:
       root. If omitted, etcd knows the action by the name (CN) in the members' certificates, or in `client-cert`.
   etcd-password:
     description: Secret. The password of `etcd-user`.
+  users:
+    description: >-
+      The users that `deploy` sets up in etcd, as a YAML mapping such as `app: { readwrite: [/app/] }`. Each has
+      lists of prefixes in `read`, `write` and `readwrite`, or `root: true`. With `login: password` it logs in with
+      a password, and otherwise the name (CN) in its certificate counts. Users that are not listed are left alone.
+  user-passwords:
+    description: >-
+      Secret. One `NAME=PASSWORD` per line, for the `users` with `login: password`. A `plan` without it cannot tell
+      whether a password differs, and so plans to set each.
+  authentication:
+    description: >-
+      `true`: `deploy` switches etcd's authentication on, which locks out every client without a user, and tries the
+      login of each of the `users`. If one fails, it goes off again. `false` switches it off. If omitted, it stays as it is.
   client-certificates:
     description: >-
       Client certificates to issue after a successful `deploy` or `health`, one `NAME=FOLDER` per line, for
       example for an API server or a backup job. NAME is the common name (CN). FOLDER, on the runner and outside
       the job's workspace, gets `ca.crt`, `client.crt` and `client.key`, readable only by their owner. Needs
-      `ca-key` or `ca-sign-command`. With `login=password` after FOLDER the certificate has no CN, as clients of
-      the JSON gateway need it, such as Patroni and APISIX.
+      `ca-key` or `ca-sign-command`. With `login=password` after FOLDER, or `login: password` in `users`, the
+      certificate has no CN, as clients of the JSON gateway need it, such as Patroni and APISIX.
   certificate-mode:
     description: >-
       `per-member`: each member has its own key and certificate, which names its own addresses, 127.0.0.1 and localhost.

@@ -8,6 +8,7 @@
 #   ETCD_DEPLOY_CLIENT_CERT
 #   ETCD_DEPLOY_CLIENT_KEY (secret)
 #   ETCD_DEPLOY_ETCD_PASSWORD (secret)
+#   ETCD_DEPLOY_USER_PASSWORDS (secret)
 #   ETCD_DEPLOY_SNAPSHOT_IDENTITY (secret)
 #   ETCD_DEPLOY_SSH_KNOWN_HOSTS
 spec:
@@ -111,12 +112,22 @@ spec:
         the role root. If omitted, etcd knows the action by the name (CN) in the members' certificates, or in
         `client-cert`.
       default: ""
+    users:
+      description: "The users that `deploy` sets up in etcd, as a YAML mapping such as `app: { readwrite: [/app/] }`. Each has
+        lists of prefixes in `read`, `write` and `readwrite`, or `root: true`. With `login: password` it logs in with a
+        password, and otherwise the name (CN) in its certificate counts. Users that are not listed are left alone."
+      default: ""
+    authentication:
+      description: "`true`: `deploy` switches etcd's authentication on, which locks out every client without a user, and tries
+        the login of each of the `users`. If one fails, it goes off again. `false` switches it off. If omitted, it stays
+        as it is."
+      default: ""
     client-certificates:
-      description: Client certificates to issue after a successful `deploy` or `health`, one `NAME=FOLDER` per line, for
+      description: "Client certificates to issue after a successful `deploy` or `health`, one `NAME=FOLDER` per line, for
         example for an API server or a backup job. NAME is the common name (CN). FOLDER, on the runner and outside the
         job's workspace, gets `ca.crt`, `client.crt` and `client.key`, readable only by their owner. Needs `ca-key` or
-        `ca-sign-command`. With `login=password` after FOLDER the certificate has no CN, as clients of the JSON gateway
-        need it, such as Patroni and APISIX.
+        `ca-sign-command`. With `login=password` after FOLDER, or `login: password` in `users`, the certificate has no
+        CN, as clients of the JSON gateway need it, such as Patroni and APISIX."
       default: ""
     certificate-mode:
       description: "`per-member`: each member has its own key and certificate, which names its own addresses, 127.0.0.1 and
@@ -416,6 +427,8 @@ spec:
     ETCD_DEPLOY_CA_SIGN_COMMAND: { value: '$[[ inputs.ca-sign-command ]]', expand: false }
     ETCD_DEPLOY_CA_ROTATION: '$[[ inputs.ca-rotation ]]'
     ETCD_DEPLOY_ETCD_USER: '$[[ inputs.etcd-user ]]'
+    ETCD_DEPLOY_USERS: '$[[ inputs.users ]]'
+    ETCD_DEPLOY_AUTHENTICATION: '$[[ inputs.authentication ]]'
     ETCD_DEPLOY_CLIENT_CERTIFICATES: '$[[ inputs.client-certificates ]]'
     ETCD_DEPLOY_CERTIFICATE_MODE: '$[[ inputs.certificate-mode ]]'
     ETCD_DEPLOY_CERTIFICATE_SUBJECT: '$[[ inputs.certificate-subject ]]'

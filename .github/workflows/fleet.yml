@@ -83,6 +83,8 @@ on:
         description: For client-key.
       ETCD_PASSWORD:
         description: For etcd-password.
+      USER_PASSWORDS:
+        description: For user-passwords. Without it, a plan has to assume that every password differs.
       SNAPSHOT_IDENTITY:
         description: For snapshot-identity.
       ACTION_TOKEN:
@@ -203,6 +205,7 @@ jobs:
           ca-key: ${{ env.STAGE == 'change' && secrets.CA_KEY || '' }}
           client-key: ${{ secrets.CLIENT_KEY }}
           etcd-password: ${{ secrets.ETCD_PASSWORD }}
+          user-passwords: ${{ secrets.USER_PASSWORDS }}
           snapshot-identity: ${{ secrets.SNAPSHOT_IDENTITY }}
 
       # These two only fill in the overview, which judges them: a change may be the cure for what they find.
@@ -238,6 +241,7 @@ jobs:
           ssh-passphrase: ${{ secrets.SSH_PASSPHRASE }}
           client-key: ${{ secrets.CLIENT_KEY }}
           etcd-password: ${{ secrets.ETCD_PASSWORD }}
+          user-passwords: ${{ secrets.USER_PASSWORDS }}
 
       # The jobs of a matrix overwrite each other's outputs, so their results travel as files.
       - name: Collect the results

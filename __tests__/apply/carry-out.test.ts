@@ -37,6 +37,7 @@ const recorded = async (
   )
   await carryOut('deploy', choose(stagesBeforeNextLook(plan.stages)), {
     ...context,
+    credentials: [],
     desired,
     observed: world,
     materials: {
@@ -97,7 +98,7 @@ describe('stages that are carried out', () => {
     const staging: Stage = { kind: 'staging', items: [{ member: w.names[0]!, parts: ['unit'], reason: '' }] }
     const reason = new Error('the run was cancelled')
     await expect(
-      carryOut('deploy', [staging], { ...context, part: () => Promise.reject(reason) }),
+      carryOut('deploy', [staging], { ...context, credentials: [], part: () => Promise.reject(reason) }),
     ).rejects.toBe(reason)
     expect(ran).toEqual(w.names.map((name) => `${name}: remove the files staged for the member`))
   })

@@ -24,6 +24,7 @@ const WRITES = [
   'discardUnrecordedData',
   'disposeOfData',
   'enableAndStart',
+  'endSwitch',
   'removeJoinDropIn',
   'ensureDirectories',
   'ensureUser',
@@ -47,6 +48,7 @@ const WRITES = [
   'removeDowngradeNote',
   'removeOldFolder',
   'removeTemporary',
+  'removeUsersNote',
   'restartService',
   'resumeDependents',
   'revertNow',
@@ -59,10 +61,12 @@ const WRITES = [
   'stagePairsInPlace',
   'startStopped',
   'swapStaged',
+  'switchOnWithTimer',
   'syncDatabase',
   'uploadArchive',
   'writeBootstrapMarker',
   'writeDowngradeNote',
+  'writeUsersNote',
 ]
 /** Those that ask, or leave nothing that lasts. */
 const READS = [
@@ -76,6 +80,7 @@ const READS = [
   'etcdctlAtRest',
   'etcdctlOn',
   'runEtcdctl',
+  'runEtcdctlCalls',
   'runScript',
   'fetchFile',
   'inspectSnapshot',

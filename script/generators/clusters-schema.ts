@@ -1,5 +1,6 @@
 import { FILE_KEYS, MAX_CLUSTERS, MAX_WAVE } from '../../src/inputs/clusters-file.js'
 import { CLUSTER_NAME, DEFAULT_PLACES, type InputName } from '../../src/inputs/table.js'
+import { MAX_PREFIXES, MAX_USERS } from '../../src/inputs/users.js'
 import { type Described, readAction } from './action-tables.js'
 
 /** The inputs that take one of a few words. A test holds these against the program's parsers. */
@@ -67,9 +68,38 @@ export const clustersSchema = (yaml: string): string => {
   return `${JSON.stringify(schema, undefined, 2)}\n`
 }
 
+const PREFIXES = {
+  type: ['string', 'array'],
+  items: { type: ['string', 'number'], minLength: 1 },
+  minItems: 1,
+  maxItems: MAX_PREFIXES,
+}
+
+/** A mapping, or a text: the YAML itself, or `@FILE`. */
+const USERS = {
+  type: ['object', 'string'],
+  maxProperties: MAX_USERS,
+  additionalProperties: {
+    type: 'object',
+    minProperties: 1,
+    properties: {
+      read: { description: "The prefixes of the keys that it may read; '*' for all keys.", ...PREFIXES },
+      write: { description: 'The prefixes of the keys that it may write.', ...PREFIXES },
+      readwrite: { description: 'The prefixes of the keys that it may read and write.', ...PREFIXES },
+      root: {
+        description: 'It has the role root, which allows everything.',
+        enum: [true, false, 'true', 'false'],
+      },
+      login: { description: 'How it logs in.', enum: ['certificate', 'password'], default: 'certificate' },
+    },
+    additionalProperties: false,
+  },
+}
+
 /** An empty text is always allowed, because it drops the value of `defaults`. */
 const schemaOfInput = (name: InputName, { description, default: text }: Described): object => {
-  const isSwitch = ['true', 'false'].includes(text ?? DEFAULT_PLACES[name] ?? '')
+  if (name === 'users') return { description, ...USERS }
+  const isSwitch = name === 'authentication' || ['true', 'false'].includes(text ?? DEFAULT_PLACES[name] ?? '')
   const words = isSwitch ? [true, false, 'true', 'false'] : WORDS_OF_INPUTS[name]
   return {
     description,

@@ -82,7 +82,7 @@ const runShards = (shards: readonly Shard[]): void => {
 const everything = (): void => {
   if (!defaultTier()) return
   runShards(SHARDS)
-  for (const kind of ['roll', 'members', 'restore', 'tls'])
+  for (const kind of ['roll', 'members', 'restore', 'tls', 'users'])
     check(`kill points: ${kind}`, 'script/kill-points', kind)
   check('simulation', 'script/simulate', '100000')
 }

@@ -29,6 +29,7 @@ import * as restore from './stages/restore.js'
 import * as raft from './stages/save-snapshots.js'
 import { startStoppedMembers } from './stages/start.js'
 import { placeTlsFiles } from './stages/tls-files.js'
+import * as users from './stages/users.js'
 
 /** Time limit for cleaning up after a cancel. A silent host must not use up the time for the report. */
 const CLEANUP_AFTER_CANCEL_MS = 1200
@@ -52,7 +53,7 @@ export const clearStagedOnFailure = async <T>(
 
 /** The context that each operation gives to its stages. */
 interface Contexts {
-  readonly deploy: VerifyingContext
+  readonly deploy: users.UsersContext
   readonly backup: ApplyContext
   readonly defrag: VerifyingContext
   readonly restart: restart.RestartContext
@@ -83,6 +84,7 @@ const EXECUTORS: { readonly [O in keyof Contexts]: Executors<StageKindOf<O>, Con
     'revert-leftovers': settleLeftovers,
     // `carryOut` does this work after any stage that starts a member.
     resume: () => Promise.resolve(),
+    'revert-authentication': users.revertUnprovenSwitches,
     disband: members.disbandOtherMembers,
     force: members.rebuildFromOneMember,
     fetch: bootstrap.fetchReleases,
@@ -115,6 +117,9 @@ const EXECUTORS: { readonly [O in keyof Contexts]: Executors<StageKindOf<O>, Con
     'late-certificates': change.renewCertificatesAfterRoll,
     verify,
     confirm: bootstrap.removeBootstrapMarkers,
+    users: users.changeUsers,
+    authentication: users.switchAuthentication,
+    logins: users.proveLogins,
   },
   backup: { snapshot: change.takePlannedSnapshots, 'remove-old-data': removeOldData },
   defrag: {

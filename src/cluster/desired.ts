@@ -3,6 +3,7 @@ import { type Member, type SshTarget, portOf } from './member.js'
 import type { Asked } from './operations.js'
 import type { RebootAsked } from './restarts.js'
 import type { DestroyAsked, RestoreAsked } from './snapshots.js'
+import type { DeclaredUser } from './users.js'
 
 export type CertificateMode = 'per-member' | 'shared'
 export type CertificateKey = 'rsa-2048' | 'rsa-3072' | 'rsa-4096' | 'ecdsa-p256' | 'ecdsa-p384'
@@ -319,6 +320,10 @@ export interface Desired extends Asked {
   readonly maxSnapshotAgeMs?: number
   /** The user that the action logs in to etcd as, with a password; absent: a certificate names it. */
   readonly etcdUser?: string
+  /** The users that a deploy sets up, sorted by name; absent: none. Others are left alone. */
+  readonly users?: readonly DeclaredUser[]
+  /** Whether etcd's authentication must be on after a deploy; absent: it stays as it is. */
+  readonly authentication?: boolean
   /** Data and logs that are elsewhere than asked for are moved; absent: nobody touches them. */
   readonly moveData?: true
   /** Members that another tool has set up get our unit, paths, user and sandbox; absent: they keep theirs. */

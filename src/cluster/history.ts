@@ -12,6 +12,10 @@ export interface DestroyedFact {
 }
 
 export interface HostHistory {
+  /** The ID of the cluster in which a run switched authentication on, and has not proven the logins. */
+  readonly unprovenSwitch?: string
+  /** A run changed users while authentication was on, and has not seen their logins work. */
+  readonly unprovenUsers?: true
   /** The member that was destroyed last in the service that was looked at; absent if there is none. */
   readonly destroyed?: DestroyedFact
   /** The same for the other services of the host; absent if there are none. */

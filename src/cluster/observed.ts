@@ -5,6 +5,7 @@ import type { DataIdentity, HostObserved } from './observed-host.js'
 import type { OldDataListing } from './old-data.js'
 import type { BootFacts } from './restarts.js'
 import type { SnapshotListing, SourceCompared } from './snapshots.js'
+import type { UsersSeen } from './users.js'
 import type { V2Keys } from './v2-keys.js'
 
 /**
@@ -146,6 +147,9 @@ export interface Observed {
   readonly hasUsers?: true
   /** The hosts' addresses and routes; read only if a member has `listen=` or `peer=`. */
   readonly networks?: readonly HostNetwork[]
+  /** Read only for `users` and `authentication`, if a cluster answers. Else `usersUnread` may say why not. */
+  readonly users?: UsersSeen
+  readonly usersUnread?: string
   /** Facts for a minor upgrade; absent unless one that needs them is requested. */
   readonly upgrade?: UpgradeFacts
   /** Keys of the v2 API; absent if no member enables it or shows such keys, or if they do not matter. */

@@ -72,6 +72,17 @@ export const putTransaction = (puts: readonly GuardedPut[]): string =>
     ),
   )
 
+/** Returns the stdin of `etcdctl txn` that reads keys, with deletions in the branch that is never taken. */
+export const trialTransaction = ({ reads, deletes }: Record<'reads' | 'deletes', readonly Bytes[]>): string =>
+  [
+    '',
+    ...reads.map((key) => `get -- ${goStringLiteral(key)}`),
+    '',
+    ...deletes.map((key) => `del -- ${goStringLiteral(key)}`),
+    '',
+    '',
+  ].join('\n')
+
 /**
  * Returns the Failure for output of etcdctl that is not the expected JSON. It never quotes the output, which
  * may hold the values of keys.

@@ -2,7 +2,7 @@
  * Commands of etcdctl and etcdutl are built once, and may then run on any host. Each host has its own
  * programs and TLS files, so they are put in here, just before a command is sent.
  */
-import type { EtcdLogin } from '../cluster/access.js'
+import { type EtcdLogin, withTimeToLogIn } from '../cluster/access.js'
 import { inUrl } from '../cluster/addresses.js'
 import {
   type EtcdProcess,
@@ -160,5 +160,5 @@ export const passwordLine = ({ login }: Pick<Site, 'login'>): string => (login ?
  */
 export const commandAt = (site: Site, argv: readonly string[]): readonly string[] => [
   ...loginPrefix(site, argv),
-  ...toolCommand(site, withClientFiles(argv, clientFiles(site))),
+  ...toolCommand(site, withClientFiles(site.login ? withTimeToLogIn(argv) : argv, clientFiles(site))),
 ]

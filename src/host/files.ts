@@ -2,6 +2,7 @@ import {
   folderOf,
   tlsFilePaths,
   downgradeNotePath,
+  STATE_DIR,
   bootstrapMarkerPath,
   unitPath,
   overridePaths,
@@ -153,6 +154,15 @@ export const writeDowngradeNote = (site: Site): Promise<void> =>
 /** Removes the file that `writeDowngradeNote` wrote, if any. Call it once the downgrade is cancelled. */
 export const removeDowngradeNote = (site: Site): Promise<void> =>
   removeNote(site, downgradeNotePath(site.layout.serviceName))
+
+const usersNotePath = ({ layout }: Site): string => `${STATE_DIR}/${layout.serviceName}/users`
+
+/** Notes on a host that users change while authentication is on, so that their logins must be tried. */
+export const writeUsersNote = (site: Site): Promise<void> =>
+  writeNote(site, usersNotePath(site), 'to be tried\n')
+
+/** Removes the file that `writeUsersNote` wrote, if any. */
+export const removeUsersNote = (site: Site): Promise<void> => removeNote(site, usersNotePath(site))
 
 /**
  * Writes a file into the action's state folder, which is created if needed. Only root can read the file and

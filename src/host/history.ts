@@ -56,7 +56,7 @@ type Rows = readonly (readonly string[])[]
 
 /**
  * Parses the rows of sh/facts/history.sh into what earlier runs have left on a host: destroyed members, a
- * finished or unfinished restore, and data that was set aside.
+ * finished or unfinished restore, data that was set aside, and logins that were not proven.
  */
 export const parseHostHistory = (serviceName: string, all: (key: string) => Rows): HostHistory => {
   const members = all('destroyed').flatMap(([coded, unit]): readonly DestroyedFact[] => {
@@ -71,7 +71,10 @@ export const parseHostHistory = (serviceName: string, all: (key: string) => Rows
   const record = fromBase64(all('restored')[0]?.[0])
   const unfinished = tryParseRestoreRecord(fromBase64(all('restoring')[0]?.[0]))
   const oldData = all('aside').flatMap(([path = '']) => (timeSetAside(path) === '' ? [] : path))
+  const unprovenSwitch = /^[0-9a-f]{1,16}$/m.exec(fromBase64(all('switched')[0]?.[0]))?.[0]
   return {
+    ...(unprovenSwitch && { unprovenSwitch }),
+    ...(all('users').length > 0 && { unprovenUsers: true as const }),
     ...(unfinished && { unfinishedRestore: toUnfinishedRestore(unfinished) }),
     ...(all('newdata').length > 0 && { hasNewData: true as const }),
     ...(oldData.length > 0 && { oldData }),

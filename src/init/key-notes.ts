@@ -19,6 +19,7 @@ export const KEY_FILE_NAMES = {
   'client-cert': 'client.pem',
   'client-key': 'client-key.pem',
   'etcd-password': 'etcd-password',
+  'user-passwords': 'user-passwords',
 } as const
 
 /** The inputs whose files a note names, if `init` was given them as files. */

@@ -4,6 +4,7 @@ import type { ClientAsked, DesiredCertificates } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import { type Asked, operationWord, operationNeeds } from '../cluster/operations.js'
 import { isWithin } from '../cluster/places.js'
+import type { DeclaredUser } from '../cluster/users.js'
 import { clientsNamed, commonNameIn, PASSES_FOR_MEMBER } from '../etcd/peer-names.js'
 import { checkAuthority, type Authority } from '../pki/authority.js'
 import { checkCaBundle, kubernetesCaWarnings } from '../pki/ca-bundle.js'
@@ -38,9 +39,9 @@ const EXAMPLE = 'backup=/run/etcd-backup'
  */
 export const readClientCertificateRequests = (
   form: Form,
-  { asked, env }: { readonly asked: Asked | undefined; readonly env: WorkspaceEnvironment },
+  { asked, env, users = [] }: Pick<CertificateNeeds, 'asked' | 'env' | 'users'>,
 ): readonly ClientAsked[] => {
-  const clients = form.askList('client-certificates', parseClientCertificateLine) ?? []
+  const clients = form.askList('client-certificates', (line) => parseClientCertificateLine(line, users)) ?? []
   const fault = (value: string, rule: string, example = ''): void =>
     form.fault('client-certificates', { value, rule, example })
   // From the file, they would make every health check need the CA's key, and write new keys.
@@ -69,11 +70,14 @@ export const readClientCertificateRequests = (
   return clients
 }
 
-/** Parses a line `NAME=FOLDER [login=password]` of `client-certificates`, and makes the folder absolute. */
-const parseClientCertificateLine = (text: string): Parsed<ClientAsked> => {
+/**
+ * Parses a line `NAME=FOLDER [login=password]` of `client-certificates`, and makes the folder absolute. For
+ * one of the declared `users`, the login is that user's.
+ */
+const parseClientCertificateLine = (text: string, users: readonly DeclaredUser[]): Parsed<ClientAsked> => {
   const [option = '', login = 'certificate'] = /\slogin=(\S*)$/i.exec(text) ?? []
-  const usesPassword = login.toLowerCase() === 'password'
-  if (!usesPassword && login.toLowerCase() !== 'certificate')
+  const saysPassword = login.toLowerCase() === 'password'
+  if (!saysPassword && login.toLowerCase() !== 'certificate')
     return bad(text, 'has a login that is neither password nor certificate', `${EXAMPLE} login=password`)
   const pair = text.slice(0, text.length - option.length)
   // It would become a part of the folder or a client of its own, and the certificate would get a CN.
@@ -91,6 +95,9 @@ const parseClientCertificateLine = (text: string): Parsed<ClientAsked> => {
   if (name === '' || folder === '') return bad(text, 'is not NAME=FOLDER', EXAMPLE)
   if (/\s[^\s=/]+=/.test(folder))
     return bad(text, 'contains more than one NAME=FOLDER; each goes on a line of its own', EXAMPLE)
+  const usesPassword = users.find((user) => user.name === name)?.usesPassword ?? saysPassword
+  if (option !== '' && usesPassword !== saysPassword)
+    return bad(text, 'has another login than that user has in users; remove it here', EXAMPLE)
   const [rule] = checkSubject([['CN', name]])
   return rule === undefined
     ? good({ name, folder: resolve(expandTilde(folder)), ...(usesPassword && { usesPassword }) })
@@ -106,6 +113,7 @@ export interface CertificateNeeds {
   readonly tlsEndpoints: boolean
   readonly env: WorkspaceEnvironment
   readonly now: Date
+  readonly users?: readonly DeclaredUser[] | undefined
 }
 
 export interface CertificateInputs {

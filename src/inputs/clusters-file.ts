@@ -211,10 +211,19 @@ const whyNotInFile = ({ key, value }: TreeEntry, isPullRequest: boolean): string
   return `is not an input${didYouMean(key, ['wave', ...INPUT_NAMES])}`
 }
 
+/** Writes a value as JSON, which is YAML too, and has every text in quotes. */
+const jsonOfTree = (tree: Tree): string => {
+  if (tree.kind === 'list') return `[${tree.items.map(jsonOfTree).join(', ')}]`
+  if (tree.kind !== 'mapping') return JSON.stringify(tree.kind === 'text' ? tree.text : null)
+  return `{${tree.entries.map(({ key, value }) => `${JSON.stringify(key)}: ${jsonOfTree(value)}`).join(', ')}}`
+}
+
 /**
- * Returns the text of a value, with a line for each item of a list. Undefined after a problem is recorded.
+ * Returns the text of a value, with a line for each item of a list. Only `users` may be a mapping. Undefined
+ * after a problem is recorded.
  */
 const textOfEntry = ({ key, line, value }: TreeEntry, complain: Complain): string | undefined => {
+  if (key === 'users' && value.kind === 'mapping') return jsonOfTree(value)
   const items: string[] = []
   // Lists nest where one includes another by its alias.
   const left = [value]

@@ -1,5 +1,6 @@
 import { withoutComment, listParser } from './list.js'
 import { holdsPem, looksLikeKeyLine, looksSecret } from './looks-secret.js'
+import { passwordLinesIn } from './secret-text.js'
 import type { ReadInput } from './source.js'
 import {
   BY_WORKFLOW,
@@ -86,7 +87,10 @@ export const openForm = (
     hasSecret(input) ||
     (!isDigest(input, text(input)) && looksSecret(value)) ||
     [...SECRET_INPUTS]
-      .map(text)
+      // The names in `user-passwords` may be shown.
+      .flatMap((name) =>
+        name === 'user-passwords' ? passwordLinesIn(text(name)).map(({ password }) => password) : text(name),
+      )
       .filter((secret) => secret.length >= MIN_SECRET_LENGTH)
       .some((secret) => value.includes(secret) || isPartOfSecret(value, secret))
 
@@ -154,6 +158,7 @@ const FREE_WORDS: ReadonlySet<InputName> = new Set<InputName>([
   'snapshot-download',
   'restore-from',
   'restore-keys',
+  'users',
   'before-member',
   'after-member',
 ])
@@ -179,7 +184,7 @@ const REPLACEMENT_CHARACTER = '\ufffd'
 /** Inputs that may contain arbitrary unused text: comments in known_hosts, or words around PEM. */
 const WITH_REMARKS: ReadonlySet<InputName> = new Set<InputName>([
   'ssh-known-hosts',
-  ...[...SECRET_INPUTS].filter((input) => input !== 'ssh-passphrase' && input !== 'etcd-password'),
+  ...[...SECRET_INPUTS].filter((input) => !input.includes('-pass')),
 ])
 
 /**

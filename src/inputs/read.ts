@@ -46,6 +46,7 @@ import { gatherSecrets, type Secrets } from './secrets.js'
 import type { ReadInput, Source } from './source.js'
 import { readProxyCommand, checkSshCertificate, readSsh, readSshDefaults, type SshNeeds } from './ssh.js'
 import { didYouMean, good, type SecretWords, type InputProblem, renderProblem } from './table.js'
+import { readUserInputs } from './users.js'
 
 /** Reads `defrag-threshold` and `recover-space`. Warns if `recover-space` is true outside of defrag. */
 export const readDefragPolicy = (form: Form, asked: Asked | undefined): DefragPolicy | undefined => {
@@ -342,7 +343,9 @@ export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKe
   const { ssh, sshProxy } = readSshAccess(form, sshDefaults, sshNeeds, now)
   const hasHttps = (endpoints ?? []).some((url) => url.startsWith('https:'))
   const tlsEndpoints = operationNeeds(asked)?.endpoints === true && !viaSsh && hasHttps
-  const { certificates, ...credentials } = readCertificateInputs(form, { asked, tlsEndpoints, env, now })
+  const { declared: users, wish } = readUserInputs(form, asked)
+  const needs = { asked, tlsEndpoints, env, now, users }
+  const { certificates, ...credentials } = readCertificateInputs(form, needs)
   checkCaNames(form, { asked, members, certificates, now })
   const layout = readLayout(form, asked)
   const release = readRelease(form, asked)
@@ -357,6 +360,7 @@ export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKe
     ...readTlsWish(form, asked),
     endpoints,
     ...readEtcdUser(form),
+    ...wish,
     ssh,
     release,
     layout,

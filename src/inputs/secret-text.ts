@@ -1,4 +1,4 @@
-import { withoutHead, withoutTail } from '../text.js'
+import { splitOnce, withoutHead, withoutTail } from '../text.js'
 
 /** A limit on nested encodings that no real secret reaches. */
 const MAX_LAYERS = 12
@@ -186,3 +186,21 @@ const cleanPuttyLines = (text: string): string =>
     .map((line) => withoutTail(withoutHead(line, /[\s"'>|]/), /[\s"']/))
     .filter((line) => line !== '')
     .join('\n')}\n`
+
+/** The limit of `user-passwords`. */
+export const MAX_PASSWORD_LINES = 1000
+
+export interface PasswordLine {
+  /** Counted from 1. */
+  readonly line: number
+  readonly name: string
+  /** Empty if the line has no `=`, or nothing after it. */
+  readonly password: string
+}
+
+/** Returns the lines `NAME=PASSWORD` of a text, valid or not, without empty ones and comments. */
+export const passwordLinesIn = (text: string): readonly PasswordLine[] =>
+  text.split(/\r\n|\r|\n/, MAX_PASSWORD_LINES + 1).flatMap((whole, index) => {
+    const [name, password] = splitOnce(whole, '=').map((part) => part.trim()) as [string, string]
+    return whole.trim() === '' || name.startsWith('#') ? [] : { line: index + 1, name, password }
+  })

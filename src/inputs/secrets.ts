@@ -2,7 +2,7 @@ import { inspect } from 'node:util'
 import type { ClientPair } from './client-pair.js'
 import { holdsPrivateKey } from './looks-secret.js'
 import { ageIdentitiesIn } from './restore.js'
-import { cleanPem, pemLayers } from './secret-text.js'
+import { cleanPem, passwordLinesIn, pemLayers } from './secret-text.js'
 import type { ReadInput } from './source.js'
 import { cleanSshCertificate } from './ssh.js'
 import { HIDDEN_INPUTS, INPUT_NAMES, type InputName } from './table.js'
@@ -22,6 +22,8 @@ export interface Secrets {
   readonly clientKey: string
   /** The password of `etcd-user`; empty if it is not set. */
   readonly etcdPassword: string
+  /** The passwords in `user-passwords`, by the names of their users. */
+  readonly userPasswords: ReadonlyMap<string, string>
   /** The age identities in `snapshot-identity`. */
   readonly snapshotIdentities: readonly string[]
 }
@@ -38,6 +40,9 @@ export const gatherSecrets = (read: (input: InputName) => string, client: Client
     clientCert: client?.certificatePem ?? '',
     clientKey: client?.keyPem ?? '',
     etcdPassword: read('etcd-password'),
+    userPasswords: new Map(
+      passwordLinesIn(read('user-passwords')).map(({ name, password }) => [name, password]),
+    ),
     snapshotIdentities: ageIdentitiesIn(read('snapshot-identity')),
   })
 
@@ -52,9 +57,12 @@ export const secretTexts = (read: ReadInput): readonly string[] => {
   const strays = INPUT_NAMES.filter((input) => !HIDDEN_INPUTS.has(input))
     .map(read)
     .filter(holdsPrivateKey)
+  const passwords = passwordLinesIn(read('user-passwords')).map(({ password }) => password)
   return [
     ...new Set(
-      [...forms, ...ageIdentitiesIn(read('snapshot-identity')), ...strays].map((text) => text.trim()),
+      [...forms, ...passwords, ...ageIdentitiesIn(read('snapshot-identity')), ...strays].map((text) =>
+        text.trim(),
+      ),
     ),
   ].filter((text) => text.length >= MIN_LENGTH)
 }

@@ -17,6 +17,7 @@ export const SECRET_INPUTS: ReadonlySet<InputName> = new Set<InputName>([
   'client-cert',
   'client-key',
   'etcd-password',
+  'user-passwords',
   'snapshot-identity',
 ])
 

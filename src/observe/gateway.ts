@@ -38,7 +38,7 @@ export const gatewayPost = (
   let token = ''
   return async (path, body, timeoutMs = requestMs + SLACK_MS) => {
     const post = (to: string, what: object) =>
-      postJson(agent, new URL(to, endpoint), what, { token, timeoutMs })
+      postJson(agent, new URL(to, endpoint), what, { token, timeoutMs, hasLogin: login !== undefined })
     try {
       return await post(path, body)
     } catch (error) {
@@ -56,7 +56,11 @@ const postJson = (
   agent: Agent,
   url: URL,
   body: object,
-  { token, timeoutMs }: { readonly token: string; readonly timeoutMs: number },
+  {
+    token,
+    timeoutMs,
+    hasLogin,
+  }: { readonly token: string; readonly timeoutMs: number; readonly hasLogin: boolean },
 ): Promise<string> =>
   new Promise((resolve, reject) => {
     const text = JSON.stringify(body)
@@ -66,6 +70,9 @@ const postJson = (
       headers: {
         'Content-Type': 'application/json',
         'Content-Length': Buffer.byteLength(text),
+        // Without it, etcd takes a request that has no token for one of the member itself, and never asks for
+        // the login (server/auth/store.go, AuthInfoFromTLS).
+        ...(hasLogin && { Accept: 'application/json' }),
         ...(token !== '' && { Authorization: token }),
       },
     })

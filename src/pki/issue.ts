@@ -311,12 +311,13 @@ export const issueClientCertificate = async (
   {
     hours,
     now,
+    name = CLIENT_COMMON_NAME,
     usesPassword,
-  }: { readonly hours: number; readonly now: Date; readonly usesPassword?: boolean },
+  }: { readonly hours: number; readonly now: Date; readonly name?: string; readonly usesPassword?: boolean },
 ): Promise<IssuedCertificate> => {
   const { publicKey, privateKeyPem } = await generateKey('ecdsa-p256')
   const certificate = issueCertificate(authority, {
-    subject: clientSubject(CLIENT_COMMON_NAME, usesPassword),
+    subject: clientSubject(name, usesPassword),
     sans: { dns: [], ips: [] },
     publicKey,
     usages: ['clientAuth'],

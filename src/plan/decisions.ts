@@ -78,6 +78,7 @@ import {
   withKeptFlags,
   withNewToken,
 } from './unset-inputs/release-and-token.js'
+import { planUnprovenSwitch } from './users/plan-users.js'
 
 /** A plan, and the target of its first step. */
 export interface PlanFor {
@@ -145,6 +146,8 @@ const firstDecisionThatApplies = (asked: Desired, observed: Observed, options: O
     planOtherOperation(question) ??
     //    A host has a move of data on record: finish or undo it. Until then its member may look lost.
     answer(planUnfinishedMoves(desired, observed)) ??
+    //    Authentication is on, and no run has proven the logins: switch it off. It may lock this run out.
+    answer(planUnprovenSwitch(desired, observed)) ??
     //    Members cannot have the addresses of listen= and peer=: refuse. They may seem down for that.
     answer(blockedIfAny('the members cannot have these addresses', networkFindings(desired, observed))) ??
     // 2. Members run in containers, or cannot start for a reason that only a person can fix: leave them.

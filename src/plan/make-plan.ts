@@ -26,6 +26,7 @@ import { workFingerprint } from './steps/digest.js'
 import { observedAfter } from './steps/forecast.js'
 import { inputsAfterTlsStep } from './tls/steps.js'
 import { blockNewRisks } from './unset-inputs/release-and-token.js'
+import { withUsersLast } from './users/plan-users.js'
 import { withDroppedFlags } from './warnings/dropped-flags.js'
 import { withV2KeyChecks } from './warnings/v2-keys.js'
 import { withWeaknesses } from './warnings/weaknesses.js'
@@ -43,7 +44,7 @@ export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): P
     asked.operation === 'deploy' &&
     (refusalOfUnknownSurvivor(asked) ?? planUnfinishedRestore(asked, observed))
   if (early) return { plan: early, target: { ...asked, waypoints: [], isFinal: false }, logLines: [] }
-  const first = withV2KeyChecks(planNextStep(asked, observed, options), observed)
+  const first = planWholeStep(asked, observed, options)
   const checked = blockNewRisks(withRecoveryOptions(first.plan, asked, observed), asked, observed)
   const plan = withUnfinishedRestore(checked, observed)
   if (plan.kind === 'blocked') return { ...first, plan }
@@ -54,6 +55,10 @@ export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): P
   }
   return { ...first, plan: planToTheEnd(asked, [step], options) }
 }
+
+/** Plans the next step for the members, with its checks of v2 keys, and the users if nothing else is left. */
+const planWholeStep = (asked: Desired, observed: Observed, options: PlanOptions): PlanFor =>
+  withUsersLast(withV2KeyChecks(planNextStep(asked, observed, options), observed), observed)
 
 /** Adds a note to the plan for each client certificate that the run issues at its end. */
 const withClientNotes = (plan: ReadyPlan, { certificates: { clients = [] } }: Desired): ReadyPlan => {
@@ -89,7 +94,7 @@ const planToTheEnd = (asked: Desired, steps: Steps, options: PlanOptions): Plan 
     return endOpen('the members must agree on the member list first')
   const forecast = sortObserved(asked, observedAfter({ ...observed, cluster }, { ...plan, target }))
   const askedThen = inputsAfterTlsStep(asked, target, forecast)
-  const next = withV2KeyChecks(planNextStep(askedThen, forecast, options), forecast)
+  const next = planWholeStep(askedThen, forecast, options)
   if (next.plan.kind === 'blocked') {
     return steps.some(isRepair)
       ? withExpectedRefusal(joinSteps(steps), next.plan)
@@ -111,7 +116,8 @@ const planToTheEnd = (asked: Desired, steps: Steps, options: PlanOptions): Plan 
 
 /** Checks whether a step restores or replaces a member that is down, or completes an interrupted change. */
 const isRepair = ({ plan: { stages }, observed: { hosts, cluster } }: PlannedStep): boolean =>
-  membersIn(stages, 'revert-leftovers', 'cancel-downgrade', 'take-out', 'readdress').length > 0 ||
+  membersIn(stages, 'revert-leftovers', 'revert-authentication', 'cancel-downgrade', 'take-out', 'readdress')
+    .length > 0 ||
   cluster?.members.some(({ isLearner }) => isLearner) === true ||
   stages.some(({ items }) =>
     items.some((item) => 'cutOff' in item || ('turn' in item && item.turn === 'first')),

@@ -26,12 +26,14 @@ import { compareWithShown } from '../plan/steps/compare.js'
 import { planDigest, workFingerprint, isApprovedBy } from '../plan/steps/digest.js'
 import { openTlsSteps } from '../plan/tls/steps.js'
 import { withOrigins } from '../plan/unset-inputs/origins.js'
+import { withoutComparedPasswords } from '../plan/users/plan-users.js'
 import { withDependentEffects } from '../plan/warnings/dependents.js'
 import { planLines } from '../report/lines.js'
 import { mergeSentences, stageLines } from '../report/steps.js'
 import { count } from '../text.js'
 import { pause } from '../time/abort.js'
 import { createApplyContext } from './context.js'
+import { credentialsFor, triesCertificates } from './credentials.js'
 import { sitesForStep } from './locate/sites.js'
 import { type Look, withCluster } from './look.js'
 import { issueClientCertificates, makeMaterials, signAhead } from './materials.js'
@@ -96,7 +98,9 @@ export const decideNextStep = (run: Run, observed: Observed, done?: Decision): D
   }
   if (done === undefined) {
     const digest = publishPlan(run, observed, planned)
-    const isApproved = () => isApprovedBy(asked.expectPlan, plan, { ...target, etcd: asked.etcd }, observed)
+    const isApproved = () =>
+      isApprovedBy(asked.expectPlan, plan, { ...target, etcd: asked.etcd }, observed) ||
+      isApprovedWithoutPasswords(run, observed)
     if (asked.mode === 'do' && asked.expectPlan !== '' && !isApproved()) requireExpectedDigest(digest, asked)
     return { ...decision, isPublished: true }
   }
@@ -112,6 +116,16 @@ export const decideNextStep = (run: Run, observed: Observed, done?: Decision): D
   publishPlan(run, observed, planned)
   if (asked.expectPlan !== '') throw unapprovedStepFailure(comparison.differences, done.plan)
   return { ...decision, isPublished: true }
+}
+
+/** Checks whether `expect-plan` names the plan made without `user-passwords`, which sets any password. */
+const isApprovedWithoutPasswords = ({ inputs: { desired }, startedAt }: Run, observed: Observed): boolean => {
+  const blind = withoutComparedPasswords(observed)
+  if (blind === undefined) return false
+  const { plan, target } = planRun(desired, blind, { now: startedAt })
+  return (
+    plan.kind === 'ready' && isApprovedBy(desired.expectPlan, plan, { ...target, etcd: desired.etcd }, blind)
+  )
 }
 
 const printNextStep = ({ ci }: Run, step: RunStep): void => {
@@ -316,7 +330,8 @@ export const deploy = (asked: Run, withLooks = withCluster): Promise<void> =>
       const stepRun = runFor(run, decided.target)
       const end = finalChecks(stepRun, { plan: decided.plan, observed, sites, earlyProbe })
       const hosts = { observed, sites, cleanupSites, undone, untouched }
-      const context = { ...createApplyContext(stepRun, decided.plan, hosts), verify: end.verify }
+      const credentials = await credentialsFor(stepRun, stages, untouched)
+      const context = { ...createApplyContext(stepRun, decided.plan, hosts), verify: end.verify, credentials }
       await removeAbandonedFiles(context)
       await signAhead(stepRun, stages, context)
       await rateSandboxes(stepRun, stages, { before: seen.sites, after: sites }, () =>
@@ -345,7 +360,9 @@ const requireCaInputs = (
   const isTheirs = !inputs.desired.ownLayout && hosts.some(({ adopted, runBy }) => adopted ?? runBy)
   const problems = [
     runsWithoutCa(hosts) ? undefined : inputs.missingCa,
-    isTheirs && certifiedIn(stages).length === 0 ? undefined : inputs.missingKey,
+    isTheirs && certifiedIn(stages).length === 0 && !triesCertificates({ inputs }, stages)
+      ? undefined
+      : inputs.missingKey,
   ].flatMap((problem) => (problem === undefined ? [] : `- ${problem}`))
   if (problems.length === 0) return
   if (!progress.changed) progress.hasInvalidInput = true
@@ -381,12 +398,16 @@ const decideAndLogClients = async (
   done?: Decision,
 ): Promise<Decision> => {
   const decided = decideNextStep(run, done ? observed : await withStoredSnapshots(run, sites, observed), done)
+  const locksOut = allStages(decided.plan).some(
+    (stage) => stage.kind === 'authentication' && stage.items.some(({ isOn }) => isOn),
+  )
   if (done === undefined && stepsIn(decided.plan).some(({ caStep }) => caStep !== undefined))
     await logConnectedClients(run, sites, 'etcd does not report which CA they use')
   else if (done === undefined && openTlsSteps(run.inputs.desired, observed).includes('close')) {
     const unknown =
       'nothing shows which of them use plain HTTP, and those that connect only now and then are missing'
     await logConnectedClients(run, sites, unknown)
-  }
+  } else if (done === undefined && locksOut && observed.cluster)
+    await logConnectedClients(run, sites, 'etcd does not report whether they log in')
   return decided
 }

@@ -6,6 +6,7 @@ import { Failure } from '../failure.js'
 import type { Site } from '../host/site.js'
 import type { RecentReads } from '../observe/cluster.js'
 import { observe } from '../observe/observe.js'
+import { withUsersSeen } from '../observe/users.js'
 import { holdsDataOfUnit } from '../plan/bootstrap/evidence.js'
 import { ownPlaces } from '../plan/other-etcds/other-etcds.js'
 import { formatDuration } from '../time/format.js'
@@ -46,7 +47,9 @@ export const withCluster = (asked: Run, work: ClusterWork): Promise<void> => {
     const find = newMemberFinder(asked, sessions)
     const look = (): Promise<Look> =>
       asked.part(TITLE, async () => {
-        const { desired, sites, observed, recentReads } = await find()
+        const { desired, ...found } = await find()
+        const { sites, recentReads } = found
+        const observed = await withUsersSeen(desired, found, asked.inputs.secrets.userPasswords)
         logHosts(asked, observed)
         logCluster(asked, observed)
         return {

@@ -258,8 +258,8 @@ export const finalChecks = (run: Run, { plan, observed, sites: all, earlyProbe }
         ? { first: earlyProbe, compared: observedComparison(observed) }
         : { compared: rollComparison(run, plan) }),
       whileComparing: ({ endpoints }) => {
-        // An empty plan may end a run whose earlier steps have started members.
-        if (touchesMembers(plan) || (plan.stages.length === 0 && run.progress.changed))
+        // A plan with nothing before its verdict may end a run whose earlier steps have started members.
+        if (touchesMembers(plan) || ((plan.stages[0]?.kind ?? 'verify') === 'verify' && run.progress.changed))
           effects = checkSettingsInForce(run, { plan, observed, sites }, endpoints)
         if (plan.stages.length === 0) return
         replies = readPeerLinks(endpoints, sites)

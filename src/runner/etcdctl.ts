@@ -4,7 +4,7 @@ import { constants } from 'node:fs'
 import { access, stat, mkdir } from 'node:fs/promises'
 import { constants as system } from 'node:os'
 import { delimiter, isAbsolute, join } from 'node:path'
-import type { EtcdLogin } from '../cluster/access.js'
+import { type EtcdLogin, withTimeToLogIn } from '../cluster/access.js'
 import type { EtcdctlResult } from '../etcd/etcdctl.js'
 import { Failure } from '../failure.js'
 import { visibleLine } from '../text.js'
@@ -49,8 +49,9 @@ export const runEtcdctlHere = async (
   const program = argv[0] ?? ''
   // @actions/exec cannot end a process that hangs; coreutils' timeout does it from inside.
   const limit = ['-k', String(KILL_AFTER_S), String(Math.ceil(timeoutMs / 1000))]
+  const words = login ? withTimeToLogIn(argv) : argv
   const startedAt = Date.now()
-  const { exitCode, stdout, stderr } = await getExecOutput('timeout', [...limit, ...argv], {
+  const { exitCode, stdout, stderr } = await getExecOutput('timeout', [...limit, ...words], {
     silent: true,
     ignoreReturnCode: true,
     env: etcdctlEnvironment(login),

@@ -27,7 +27,7 @@ export const recordedIn = (words: readonly string[]): RecordedStreams =>
   (['input', 'output'] as const).filter((stream) => words.includes(stream))
 
 const EXPOSED: Readonly<Record<RecordedStreams[number], string>> = {
-  input: "the members' private keys, etcd-password and the snapshot of a restore",
+  input: "the members' private keys, passwords of etcd's users and the snapshot of a restore",
   output: 'the snapshots and keys that this machine reads',
 }
 

@@ -137,6 +137,7 @@ const findCertificates = (search: Search, signs: boolean): string | undefined =>
   )
   if (known('client-cert') !== '') take('client-key', keyFor(known('client-cert')))
   if (said('etcd-user') !== '') take('etcd-password', candidates('etcd-password')[0])
+  if (said('users') !== '') take('user-passwords', candidates('user-passwords')[0])
   for (const folder of new Set(taken.map(dirname))) {
     const names = taken.filter((path) => dirname(path) === folder).map((path) => basename(path))
     search.told.push(`${names.join(', ')} in ${withTilde(folder, env)}`)
@@ -146,7 +147,14 @@ const findCertificates = (search: Search, signs: boolean): string | undefined =>
     pathsOfKept(notes.length > 0 ? notes : [usual], input)
       .map((path) => withTilde(path, env))
       .join(', ')
-  for (const input of ['ca-cert', 'ca-key', 'client-cert', 'client-key', 'etcd-password'] as const)
+  for (const input of [
+    'ca-cert',
+    'ca-key',
+    'client-cert',
+    'client-key',
+    'etcd-password',
+    'user-passwords',
+  ] as const)
     if (!isSaid(input)) search.from[input] ??= `looked for in ${lookedIn(input)}`
   return wantsCaKey && texts['ca-key'] === undefined
     ? `the key of ca-cert is not in ${lookedIn('ca-key')}`

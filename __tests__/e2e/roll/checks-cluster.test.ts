@@ -1,10 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
-import { readPage } from '../../docs/markdown.js'
-import { textOf } from '../../docs/pages.js'
 import { finding, findingsOf, kindsOf, reportOf } from '../support/findings.js'
-import { inShell } from '../support/in-shell.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { failed, refused } from '../support/refusal.js'
 import { etcdctl as etcdctlOf } from '../support/roll-faults.js'
@@ -127,35 +124,4 @@ describe('what etcd itself has to allow', () => {
       )
     },
   )
-
-  test('authentication: the commands of docs/authentication.md, in their order', async () => {
-    const steps = readPage(textOf('docs/authentication.md'))
-      .blocks.map(({ text }) => text)
-      .slice(1)
-    expect(steps).toHaveLength(4)
-    const step = async (commands = ''): Promise<string> => {
-      const result = await inShell(await inputs(), commands)
-      expect(result).toMatchObject({ code: 0 })
-      return result.stdout + result.stderr
-    }
-    // Each member restarts.
-    const asked = { version: VERSION, 'etcd-args': `${WIDER['etcd-args']}\n--snapshot-count=40000` }
-
-    for (const commands of steps.slice(0, 2)) await step(commands)
-    const on = await step(steps[2])
-    expect(on).toMatch(/Authentication Enabled[\s\S]*Authentication Status: true/)
-    expect(on.match(/is healthy/g)).toHaveLength(3)
-    expect((await go({ ...asked, operation: 'plan' })).exitCode).toBe(0)
-    passed(await go({ ...asked, operation: 'health' }))
-    const roll = await go(asked)
-    passed(roll)
-    expect(roll.outputs['changed']).toBe('true')
-    expect(roll.log).toContain('canary writes with etcdctl')
-    expect(roll.outputs).toMatchObject({
-      'max-write-gap-ms': expect.stringMatching(/^\d/) as string,
-      'failed-writes': '0',
-    })
-    expect(await step(steps[3])).toContain('Authentication Disabled')
-    expect((await go({ ...asked, operation: 'plan' })).exitCode).toBe(0)
-  })
 })

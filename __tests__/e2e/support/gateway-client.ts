@@ -35,9 +35,15 @@ export const gatewayClient = ({ urls, tls, name, password }: GatewayAccess) => {
         .on('error', reject)
         .end(JSON.stringify(body))
     })
+  /** Like Patroni, it goes on without a token while authentication is off. */
+  const logIn = (): Promise<string> =>
+    post('auth/authenticate', { name, password }).then(
+      ({ token = '' }) => token,
+      (error: Error) => (error.message.includes('not enabled') ? '' : Promise.reject(error)),
+    )
   const call = async (path: string, body: object, tries = urls.length + 1): Promise<Answer> => {
     try {
-      token ||= (await post('auth/authenticate', { name, password })).token ?? ''
+      token ||= await logIn()
       return await post(path, body)
     } catch (error) {
       if (tries === 1) throw error

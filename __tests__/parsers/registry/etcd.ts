@@ -21,6 +21,7 @@ import {
   statusAnswer,
 } from '../../../src/etcd/replies.js'
 import { parseLeases, parsePages, parseWritten } from '../../../src/etcd/transactions.js'
+import { parseAuthStatus, parsePermissions, parseRoleNames, parseUserNames } from '../../../src/etcd/users.js'
 import { parseDuration } from '../../../src/time/format.js'
 import { RECORDED_ENDS } from '../../etcd/last-words.fixture.js'
 import { RECORDED } from '../../etcd/recorded.fixture.js'
@@ -93,6 +94,17 @@ export const ETCD: readonly Parser[] = [
     attacks: [['{"ID":', '9', '}']],
     share: 0.4,
   })),
+  {
+    name: 'parseAuthStatus, parsePermissions, parseRoleNames, parseUserNames',
+    files: ['etcd/users.ts'],
+    read: (text) =>
+      [parseAuthStatus, parsePermissions, parseRoleNames, parseUserNames].map((read) => read(text)),
+    refuses: true,
+    samples: [
+      '{"enabled":true,"roles":["a"],"users":["b"],"perm":[{"permType":2,"key":"L2Ev","range_end":"L2Ew"}]}',
+    ],
+    share: 0.4,
+  },
   {
     name: 'parseSnapshotStatus',
     files: ['etcd/data.ts', 'etcd/replies.ts'],

@@ -6,9 +6,12 @@ import { openForm, rejectInvalidUtf8, rejectMisplacedSecrets } from '../../../sr
 import { listParser, parseList } from '../../../src/inputs/list.js'
 import { archiveDigestParser } from '../../../src/inputs/parse-release.js'
 import { parseSan } from '../../../src/inputs/parse.js'
+import { passwordLinesIn } from '../../../src/inputs/secret-text.js'
 import { decodeUtf8OrUtf16, userKnownHosts } from '../../../src/inputs/source.js'
 import { readProxyCommand, readSsh } from '../../../src/inputs/ssh.js'
 import type { InputName } from '../../../src/inputs/table.js'
+import { checkUserPasswords } from '../../../src/inputs/user-passwords.js'
+import { parseUsers, readUserInputs } from '../../../src/inputs/users.js'
 import { differs, type Parser } from '../parser.js'
 
 const FIXED: Readonly<Partial<Record<InputName, string>>> = {
@@ -55,6 +58,24 @@ export const WHOLE_INPUTS: readonly Parser[] = [
         parseClustersFile('f', text),
       ),
     most: 64 * 1024,
+    share: 0.2,
+  },
+  {
+    name: 'parseUsers, readUserInputs',
+    files: ['inputs/users.ts'],
+    read: (text) => [parseUsers(text), readUserInputs(form(text), undefined)],
+    samples: ["a: { login: password, readwrite: [/a/, '*'] }\nb:\n  read: /a/, /b/\nc: { root: true }"],
+    most: 64 * 1024,
+    share: 0.2,
+  },
+  {
+    name: 'checkUserPasswords, passwordLinesIn',
+    files: ['inputs/user-passwords.ts'],
+    read: (text) => [
+      passwordLinesIn(text),
+      checkUserPasswords(form(text), [], { asked: { operation: 'deploy', mode: 'do' }, switchesOn: true }),
+    ],
+    samples: ['# ours\na=b=c\r\nd = "e"\n'],
     share: 0.2,
   },
   {

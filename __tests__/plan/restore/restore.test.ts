@@ -100,11 +100,13 @@ describe('the plan of a restore', () => {
     const on = { isOn: true, users: accounts('root etcd app=1 new'), roles: accounts('app=1') }
     const off = { ...on, isOn: false }
     const earlier = { ...on, users: accounts('root etcd app=0 fired'), roles: accounts('app=0') }
+    const brought = 'with their passwords and rights of that time: root, etcd, app'
     it.each([
-      ['it goes off', on, off, ['switches authentication off']],
-      ['it comes on', off, on, ['is on in the snapshot', 'switches authentication on']],
-      ['it stays as it is', on, on, ['is on in the snapshot']],
-      ['it stays off', off, { ...earlier, isOn: false }, []],
+      ['it goes off', on, off, ['switches authentication off', brought]],
+      ['it comes on', off, on, ['is on in the snapshot', 'switches authentication on', brought]],
+      ['it stays as it is', on, on, ['is on in the snapshot', brought]],
+      ['it stays off', off, { ...earlier, isOn: false }, [`${brought}, fired`]],
+      ['there are no users', off, { ...off, users: new Map() }, []],
       [
         'accounts differ',
         on,
@@ -112,6 +114,7 @@ describe('the plan of a restore', () => {
         [
           'is on in the snapshot',
           'users that come back: fired; users that go: new; users that change: app; roles that change: app',
+          brought,
         ],
       ],
       ['users are unread', on, { ...on, users: undefined }, ['is on', 'users could not be compared']],

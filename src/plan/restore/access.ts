@@ -32,7 +32,7 @@ const accountChanges = (noun: string, now: Accounts, then: Accounts): readonly s
 
 const SWITCHED_OFF =
   'the restore switches authentication off, because it is off in the snapshot: every certificate of the CA can then read and write all keys; ' +
-  'restore a later snapshot, or switch it on again at once (docs/authentication.md)'
+  'restore a later snapshot, or deploy with authentication set to true at once'
 
 const STAYS_ON = 'authentication is on in the snapshot: users, passwords and roles will be those of that time'
 
@@ -42,7 +42,12 @@ const STAYS_ON = 'authentication is on in the snapshot: users, passwords and rol
  */
 export const accessWarnings = (old: readonly Access[], snapshot: Access): readonly string[] => {
   const now = old.find(({ isOn }) => isOn) ?? old[0]
-  if (!snapshot.isOn && !now?.isOn) return []
+  const names = listSample([...(snapshot.users?.keys() ?? [])].reduce(sampleWithKey, NO_KEYS))
+  const users = when(
+    names !== '',
+    `the snapshot brings these users, with their passwords and rights of that time: ${names}`,
+  )
+  if (!snapshot.isOn && !now?.isOn) return users
   const changes = now && [
     ...accountChanges('users', now.users, snapshot.users),
     ...accountChanges('roles', now.roles, snapshot.roles),
@@ -54,6 +59,7 @@ export const accessWarnings = (old: readonly Access[], snapshot: Access): readon
       'the restore switches authentication on: clients without a user are locked out',
     ),
     ...(changes?.length ? [changes.join('; ')] : []),
+    ...users,
   ]
 }
 

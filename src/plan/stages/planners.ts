@@ -17,6 +17,7 @@ import * as restart from './restart.js'
 import * as restore from './restore.js'
 import * as raft from './save-snapshots.js'
 import { tlsFiles } from './tls-files.js'
+import * as users from './users.js'
 
 type RecordsByKind<Kinds extends StageKind> = { readonly [K in Kinds]: StageRecord<K> }
 
@@ -51,6 +52,7 @@ const CONTENTS = {
       stages: [change.revertLeftovers],
     },
     { stages: [resume] },
+    { title: () => 'Undo the switch of an earlier run', stages: [users.revertAuthentication] },
     { title: () => 'Rebuild the cluster from one member', stages: [members.disband, members.force] },
     { title: () => 'Fetch the release', stages: [bootstrap.fetch] },
     {
@@ -83,6 +85,7 @@ const CONTENTS = {
     { title: raftSnapshotTitle, stages: [raft.lateSaveSnapshots] },
     { title: (n) => `Renew the certificate of ${count(n, 'member')}`, stages: [change.lateCertificates] },
     { stages: [change.verify, bootstrap.confirm] },
+    { title: () => 'Users and authentication', stages: [users.users, users.authentication, users.logins] },
   ],
   health: [],
   status: [],

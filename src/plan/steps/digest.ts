@@ -104,7 +104,8 @@ const digestedLaterSteps = ({ steps = [] }: ReadyPlan, waypoints: readonly Desir
   const following = steps.slice(1)
   const isOnlyWaypoints =
     following.length <= waypoints.length &&
-    following.every(({ stages }) => membersIn(stages, 'verify').length > 0)
+    following.every(({ stages }) => membersIn(stages, 'verify').length > 0) &&
+    following.every(({ stages }) => membersIn(stages, 'users', 'authentication').length === 0)
   const later = waypoints.map(({ release: { version }, certificates: { caChange } }) =>
     caChange === undefined ? version : `${version} ${caChange.step}`,
   )

@@ -39,7 +39,7 @@ type Answering = Observed & { readonly cluster: ClusterObserved }
 
 /** Returns what a look at the hosts and the cluster will show once a step has succeeded. Pure. */
 export const observedAfter = (observed: Answering, step: StepWork): Observed => {
-  const { cluster, upgrade = {}, silent = [], refused = [] } = observed
+  const { cluster, upgrade = {}, silent = [], refused = [], users, usersUnread } = observed
   const members = memberListAfter(observed, step)
   const hosts = observed.hosts.map((host) => {
     const member = stayingAndLeavingMembers(step.target).find(({ name }) => name === host.member)
@@ -59,6 +59,9 @@ export const observedAfter = (observed: Answering, step: StepWork): Observed => 
   const isHalfWay =
     hasDowngradeNote(observed.hosts) && new Set(statuses?.map(({ version }) => minorOf(version))).size > 1
   const noted = hosts.map((host) => (isHalfWay ? { ...host, downgradeNote: true as const } : host))
+  const switchesOff = step.stages.some(
+    (stage) => stage.kind === 'revert-authentication' && stage.items.some(({ isOutdated }) => !isOutdated),
+  )
   return {
     hosts: withLivePeers(noted, members, serving),
     links: observed.links.filter(({ to }) => !serving.includes(to)),
@@ -69,10 +72,14 @@ export const observedAfter = (observed: Answering, step: StepWork): Observed => 
     },
     silent: silent.filter(({ member }) => !serving.includes(member)),
     // A new certificate may have a name that etcd's authentication accepts.
-    refused: refused.filter((refusal) => !refusal.members.some((name) => certified.includes(name))),
+    refused: refused.filter(
+      (refusal) => !switchesOff && !refusal.members.some((name) => certified.includes(name)),
+    ),
     upgrade: upgradeFactsAfter(upgrade, cluster, step),
     ...(observed.networks && { networks: observed.networks }),
     ...(observed.v2Keys && { v2Keys: observed.v2Keys }),
+    ...(users && { users: { ...users, isOn: users.isOn && !switchesOff } }),
+    ...(usersUnread !== undefined && { usersUnread }),
   }
 }
 
@@ -205,6 +212,7 @@ const hostAfter = (
     [isIn('correct'), withPrivateKey],
     [isIn(...STARTS), withNewProcess],
     [isIn('retire'), withoutMember],
+    [isIn('revert-authentication'), ({ unprovenSwitch, ...undone }) => undone],
     [isIn('confirm'), (confirmed) => ({ ...confirmed, bootstrapMarker: undefined })],
   ]
   return effects.reduce<HostObserved>(

@@ -18,7 +18,7 @@ const LIMITS = [ALLOWED_CN, ALLOWED_HOSTNAME]
  * `etcd-args` has decided that, or cannot change it.
  */
 export const openPeerPortWarnings = (desired: Desired, observed: Observed): readonly string[] => {
-  const hasUsers = observed.hasUsers === true || desired.etcdUser !== undefined
+  const hasUsers = observed.hasUsers === true || desired.etcdUser !== undefined || desired.users !== undefined
   if (!hasUsers || desired.etcd.args.some(({ name }) => LIMITS.includes(name))) return []
   const name = nameToAllow(desired, observed)
   // `etcd-args` takes no blanks.

@@ -1,6 +1,7 @@
 # Prints what earlier runs have noted, in base64: `destroyed NOTE UNIT` for each service that was destroyed,
 # `restored RECORD` for the latest restore of `$service`, and `restoring RECORD` for an unfinished one.
-# `aside PATH` is data that was set aside, in plain text.
+# `aside PATH` is data that was set aside, in plain text. `switched CLUSTER` and `users` are logins that a run
+# has not proven.
 
 noted() { [ ! -f "$1" ] || head -c 65536 -- "$1" | base64 -w0; }
 for file in "${state%/*}"/*/destroyed/member; do
@@ -10,6 +11,8 @@ for file in "${state%/*}"/*/destroyed/member; do
 done
 [ ! -f "$state/restored" ] || say restored "$(noted "$state/restored")"
 [ ! -f "$state/restore" ] || say restoring "$(noted "$state/restore")"
+[ ! -f "$state/authentication/cluster" ] || say switched "$(noted "$state/authentication/cluster")"
+[ ! -f "$state/users" ] || say users yes
 [ ! -e "$data/.etcd-deploy-restore" ] || say newdata yes
 for file in "$data"/member.*Z ${wal:+"$wal".*Z "$wal"/wal.*Z}; do
   # The user of etcd can give a folder any name, even one with a line break.

@@ -1,0 +1,147 @@
+import { inspect } from 'node:util'
+import { describe, expect, it } from 'vitest'
+import { describeRights } from '../../src/cluster/users.js'
+import { parseClustersFile } from '../../src/inputs/clusters-file.js'
+import { secretTexts } from '../../src/inputs/secrets.js'
+import { parseUsers } from '../../src/inputs/users.js'
+import { deploy, problemsIn, readWith, type Texts } from './setting.js'
+
+const usersIn = (users: string) => readWith({ ...deploy, operation: 'plan', users }).desired.users ?? []
+
+describe('users', () => {
+  it.each([
+    ['a: { readwrite: [/a/] }', 'readwrite on /a/'],
+    ['a:\r\n  read:\r\n  - /b/\r\n  - /a/\r\n  write: /c/', 'read on /a/, read on /b/, write on /c/'],
+    ['a: { read: /a/, write: /a/ }', 'readwrite on /a/'],
+    ['a:\n  read: /a/, /b/', 'read on /a/, read on /b/'],
+    ['a:\n  read: |\n    /a/\n    /b/ # shared', 'read on /a/, read on /b/'],
+    ["a: { read: ['/cn=a,ou=b/'] }", 'read on /cn=a,ou=b/'],
+    [`a: { read: ['["/a /b"]'] }`, 'read on /a /b'],
+    ["a: { read: '*' }", 'read on all keys'],
+    ['a: { read: [007, /é/] }', 'read on /é/, read on 007'],
+    ['{"a": {"root": true}}', 'the role root'],
+  ])('%j is %s', (text, rights) => expect(usersIn(text).map(describeRights)).toEqual([rights]))
+
+  it('are sorted, and log in with a certificate by default', () =>
+    expect(usersIn('b: { root: true, login: password }\nsystem:a: { root: true }')).toMatchObject([
+      { name: 'b', usesPassword: true },
+      { name: 'system:a', usesPassword: false },
+    ]))
+
+  const many = (n: number, entry: (at: number) => string) => Array.from({ length: n }, (_, at) => entry(at))
+  it.each([
+    ['app', 'is not a mapping'],
+    ['- a: { root: true }', 'is not a mapping'],
+    ['a:\n\tread: /a/', 'in its line 2 is indented with a tab'],
+    ['a: { root: true }\na: { root: true }', 'repeats the key of line 1'],
+    ['a:', '"a" has no rights'],
+    ['a: { login: password }', 'has no rights'],
+    ['a: { root: true, raed: /a/ }', 'has a key that is not one of read'],
+    ['a: { root: true, password: sesame }', 'belongs into user-passwords'],
+    ['a: { root: true, login: sesame }', 'neither certificate nor password'],
+    ['a: { root: yes }', 'neither true nor false'],
+    ['a: { root: true, read: /a/ }', 'allows everything'],
+    ['root: { read: /a/ }', 'must have root: true'],
+    ['"-a": { root: true }', 'is not a name'],
+    ['a:b: { root: true, login: password }', 'has a colon'],
+    ["a: { read: [''] }", 'an empty prefix'],
+    ['a: { read: [] }', 'an empty prefix or none'],
+    ['a:\n  read:', 'an empty prefix or none'],
+    ['a: { read: [/a/*] }', 'ends with a star'],
+    ['a: { read: /a/ /b/ }', 'one prefix or several'],
+    ['a:\n  read: a/,b', 'one prefix or several'],
+    ['a: { read: { x: y } }', 'a mapping instead of prefixes'],
+    ['a: { read: ["/a\\0b/"] }', 'an invisible character'],
+    [`a: { read: /${'a/'.repeat(300)} }`, 'more than 512 bytes'],
+    [`a: { read: [${many(101, (at) => `/${at}/`).join()}] }`, 'more than 100 prefixes'],
+    [many(101, (at) => `u${at}: { root: true }`).join('\n'), 'at most 100'],
+    [`# ${'a '.repeat(40_000)}`, 'longer than 64 KiB'],
+  ])('refuses case %#: %.40j', (users, words) => {
+    const problems = problemsIn({ ...deploy, operation: 'plan', users })
+    expect(problems).toEqual([expect.stringContaining(words)])
+    expect(problems.join()).not.toContain('sesame')
+  })
+
+  it('is a mapping in etcd-clusters.yml, where no other input is', () => {
+    const text = 'a: { read: [/a/, "1, 2"], login: password }'
+    const { clusters, problems } = parseClustersFile('f', `clusters:\n  c:\n    users:\n      ${text}`)
+    expect(problems).toEqual([])
+    expect(parseUsers(clusters[0]!.values.get('users')!.text)).toEqual(parseUsers(text))
+    expect(parseClustersFile('f', 'clusters: { c: { hosts: { a: b } } }').problems).toHaveLength(1)
+  })
+
+  it('counts only for a deploy', () => {
+    const inputs = readWith({
+      ...deploy,
+      operation: 'backup',
+      users: 'a: { root: true }',
+      authentication: 'true',
+    })
+    expect(inputs.desired).not.toHaveProperty('users')
+    expect(inputs.desired).not.toHaveProperty('authentication')
+    expect(inputs.warnings.filter((warning) => warning.includes('does nothing here'))).toHaveLength(2)
+  })
+})
+
+describe('user-passwords', () => {
+  const users = 'a: { root: true, login: password }\nb: { root: true }'
+  const login = { 'etcd-user': 'a', 'etcd-password': 'sesame' }
+
+  it('are masked one by one, and never printed', () => {
+    const texts: Texts = { users, 'user-passwords': '# ours\r\n\r\n a = ses=a#me \r\nold=other' }
+    const inputs = readWith({ ...deploy, ...texts })
+    expect(inputs.secrets.userPasswords.get('a')).toBe('ses=a#me')
+    expect(inputs.warnings).toContainEqual(expect.stringContaining('line 4 is not used'))
+    expect(inspect(inputs, { depth: null })).not.toContain('a#me')
+    expect(secretTexts((name) => texts[name] ?? '')).toEqual(expect.arrayContaining(['ses=a#me', 'other']))
+  })
+
+  it.each<[string, Texts]>([
+    ['a plan', { operation: 'plan' }],
+    ['etcd-user', login],
+    ['a health check', { operation: 'health' }],
+  ])('are not needed for %s', (_, texts) => expect(problemsIn({ ...deploy, users, ...texts })).toEqual([]))
+
+  it.each<[string, string, Texts?]>([
+    ['', 'is empty, but a must have one'],
+    ['c=sesame', 'has no line for a', { operation: 'plan' }],
+    ['a=x\nsesame', 'in its line 2 is not NAME=PASSWORD'],
+    ['a=', 'is not NAME=PASSWORD'],
+    ['a=sesame\na=sesame', 'repeats the name'],
+    ['a=x\nb=sesame', 'logs in with a certificate'],
+    ['a="sesame"', 'has quotes'],
+    ['a=sesame # comment', 'has a blank'],
+    ['a=sesame\u200b', 'invisible character'],
+    [`a=${'sesame'.repeat(13)}`, 'more than 72 bytes'],
+    ['a=sesame2', 'would lock this action out', login],
+    ['a=x', 'must have root: true and login: password', { ...login, 'etcd-user': 'b' }],
+    ['', 'has a blank', { ...login, 'etcd-password': 'open sesame' }],
+    [`a=x${'\n#'.repeat(1000)}`, 'more than 1000 lines'],
+  ])('refuses %.30j: %s', (passwords, words, more = {}) => {
+    const problems = problemsIn({ ...deploy, users, 'user-passwords': passwords, ...more })
+    expect(problems).toEqual([expect.stringContaining(words)])
+    expect(problems.join()).not.toContain('sesame')
+  })
+})
+
+describe('client-certificates', () => {
+  const texts = {
+    ...deploy,
+    operation: 'health',
+    users: 'a: { root: true, login: password }\nb: { root: true }',
+  }
+
+  it('have no CN for a user with a password', () =>
+    expect(
+      readWith({ ...texts, 'client-certificates': 'a=/run/a\nb=/run/b' }).desired.certificates.clients,
+    ).toEqual([
+      { name: 'a', folder: '/run/a', usesPassword: true },
+      { name: 'b', folder: '/run/b' },
+    ]))
+
+  it.each(['a=/run/a login=certificate', 'b=/run/b login=password'])('may not contradict users: %s', (line) =>
+    expect(problemsIn({ ...texts, 'client-certificates': line })).toEqual([
+      expect.stringContaining('another login than that user has'),
+    ]),
+  )
+})

@@ -1,0 +1,250 @@
+/** The stages that set up users, switch authentication, and prove the logins. */
+import { type Credential, roleOfUser } from '../../cluster/users.js'
+import { etcdctlError, parseMemberList, toAnswer } from '../../etcd/replies.js'
+import { grantWords, revokeWords } from '../../etcd/users.js'
+import { errorClause, Failure } from '../../failure.js'
+import { removeUsersNote, writeUsersNote } from '../../host/files.js'
+import { describeHost } from '../../host/refusal.js'
+import { type Call, endSwitch, runEtcdctlCalls, switchOnWithTimer } from '../../host/users.js'
+import { tryLogins } from '../../observe/logins.js'
+import { type Item, membersIn } from '../../plan/stage.js'
+import type { AuthenticationSwitch, UnprovenSwitch, UserChange } from '../../plan/stages/users.js'
+import { count } from '../../text.js'
+import { formatDuration } from '../../time/format.js'
+import { pollUntil } from '../../time/poll.js'
+import {
+  type HostContext,
+  hostsOfItems,
+  itemsWithHosts,
+  type VerifyingContext,
+  withState,
+} from '../context.js'
+
+/** The context of a deploy, with what its users log in with. */
+export interface UsersContext extends VerifyingContext {
+  /** One for each declared user; empty if the step has no work on users. */
+  readonly credentials: readonly Credential[]
+}
+
+/** Returns the calls of etcdctl that change a user. Each may find its work done by a run that has died. */
+export const callsOfChange = (change: UserChange, password: string): readonly Call[] => {
+  const { user, account, addsRole, grants, revokes, gains, loses } = change
+  const role = roleOfUser(user)
+  const typed = (verb: string): Call => ({
+    words: ['user', verb, '--interactive=false', '--', user],
+    input: `${password}\n`,
+    harmless: 'already exists',
+  })
+  const ofAccount = {
+    add: [{ words: ['user', 'add', '--no-password', '--', user], harmless: 'already exists' }],
+    'add-with-password': [typed('add')],
+    password: [typed('passwd')],
+    replace: [{ words: ['user', 'delete', '--', user], harmless: 'user name not found' }, typed('add')],
+  }
+  return [
+    ...(addsRole ? [{ words: ['role', 'add', '--', role], harmless: 'already exists' }] : []),
+    ...grants.map((grant) => ({ words: grantWords(role, grant) })),
+    ...(account ? ofAccount[account] : []),
+    ...gains.map((gained) => ({ words: ['user', 'grant-role', '--', user, gained] })),
+    ...revokes.map((range) => ({ words: revokeWords(role, range), harmless: 'not granted' })),
+    ...loses.map((lost) => ({ words: ['user', 'revoke-role', '--', user, lost], harmless: 'not granted' })),
+  ]
+}
+
+/** Runs calls that change something through a member. Throws Failure at the first that fails. */
+const changeThrough = async (
+  { site, currentMember }: HostContext,
+  label: string,
+  calls: readonly Call[],
+): Promise<void> => {
+  const results = await runEtcdctlCalls(site, { label, endpoint: currentMember.clientUrl }, calls)
+  calls.forEach(({ words, harmless }, at) => {
+    const result = results[at]
+    if (result?.code === 0 || (harmless !== undefined && result?.stderr.includes(harmless))) return
+    const why = `etcdctl ${words.slice(0, 2).join(' ')}: ${result ? etcdctlError(result) : 'it did not run'}`
+    throw new Failure({ what: `cannot ${label}`, where: describeHost(site), why })
+  })
+}
+
+/** Returns the host of a member with a session that keeps working after a cancel. */
+const despiteCancel = ({ cleanupSites }: UsersContext, host: HostContext): HostContext => ({
+  ...host,
+  site: cleanupSites.find(({ member }) => member === host.member.name) ?? host.site,
+})
+
+/** Adds and changes users. While authentication is on, a note on the host makes sure that a proof follows. */
+export const changeUsers = async (items: readonly UserChange[], context: UsersContext): Promise<void> => {
+  const [host] = hostsOfItems(context, items) as [HostContext]
+  const passwordOf = ({ user: name, account = 'add' }: UserChange): string => {
+    const declared = context.credentials.find(({ user }) => user.name === name)
+    const password = (declared ?? host.site.login)?.password?.()
+    if (account !== 'add' && !password) throw new Error(`there is no password for ${name}`)
+    return password ?? ''
+  }
+  try {
+    if (context.observed.users?.isOn && membersIn(context.plan.stages, 'logins').length > 0)
+      await writeUsersNote(host.site)
+    await changeThrough(
+      host,
+      'change the users',
+      items.flatMap((item) => callsOfChange(item, passwordOf(item))),
+    )
+  } catch (error) {
+    throw withState(error, 'some users may be changed already, and the next run goes on from there')
+  }
+  const names = items.map(({ user }) => user).join(', ')
+  context.say(`${count(items.length, 'user')} set up: ${names}`)
+  await context.audit(host, `set up users of etcd: ${names}`)
+}
+
+const DISABLE: Call = { words: ['auth', 'disable'] }
+
+/** The time that the proof gets for each user, besides `health-timeout`. */
+const SECONDS_FOR_USER = 5
+
+const timerSeconds = ({ desired, credentials }: UsersContext): number =>
+  Math.ceil(desired.health.timeoutMs / 1000) + SECONDS_FOR_USER * credentials.length
+
+/** Switches authentication off, or switches it on under a timer, which `proveLogins` ends. */
+export const switchAuthentication = async (
+  items: readonly AuthenticationSwitch[],
+  context: UsersContext,
+): Promise<void> => {
+  const [{ item, host }] = itemsWithHosts(context, items) as [
+    { item: AuthenticationSwitch; host: HostContext },
+  ]
+  if (!item.isOn) {
+    await changeThrough(host, 'switch authentication off', [DISABLE])
+    context.say('authentication is off')
+    return context.audit(host, 'switched authentication off')
+  }
+  const [endpoint, seconds] = [host.currentMember.clientUrl, timerSeconds(context)]
+  const clusterId = context.observed.cluster?.clusterId ?? (await newClusterId(host))
+  try {
+    await switchOnWithTimer(host.site, { endpoint, clusterId, seconds })
+  } catch (error) {
+    throw withState(error, await undoAndDescribe(context, host))
+  }
+  const time = formatDuration(seconds * 1000)
+  context.say(`authentication is on; ${item.member} switches it off in ${time} unless all logins work`)
+}
+
+/** Asks a member of a cluster that this step has bootstrapped for its ID. Throws Failure. */
+const newClusterId = async ({ site, currentMember }: HostContext): Promise<string> => {
+  const where = { label: 'read the ID of the cluster', endpoint: currentMember.clientUrl }
+  const [result] = await runEtcdctlCalls(site, where, [{ words: ['member', 'list'] }])
+  const answer = result && toAnswer(result, parseMemberList)
+  if (answer?.ok) return answer.value.clusterId
+  const state = 'authentication is still off'
+  throw new Failure({ what: `cannot ${where.label}`, where: describeHost(site), why: answer?.reason, state })
+}
+
+/**
+ * Undoes a switch whose timer is on `host`. The timer is asked first: it has a login that this run may
+ * lack. If it is gone, or its member is down, any member will do. Throws Failure.
+ */
+const undoSwitch = async (context: UsersContext, host: HostContext): Promise<void> => {
+  const { site } = despiteCancel(context, host)
+  if (await endSwitch(site, 'undo')) return
+  await Promise.any(
+    context.hosts.map((any) =>
+      changeThrough(despiteCancel(context, any), 'switch authentication off', [DISABLE]),
+    ),
+  ).catch(({ errors }: AggregateError) => {
+    const next =
+      'bring the members back if they are down, and give etcd-user and etcd-password as the earlier run did'
+    throw errors[0] instanceof Failure ? errors[0].withFacts({ next }) : (errors[0] as unknown)
+  })
+  await endSwitch(site, 'forget')
+}
+
+/** Tries to undo this run's switch, and returns the state for its failure. */
+const undoAndDescribe = (context: UsersContext, host: HostContext): Promise<string> =>
+  undoSwitch(context, host).then(
+    () => 'authentication is off again, and the users stay',
+    (error: unknown) =>
+      `authentication may still be on (${errorClause(error)}), until the timer on ${host.member.name} or the next deploy switches it off`,
+  )
+
+/** Undoes the switches that earlier runs did not prove. */
+export const revertUnprovenSwitches = async (
+  items: readonly UnprovenSwitch[],
+  context: UsersContext,
+): Promise<void> => {
+  for (const { item, host } of itemsWithHosts(context, items)) {
+    await (item.isOutdated ? endSwitch(host.site, 'forget') : undoSwitch(context, host))
+    if (!item.isOutdated)
+      context.notice('authentication is off again: an earlier run did not prove the logins')
+  }
+}
+
+/** Tries all logins on these members. Throws Failure if one does not work as declared. */
+const requireLogins = async (hosts: readonly HostContext[], context: UsersContext): Promise<void> => {
+  const { credentials, desired, observed, signal } = context
+  const caPem = [desired.certificates.caPem, ...observed.hosts.map(({ files }) => files.ca?.text ?? '')].join(
+    '\n',
+  )
+  const tried = await Promise.all(
+    hosts.map(async ({ currentMember: member, site }) => {
+      let tries = 0
+      // A second try gets over an election.
+      const result = await pollUntil(
+        () => tryLogins({ member, site }, credentials, caPem),
+        ({ problems }) => problems.length === 0 || ++tries === 2,
+        { timeoutMs: Infinity, everyMs: 1000, signal },
+      )
+      return { name: member.name, ...result }
+    }),
+  )
+  signal.throwIfAborted()
+  const each = tried.flatMap(({ name, problems }) => problems.map((problem) => `${name}: ${problem}`))
+  if (each.length > 0) {
+    const next = "look for the cause in these members' settings and journals, then run again"
+    throw new Failure({ what: 'not every login works as declared', next, each, kinds: ['login-failed'] })
+  }
+  const untried = tried.filter(({ gatewayUntried }) => gatewayUntried !== undefined)
+  if (untried.length > 0) {
+    const names = untried.map(({ name }) => name).join(', ')
+    context.warn(
+      `passwords were not tried at the JSON gateway of ${names}, only over gRPC: ${untried[0]!.gatewayUntried}`,
+    )
+  }
+  const who = [...credentials.map(({ user }) => user.name), 'this action'].join(', ')
+  context.say(`logins and rights are as declared on ${count(hosts.length, 'member')}: ${who}`)
+}
+
+/**
+ * Proves the logins, and then confirms this step's switch, if it has one. A failure undoes that switch.
+ * Authentication that was on before stays on: to switch it off would open the cluster to everybody.
+ */
+export const proveLogins = async (items: readonly Item[], context: UsersContext): Promise<void> => {
+  const { plan, observed, hosts } = context
+  const hostsIn = (names: readonly string[]) => hosts.filter(({ member }) => names.includes(member.name))
+  const [timer] = hostsIn(membersIn(plan.stages, 'authentication'))
+  try {
+    await requireLogins(hostsOfItems(context, items), context)
+  } catch (error) {
+    const stays = 'the users are changed, authentication stays on, and the next deploy tries the logins again'
+    throw withState(error, timer ? await undoAndDescribe(context, timer) : stays)
+  }
+  if (timer) await confirmSwitch(context, timer)
+  const noted = [
+    ...observed.hosts.flatMap(({ member, unprovenUsers }) => (unprovenUsers ? member : [])),
+    ...(timer ? [] : membersIn(plan.stages, 'users')),
+  ]
+  await Promise.all(hostsIn(noted).map(({ site }) => removeUsersNote(site)))
+}
+
+/** Ends the timer of a switch that is proven. Throws Failure if it has fired, or cannot be reached. */
+const confirmSwitch = async (context: UsersContext, host: HostContext): Promise<void> => {
+  const isInTime = await endSwitch(despiteCancel(context, host).site, 'confirm').catch((error: unknown) => {
+    throw withState(error, 'all logins work, but the timer may still switch authentication off')
+  })
+  if (isInTime) return context.audit(host, 'switched authentication on')
+  throw new Failure({
+    what: `the logins were not proven within ${formatDuration(timerSeconds(context) * 1000)}`,
+    where: describeHost(host.site),
+    state: await undoAndDescribe(context, host),
+    next: 'raise health-timeout, then run again',
+  })
+}

@@ -1,0 +1,38 @@
+#!/bin/sh
+# Left by etcd-deploy while it switches etcd's authentication on: switches it off again, unless the logins are
+# proven in time.
+
+# It gets its seconds, the password and the words of etcdctl through a pipe, and keeps them in memory. So it
+# does not outlast a reboot, but its note does, and the next deploy does its work.
+
+# systemd starts this script, so it sets the environment of src/ssh/shell.ts itself.
+LC_ALL=C SYSTEMD_COLORS=0 SYSTEMD_PAGER='' PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
+export LC_ALL SYSTEMD_COLORS SYSTEMD_PAGER PATH
+state=$(cd -- "$(dirname -- "$0")/.." && pwd) || exit 1
+. lib/unproven-switch.sh
+
+{
+  IFS= read -r seconds
+  IFS= read -r password
+  while IFS= read -r word; do set -- "$@" "$(printf '%s' "$word" | base64 -d)"; done
+} <"$note/pipe"
+while [ "$seconds" -gt 0 ] && unproven && [ ! -e "$note/undone" ]; do
+  sleep 1
+  seconds=$((seconds - 1))
+done
+
+switch_off() (
+  take_lock
+  unproven || exit 0
+  touch -- "$note/undone"
+  listed=$(ask "$@" member list) || exit
+  # A restore may have put another cluster in its place.
+  case $listed in
+    *"$(printf '%u' "0x$(cat -- "$note/cluster")")"*)
+      ask "$@" auth disable >/dev/null || exit
+      echo 'the logins were not proven: authentication is off again'
+      ;;
+  esac
+  remove_note
+)
+while unproven && ! switch_off "$@"; do sleep 5; done

@@ -1,0 +1,88 @@
+/** Reads `user-passwords`. No problem quotes a line: any part of a malformed one may be a password. */
+import type { Asked } from '../cluster/operations.js'
+import type { DeclaredUser } from '../cluster/users.js'
+import type { Form } from './form.js'
+import { MAX_PASSWORD_LINES, type PasswordLine, passwordLinesIn } from './secret-text.js'
+import { emptySecretFault } from './table.js'
+
+/** bcrypt takes no more. */
+const MAX_BYTES = 72
+
+/** Returns why etcd cannot be given a password, as a clause; undefined if it can. */
+const whyUnusablePassword = (password: string): string | undefined => {
+  // etcdctl/ctlv3/command/user_command.go reads it with Scanf.
+  if (/\s/.test(password)) return 'has a blank, at which etcdctl would cut it off'
+  if (/\p{C}/u.test(password)) return 'has an invisible character'
+  if (Buffer.byteLength(password) > MAX_BYTES) return `has more than ${MAX_BYTES} bytes, the limit of etcd`
+  return undefined
+}
+
+/** Returns what is wrong with a line, as a clause; undefined if nothing is. */
+const whyBadPasswordLine = (
+  { name, password }: PasswordLine,
+  user: DeclaredUser | undefined,
+  isRepeated: boolean,
+): string | undefined => {
+  if (name === '' || password === '') return 'is not NAME=PASSWORD'
+  if (isRepeated) return 'repeats the name of an earlier line'
+  if (user?.usesPassword === false)
+    return `is for ${user.name}, which logs in with a certificate; give it login: password in users, or remove the line`
+  if (/^(["'`]).*\1$/.test(password))
+    return 'has quotes around the password, which would become a part of it; remove them'
+  const why = whyUnusablePassword(password)
+  return why && `has a password that ${why}`
+}
+
+/**
+ * Reports malformed lines, and users with `login: password` that have no password. A plan may do without all
+ * of them. The password of `etcd-user` is `etcd-password`, which a deploy sets if it `switchesOn`.
+ */
+export const checkUserPasswords = (
+  form: Form,
+  users: readonly DeclaredUser[],
+  { asked, switchesOn }: { readonly asked: Asked; readonly switchesOn: boolean },
+): void => {
+  const [text, ownName, ownPassword] = [
+    form.text('user-passwords'),
+    form.text('etcd-user'),
+    form.text('etcd-password'),
+  ]
+  const reject = (rule: string): void => form.fault('user-passwords', { value: '', rule, example: '' })
+  const setsOwn = switchesOn || users.some(({ name }) => name === ownName)
+  const ownFault = setsOwn && whyUnusablePassword(ownPassword)
+  if (ownFault) form.fault('etcd-password', { value: '', rule: ownFault, example: '' })
+  if (setsOwn && ownName.includes(':') && ownPassword !== '')
+    form.fault('etcd-user', {
+      value: '',
+      rule: 'has a colon, so etcdctl cannot give it a password',
+      example: '',
+    })
+  if (text.split(/\r\n|\r|\n/, MAX_PASSWORD_LINES + 1).length > MAX_PASSWORD_LINES)
+    return reject(`has more than ${MAX_PASSWORD_LINES} lines`)
+  const seen = new Set<string>()
+  const unused: number[] = []
+  for (const entry of passwordLinesIn(text)) {
+    const { line, name, password } = entry
+    const user = users.find((candidate) => candidate.name === name)
+    const why = whyBadPasswordLine(entry, user, seen.has(name))
+    seen.add(name)
+    if (why) reject(`in its line ${line} ${why}`)
+    else if (name === ownName && ownPassword !== '' && password !== ownPassword)
+      reject(
+        `in its line ${line} gives etcd-user another password than etcd-password, which would lock this action out`,
+      )
+    else if (!user) unused.push(line)
+  }
+  if (unused.length > 0)
+    form.warn(`user-passwords: line ${unused.join(', ')} is not used, because users does not list that name`)
+  const missing = users.filter(
+    ({ name, usesPassword }) => usesPassword && name !== ownName && !seen.has(name),
+  )
+  const names = missing.map(({ name }) => name).join(', ')
+  if (missing.length > 0 && text !== '') reject(`has no line for ${names}, with login: password in users`)
+  else if (missing.length > 0 && asked.mode === 'do')
+    form.fault(
+      'user-passwords',
+      emptySecretFault(form.secrets, 'user-passwords', `, but ${names} must have one`),
+    )
+}

@@ -1,0 +1,159 @@
+/** Reads `users` and `authentication`. */
+import type { Desired } from '../cluster/desired.js'
+import { type Asked, operationWord } from '../cluster/operations.js'
+import { settlePrefixes } from '../cluster/prefixes.js'
+import { type DeclaredUser, type Grant, type Right, RIGHTS, ROOT } from '../cluster/users.js'
+import type { Form } from './form.js'
+import { parseBoolean } from './parse.js'
+import { parsePrefixes } from './prefixes.js'
+import { bad, didYouMean, type Fault, good, type Parsed } from './table.js'
+import { checkUserPasswords } from './user-passwords.js'
+import { readYamlTree, type Tree, type TreeEntry } from './yaml-tree.js'
+
+export const MAX_USERS = 100
+/** For each user. One transaction tries them all, and by default etcd allows 128 operations in one. */
+export const MAX_PREFIXES = 100
+const MAX_PREFIX_BYTES = 512
+const MAX_CHARACTERS = 64 * 1024
+
+/** The limit of a common name (RFC 5280). `user-passwords` and etcdctl would misread the characters. */
+const USER_NAME = /^[^\s\p{C}=#-][^\p{C}=]{0,63}$/u
+
+const USERS_EXAMPLE = 'app: { readwrite: [/app/] }'
+const USER_KEYS = [...RIGHTS, 'root', 'login']
+
+/** Records a problem. `value` is the part that is wrong, and never something that may be a password. */
+type Reject = (value: string, rule: string, example?: string) => void
+
+/** Parses the YAML mapping of `users`, sorted by name. Returns all its problems. */
+export const parseUsers = (text: string): Parsed<readonly DeclaredUser[]> => {
+  if (text.length > MAX_CHARACTERS) return bad('', 'is longer than 64 KiB, the limit', '')
+  const { tree, faults: ofYaml } = readYamlTree(text)
+  const faults: Fault[] = ofYaml.map(({ line, rule }) => ({
+    value: '',
+    rule: `in its line ${line} ${rule}`,
+    example: '',
+  }))
+  if (tree === undefined || faults.length > 0) return { ok: false, faults }
+  if (tree.kind !== 'mapping')
+    return bad('', 'is not a mapping of names to their rights; mind the blank after a colon', USERS_EXAMPLE)
+  if (tree.entries.length > MAX_USERS)
+    return bad('', `has ${tree.entries.length} users, and at most ${MAX_USERS} are allowed`, '')
+  const reject: Reject = (value, rule, example = '') => void faults.push({ value, rule, example })
+  const users = tree.entries.map((entry) => userOfEntry(entry, reject))
+  return faults.length > 0 ? { ok: false, faults } : good(users.sort((a, b) => (a.name < b.name ? -1 : 1)))
+}
+
+/** Reads one user. The result counts only if nothing was rejected. */
+const userOfEntry = ({ key: name, value }: TreeEntry, rejectAny: Reject): DeclaredUser => {
+  const reject = (rule: string, example = ''): void => rejectAny(name, rule, example)
+  const entries = value.kind === 'mapping' ? value.entries : []
+  if (!USER_NAME.test(name) || name !== name.trim())
+    reject('is not a name for a user: up to 64 visible characters without =, and no - or # first', 'app')
+  for (const { key } of entries.filter((entry) => !USER_KEYS.includes(entry.key))) {
+    if (key.startsWith('password')) reject('has a password, which belongs into user-passwords')
+    else reject(`has a key that is not one of ${USER_KEYS.join(', ')}${didYouMean(key, USER_KEYS)}`)
+  }
+  const wordAt = (key: string, omitted: string): string => {
+    const found = entries.find((entry) => entry.key === key)?.value ?? { kind: 'text', text: omitted }
+    return found.kind === 'text' ? found.text : ''
+  }
+  const [login, root] = [wordAt('login', 'certificate').toLowerCase(), parseBoolean(wordAt('root', 'false'))]
+  const [usesPassword, isRoot] = [login === 'password', root.ok && root.value]
+  if (!usesPassword && login !== 'certificate') reject('has a login that is neither certificate nor password')
+  if (usesPassword && name.includes(':')) reject('has a colon, so etcdctl cannot give it a password')
+  if (!root.ok) reject('has a root that is neither true nor false')
+  else if (name === ROOT && !isRoot) reject('must have root: true, as etcd requires')
+  const lists = entries.filter(({ key }) => RIGHTS.includes(key as Right))
+  const grants = mergeGrants(
+    lists.flatMap(({ key, value: list }) =>
+      prefixesIn(list, (rule, example) => reject(`has in ${key} ${rule}`, example)).map((prefix) => ({
+        right: key as Right,
+        prefix,
+      })),
+    ),
+  )
+  if (isRoot && lists.length > 0)
+    reject('has root: true, which allows everything; remove that or its prefixes')
+  if (!isRoot && lists.length === 0 && name !== ROOT && root.ok)
+    reject('has no rights: it needs read, write, readwrite or root below it', USERS_EXAMPLE)
+  if (grants.length > MAX_PREFIXES)
+    reject(`has ${grants.length} prefixes, and at most ${MAX_PREFIXES} are allowed`)
+  return { name, usesPassword, isRoot, grants }
+}
+
+/** Sorts grants by prefix, and makes `readwrite` of different rights on one prefix: etcd keeps only one. */
+const mergeGrants = (grants: readonly Grant[]): readonly Grant[] => {
+  const rights = new Map<string, Right>()
+  for (const { prefix, right } of grants)
+    rights.set(prefix, (rights.get(prefix) ?? right) === right ? right : 'readwrite')
+  return [...rights].sort(([a], [b]) => (a < b ? -1 : 1)).map(([prefix, right]) => ({ right, prefix }))
+}
+
+const AS_LIST = '[/a/, /b/]'
+
+/** Returns the prefixes in a text or a list. `*` becomes the empty prefix, which nothing else may be. */
+const prefixesIn = (tree: Tree, reject: (rule: string, example?: string) => void): readonly string[] => {
+  const none = (rule: string, example = ''): readonly string[] => (reject(rule, example), [])
+  if (tree.kind === 'mapping') return none('a mapping instead of prefixes', AS_LIST)
+  if (tree.kind === 'list' && tree.items.length > MAX_PREFIXES)
+    return none(`more than ${MAX_PREFIXES} prefixes`)
+  if (tree.kind === 'list' && tree.items.length > 0) {
+    return tree.items.flatMap((item) =>
+      item.kind === 'list' ? none('a list inside a list', AS_LIST) : prefixesIn(item, reject),
+    )
+  }
+  const text = tree.kind === 'text' ? tree.text : ''
+  if (text === '*') return ['']
+  if (text.length > MAX_CHARACTERS / 8) return none('a text that is too long', AS_LIST)
+  const parsed = parsePrefixes(text)
+  if (!parsed.ok) return none(`a prefix that ${parsed.faults[0]?.rule}`)
+  const { keys, unclear, hidden } = parsed.value
+  if (keys.length === 0) return none("an empty prefix or none; for all keys write '*'", AS_LIST)
+  // No keys can tell what is meant here, and a wrong guess would grant too much or too little.
+  const isUnclear =
+    hidden.length > 0 ||
+    unclear.some(({ readings }) => readings.some(({ fit }) => fit === 'possible')) ||
+    (!text.startsWith('[') && keys.some((key) => /[^\s,;]\s\s?\//.test(key)))
+  if (isUnclear) {
+    const next = `make each an item of a list; if it is one, write it as '["PREFIX"]'`
+    return none(`a text that may be one prefix or several: ${next}`, AS_LIST)
+  }
+  const { prefixes } = settlePrefixes(keys, unclear, () => false)
+  return prefixes.some((prefix) => /\p{C}/u.test(prefix) || Buffer.byteLength(prefix) > MAX_PREFIX_BYTES)
+    ? none(`a prefix with an invisible character, or with more than ${MAX_PREFIX_BYTES} bytes`)
+    : prefixes
+}
+
+export interface UserInputs {
+  /** The users, for every operation; undefined if they are invalid. */
+  readonly declared: readonly DeclaredUser[] | undefined
+  /** The fields of `Desired`, which only a deploy has. */
+  readonly wish: Pick<Desired, 'users' | 'authentication'>
+}
+
+/** Reads `users` and `authentication`, and checks that `user-passwords` and `etcd-user` agree with them. */
+export const readUserInputs = (form: Form, asked: Asked | undefined): UserInputs => {
+  const declared = form.askOr('users', parseUsers, [])
+  const authentication = form.askOr('authentication', parseBoolean, 'stays' as const)
+  if (asked?.operation !== 'deploy') {
+    const why = asked && `only a deploy sets it, and this is ${operationWord(asked)}`
+    // `client-certificates` takes the kind of login from `users`.
+    if (why && form.isSet('users') && !form.isSet('client-certificates')) form.warnUnused('users', why)
+    if (why && form.isSet('authentication')) form.warnUnused('authentication', why)
+    return { declared, wish: {} }
+  }
+  const own = declared?.find(({ name }) => name === form.text('etcd-user'))
+  if (own && !(own.isRoot && own.usesPassword)) {
+    const rule = 'is etcd-user, as which this action logs in, so it must have root: true and login: password'
+    form.fault('users', { value: own.name, rule, example: '' })
+  }
+  if (declared) checkUserPasswords(form, declared, { asked, switchesOn: authentication === true })
+  return {
+    declared,
+    wish: {
+      ...(declared?.length && { users: declared }),
+      ...(typeof authentication === 'boolean' && { authentication }),
+    },
+  }
+}

@@ -1,0 +1,95 @@
+import type { Grant, Permission } from '../../cluster/users.js'
+import type { Item } from '../stage.js'
+import type { StageRecord } from './record.js'
+
+/** What is done to one user, through `member`. Rights are given before others are taken away. */
+export interface UserChange extends Item {
+  readonly user: string
+  /**
+   * `add`: it is added without a password. `add-with-password`: with one. `password`: it gets the one of the
+   * inputs. `replace`: it is deleted and added with that one. Absent: it exists, and its password stays.
+   */
+  readonly account?: 'add' | 'add-with-password' | 'password' | 'replace'
+  /** The action's role for this user is created. */
+  readonly addsRole?: true
+  /** What that role gets, and what it loses. */
+  readonly grants: readonly Grant[]
+  readonly revokes: readonly Permission[]
+  /** The roles that the user gets, and those that it loses. */
+  readonly gains: readonly string[]
+  readonly loses: readonly string[]
+}
+
+export interface AuthenticationSwitch extends Item {
+  readonly isOn: boolean
+}
+
+export interface UnprovenSwitch extends Item {
+  /** The switch was made in another cluster than the one that the host has now. */
+  readonly isOutdated: boolean
+}
+
+declare module '../stage.js' {
+  interface StageItems {
+    readonly 'revert-authentication': UnprovenSwitch
+    readonly users: UserChange
+    readonly authentication: AuthenticationSwitch
+    readonly logins: Item
+  }
+}
+
+/** The work on users and authentication. plan/users/ decides it. */
+export interface UsersWork {
+  readonly unproven?: readonly UnprovenSwitch[]
+  readonly changes?: readonly UserChange[]
+  readonly switches?: readonly AuthenticationSwitch[]
+  readonly logins?: readonly Item[]
+}
+
+declare module './planned-work.js' {
+  interface PlannedWork {
+    readonly usersWork?: UsersWork
+  }
+}
+
+export const revertAuthentication: StageRecord<'revert-authentication'> = {
+  kind: 'revert-authentication',
+  description: 'Switches authentication off if an earlier run switched it on, and did not prove the logins.',
+  words: {
+    mark: '~',
+    action: ({ isOutdated }) =>
+      isOutdated ? 'remove a timer of an earlier run' : 'switch authentication off',
+  },
+  writes: true,
+  plan: ({ usersWork }) => usersWork?.unproven ?? [],
+}
+
+export const users: StageRecord<'users'> = {
+  kind: 'users',
+  description: 'Adds users, and sets their passwords and rights. It deletes none.',
+  words: {
+    mark: '~',
+    action: ({ user, account }) => `${account?.startsWith('add') ? 'add' : 'change'} the user ${user}`,
+  },
+  writes: true,
+  plan: ({ usersWork }) => usersWork?.changes ?? [],
+}
+
+export const authentication: StageRecord<'authentication'> = {
+  kind: 'authentication',
+  description:
+    'Switches authentication on or off. A timer on a host switches it off again unless the logins are proven.',
+  words: { mark: '~', action: ({ isOn }) => `switch authentication ${isOn ? 'on' : 'off'}` },
+  writes: true,
+  plan: ({ usersWork }) => usersWork?.switches ?? [],
+}
+
+export const logins: StageRecord<'logins'> = {
+  kind: 'logins',
+  description: 'Logs in as each declared user on each member, and tries what it may and may not do.',
+  words: { mark: ' ', action: 'try the logins on', noun: 'member' },
+  writes: false,
+  closes: true,
+  digest: 'nothing',
+  plan: ({ usersWork }) => usersWork?.logins ?? [],
+}

@@ -1,0 +1,277 @@
+/** Plans `users` and `authentication`. They come last, when every member has its final settings. */
+import { authenticationRefusal } from '../../cluster/answers.js'
+import type { Desired, Target } from '../../cluster/desired.js'
+import { listSample, NO_KEYS, prefixRange, sampleWithKey } from '../../cluster/keys.js'
+import { clusterNamed, type Observed } from '../../cluster/observed.js'
+import { managesUsers, ROOT, type UsersSeen } from '../../cluster/users.js'
+import { isDowngrade } from '../../cluster/version.js'
+import { count } from '../../text.js'
+import { containerFindings } from '../adopted/not-ours.js'
+import { blocked, refusalOfOtherCluster } from '../blocked.js'
+import { authenticationFindings } from '../checks/authentication.js'
+import { when, withSubject } from '../findings.js'
+import { onlyFinishesEarlierWork, planKind } from '../plan-kind.js'
+import {
+  ABOUT_CLUSTER,
+  aboutInput,
+  aboutMembers,
+  type Finding,
+  type BlockedPlan,
+  type Plan,
+  type ReadyPlan,
+  type StepPlan,
+} from '../plan.js'
+import { NO_WORK } from '../stages/planned-work.js'
+import { stagesFor } from '../stages/planners.js'
+import type { UsersWork } from '../stages/users.js'
+import { observedAfter } from '../steps/forecast.js'
+import { userChange } from './difference.js'
+import { borrowedNameWarnings, type Door, doorsOf, lockOutFindings, neededUsers, ownNames } from './way-in.js'
+
+/**
+ * Plans to switch authentication off if an earlier run switched it on and did not prove the logins, whatever
+ * the inputs ask for now. Undefined if none did, or the members must be brought back first.
+ */
+export const planUnprovenSwitch = (desired: Desired, observed: Observed): Plan | undefined => {
+  const { hosts, cluster, silent = [] } = observed
+  const unproven = hosts.flatMap(({ member, unprovenSwitch, dataOf }) => {
+    if (unprovenSwitch === undefined) return []
+    const isOutdated = unprovenSwitch !== (cluster ?? dataOf)?.clusterId
+    const what = isOutdated ? 'it was set for another cluster' : 'an earlier run switched it on'
+    return { member, isOutdated, reason: `${what}, and ended before it had proven the logins` }
+  })
+  const answers = cluster !== undefined || silent.some(({ reason }) => authenticationRefusal(reason))
+  if (unproven.length === 0 || !answers) return undefined
+  return (
+    refusalOfOtherCluster(desired, observed) ?? {
+      kind: 'ready',
+      stages: [{ kind: 'revert-authentication', items: unproven }],
+      summary: 'undo the switch to authentication that an earlier run did not prove',
+      clusterId: cluster?.clusterId,
+      units: [],
+    }
+  )
+}
+
+/** A new cluster has no users. */
+const NO_USERS: UsersSeen = { isOn: false, names: [], users: [], roles: [], withOtherPair: [] }
+
+/**
+ * Adds the work on users to the step that would end a run. It becomes a part of a bootstrap, and of a step
+ * that changes no member. After any other step it is one of its own, so that it rests on a new look.
+ */
+export const withUsersLast = <S extends { readonly plan: Plan; readonly target: Target }>(
+  step: S,
+  observed: Observed,
+): S => {
+  const { plan, target } = step
+  if (!managesUsers(target) || plan.kind === 'blocked' || !target.isFinal) return step
+  const isBootstrap = planKind(plan) === 'bootstrap'
+  if (isBootstrap || onlyFinishesEarlierWork(plan.stages)) {
+    const isNew = isBootstrap && observed.cluster === undefined
+    const work = planUsers(target, isNew ? { ...observed, users: NO_USERS } : observed)
+    return { ...step, plan: 'kind' in work ? work : withUsersWork(plan, work, observed) }
+  }
+  const { cluster } = observed
+  const later = cluster && planUsers(target, observedAfter({ ...observed, cluster }, { ...plan, target }))
+  return later && !('kind' in later) && later.stages.length === 0
+    ? { ...step, plan: withUsersWork(plan, later, observed) }
+    : { ...step, target: { ...target, isFinal: false } }
+}
+
+type UsersPlan = Required<Pick<StepPlan, 'stages' | 'summary' | 'notes' | 'warnings' | 'clientEffects'>>
+
+/** Appends the work on users, and what is to be said of it, to a plan. */
+const withUsersWork = (plan: ReadyPlan, work: UsersPlan, { cluster }: Observed): ReadyPlan => {
+  const joined = (list: 'notes' | 'warnings' | 'clientEffects') =>
+    work[list].length > 0 && { [list]: [...(plan[list] ?? []), ...work[list]] }
+  const said = { ...plan, ...joined('notes'), ...joined('warnings'), ...joined('clientEffects') }
+  if (work.stages.length === 0) return said
+  const isNew = ({ kind }: UsersPlan['stages'][number]): boolean =>
+    !plan.stages.some((own) => own.kind === kind)
+  return {
+    ...said,
+    stages: [...plan.stages, ...work.stages.filter(isNew)],
+    summary:
+      plan.stages.length === 0
+        ? `change ${clusterNamed(cluster?.clusterId)}: ${work.summary}`
+        : `${plan.summary}; then ${work.summary}`,
+  }
+}
+
+/** Before it, members could end up with different data once authentication is on (etcd issue 14571). */
+const FIRST_SOUND_RELEASE = '3.5.6'
+
+/** Plans the work on users in a cluster whose members are as `desired` says, or refuses it. */
+const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPlan => {
+  const seen = observed.users
+  if (seen === undefined) return refusalOfUnreadUsers(observed)
+  const doors = doorsOf(desired, observed)
+  const endsOn = desired.authentication ?? seen.isOn
+  const work = usersWorkOf(desired, observed, { seen, doors })
+  const { changes, switches } = work
+  const { version } = desired.release
+  const hasWork = changes.length + switches.length > 0
+  const findings = [
+    ...(hasWork ? containerFindings(observed) : []),
+    ...when(hasWork && (endsOn || changes.length > 0) && isDowngrade([FIRST_SOUND_RELEASE], version), {
+      kind: 'release-before-users',
+      about: aboutInput('version'),
+      problem: `the members of etcd ${version} can end up with different data once authentication is on`,
+      next: `set version to ${FIRST_SOUND_RELEASE} or later; the same run then sets up the users`,
+    }),
+    ...missingProgramFindings(observed, work),
+    ...lockOutFindings(desired, { doors, seen, endsOn, changes }),
+  ]
+  if (findings.length > 0)
+    return blocked('users and authentication cannot be set as the inputs say', { findings })
+  // With these facts, no other stage than `verify` has work.
+  const stages = stagesFor({ ...NO_WORK, desired, observed, usersWork: work, skipsVerdict: false }).filter(
+    ({ kind }) => ['verify', 'users', 'authentication', 'logins'].includes(kind),
+  )
+  return {
+    stages: hasWork || work.logins.length > 0 ? stages : [],
+    summary: summariseUsersWork(work),
+    ...remarksOnUsers(desired, { seen, doors }),
+  }
+}
+
+/** Reports a host that cannot run the timer, or try the logins on its member. */
+const missingProgramFindings = (
+  { hosts }: Observed,
+  { switches = [], logins = [] }: UsersWork,
+): readonly Finding[] =>
+  hosts.flatMap(({ member, offers, adopted, binaries }) => {
+    const hasTimer = switches.some((item) => item.member === member && item.isOn)
+    return withSubject(aboutMembers(member), [
+      ...when(hasTimer && offers?.lacks.includes('systemd-run'), {
+        kind: 'program-missing',
+        problem: 'it has no systemd-run, which is needed to undo a failed switch to authentication',
+        next: 'install the package systemd there',
+      }),
+      ...when(adopted && !binaries.etcdctl && logins.some((item) => item.member === member), {
+        kind: 'program-missing',
+        problem: 'it has no etcdctl, which is needed to try the logins on its member',
+        next: 'copy the etcdctl of another member beside its etcd',
+      }),
+    ])
+  })
+
+const refusalOfUnreadUsers = (observed: Observed): BlockedPlan => {
+  const denied = authenticationFindings(observed, 'read and change users')
+  const unread = {
+    kind: 'users-unread',
+    about: ABOUT_CLUSTER,
+    problem: `its users cannot be read: ${observed.usersUnread ?? 'no member answers'}`,
+    next: 'check it with operation health, then run again',
+  }
+  return blocked('users and authentication cannot be compared with the inputs', {
+    findings: denied.length > 0 ? denied : [unread],
+  })
+}
+
+interface UsersNow {
+  readonly seen: UsersSeen
+  readonly doors: readonly Door[]
+}
+
+/** Returns the items of the stages. All changes go through the first member, which also gets the timer. */
+const usersWorkOf = (
+  desired: Desired,
+  { hosts }: Observed,
+  { seen, doors }: UsersNow,
+): Required<Omit<UsersWork, 'unproven'>> => {
+  const { users = [], authentication: endsOn = seen.isOn, etcdUser, members } = desired
+  const member = members[0]!.name
+  const switchesOn = endsOn && !seen.isOn
+  const changes = [...(switchesOn ? neededUsers(desired, doors) : []), ...users].flatMap((user) => {
+    const change = userChange(user, { seen, switchesOn, etcdUser })
+    return change ? { member, ...change } : []
+  })
+  const isOwed = hosts.some(({ unprovenUsers }) => unprovenUsers)
+  const who = [...users.map(({ name }) => name), 'this action'].join(', ')
+  const reason = `${who}: each can do what it may, and no more`
+  return {
+    changes,
+    switches: when(endsOn !== seen.isOn, {
+      member,
+      isOn: endsOn,
+      reason: endsOn
+        ? `a timer on ${member} switches it off again, unless all logins work`
+        : 'users and roles stay, and count again when it is switched on',
+    }),
+    logins:
+      endsOn && (switchesOn || changes.length > 0 || isOwed)
+        ? members.map(({ name }) => ({ member: name, reason }))
+        : [],
+  }
+}
+
+/** Summarises the work: "add 2 users, switch authentication on". */
+const summariseUsersWork = ({ changes = [], switches = [] }: UsersWork): string => {
+  const added = changes.filter(({ account }) => account?.startsWith('add')).length
+  const parts = [
+    ...when(added > 0, `add ${count(added, 'user')}`),
+    ...when(changes.length > added, `change ${count(changes.length - added, 'user')}`),
+    ...switches.map(({ isOn }) => `switch authentication ${isOn ? 'on' : 'off'}`),
+  ]
+  return parts.join(', ') || 'try the logins, which an earlier run did not see work'
+}
+
+/** Returns what a plan says of users: who is left alone, what is not known, and who will be locked out. */
+const remarksOnUsers = (
+  desired: Desired,
+  { seen, doors }: UsersNow,
+): Pick<UsersPlan, 'notes' | 'warnings' | 'clientEffects'> => {
+  const { users = [], authentication: endsOn = seen.isOn, certificates } = desired
+  const switchesOn = endsOn && !seen.isOn
+  const known = [ROOT, ...ownNames(desired, doors), ...users.map(({ name }) => name)]
+  const others = seen.names.filter((name) => !known.includes(name))
+  const withPassword = users.filter(({ usesPassword }) => usesPassword).map(({ name }) => name)
+  const uncompared = withPassword.filter((name) => seen.names.includes(name))
+  const strangers = (certificates.clients ?? []).filter(({ name }) => ![...known, ...others].includes(name))
+  const listed = listSample(others.map((name) => prefixRange(name).from).reduce(sampleWithKey, NO_KEYS))
+  return {
+    notes: [
+      ...when(others.length > 0, `users that are not in the input users are left as they are: ${listed}`),
+      ...when(
+        !endsOn && !seen.isOn && users.length > 0,
+        'authentication is off, so users restrict nobody until authentication is set to true',
+      ),
+      ...when(
+        !endsOn && !seen.isOn && uncompared.length > 0,
+        `etcd compares no password while authentication is off; those of ${uncompared.join(', ')} are set again at the switch`,
+      ),
+    ],
+    warnings: [
+      ...borrowedNameWarnings(desired, { doors, seen, endsOn }),
+      ...when(
+        switchesOn,
+        'authentication locks out every client that has no user, or does not log in yet; this action can try only the users that are declared',
+      ),
+      ...when(
+        switchesOn && doors.some(({ readsNames }) => readsNames),
+        'the JSON gateway, which Patroni and APISIX use, will reject every client whose certificate has a name (CN); give those a password, and a certificate from client-certificates, first',
+      ),
+      ...when(
+        endsOn && strangers.length > 0,
+        `client-certificates has ${strangers.map(({ name }) => name).join(', ')}, but there is no such user, so etcd denies it everything; add it to users`,
+      ),
+      ...when(
+        seen.isOn && !endsOn,
+        'without authentication, every client that can connect can read and write all keys',
+      ),
+    ],
+    clientEffects: when(
+      switchesOn,
+      'from the switch on, only users are served; a client with a password must log in, and a call that is under way may fail once',
+    ),
+  }
+}
+
+/** Returns a look as it would have been without `user-passwords`; undefined if that makes no difference. */
+export const withoutComparedPasswords = (observed: Observed): Observed | undefined => {
+  const seen = observed.users
+  if (!seen?.users.some(({ password }) => password !== undefined)) return undefined
+  return { ...observed, users: { ...seen, users: seen.users.map(({ password, ...user }) => user) } }
+}

@@ -1,0 +1,168 @@
+/** How etcd knows the action once authentication is on, and what would lock it or a declared user out. */
+import { commonNameOf } from '../../cluster/access.js'
+import type { Desired } from '../../cluster/desired.js'
+import type { Observed } from '../../cluster/observed.js'
+import { ROOT, type UsersSeen } from '../../cluster/users.js'
+import { isOnValue } from '../../etcd/flag-catalogue.js'
+import { gatewayIsOff } from '../../etcd/flags.js'
+import { commonNameIn } from '../../etcd/peer-names.js'
+import { serviceSettings } from '../../etcd/settings.js'
+import { hostOf } from '../bootstrap/evidence.js'
+import { when } from '../findings.js'
+import { aboutInput, aboutMembers, type Finding } from '../plan.js'
+import type { UserChange } from '../stages/users.js'
+import { showName, type WantedUser } from './difference.js'
+
+/** How one member tells who a client is. */
+export interface Door {
+  readonly member: string
+  /** It is asked over TLS, and known to take the common name (CN) of a certificate as the user. */
+  readonly readsNames: boolean
+  /** The user that it takes its own host's etcdctl for, without a password; empty if none, or unknown. */
+  readonly ownName: string
+  /** The name with which its JSON gateway connects to it; empty if names do not count. */
+  readonly servedName: string
+  /** These names are in a certificate which this run has yet to issue. */
+  readonly isNew: boolean
+}
+
+/** Returns how each member tells who a client is, in a world that may be a forecast. */
+export const doorsOf = (desired: Desired, observed: Observed): readonly Door[] =>
+  desired.members.map((member) => {
+    const host = hostOf(observed, member)
+    const { adopted, files } = host
+    const readsNames =
+      member.clientUrl.startsWith('https:') &&
+      (!adopted || isOnValue(serviceSettings(host)?.value('client-cert-auth') || 'false'))
+    const file = files[`${adopted?.layout.adopted?.clientPair ?? 'server'}Certificate`]
+    // A forecast marks the certificates that it foresees. Those of other tools keep their subject, and
+    // their first ones have `subject`.
+    const isNew = !adopted && (file === undefined || 'names' in file || !host.hasMemberData)
+    const isKnown = readsNames && !observed.users?.withOtherPair.includes(member.name)
+    const nameIn = (one: typeof file): string =>
+      isNew || (one && 'subject' in one)
+        ? commonNameIn(desired.certificates.subject)
+        : commonNameOf(one?.text ?? '')
+    const servedName = readsNames ? nameIn(files.serverCertificate) : ''
+    return { member: member.name, readsNames, ownName: isKnown ? nameIn(file) : '', servedName, isNew }
+  })
+
+/** Returns the names by which etcd knows the action. */
+export const ownNames = ({ etcdUser }: Desired, doors: readonly Door[]): readonly string[] =>
+  etcdUser === undefined ? [...new Set(doors.map(({ ownName }) => ownName).filter(Boolean))] : [etcdUser]
+
+/** Returns the users that a switch needs besides the declared ones. */
+export const neededUsers = (desired: Desired, doors: readonly Door[]): readonly WantedUser[] => {
+  const { users = [], etcdUser } = desired
+  const own = ownNames(desired, doors)
+  return [...new Set([ROOT, ...own])]
+    .filter((name) => !users.some((user) => user.name === name))
+    .map((name) => ({
+      name,
+      usesPassword: name === etcdUser,
+      isRoot: true,
+      grants: [],
+      neededAs: !own.includes(name)
+        ? 'etcd requires it'
+        : `this action logs in as it, with ${name === etcdUser ? 'etcd-password' : "the members' certificates"}`,
+    }))
+}
+
+/**
+ * Warns if a certificate without a CN opens more than its user's keys. The JSON gateway connects with the
+ * member's certificate, and etcd ignores the name in that only if the request has an Accept header
+ * (server/auth/store.go, AuthInfoFromTLS; seen with 3.6.15). So that name must not be a user.
+ */
+export const borrowedNameWarnings = (
+  desired: Desired,
+  { doors, seen, endsOn }: Omit<Entrance, 'changes'>,
+): readonly string[] => {
+  const { users = [], etcdUser, certificates } = desired
+  const own = ownNames(desired, doors)
+  const isUser = (name: string): boolean =>
+    own.includes(name) ||
+    users.some((user) => user.name === name) ||
+    seen.users.some((user) => user.name === name && user.roles.length > 0)
+  const lent = [...new Set(doors.map(({ servedName }) => servedName))].filter(isUser).map(showName).join(', ')
+  const hasNameless =
+    users.some(({ usesPassword, isRoot }) => usesPassword && !isRoot) ||
+    (certificates.clients ?? []).some(
+      ({ name, usesPassword }) => usesPassword && !users.some((user) => user.name === name),
+    )
+  const remedy =
+    etcdUser !== undefined
+      ? 'delete that user with etcdctl user delete'
+      : seen.isOn
+        ? 'deploy a user with root: true and login: password, make it etcd-user, and delete that user with etcdctl user delete'
+        : 'set etcd-user and etcd-password before the switch, so that no such user is needed'
+  return when(
+    endsOn && hasNameless && lent !== '' && !gatewayIsOff(desired),
+    `whoever has a certificate without a name (CN), as clients with a password do, can act as the members' user ${lent} without any password, because etcd's JSON gateway lends it that name; ${remedy}`,
+  )
+}
+
+export interface Entrance {
+  readonly doors: readonly Door[]
+  readonly seen: UsersSeen
+  /** Authentication is on at the end of the run. */
+  readonly endsOn: boolean
+  readonly changes: readonly UserChange[]
+}
+
+/** Reports whatever would lock out the action, or a declared user. */
+export const lockOutFindings = (desired: Desired, entrance: Entrance): readonly Finding[] => {
+  const { doors, seen, endsOn, changes } = entrance
+  const { users = [], etcdUser } = desired
+  const own = ownNames(desired, doors)
+  const membersWith = (test: (door: Door) => boolean) => doors.filter(test).map(({ member }) => member)
+  const [nameless, deaf] = [
+    membersWith(({ ownName }) => ownName === ''),
+    membersWith((door) => !door.readsNames),
+  ]
+  const byCertificate = users.filter(({ usesPassword }) => !usesPassword).map(({ name }) => name)
+  return [
+    ...when(endsOn && !seen.isOn && etcdUser === undefined && nameless.length > 0, {
+      kind: 'no-login-of-action',
+      about: aboutMembers(...nameless),
+      problem: 'would not know this action by a certificate, so authentication would lock it out',
+      next: 'set etcd-user to root, and etcd-password to the password that it is to get',
+    }),
+    ...when(endsOn && byCertificate.length > 0 && deaf.length > 0, {
+      kind: 'certificates-name-nobody',
+      about: aboutMembers(...deaf),
+      problem: `serves plain HTTP, or runs without --client-cert-auth, so no certificate can log in ${byCertificate.join(', ')}`,
+      next: 'give each of them login: password in users, and a line in user-passwords',
+    }),
+    ...users.flatMap(({ name, isRoot }) =>
+      when(own.includes(name) && !isRoot, {
+        kind: 'user-is-the-action',
+        about: aboutInput('users'),
+        problem: `takes the role root from ${name}, the name (CN) in the members' certificates, as which this action logs in`,
+        next: 'give it root: true, or give the client another name',
+      }),
+    ),
+    ...changes.flatMap(({ user, account }) =>
+      when(seen.isOn && account === 'replace' && [ROOT, ...own].includes(user), {
+        kind: 'user-takes-no-password',
+        about: aboutInput('users'),
+        problem: `asks for a password for ${user}, which was added without one, and cannot be added again while authentication is on`,
+        next: 'declare a user of another name with root: true and login: password',
+      }),
+    ),
+    ...(seen.isOn && etcdUser === undefined ? newNameFindings(doors, seen) : []),
+  ]
+}
+
+/** Reports a new name in the members' certificates that lacks the role root. Users are set up only later. */
+const newNameFindings = (doors: readonly Door[], { users }: UsersSeen): readonly Finding[] =>
+  doors.flatMap(({ member, ownName, isNew }) =>
+    when(
+      isNew && ownName !== '' && !users.some(({ name, roles }) => name === ownName && roles.includes(ROOT)),
+      {
+        kind: 'new-name-without-root',
+        about: aboutMembers(member),
+        problem: `would get a certificate for ${showName(ownName)}, which is no user with the role root, so this action would be locked out`,
+        next: `first deploy with the earlier certificate-subject, and with ${showName(ownName)}: { root: true } in users`,
+      },
+    ),
+  )
