@@ -74,7 +74,7 @@ test('a cluster behind NAT is created, changed, backed up and restored, and repl
     outside.map((address, at) => `${address} ssh=${own[at]} ${words(at)}`).join('\n')
   const go = async (inputs: Record<string, string>) => {
     const result = await run({ ...always, hosts: hostsWith(() => ''), ...inputs }, cache.options)
-    passed(result)
+    expect(result.exitCode, shownLog(result)).toBe(0)
     return result.outputs
   }
   const created = await go({ hosts: hostsWith((at) => `listen=${own[at]}`), 'local-http-listener': 'true' })
@@ -100,7 +100,8 @@ test("another tool's cluster with a network for peers grows, and keeps it in thi
   const always = { ...QUICK, 'allow-even-members': 'true', 'allow-downtime': 'true' }
   const cluster = await clusterAtWork(1, VERSION, { ...always, hosts: lineOf(1) })
   onTestFinished(cluster.leave)
-  await lab.on(1, "sed -i '/^#/d' /etc/systemd/system/etcd.service; systemctl daemon-reload")
+  // Without these lines the unit is like one that somebody has written.
+  await lab.on(1, "sed -i '/^#/d; /^Assert/d' /etc/systemd/system/etcd.service; systemctl daemon-reload")
   const known = (await lab.inputs([1, 2], VERSION))['ssh-known-hosts']!
   const go = (inputs: Record<string, string>) => cluster.go(VERSION, { 'ssh-known-hosts': known, ...inputs })
   const [first, second] = lab.hosts
