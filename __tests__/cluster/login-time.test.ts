@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest'
+import { withTimeToLogIn } from '../../src/cluster/access.js'
+import { endpointHealth } from '../../src/etcd/etcdctl.js'
+
+it.each([
+  [500, 2000],
+  [3000, 3000],
+  [5000, 5000],
+  [600_000, 5000],
+])(
+  'a request of %i ms gets %i ms for its login, within the limit of the call',
+  (commandTimeoutMs, loginMs) => {
+    const { argv, timeoutMs } = endpointHealth({ endpoint: 'https://a:2379', commandTimeoutMs })
+    expect(withTimeToLogIn(argv)).toEqual(
+      argv.map((word) => (word.startsWith('--dial-timeout=') ? `--dial-timeout=${loginMs}ms` : word)),
+    )
+    expect(timeoutMs).toBeGreaterThan(commandTimeoutMs + loginMs)
+  },
+)
