@@ -53,7 +53,8 @@ describe('the operations of the campaign', () => {
 })
 
 describe('the chains of a seed', () => {
-  const chains = first(130)
+  // A chain has eleven pairs, and the last few come late.
+  const chains = first(Math.ceil(OPERATION_NAMES.length ** 2 / 8))
   const steps = chains.flatMap((chain) => chain.steps)
   const share = <T>(all: readonly T[], holds: (one: T) => unknown) => all.filter(holds).length / all.length
 
