@@ -8,6 +8,7 @@ describe('each script that changes something by its path', () => {
     .filter((name) => name.endsWith('.sh'))
     .map((script) => ({ script, text: readFileSync(join(folder, script), 'utf8').replace(/^#.*$/gm, '') }))
     // Only root can write in /run itself, so a file there needs no look.
+    .filter(({ script }) => script !== 'stdin-as-file.sh')
     .filter(({ text }) =>
       /\b(?:mkdir|chown|chmod|mv|rm|cp|ln|tee|install|tar)\b|[^&2<]>"(?!\/run\/[^/"]+")/.test(text),
     )

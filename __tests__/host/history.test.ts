@@ -39,5 +39,7 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
 
 it('a damaged note says nothing', () => {
   const rows = ['{"clusterId":', '{"clusterId":"../x"}', 'null'].map((note) => [btoa(note)])
-  expect(parseHostHistory('etcd', (key) => (key === 'newdata' ? [] : rows))).toEqual({})
+  // These two count by being there.
+  const isMark = (key: string) => key === 'newdata' || key === 'users'
+  expect(parseHostHistory('etcd', (key) => (isMark(key) ? [] : rows))).toEqual({})
 })

@@ -8,7 +8,7 @@ import { localSession, SHELLS } from './local-session.js'
 import { shellScript } from '../../script/generators/shell-json.js'
 
 const OPTIONS: Readonly<Record<string, string>> = {
-  base64: '-d -w0',
+  base64: '-d -w -w0',
   chmod: '',
   chown: '-R -P -h --from',
   cp: '-a -p -T --reflink',

@@ -34,9 +34,10 @@ describe('src/host/sh.json', () => {
     expect(Object.keys(scripts).filter((name) => /^\s*\. /m.test(scripts[name] ?? ''))).toEqual([])
   })
 
-  it('tells who reads the one script that is kept on the host whose it is', () => {
+  it('tells who reads a script that is kept on the host whose it is', () => {
     const titled = Object.keys(scripts).filter((name) => scripts[name]?.includes('\n# '))
-    expect(titled).toEqual(['revert'])
+    expect(titled).toEqual(['revert', 'switch-timer'])
+    expect(sh['switch-timer']).toMatch(/^#!\/bin\/sh\n# Left by etcd-deploy /)
     expect(sh.revert).toMatch(/^#!\/bin\/sh\n# Left by etcd-deploy [^]*?\n(?!#)set -u\n/)
   })
 })
