@@ -1,6 +1,16 @@
-import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs'
+import {
+  closeSync,
+  existsSync,
+  mkdirSync,
+  openSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs'
 import { dirname } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { closeTurn, forgetTurn, openTurn, readBootFacts } from '../../src/host/restarts.js'
 import { ENVIRONMENT } from '../../src/ssh/shell.js'
 import { desiredOf } from '../etcd/desired.fixture.js'
@@ -35,6 +45,35 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
     program('systemctl', '')
   })
   afterEach(() => rmSync(root, { recursive: true }))
+
+  it('sees whether the process has the database and the log open that its settings name', async () => {
+    const files = ['used', 'stale'].flatMap((name) => [
+      `/${name}/member/snap/db`,
+      `/${name}/member/wal/0.wal`,
+    ])
+    for (const file of files) put(file)
+    const open = files.slice(0, 2).map((file) => openSync(root + file, 'r'))
+    onTestFinished(() => open.forEach((descriptor) => closeSync(descriptor)))
+    program('systemctl', `case $* in *MainPID*) echo MainPID=${process.pid} ;; esac`)
+    const holds = async (data: string, log = '') => {
+      const layout = { ...site().layout, dataDir: root + data, walDir: log && root + log }
+      return (await readBootFacts({ ...site(), layout }, 'restart', [])).holdsData
+    }
+    expect([await holds('/used'), await holds('/stale'), await holds('/used', '/stale/member')]).toEqual([
+      true,
+      undefined,
+      undefined,
+    ])
+  })
+
+  it.each(['yes', 'no'])('has systemd read the unit before a turn, if it needs that: %s', async (needs) => {
+    program(
+      'systemctl',
+      `case $* in *NeedDaemonReload*) echo NeedDaemonReload=${needs} ;; daemon-reload) : >${root}/read ;; esac`,
+    )
+    await openTurn(site(), 'restart')
+    expect(existsSync(`${root}/read`)).toBe(needs === 'yes')
+  })
 
   describe('whether a reboot is needed', () => {
     const exits =

@@ -45,6 +45,8 @@ export interface BootFacts {
   readonly note?: TurnNote
   /** The paths that etcd needs to start, and that do not exist. */
   readonly missing: readonly string[]
+  /** Set if the service's process has the database and the log open that its settings name. */
+  readonly holdsData?: true
   /** Whether the host asks for a reboot, and why. From here on, only `reboot` has facts. */
   readonly need?: { readonly answer: 'yes' | 'no' | 'unknown'; readonly reason: string }
   readonly fleeting: readonly FleetingPath[]

@@ -98,7 +98,8 @@ const requireHealthyAgain = async (work: EngineState, member: string, notPid?: n
     ...stop,
     what: `it did not become healthy after its ${wordsForTask(task).act}${late}`,
     why: await whyUnhealthy(work, member, verdict.reason, view),
-    state: 'none of its files was changed, so there is nothing to revert',
+    state: 'this run changed none of its files, so it has nothing to revert',
+    next: 'look at its journal; if its settings were edited, correct them on every host, and restart its service there; once it is healthy, run again',
   })
 }
 

@@ -1,8 +1,9 @@
 /** The work of `restart` and `reboot` on a host. sh/lib/boot.sh describes the note of a member's turn. */
 import type { RestartOperation } from '../cluster/operations.js'
-import { STATE_DIR } from '../cluster/places.js'
+import { logDirectory, STATE_DIR } from '../cluster/places.js'
 import type { BootFacts, FleetingPath, RunningService } from '../cluster/restarts.js'
 import { visibleLine } from '../text.js'
+import { databasePath } from './data.js'
 import type { UnitState } from './dependents.js'
 import { linesIn } from './etcdctl.js'
 import { commandFailure, runScript } from './refusal.js'
@@ -43,7 +44,7 @@ export const readBootFacts = async (
   const { stdout } = await runScript(site, {
     label: `read what a ${operation} needs`,
     script: sh['boot-facts'],
-    args: [...bootArguments(site, operation), site.root ?? '', ...paths],
+    args: [...bootArguments(site, operation), site.root ?? '', databasePath(site.layout), logDirectory(site.layout), ...paths],
     timeoutMs: 120_000,
   })
   const rows = harmlessRows(stdout)
@@ -58,6 +59,7 @@ export const readBootFacts = async (
       note: { ageMs: Number(note[0]) * 1000, hadEffect: note[1] === 'yes', isOpen: note[2] === 'open' },
     }),
     missing: all('missing').map(([path = '']) => path),
+    ...(all('holds').length > 0 && { holdsData: true }),
     ...(need && {
       need: { answer: NEEDS.find((one) => one === need[0]) ?? 'unknown', reason: need[1] ?? '' },
     }),
@@ -74,7 +76,7 @@ export const readBootFacts = async (
   }
 }
 
-/** Notes on the host that the member's turn has begun, and returns the boot ID. Throws Failure. */
+/** Has systemd read an edited unit, notes that the turn has begun, and returns the boot ID. Throws Failure. */
 export const openTurn = async (site: BootSite, operation: RestartOperation): Promise<string> => {
   const { stdout } = await runScript(site, {
     label: `note the ${operation}`,

@@ -1,7 +1,9 @@
 /** Looks at the members after a change, to see that their settings are in force. */
+import type { Desired } from '../cluster/desired.js'
 import type { EndpointHealth } from '../cluster/health.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
+import { isRestartOperation } from '../cluster/operations.js'
 import { overridePaths } from '../cluster/places.js'
 import { type InForce, judgeInForce } from '../etcd/in-force.js'
 import { knownSettings } from '../etcd/settings.js'
@@ -31,10 +33,17 @@ interface Step {
 
 /**
  * Returns an adopted member's facts after a step, with the new config file if the step restarted it with one.
- * Without such a restart, undefined if the file changed since the start. Undefined if not adopted.
+ * Undefined if not adopted, or if that file may not be the one that the member has read.
  */
-const adoptedFilesAfterStep = ({ plan, observed }: Step, name: string): HostObserved['adopted'] => {
+export const adoptedFilesAfterStep = (
+  { operation, roll }: Desired,
+  { plan, observed }: Omit<Step, 'sites'>,
+  name: string,
+): HostObserved['adopted'] => {
+  // The hook may have edited the file.
+  if (isRestartOperation(operation) && roll.beforeMember !== '') return undefined
   const adopted = observed.hosts.find(({ member }) => member === name)?.adopted
+  if (membersIn(plan.stages, 'restart', 'reboot').includes(name)) return adopted
   const lines = plan.units.find(({ member }) => member === name)?.config
   if (adopted === undefined || lines === undefined || !membersIn(plan.stages, 'roll').includes(name))
     return adopted?.configChangedSince ? undefined : adopted
@@ -58,7 +67,7 @@ export const checkSettingsInForce = (
         // Before 3.6, only the metrics have it.
         endpoints.find(({ name }) => name === member)?.dbSizeQuota || readQuota(site, METRICS_MS),
       ])
-      const adopted = adoptedFilesAfterStep(step, member)
+      const adopted = adoptedFilesAfterStep(desired, step, member)
       // Without its variables, a setting that one of them makes would seem to be ignored.
       const settings =
         running?.environment?.process && knownSettings({ ...running, ...(adopted && { adopted }) })

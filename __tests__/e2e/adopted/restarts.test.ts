@@ -29,12 +29,32 @@ test('kubespray: a host with two members reboots, while its sshd first turns use
   expect(await lab.on(2, 'journalctl -b -u ssh')).toMatch(/nologin|booting up|PAM account/)
   await cluster.expectFilesUnchanged()
 
-  await lab.on(1, 'echo ETCD_MAX_WALS=9 >>/etc/etcd.env')
+  await lab.on(1, 'echo ETCD_UNSAFE_NO_FSYNC=true >>/etc/etcd.env')
   await lab.on(3, 'systemctl stop etcd-events')
   expect(findingsOf(await cluster.refusal('plan-reboot', { 'reboot-when': 'always' }))).toEqual([
-    finding('edited-since-start', undefined, 'ETCD_MAX_WALS'),
+    finding('edit-refused', undefined, 'ETCD_UNSAFE_NO_FSYNC'),
     finding('other-cluster-member-down', undefined, 'etcd-events.service'),
   ])
+})
+
+test('an edited config file is applied, unless it names other data', async () => {
+  const lab = await e2eLab()
+  const cluster = await adopt(lab, 'config-file')
+  const file = '/etc/etcd/prod.yml'
+  // A file counts as edited only if it is some seconds younger than the process.
+  const edit = (host: number, line: string) => lab.on(host, `${line}; touch -d '3 seconds' ${file}`)
+  await Promise.all(HOSTS.map((host) => edit(host, `sed -i s/4294967296/3000000000/ ${file}`)))
+  const result = await cluster.underWrites(() => cluster.succeed('restart'))
+  for (const host of HOSTS) await lab.on(host, 'journalctl -b | grep quota | grep -c 3000000000')
+  expect(shownLog(result)).toMatch(/will start with edited settings.*prod\.yml/)
+
+  await edit(
+    2,
+    `cp -a /srv/etcd/log /srv/etcd/stale; sed -i s,/srv/etcd/log,/srv/etcd/stale, ${file}`,
+  )
+  expect(findingsOf(await cluster.refusal('plan-restart'))).toContainEqual(
+    finding('edit-refused', undefined, file),
+  )
 })
 
 test.for(['motley', 'plain-http'] as const)(

@@ -185,7 +185,7 @@ describe('three members', () => {
     const dropIn = '/run/systemd/system/etcd.service.d'
     await lab.on(
       2,
-      `mkdir -p ${dropIn}; printf '[Service]\\nEnvironment=ETCD_MAX_WALS=9\\n' >${dropIn}/a.conf; systemctl daemon-reload`,
+      `mkdir -p ${dropIn}; printf '[Service]\\nEnvironment=ETCD_UNSAFE_NO_FSYNC=true\\n' >${dropIn}/a.conf; systemctl daemon-reload`,
     )
     await lab.on(3, 'mv /opt/kube/bin/etcd /opt/kube/bin/etcd.away')
     onTestFinished(async () => void (await lab.on(1, 'umount -l /var/lib/etcd')))
@@ -193,7 +193,7 @@ describe('three members', () => {
     expect(findingsOf(await refused(lab, inputs, cluster.hosts))).toEqual([
       finding('unit-not-enabled', name(1)),
       finding('lost-at-boot', name(1), '/var/lib/etcd', 'fstab'),
-      finding('edited-since-start', name(2), 'ETCD_MAX_WALS'),
+      finding('edit-refused', name(2), 'ETCD_UNSAFE_NO_FSYNC'),
       finding('lost-at-boot', name(2), `${dropIn}/a.conf`),
       finding('is-jump-host', name(2)),
       finding('file-missing', name(3), '/opt/kube/bin/etcd'),

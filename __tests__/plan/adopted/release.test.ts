@@ -19,6 +19,7 @@ import { makePlan } from '../../../src/plan/make-plan.js'
 import { shownPlan } from '../../../src/plan/plan.js'
 import { recordFacts } from '../../../src/plan/record.js'
 import { isApprovedBy, planDigest } from '../../../src/plan/steps/digest.js'
+import { adoptedFilesAfterStep } from '../../../src/run/verdict-effects.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { expectWording, mentioning } from '../findings.js'
 import {
@@ -123,6 +124,60 @@ const situation = (hosts: readonly HostObserved[], inputs: Partial<Desired> = {}
 const three = (made: Service) => members.map((member) => adoptedHost(member, made))
 const planFor = (hosts: readonly HostObserved[], inputs?: Partial<Desired>) =>
   makePlan(...situation(hosts, inputs), { now })
+
+describe('a restart after an edit', () => {
+  const restartOf = (hosts: readonly HostObserved[], holdsData = true) => {
+    const [inputs, seen] = situation(hosts, { operation: 'restart' })
+    const boots = hosts.map(({ member }) => ({
+      member,
+      bootId: member,
+      isShuttingDown: false,
+      missing: [],
+      fleeting: [],
+      services: [],
+      ...(holdsData && { holdsData: true as const }),
+    }))
+    const observed = { ...seen, boots }
+    return { inputs, observed, plan: makePlan(inputs, observed, { now }) }
+  }
+  const configured = (more = '', name?: string) =>
+    members.map((member): HostObserved => {
+      const config = `name: ${name ?? member.name}\ndata-dir: /srv/kv\n${more}`
+      const host = adoptedHost(member, { line: '/usr/bin/etcd --config-file=/etc/kv.yml', config })
+      return { ...host, adopted: { ...host.adopted!, configChangedSince: true } }
+    })
+
+  test.each([
+    ['--snapshot-count', three({ line: `${LINE} --snapshot-count=7`, started: LINE })],
+    ['ETCD_MAX_WALS', three({ added: 'ETCD_MAX_WALS=9' })],
+    ['/etc/kv.yml', configured('max-wals: 9')],
+  ])('law 25: applies %s, as the refusal of a deploy advises', (edit, hosts) => {
+    expect(findingsOf(planFor(hosts, UPGRADE))[0]?.next).toContain('operation: restart')
+    expect(readyOf(restartOf(hosts).plan).notes?.toSorted()).toEqual(members.map(({ name }) => mentioning(name, edit)))
+  })
+
+  test.each([
+    ['other data', three({ added: 'ETCD_WAL_DIR=/log' }), true],
+    ['does not have the database', configured(), false],
+    ['by its name', configured('', 'other'), true],
+    ['no longer be where', configured('listen-peer-urls: https://10.9.9.9:2380'), true],
+    ['not on its disk', configured('unsafe-no-fsync: true'), true],
+  ])('is refused: %s', (words, hosts, holdsData) => {
+    const refused = findingsOf(restartOf(hosts, holdsData).plan).filter(({ kind }) => kind === 'edit-refused')
+    expect(refused.map(({ problem }) => problem)).toEqual(members.map(() => mentioning(words)))
+  })
+
+  test('law 21: checks the config file that it applied, unless a hook may have written another', () => {
+    const { inputs, observed, plan } = restartOf(configured())
+    const checked = (beforeMember: string) =>
+      adoptedFilesAfterStep(
+        { ...inputs, roll: { ...inputs.roll, beforeMember } },
+        { plan: readyOf(plan), observed },
+        members[0]!.name,
+      )?.config?.path
+    expect([checked(''), checked('./edit')]).toEqual(['/etc/kv.yml', undefined])
+  })
+})
 
 describe('the layout of a service', () => {
   test.each<[string, Service, object]>([

@@ -140,6 +140,54 @@ const fleeting = (kind: FleetingPath['kind'], place: string): Partial<BootFacts>
 const installed =
   (version: string): Change =>
   (host) => ({ binaries: { ...host.binaries, etcd: { sha256: 'new', version } } })
+const adding = (flag: string): Change => unit('--name=', `${flag} --name=`)
+const variable =
+  (text: string): Change =>
+  () => ({
+    environment: {
+      given: [{ kind: 'file', text, file: '/etc/kv.env', line: 1, hidden: false }],
+      process: [],
+    },
+  })
+
+describe('settings that were edited by hand', () => {
+  const edited = (change: Change) => changed({ 1: change })
+
+  it.each<[string, Change, string]>([
+    ['a flag', adding('--max-wals=9'), '--max-wals: (none) -> 9'],
+    ['a variable', variable('ETCD_MAX_WALS=9'), 'ETCD_MAX_WALS (/etc/kv.env'],
+    [
+      'a further URL',
+      unit('--listen-client-urls=', '--listen-client-urls=https://10.9.9.9:2379,'),
+      '10.9.9.9',
+    ],
+  ])('%s is applied and named, and needs an approval of its own', (_, change, words) => {
+    const plan = planFor(RESTART, {}, edited(change))
+    expect(turnsOf(plan)).toEqual([two, three, one])
+    expect(readyOf(plan).notes).toEqual([mentioning(two, words)])
+    expect(readyOf(planFor(ALWAYS, {}, edited(change))).warnings).toEqual([mentioning(two, words)])
+    expect(planDigest(plan, RESTART)).not.toBe(planDigest(planFor(RESTART), RESTART))
+  })
+
+  it('a quota is applied unless the database would fill it', () => {
+    const withSize = (dbSize: number) => {
+      const sized = { ...cluster, statuses: statuses().map((status) => ({ ...status, dbSize })) }
+      const lowered = unit('--quota-backend-bytes=8589934592', '--quota-backend-bytes=1000000')
+      return findingsOf(planFor(RESTART, {}, changed({ 1: lowered }, { cluster: sized })))
+    }
+    expect([withSize(1000), withSize(900_000)]).toEqual([[], [finding('edit-refused', two, 'quota')]])
+  })
+
+  it.each<[string, Change]>([
+    ['a flag', adding('--max-wals=9')],
+    ['its unit', service({ needsReload: true })],
+    ['its program', installed('3.6.15')],
+  ])('law 21: a member that an unfinished run has restarted has another turn if %s is newer', (_, change) => {
+    expect(turnsOf(planFor(RESTART, { 1: noted() }, edited(change)))).toEqual([two, three, one])
+    expect(turnsOf(planFor(ALWAYS, { 1: noted() }, edited(change)))).toEqual([three, one])
+  })
+})
+
 const DORMANT = {
   kind: 'unit',
   name: EVENTS.unit,
@@ -151,8 +199,14 @@ const DORMANT = {
 
 /** A fault of the second host, the kind of its finding, and whether it keeps only a reboot from being done. */
 const FAULTS: readonly (readonly [string, Change, Partial<BootFacts>, string, 'reboot'?])[] = [
-  ['a flag was edited', unit('--name=', '--max-wals=9 --name='), {}, 'edited-since-start'],
-  ['systemd has an older unit', service({ needsReload: true }), {}, 'unit-not-loaded'],
+  ['its name was edited', unit('--name=', '--name=x'), {}, 'edit-refused'],
+  ['its data directory was edited', unit('--data-dir=', '--data-dir=/old'), {}, 'edit-refused'],
+  ['its log was given a directory', adding('--wal-dir=/log'), {}, 'edit-refused'],
+  ['it was given a config file', adding('--config-file=/etc/a.yml'), {}, 'edit-refused'],
+  ['a URL was taken away', unit('--listen-peer-urls=https', '--listen-peer-urls=http'), {}, 'edit-refused'],
+  ['syncs were switched off', adding('--unsafe-no-fsync'), {}, 'edit-refused'],
+  ['a flag is misspelt', adding('--max-walls=9'), {}, 'edit-refused'],
+  ['a flag is a variable too', variable('ETCD_ADVERTISE_CLIENT_URLS=https://a:1'), {}, 'edit-refused'],
   ['the unit is masked', service({ loadState: 'masked', unitFileState: 'masked' }), {}, 'unit-masked'],
   ['another minor is installed', installed('3.7.1'), {}, 'program-changed'],
   ['an older patch is installed', installed('3.6.1'), {}, 'program-changed'],

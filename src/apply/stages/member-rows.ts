@@ -1,7 +1,6 @@
 import { sameMembers } from '../../cluster/raft-members.js'
 import { requestTimeoutMs } from '../../etcd/etcdctl.js'
 import { Failure } from '../../failure.js'
-import { systemctlOn } from '../../host/site.js'
 import { memberRowsOn } from '../../observe/raft-members.js'
 import type { StageItems } from '../../plan/stage.js'
 import { pollEach } from '../../time/poll.js'
@@ -46,10 +45,7 @@ export const completeStoredMemberLists = async (
       what: 'the members in its database still differ from the member list',
       where: namesOfHosts(pending),
       state: 'no member was restarted',
-      next: `run ${systemctlOn(
-        'restart',
-        pending.map(({ site }) => site),
-      )}, one host after the other, then run again`,
+      next: 'run operation: restart, then run this again',
     })
   }
   for (const host of incomplete) {

@@ -11,7 +11,8 @@ import { closeTurn, forgetTurn, openTurn } from '../../host/restarts.js'
 import type { AuditEntry } from '../../host/service.js'
 import type { Site } from '../../host/site.js'
 import { comebackFindings } from '../../plan/restart/comeback.js'
-import { bootFactsOf, unknownNeedWarning } from '../../plan/restart/turns.js'
+import { pendingEdits } from '../../plan/restart/edits.js'
+import { bootFactsOf, describeEdits, unknownNeedWarning } from '../../plan/restart/turns.js'
 import type { Item, StageItems } from '../../plan/stage.js'
 import { listUnits } from '../../plan/warnings/dependents.js'
 import { hostsOfItems, onAllHosts, type VerifyingContext } from '../context.js'
@@ -42,7 +43,10 @@ const restartTask = (context: RestartContext, items: readonly Item[]): RollTask 
  * Checks whether a member is restarted after its `before-member`. That may have patched the host, so all that
  * the plan has judged of it is judged again. Throws Failure if the member would not come back.
  */
-const isDueAfterHook = async (context: RestartContext, { member, ifNeeded }: Turn): Promise<boolean> => {
+const isDueAfterHook = async (
+  context: RestartContext,
+  { member, ifNeeded, edits = [] }: Turn,
+): Promise<boolean> => {
   if (context.desired.roll.beforeMember === '') return true
   const { desired, observed } = await context.lookAgain()
   const facts = bootFactsOf(observed, member)
@@ -51,6 +55,14 @@ const isDueAfterHook = async (context: RestartContext, { member, ifNeeded }: Tur
     context.say(`${member}: needs ${facts.need?.answer === 'yes' ? 'a' : 'no'} reboot: ${facts.need?.reason}`)
   if (ifNeeded && facts.need?.answer !== 'yes') return false
   const findings = comebackFindings(desired, observed, member, new Date())
+  const further = pendingEdits(
+    desired,
+    observed,
+    desired.members.find(({ name }) => name === member)!,
+  )
+    .map(({ shown }) => shown)
+    .filter((shown) => !edits.includes(shown))
+  if (findings.length === 0 && further.length > 0) context.say(describeEdits(member, further))
   if (findings.length === 0) return true
   throw new Failure({
     what: 'it would not come back',

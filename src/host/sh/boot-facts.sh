@@ -1,11 +1,11 @@
 # Reads what decides whether a member may be restarted, or its host rebooted, and writes nothing. Prints rows
 # `KEY<TAB>VALUE...`.
-# Arguments: those of lib/boot.sh, the folder that stands for / (empty but in tests), then the paths that etcd
-# needs to start.
+# Arguments: those of lib/boot.sh, the folder that stands for / (empty but in tests), the database, the
+# folder of the log, then the paths that etcd needs to start.
 
 . lib/boot.sh
-root=$1
-shift
+root=$1 database=$2 log=$3
+shift 3
 say() { printf '%s\t%s\t%s\t%s\n' "$1" "${2-}" "${3-}" "${4-}"; }
 
 say boot "$boot_id" "$(system_state)"
@@ -15,6 +15,15 @@ if [ -f "$note" ]; then
   say note $(($(date +%s) - $(stat -c %Y -- "$note"))) "$effect" "$turn"
 fi
 for path; do [ -e "$path" ] || say missing "$path"; done
+# Succeeds if the service's process has one of these files open.
+holds() {
+  for file; do
+    for open in "/proc/$main/fd"/*; do [ ! "$open" -ef "$file" ] || return 0; done
+  done
+  false
+}
+main=$(property "$service" MainPID)
+if holds "$database" && holds "$log"/*.wal; then say holds; fi
 [ "$operation" = reboot ] || exit 0
 
 in_container=$(systemd-detect-virt --container 2>/dev/null) || in_container=

@@ -77,11 +77,20 @@ export const withDropIn = (host: AdoptedMember, { settled: unitText, config }: P
   }
 }
 
-/**
- * Returns "NAME (source)" for each of etcd's variables whose value in the files differs from that in the
- * process. Those that matter only at the bootstrap are left out.
- */
-export const editedVariables = ({ environment }: HostObserved): readonly string[] => {
+/** A setting whose value in the files differs from that in the process. */
+export interface Edit {
+  readonly kind: 'flag' | 'variable' | 'config file'
+  /** The flag without dashes; empty for a config file, of which only the time of the change is known. */
+  readonly name: string
+  /** Empty if it is not set. Either may be secret. */
+  readonly from: string
+  readonly to: string
+  /** The edit as a message names it. */
+  readonly shown: string
+}
+
+/** Returns the edits of etcd's variables. Those that matter only at the bootstrap are left out. */
+export const editedVariables = ({ environment }: HostObserved): readonly Edit[] => {
   const now = environment && processVariables(environment)
   if (environment === undefined || now === undefined) return []
   const next = nextStartVariables(environment)
@@ -90,18 +99,16 @@ export const editedVariables = ({ environment }: HostObserved): readonly string[
     const flag = flagForVariable(name)
     const { value = '', source = 'removed' } = named(next, name) ?? {}
     // systemd expands specifiers such as %H.
-    const isSame = value.includes('%') || value === (named(now, name)?.value ?? '')
+    const from = named(now, name)?.value ?? ''
+    const isSame = value.includes('%') || value === from
     return isSame || flag === undefined || ONLY_AT_BOOTSTRAP.includes(`--${flag}`)
       ? []
-      : `${name} (${source})`
+      : { kind: 'variable' as const, name: flag, from, to: value, shown: `${name} (${source})` }
   })
 }
 
-/**
- * Returns "--flag (file)" for each flag whose value in ExecStart= differs from that in the process. Those
- * that matter only at the bootstrap are left out.
- */
-const editedFlags = (host: AdoptedMember): readonly string[] => {
+/** Returns the edits of flags in ExecStart=. Those that matter only at the bootstrap are left out. */
+const editedFlags = (host: AdoptedMember): readonly Edit[] => {
   const { path, program, args } = startLine(startOf(host).units)
   if (host.process === undefined || program === '') return []
   const now = flagsIn(host.process.argv)
@@ -115,7 +122,26 @@ const editedFlags = (host: AdoptedMember): readonly string[] => {
       now.get(flag)?.some((one) => one === (value ?? one)) ? [] : flag,
     ),
     ...[...now.keys()].filter((flag) => isComplete && !isStray(flag) && !next.has(flag)),
-  ].flatMap((flag) => (ONLY_AT_BOOTSTRAP.includes(flag) ? [] : `${flag} (${path})`))
+  ]
+    .filter((flag) => !ONLY_AT_BOOTSTRAP.includes(flag))
+    .map((flag) => ({
+      kind: 'flag',
+      name: flag.slice(2),
+      from: now.get(flag)?.at(-1) ?? '',
+      to: next.get(flag) ?? '',
+      shown: `${flag} (${path})`,
+    }))
+}
+
+/** Returns the edits of an adopted member's flags, variables and config file since it started. */
+export const pendingEditsOfAdopted = (host: AdoptedMember): readonly Edit[] => {
+  const { configChangedSince, config, override } = host.adopted
+  const shown = (override.config ?? config)?.path ?? 'its config file'
+  return [
+    ...editedFlags(host),
+    ...editedVariables(host),
+    ...when(configChangedSince, { kind: 'config file', name: '', from: '', to: '', shown }),
+  ]
 }
 
 /**
@@ -126,19 +152,14 @@ const editedFlags = (host: AdoptedMember): readonly string[] => {
 export const pendingEditFindings = (host: AdoptedMember): readonly HostFinding[] => {
   // The files of an unconfirmed change are ours, and are reverted or confirmed first.
   if (host.unconfirmed) return []
-  const { configChangedSince, config, override, layout } = host.adopted
-  const edited = [
-    ...editedFlags(host),
-    ...editedVariables(host),
-    ...when(configChangedSince, (override.config ?? config)?.path ?? 'its config file'),
-  ]
+  const edited = pendingEditsOfAdopted(host).map(({ shown }) => shown)
   const missing = (host.environment?.given ?? []).filter(({ kind }) => kind === 'missing')
 
   return [
     ...when(edited.length > 0, {
       kind: 'edited-since-start',
       problem: `its settings were edited after it started, and a restart would apply them: ${edited.join(', ')}`,
-      next: `check those edits, then run systemctl daemon-reload and systemctl restart ${layout.serviceName}, one member at a time`,
+      next: 'undo those edits, or check them and first run operation: restart, which applies them one member at a time',
     }),
     ...missing.map(({ file, by }) => ({
       kind: 'environment-file-missing',

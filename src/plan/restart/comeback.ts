@@ -8,15 +8,13 @@ import { STATE_DIR, tlsFilePaths, toolPath, unitName } from '../../cluster/place
 import type { BootFacts, FleetingPath } from '../../cluster/restarts.js'
 import { isDowngrade, minorOf } from '../../cluster/version.js'
 import { isTrustedBy } from '../../pki/trust.js'
-import { editedVariables, isAdopted, pendingEditFindings } from '../adopted/start.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { isCutOff } from '../change/links.js'
 import { checkHost, privatePathsCheck } from '../checks/checks.js'
-import { nextStartOf } from '../checks/environment.js'
 import type { WorkOnHost } from '../checks/space.js'
-import { changesBetween, flagChanges, relevantFlags } from '../differences/unit.js'
 import { type HostFinding, when } from '../findings.js'
-import { bootFactsOf } from './turns.js'
+import { refusedEditFindings } from './edits.js'
+import { bootFactsOf, pendingRelease } from './turns.js'
 
 /** Returns the paths without which a member does not start, apart from those that systemd knows. */
 export const pathsToStart = (desired: Desired, { member, adopted }: HostObserved): readonly string[] => {
@@ -44,20 +42,16 @@ export const comebackFindings = (
     bootFactsOf(observed, name),
   ]
   const planned: WorkOnHost = { desired, observed, host, works: new Set(['start']) }
-  const all = [
+  return [
     ...checkHost(planned),
     ...noteFindings(planned),
     ...missingPathFindings(desired, host, facts),
-    ...editFindings(desired, host),
+    ...refusedEditFindings(asked, observed, member, facts),
     ...programFindings(observed, host),
     ...unusableTlsFindings(host, observed.hosts, now),
     ...(desired.reboot ? [...bootStartFindings(desired, host), ...fleetingFindings(facts)] : []),
     ...(desired.reboot ? routeFindings(desired, member, facts) : []),
   ]
-  // Two checks know of missing environment files.
-  return groupBy(all, ({ kind, problem }) => (kind === 'environment-file-missing' ? kind : problem)).map(
-    ([first]) => first,
-  )
 }
 
 /** Reports a state directory in which the turn cannot be noted. */
@@ -93,43 +87,6 @@ const missingPathFindings = (
     })),
 ]
 
-/** Reports settings that were edited since the member started. Nobody has seen etcd run with them. */
-const editFindings = (desired: Desired, host: HostObserved): readonly HostFinding[] => {
-  const edited = isAdopted(host) ? pendingEditFindings(host) : ownEditFindings(desired, host)
-  if (edited.length > 0) return edited
-  return when(host.service.needsReload, {
-    kind: 'unit-not-loaded',
-    problem: `systemd has not read the latest ${unitName(desired.layout)}`,
-    next: 'check what was changed (systemctl cat), then run systemctl daemon-reload there',
-  })
-}
-
-/** Does the work of `pendingEditFindings` for a member in this action's layout. */
-const ownEditFindings = (desired: Desired, host: HostObserved): readonly HostFinding[] => {
-  if (host.process === undefined || host.unconfirmed) return []
-  const { argv } = host.process
-  const replaced = nextStartOf(desired, host)?.replaced?.argv
-  const comparison = { isBootstrap: false }
-  const edited = [
-    ...(replaced
-      ? changesBetween(relevantFlags(argv, comparison), relevantFlags(replaced, comparison))
-      : flagChanges(argv, host.service.unit?.text ?? '', comparison)),
-    ...editedVariables(host),
-  ]
-  return when(edited.length > 0, {
-    kind: 'edited-since-start',
-    problem: `its settings were edited after it started, and a restart would apply them: ${edited.join(', ')}`,
-    next: 'undo those edits; to keep them, put them in etcd-args and run deploy, which can revert a restart',
-  })
-}
-
-/** Returns the release that a member serves and the one that its next start runs, if they differ. */
-export const pendingRelease = ({ cluster }: Observed, { member, binaries }: HostObserved) => {
-  const from = cluster?.statuses?.find((status) => status.member === member)?.version
-  const to = binaries.etcd?.version
-  return from && to && from !== to ? { from, to } : undefined
-}
-
 /** Reports a program that does not run, or that is another release than a later patch of the running one. */
 const programFindings = (observed: Observed, host: HostObserved): readonly HostFinding[] => {
   const change = pendingRelease(observed, host)
@@ -157,8 +114,8 @@ const unusableTlsFindings = (
   now: Date,
 ): readonly HostFinding[] => {
   const peerCa = host.adopted?.peerCaPem ?? host.files.ca?.text ?? ''
-  // Peers with plain HTTP, or with certificates of their own making, have none.
-  if (host.adopted && peerCa === '') return []
+  // Peers with plain HTTP, or with certificates of their own making, have none, or do not use it.
+  if (host.adopted && (peerCa === '' || host.adopted.layout.adopted?.files.peerCertificate.path === '')) return []
   const distrusted = hosts.filter(
     ({ files: { peerCertificate } }) => peerCertificate && !isTrustedBy(peerCertificate.text, peerCa),
   )

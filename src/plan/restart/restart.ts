@@ -16,9 +16,17 @@ import { membersIn, type Stage } from '../stage.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
 import { fullDatabases } from '../warnings/risks.js'
-import { comebackFindings, pendingRelease } from './comeback.js'
+import { comebackFindings } from './comeback.js'
 import { neighbourFindings, neighbourRemarks } from './neighbours.js'
-import { bootFactsOf, recentNote, type RestartTurn, restartTurns, unknownNeedWarning } from './turns.js'
+import {
+  bootFactsOf,
+  describeEdits,
+  pendingRelease,
+  recentNote,
+  type RestartTurn,
+  restartTurns,
+  unknownNeedWarning,
+} from './turns.js'
 
 /** Plans a restart of the members, or a reboot of their hosts, or refuses it. */
 export const planRestart = (desired: Desired, observed: Observed, now: Date): Plan => {
@@ -135,6 +143,7 @@ const restartRemarks = (desired: Desired, observed: Observed, turns: readonly Re
     : []
   const owed = turns.length > 0 ? raftSnapshotsNeeded(observed) : undefined
   const obstacle = owed && snapshotObstacle(desired, observed)
+  const edited = turns.flatMap(({ member, edits }) => (edits ? describeEdits(member, edits) : []))
   return {
     clientEffects: neighbours.flatMap(({ clientEffects }) => clientEffects),
     notes: [
@@ -148,8 +157,11 @@ const restartRemarks = (desired: Desired, observed: Observed, turns: readonly Re
         const change = pendingRelease(observed, host)
         return change ? `${host.member}: runs etcd ${change.from}, and will start as ${change.to}` : []
       }),
+      ...(reboot ? [] : edited),
     ],
     warnings: [
+      // Edits are what a restart is for, but whoever reboots may not know of them.
+      ...(reboot ? edited : []),
       ...cannotTell(desired, observed, turns).map(unknownNeedWarning),
       ...neighbours.flatMap(({ warnings }) => warnings),
       ...(obstacle ? [describeSnapshotObstacle(owed, obstacle)] : []),

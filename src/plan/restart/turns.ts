@@ -1,12 +1,18 @@
 /** Decides which members have a turn in a `restart` or a `reboot`, also after a run that did not finish. */
 import type { Desired } from '../../cluster/desired.js'
+import type { Member } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { BootFacts, TurnNote } from '../../cluster/restarts.js'
+import { hostOf } from '../bootstrap/evidence.js'
 import type { InTurn } from '../stage.js'
+import { pendingEdits } from './edits.js'
 
 export interface RestartTurn extends InTurn {
   /** Set if the host is asked after `before-member` whether it needs a reboot, and is spared otherwise. */
   readonly ifNeeded?: true
+  /** The settings that were edited since the member started, and that it gets now. */
+  readonly edits?: readonly string[]
 }
 
 /** Returns the facts of a member's host. Throws Error if the look has not read them. */
@@ -27,10 +33,41 @@ export const recentNote = ({ note }: BootFacts): TurnNote | undefined =>
 export const unknownNeedWarning = ({ member, need }: BootFacts): string =>
   `${member}: cannot tell whether it needs a reboot, so it gets none: ${need?.reason ?? 'it did not say'}; install needs-restarting there, or set reboot-when to always`
 
+/** Returns the sentence on the edits that a member gets with its turn. */
+export const describeEdits = (member: string, edits: readonly string[]): string =>
+  `${member}: will start with edited settings, which no run can revert: ${edits.join(', ')}`
+
+/** Returns the release that a member serves and the one that its next start runs, if they differ. */
+export const pendingRelease = ({ cluster }: Observed, { member, binaries }: HostObserved) => {
+  const from = cluster?.statuses?.find((status) => status.member === member)?.version
+  const to = binaries.etcd?.version
+  return from && to && from !== to ? { from, to } : undefined
+}
+
+/** Checks whether a member's files are known to have changed since it started. */
+const hasNewerFiles = (desired: Desired, observed: Observed, member: Member): boolean => {
+  const host = hostOf(observed, member)
+  return (
+    pendingEdits(desired, observed, member).length > 0 ||
+    pendingRelease(observed, host) !== undefined ||
+    host.service.needsReload ||
+    host.process?.caChangedSince === true
+  )
+}
+
 /** Returns why a member has a turn; undefined if it has none. */
-const turnOf = ({ reboot, roll }: Desired, facts: BootFacts): Omit<RestartTurn, 'member'> | undefined => {
+const turnOf = (
+  desired: Desired,
+  observed: Observed,
+  member: Member,
+): Omit<RestartTurn, 'member'> | undefined => {
+  const { reboot, roll } = desired
+  const facts = bootFactsOf(observed, member.name)
   const { need } = facts
-  const isDone = recentNote(facts)?.hadEffect === true
+  // After a restart that failed, people correct the files of all members, also of those that were done.
+  const isDone =
+    recentNote(facts)?.hadEffect === true &&
+    (reboot !== undefined || !hasNewerFiles(desired, observed, member))
   if (reboot?.when !== 'needed')
     return isDone ? undefined : { reason: reboot ? 'reboot-when is always' : 'with the files that it has' }
   if (isDone && need?.answer !== 'yes') return undefined
@@ -49,9 +86,18 @@ export const restartTurns = (desired: Desired, observed: Observed): readonly Res
   const rank = ({ member }: RestartTurn): number =>
     member === leader ? 2 : recentNote(bootFactsOf(observed, member))?.isOpen ? 0 : 1
   return desired.members
-    .flatMap(({ name: member }): readonly RestartTurn[] => {
-      const turn = turnOf(desired, bootFactsOf(observed, member))
-      return turn ? [{ member, ...turn, ...(member === leader && { turn: 'last' as const }) }] : []
+    .flatMap((one): readonly RestartTurn[] => {
+      const [member, turn] = [one.name, turnOf(desired, observed, one)]
+      if (turn === undefined) return []
+      const edits = pendingEdits(desired, observed, one).map(({ shown }) => shown)
+      return [
+        {
+          member,
+          ...turn,
+          ...(edits.length > 0 && { edits }),
+          ...(member === leader && { turn: 'last' as const }),
+        },
+      ]
     })
     .sort((a, b) => rank(a) - rank(b))
 }

@@ -53,7 +53,7 @@ const tlsObstacles = (host: AdoptedMember): readonly HostFinding[] => {
       kind: 'tls-with-http-port',
       problem:
         'runs with --listen-client-http-urls, so its client port cannot serve plain HTTP and TLS at once',
-      next: 'point its HTTP clients at the client port, remove that setting, and restart one member at a time',
+      next: 'point its HTTP clients at the client port, remove that setting, and run operation: restart',
     }),
   ]
 }

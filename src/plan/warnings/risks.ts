@@ -31,12 +31,12 @@ export const riskWarnings = (desired: Desired, host: HostSettings, keepsUnit = f
       (isAsked
         ? 'it stays until you remove it from etcd-args, which restarts the members'
         : keepsUnit
-          ? 'remove it where it is set, then restart the members one at a time'
+          ? 'remove it where it is set, then run operation: restart'
           : 'the next deploy that restarts the member removes the flag'),
   ),
   ...variableRisks(desired, host).map(
     ({ variable, danger }) =>
-      `${host.member}: ${variable} ${danger}; unset it there, then run systemctl daemon-reload, and restart the members one at a time`,
+      `${host.member}: ${variable} ${danger}; unset it there, then run operation: restart`,
   ),
 ]
 
