@@ -48,6 +48,9 @@ export const OWN_LAYOUT_FIRST: AdvisedRun = {
   isFirst: true,
 }
 
+/** The advice of an operation that cannot finish what an earlier deploy has left. */
+export const DEPLOY_FIRST: AdvisedRun = { set: { operation: 'deploy' }, isFirst: true }
+
 /**
  * The part of a member that differs from the inputs. `flags`: the process has other flags than its unit.
  * `process`: the process does not match the files on the host, or there is none.

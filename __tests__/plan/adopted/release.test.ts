@@ -153,7 +153,9 @@ describe('a restart after an edit', () => {
     ['/etc/kv.yml', configured('max-wals: 9')],
   ])('law 25: applies %s, as the refusal of a deploy advises', (edit, hosts) => {
     expect(findingsOf(planFor(hosts, UPGRADE))[0]?.next).toContain('operation: restart')
-    expect(readyOf(restartOf(hosts).plan).notes?.toSorted()).toEqual(members.map(({ name }) => mentioning(name, edit)))
+    expect(readyOf(restartOf(hosts).plan).notes?.toSorted()).toEqual(
+      members.map(({ name }) => mentioning(name, edit)),
+    )
   })
 
   test.each([

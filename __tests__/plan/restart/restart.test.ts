@@ -225,6 +225,7 @@ const FAULTS: readonly (readonly [string, Change, Partial<BootFacts>, string, 'r
   ],
   ['the disk is full', ({ dataDir }) => ({ dataDir: { ...dataDir, availableBytes: 9 } }), {}, 'no-space'],
   ['a change is unconfirmed', () => ({ unconfirmed: true }), {}, 'unconfirmed-change'],
+  ['a switch is unproven', () => ({ unprovenSwitch: cluster.clusterId }), {}, 'switch-unproven'],
   ['it is shutting down', () => ({}), { isShuttingDown: true }, 'host-shutting-down'],
   ['the unit is disabled', service({ unitFileState: 'disabled' }), {}, 'unit-not-enabled', 'reboot'],
   [
@@ -289,6 +290,23 @@ describe('refusals', () => {
     expect(findingsFor(RESTART, () => ({ restoring: true }))).toMatchObject([
       { kind: 'restore-unfinished', advice: expect.anything() as unknown },
     ]))
+
+  it.each([{ unconfirmed: true }, { unprovenSwitch: cluster.clusterId }])(
+    'law 25: what a deploy has left advises a deploy: %o',
+    (left) =>
+      expect(findingsFor(ALWAYS, () => left)).toMatchObject([
+        { advice: { set: { operation: 'deploy' }, isFirst: true } },
+      ]),
+  )
+
+  it('law 25: a peer URL half-way to TLS is not blamed on hosts alone', () => {
+    const members = cluster.members.map((row) =>
+      row.name === two ? { ...row, peerUrls: ['http://10.0.0.2:2380'] } : row,
+    )
+    expect(findingsOf(planFor(RESTART, {}, changed({}, { cluster: { ...cluster, members } })))).toMatchObject(
+      [{ kind: 'peer-url-differs', next: mentioning('deploy', 'TLS') }],
+    )
+  })
 
   it('members in containers', () =>
     expect(findingsFor(ALWAYS, () => ({ runBy: 'the container etcd' }))).toEqual([

@@ -13,6 +13,7 @@ import { membershipDifferences } from '../members/member-list.js'
 import { membersWithOutdatedList } from '../members/outdated-list.js'
 import {
   ALLOW_DOWNTIME,
+  DEPLOY_FIRST,
   ABOUT_CLUSTER,
   aboutMembers,
   type Finding,
@@ -46,9 +47,15 @@ export const wholeClusterFindings = (
       kind,
       about,
       problem: detail,
-      next: ['learner', 'never-started'].includes(kind)
-        ? 'run deploy first, which finishes adding it'
-        : `list exactly the members of the cluster in hosts: no member is ${done} while another one may be down`,
+      ...(['learner', 'never-started'].includes(kind)
+        ? { next: 'run deploy first, which finishes adding it', advice: DEPLOY_FIRST }
+        : kind === 'peer-url-differs'
+          ? {
+              next: 'if a deploy was changing its address or giving it TLS, run that again first; otherwise correct its line in hosts',
+            }
+          : {
+              next: `list exactly the members of the cluster in hosts: no member is ${done} while another one may be down`,
+            }),
     })),
     ...denied,
     ...silentFindings(desired, observed, done),
@@ -89,6 +96,7 @@ export const unconfirmedChangeFinding = (name: string): Finding => ({
   about: aboutMembers(name),
   problem: 'an earlier run left an unconfirmed change on it',
   next: 'run deploy, which confirms or reverts it, or wait a few minutes: its host reverts it on its own',
+  advice: DEPLOY_FIRST,
 })
 
 /** Reports each member that raised the alarm NOSPACE, unless `recover-space` is set. */

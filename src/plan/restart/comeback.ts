@@ -115,7 +115,8 @@ const unusableTlsFindings = (
 ): readonly HostFinding[] => {
   const peerCa = host.adopted?.peerCaPem ?? host.files.ca?.text ?? ''
   // Peers with plain HTTP, or with certificates of their own making, have none, or do not use it.
-  if (host.adopted && (peerCa === '' || host.adopted.layout.adopted?.files.peerCertificate.path === '')) return []
+  if (host.adopted && (peerCa === '' || host.adopted.layout.adopted?.files.peerCertificate.path === ''))
+    return []
   const distrusted = hosts.filter(
     ({ files: { peerCertificate } }) => peerCertificate && !isTrustedBy(peerCertificate.text, peerCa),
   )

@@ -11,7 +11,14 @@ import { describeSnapshotObstacle, raftSnapshotsNeeded, snapshotObstacle } from 
 import { alarmFindings } from '../checks/checks.js'
 import { unconfirmedChangeFinding, wholeClusterFindings } from '../data/defrag.js'
 import { when, withSubject } from '../findings.js'
-import { ALLOW_DOWNTIME, aboutMembers, type Finding, type Plan, type QuorumPlan } from '../plan.js'
+import {
+  ALLOW_DOWNTIME,
+  aboutMembers,
+  DEPLOY_FIRST,
+  type Finding,
+  type Plan,
+  type QuorumPlan,
+} from '../plan.js'
 import { membersIn, type Stage } from '../stage.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
@@ -73,8 +80,16 @@ const plannedRestartStages = (desired: Desired, observed: Observed, names: reado
 const unsettledFindings = (desired: Desired, observed: Observed): readonly Finding[] => [
   ...wholeClusterFindings(desired, observed, { work: 'restart members one at a time', done: 'restarted' }),
   ...alarmFindings(observed.cluster),
-  ...observed.hosts.flatMap(({ member, unconfirmed, restoring }) => [
+  ...observed.hosts.flatMap(({ member, unconfirmed, unprovenSwitch, restoring }) => [
     ...when(unconfirmed, unconfirmedChangeFinding(member)),
+    // A reboot would end the timer, and leave clients locked out for good.
+    ...when(unprovenSwitch !== undefined, {
+      kind: 'switch-unproven',
+      about: aboutMembers(member),
+      problem: 'an earlier run switched authentication on there, and ended before it had proven the logins',
+      next: 'run deploy first, which undoes or finishes that',
+      advice: DEPLOY_FIRST,
+    }),
     // The finding of the unfinished restore takes the place of this one (restore/cancel.ts).
     ...when(restoring, {
       kind: 'restore-unfinished',
