@@ -2,7 +2,8 @@ import { chmodSync, mkdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { judgeRaftAgreement } from '../../src/cluster/raft-members.js'
-import { observeRaftMembers } from '../../src/observe/raft-members.js'
+import { memberRowsOn, observeRaftMembers } from '../../src/observe/raft-members.js'
+import { GROWN } from '../etcd/database.fixture.js'
 import { snapshotFile } from '../etcd/raft-snapshot.fixture.js'
 import { localSession, SHELLS } from '../host/local-session.js'
 import { ownFolder } from '../host/own-folder.js'
@@ -106,4 +107,17 @@ describe.each(SHELLS)('the members that the raft of a member works with, under $
 
   it('come back with the next start of a member that does not run', async () =>
     expect(await seen(BAD, {}, { runs: false })).toEqual({ works: 'until-restart', asked: false }))
+})
+
+it('reads the members of a database that commits all the time', async () => {
+  const [bin, snap] = [join(folder, 'bin'), join(folder, 'member/snap')]
+  for (const path of [bin, snap]) mkdirSync(path, { recursive: true })
+  writeFileSync(join(snap, 'db'), GROWN)
+  // Each look at the headers, which begin 64 bytes into a page, shows a later commit.
+  const od = `n=$(PATH=/usr/bin:/bin od "$@")
+case "$*" in *'u8 -j 64 '* | *'u8 -j 4160 '*) echo x >>${folder}/commits; n=$((n + ($(wc -l <${folder}/commits) - 1) / 2)) ;; esac
+echo "$n"`
+  writeFileSync(join(bin, 'od'), `#!/bin/sh\n${od}\n`, { mode: 0o755 })
+  const session = localSession(SHELLS[0]!.argv, { PATH: `${bin}:/usr/bin:/bin` })
+  expect((await memberRowsOn(siteOf(session, { dataDir: folder }))).rows).toHaveLength(3)
 })

@@ -69,10 +69,13 @@ const currentRaftMembers = (
 
 /**
  * Reads the member list from a member's database, even while it runs. Never throws: an error gives no rows.
+ * The quick reading shows up to about six members. The other one needs a pause between two commits.
  */
 export const memberRowsOn = async (site: Site): Promise<MemberRows> => {
-  const lines = await readMemberRows(site).catch(() => [])
-  return { member: site.member, rows: knownMembers(lines, '').rows }
+  const read = async (...how: readonly 'quick'[]) =>
+    knownMembers(await readMemberRows(site, ...how).catch(() => []), '').rows
+  const rows = await read('quick')
+  return { member: site.member, rows: rows.length > 0 ? rows : await read() }
 }
 
 /**
