@@ -46,6 +46,19 @@ describe('the overview', () => {
       concerns: ['no run has checked its health'],
     }))
 
+  it('calls no cluster green in which diagnose has found a cause, until that may be gone', () => {
+    const diagnosed = (hours: number, ...causes: readonly string[]) =>
+      report('a', {
+        operation: 'diagnose',
+        verdict: undefined,
+        startedAt: hoursAgo(hours),
+        diagnosis: { findings: causes.map((cause) => ({ cause })) } as unknown as Outcome['diagnosis'],
+      })
+    const slow = [report('a'), diagnosed(3, 'the disk of b is too slow')]
+    expect(rowOf(...slow).concerns).toEqual(['diagnose found that the disk of b is too slow'])
+    expect(rowOf(...slow, diagnosed(2)).state).toBe('green')
+  })
+
   it("keeps a failure's list in one readable line", () =>
     expect(rowOf(report('a', { failure: { what: 'two faults', each: ['one', 'two'] } })).problems).toEqual([
       'health failed: two faults: one; two',

@@ -123,6 +123,7 @@ const judgeByReports = (
       : []),
     ...when(backup === 'none', 'its hosts hold no snapshot of it'),
     ...when(size !== undefined && isNearQuota(size.bytes, size.quota), 'its database is near the quota'),
+    ...(current('causes')?.causes ?? []).map((cause) => `diagnose found that ${cause}`),
   ]
   return {
     name,

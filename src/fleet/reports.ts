@@ -22,6 +22,8 @@ export interface Told {
   /** The releases that members serve, each once. */
   readonly versions: readonly string[] | undefined
   readonly plan: { readonly kind: string; readonly summary: string; readonly digest: string } | undefined
+  /** The causes that `diagnose` has found. */
+  readonly causes: readonly string[] | undefined
   readonly certificateDays: number | undefined
   /** The time of the newest snapshot, like `at`; `none` if the run looked for one in vain. */
   readonly backupAt: number | 'none' | undefined
@@ -131,6 +133,7 @@ export const parseTold = (text: string): Told | string => {
   if (failure !== null && asLine(failure) === '') return 'it does not say whether its run failed'
   const verdict = asRecord(report['verdict'])
   const plan = asRecord(report['plan'])
+  const diagnosis = asRecord(report['diagnosis'])
   const changed =
     report['changed'] === true && OPERATIONS[operationAndMode(operation).operation].reportsChange
   // What members said before a change is no longer true after it.
@@ -160,6 +163,11 @@ export const parseTold = (text: string): Told | string => {
       summary: asLine(plan['summary']),
       digest: asLine(report['planDigest'], 64),
     },
+    causes:
+      diagnosis &&
+      asRows(diagnosis['findings'])
+        .slice(0, MAX_WARNINGS)
+        .flatMap(({ cause }) => asLine(cause) || []),
     certificateDays: asWhole(report['certificateDaysLeft']),
     backupAt: newestBackupIn(report, at),
     size: largestDatabase([...asRows(asRecord(report['status'])?.['members']), ...members]),
