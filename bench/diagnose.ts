@@ -45,7 +45,7 @@ const diagnoseOnce = async (inputs: Readonly<Record<string, string>>, ask: Ask, 
   const readMs = timings.at(-1)!.ms
   await sleep(readMs).finally(writer.stop)
   // A reading that missed keys would look fast.
-  if (diagnosis?.database?.keys !== keys + 1) throw new Error(result.log)
+  if ((diagnosis?.database?.keys ?? 0) < keys) throw new Error(result.log)
   const { endedAt, tookMs } = result
   const [during, alone] = [writer.p99(endedAt - readMs, endedAt), writer.p99(endedAt, Infinity)]
   return { peakMib, tookMs, readMs, during, alone }

@@ -44,7 +44,13 @@ export const readBootFacts = async (
   const { stdout } = await runScript(site, {
     label: `read what a ${operation} needs`,
     script: sh['boot-facts'],
-    args: [...bootArguments(site, operation), site.root ?? '', databasePath(site.layout), logDirectory(site.layout), ...paths],
+    args: [
+      ...bootArguments(site, operation),
+      site.root ?? '',
+      databasePath(site.layout),
+      logDirectory(site.layout),
+      ...paths,
+    ],
     timeoutMs: 120_000,
   })
   const rows = harmlessRows(stdout)

@@ -48,10 +48,7 @@ test('an edited config file is applied, unless it names other data', async () =>
   for (const host of HOSTS) await lab.on(host, 'journalctl -b | grep quota | grep -c 3000000000')
   expect(shownLog(result)).toMatch(/will start with edited settings.*prod\.yml/)
 
-  await edit(
-    2,
-    `cp -a /srv/etcd/log /srv/etcd/stale; sed -i s,/srv/etcd/log,/srv/etcd/stale, ${file}`,
-  )
+  await edit(2, `cp -a /srv/etcd/log /srv/etcd/stale; sed -i s,/srv/etcd/log,/srv/etcd/stale, ${file}`)
   expect(findingsOf(await cluster.refusal('plan-restart'))).toContainEqual(
     finding('edit-refused', undefined, file),
   )
