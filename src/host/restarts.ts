@@ -82,7 +82,7 @@ export const readBootFacts = async (
   }
 }
 
-/** Has systemd read an edited unit, notes that the turn has begun, and returns the boot ID. Throws Failure. */
+/** Has systemd read an edited unit, notes the turn's start, and returns the boot ID. Throws Failure. */
 export const openTurn = async (site: BootSite, operation: RestartOperation): Promise<string> => {
   const { stdout } = await runScript(site, {
     label: `note the ${operation}`,
