@@ -4,6 +4,7 @@ import { TABLED_FLAGS } from '../../src/etcd/judge-flag.js'
 /** Every flag that can be put into a config file, with a value of its type. A string gets "text". */
 export const SAMPLES = TABLED_FLAGS.flatMap(
   (name) =>
-    ['text', 'true', '5s', '7'].map((value) => ({ name, value })).find((flag) => !whyNotInConfigFile(flag)) ??
-    [],
+    ['text', 'true', '5s', '7']
+      .map((value) => ({ name, value }))
+      .find((flag) => !whyNotInConfigFile(flag, '3.5.15')) ?? [],
 ).filter(({ name }) => !/^(?:discovery|proxy|h$|help$)/.test(name))

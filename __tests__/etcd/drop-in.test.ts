@@ -336,6 +336,13 @@ it.each([
   expect(plan(started(line), COUNT).findings).toMatchObject([{ kind: 'start-wrapped' }])
 })
 
+it('limits the peer port in a config file, where etcd reads the names as a list', () => {
+  const wish = { ...args({ 'peer-cert-allowed-cn': 'a,b' }), version: '3.5.15' }
+  const start = applied(configured('name: a'), wish)
+  expect(start.configs?.at(-1)?.text).toMatch(/peer-transport-security:\s+allowed-cn:\s+- "a"\s+- "b"/)
+  expectEmpty(start, wish)
+})
+
 const REFUSED: [string, ForeignStart, Wish][] = [
   ['setting-dropped', started('/bin/etcd', { ETCD_ENABLE_V2: 'true' }), TO_36],
   ['setting-dropped', configured('experimental-enable-v2v3: /a'), TO_36],
@@ -347,7 +354,7 @@ const REFUSED: [string, ForeignStart, Wish][] = [
     COUNT,
   ],
   ['flag-has-no-key', configured('name: a'), args({ 'raft-read-timeout': '5s' })],
-  ['flag-has-no-key', configured('name: a'), args({ 'peer-cert-allowed-cn': 'a' })],
+  ['flag-has-no-key', configured('name: a'), { ...args({ 'peer-cert-allowed-cn': 'a' }), version: '3.5.14' }],
   ['flag-has-no-key', configured('name: a'), args({ 'max-wals': 'many' })],
   ['flag-unknown-to-release', configured('name: a'), args({ 'max-learners': '2' })],
   ['config-file-unreadable', configured('snapshot-count: &n 5\nmax-wals: *n'), COUNT],

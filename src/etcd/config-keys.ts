@@ -6,6 +6,7 @@ import type { Scalar, YAMLSeq } from 'yaml'
 import type { EtcdFlag } from '../cluster/desired.js'
 import { configFile, isNestedTooDeeply, YAML_OPTIONS } from './config-file.js'
 import { FLAG_CATALOGUE, isGoFalse } from './flag-catalogue.js'
+import { ALLOWED_CN, NAME_LISTS_SINCE, takesNameList } from './peer-names.js'
 import { yaml } from './yaml.js'
 
 const CLIENT = 'client-transport-security'
@@ -106,10 +107,13 @@ const asFlagValue = (name: string, value: string): string => {
 }
 
 /**
- * Returns why a flag cannot be set through a config file, as a clause: it has no key that every release
- * reads, or its value has the wrong type. Undefined if it can.
+ * Returns why a flag cannot be set through the config file of a release, as a clause: it has no key that is
+ * known to be read, or its value has the wrong type. Undefined if it can.
  */
-export const whyNotInConfigFile = (flag: EtcdFlag): string | undefined => {
+export const whyNotInConfigFile = (flag: EtcdFlag, version: string): string | undefined => {
+  // Older releases ignore the key, or exit because it is a list.
+  if (flag.name === ALLOWED_CN)
+    return takesNameList(version) ? undefined : `can be set there only with etcd ${NAME_LISTS_SINCE} or later`
   const key = configKeyForFlag(flag.name)
   if (key === '') return 'has no key in a config file'
   const isNested = IRREGULAR_KEYS.has(flag.name) && key.includes('.')

@@ -216,7 +216,7 @@ const moveEditsToConfigCopy = (
   if (text !== undefined && edits.set.length === 0) return { onLine: { ...edits, removed } }
   const copy = text === undefined ? undefined : editConfigText(text, edits.set, edits.removed)
   const keyless = edits.set.flatMap((flag) => {
-    const why = whyNotInConfigFile(flag)
+    const why = whyNotInConfigFile(flag, version)
     const problem = `it reads only ${path}, and --${flag.name} ${why}`
     return why === undefined ? [] : [{ kind: 'flag-has-no-key', problem, next: `change etcd-args${orElse}` }]
   })

@@ -273,6 +273,28 @@ test('a port that has a certificate keeps it, and with passwords no certificate 
   expect(firstMemberHas(withPasswords)).not.toHaveProperty('client-cert-auth')
 })
 
+describe.each(['flags', 'config file'] as const)('the peer port of a cluster with users and %s', (form) => {
+  const asked = { tls: 'only', etcdUser: 'root' } as const
+  const allowing = (value: string) => ({
+    ...asked,
+    etcd: { ...w.desired.etcd, args: [{ name: 'peer-cert-allowed-cn', value }] },
+  })
+
+  test('is warned of by the first plan', () =>
+    expect(readyOf(planOf(asked, { form })).warnings?.join()).toContain('add --peer-cert-allowed-cn=etcd '))
+
+  test('is closed in the same run', () =>
+    expect(firstMemberHas(afterRun(situation(allowing('etcd'), { form })))).toMatchObject({
+      'peer-cert-allowed-cn': 'etcd',
+      'listen-peer-urls': 'https://10.0.0.1:2380',
+    }))
+
+  test('is not closed to the members themselves', () =>
+    expect(findingsOf(planOf(allowing('other'), { form }))).toMatchObject([
+      { kind: 'peer-name-not-allowed' },
+    ]))
+})
+
 test('loopback gets TLS too, unless local-http-listener keeps it', () => {
   const made = { more: { 'listen-client-urls': 'http://ADDRESS:2379,http://localhost:2379' } }
   const listeners = (inputs: Partial<Desired>) =>

@@ -5,11 +5,18 @@
 import { type Desired, desiredFor, lastFlag } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import { memberFlags } from '../../etcd/flags.js'
-import { ALLOWED_CN, ALLOWED_HOSTNAME, canBeAllowed, commonNameIn } from '../../etcd/peer-names.js'
+import {
+  ALLOWED_CN,
+  ALLOWED_HOSTNAME,
+  canBeAllowed,
+  commonNameIn,
+  takesNameList,
+} from '../../etcd/peer-names.js'
 import { serviceSettings } from '../../etcd/settings.js'
-import { fitsOwnLayout } from '../adopted/start.js'
+import { fitsOwnLayout, isAdopted } from '../adopted/start.js'
 import { peerNameOn } from '../change/common-name.js'
 import { when } from '../findings.js'
+import { needsTlsFiles, withAddedTlsFiles } from '../tls/member.js'
 
 const LIMITS = [ALLOWED_CN, ALLOWED_HOSTNAME]
 
@@ -28,9 +35,16 @@ export const openPeerPortWarnings = (desired: Desired, observed: Observed): read
   )
 }
 
-/** Returns the one common name that all members have; empty if there is none, or the flag would not help. */
+/**
+ * Returns the one common name that all members have, or get with `tls`; empty if there is none, or the flag
+ * would not help.
+ */
 const nameToAllow = (desired: Desired, { hosts }: Observed): string => {
-  const members = hosts.filter(({ hasMemberData }) => hasMemberData)
+  const members = hosts
+    .filter(({ hasMemberData }) => hasMemberData)
+    .map((host) =>
+      desired.tls && isAdopted(host) && needsTlsFiles(host) ? withAddedTlsFiles(host, desired) : host,
+    )
   if (hosts.some(({ runBy }) => runBy !== undefined)) return ''
   if (!desired.layouts) {
     const [first] = desired.members
@@ -40,11 +54,12 @@ const nameToAllow = (desired: Desired, { hosts }: Observed): string => {
       members.some((host) => serviceSettings(host)?.get(limit).from === 'variable')
     return LIMITS.some(isLimited) ? '' : commonNameIn(desired.certificates.subject)
   }
-  // A config file has no key for the flag that every release reads, and a second pair may have another name.
+  const fitsConfigFile = takesNameList(desired.release.version)
+  // A second pair may have another name.
   const canBeLimited = members.every((host) => {
     const settings = serviceSettings(host)
     const isPlain = [...LIMITS, 'peer-client-cert-file'].every((flag) => settings?.value(flag) === '')
-    return isPlain && settings?.configFile === undefined && fitsOwnLayout(host)
+    return isPlain && (fitsConfigFile || settings?.configFile === undefined) && fitsOwnLayout(host)
   })
   const [name = '', ...others] = new Set(members.map(peerNameOn))
   return canBeLimited && others.length === 0 ? name : ''
