@@ -254,6 +254,10 @@ const remarksOnUsers = (
         'the JSON gateway, which Patroni and APISIX use, will reject every client whose certificate has a name (CN); give those a password, and a certificate from client-certificates, first',
       ),
       ...when(
+        switchesOn && withPassword.length > 0,
+        'Patroni from before April 2026 (4.1.1) does not log in for every call, so etcd from 3.5.28 and 3.6.9 on locks it out; if it is a client, update it first',
+      ),
+      ...when(
         endsOn && strangers.length > 0,
         `client-certificates has ${strangers.map(({ name }) => name).join(', ')}, but there is no such user, so etcd denies it everything; add it to users`,
       ),
