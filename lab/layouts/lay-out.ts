@@ -37,7 +37,7 @@ export const FORMS = {
 export type FormName = keyof typeof FORMS
 export const FORM_NAMES = Object.keys(FORMS) as readonly FormName[]
 
-/** The release that every form runs: the one in Debian 13. */
+/** The release that a form runs unless it is told another: the one in Debian 13. */
 export const LAYOUT_VERSION = '3.5.16'
 
 const HEALTH_TIMEOUT_MS = 60_000
@@ -141,6 +141,7 @@ export const layOut = async (
   lab: Lab,
   name: FormName,
   numbers: readonly number[] = FORMS[name].isSingle ? [1] : [1, 2, 3],
+  version = LAYOUT_VERSION,
 ): Promise<LaidOut> => {
   const form = FORMS[name]
   const hosts = numbers.map((number) => {
@@ -148,8 +149,7 @@ export const layOut = async (
     if (!host) throw new Error(`lab ${lab.lab} has no host ${number}`)
     return host
   })
-  const stockDir = async (kind: string): Promise<string> =>
-    (await lab.command('stock', kind, LAYOUT_VERSION)).trim()
+  const stockDir = async (kind: string): Promise<string> => (await lab.command('stock', kind, version)).trim()
   const programs = await stockDir('programs')
   const stock = form.packaged ? await stockDir('packages') : programs
   const ca = await labAuthority(lab, await mkdtemp(join(lab.dir, `${name}-`)))
@@ -157,7 +157,7 @@ export const layOut = async (
   const members = await finishAll(
     hosts.map(async (host): Promise<Member> => {
       const placed = { host, ...form.placesOn(host.number) }
-      return { ...placed, ...(await form.install({ ...placed, hosts, ca, stock, version: LAYOUT_VERSION })) }
+      return { ...placed, ...(await form.install({ ...placed, hosts, ca, stock, version })) }
     }),
   )
   const membersOn = (chosen: readonly number[]): Member[] =>

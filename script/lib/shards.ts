@@ -59,7 +59,8 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
   [/^docs\/examples\//, ['data']],
   [/^docs\/backup\.md/, ['recovery']],
   [/^docs\/least-rights\.md/, ['bootstrap', 'tls-health']],
-  [/^docs\/authentication\.md/, ['roll']],
+  [/^docs\/authentication\.md/, ['tls-health']],
+  [/^docs\/clients\.md/, ['adopted']],
 
   ...SHARDS.map((shard) => [new RegExp(`^${folderOf(shard)}`), [shard]] as const),
   // The slow tests share the fixtures of the unit tests, and repeat those of the scripts for hosts under bash.

@@ -3,16 +3,13 @@ import { describe, expect, test } from 'vitest'
 import type { RunResult } from '../../../lab/runner.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { newestIn, VERSION } from '../support/lab.js'
-import { type NodeName, type Patroni, startPatroni } from '../support/patroni.js'
+import { findPatroni, otherThan, type Patroni, startPatroni } from '../support/patroni.js'
 import { shownLog } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
-import { findTool } from '../support/tools.js'
 
 type Texts = Readonly<Record<string, string>>
 
-const tools = [findTool('patroni'), findTool('postgresql')]
-const missing = tools.flatMap((tool) => ('missing' in tool ? tool.missing : [])).join('; ')
-const [patroniPath = '', postgres = ''] = tools.map((tool) => ('path' in tool ? tool.path : ''))
+const { missing, ...programs } = findPatroni()
 
 let cluster: AtWork
 let patroni: Patroni
@@ -28,24 +25,6 @@ const go = async (inputs: Texts): Promise<RunResult> => {
   const result = await cluster.go('', { ...always, ...inputs })
   expect(result.exitCode, shownLog(result)).toBe(0)
   return result
-}
-const otherThan = (name: NodeName): NodeName => (name === 'p1' ? 'p2' : 'p1')
-
-/** Neither server may restart or change its role or timeline meanwhile, and no write may fail or be lost. */
-const unnoticed = async (what: string, primary: NodeName, work: () => Promise<unknown>): Promise<void> => {
-  const before = await patroni.states()
-  const stopWriter = patroni.startWriter(primary)
-  await work()
-  await patroni.settled()
-  const { errors, ids } = await stopWriter()
-  expect({ errors, ...(await patroni.states()) }, `${what}\n${patroni.said()}`).toEqual({
-    errors: '',
-    ...before,
-  })
-  expect(ids.length).toBeGreaterThan(10)
-  const stored = () =>
-    patroni.sql(otherThan(primary), `select count(*) from writes where id in (${ids.join()})`)
-  await expect.poll(stored, { timeout: 30_000 }).toBe(String(ids.length))
 }
 
 /** Takes a snapshot and switches over. Returns the new roles, and the inputs that restore the snapshot. */
@@ -69,10 +48,7 @@ describe.skipIf(missing)(missing ? `${TITLE} (skipped: ${missing})` : TITLE, () 
   shareUntilFailure(async () => {
     cluster = await clusterAtWork(3, VERSION, { 'certificate-days': '60' })
     members = cluster.hosts
-    patroni = await startPatroni(
-      { patroni: patroniPath, postgres },
-      { addresses: cluster.addresses, tls: cluster.client },
-    )
+    patroni = await startPatroni(programs, { addresses: cluster.addresses, tls: cluster.client })
     return async () => {
       await patroni.remove()
       await cluster.leave()
@@ -84,7 +60,7 @@ describe.skipIf(missing)(missing ? `${TITLE} (skipped: ${missing})` : TITLE, () 
     skip(version === VERSION, 'there is no newer etcd on this machine')
     const primary = await patroni.settled()
     const change = (what: string, inputs: Texts) =>
-      unnoticed(what, primary, async () => expect((await go(inputs)).outputs['changed']).toBe('true'))
+      patroni.unnoticed(what, primary, async () => expect((await go(inputs)).outputs['changed']).toBe('true'))
 
     await change('upgrade', { version })
     expect(await cluster.versions()).toEqual([version, version, version])
@@ -102,7 +78,7 @@ describe.skipIf(missing)(missing ? `${TITLE} (skipped: ${missing})` : TITLE, () 
     expect(plan.log).not.toContain('Kubernetes')
     expect(plan.warnings.join()).toContain('/service/pg (3 keys)')
 
-    await unnoticed('restore', primary, async () => {
+    await patroni.unnoticed('restore', primary, async () => {
       await patroni.patronictl('pause', '--wait')
       await patroni.stop(former)
       await go({ ...restore, 'restore-leases': 'revoke' })

@@ -1,6 +1,6 @@
 /** Support for tests of clusters that other tools have set up. */
 import { randomUUID } from 'node:crypto'
-import { type ClientHttp2Session, connect } from 'node:http2'
+import { connect } from 'node:http2'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
@@ -13,6 +13,7 @@ import {
   layOut,
 } from '../../../lab/layouts/lay-out.js'
 import { run, type RunResult } from '../../../lab/runner.js'
+import { field, grpcCall, type Login, tokenOf } from './grpc.js'
 import { blankHosts, VERSION } from './lab.js'
 import { shownLog } from './shape.js'
 
@@ -49,9 +50,10 @@ export const adopt = async (
   lab: Lab,
   name: FormName,
   hosts: readonly number[] = FORMS[name].isSingle ? [1] : [1, 2, 3],
+  version?: string,
 ): Promise<Adopted> => {
   await blankHosts(lab, hosts)
-  const cluster = await layOut(lab, name, hosts)
+  const cluster = await layOut(lab, name, hosts, version)
   const files = await cluster.fingerprint()
   const login = Object.entries(await lab.inputs(hosts, VERSION)).filter(
     ([input]) => !/^(version|operation|archive-|ca-|certificate-)/.test(input),
@@ -82,33 +84,21 @@ export const adopt = async (
   }
 }
 
-/** Writes a short key over gRPC: the JSON gateway fails if the server's certificate is not also a client's. */
-const put = (session: ClientHttp2Session, key: string): Promise<boolean> =>
-  new Promise((resolve) => {
-    const call = session.request(
-      {
-        ':method': 'POST',
-        ':path': '/etcdserverpb.KV/Put',
-        'content-type': 'application/grpc',
-        te: 'trailers',
-      },
-      { signal: AbortSignal.timeout(3000) },
-    )
-    call.on('trailers', (trailers: Texts) => resolve(trailers['grpc-status'] === '0'))
-    for (const end of ['error', 'close']) call.on(end, () => resolve(false))
-    // The frame has a length, and then the key as field 1 of a PutRequest.
-    call.resume().end(Buffer.from([0, 0, 0, 0, key.length + 2, 0x0a, key.length, ...Buffer.from(key)]))
-  })
-
 /** What a writer needs of a cluster. */
 interface Written extends Pick<LaidOut, 'clientUrls' | 'etcdctl'> {
   readonly ca: Pick<LaidOut['ca'], 'certificate'>
   readonly client: Pick<LaidOut['client'], 'certificate' | 'key'>
   readonly form: Pick<LaidOut['form'], 'tls'>
+  readonly login?: Login
+  /** The start of its keys. */
+  readonly prefix?: string
 }
 
-/** Returns a client that stays with one member until a write fails there, and then tries each of the others. */
-const failOverClient = ({ clientUrls, ca, client, form }: Written) => {
+/**
+ * Returns a client that stays with one member until a write fails there, and then tries each of the others.
+ * It speaks gRPC: the JSON gateway fails if the server's certificate is not also a client's.
+ */
+const failOverClient = ({ clientUrls, ca, client, form, login }: Written) => {
   const tls =
     form.tls === 'auto'
       ? { rejectUnauthorized: false }
@@ -116,8 +106,24 @@ const failOverClient = ({ clientUrls, ca, client, form }: Written) => {
   let connections = 0
   const next = () => connect(clientUrls[connections++ % clientUrls.length]!, tls).on('error', () => {})
   let session = next()
+  let token = ''
+  /** Like etcd's own client, it logs in when a member asks for that. */
+  const put = async (key: string): Promise<void> => {
+    const send = () => grpcCall(session, 'KV/Put', field(1, key), token)
+    await send().catch(async (error: Error) => {
+      if (!login || !/user name is empty|invalid auth token/.test(error.message)) throw error
+      token = await tokenOf(session, login)
+      return send()
+    })
+  }
   const write = async (key: string, tries = clientUrls.length): Promise<boolean> => {
-    if (await put(session, key).catch(() => false)) return true
+    if (
+      await put(key).then(
+        () => true,
+        () => false,
+      )
+    )
+      return true
     session.destroy()
     session = next()
     return tries > 1 && write(key, tries - 1)
@@ -127,7 +133,7 @@ const failOverClient = ({ clientUrls, ca, client, form }: Written) => {
 
 export const underWrites = async <T>(cluster: Written, work: () => Promise<T>): Promise<T> => {
   const client = failOverClient(cluster)
-  const prefix = `writes/${randomUUID()}/`
+  const prefix = `${cluster.prefix ?? ''}writes/${randomUUID()}/`
   const [keys, failed]: [string[], string[]] = [[], []]
   const ended = new AbortController()
   const writing = (async () => {

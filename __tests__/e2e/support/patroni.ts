@@ -7,14 +7,28 @@ import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect } from 'vitest'
 import { freePort, type Storage } from './kube-apiserver.js'
+import { findTool } from './tools.js'
 
 export const NODES = ['p1', 'p2'] as const
 export type NodeName = (typeof NODES)[number]
+
+export const otherThan = (name: NodeName): NodeName => (name === 'p1' ? 'p2' : 'p1')
 
 /** The paths of the two programs. Their companions are in the same folders. */
 export interface Programs {
   readonly patroni: string
   readonly postgres: string
+}
+
+/** Returns the two programs, and why this machine lacks them; `missing` is empty if it has both. */
+export const findPatroni = (): Programs & { readonly missing: string } => {
+  const tools = [findTool('patroni'), findTool('postgresql')]
+  const [patroni = '', postgres = ''] = tools.map((tool) => ('path' in tool ? tool.path : ''))
+  return {
+    patroni,
+    postgres,
+    missing: tools.flatMap((tool) => ('missing' in tool ? tool.missing : [])).join('; '),
+  }
 }
 
 /** What PostgreSQL itself says. A demotion changes `startedAt`, and a promotion `timeline`. */
@@ -51,8 +65,14 @@ const end = async (child: ChildProcess | undefined): Promise<void> => {
 
 export type Patroni = Awaited<ReturnType<typeof startPatroni>>
 
-/** Starts both nodes, and waits until p2 streams from p1. Throws with their logs if it does not. */
-export const startPatroni = async (programs: Programs, { addresses, tls }: Storage) => {
+/**
+ * Starts both nodes, and waits until p2 streams from p1. Throws with their logs if it does not. Without `tls`,
+ * they use plain HTTP.
+ */
+export const startPatroni = async (
+  programs: Programs,
+  { addresses, tls }: Pick<Storage, 'addresses'> & Partial<Storage>,
+) => {
   const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-patroni-'))
   await chown(folder, NOBODY, NOBODY)
   const bin = dirname(programs.postgres)
@@ -64,10 +84,12 @@ export const startPatroni = async (programs: Programs, { addresses, tls }: Stora
   }
   const etcd3 = {
     hosts: addresses.map((address) => `${address}:2379`),
-    protocol: 'https',
-    cacert: await write('ca.pem', tls.ca),
-    cert: await write('client.pem', tls.cert),
-    key: await write('client-key.pem', tls.key),
+    ...(tls && {
+      protocol: 'https',
+      cacert: await write('ca.pem', tls.ca),
+      cert: await write('client.pem', tls.cert),
+      key: await write('client-key.pem', tls.key),
+    }),
   }
   const ports = { p1: 0, p2: 0 }
   const daemons: Partial<Record<NodeName, ChildProcess>> = {}
@@ -106,6 +128,13 @@ export const startPatroni = async (programs: Programs, { addresses, tls }: Stora
   const stop = async (name: NodeName): Promise<void> => {
     const daemon = daemons[name]
     if (daemon && isRunning(daemon) && daemon.kill()) await once(daemon, 'exit')
+  }
+  /** Replaces the section `etcd3` in the files of both nodes. */
+  const setEtcd = async (section: object): Promise<void> => {
+    for (const name of NODES) {
+      const settings = JSON.parse(await readFile(join(folder, `${name}.yml`), 'utf8')) as object
+      await write(`${name}.yml`, JSON.stringify({ ...settings, etcd3: section }))
+    }
   }
   const output = async (program: string, words: readonly string[]): Promise<string> =>
     (await promisify(execFile)(program, words, options)).stdout.trim()
@@ -186,5 +215,18 @@ export const startPatroni = async (programs: Programs, { addresses, tls }: Stora
   }
   const patronictl = (...words: readonly string[]): Promise<string> =>
     output(join(dirname(programs.patroni), 'patronictl'), ['-c', 'p1.yml', ...words])
-  return { start, stop, patronictl, sql, states, settled, until, startWriter, said, remove }
+
+  /** Neither server may restart or change its role or timeline meanwhile, and no write may fail or be lost. */
+  const unnoticed = async (what: string, primary: NodeName, work: () => Promise<unknown>): Promise<void> => {
+    const before = await states()
+    const stopWriter = startWriter(primary)
+    await work()
+    await settled()
+    const { errors, ids } = await stopWriter()
+    expect({ errors, ...(await states()) }, `${what}\n${said()}`).toEqual({ errors: '', ...before })
+    expect(ids.length).toBeGreaterThan(10)
+    const stored = () => sql(otherThan(primary), `select count(*) from writes where id in (${ids.join()})`)
+    await expect.poll(stored, { timeout: 30_000 }).toBe(String(ids.length))
+  }
+  return { start, stop, setEtcd, patronictl, sql, states, settled, until, unnoticed, logs, remove }
 }
