@@ -28,12 +28,16 @@ export const canBeAllowed = (name: string): boolean => name !== '' && !name.incl
 export const admitsName = (allowed: string, name: string): boolean =>
   allowed === '' || allowed === name || allowed.split(',').includes(name)
 
+/** Checks whether this value of `ALLOWED_CN` turns some certificates away, and not those with this name. */
+export const singlesOut = (allowed: string, name: string): boolean =>
+  allowed !== '' && admitsName(allowed, name)
+
 /** Returns the value of `ALLOWED_CN` for these names. It is sorted, so their order causes no restart. */
 export const allowing = (names: readonly string[]): string => [...new Set(names)].sort().join(',')
 
-/** Why a client must not have the members' common name, as a clause that follows the name. */
+/** Why a client should not have the members' common name, as a clause that follows the name. */
 export const PASSES_FOR_MEMBER =
-  "is the common name of the members' certificates, so that client would pass for a member"
+  "is the common name of the members' certificates, so that client would pass for a member at the peer port"
 
 /** Returns the clients whose certificate would have one of these common names. */
 export const clientsNamed = (

@@ -5,7 +5,6 @@ import type { Member } from '../cluster/member.js'
 import { type Asked, operationWord, operationNeeds } from '../cluster/operations.js'
 import { isWithin } from '../cluster/places.js'
 import type { DeclaredUser } from '../cluster/users.js'
-import { clientsNamed, commonNameIn, PASSES_FOR_MEMBER } from '../etcd/peer-names.js'
 import { checkAuthority, type Authority } from '../pki/authority.js'
 import { checkCaBundle, kubernetesCaWarnings } from '../pki/ca-bundle.js'
 import { certificatesIn } from '../pki/certificate.js'
@@ -147,23 +146,12 @@ export const readCertificateInputs = (form: Form, needs: CertificateNeeds): Cert
     days,
     renewBeforeMs,
   })
-  if (certificates && form.isSet('certificate-subject')) checkClientNames(form, clients, certificates)
   const signer = authority ?? issuer
   const more = {
     ...(signer === undefined ? {} : { issuerPem: signer.issuer.pem }),
     ...(clients.length === 0 ? {} : { clients }),
   }
   return { certificates: certificates && { ...certificates, ...more }, authority, issuer, client }
-}
-
-/** Reports each client that would get the common name in `certificate-subject`. */
-const checkClientNames = (
-  form: Form,
-  clients: readonly ClientAsked[],
-  { subject }: Pick<DesiredCertificates, 'subject'>,
-): void => {
-  for (const { name } of clientsNamed(clients, [commonNameIn(subject)]))
-    form.fault('client-certificates', { value: name, rule: PASSES_FOR_MEMBER, example: EXAMPLE })
 }
 
 /** Removes repeated items and keeps the order. */

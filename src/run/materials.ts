@@ -5,13 +5,9 @@ import { issuePairFiles } from '../apply/member-setup.js'
 import { firstPairOf } from '../apply/stages/tls-files.js'
 import type { ClientAsked } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
-import { tlsFilePaths } from '../cluster/places.js'
-import { clientsNamed, commonNameIn, PASSES_FOR_MEMBER } from '../etcd/peer-names.js'
 import { archOfMachine } from '../etcd/release.js'
 import { Failure } from '../failure.js'
-import { readPublicFile } from '../host/files.js'
 import type { Site } from '../host/site.js'
-import { readCertificate } from '../pki/certificate.js'
 import {
   clientSubject,
   generateKey,
@@ -30,6 +26,7 @@ import { obtainArchive } from '../runner/archive.js'
 import { writePrivately } from '../runner/files.js'
 import { runSigner, signerFailure } from '../runner/shell.js'
 import { count } from '../text.js'
+import { judgeClientNames } from './client-names.js'
 import { readMemberCas } from './client-tls.js'
 import type { Run } from './run.js'
 
@@ -196,35 +193,13 @@ export const issueClientCertificates = async (run: Run, sites: readonly Site[]):
   const { clients = [], caPem } = run.inputs.desired.certificates
   if (clients.length === 0) return
   await run.part('Issue client certificates', async () => {
-    const [memberCas] = await Promise.all([
+    const [memberCas, warnings] = await Promise.all([
       readMemberCas(sites),
-      requireOtherNamesThanMembers(clients, sites),
+      judgeClientNames(run.inputs.desired, sites),
     ])
     const trusted = [caPem, ...otherCasInAll(memberCas, caPem).map(({ pem }) => pem)].join('')
     for (const client of clients) await issueClientFiles(run, client, { memberCas, trusted })
-  })
-}
-
-/** Throws Failure if a client would get the common name of a member. `health` has no plan that says so. */
-const requireOtherNamesThanMembers = async (
-  clients: readonly ClientAsked[],
-  sites: readonly Site[],
-): Promise<void> => {
-  const pems = await Promise.all(
-    sites.map(
-      async (site) =>
-        site.discovery?.pems.certificate ?? readPublicFile(site, tlsFilePaths(site.layout).peerCertificate),
-    ),
-  )
-  const names = pems.map((pem) => commonNameIn(readCertificate(pem)?.subject ?? []))
-  const [client] = clientsNamed(clients, names)
-  if (client === undefined) return
-  throw new Failure({
-    what: 'cannot issue a client certificate',
-    why: `${client.name} ${PASSES_FOR_MEMBER}`,
-    state: 'nothing was written',
-    next: 'give the client another name in client-certificates',
-    kinds: ['client-named-like-members'],
+    for (const warning of warnings) run.ci.warning(warning)
   })
 }
 

@@ -12,7 +12,7 @@ import { planRestoredHosts } from '../../../src/plan/restore/restore.js'
 import { compareWithShown } from '../../../src/plan/steps/compare.js'
 import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { openPeerPortWarnings } from '../../../src/plan/warnings/open-peer-port.js'
-import { deploy, problemsIn } from '../../inputs/setting.js'
+import { deploy, problemsIn, readWith } from '../../inputs/setting.js'
 import { issueForMembers } from '../../pki/issue-for-members.js'
 import { authorityOf } from '../../pki/members.js'
 import { actsOf, blockedOf, readyOf } from '../acts.js'
@@ -250,12 +250,39 @@ describe('a deploy is refused', () => {
     expect(await kinds('', { flags: { [ALLOWED_CN]: 'etcd' } })).toEqual([])
   })
 
-  it.each([
-    [{ 'etcd-args': `--${ALLOWED_CN}=etcd\n--${ALLOWED_HOSTNAME}=a` }, 'set only one of them'],
-    [{ 'certificate-subject': 'CN=db', 'client-certificates': 'db=/run/db' }, 'would pass for a member'],
-  ])('before any connection for %j', (texts, words) =>
-    expect(problemsIn({ ...deploy, ...texts })).toEqual([mentioning(words)]),
+  it('before any connection for both kinds of limit', () =>
+    expect(problemsIn({ ...deploy, 'etcd-args': `--${ALLOWED_CN}=etcd\n--${ALLOWED_HOSTNAME}=a` })).toEqual([
+      mentioning('set only one of them'),
+    ]))
+})
+
+describe('a client that is named like the members', () => {
+  const certificates = {
+    ...asking({ name: 'etcd' }).certificates,
+    clients: [{ name: 'etcd', folder: '/run/a' }],
+  }
+  const more = { certificates }
+
+  it.each<[string, Asks['flags'] & object, string]>([
+    ['', {}, 'ready'],
+    ['', { [ALLOWED_CN]: 'etcd' }, 'blocked'],
+    ['etcd', {}, 'blocked'],
+    ['etcd', { [ALLOWED_CN]: '' }, 'ready'],
+  ])('where they admit %j, with %j: %s', async (allowed, flags, kind) =>
+    expect(planOn(await clusterWith(allowed), { flags, more }).plan.kind).toBe(kind),
   )
+
+  it('leaves the peer port of a new cluster open', () => {
+    const desired = fillUnsetInputs(asking({ name: 'etcd', more }), w.freshWorld)
+    expect(wantedUnit(desired, w.members[0]!)).not.toContain(ALLOWED_CN)
+    expect(makePlan(desired, w.freshWorld, options).kind).toBe('ready')
+  })
+
+  it('is a valid input', () =>
+    expect(
+      readWith({ ...deploy, 'certificate-subject': 'CN=db', 'client-certificates': 'db=/run/db' }).desired
+        .certificates.clients,
+    ).toHaveLength(1))
 })
 
 describe('the warning of an open peer port', () => {

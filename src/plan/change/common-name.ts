@@ -16,6 +16,7 @@ import {
   commonNameIn,
   NAME_LISTS_SINCE,
   PASSES_FOR_MEMBER,
+  singlesOut,
   takesNameList,
 } from '../../etcd/peer-names.js'
 import { runningSettings, unitSettings } from '../../etcd/settings.js'
@@ -228,15 +229,23 @@ export const nameListFindings = (asked: Desired, target: Desired): readonly Find
   })
 }
 
-/** Reports each of `client-certificates` that would get a common name of the members. */
+/**
+ * Reports each of `client-certificates` that would get a common name of the members, if their peer port is
+ * limited to that name. An open port admits every client anyway.
+ */
 export const clientNameFindings = (desired: Desired, { hosts }: Observed): readonly Finding[] => {
   const { clients = [], subject } = desired.certificates
   if (clients.length === 0) return []
-  const taken = [...hostsOfMembers(hosts).map(peerNameOn), ...when(!desired.layouts, commonNameIn(subject))]
+  const members = hostsOfMembers(hosts)
+  const asked = desired.layouts ? lastFlag(desired.etcd.args, ALLOWED_CN) : allowedBy(desired)
+  const limits = asked === '' ? [] : [asked ?? '', ...members.flatMap(allowedOn)]
+  const taken = [...members.map(peerNameOn), ...when(!desired.layouts, commonNameIn(subject))].filter(
+    (name = '') => limits.some((allowed) => singlesOut(allowed, name)),
+  )
   return clientsNamed(clients, taken).map(({ name }) => ({
     kind: 'client-named-like-members',
     about: aboutInput('client-certificates'),
     problem: `${name} ${PASSES_FOR_MEMBER}`,
-    next: 'give the client another name',
+    next: `give the client another name; or ${toAllow(desired, '', OPENS).next}`,
   }))
 }
