@@ -267,6 +267,15 @@ describe('readMetricsPort', () => {
     expect(asked).toBe(1)
   })
 
+  it.each([
+    [1, undefined],
+    [5, true],
+  ])('is told by the same request whether there are users (revision %i)', async (revision, hasUsers) => {
+    const page = `etcd_debugging_auth_revision ${revision}\n${metrics()}`
+    const member = await host((_request, response) => response.end(page))
+    expect((await readMetricsPort(askLoopback(member), 20_000)).hasUsers).toBe(hasUsers)
+  })
+
   it('is told nothing where that is no page of metrics', async () => {
     const other = await hostWith(createServer((_request, response) => response.writeHead(404).end(metrics())))
     expect(await readMetricsPort(askLoopback(other), 20_000)).toEqual({

@@ -143,11 +143,11 @@ export interface Observed {
   readonly silent?: readonly SilentMember[]
   /** Certificates that lack the role root; absent if none does, or authentication is off. */
   readonly refused?: readonly AccessRefused[]
-  /** etcd has users or roles. Read only for a deploy on members whose peer port is open to clients. */
+  /** The metrics of a member show that etcd has, or once had, users or roles. */
   readonly hasUsers?: true
   /** The hosts' addresses and routes; read only if a member has `listen=` or `peer=`. */
   readonly networks?: readonly HostNetwork[]
-  /** Read only for `users` and `authentication`, if a cluster answers. Else `usersUnread` may say why not. */
+  /** Read only for `users`, `authentication` and some joins. Else `usersUnread` may say why not. */
   readonly users?: UsersSeen
   readonly usersUnread?: string
   /** Facts for a minor upgrade; absent unless one that needs them is requested. */

@@ -15,7 +15,7 @@ import type { Site } from '../host/site.js'
 import { OpenFailure, type HeldCommand, type HostSession } from '../ssh/port.js'
 import { undefinedIfLate } from '../time/abort.js'
 import { pollUntil } from '../time/poll.js'
-import { readActivePeers } from './loopback.js'
+import { type MemberMetrics, readMemberMetrics } from './loopback.js'
 
 const OPEN_MS = 3000
 const WORD_MS = 1000
@@ -200,10 +200,8 @@ const PATIENCE_MS = 5000
 
 type Peers = readonly string[] | undefined
 
-/**
- * Reads the IDs of the peers that a host's member is connected to; undefined if its metrics are unavailable.
- */
-export const readPeers = (site: Site): Promise<Peers> => readActivePeers(site, METRICS_MS)
+/** Reads the metrics of a host's member for a look. */
+export const metricsForLook = (site: Site): Promise<MemberMetrics> => readMemberMetrics(site, METRICS_MS)
 
 /**
  * Returns the members' reports of connected peers, plus the missing peers to which a member's journal shows
@@ -244,7 +242,9 @@ export const waitForPeerLinks = async (
   const unused = [peers]
   const readAll = () =>
     Promise.all(
-      hosts.map(({ site, host }) => (host.service.activeState === 'active' ? readPeers(site) : undefined)),
+      hosts.map(async ({ site, host }) =>
+        host.service.activeState === 'active' ? (await metricsForLook(site)).peers : undefined,
+      ),
     )
   const look = async () =>
     withOpenStreams(peerReports(hosts, cluster, unused.pop() ?? (await readAll())), siteOf)

@@ -210,8 +210,8 @@ const ACTIVE_PEER = /^etcd_network_active_peers\{Local="[0-9a-f]+",Remote="([0-9
 const AFTER_ACTIVE_PEERS = /^# HELP etcd_network_(?!active_peers )\w+ /m
 
 /**
- * Reads the IDs of the members to which this one has a live connection (`etcd_network_active_peers`). Returns
- * undefined if SSH forwarding is off, or nothing listens (as in clusters of other tools).
+ * Reads a member's metrics, with the members to which it has a live connection (`etcd_network_active_peers`).
+ * They are undefined if SSH forwarding is off, or nothing listens (as in clusters of other tools).
  *
  * Each row shows one direction. It is 1 once a connection is open, whichever side opened it. It is 0 after
  * the member's next failed dial, and it dials ten times a second while it has no connection (etcd
@@ -219,23 +219,31 @@ const AFTER_ACTIVE_PEERS = /^# HELP etcd_network_(?!active_peers )\w+ /m
  * 0 at once, even if the peer reaches it. Silent packet loss takes 2 to 5 s to show. A missing row means that
  * there never was a connection. This holds from 3.4 to 3.7.
  */
-export const readActivePeers = async (
-  site: MetricsRoute,
-  timeoutMs: number,
-): Promise<readonly string[] | undefined> => (await readMetricsPort(askLoopback(site), timeoutMs)).peers
+export const readMemberMetrics = (site: MetricsRoute, timeoutMs: number): Promise<MemberMetrics> =>
+  readMetricsPort(askLoopback(site), timeoutMs)
 
 /** The results of `parseActivePeers` and `parseClusterVersion` for one reading of a member's metrics. */
 export interface MemberMetrics {
   readonly peers: readonly string[] | undefined
   readonly clusterVersion: string | undefined
+  /** Users or roles were set up at some time. */
+  readonly hasUsers?: true
 }
+
+/** Each change of users or roles raises this revision, which begins at 1 (etcd server/auth/store.go). */
+const AUTH_REVISION = /^etcd_debugging_auth_revision ([\d.e+]{1,30})\n/m
 
 /** Reads active peers and cluster version in one request. Each is undefined if unavailable. Never throws. */
 export const readMetricsPort = async (ask: AskLoopback, timeoutMs: number): Promise<MemberMetrics> => {
-  // Metrics are sorted by name, so the cluster version has arrived before the network metrics.
+  // Metrics are sorted by name, so the others have arrived before those of the network.
   const reply = await ask({ path: '/metrics', timeoutMs, enough: AFTER_ACTIVE_PEERS })
   const body = reply.kind === 'answered' && reply.status === 200 ? reply.body : ''
-  return { peers: parseActivePeers(body), clusterVersion: parseClusterVersion(body) }
+  const hasUsers = Number(AUTH_REVISION.exec(body)?.[1]) > 1
+  return {
+    peers: parseActivePeers(body),
+    clusterVersion: parseClusterVersion(body),
+    ...(hasUsers && { hasUsers }),
+  }
 }
 
 /**
@@ -248,17 +256,6 @@ export const parseActivePeers = (metrics: string): readonly string[] | undefined
         count === '0' ? [] : [id.replace(/^0+(?=.)/, '')],
       )
     : undefined
-
-const AUTH_REVISION = /^etcd_debugging_auth_revision ([\d.e+]{1,30})\n/m
-
-/**
- * Checks whether a member reports that users or roles were ever set up: each change of them raises a revision
- * that begins at 1 (etcd server/auth/store.go). False without metrics. Never rejects.
- */
-export const reportsUsers = async (site: MetricsRoute, timeoutMs: number): Promise<boolean> => {
-  const reply = await askLoopback(site)({ path: '/metrics', timeoutMs, enough: AUTH_REVISION })
-  return reply.kind === 'answered' && Number(AUTH_REVISION.exec(reply.body)?.[1]) > 1
-}
 
 const QUOTA = /^etcd_server_quota_backend_bytes ([\d.e+]{1,30})\n/m
 

@@ -10,9 +10,8 @@ import { checkV2Store, parseV2Check, showsDamagedData } from '../etcd/data.js'
 import { statusAsStranger } from '../etcd/etcdctl.js'
 import { metricsPorts } from '../etcd/flags.js'
 import { exitReasonInJournal, whyKeyPairRejected } from '../etcd/last-words.js'
-import { ALLOWED_CN } from '../etcd/peer-names.js'
 import { parseAuthenticationStatus } from '../etcd/replies.js'
-import { atCurrentAddress, runningSettings } from '../etcd/settings.js'
+import { atCurrentAddress } from '../etcd/settings.js'
 import { describeV2Keys, hasV2Content } from '../etcd/v2-keys.js'
 import { walIdentity } from '../etcd/wal.js'
 import { errorSentence, withoutStop } from '../failure.js'
@@ -36,13 +35,12 @@ import {
 import { hasLayout, withAdoptedFacts, withDiscoveredFacts } from './discovered.js'
 import {
   mayBePartitioned,
+  metricsForLook,
   observeLinks,
-  readPeers,
   type SeenHost,
   waitForPeerLinks,
   withoutDeadPeers,
 } from './links.js'
-import { reportsUsers } from './loopback.js'
 import { movesToUntriedAddress, observeNetworks } from './networks.js'
 import { observeOfflineData } from './offline-data.js'
 import { memberRowsOn, observeRejected, observeRaftMembers } from './raft-members.js'
@@ -236,7 +234,7 @@ const completeLook = async (
 ): Promise<Observed> => {
   const comparing = observeData(serving)
   const listing = observeV2Keys(desired, hosts, reported)
-  const hasUsers = observeUsersBehindOpenPeerPort(desired, hosts)
+  const metrics = Promise.all(hosts.map((seen) => (isActive(seen) ? seen.metrics : undefined)))
   const [
     networks,
     { data },
@@ -265,8 +263,12 @@ const completeLook = async (
       : observeLinks(desired, hosts),
     Promise.all(hosts.map(servedCertificate)),
     Promise.all(hosts.map(({ site, host }) => observeExitReason(site, host))),
-    Promise.all(hosts.map((seen) => (isActive(seen) ? seen.peers : undefined))).then((first) =>
-      waitForPeerLinks(hosts, reported, first),
+    metrics.then((first) =>
+      waitForPeerLinks(
+        hosts,
+        reported,
+        first.map((one) => one?.peers),
+      ),
     ),
     Promise.all(
       hosts.map(({ site, host, raftSnapshot }) => {
@@ -296,7 +298,7 @@ const completeLook = async (
     cluster,
     ...(silent.length > 0 ? { silent } : {}),
     ...(refused.length > 0 ? { refused } : {}),
-    ...((await hasUsers) && { hasUsers: true as const }),
+    ...((await metrics).some((one) => one?.hasUsers) && { hasUsers: true as const }),
     ...(networks && { networks }),
     ...(upgrade === undefined ? {} : { upgrade }),
     ...(offlineData === undefined ? {} : { offlineData }),
@@ -304,29 +306,9 @@ const completeLook = async (
   }
 }
 
-/** A live member returns its metrics in milliseconds, and only a warning depends on them. */
-const USERS_MS = 1000
-
-/**
- * Checks for a deploy whether a cluster has users, if its peer port has TLS and admits every name. Asks the
- * metrics of one member, beside the other questions of a look.
- */
-const observeUsersBehindOpenPeerPort = async (
-  { operation }: Desired,
-  hosts: readonly SeenHost[],
-): Promise<boolean> => {
-  const open = hosts.find(
-    (seen) =>
-      isActive(seen) &&
-      seen.host.files.peerCertificate &&
-      runningSettings(seen.host)?.value(ALLOWED_CN) === '',
-  )
-  return operation === 'deploy' && open !== undefined && reportsUsers(open.site, USERS_MS)
-}
-
 /**
  * Reads the facts of a member's host, with member list and status, and starts to fetch its served certificate
- * and peers. After `retryAtCurrentAddress`, the returned member may have another client URL.
+ * and metrics. After `retryAtCurrentAddress`, the returned member may have another client URL.
  */
 const observeHost = async (
   desired: Desired,
@@ -342,14 +324,14 @@ const observeHost = async (
   const ports = [portOf(member.clientUrl), portOf(member.peerUrl), ...metricsPorts(etcd)]
   // These two are not awaited here: a member that does not serve may never answer, and only the facts show
   // which members serve.
-  const [handshake, peers] = [observeServedCertificate(site, member), readPeers(site)]
+  const [handshake, metrics] = [observeServedCertificate(site, member), metricsForLook(site)]
   const commands = memberCommands(member)
   const facts = withIdentity(await readFacts(site, { ports, snapshotDir, commands }))
   const seen = {
     member,
     site,
     handshake,
-    peers,
+    metrics,
     ...facts,
     host: adopted ? withAdoptedFacts(facts.host, adopted) : await withDiscoveredFacts(site, facts.host),
     ...(await retryAtCurrentAddress(member, site, facts)),
