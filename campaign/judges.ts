@@ -234,7 +234,9 @@ const userDifferencesOn = (cluster: Cluster, host: number): Promise<readonly str
     const isOn = (await ask('AuthStatus')).number(2) === 1n
     const found = authentication === undefined || authentication === String(isOn) ? [] : ['authentication']
     for (const [name, { read, readwrite }] of Object.entries(JSON.parse(users) as Record<string, Texts>)) {
-      const role = await ask('RoleGet', { 1: (await ask('UserGet', { 1: name })).text(2) })
+      const roleName = (await ask('UserGet', { 1: name })).text(2)
+      if (roleName === 'root' && !read && !readwrite) continue
+      const role = await ask('RoleGet', { 1: roleName })
       const rights = role.messages(2).map((one) => `${one.number(1)} ${one.text(2)}`)
       if (rights.join() !== (read ? `0 ${read}` : `2 ${readwrite}`))
         found.push(`${name} has ${rights.join()}`)

@@ -57,13 +57,12 @@ const furnish = async (cluster: Cluster, { hasAuthentication, ballastMb }: Chain
     const put = (key: string, value: string | Buffer) => member.ask('KV/Put', { 1: key, 2: value }, 60_000)
     for (const key of FIXED_KEYS) cluster.id = headerOf(await put(key, key)).clusterId
     for (let left = ballastMb; left > 0; left--) await put(`ballast/${left}`, randomBytes(1_000_000))
-    if (!hasAuthentication) return
-    // The common names of the clients' and the members' certificates.
+    // The common names of the clients' and the members' certificates. A wish may switch authentication on.
     for (const user of ['root', 'etcd', 'member']) {
       await member.ask('Auth/UserAdd', { 1: user, 3: { 1: true } })
       await member.ask('Auth/UserGrantRole', { 1: user, 2: 'root' })
     }
-    await member.ask('Auth/AuthEnable')
+    if (hasAuthentication) await member.ask('Auth/AuthEnable')
   })
   await Promise.all(members.map((host) => startDependent(lab, host, cluster.service)))
   await judgeService(cluster)

@@ -104,14 +104,16 @@ export const WISHES = {
   users: {
     inputs: ['users', 'user-passwords'],
     edit: (wanted, random) => {
-      const readwrite = random.pick('prefix', ['/a/', '/b/', '/c/'])
-      const login = random.pick('login', ['certificate', 'password'])
-      const users = { gateway: { login: 'password', readwrite }, other: { login, read: readwrite } }
-      const password = random.pick('password', ['first-password', 'second-password'])
-      const names = login === 'password' ? Object.keys(users) : ['gateway']
+      const prefix = random.pick('prefix', ['/a/', '/b/', '/c/'])
+      // The members' name is a user here, so a password is refused for a user with fewer rights.
+      const users = {
+        admin: { login: 'password', root: true },
+        writer: { readwrite: prefix },
+        reader: { read: prefix },
+      }
       return withInputs(wanted, {
         users: JSON.stringify(users),
-        'user-passwords': names.map((name) => `${name}=${password}`).join('\n'),
+        'user-passwords': `admin=${random.pick('password', ['first-password', 'second-password'])}`,
       })
     },
   },

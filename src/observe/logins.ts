@@ -62,6 +62,8 @@ export interface LoginsTried {
   readonly problems: readonly string[]
   /** Why the JSON gateway could not be tried; absent if it was, or no user has a password. */
   readonly gatewayUntried?: string
+  /** The JSON gateway has served a request without any login, under the member's own name. */
+  readonly lendsName?: true
 }
 
 /**
@@ -135,6 +137,7 @@ const tryOverGateway = async (
   ca: string,
 ): Promise<LoginsTried> => {
   const problems: string[] = []
+  let lendsName = false
   for (const { user, password, pair, trials } of users) {
     if (!password) continue
     const tls = { ca, ...(pair && { cert: pair.certificatePem, key: pair.privateKeyPem() }) }
@@ -155,9 +158,18 @@ const tryOverGateway = async (
         problems.push(`${user.name}, at the JSON gateway, ${fault}`)
         break
       }
+      // This has no token, and no Accept header (plan/users/lent-name.ts).
+      if (!user.isRoot && !lendsName)
+        lendsName = await gatewayPost(
+          agent,
+          clientUrl,
+        )(...gatewayRequestOf(trials[0]!)).then(
+          () => true,
+          () => false,
+        )
     } finally {
       agent.destroy()
     }
   }
-  return { problems }
+  return { problems, ...(lendsName && { lendsName }) }
 }

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto'
 import { expect, onTestFinished, test } from 'vitest'
 import { openGates } from '../../../lab/gate.js'
 import { run } from '../../../lab/runner.js'
@@ -23,7 +24,8 @@ const wishFor = (prefix: string): Texts => ({
 const QUICK = { 'health-timeout': '10s' }
 
 test('users are killed at every command, and the next run finishes or undoes that', UNHURRIED, async () => {
-  const cluster = await clusterAtWork(3, VERSION, QUICK)
+  const login = { 'etcd-user': 'root', 'etcd-password': randomUUID() }
+  const cluster = await clusterAtWork(3, VERSION, { ...QUICK, ...login })
   const { lab } = cluster
   const gates = await openGates(lab, cluster.hosts)
   onTestFinished(() => gates.close().then(cluster.leave))
@@ -38,7 +40,7 @@ test('users are killed at every command, and the next run finishes or undoes tha
   const blank = () =>
     lab.on(
       1,
-      `${ctl} auth disable; for user in $(${ctl} user list); do ${ctl} user delete $user; done; ` +
+      `${ctl} --dial-timeout=10s --user=root:${login['etcd-password']} auth disable; for user in $(${ctl} user list); do ${ctl} user delete $user; done; ` +
         `for role in $(${ctl} role list); do ${ctl} role delete $role; done`,
     )
 

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto'
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -37,6 +38,9 @@ describe('a cluster of this action', () => {
     `app: { login: password, readwrite: [/app/], read: ${prefixes} }\nsystem:api: { write: /registry/, read: '*' }`
   const wish = { users: users('/shared/'), 'user-passwords': `app=${password}`, authentication: 'true' }
   const changed = { ...wish, users: users('[/other/, /é/]'), 'user-passwords': `app=${nextPassword}` }
+  const login = { 'etcd-user': 'root', 'etcd-password': randomUUID() }
+  const noLogin = { 'etcd-user': '', 'etcd-password': '' }
+  const asRoot = () => `${etcdctl(lab, 1)} --dial-timeout=10s --user=root:${login['etcd-password']}`
   let cluster: AtWork
   let folder: string
 
@@ -64,23 +68,24 @@ describe('a cluster of this action', () => {
       'user-passwords': 'app=not-yet',
       'client-certificates': `app=${folder}`,
     }
-    cluster = await clusterAtWork(3, newestIn(lab))
+    cluster = await clusterAtWork(3, newestIn(lab), login)
     await succeed(first)
     return () => Promise.all([rm(folder, { recursive: true }), cluster.leave()])
   })
 
   test('a restart and the switch are one approved run that fails no call, and the next changes nothing', async () => {
     const both = { ...wish, 'etcd-args': '--max-txn-ops=256' }
+    const refused = await cluster.go(newestIn(lab), { ...wish, ...noLogin, operation: 'plan' })
+    expect(kindsOf(refused), shownLog(refused)).toEqual(['members-name-lent'])
     const { 'plan-digest': digest = '' } = await planBlind(both)
     const app = await appWith(password)
     const { log } = await app.underWrites(() => succeed({ ...both, 'expect-plan': digest }))
     expect(log).toMatch(/locks out every client[^]*Clients connected now|Clients connected now[^]*locks out/)
     expect(log).toContain('logins and rights are as declared on 3 members')
-    expect(log).not.toContain('not tried')
-    expect(log).toContain('lends it that name')
+    expect(log).not.toMatch(/not tried|lends it that name|can be evaded/)
     await expect(app.put('/shared/x')).rejects.toThrow('permission denied')
     await expectNothingLeft()
-    const revision = () => lab.on(1, `${etcdctl(lab, 1)} auth status`)
+    const revision = () => lab.on(1, `${asRoot()} auth status`)
     const before = await revision()
     expect((await succeed(both)).outputs).toMatchObject({ changed: 'false', 'plan-kind': 'none' })
     expect(await revision()).toBe(before)
@@ -103,15 +108,15 @@ describe('a cluster of this action', () => {
     await expectNothingLeft()
   })
 
-  test('members restart while it is on, and the canary measures with etcdctl', async () => {
-    await succeed({ ...wish, 'etcd-args': '--max-txn-ops=256' })
-    const { log, outputs } = await succeed({ 'etcd-args': '--max-txn-ops=512' })
-    expect(log).toContain('canary writes with etcdctl')
-    expect(outputs).toMatchObject({ 'max-write-gap-ms': expect.stringMatching(/^\d/), 'failed-writes': '0' })
+  test("the proof notices that the members' name has become a user, and the gateway lends it", async () => {
+    await lab.on(1, `${asRoot()} user add etcd --no-password && ${asRoot()} user grant-role etcd root`)
+    const { log } = await succeed({ ...wish, 'etcd-args': '--max-txn-ops=256' })
+    expect(log).toMatch(/lends it that name[^]*can be evaded at the JSON gateway/)
+    await lab.on(1, `${asRoot()} user delete etcd`)
   })
 
   test('it is switched off, and goes off again if a login fails after the next switch', async () => {
-    const asked = { ...wish, 'etcd-args': '--max-txn-ops=512' }
+    const asked = { ...wish, 'etcd-args': '--max-txn-ops=256' }
     await succeed({ ...asked, authentication: 'false' })
     expect(await isOn()).toBe(false)
     const gates = await openGates(lab, [1, 2, 3])
@@ -119,7 +124,7 @@ describe('a cluster of this action', () => {
     let widening: Promise<unknown> | undefined
     gates.decide(async ({ name }) => {
       const words = 'role grant-permission --prefix etcd-deploy:app readwrite /shared/'
-      if (name === PROOF) await (widening ??= lab.on(1, `${etcdctl(lab, 1)} ${words}`))
+      if (name === PROOF) await (widening ??= lab.on(1, `${asRoot()} ${words}`))
       return 'run' as const
     })
     const result = await cluster.go(newestIn(lab), asked)
@@ -129,6 +134,13 @@ describe('a cluster of this action', () => {
     )
     expect(await isOn()).toBe(false)
     await expectNothingLeft()
+  })
+
+  test('members restart while certificates name the action, and the canary measures with etcdctl', async () => {
+    await succeed({ ...noLogin, authentication: 'true', 'etcd-args': '--max-txn-ops=256' })
+    const { log, outputs } = await succeed({ ...noLogin, 'etcd-args': '--max-txn-ops=512' })
+    expect(log).toContain('canary writes with etcdctl')
+    expect(outputs).toMatchObject({ 'max-write-gap-ms': expect.stringMatching(/^\d/), 'failed-writes': '0' })
   })
 })
 

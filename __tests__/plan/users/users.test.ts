@@ -37,6 +37,7 @@ const asking = (users: string, more: Partial<Desired> = {}): Desired => ({
 const APP = 'app: { readwrite: /app/ }'
 const WITH_PASSWORD = 'app: { readwrite: /app/, login: password }'
 const ON = { authentication: true }
+const LOGIN = { etcdUser: 'root' }
 const RESTART = { etcd: { ...w.desired.etcd, args: [{ name: 'max-txn-ops', value: '256' }] } }
 
 const OWN = ['root', 'etcd'].map((name) => ({ name, roles: ['root'] }))
@@ -57,6 +58,12 @@ const seen = (
 const NOBODY = { ...seen(false), names: [], users: [] }
 const withApp = (isOn: boolean, more: Partial<UserSeen> = {}, permissions = [onApp]): UsersSeen =>
   seen(isOn, [{ name: 'app', roles: ['etcd-deploy:app'], ...more }], { 'etcd-deploy:app': permissions })
+
+const withoutMembersUser = (all: UsersSeen): UsersSeen => ({
+  ...all,
+  names: all.names.filter((name) => name !== 'etcd'),
+  users: all.users.filter(({ name }) => name !== 'etcd'),
+})
 
 const world = (users: UsersSeen, change: Change = () => ({})): Observed => changed({ 0: change }, { users })
 
@@ -127,9 +134,12 @@ describe('the difference', () => {
     ],
     [
       'a password is set before the switch',
-      asking(WITH_PASSWORD, ON),
-      withApp(false),
+      asking(WITH_PASSWORD, { ...ON, ...LOGIN }),
+      withoutMembersUser(withApp(false)),
       [
+        'user delete root',
+        'user add --interactive=false root',
+        'user grant-role root root',
         'user delete app',
         `user add ${TYPED}`,
         'user grant-role app etcd-deploy:app',
@@ -146,8 +156,8 @@ describe('the difference', () => {
     ['a password is not known', asking(WITH_PASSWORD), withApp(true), [`user passwd ${TYPED}`, 'logins']],
     [
       'a user takes no password',
-      asking(WITH_PASSWORD),
-      withApp(true, { password: 'none' }),
+      asking(WITH_PASSWORD, LOGIN),
+      withoutMembersUser(withApp(true, { password: 'none' })),
       ['user delete app', `user add ${TYPED}`, 'user grant-role app etcd-deploy:app', 'logins'],
     ],
     [
@@ -177,11 +187,12 @@ describe('the difference', () => {
       { name: 'app', roles: ['shared'] },
       { name: 'other', roles: [] },
     ])
-    const desired = asking(`${WITH_PASSWORD}\napi: { read: '*' }`, ON)
-    expect(planLines(planOf(world(users), desired)).join('\n')).toMatchInlineSnapshot(`
-      "change cluster cdf818194e3a8c32: add 1 user, change 1 user, switch authentication on
+    const desired = asking(`${WITH_PASSWORD}\napi: { read: '*' }`, { ...ON, ...LOGIN })
+    expect(planLines(planOf(world(withoutMembersUser(users)), desired)).join('\n')).toMatchInlineSnapshot(`
+      "change cluster cdf818194e3a8c32: add 1 user, change 2 users, switch authentication on
         Restarts: none
           check all 3 members: every endpoint is healthy, and all hold the same data
+        ~ change the user root: this action logs in as it, with etcd-password; its password is set, because etcd cannot compare it before the switch
         ~ add the user api: a certificate names it; it gets read on all keys
         ~ change the user app: its password is set, because etcd cannot compare it before the switch; it gets readwrite on /app/, and loses the role shared
         ~ switch authentication on: a timer on etcd-10.0.0.1 switches it off again, unless all logins work
@@ -192,22 +203,57 @@ describe('the difference', () => {
   })
 })
 
-it.each<[string, Desired, UsersSeen, string | undefined]>([
-  [
-    'it becomes a user',
-    asking(WITH_PASSWORD, ON),
-    NOBODY,
-    'set etcd-user and etcd-password before the switch',
-  ],
-  ['it is the login', asking(WITH_PASSWORD), withApp(true), 'make it etcd-user'],
-  ['it is left over', asking(WITH_PASSWORD, { etcdUser: 'root' }), withApp(true), 'name; delete that user'],
-  ['it is no user', asking(WITH_PASSWORD, { ...ON, etcdUser: 'root' }), NOBODY, undefined],
-  ['all certificates have a name', asking(APP, ON), NOBODY, undefined],
-])("the members' name, which the gateway lends out: %s", (_, desired, users, advice) => {
-  const { warnings = [] } = readyOf(planOf(world(users), desired))
-  expect(warnings.filter((one) => one.includes('lends'))).toEqual(
-    advice ? [expect.stringContaining(advice)] : [],
-  )
+describe("the members' name, which the gateway lends out", () => {
+  const same = withApp(true, { password: 'same' })
+  const withEtcd = (more: Partial<Desired['etcd']>) => ({ ...ON, etcd: { ...w.desired.etcd, ...more } })
+  const noGateway = withEtcd({ args: [{ name: 'enable-grpc-gateway', value: 'false' }] })
+  const asRoot = {
+    ...ON,
+    ...LOGIN,
+    certificates: { ...w.desired.certificates, subject: [['CN', 'root']] as const },
+  }
+
+  it.each<[string, Desired, UsersSeen, RegExp]>([
+    ['it becomes a user', asking(WITH_PASSWORD, ON), NOBODY, /^refused: set etcd-user to root, and [^;]*$/],
+    [
+      'it is left over',
+      asking(WITH_PASSWORD, { ...ON, ...LOGIN }),
+      seen(false),
+      /^refused: delete etcd with/,
+    ],
+    [
+      'it is declared',
+      asking(`${WITH_PASSWORD}\netcd: { root: true }`, { ...ON, ...LOGIN }),
+      NOBODY,
+      /^refused: take etcd out of users$/,
+    ],
+    ['it is root', asking(WITH_PASSWORD, asRoot), NOBODY, /^refused: first give the members another CN/],
+    [
+      'a password is added',
+      asking(WITH_PASSWORD),
+      seen(true),
+      /^refused: deploy only a further.*then delete etcd/,
+    ],
+    ['the advised user is added', asking('admin: { root: true, login: password }'), seen(true), /^$/],
+    ['it is so already', asking(WITH_PASSWORD), same, /^whoever has a certificate.*make it etcd-user/],
+    ['a password changes', asking(WITH_PASSWORD), withApp(true), /^whoever has a certificate/],
+    [
+      'only on loopback',
+      asking(APP, withEtcd({ localHttpListener: true })),
+      NOBODY,
+      /^whoever reaches.*on loopback/,
+    ],
+    ['it is no user', asking(WITH_PASSWORD, { ...ON, ...LOGIN }), NOBODY, /^$/],
+    ['the gateway is off', asking(WITH_PASSWORD, noGateway), NOBODY, /^$/],
+    ['all certificates have a name', asking(APP, ON), NOBODY, /^$/],
+  ])('%s', (_, desired, users, expected) => {
+    const plan = planOf(world(users), desired)
+    const said =
+      plan.kind === 'blocked'
+        ? plan.findings.map(({ next }) => `refused: ${next}`)
+        : stepsIn(plan).flatMap(({ warnings = [] }) => warnings.filter((one) => one.includes('lends')))
+    expect(said.join('\n')).toMatch(expected)
+  })
 })
 
 it('warns of an old Patroni only at a switch with passwords', () => {
@@ -270,13 +316,14 @@ describe('an approval', () => {
     decideNextStep(run, observed)
     return run.progress.planDigest!
   }
-  const blind = decide(asking(WITH_PASSWORD, { mode: 'plan' }), world(withApp(true)))
+  const closed = (more: Partial<UserSeen> = {}) => world(withoutMembersUser(withApp(true, more)))
+  const blind = decide(asking(WITH_PASSWORD, { ...LOGIN, mode: 'plan' }), closed())
 
   it.each(['same', 'different', 'none'] as const)(
     'without the passwords covers one that is %s',
     (password) => {
       const deploy = () =>
-        decide(asking(WITH_PASSWORD, { expectPlan: blind }), world(withApp(true, { password })))
+        decide(asking(WITH_PASSWORD, { ...LOGIN, expectPlan: blind }), closed({ password }))
       expect(deploy).not.toThrow()
     },
   )
@@ -285,7 +332,7 @@ describe('an approval', () => {
     const expectPlan = decide(asking(WITH_PASSWORD), world(withApp(true, { password: 'same' })))
     const differs = world(withApp(true, { password: 'different' }))
     expect(() => decide(asking(WITH_PASSWORD, { expectPlan }), differs)).toThrow('expect-plan')
-    const wider = asking('app: { readwrite: /, login: password }', { expectPlan: blind })
+    const wider = asking('app: { readwrite: /, login: password }', { ...LOGIN, expectPlan: blind })
     expect(() => decide(wider, differs)).toThrow('expect-plan')
   })
 
@@ -313,6 +360,7 @@ describe('a refusal', () => {
       asking(APP, { release: { ...w.desired.release, version: '3.5.5' } }),
       { ...running('3.5.5', '3.5.5', '3.5.5'), users: NOBODY },
     ],
+    ['members-name-lent', asking(WITH_PASSWORD, ON), world(NOBODY)],
     ['users-unread', asking(APP), changed({}, { usersUnread: 'no answer within 20 s' })],
   ]
 

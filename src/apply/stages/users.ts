@@ -178,6 +178,9 @@ export const revertUnprovenSwitches = async (
   }
 }
 
+const SERVES_WITHOUT_LOGIN =
+  "its JSON gateway serves a client that has not logged in, because the name (CN) in the member's certificate is a user (docs/authentication.md)"
+
 /** Tries all logins on these members. Throws Failure if one does not work as declared. */
 const requireLogins = async (hosts: readonly HostContext[], context: UsersContext): Promise<void> => {
   const { credentials, desired, observed, signal } = context
@@ -197,7 +200,14 @@ const requireLogins = async (hosts: readonly HostContext[], context: UsersContex
     }),
   )
   signal.throwIfAborted()
-  const each = tried.flatMap(({ name, problems }) => problems.map((problem) => `${name}: ${problem}`))
+  const lending = tried.flatMap(({ name, lendsName }) =>
+    lendsName ? `${name}: ${SERVES_WITHOUT_LOGIN}` : [],
+  )
+  const each = [
+    ...tried.flatMap(({ name, problems }) => problems.map((problem) => `${name}: ${problem}`)),
+    // A cluster that was open in this way before must still be able to change its passwords.
+    ...(membersIn(context.plan.stages, 'authentication').length > 0 ? lending : []),
+  ]
   if (each.length > 0) {
     const next = "look for the cause in these members' settings and journals, then run again"
     throw new Failure({ what: 'not every login works as declared', next, each, kinds: ['login-failed'] })
@@ -210,7 +220,9 @@ const requireLogins = async (hosts: readonly HostContext[], context: UsersContex
     )
   }
   const who = [...credentials.map(({ user }) => user.name), 'this action'].join(', ')
-  context.say(`logins and rights are as declared on ${count(hosts.length, 'member')}: ${who}`)
+  for (const warning of lending) context.warn(warning)
+  const but = lending.length > 0 ? '; but they can be evaded at the JSON gateway' : ''
+  context.say(`logins and rights are as declared on ${count(hosts.length, 'member')}: ${who}${but}`)
 }
 
 /**

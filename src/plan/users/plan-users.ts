@@ -26,7 +26,8 @@ import { stagesFor } from '../stages/planners.js'
 import type { UsersWork } from '../stages/users.js'
 import { observedAfter } from '../steps/forecast.js'
 import { userChange } from './difference.js'
-import { borrowedNameWarnings, type Door, doorsOf, lockOutFindings, neededUsers, ownNames } from './way-in.js'
+import { judgeLentNames } from './lent-name.js'
+import { type Door, doorsOf, lockOutFindings, neededUsers, ownNames } from './way-in.js'
 
 /**
  * Plans to switch authentication off if an earlier run switched it on and did not prove the logins, whatever
@@ -112,6 +113,7 @@ const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPla
   const { changes, switches } = work
   const { version } = desired.release
   const hasWork = changes.length + switches.length > 0
+  const lent = judgeLentNames(desired, { doors, seen, endsOn, changes })
   const findings = [
     ...(hasWork ? containerFindings(observed) : []),
     ...when(hasWork && (endsOn || changes.length > 0) && isDowngrade([FIRST_SOUND_RELEASE], version), {
@@ -122,6 +124,7 @@ const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPla
     }),
     ...missingProgramFindings(observed, work),
     ...lockOutFindings(desired, { doors, seen, endsOn, changes }),
+    ...lent.findings,
   ]
   if (findings.length > 0)
     return blocked('users and authentication cannot be set as the inputs say', { findings })
@@ -129,10 +132,12 @@ const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPla
   const stages = stagesFor({ ...NO_WORK, desired, observed, usersWork: work, skipsVerdict: false }).filter(
     ({ kind }) => ['verify', 'users', 'authentication', 'logins'].includes(kind),
   )
+  const remarks = remarksOnUsers(desired, { seen, doors })
   return {
     stages: hasWork || work.logins.length > 0 ? stages : [],
     summary: summariseUsersWork(work),
-    ...remarksOnUsers(desired, { seen, doors }),
+    ...remarks,
+    warnings: [...lent.warnings, ...remarks.warnings],
   }
 }
 
@@ -244,7 +249,6 @@ const remarksOnUsers = (
       ),
     ],
     warnings: [
-      ...borrowedNameWarnings(desired, { doors, seen, endsOn }),
       ...when(
         switchesOn,
         'authentication locks out every client that has no user, or does not log in yet; this action can try only the users that are declared',

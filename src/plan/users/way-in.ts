@@ -1,10 +1,11 @@
 /** How etcd knows the action once authentication is on, and what would lock it or a declared user out. */
 import { commonNameOf } from '../../cluster/access.js'
-import type { Desired } from '../../cluster/desired.js'
+import { type Desired, desiredFor, lastFlag } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import { ROOT, type UsersSeen } from '../../cluster/users.js'
 import { isOnValue } from '../../etcd/flag-catalogue.js'
-import { gatewayIsOff } from '../../etcd/flags.js'
+import { memberFlags } from '../../etcd/flags.js'
+import { socketsOf } from '../../etcd/in-force.js'
 import { commonNameIn } from '../../etcd/peer-names.js'
 import { serviceSettings } from '../../etcd/settings.js'
 import { hostOf } from '../bootstrap/evidence.js'
@@ -20,8 +21,10 @@ export interface Door {
   readonly readsNames: boolean
   /** The user that it takes its own host's etcdctl for, without a password; empty if none, or unknown. */
   readonly ownName: string
-  /** The name with which its JSON gateway connects to it; empty if names do not count. */
+  /** The name with which its JSON gateway connects to it; empty if that is off, or names do not count. */
   readonly servedName: string
+  /** The addresses at which it serves clients without TLS. */
+  readonly plainAt: readonly string[]
   /** These names are in a certificate which this run has yet to issue. */
   readonly isNew: boolean
 }
@@ -31,9 +34,12 @@ export const doorsOf = (desired: Desired, observed: Observed): readonly Door[] =
   desired.members.map((member) => {
     const host = hostOf(observed, member)
     const { adopted, files } = host
-    const readsNames =
-      member.clientUrl.startsWith('https:') &&
-      (!adopted || isOnValue(serviceSettings(host)?.value('client-cert-auth') || 'false'))
+    const isTheirs = adopted !== undefined || host.runBy !== undefined
+    const flags = isTheirs
+      ? (serviceSettings(host)?.known ?? [])
+      : memberFlags(desiredFor(desired, member), member)
+    const countsNames = !adopted || isOnValue(lastFlag(flags, 'client-cert-auth') || 'false')
+    const readsNames = member.clientUrl.startsWith('https:') && countsNames
     const file = files[`${adopted?.layout.adopted?.clientPair ?? 'server'}Certificate`]
     // A forecast marks the certificates that it foresees. Those of other tools keep their subject, and
     // their first ones have `subject`.
@@ -43,8 +49,17 @@ export const doorsOf = (desired: Desired, observed: Observed): readonly Door[] =
       isNew || (one && 'subject' in one)
         ? commonNameIn(desired.certificates.subject)
         : commonNameOf(one?.text ?? '')
-    const servedName = readsNames ? nameIn(files.serverCertificate) : ''
-    return { member: member.name, readsNames, ownName: isKnown ? nameIn(file) : '', servedName, isNew }
+    const hasGateway = isOnValue(lastFlag(flags, 'enable-grpc-gateway') || 'true')
+    return {
+      member: member.name,
+      readsNames,
+      ownName: isKnown ? nameIn(file) : '',
+      servedName: countsNames && hasGateway ? nameIn(files.serverCertificate) : '',
+      plainAt: socketsOf(flags, 'listen-client-urls').flatMap(({ isPlain, address }) =>
+        when(isPlain, address),
+      ),
+      isNew,
+    }
   })
 
 /** Returns the names by which etcd knows the action. */
@@ -66,39 +81,6 @@ export const neededUsers = (desired: Desired, doors: readonly Door[]): readonly 
         ? 'etcd requires it'
         : `this action logs in as it, with ${name === etcdUser ? 'etcd-password' : "the members' certificates"}`,
     }))
-}
-
-/**
- * Warns if a certificate without a CN opens more than its user's keys. The JSON gateway connects with the
- * member's certificate, and etcd ignores the name in that only if the request has an Accept header
- * (server/auth/store.go, AuthInfoFromTLS; seen with 3.6.15). So that name must not be a user.
- */
-export const borrowedNameWarnings = (
-  desired: Desired,
-  { doors, seen, endsOn }: Omit<Entrance, 'changes'>,
-): readonly string[] => {
-  const { users = [], etcdUser, certificates } = desired
-  const own = ownNames(desired, doors)
-  const isUser = (name: string): boolean =>
-    own.includes(name) ||
-    users.some((user) => user.name === name) ||
-    seen.users.some((user) => user.name === name && user.roles.length > 0)
-  const lent = [...new Set(doors.map(({ servedName }) => servedName))].filter(isUser).map(showName).join(', ')
-  const hasNameless =
-    users.some(({ usesPassword, isRoot }) => usesPassword && !isRoot) ||
-    (certificates.clients ?? []).some(
-      ({ name, usesPassword }) => usesPassword && !users.some((user) => user.name === name),
-    )
-  const remedy =
-    etcdUser !== undefined
-      ? 'delete that user with etcdctl user delete'
-      : seen.isOn
-        ? 'deploy a user with root: true and login: password, make it etcd-user, and delete that user with etcdctl user delete'
-        : 'set etcd-user and etcd-password before the switch, so that no such user is needed'
-  return when(
-    endsOn && hasNameless && lent !== '' && !gatewayIsOff(desired),
-    `whoever has a certificate without a name (CN), as clients with a password do, can act as the members' user ${lent} without any password, because etcd's JSON gateway lends it that name; ${remedy}`,
-  )
 }
 
 export interface Entrance {

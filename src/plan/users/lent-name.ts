@@ -1,0 +1,90 @@
+/*
+ * etcd's JSON gateway connects to its member with the member's own certificate. etcd ignores the name in that
+ * only if the request has an Accept header (server/auth/store.go, AuthInfoFromTLS). So whoever the gateway
+ * lets in can act under that name: a certificate without a CN, and everybody at a listener without TLS.
+ */
+import type { Desired } from '../../cluster/desired.js'
+import { ROOT } from '../../cluster/users.js'
+import { isLoopbackAddress } from '../../etcd/in-force.js'
+import { when } from '../findings.js'
+import { aboutInput, type Finding } from '../plan.js'
+import { showName } from './difference.js'
+import { type Entrance, ownNames } from './way-in.js'
+
+/** Returns what to do so that none of the `lent` names is a user. */
+const remedyForLentNames = (
+  { users = [], etcdUser }: Desired,
+  { seen }: Entrance,
+  lent: readonly string[],
+): string => {
+  const names = lent.map(showName).join(', ')
+  if (lent.includes(ROOT))
+    return 'first give the members another CN with certificate-subject, and this action etcd-user and etcd-password'
+  const steps = [
+    ...when(
+      etcdUser === undefined,
+      seen.isOn
+        ? 'deploy only a further user with root: true and login: password, then make it etcd-user and etcd-password'
+        : 'set etcd-user to root, and etcd-password to the password that it is to get',
+    ),
+    ...when(lent.includes(etcdUser ?? ''), 'make a user of another name etcd-user'),
+    ...when(
+      users.some(({ name }) => lent.includes(name)),
+      `take ${names} out of users`,
+    ),
+    ...when(
+      lent.some((name) => seen.names.includes(name)),
+      `delete ${names} with etcdctl user delete`,
+    ),
+  ]
+  return steps.join('; then ')
+}
+
+/**
+ * Judges a cluster in which the members' name is a user, and others can borrow it. A run that would open that
+ * to the network gets a finding. One that finds it so, or opens it only on loopback, gets a warning.
+ */
+export const judgeLentNames = (
+  desired: Desired,
+  entrance: Entrance,
+): { readonly findings: readonly Finding[]; readonly warnings: readonly string[] } => {
+  const { doors, seen, endsOn, changes } = entrance
+  const { users = [], certificates } = desired
+  const isUser = (name: string): boolean =>
+    ownNames(desired, doors).includes(name) ||
+    users.some((user) => user.name === name) ||
+    seen.users.some((user) => user.name === name && user.roles.length > 0)
+  const lending = doors.filter(({ servedName }) => endsOn && isUser(servedName))
+  const plainAt = lending.flatMap((door) => door.plainAt)
+  // A user with the role root gains nothing, and is the way to `etcd-user` while authentication is on.
+  const limited = users.filter(({ usesPassword, isRoot }) => usesPassword && !isRoot).map(({ name }) => name)
+  const hasNameless =
+    limited.length > 0 ||
+    (certificates.clients ?? []).some(
+      ({ name, usesPassword }) => usesPassword && !users.some((user) => user.name === name),
+    )
+  const isPlainOnNetwork = !plainAt.every(isLoopbackAddress)
+  const who = [
+    ...when(hasNameless, 'has a certificate without a name (CN), as clients with a password do'),
+    ...when(plainAt.length > 0, `reaches a listener without TLS${isPlainOnNetwork ? '' : ' on loopback'}`),
+  ]
+  if (lending.length === 0 || who.length === 0) return { findings: [], warnings: [] }
+  const lent = [...new Set(lending.map(({ servedName }) => servedName))]
+  const problem = `whoever ${who.join(', or ')}, can act as the members' user ${lent.map(showName).join(', ')} without any password, because etcd's JSON gateway lends it that name`
+  const next = remedyForLentNames(desired, entrance, lent)
+  const opens = seen.isOn
+    ? changes.some(
+        ({ user, account }) =>
+          limited.includes(user) && (account === 'add-with-password' || account === 'replace'),
+      )
+    : hasNameless || isPlainOnNetwork
+  return {
+    findings: when(opens, {
+      kind: 'members-name-lent',
+      about: aboutInput(seen.isOn ? 'users' : 'authentication'),
+      problem: `after this run, ${problem}`,
+      next,
+    }),
+    warnings: when(!opens, `${problem}; ${next}`),
+  }
+}
