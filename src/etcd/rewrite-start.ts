@@ -1,5 +1,6 @@
 /** Changes settings in the texts of another tool's member, and keeps the form in which they are written. */
-import type { EtcdFlag } from '../cluster/desired.js'
+import type { EtcdFlag, Layout } from '../cluster/desired.js'
+import { isWithin, logDirectory } from '../cluster/places.js'
 import { editConfigText } from './config-keys.js'
 import { variableForFlag } from './environment.js'
 import { parseUnit } from './parse-unit.js'
@@ -75,6 +76,36 @@ export const valuesInEffect = (unitText: string, name: string): readonly string[
   return values.slice(values.lastIndexOf('') + 1)
 }
 
+type DataPlaces = Pick<Layout, 'dataDir' | 'walDir' | 'adopted'>
+
+const PATH_CHECK = /^(?:Assert|Condition)(?:PathExists|PathExistsGlob|PathIsDirectory|DirectoryNotEmpty)$/
+
+/** Checks whether a setting of [Unit] keeps a member from starting until it has data, which a new one lacks. */
+const requiresData = (layout: DataPlaces, key: string, value: string): boolean =>
+  PATH_CHECK.test(key) &&
+  [`${layout.dataDir}/member`, logDirectory(layout)].some((folder) => isWithin(value, folder))
+
+/**
+ * Returns a unit without its checks for the member's data. A new member does not need them later either: its
+ * settings say that the cluster exists, so it never bootstraps one.
+ */
+export const withoutDataChecks = (unitText: string, layout: DataPlaces): string =>
+  unitText
+    .split('\n')
+    .filter(
+      (line) => !requiresData(layout, line.split('=')[0]!.trim(), line.slice(line.indexOf('=') + 1).trim()),
+    )
+    .join('\n')
+
+/** Returns the lines of a drop-in that lift these checks. An empty value resets all checks of its kind. */
+const linesLiftingDataChecks = (unitText: string, layout: DataPlaces): readonly string[] =>
+  ['Assert', 'Condition'].flatMap((kind) => {
+    const all = parseUnit(unitText).filter(({ section, key }) => section === 'Unit' && key.startsWith(kind))
+    const kept = all.filter(({ key, value }) => !requiresData(layout, key, value))
+    if (kept.length === all.length) return []
+    return ['[Unit]', `${kind}PathExists=`, ...kept.map(({ key, value }) => `${key}=${value}`)]
+  })
+
 /** The texts of the files at `firstStartPaths`. The settings may hold secrets. */
 export interface FirstStart {
   readonly dropIn: string
@@ -89,11 +120,16 @@ const MARK = '# Written by etcd-deploy, which removes this file once the member 
  * edited, or has a path that needs quoting.
  */
 export const renderFirstStart = (
-  { unitText, config }: { unitText: string; config?: { path: string; lines: string } | undefined },
+  {
+    unitText,
+    config,
+    layout,
+  }: { unitText: string; layout?: DataPlaces; config?: { path: string; lines: string } | undefined },
   flags: readonly EtcdFlag[],
   settingsPath: string,
 ): FirstStart | undefined => {
-  const dropIn = (...lines: string[]): string => [MARK, '[Service]', ...lines, ''].join('\n')
+  const lifted = layout ? linesLiftingDataChecks(unitText, layout) : []
+  const dropIn = (...lines: string[]): string => [MARK, ...lifted, '[Service]', ...lines, ''].join('\n')
   if (config === undefined) {
     const [line = ''] = valuesInEffect(unitText, 'ExecStart')
     // etcd exits if both a flag and its variable are set.

@@ -20,7 +20,7 @@ type AskCalls = (calls: readonly Call[]) => Promise<readonly CommandResult[]>
 /**
  * Returns `observed` with the cluster's users, or with the reason why they cannot be read. `passwords` are
  * compared by logging in, which works only while authentication is on. Asks nothing if the inputs leave users
- * alone, or no cluster answers. Changes nothing.
+ * alone and no new member may need one, or no cluster answers. Changes nothing.
  */
 export const withUsersSeen = async (
   desired: Desired,
@@ -28,7 +28,8 @@ export const withUsersSeen = async (
   passwords: ReadonlyMap<string, string>,
 ): Promise<Observed> => {
   const { cluster, hosts, silent = [] } = observed
-  if (!managesUsers(desired) || cluster === undefined) return observed
+  if (!(managesUsers(desired) || mayJoinUnderNewName(desired, observed)) || cluster === undefined)
+    return observed
   const isLearner = (name: string): boolean =>
     cluster.members.some((row) => row.name === name && row.isLearner)
   const [serving] = memberSites({ members: [...desired.members, ...(desired.leaving ?? [])] }, sites).flatMap(
@@ -58,6 +59,18 @@ export const withUsersSeen = async (
     return { ...observed, usersUnread: errorClause(error) }
   }
 }
+
+/** Checks whether a blank host joins another tool's members, and only its certificate would log it in. */
+const mayJoinUnderNewName = (
+  { operation, layout, etcdUser, members }: Desired,
+  { hosts }: Observed,
+): boolean =>
+  operation === 'deploy' &&
+  layout.adopted?.clientPair !== undefined &&
+  etcdUser === undefined &&
+  hosts.some(
+    (host) => !host.hasMemberData && !host.adopted && members.some(({ name }) => name === host.member),
+  )
 
 /** Returns the declared users, and all that the action may log in as, now or after the run. */
 const namesOfInterest = (

@@ -39,6 +39,8 @@ interface Made {
   readonly peers?: 'https'
   /** Further settings, with ADDRESS for the member's own. */
   readonly more?: Settings
+  /** The lines of the section [Unit]. */
+  readonly unit?: string
 }
 
 const settingsOf = ({ name, clientUrl, peerUrl, address }: Member, made: Made): Settings => {
@@ -72,7 +74,7 @@ const hostOf = (member: Member, made: Made, memberId: string): HostObserved => {
     'config file': '/usr/bin/etcd --config-file=/etc/etcd.yml',
     'bash -c': '/bin/bash -c "GOMAXPROCS=$(nproc) /usr/bin/etcd"',
   }[form]
-  const unitText = `[Service]\nExecStart=${line}\n`
+  const unitText = `[Unit]\n${made.unit ?? ''}\n[Service]\nExecStart=${line}\n`
   const argv = form === 'bash -c' ? ['/usr/bin/etcd'] : parseExecStart(unitText)!
   const rows = (kind: 'file' | 'process') =>
     (form === 'variables' || form === 'bash -c' ? settings : []).map(([name, value]) => {
@@ -343,6 +345,52 @@ test.each(['flags', 'config file'] as const)(
     expect(urlsIn(true)).toEqual(new Set([...plain, 'https://0.0.0.0:2379', 'https://10.0.0.4:2380']))
   },
 )
+
+describe('a member that joins', () => {
+  const joiner = { member: memberAt('10.0.0.4'), joinFlags: [], now: w.now }
+  const onBlankHost = ([asked, observed]: Situation, more: Partial<Observed> = {}) =>
+    planSetup(
+      { ...asked, members: [...asked.members, joiner.member] },
+      { ...observed, ...more, hosts: [...observed.hosts, w.bareHost(joiner.member)] },
+      joiner,
+    )
+  const guarded = () =>
+    situation({}, { unit: 'AssertPathExists=/var/lib/etcd/member/wal\nAssertPathIsMountPoint=/var/lib' })
+
+  test('on a blank host gets no check for the WAL that it lacks', () => {
+    const unit = onBlankHost(guarded())?.setup?.copy?.files.at(-1)?.content
+    expect(unit?.match(/^Assert.*/gm)).toEqual(['AssertPathIsMountPoint=/var/lib'])
+  })
+
+  test('under its own unit starts once without that check', () => {
+    const [asked, observed] = guarded()
+    const { dropIn } = planSetup(asked, observed, { ...joiner, member: asked.members[1]! })!.setup!
+      .firstStart!
+    expect(dropIn).toContain('[Unit]\nAssertPathExists=\nAssertPathIsMountPoint=/var/lib\n[Service]')
+  })
+
+  test.each([
+    [true, ['root'], true],
+    [true, ['root', 'etcd'], false],
+    [false, ['root'], false],
+  ])('with authentication %s and the users %j is refused: %s', (isOn, names, isRefused) => {
+    const users = { isOn, names, users: [], roles: [], withOtherPair: [] }
+    const { findings } = onBlankHost(situation({}, { clients: 'https', peers: 'https' }), { users })!
+    expect(findings.some(({ kind }) => kind === 'new-name-without-root')).toBe(isRefused)
+  })
+})
+
+test("the gateway would lend the members' name to everybody beside plain HTTP", () => {
+  const more = {
+    'listen-client-urls': 'http://ADDRESS:2379,https://ADDRESS:2379',
+    'client-cert-auth': 'true',
+  }
+  const [asked, observed] = situation({ authentication: true }, { clients: 'https', peers: 'https', more })
+  const users = { isOn: false, names: [], users: [], roles: [], withOtherPair: [] }
+  expect(findingsOf(makePlan(asked, { ...observed, users }, options))).toMatchObject([
+    { kind: 'members-name-lent' },
+  ])
+})
 
 describe('a member that is listed with TLS and runs without', () => {
   const interrupted = (inputs: Partial<Desired>): Situation => {

@@ -8,6 +8,7 @@ import { bareHost, isIpAddress, isPlainUrl, type Member } from '../../cluster/me
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { folderOf, unitName } from '../../cluster/places.js'
 import { minorOf } from '../../cluster/version.js'
+import { commonNameIn } from '../../etcd/peer-names.js'
 import { isPlainValue, renderFirstStart } from '../../etcd/rewrite-start.js'
 import { atCurrentAddress } from '../../etcd/settings.js'
 import { isOurUnit } from '../../etcd/unit.js'
@@ -27,6 +28,7 @@ import {
   OWN_LAYOUT_FIRST,
 } from '../plan.js'
 import { whyNotForceable } from '../recovery/lost-quorum.js'
+import { showName } from '../users/difference.js'
 import {
   blankHostFindings,
   pathFactAt,
@@ -51,7 +53,7 @@ import {
   withParents,
 } from './model.js'
 import { changesOnlyScheme, findMovedMembers } from './new-address.js'
-import type { MemberSetup } from './setup.js'
+import type { Copy, MemberSetup } from './setup.js'
 import { isUnitOfCluster, type MembershipChange } from './who-joins-and-leaves.js'
 
 /** A member that joins, with the settings that name the members at its turn. */
@@ -95,8 +97,23 @@ export const planSetup = (desired: Desired, observed: Observed, joiner: Joiner):
   const copy = planFilesOfBlankHost(request, folders)
   return {
     setup: { layout, folders, copy, foreseen: forecastOfNewHost(request, copy) },
-    findings: blankHostFindings(request),
+    findings: [...blankHostFindings(request), ...missingUserFindings(desired, observed, copy)],
   }
+}
+
+/** Reports a new member whose certificate names no user, as where each member has a name of its own. */
+const missingUserFindings = (
+  { etcdUser }: Desired,
+  { users }: Observed,
+  { pairs, etcdctlPair }: Copy,
+): readonly HostFinding[] => {
+  const pair = pairs.find(({ certificate }) => certificate.path === etcdctlPair?.CERT)
+  const name = commonNameIn(pair?.request.subject ?? [])
+  return when(users?.isOn && etcdUser === undefined && name !== '' && !users.names.includes(name), {
+    kind: 'new-name-without-root',
+    problem: `would get a certificate for ${showName(name)}, which is no user, so this action would be locked out there`,
+    next: `first deploy without this host, and with ${showName(name)}: { root: true } in users; or set etcd-user and etcd-password`,
+  })
 }
 
 /**
@@ -144,7 +161,7 @@ const planJoinUnderExistingUnit = (
     .join('\n')
   const canOverride = startsEtcd(host) && joinFlags.every(({ value }) => isPlainValue(value))
   const firstStart = canOverride
-    ? renderFirstStart({ unitText, config: override.config ?? config }, joinFlags, paths.settings)
+    ? renderFirstStart({ unitText, config: override.config ?? config, layout }, joinFlags, paths.settings)
     : undefined
   const reasons = [
     ...when(!firstStart, 'its list of members cannot be overridden'),

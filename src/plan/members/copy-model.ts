@@ -7,7 +7,12 @@ import { overridePaths, unitName } from '../../cluster/places.js'
 import { editConfigText } from '../../etcd/config-keys.js'
 import { isOurOverrideFile } from '../../etcd/foreign-start.js'
 import { quoteWord } from '../../etcd/parse-unit.js'
-import { isPlainValue, replaceFlagValues, withVariables } from '../../etcd/rewrite-start.js'
+import {
+  isPlainValue,
+  replaceFlagValues,
+  withoutDataChecks,
+  withVariables,
+} from '../../etcd/rewrite-start.js'
 import { readCertificate } from '../../pki/certificate.js'
 import { whyNotReissuable } from '../../pki/reissue.js'
 import { daysLeft, isFromSameAuthority, isTrustedBy } from '../../pki/trust.js'
@@ -132,7 +137,7 @@ const rewrittenStartFiles = ({ model: { host }, flags }: CopyRequest): readonly 
     ...configs.map(({ path, text }) => file(path, editConfigText(text, flagsFor(path)) ?? '')),
     ...units.map(({ path, text }, at) => {
       const changed = withVariables(
-        replaceFlagValues(text, flagsFor(path)),
+        replaceFlagValues(withoutDataChecks(text, host.adopted.layout), flagsFor(path)),
         at === units.length - 1 ? added : [],
       )
       // Our drop-in records the URLs that were requested for its member.
