@@ -7,7 +7,7 @@ import { failureOf, POLICY, setUp } from './rolling.fixture.js'
 type Left = Awaited<ReturnType<NonNullable<RollWorld['leftChange']>>>
 
 /** A renewal was killed when it had exchanged the pair of etcd-2: what is to be settled is as asked. */
-const killed = async (left: Left | Error, clusterId = CLUSTER_ID) => {
+const killed = async (left: Left | Error, clusterId = CLUSTER_ID, gotPeerTls = false) => {
   const { cluster, run, calls } = setUp(['good', 'good', 'good'])
   await run.world.arm('etcd-2', 300)
   await run.world.swap('etcd-2')
@@ -20,6 +20,7 @@ const killed = async (left: Left | Error, clusterId = CLUSTER_ID) => {
       version: '',
       roll: false,
       unconfirmed: name === 'etcd-2',
+      gotPeerTls,
     })),
     clusterId,
     minorUpgrade: false,
@@ -117,5 +118,24 @@ describe('a pair that a killed renewal has left unconfirmed', () => {
     expect(await go(finishEarlier, { look: helpless(run.world, subState, pid) })).toEqual(['etcd-2'])
     expect(did()).toEqual(['revert etcd-2', 'audit etcd-2'])
     expect(took()).toBeLessThan(POLICY.timeoutMs)
+  })
+})
+
+describe('a member whose peer port got TLS from a killed run', () => {
+  const settle = async (connected: number) => {
+    const { go, did, run } = await killed(undefined, CLUSTER_ID, true)
+    const connectedPeers = () => run.world.sleep(500).then(() => connected)
+    return { did, settled: go(finishEarlier, { connectedPeers }) }
+  }
+
+  it('is confirmed if the others are connected to it', async () => {
+    const { did, settled } = await settle(2)
+    expect([await settled, did()]).toEqual([[], ['disarm etcd-2']])
+  })
+
+  it('is reverted if one of them is not', async () => {
+    const { did, settled } = await settle(1)
+    expect((await failureOf(settled)).message).toMatch(/cannot connect to it with TLS: 1 of 2 are connected/)
+    expect(did()).toContain('revert etcd-2')
   })
 })

@@ -5,6 +5,7 @@ import { membersWithOutdatedList } from '../plan/members/outdated-list.js'
 import type { Observed } from '../cluster/observed.js'
 import { bringsMembersBack } from '../plan/plan.js'
 import { fullDatabases } from '../plan/warnings/risks.js'
+import { readDropIn } from '../etcd/drop-in-text.js'
 import { databaseQuota } from '../etcd/flags.js'
 import { linksMendedBy } from '../plan/change/links.js'
 import { findMovedMembers, peerUrlsAfterMove } from '../plan/members/new-address.js'
@@ -14,6 +15,13 @@ import type { RollTask } from '../engine/port.js'
 import type { ApplyContext } from './context.js'
 
 type TaskInput = Pick<ApplyContext, 'desired' | 'observed' | 'plan'>
+
+/** Checks whether a member has an unconfirmed change, and its last step toward TLS was that of the peers. */
+const hasUnconfirmedPeerTls = ({ hosts }: Observed, name: string): boolean =>
+  hosts.some(
+    ({ member, unconfirmed, adopted }) =>
+      member === name && unconfirmed && readDropIn(adopted?.override.unitText ?? '').tls?.step === 'peers',
+  )
 
 /** Builds the engine's task for a rolling restart: all members, with `roll` on those that restart. */
 export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
@@ -38,6 +46,7 @@ export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
       quotaBytes: databaseQuota(desired, member.name),
       roll: rolling.includes(member.name),
       unconfirmed: hasUnconfirmedChangeOn(observed, member.name),
+      ...(hasUnconfirmedPeerTls(observed, member.name) && { gotPeerTls: true }),
       ...outdatedListField(observed, member.name),
     })),
     clusterId: cluster?.clusterId ?? '',

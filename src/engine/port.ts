@@ -212,6 +212,8 @@ export interface RollTask {
     readonly cutOff?: boolean
     /** The missing peer connections that its restart is expected to repair, if any. */
     readonly mendsLinks?: MendsLinks | undefined
+    /** Its unconfirmed change may be the one that gave its peer port TLS. */
+    readonly gotPeerTls?: boolean
     /** Set if its restart changes its peer URL, which the member list must follow. */
     readonly moves?: { readonly id: string; readonly from: string; readonly to: string }
     /** The peer URL of a member that is to be added. */

@@ -5,6 +5,7 @@
 import { minorOf } from '../cluster/version.js'
 import { errorSentence, errorClause, withoutStop } from '../failure.js'
 import { formatDuration } from '../time/format.js'
+import { PEERS_CANNOT_CONNECT, requireConnectedPeers } from './peers-with-tls.js'
 import {
   PASSED,
   describeRefusal,
@@ -349,6 +350,13 @@ const soakAndConfirm = async (
   if (!verdict.ok) {
     const what = 'an earlier run left it unconfirmed, and it did not become healthy'
     throw await revertAndExplain(work, pending, { what, why: verdict.reason, seen: view })
+  }
+  if (work.task.members.some(({ name, gotPeerTls }) => name === member && gotPeerTls)) {
+    const others = view?.members.filter(({ name, status }) => name !== member && status !== undefined) ?? []
+    await requireConnectedPeers(work, member, others.length).catch(async (cause: unknown) => {
+      const what = `an earlier run left it unconfirmed, and ${PEERS_CANNOT_CONNECT}`
+      throw await revertAndExplain(work, pending, { what, why: errorClause(cause), cause })
+    })
   }
   return confirmLeftover(work, pending)
 }

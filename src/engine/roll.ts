@@ -4,6 +4,7 @@ import { errorClause } from '../failure.js'
 import { defineEngine, requireSameData, waitForCluster } from './engine.js'
 import { type MemberRequirements, whyCannotGoBack } from './gates.js'
 import { retryRequest, chooseCoordinator } from './members.js'
+import { PEERS_CANNOT_CONNECT, requireConnectedPeers } from './peers-with-tls.js'
 import { type ClusterView, type RollTask, describeRefusal, type Verdict, type RollResult } from './port.js'
 import { revertAndExplain, RESERVE_MS, type PendingChange, settleUnconfirmedMembers } from './revert.js'
 import { rollFailure } from './stop.js'
@@ -204,31 +205,18 @@ const gateAndConfirm = async (
   }
 }
 
-/** Members dial a peer ten times a second, so one that can connect has done so long before. */
-const CONNECT_MS = 10_000
-
 /**
  * Reverts a member and throws RollFailure if its peer port has just got TLS, and the others cannot connect to
  * it. Its own connections to them keep it healthy, so without metrics no health check would notice before the
  * last member has changed too, and the quorum is lost.
  */
 const requirePeersWithTls = async (work: EngineState, turn: Turn, pending: PendingChange): Promise<void> => {
-  const { world, task } = work
-  const { moves } = task.members.find(({ name }) => name === turn.member) ?? {}
-  if (!moves || !isPlainUrl(moves.from) || isPlainUrl(moves.to) || !world.connectedPeers) return
-  const others = task.members.filter(({ name }) => name !== turn.member && !turn.sick.includes(name)).length
-  const until = Math.min(world.now() + CONNECT_MS, pending.armedUntil - RESERVE_MS)
-  const call = async (): Promise<void> => {
-    for (let connected = 0; connected < others;) {
-      connected = await world.connectedPeers!(turn.member)
-      if (connected < others && (world.now() > until || work.cancelledAt !== undefined))
-        throw new Error(
-          `${connected} of ${others} are connected; if its journal says "rejected connection", add the address that it names to certificate-sans`,
-        )
-    }
-  }
-  const what = 'the other members cannot connect to it with TLS'
-  await stepOrRevert(work, pending, { phase: 'prove', what, call, started: true })
+  const { members } = work.task
+  const { moves } = members.find(({ name }) => name === turn.member) ?? {}
+  if (!moves || !isPlainUrl(moves.from) || isPlainUrl(moves.to)) return
+  const others = members.filter(({ name }) => name !== turn.member && !turn.sick.includes(name)).length
+  const call = () => requireConnectedPeers(work, turn.member, others, pending.armedUntil - RESERVE_MS)
+  await stepOrRevert(work, pending, { phase: 'prove', what: PEERS_CANNOT_CONNECT, call, started: true })
 }
 
 /** Describes why the wait after a restart failed. */
