@@ -6,6 +6,7 @@ import { run } from '../../../lab/runner.js'
 import { adopt, underWrites } from '../support/adopted.js'
 import { disturbed, killing, recorded } from '../support/kill-at.js'
 import { e2eLab } from '../support/lab.js'
+import { type KillPoint, oneOfEachKind, oneOfEachTurn } from '../support/roll-kill-points.js'
 import { notReached, type Victims } from '../support/roll-kill.js'
 import { caInputs, fireRevertTimer, listedSchemes, overTls, plainAnswers } from '../support/to-tls.js'
 import { tryAll, UNHURRIED } from './try-all.js'
@@ -93,12 +94,16 @@ test.each([
   ['only', 'only'],
   ['only', 'both'],
 ] as const)(
-  'a run with tls %s is killed at every command, and one with "%s" converges',
+  'a run with tls %s is killed in every change, and one with "%s" converges',
   UNHURRIED,
   async (tls, then) => {
     const victims = await tlsVictims(await e2eLab(), tls, then)
+    const choose = (all: readonly KillPoint[]) =>
+      then === tls ? oneOfEachTurn(all) : oneOfEachKind(oneOfEachTurn(all))
     try {
-      expect(await tryAll({ clusters: [victims], of: `${tls}, then ${then || 'omitted'}` })).toEqual([])
+      expect(await tryAll({ clusters: [victims], choose, of: `${tls}, then ${then || 'omitted'}` })).toEqual(
+        [],
+      )
     } finally {
       await victims.close()
     }

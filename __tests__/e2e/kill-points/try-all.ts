@@ -25,13 +25,19 @@ export interface Enumeration {
   readonly clusters: readonly Pick<Victims, 'record' | 'kill'>[]
   /** What is done to them, before the name of each point; absent: a roll. */
   readonly of?: string
+  /** Picks the points, where all would take too long. */
+  readonly choose?: (all: readonly KillPoint[]) => readonly KillPoint[]
 }
 
 /** Tries all points, says how each went, and how many there were. Gives what is not as it should be. */
-export const tryAll = async ({ clusters, of }: Enumeration): Promise<readonly string[]> => {
+export const tryAll = async ({
+  clusters,
+  of,
+  choose = (all) => all,
+}: Enumeration): Promise<readonly string[]> => {
   const nameOf = (point: KillPoint): string => `${of === undefined ? '' : `${of}: `}${pointName(point)}`
   const end = Date.now() + MINUTES * 60_000
-  const all = killPoints(await clusters[0]!.record())
+  const all = choose(killPoints(await clusters[0]!.record()))
   const results = existsSync(RESULTS_FILE)
     ? (await readFile(RESULTS_FILE, 'utf8'))
         .split('\n')

@@ -113,3 +113,18 @@ export const oneOfEachKind = (points: readonly KillPoint[]): readonly KillPoint[
   })
   return [...chosen, ...late.slice(middleOfLate, middleOfLate + 1)]
 }
+
+/** These have points of their own in a roll, but change nothing either. */
+const CHECKS = /^(see |check |rate |watch |count |connect to |have etcd read )/
+
+/**
+ * One point for each turn of each command that changes something: inside it. Where a timer is armed, the next run
+ * begins at once in odd turns, and when the host has healed in even ones.
+ */
+export const oneOfEachTurn = (points: readonly KillPoint[]): readonly KillPoint[] => {
+  const inside = points.filter(
+    (point) => point.fate === 'orphan' && changes(point) && !CHECKS.test(point.command),
+  )
+  const chosen = inside.filter(({ next, turn }) => next === 'healed' || turn % 2 === 1)
+  return [...new Map(chosen.map((point) => [`${point.command} ${point.turn}`, point])).values()]
+}
