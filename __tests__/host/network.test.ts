@@ -76,3 +76,14 @@ it('a health check sees whether any service of the host has the record of a rest
   writeFileSync(join(folder, 'other/restore'), '{}\n')
   expect((await readRunningFacts(site)).isRestoring).toBe(true)
 })
+
+it('a health check sees a switch to authentication that is not proven', async () => {
+  const local = localSession()
+  const run: HostSession['run'] = ({ args = [], ...command }) =>
+    local.run({ ...command, args: args.map((word) => (word === STATE_DIR ? folder : word)) })
+  const site = siteOf({ ...local, run }, { serviceName: 'no-such-etcd', caDir })
+  mkdirSync(join(folder, 'no-such-etcd/authentication'), { recursive: true })
+  expect((await readRunningFacts(site)).switchTimer).toBeUndefined()
+  writeFileSync(join(folder, 'no-such-etcd/authentication/cluster'), 'abc\n')
+  expect((await readRunningFacts(site)).switchTimer).toBe('gone')
+})

@@ -25,8 +25,8 @@ export interface HomeState {
   readonly dependents?: readonly string[]
   /** True if the drop-in of an earlier `destroy` keeps it from starting. */
   readonly isFenced: boolean
-  /** True if our drop-in gives another tool's unit a release. It stays, because a restore needs that. */
-  readonly keepsRelease?: boolean
+  /** True if our drop-in gives another tool's unit a release or TLS. It stays, because a restore needs that. */
+  readonly keepsDropIn?: boolean
   /** The units that start it when they start, except the targets of a boot. */
   readonly wantedBy: readonly string[]
   /** True if this action has drop-ins or notes for the service. */

@@ -86,7 +86,7 @@ export const inspectServiceAndData = async (session: HostSession, home: MemberHo
     isMoving: coded('moving').length > 0,
     isEnabled: coded('enabled').length > 0,
     isFenced: coded('fenced').length > 0,
-    keepsRelease: coded('keeps-release').length > 0,
+    keepsDropIn: coded('keeps-drop-in').length > 0,
     wantedBy: units('wanted'),
     dependents: texts('dependent'),
     hasOurFiles: coded('ours').length > 0,

@@ -135,6 +135,8 @@ export type RunningFacts = Pick<HostObserved, 'member' | 'environment'> & {
   readonly isUnconfined: boolean
   /** True if the host has the record of an unfinished restore, of any service. */
   readonly isRestoring: boolean
+  /** Set if a run has switched authentication on and not proven the logins: whether its timer still runs. */
+  readonly switchTimer?: 'runs' | 'gone'
   /** The first line of its unit in the administrator's folder; empty without one. */
   readonly heading: string
   /** PEM texts; empty for a missing file. */
@@ -175,7 +177,7 @@ export const readRunningFacts = async (site: Site): Promise<RunningFacts> => {
   })
   const rows = stdout.split('\n').map((line) => line.split('\t'))
   const first = (key: string): string | undefined => rows.find(([word]) => word === key)?.[1]
-  const argv = first('process')
+  const [argv, timer] = [first('process'), first('switched')]
   const sockets = rows.flatMap(
     ([word, hex = '']) => (word === 'socket' && decodeSocket(hex, first('machine'))) || [],
   )
@@ -186,6 +188,7 @@ export const readRunningFacts = async (site: Site): Promise<RunningFacts> => {
     ...(sockets.length > 0 && { sockets }),
     isUnconfined: rows.some(([word]) => word === 'unconfined'),
     isRestoring: rows.some(([word]) => word === 'restoring'),
+    ...((timer === 'runs' || timer === 'gone') && { switchTimer: timer }),
     heading: first('heading') ?? '',
     pems: { certificate: fromBase64(first('certificate')), ca: fromBase64(first('ca')) },
   }

@@ -49,7 +49,7 @@ import { describeFinding } from '../plan/blocked.js'
 import { recoveryOptions } from '../plan/recovery/lost-quorum.js'
 import { startedByDeploy } from '../plan/recovery/stopped.js'
 import { riskWarnings } from '../plan/warnings/risks.js'
-import { sandboxWarning, settingWarnings } from '../plan/warnings/weaknesses.js'
+import { sandboxWarning, settingWarnings, unprovenSwitchWarning } from '../plan/warnings/weaknesses.js'
 import { verdictLines } from '../report/lines.js'
 import { mergeSentences } from '../report/steps.js'
 import { untilAborted } from '../time/abort.js'
@@ -391,6 +391,7 @@ const runningWarnings = (
     ...settingWarnings(settings ?? [], isInContainer),
     ...(host.isUnconfined ? [sandboxWarning(isOurs, settings)] : []),
     ...faults.map(({ problem }) => problem),
+    ...(host.switchTimer && desired.operation !== 'deploy' ? [unprovenSwitchWarning(host.switchTimer)] : []),
   ]
   return [
     ...riskWarnings(desired, { ...host, config }, !isOurs),

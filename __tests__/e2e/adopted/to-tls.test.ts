@@ -161,18 +161,26 @@ test('every other operation works at both, with host names', LONG, async () => {
   await expectOnlyTls(3)
 })
 
-test('a single member behind bash -c closes loopback too, and can still grow', LONG, async () => {
-  await blankHosts(lab, HOSTS)
-  cluster = await adopt(lab, 'rpm')
-  const { log } = await change({ ...DOWNTIME, tls: 'only' })
-  expect(log).toContain('tools on its host need TLS at port 2379 of loopback too')
-  await expectOnlyTls(1)
-  const onLoopback =
-    'etcdctl --command-timeout=1s endpoint status >/dev/null 2>&1 && echo open || echo closed'
-  expect(await lab.on(1, onLoopback)).toBe('closed\n')
-  await change({ ...DOWNTIME, ...(await withHosts('rpm', [1, 2])) })
-  await expectOnlyTls(2)
-})
+test(
+  'a single member behind bash -c closes loopback too, is restored with TLS, and can still grow',
+  LONG,
+  async () => {
+    await blankHosts(lab, HOSTS)
+    cluster = await adopt(lab, 'rpm')
+    const { log } = await change({ ...DOWNTIME, tls: 'only' })
+    expect(log).toContain('tools on its host need TLS at port 2379 of loopback too')
+    await expectOnlyTls(1)
+    const onLoopback =
+      'etcdctl --command-timeout=1s endpoint status >/dev/null 2>&1 && echo open || echo closed'
+    expect(await lab.on(1, onLoopback)).toBe('closed\n')
+    const { snapshot = '' } = (await succeed('backup')).outputs
+    await succeed('destroy', { confirm: cluster.clusterId })
+    await succeed('restore', { 'restore-from': snapshot, confirm: cluster.clusterId })
+    await expectOnlyTls(1)
+    await change({ ...DOWNTIME, ...(await withHosts('rpm', [1, 2])) })
+    await expectOnlyTls(2)
+  },
+)
 
 test('JSON clients with passwords go on, also with a name in their certificate', LONG, async () => {
   cluster = await adopt(lab, 'plain-http', [1])

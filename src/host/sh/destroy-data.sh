@@ -23,7 +23,7 @@ inside "$data" rm -rf --one-file-system -- ./.etcd-deploy-restore
 
 # The files are kept for somebody who wants to start the old data again.
 for file in "$drops"/zz-etcd-deploy.* "$drops"/zzz-etcd-deploy-join.* ${whose:+"$units/$service.service"}; do
-  case $file in */zz-etcd-deploy.*) ! keeps_release || continue ;; esac
+  case $file in */zz-etcd-deploy.*) ! keeps_drop_in || continue ;; esac
   [ ! -f "$file" ] || mv -f -T -- "$file" "$notes/${file##*/}"
 done
 rm -f -- "$drops/etcd-deploy-restore.conf"

@@ -17,7 +17,7 @@ case $(property "$service" UnitFileState) in enabled*) say enabled yes ;; esac
 [ ! -f "$fence" ] || say fenced yes
 for name in WantedBy UpheldBy; do property "$service" $name | row wanted; done
 for name in $state_files; do [ ! -e "$state/$name" ] || say ours yes; done
-if keeps_release; then say keeps-release yes; elif [ -e "$drops/zz-etcd-deploy.conf" ] || [ -e "$drops/zz-etcd-deploy.yml" ]; then say ours yes; fi
+if keeps_drop_in; then say keeps-drop-in yes; elif [ -e "$drops/zz-etcd-deploy.conf" ] || [ -e "$drops/zz-etcd-deploy.yml" ]; then say ours yes; fi
 for file in "$drops"/zzz-etcd-deploy-join.* "$drops/etcd-deploy-restore.conf" "$notes/unfinished"; do
   [ ! -e "$file" ] || say ours yes
 done

@@ -17,6 +17,10 @@ pid=${pid#MainPID=} pid=${pid:-0}
 [ ! -f "$3" ] || { printf 'ca\t' && coded 262144 "$3"; }
 [ "$pid" -eq 0 ] || { printf 'process\t' && coded 131072 "/proc/$pid/cmdline"; }
 for file in "$5"/*/restore; do [ ! -f "$file" ] || echo restoring; done
+if [ -f "$5/$1/authentication/cluster" ]; then
+  if systemctl is-active --quiet -- "etcd-deploy-authentication-$1.service" 2>/dev/null; then timer=runs; else timer=gone; fi
+  printf 'switched\t%s\n' $timer
+fi
 # A sandbox of systemd gives the process mounts of its own.
 [ ! "/proc/$pid/ns/mnt" -ef /proc/1/ns/mnt ] || echo unconfined
 {

@@ -269,8 +269,8 @@ const destroyNotesForHost = (
         ]
       : []),
     ...when(
-      one.keepsRelease,
-      'the drop-in zz-etcd-deploy.conf stays, so that a restore finds the release of the data; remove it before a new cluster is set up there',
+      one.keepsDropIn,
+      'the drop-in zz-etcd-deploy.conf stays, so that a restore finds the release and the TLS settings that this action gave it; remove it before a new cluster is set up there',
     ),
   ]
 }

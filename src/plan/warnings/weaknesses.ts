@@ -76,6 +76,10 @@ export const sandboxWarning = (isOurs: boolean, settings: readonly EtcdFlag[] = 
   return `etcd runs without a sandbox; ${advice}`
 }
 
+/** Returns the warning about a host on which a switch to authentication waits for its proof. */
+export const unprovenSwitchWarning = (timer: 'runs' | 'gone'): string =>
+  `a deploy has switched authentication on, and has not proven the logins; ${timer === 'runs' ? 'unless it is still at work, a timer on this host switches it off again' : 'its timer is gone, so the next deploy switches it off'}; deploy with authentication set to true to finish that`
+
 /**
  * Returns warnings on the weak settings and the missing or weakened sandbox that a member will have under
  * this action's unit.

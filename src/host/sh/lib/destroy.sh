@@ -32,7 +32,7 @@ inside() (
   { [ $_found -eq 0 ] && [ -d "./$last" ]; } || exit 0
   cd -P "./$last" && exec "$@"
 )
-# Succeeds if the unit of another tool runs a release of ours. Its drop-in then stays: the tool's own release
-# may be too old for the data, which a restore could not bring back.
-keeps_release() { grep -qs '^# program: ' -- "$drops/zz-etcd-deploy.conf" && [ "$(property "$service" LoadState)" != not-found ]; }
+# Succeeds if the unit of another tool has a release or TLS from us. Its drop-in then stays for a restore: the
+# tool's own release may be too old for the data, and its own files would serve that data with plain HTTP.
+keeps_drop_in() { grep -Eqs '^# (program|tls): ' -- "$drops/zz-etcd-deploy.conf" && [ "$(property "$service" LoadState)" != not-found ]; }
 is_stopped() { case $(property "$service" ActiveState) in inactive | failed) ;; *) false ;; esac; }
