@@ -25,7 +25,7 @@ export interface HomeState {
   readonly dependents?: readonly string[]
   /** True if the drop-in of an earlier `destroy` keeps it from starting. */
   readonly isFenced: boolean
-  /** True if our drop-in gives another tool's unit a release or TLS. It stays, because a restore needs that. */
+  /** True if our drop-in gives another tool's unit a release or TLS. It stays for a restore. */
   readonly keepsDropIn?: boolean
   /** The units that start it when they start, except the targets of a boot. */
   readonly wantedBy: readonly string[]

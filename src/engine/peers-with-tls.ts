@@ -1,4 +1,4 @@
-/** The proof that the others reach a member whose peer port has just got TLS. Its health does not show that. */
+/** The proof that the others reach a member whose peer port has just got TLS. Health cannot show it. */
 import type { EngineState } from './work.js'
 
 export const PEERS_CANNOT_CONNECT = 'the other members cannot connect to it with TLS'

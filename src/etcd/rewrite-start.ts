@@ -80,7 +80,7 @@ type DataPlaces = Pick<Layout, 'dataDir' | 'walDir' | 'adopted'>
 
 const PATH_CHECK = /^(?:Assert|Condition)(?:PathExists|PathExistsGlob|PathIsDirectory|DirectoryNotEmpty)$/
 
-/** Checks whether a setting of [Unit] keeps a member from starting until it has data, which a new one lacks. */
+/** Checks whether a setting of [Unit] keeps a member from starting until it has data. */
 const requiresData = (layout: DataPlaces, key: string, value: string): boolean =>
   PATH_CHECK.test(key) &&
   [`${layout.dataDir}/member`, logDirectory(layout)].some((folder) => isWithin(value, folder))

@@ -61,12 +61,9 @@ export const withUsersSeen = async (
 }
 
 /** Checks whether a blank host joins another tool's members, and only its certificate would log it in. */
-const mayJoinUnderNewName = (
-  { operation, layout, etcdUser, members }: Desired,
-  { hosts }: Observed,
-): boolean =>
+const mayJoinUnderNewName = ({ operation, etcdUser, members }: Desired, { hosts }: Observed): boolean =>
   operation === 'deploy' &&
-  layout.adopted?.clientPair !== undefined &&
+  hosts.some(({ adopted }) => adopted?.layout.adopted?.clientPair !== undefined) &&
   etcdUser === undefined &&
   hosts.some(
     (host) => !host.hasMemberData && !host.adopted && members.some(({ name }) => name === host.member),
