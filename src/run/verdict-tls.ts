@@ -1,4 +1,5 @@
 /** Looks at the members at the end of a deploy with `tls`, to see that they serve what it asks for. */
+import { throughDetours } from '../cluster/addresses.js'
 import type { Desired } from '../cluster/desired.js'
 import { isPlainUrl, type Member, type Socket, withScheme } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
@@ -44,7 +45,8 @@ const socketsThatNeedTls = ({ etcd }: Desired, member: Member, host: HostObserve
 
 /** Tries plain HTTP at each of the sockets, from the member's own host. */
 const seePlainHttpEnded = async (site: Site, sockets: readonly Socket[]): Promise<TlsSeen> => {
-  const answers = await askWithoutTls(site, sockets)
+  const ways = sockets.map(({ address, port }) => ({ address: throughDetours(site.detours, address), port }))
+  const answers = await askWithoutTls(site, ways)
   const where = (answer: string): readonly string[] =>
     sockets.filter((_, at) => answers[at] === answer).map(({ address, port }) => `port ${port} of ${address}`)
   return {

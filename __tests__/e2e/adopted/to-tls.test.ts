@@ -175,7 +175,7 @@ test(
     expect(await lab.on(1, onLoopback)).toBe('closed\n')
     const { snapshot = '' } = (await succeed('backup')).outputs
     await succeed('destroy', { confirm: cluster.clusterId })
-    await succeed('restore', { 'restore-from': snapshot, confirm: cluster.clusterId })
+    await succeed('restore', { 'restore-from': snapshot })
     await expectOnlyTls(1)
     await change({ ...DOWNTIME, ...(await withHosts('rpm', [1, 2])) })
     await expectOnlyTls(2)
