@@ -260,7 +260,7 @@ it('warns of an old Patroni only at a switch with passwords', () => {
   const warns = (desired: Desired, users: UsersSeen) =>
     readyOf(planOf(world(users), desired)).warnings?.some((one) => one.startsWith('Patroni from before')) ===
     true
-  expect(warns(asking(WITH_PASSWORD, ON), NOBODY)).toBe(true)
+  expect(warns(asking(WITH_PASSWORD, { ...ON, ...LOGIN }), NOBODY)).toBe(true)
   expect(warns(asking(WITH_PASSWORD, ON), withApp(true))).toBe(false)
   expect(warns(asking(APP, ON), NOBODY)).toBe(false)
 })

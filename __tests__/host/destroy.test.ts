@@ -1,0 +1,32 @@
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
+import sh from '../../src/host/sh.json'
+import { localSession } from './local-session.js'
+import { ownFolder } from './own-folder.js'
+
+/** Stands in for systemd, to which every service is loaded and stopped. */
+const SYSTEMCTL = `#!/bin/sh
+case $* in *LoadState*) echo LoadState=loaded ;; *ActiveState*) echo ActiveState=inactive ;; esac
+`
+
+it.skipIf(process.getuid?.() !== 0).each([
+  ['# tls: close', true],
+  ['# program: /opt/etcd', true],
+  ['# etcd-args: --max-txn-ops=256', false],
+])('destroy keeps a drop-in with "%s" for a restore: %s', async (request, stays) => {
+  const folder = ownFolder('destroy-')
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const dropIn = join(folder, 'units/etcd.service.d/zz-etcd-deploy.conf')
+  for (const path of ['units/etcd.service.d', 'state/destroyed'])
+    mkdirSync(join(folder, path), { recursive: true })
+  writeFileSync(dropIn, `${request}\n`)
+  writeFileSync(join(folder, 'systemctl'), SYSTEMCTL, { mode: 0o755 })
+  const { code, stderr } = await localSession().run({
+    label: 'set the data aside',
+    script: `PATH=${folder}:$PATH\n${sh['destroy-data']}`,
+    args: [`${folder}/state`, `${folder}/units`, 'etcd', `${folder}/data`, '', 'c1', 'now', 'set-aside', ''],
+    timeoutMs: 30_000,
+  })
+  expect([code, existsSync(dropIn)], stderr).toEqual([0, stays])
+})
