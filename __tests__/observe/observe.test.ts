@@ -51,14 +51,14 @@ describe('what only one upgrade needs to know', () => {
   it.each([
     ['3.5.33', ['3.4.23', '3.4.23'], 2],
     ['3.5.33', ['3.5.30', '3.4.23'], 1],
-    // Data of the v2 API, and the members in the database.
-    ['3.6.14', ['3.5.33', '3.6.14'], 2],
+    // Data of the v2 API, and both readings of the members in the database, as the quick one finds none here.
+    ['3.6.14', ['3.5.33', '3.6.14'], 3],
     ['3.5.33', ['3.5.16', '3.5.16'], 0],
     ['3.6.14', ['3.6.13', '3.6.14'], 0],
     ['3.7.1', ['3.6.14', '3.6.14'], 0],
     // The raft snapshots, which show keys of the v2 API, come with the facts.
     ['3.6.14', ['3.4.23', '3.4.23'], 2],
-    ['3.7.1', ['3.5.33', '3.5.33'], 4],
+    ['3.7.1', ['3.5.33', '3.5.33'], 6],
   ])('is asked for %s of members with %j alone: of %i', async (to, versions, count) => {
     const { look, ran } = world(...versions.map((version) => [version, CLEAN] as const))
     const facts = await look(to)
