@@ -256,10 +256,9 @@ describe("the members' name, which the gateway lends out", () => {
   })
 })
 
-it('warns of an old Patroni only at a switch with passwords', () => {
+it.each(['Patroni from before', 'a gRPC client'])('warns only at a switch with passwords: %s', (start) => {
   const warns = (desired: Desired, users: UsersSeen) =>
-    readyOf(planOf(world(users), desired)).warnings?.some((one) => one.startsWith('Patroni from before')) ===
-    true
+    readyOf(planOf(world(users), desired)).warnings?.some((one) => one.startsWith(start)) === true
   expect(warns(asking(WITH_PASSWORD, { ...ON, ...LOGIN }), NOBODY)).toBe(true)
   expect(warns(asking(WITH_PASSWORD, ON), withApp(true))).toBe(false)
   expect(warns(asking(APP, ON), NOBODY)).toBe(false)

@@ -257,6 +257,12 @@ const remarksOnUsers = (
         switchesOn && doors.some(({ readsNames }) => readsNames),
         'the JSON gateway, which Patroni and APISIX use, will reject every client whose certificate has a name (CN); give those a password, and a certificate from client-certificates, first',
       ),
+      // etcd takes a certificate without a CN for an unknown user, and its Go client logs in again only if it
+      // is told that it has no user (client/v3/retry_interceptor.go, shouldRefreshToken; seen with 3.6.15).
+      ...when(
+        switchesOn && withPassword.length > 0 && doors.some(({ readsNames }) => readsNames),
+        'a gRPC client with a password that runs during the switch is denied everything until it restarts, because the members take its certificate for the login; give such a client login: certificate, and its new certificate, first',
+      ),
       ...when(
         switchesOn && withPassword.length > 0,
         'Patroni from before April 2026 (4.1.1) does not log in for every call, so etcd from 3.5.28 and 3.6.9 on locks it out; if it is a client, update it first',
