@@ -94,3 +94,49 @@ it('notes a p99 over the recommendation, and a window with few samples', () =>
       "c synced its log fewer than 100 times in 5 s, which can show a very slow disk but no p99: go by the figures since the start, or run this under load",
     ]
   `))
+
+const NAMING = {
+  clusterName: 'production',
+  members: ['a', 'b', 'c'].map((name) => ({ name, id: `${name}1`, clientUrl: `https://${name}:2379` })),
+}
+const adviceOn = (kind: string, illness: Illness) =>
+  findCauses(examined(illness), NAMING).findings.find((one) => one.kind === kind)?.next
+
+it('advises to delete keys first where they fill a full database, and not its history', () => {
+  const full = (live: number, history: number) => ({ database: holding(live, history), alarms: ['NOSPACE'] })
+  expect(adviceOn('database-full', full(2000, 0))).toMatch(
+    /^delete keys .*recover-space.*quota-backend-bytes/,
+  )
+  expect(adviceOn('large-prefix', full(2000, 0))).toContain('recover-space')
+  expect(adviceOn('database-full', full(100, 1900))).toMatch(/^run operation: defrag with recover-space/)
+})
+
+it('names the cluster in its commands', () => {
+  expect(adviceOn('no-compaction', { database: holding(5, 500) })).toMatch(
+    /etcd-deploy etcdctl production -- compact 9000.* etcd-deploy defrag production --defrag-threshold '10% 1MiB'/,
+  )
+  expect(adviceOn('leaked-leases', { database: leases(5000, 4000) })).toContain('etcdctl production -- lease')
+})
+
+it('advises to move the leadership from a slow disk first, if another disk is fast', () => {
+  const speed = syncs({ samples: 30, medianMs: 512 })
+  const leads: Illness = { all: { role: 'follower' }, one: { role: 'leader' }, speed }
+  expect(adviceOn('slow-disk', leads)).toMatch(
+    /^first move the leadership to a.*etcd-deploy etcdctl production -- --endpoints=https:\/\/c:2379 move-leader a1;/,
+  )
+  expect(adviceOn('slow-disk', { speed })).not.toContain('leader')
+  expect(adviceOn('slow-disk', { ...leads, all: { role: 'down' } })).toContain('--election-timeout')
+})
+
+it('notes a few changes of the leader, and blames none on slowness that may be a hand-over', () => {
+  const notes = (sinceStart: number) =>
+    findCauses(
+      examined({
+        all: { speed: { ...examined().members[0]!.speed!, leaderChanges: { window: 0, sinceStart } } },
+      }),
+    ).notes
+  expect(notes(2)).toEqual([expect.stringMatching(/2 changes of the leader.*"became leader"/)])
+  expect([notes(0), notes(240)]).toEqual([[], []])
+  const speed = { ...syncs({ medianMs: 256 }), leaderChanges: { window: 0, sinceStart: 240 } }
+  expect(adviceOn('leader-changes', { speed })).toMatch(/hand-overs.*"became leader".*may be/)
+})

@@ -63,7 +63,7 @@ export const examined = ({
       logSyncs: { window: QUICK, sinceStart: QUICK },
       databaseCommits: { window: QUICK, sinceStart: QUICK },
       roundTrips: names.filter((to) => to !== name).map((to) => ({ to, nowMs: 0.4, sinceStart: QUICK })),
-      leaderChanges: { window: 0, sinceStart: 4 },
+      leaderChanges: { window: 0, sinceStart: 0 },
       slowApplies: { window: 0, sinceStart: 200 },
       requests: { window: 500, sinceStart: 1e6 },
       ...(name === 'c' && speed),

@@ -51,7 +51,7 @@ it('prints the figures, and ends with the findings', () =>
     Round trip, now     0.4 ms        0.4 ms        0.4 ms        100 ms
     Probes since start  ≤ 8 ms (500)  ≤ 8 ms (500)  ≤ 8 ms (500)  100 ms
     New leaders, now    0             0             0
-    … since start       4             4             4
+    … since start       0             0             0
     Slow applies, now   0             0             0
     … since start       200           200           200
 
@@ -71,8 +71,8 @@ it('prints the figures, and ends with the findings', () =>
                        history are under /jobs/; /jobs/hot has 8,000 revisions;
                        auto-compaction is off, and there has been no compaction
     Next             run etcd-deploy etcdctl -- compact 9000, which deletes the
-                       history, and then operation: defrag with defrag-threshold:
-                       10% 1MiB; to keep it small, deploy with
+                       history, and then etcd-deploy defrag --defrag-threshold '10%
+                       1MiB'; to keep it small, deploy with
                        --auto-compaction-retention=1h in etcd-args
     "
   `))

@@ -12,13 +12,14 @@ import {
   type Examination,
   type Latency,
   type MemberExamined,
+  type Naming,
   type PrefixUsage,
   RECOMMENDED_MS,
   roundTripLimitMs,
   SAMPLES_FOR_P99,
 } from './diagnosis.js'
 import { alarmAdvice } from './health.js'
-import { isNearQuota, shortSize } from './sizes.js'
+import { ANY_GAIN, isNearQuota, shortSize } from './sizes.js'
 
 const MIB = 1024 * 1024
 const HOUR_MS = 3_600_000
@@ -98,8 +99,38 @@ const outageCauses = ({ members, alarms }: Examination): readonly Cause[] => [
 const RECOVER = 'run operation: defrag with recover-space: true, which deletes all history'
 const LARGER_QUOTA = 'raise --quota-backend-bytes (docs/defragmentation.md)'
 
+/** Returns the start of a command for this cluster. */
+const commandFor = ({ clusterName }: Naming, word: string): string =>
+  `etcd-deploy ${word}${clusterName === undefined ? '' : ` ${clusterName}`}`
+
+/** Returns the bytes of the file that live keys and history take, or undefined if no database was read. */
+const sharesOfFile = ({ database, members }: Examination) => {
+  const source = members.find(({ name }) => name === database?.member)
+  if (database === undefined || source === undefined) return undefined
+  const { liveBytes, historyBytes, keys, revisions } = database
+  const [live, history] = [liveBytes + ROW_OVERHEAD * keys, historyBytes + ROW_OVERHEAD * (revisions - keys)]
+  // Pages are never full, and each kind of row gets its share of that.
+  const inUse = source.dbSizeInUse || live + history
+  const factor = Math.min(MAX_PAGE_FACTOR, inUse / (live + history || 1))
+  return {
+    database,
+    source: { ...source, dbSize: source.dbSize || inUse },
+    live: live * factor,
+    history: history * factor,
+  }
+}
+
+/** Returns advice on the alarm NOSPACE. If live keys fill the quota, deleting the history is not enough. */
+const adviceWhenFull = (examination: Examination): string => {
+  const shares = sharesOfFile(examination)
+  return shares && isNearQuota(shares.live, shares.source.quota ?? 0)
+    ? `delete keys that are not needed (deletes still work), and only then ${RECOVER}; if all are needed, disarm the alarm and ${LARGER_QUOTA}`
+    : RECOVER
+}
+
 /** Finds a database that is full, or nearly. */
-const fullCauses = ({ members, alarms }: Examination): readonly Cause[] => {
+const fullCauses = (examination: Examination): readonly Cause[] => {
+  const { members, alarms } = examination
   const isStopped = alarms.includes('NOSPACE')
   const full = members.filter(({ dbSize = 0, quota = 0 }) => isNearQuota(dbSize, quota))
   if (!isStopped && full.length === 0) return []
@@ -114,7 +145,7 @@ const fullCauses = ({ members, alarms }: Examination): readonly Cause[] => {
         ? 'the database is full, and the cluster accepts no writes'
         : 'the database is nearly full, and at its quota the cluster accepts no writes',
       evidence: [...(isStopped ? ['the alarm NOSPACE is raised'] : []), ...sizes].join('; '),
-      next: isStopped ? RECOVER : `remove what fills it, or ${LARGER_QUOTA}`,
+      next: isStopped ? adviceWhenFull(examination) : `remove what fills it, or ${LARGER_QUOTA}`,
     },
   ]
 }
@@ -147,14 +178,14 @@ const lastCompactionAgoMs = (members: readonly MemberExamined[]): number =>
   Math.min(...members.map(({ compactedAgoMs = Infinity }) => compactedAgoMs))
 
 /** Returns the finding about history. Kubernetes compacts by itself, so a recent compaction counts too. */
-const historyCause = (examination: Examination, database: DatabaseContents): Cause => {
+const historyCause = (examination: Examination, database: DatabaseContents, naming: Naming): Cause => {
   const { members, alarms } = examination
   const isCompacted = members.some((one) => one.autoCompaction) || lastCompactionAgoMs(members) < HOUR_MS
   const [most] = database.prefixes.toSorted((a, b) => b.historyBytes - a.historyBytes)
   const [hot] = database.mostRewritten
   const now = alarms.includes('NOSPACE')
     ? RECOVER
-    : `run etcd-deploy etcdctl -- compact ${database.revision}, which deletes the history, and then operation: defrag with defrag-threshold: ${ANY_GAIN}`
+    : `run ${commandFor(naming, 'etcdctl')} -- compact ${database.revision}, which deletes the history, and then ${commandFor(naming, 'defrag')} --defrag-threshold '${ANY_GAIN}'`
   return {
     kind: isCompacted ? 'long-history' : 'no-compaction',
     members: [],
@@ -169,24 +200,16 @@ const historyCause = (examination: Examination, database: DatabaseContents): Cau
   }
 }
 
-/** A `defrag-threshold` that every database with a finding reaches. */
-const ANY_GAIN = '10% 1MiB'
-
 /** Finds what fills the database that was read: live keys, or their history. */
-const contentCauses = (examination: Examination): readonly Cause[] => {
-  const { database, members } = examination
-  const source = members.find(({ name }) => name === database?.member)
-  if (database === undefined || source === undefined) return []
-  const { liveBytes, historyBytes, keys, revisions } = database
-  const [live, history] = [liveBytes + ROW_OVERHEAD * keys, historyBytes + ROW_OVERHEAD * (revisions - keys)]
-  // Pages are never full, and each kind of row gets its share of that.
-  const inUse = source.dbSizeInUse || live + history
-  const sized = { ...source, dbSize: source.dbSize || inUse }
-  const inFile = (bytes: number): number => bytes * Math.min(MAX_PAGE_FACTOR, inUse / (live + history || 1))
+const contentCauses = (examination: Examination, naming: Naming): readonly Cause[] => {
+  const shares = sharesOfFile(examination)
+  if (shares === undefined) return []
+  const { database, source, live, history } = shares
+  const { liveBytes } = database
   const largest = database.prefixes.toSorted((a, b) => b.liveBytes - a.liveBytes).slice(0, 3)
   const [top] = largest
   const standsOut = top !== undefined && top.prefix !== '' && top.liveBytes >= liveBytes / 2
-  const isHalfFull = sized.dbSize >= (source.quota || Infinity) / 2
+  const isHalfFull = source.dbSize >= (source.quota || Infinity) / 2
   const rows = largest
     .filter((row) => row === top || row.liveBytes >= liveBytes / 20)
     .map(
@@ -198,11 +221,11 @@ const contentCauses = (examination: Examination): readonly Cause[] => {
     members: [],
     cause: `${standsOut ? `the keys under ${top.prefix}` : 'live keys'} fill the database`,
     evidence: rows.join('; '),
-    next: `delete those that are not needed, through the program that writes them; their space comes back with a compaction and operation: defrag. If all are needed, keep the database below 80 % of its quota, or ${LARGER_QUOTA}`,
+    next: `delete those that are not needed, through the program that writes them; their space comes back with ${examination.alarms.includes('NOSPACE') ? 'operation: defrag and recover-space: true' : 'a compaction and operation: defrag'}. If all are needed, keep the database below 80 % of its quota, or ${LARGER_QUOTA}`,
   }
   return [
-    ...((standsOut || isHalfFull) && isWeighty(inFile(live), sized, 0.5) ? [large] : []),
-    ...(isWeighty(inFile(history), sized, 0.5) ? [historyCause(examination, database)] : []),
+    ...((standsOut || isHalfFull) && isWeighty(live, source, 0.5) ? [large] : []),
+    ...(isWeighty(history, source, 0.5) ? [historyCause(examination, database, naming)] : []),
   ]
 }
 
@@ -231,7 +254,7 @@ const freePageCauses = ({ members, alarms }: Examination): readonly Cause[] =>
   )
 
 /** Finds leases that are granted and forgotten. A lease is without keys for a moment after each grant. */
-const leaseCauses = ({ database }: Examination): readonly Cause[] => {
+const leaseCauses = ({ database }: Examination, naming: Naming): readonly Cause[] => {
   const { count: all = 0, withoutKeys = 0, longestTtlSeconds = 0 } = database?.leases ?? {}
   if (withoutKeys < Math.max(1000, all / 2)) return []
   return [
@@ -240,7 +263,7 @@ const leaseCauses = ({ database }: Examination): readonly Cause[] => {
       members: [],
       cause: 'a client grants leases and does not revoke them, and every member keeps them all in memory',
       evidence: `${withCommas(withoutKeys)} of ${withCommas(all)} leases have no key, and the longest lasts ${formatAge(longestTtlSeconds * 1000)}`,
-      next: 'make that client reuse or revoke its leases; they end with their TTL, or by etcd-deploy etcdctl -- lease revoke ID, with the IDs from lease list',
+      next: `make that client reuse or revoke its leases; they end with their TTL, or by ${commandFor(naming, 'etcdctl')} -- lease revoke ID, with the IDs from lease list`,
     },
   ]
 }
@@ -299,14 +322,51 @@ const slowRequestEvidence = ({ speed }: MemberExamined): string | undefined =>
       : []
   })[0]
 
-/** Finds slow disks, links and requests, and the changes of the leader that they cause. */
-const speedCauses = (examination: Examination): readonly Cause[] => {
+/** Returns advice on slow disks. Every write waits for the leader's, but only for a quorum of the others. */
+const adviceOnSlowDisks = (
+  { members }: Examination,
+  ill: readonly MemberExamined[],
+  naming: Naming,
+): string => {
+  const cure =
+    'stop what else writes to that disk, or deploy with wal-dir or data-dir on a faster one and move-data: true'
+  const named = (one?: MemberExamined) =>
+    naming.members.find(({ name, id }) => name === one?.name && id !== '')
+  const leader = ill.find(({ role }) => role === 'leader')
+  if (leader === undefined) return cure
+  const fast = members.find((one) => one.role === 'follower' && one.speed && !ill.includes(one))
+  const [from, to] = [named(leader), named(fast)]
+  return from && to
+    ? `first move the leadership to ${to.name}, whose disk keeps up: ${commandFor(naming, 'etcdctl')} -- --endpoints=${from.clientUrl} move-leader ${to.id}; then ${cure}`
+    : `${cure}; until then, a longer --heartbeat-interval and --election-timeout in etcd-args avoid elections`
+}
+
+/** etcd's metrics only count the changes. Times and reasons are in the lines of raft (raft.go). */
+const ON_HAND_OVERS =
+  'etcd also counts hand-overs, as by a deploy, restart, reboot or defrag: in the journals, "became leader" has the time of each change, and "MsgTimeoutNow" just before it marks a hand-over'
+
+const hasRestlessLeader = ({ speed }: { readonly speed?: MemberExamined['speed'] }): boolean =>
+  speed !== undefined &&
+  (speed.leaderChanges.window > 0 || changesLeaderOften(speed.leaderChanges.sinceStart, speed.uptimeMs))
+
+/** Notes changes of the leader that are too few for a finding, by the member that has seen most. */
+const leaderChangeNotes = (members: readonly MemberExamined[]): readonly string[] => {
+  const changesAt = ({ speed }: MemberExamined): number => speed?.leaderChanges.sinceStart ?? 0
+  const [most] = members.toSorted((a, b) => changesAt(b) - changesAt(a))
+  if (most?.speed === undefined || changesAt(most) === 0 || members.some(hasRestlessLeader)) return []
+  return [
+    `${most.name} has seen ${count(changesAt(most), 'change')} of the leader in the ${formatAge(most.speed.uptimeMs)} since its start, and requests may have failed during each; ${ON_HAND_OVERS}`,
+  ]
+}
+
+/** Finds slow disks, links and requests, and frequent changes of the leader. */
+const speedCauses = (examination: Examination, naming: Naming): readonly Cause[] => {
   const { members } = examination
   const found = [
-    ...causeAmong(members, slowDiskEvidence, (names) => ({
+    ...causeAmong(members, slowDiskEvidence, (names, ill) => ({
       kind: 'slow-disk',
       cause: `the disk of ${names} is too slow`,
-      next: 'stop what else writes to that disk, or deploy with wal-dir or data-dir on a faster one and move-data: true; until then, a longer --heartbeat-interval and --election-timeout in etcd-args keep the leader',
+      next: adviceOnSlowDisks(examination, ill, naming),
     })),
     ...linkCauses(examination),
     ...causeAmong(
@@ -324,16 +384,12 @@ const speedCauses = (examination: Examination): readonly Cause[] => {
     members,
     ({ speed }) =>
       speed !== undefined &&
-      (speed.leaderChanges.window > 0 ||
-        changesLeaderOften(speed.leaderChanges.sinceStart, speed.uptimeMs)) &&
+      hasRestlessLeader({ speed }) &&
       `${count(speed.leaderChanges.sinceStart, 'change')} in the ${formatAge(speed.uptimeMs)} since its start, ${speed.leaderChanges.window} of them just now`,
     () => ({
       kind: 'leader-changes',
       cause: 'the leader changes, and writes wait during each election',
-      next:
-        found.length > 0
-          ? 'remove the slowness that is named here first'
-          : 'unless members were restarted, look for pauses of the hosts, and deploy with a longer --election-timeout in etcd-args',
+      next: `${ON_HAND_OVERS}; for the others, ${found.length > 0 ? 'the slowness that is named here may be the cause, or else' : 'look for'} pauses of the hosts or the network, which a longer --election-timeout in etcd-args outlasts`,
     }),
   )
   return [...found, ...changes]
@@ -365,14 +421,15 @@ const examinationNotes = ({ members, database, windowMs }: Examination): readonl
       (names) =>
         `${names} synced its log fewer than ${SAMPLES_FOR_P99} times in ${formatAge(windowMs)}, which can show a very slow disk but no p99: go by the figures since the start, or run this under load`,
     ),
+    ...leaderChangeNotes(members),
     ...(database?.estimates ?? []).map((estimate) => `these are estimates: ${estimate}`),
   ]
 }
 
 /** Judges what was measured. */
-export const findCauses = (examination: Examination): Diagnosis => ({
+export const findCauses = (examination: Examination, naming: Naming = { members: [] }): Diagnosis => ({
   findings: [outageCauses, fullCauses, contentCauses, freePageCauses, leaseCauses, speedCauses].flatMap(
-    (find) => find(examination),
+    (find) => find(examination, naming),
   ),
   prefixes: examination.database?.prefixes ?? [],
   notes: examinationNotes(examination),

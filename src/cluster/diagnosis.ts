@@ -133,6 +133,14 @@ export interface Examination {
   readonly unchecked: readonly string[]
 }
 
+/** What the commands in advice call the cluster and its members. */
+export interface Naming {
+  /** Its name in etcd-clusters.yml, if it has one. */
+  readonly clusterName?: string | undefined
+  /** `id` is in hex, and empty if the member did not tell it. */
+  readonly members: readonly { readonly name: string; readonly id: string; readonly clientUrl: string }[]
+}
+
 /** Something that is wrong. */
 export interface Cause {
   readonly kind:

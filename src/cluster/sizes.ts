@@ -19,6 +19,13 @@ const MAX_QUOTA_SHARE = 0.8
 export const isNearQuota = (dbSize: number, quota: number): boolean =>
   quota > 0 && dbSize >= MAX_QUOTA_SHARE * quota
 
+/** What helps a database that is near its quota. The steps depend on what fills it. */
+export const NEAR_QUOTA_ADVICE =
+  'run operation: diagnose, which shows what fills it and how to free that, or deploy with a larger --quota-backend-bytes in etcd-args'
+
+/** A `defrag-threshold` that every database reaches whose unused space matters for its quota. */
+export const ANY_GAIN = '10% 1MiB'
+
 const MIB = 1024 * 1024
 
 /** Formats bytes for display: "512.0 MiB". */

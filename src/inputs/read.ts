@@ -249,6 +249,8 @@ export interface Inputs {
   readonly missingKey?: string
   /** Where each input that is set was set. Absent if all are the run's own inputs or flags. */
   readonly origins?: Readonly<Partial<Record<string, string>>>
+  /** The cluster's name in etcd-clusters.yml, if it came from there. */
+  readonly clusterName?: string
   /** Sentences the user should see though the run goes on. */
   readonly warnings: readonly string[]
 }
@@ -276,6 +278,8 @@ export interface InputOrigins {
   readonly origins?: Readonly<Partial<Record<string, string>>>
   /** The inputs that the run itself sets. */
   readonly given?: Source['given']
+  /** The cluster of etcd-clusters.yml that the inputs describe. */
+  readonly cluster?: Source['cluster']
 }
 
 /**
@@ -404,6 +408,7 @@ export const readInputs = (
     empty,
     origins = {},
     given = [],
+    cluster,
   }: InputOrigins = {},
 ): Inputs => {
   const form = openForm(read, secrets, empty, Object.keys(origins))
@@ -421,6 +426,7 @@ export const readInputs = (
     secrets: gatherSecrets(form.text, client),
     commands: Object.freeze({ sshProxy, caSign: form.text('ca-sign-command').trim() }),
     ...(keyring && { keyring }),
+    ...(cluster && { clusterName: cluster.name }),
     ...(authority === undefined ? {} : { authority }),
     ...(issuer === undefined ? {} : { issuer }),
     ...(Object.keys({ ...variables, ...origins }).length > 0 && {

@@ -110,11 +110,15 @@ export const diagnose = (asked: Run): Promise<void> =>
         kinds: ['no-member-answers'],
       })
     }
-    run.progress.diagnosis = findCauses({
+    const examination = {
       windowMs: WINDOW_MS,
       members,
       alarms: [...new Set([...watched.flatMap(({ alarms }) => alarms), ...(database?.alarms ?? [])])],
       ...(database && { database }),
       unchecked: [...watched.flatMap((one) => one.unchecked), ...unchecked],
+    }
+    run.progress.diagnosis = findCauses(examination, {
+      clusterName: run.inputs.clusterName,
+      members: watched.map(({ id, member: { name, clientUrl } }) => ({ name, id, clientUrl })),
     })
   })
