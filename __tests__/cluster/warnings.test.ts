@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { type WarningContext, healthWarnings } from '../../src/cluster/health-advice.js'
+import { alarmAdvice } from '../../src/cluster/health.js'
 import type { EndpointHealth } from '../../src/cluster/health.js'
 import { endpoint, verdict } from '../report/samples.js'
 
@@ -50,6 +51,17 @@ const CASES: readonly Case[] = [
 ]
 
 describe('healthWarnings', () => {
+  it('gives the advice on an alarm once, and not at all if the run ends with it', () => {
+    const full = { dbSize: 100 * MIB, alarms: ['NOSPACE'] }
+    const seen = verdict({
+      endpoints: [endpoint(1, full), endpoint(2, full), endpoint(3, { dbSize: 100 * MIB })],
+    })
+    const advised = (lastAdvice?: string) =>
+      healthWarnings(seen, { ...OF, lastAdvice }).map((text) => text.includes(alarmAdvice('NOSPACE')))
+    expect(advised()).toEqual([true, false])
+    expect(advised(alarmAdvice('NOSPACE'))).toEqual([false, false])
+  })
+
   it.each(CASES)('$name', ({ more, of = {}, warning }) => {
     const warnings = healthWarnings(verdict({ endpoints: [endpoint(1, more), endpoint(2)] }), {
       ...OF,

@@ -104,6 +104,8 @@ export interface WarningContext {
   readonly knowsListeners?: boolean
   /** The run may just have changed the release, which the cluster version follows within seconds. */
   readonly changesRelease?: boolean
+  /** The advice with which the run is about to fail. No warning repeats it. */
+  readonly lastAdvice?: string | undefined
   /** Returns a warning about a release, or undefined if there is none. */
   readonly releaseWarning: (version: string) => string | undefined
 }
@@ -113,7 +115,7 @@ export interface WarningContext {
  * sentence without a full stop.
  */
 export const healthWarnings = (verdict: HealthVerdict, context: WarningContext): readonly string[] => [
-  ...alarmWarnings(verdict),
+  ...alarmWarnings(verdict, context),
   ...quotaWarnings(verdict, context),
   ...releaseWarnings(verdict, context),
   ...(context.knowsListeners ? [] : plaintextWarnings(verdict)),
@@ -121,15 +123,18 @@ export const healthWarnings = (verdict: HealthVerdict, context: WarningContext):
   ...downgradeWarnings(verdict, context),
 ]
 
-/** Warns of each alarm, with advice on how to clear it. */
-const alarmWarnings = (verdict: HealthVerdict): readonly string[] =>
-  raisedAlarms(verdict).map(
-    (raised) => `${raised.by} has raised ${describeAlarm(raised)}; ${alarmAdvice(raised.alarm)}`,
-  )
+/** Warns of each alarm. The advice on how to clear it is long, so a run gives it once. */
+const alarmWarnings = (verdict: HealthVerdict, { lastAdvice }: WarningContext): readonly string[] =>
+  raisedAlarms(verdict).map((raised, _, all) => {
+    const advice = alarmAdvice(raised.alarm)
+    const isNew = advice !== lastAdvice && raised === all.find(({ alarm }) => alarm === raised.alarm)
+    return `${raised.by} has raised ${describeAlarm(raised)}${isNew ? `; ${advice}` : ''}`
+  })
 
-/** Warns of each database that is near its quota, unless it has already raised NOSPACE. */
+/** Warns of each database that is near its quota, unless NOSPACE is raised already. */
 const quotaWarnings = ({ endpoints }: HealthVerdict, { quotaOf }: WarningContext): readonly string[] =>
-  endpoints.flatMap(({ name, endpoint, dbSize, dbSizeQuota, alarms: raised }) => {
+  endpoints.flatMap(({ name, endpoint, dbSize, dbSizeQuota }) => {
+    const raised = endpoints.flatMap(({ alarms }) => alarms)
     const quota = dbSizeQuota ?? quotaOf(name)
     if (quota === undefined || !isNearQuota(dbSize, quota) || raised.includes('NOSPACE')) return []
     const percent = Math.floor((100 * dbSize) / quota)

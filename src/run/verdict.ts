@@ -276,6 +276,7 @@ export const logWarnings = ({ ci, inputs: { desired } }: Run, verdict: HealthVer
     // The flags of a cluster that is checked only through `endpoints` are unknown.
     quotaOf: (member) => (desired.members.length > 0 ? databaseQuota(desired, member) : undefined),
     knowsListeners: desired.members.length > 0 && ['deploy', 'health', 'status'].includes(desired.operation),
+    lastAdvice: verdict.healthy ? undefined : healthAdvice(verdict, { askedFrom: 'hosts' }),
     changesRelease: OPERATIONS[desired.operation].configuresMembers,
     // A deploy gives this advice for the requested release instead.
     releaseWarning: !OPERATIONS[desired.operation].configuresMembers ? releaseWarning : () => undefined,
