@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import type { DirectoryFact, HostObserved, MountFact } from '../../../src/cluster/observed-host.js'
 import { checkHost } from '../../../src/plan/checks/checks.js'
@@ -198,4 +199,18 @@ describe('storage that is worth a word', () => {
     const on = { ...host, dataDir: { ...host.dataDir, mount: mount({ type }) } }
     expect(storageNotes(on, w.desired.layout)).toEqual(says.map((text) => expect.stringContaining(text)))
   })
+})
+
+it('asks of a new member the space that the manual names', () => {
+  const bare = w.bareHost(member!)
+  const host = { ...bare, dataDir: { ...bare.dataDir, availableBytes: MIB, mount: mount({ device: '8:9' }) } }
+  const found = checkHost({
+    desired: w.desired,
+    observed: w.world([host]),
+    host,
+    works: new Set(['bootstrap']),
+  })
+  const needed = /(\d+)(?:\.0)? MiB are needed/.exec(found.map(({ problem }) => problem).join())?.[1]
+  const manual = readFileSync(new URL('../../../docs/hosts.md', import.meta.url), 'utf8')
+  expect(manual).toContain(`${needed} MiB free in \`data-dir\``)
 })
