@@ -57,6 +57,19 @@ describe('a defragmentation', () => {
     expect(touched()).toEqual([])
   })
 
+  it('that has no room is not said to have begun', async () => {
+    const { go, touched } = defragmenting()
+    const full = new Failure({ what: 'cannot defragment it', why: '8 MiB are free', next: 'free some space' })
+    const { facts } = await failureOf(go({ requireRoomToDefragment: () => Promise.reject(full) }))
+    expect(facts).toMatchObject({
+      what: 'it was not defragmented',
+      where: 'etcd-2',
+      why: '8 MiB are free',
+      next: mentioning('free some space'),
+    })
+    expect(touched()).toEqual([])
+  })
+
   it('whose outcome is unknown is no success: the member is waited for, and no other one touched', async () => {
     const { go, run, touched } = defragmenting()
     const failure = await failureOf(

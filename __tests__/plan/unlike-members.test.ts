@@ -46,6 +46,6 @@ test('each database is held against the quota of its own member', () => {
   const sized = statuses(0).map((status, index) => ({ ...status, dbSize: [5000, 100, 1900][index]! }))
   const desired = { ...w.desired, layout: withQuotas[w.names[0]!]!, layouts: withQuotas }
   expect(quotaFindings(desired, { ...cluster, statuses: sized }).map(({ problem }) => problem)).toEqual([
-    'its database holds 1900 bytes, 80 % or more of the quota of 2000 bytes',
+    'its database holds 1.9 KiB, 80 % or more of the quota of 2 KiB',
   ])
 })

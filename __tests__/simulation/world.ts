@@ -237,6 +237,7 @@ export const startRun = (
         cluster.putBack(host)
       }),
     leftChange: (member) => onHost('leftChange', member, leftChangeOf),
+    requireRoomToDefragment: () => Promise.resolve(),
     defragment: async (member) => {
       await onHost('defragment', member, (host) => {
         stops(host, 'defragmented')

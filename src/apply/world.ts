@@ -43,33 +43,41 @@ import type { LookTargets } from './ask-member.js'
 import { lookOverSsh } from './look.js'
 import { readStatusOn } from './snapshot.js'
 
+const defragmentFailure = (name: string, why: string, next?: string): Failure =>
+  new Failure({ what: 'cannot defragment it', where: name, why, next })
+
+const databaseDirOn = (site: Site): string =>
+  site.discovery ? dataDirOnHost(site.discovery) : site.layout.dataDir
+
+/** Throws Failure unless a member's new database file would fit, because etcd exits on a full disk. */
+const requireRoomOn = async (site: Site, { name, clientUrl }: Member): Promise<void> => {
+  const status = await readStatusOn(site, { endpoint: clientUrl })
+  if (!status.ok) throw defragmentFailure(name, status.reason)
+  const dataDir = databaseDirOn(site)
+  const need = spaceForDefragment(status.value.dbSizeInUse)
+  const free = await queryFreeSpace(site, dataDir)
+  if (free < need) {
+    throw defragmentFailure(
+      name,
+      `${dataDir} has ${inMebibytes(free)} free, and ${inMebibytes(need)} are needed, because etcd writes the new database beside the old one`,
+      'free some space there',
+    )
+  }
+}
+
 /**
- * Defragments a member with etcdctl on its host, and waits until etcd is done or `wake` aborts. First checks
- * that the new file fits, because etcd exits on a full disk. Returns a warning if that file could not be
- * synced into place. Throws Failure.
+ * Defragments a member with etcdctl on its host, and waits until etcd is done or `wake` aborts. Returns a
+ * warning if the new file could not be synced into place. Throws Failure.
  */
 export const defragmentOn = async (
   site: Site,
   { name, clientUrl }: Member,
   { timeoutMs, wake }: { readonly timeoutMs: number; readonly wake: AbortSignal },
 ): Promise<string | undefined> => {
-  const failure = (why: string, next?: string): Failure =>
-    new Failure({ what: 'cannot defragment it', where: name, why, next })
-  const status = await readStatusOn(site, { endpoint: clientUrl })
-  if (!status.ok) throw failure(status.reason)
-  const dataDir = site.discovery ? dataDirOnHost(site.discovery) : site.layout.dataDir
-  const need = spaceForDefragment(status.value.dbSizeInUse)
-  const free = await queryFreeSpace(site, dataDir)
-  if (free < need) {
-    throw failure(
-      `${dataDir} has ${inMebibytes(free)} free, and ${inMebibytes(need)} are needed, because etcd writes the new database beside the old one`,
-      'free some space there',
-    )
-  }
   const command = defrag({ endpoint: clientUrl, commandTimeoutMs: timeoutMs })
   const answer = toAnswer(await untilAborted(runEtcdctl(site, command), wake), () => undefined)
-  if (!answer.ok) throw failure(answer.reason, adviceOnAuthenticationError(answer.reason))
-  const unsynced = await syncDatabase(site, dataDir)
+  if (!answer.ok) throw defragmentFailure(name, answer.reason, adviceOnAuthenticationError(answer.reason))
+  const unsynced = await syncDatabase(site, databaseDirOn(site))
   return (
     unsynced &&
     `${name}: its new database file could not be synced into place (${unsynced}); run sync on that host, so that a power failure cannot bring the old one back`
@@ -302,6 +310,7 @@ export const sshWorld = ({
       await revertNow(siteOf(name)).finally(() => onReverted(name))
     },
     leftChange: (name) => readUnconfirmedChange(siteOf(name)),
+    requireRoomToDefragment: (name) => requireRoomOn(siteOf(name), memberOf(name)),
     defragment: async (name, timeoutMs, wake) => {
       const warning = await defragmentOn(siteOf(name), memberOf(name), { timeoutMs, wake })
       if (warning !== undefined) say(warning)

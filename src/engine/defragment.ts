@@ -3,7 +3,7 @@ import { errorClause, errorSentence } from '../failure.js'
 import { defineEngine, requireSameData, waitForCluster } from './engine.js'
 import { judgeCluster, judgeMember } from './gates.js'
 import { type ClusterView, refusalFacts, type Verdict, type RollResult } from './port.js'
-import { cancelledBefore, rollFailure, type RollFailure, wordsForTask } from './stop.js'
+import { cancelledBefore, causeFacts, rollFailure, type RollFailure, wordsForTask } from './stop.js'
 import { type Act, oneByOne, refuseDowntime, changeMemberWithChecks } from './turns.js'
 import { findLeader, findMember, voterNames } from './view.js'
 import { waitFor, type WaitResult } from './wait.js'
@@ -25,6 +25,10 @@ import {
  */
 export const defragmentMember: Act = async (work, { member }, before) => {
   const { world } = work
+  await world.requireRoomToDefragment(member).catch((cause: unknown) => {
+    if (work.signal.aborted) throw cancelledBefore(work, `${member} was touched`)
+    throw rollFailure(work, { what: 'it was not defragmented', ...causeFacts(cause), member, cause })
+  })
   const view = await checkBeforeOutage(work, member, before)
   const dbSize = findMember(view, member)?.status?.dbSize ?? 0
   enterPhase(work, member, 'defragment')

@@ -137,6 +137,8 @@ export interface RollWorld {
    * `timeoutMs` or when `wake` is aborted; etcd then continues on its own.
    */
   defragment(member: string, timeoutMs: number, wake: AbortSignal): Promise<void>
+  /** Rejects unless the member's disk has room for a second copy of its database. Changes nothing. */
+  requireRoomToDefragment(member: string): Promise<void>
   /** Asks the member `through` to add a learner, unless it is listed already. Returns its ID. */
   addLearner(member: string, through: string): Promise<string>
   /** Starts a prepared member for the first time, without waiting for it to serve. */

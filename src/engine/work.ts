@@ -159,6 +159,7 @@ const watchActions = (world: RollWorld, onAction: () => void): RollWorld => {
     restart: action(world.restart),
     disarm: action(world.disarm),
     revert: action(world.revert),
+    requireRoomToDefragment: action(world.requireRoomToDefragment),
     defragment: action(world.defragment),
     addLearner: action(world.addLearner),
     found: action(world.found),

@@ -48,10 +48,11 @@ import { withFailureExplained } from './why-it-failed.js'
 
 /**
  * Throws Failure if an alarm is raised that the plan does not disarm. A deploy without restarts would go
- * ahead and end with an unhealthy cluster, so `plan` must fail too.
+ * ahead and end with an unhealthy cluster, so `plan` must fail too. A start of stopped members passes with a
+ * warning, because the alarm cannot be cleared without them.
  */
 export const mustBeWithoutAlarms = ({ cluster }: Observed, { stages }: Pick<ReadyPlan, 'stages'>): void => {
-  if (stages.some(({ kind }) => kind === 'disarm')) return
+  if (stages.some(({ kind }) => kind === 'disarm' || kind === 'start')) return
   const findings = alarmFindings(cluster)
   if (findings.length === 0) return
   throw new Failure({

@@ -111,6 +111,17 @@ describe('databases with unused room', () => {
     expect(refusal.outputs['changed']).toBe('false')
     expect(await sizes()).toEqual(before)
     const recover = { 'recover-space': 'true' }
+
+    // With a stopped member, defrag points to deploy, which starts it and then points back.
+    const follower = HOSTS[(await cluster.leaderNow()) % HOSTS.length]!
+    await cluster.lab.on(follower, 'systemctl stop etcd')
+    expect(failed(await defrag(recover)).failure).toContain('operation deploy starts it')
+    passed(await cluster.go(VERSION, { operation: 'plan' }))
+    const started = failed(await cluster.go(VERSION, { 'health-timeout': '15s' }))
+    expect(started.log).toContain(`${cluster.name(follower)} serves again`)
+    expect(started.outputs['changed']).toBe('true')
+    expect(started.failure).toMatch(/NOSPACE.*recover-space: true/s)
+
     const plan = await defrag({ ...recover, operation: 'plan-defrag' })
     expect(plan.exitCode, plan.log).toBe(0)
     expect(reportOf(plan).plan?.stages).toContainEqual(stageOfAll('compact'))

@@ -54,7 +54,7 @@ describe('a running cluster', () => {
     [
       'a database near the quota that is asked for',
       changed({ 0: restart }, { cluster: { ...cluster, statuses: sized(7_000_000_000) } }),
-      finding('near-quota', w.names[1]!, '7000000000', '80 %', '8589934592'),
+      finding('near-quota', w.names[1]!, '6.5 GiB', '80 %', '8 GiB'),
     ],
     [
       'authentication that lets nobody tell anything',

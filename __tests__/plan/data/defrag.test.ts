@@ -161,6 +161,31 @@ describe('a plan to recover a full database', () => {
     expect(plan.stages[0]?.items[0]?.reason).toContain('to revision 72, the newest one')
   })
 
+  const withFree = (mebibytes: number): Observed =>
+    alarmed(
+      'NOSPACE',
+      withHost(1, ({ dataDir }) => ({ dataDir: { ...dataDir, availableBytes: mebibytes * MIB } })),
+    )
+
+  it('is refused before any history is deleted, if no compaction could make the new file fit', () =>
+    expect(findingsOf(planOf(withFree(8), recovering))).toEqual([
+      finding('no-space', two, '8.0 MiB', 'at least 64.0 MiB'),
+    ]))
+
+  it('warns where the new file fits only if the compaction frees enough', () => {
+    expect(readyOf(planOf(withFree(100), recovering)).warnings).toEqual([mentioning('up to 184.0 MiB')])
+    expect(readyOf(planOf(withFree(184), recovering)).warnings).toBeUndefined()
+  })
+
+  it.each<[Sizes, string]>([
+    [[7000, 7000], 'only once the alarm NOSPACE is raised; run operation: diagnose'],
+    [[7000, 5000], 'defrag-threshold: 10% 1MiB'],
+  ])('says what helps near the quota and before the alarm, with %j MiB', (sizes, advice) =>
+    expect(readyOf(planOf(holding([sizes, sizes, [7000, 100]]), recovering)).warnings).toEqual([
+      expect.stringMatching(new RegExp(`^${one}, ${two}: .*80 %.*${advice}`)),
+    ]),
+  )
+
   it('is none where nothing is full, and never one where data differ', () => {
     expect(shown(planOf(holding([AIRY, DENSE, DENSE]), recovering))[0]).toBe(`defragment: ${one}`)
     expect(planOf(alarmed('CORRUPT'), recovering).kind).toBe('blocked')

@@ -16,7 +16,10 @@ const exactly =
 
 /** Why a deploy stops, and what the reader can do. A refusal gets the first row that fits its findings' kinds. */
 const STOPS: readonly (readonly [signs: readonly Fits[], means: string])[] = [
-  [[anyOf('alarm')], 'An alarm is raised. The message says how to clear it.'],
+  [
+    [anyOf('alarm')],
+    'An alarm is raised. The message says how to clear it. Under NOSPACE, stopped members are started first.',
+  ],
   [
     [anyOf('option-bring-members-back', 'option-start-added-member'), exactly('log-missing')],
     'More than half of the members have lost their data. See [the quorum is lost](../lost-quorum.md).',

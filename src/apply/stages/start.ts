@@ -77,7 +77,7 @@ const waitUntilServing = async (
   refused: ReadonlyMap<HostContext, string>,
 ): Promise<Outcome> => {
   const { desired, observed, live, signal, startedAt } = context
-  // If the cluster has a quorum, other members are replaced next, and that needs every one of these.
+  // If the cluster has a quorum, what comes next needs every one of these.
   const { quorum, waiting: before } = quorumShortfall(desired, observed, startedAt) ?? {
     quorum: starting.length,
     waiting: 0,
@@ -85,7 +85,8 @@ const waitUntilServing = async (
   const look = async () => {
     const members = await Promise.all(starting.map((host) => readStartState(host, refused.get(host))))
     const ended = members.filter(({ is }) => is === 'ended')
-    if (before + members.length - ended.length < quorum) throw startFailure(ended)
+    if (before + members.length - ended.length < quorum)
+      throw startFailure(ended, observed.cluster !== undefined)
     const running = members.filter(({ is }) => is !== 'ended').map(({ host }) => host)
     const isReady = members.every(({ is }) => is !== 'waiting')
     return { running, serving: isReady ? await servingHosts(context, running) : undefined }
@@ -148,10 +149,10 @@ export const servingHosts = async (
   return hosts.filter((_, index) => serve[index])
 }
 
-/** Returns the Failure for members that exited and are needed for the quorum. */
-const startFailure = (ended: readonly Started[]): Failure =>
+/** Returns the Failure for members that exited, and are needed for the quorum or for the next step. */
+const startFailure = (ended: readonly Started[], hasQuorum: boolean): Failure =>
   new Failure({
-    what: 'etcd did not start, and the cluster cannot serve without it',
+    what: `etcd did not start, and the ${hasQuorum ? 'run cannot go on' : 'cluster cannot serve'} without it`,
     where: namesOfHosts(ended.map(({ host }) => host)),
     why: ended[0]?.why,
     state: KEEP_RUNNING,

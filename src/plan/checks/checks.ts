@@ -8,12 +8,13 @@ import { alarmAdvice, describeAlarm } from '../../cluster/health.js'
 import type { HostObserved, ExposedFact } from '../../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../../cluster/observed.js'
 import { hasForeignDirectories } from '../../cluster/places.js'
-import { isNearQuota } from '../../cluster/sizes.js'
+import { isNearQuota, NEAR_QUOTA_ADVICE, shortSize } from '../../cluster/sizes.js'
 import { databaseQuota } from '../../etcd/flags.js'
 import { archOfMachine } from '../../etcd/release.js'
 import { formatDuration } from '../../time/format.js'
 import { type HostFinding, when } from '../findings.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding } from '../plan.js'
+import { isFull } from '../stages/defrag.js'
 import { authenticationFindings } from './authentication.js'
 import { settingsCheck } from './environment.js'
 import { NEEDS } from './needs.js'
@@ -66,16 +67,22 @@ const missingUserFinding = (user: string, dataDir: string): HostFinding => ({
 })
 
 /**
- * Reports each alarm with the member that raised it. No member is restarted under an alarm. NOSPACE allows no
- * write that could verify a restart, and with CORRUPT it is unknown whose data is right.
+ * Reports each alarm once, with the members that raised it. None is restarted under an alarm. NOSPACE allows
+ * no write that could verify a restart, and with CORRUPT it is unknown whose data is right.
  */
-export const alarmFindings = (cluster: ClusterObserved | undefined): readonly Finding[] =>
-  (cluster?.alarms ?? []).map((entry) => ({
-    kind: 'alarm',
-    about: entry.memberId === '' ? ABOUT_CLUSTER : aboutMembers(memberNameOrId(cluster, entry.memberId)),
-    problem: `has raised ${describeAlarm(entry)}`,
-    next: alarmAdvice(entry.alarm),
-  }))
+export const alarmFindings = (cluster: ClusterObserved | undefined): readonly Finding[] => {
+  const alarms = cluster?.alarms ?? []
+  return alarms.flatMap((entry) => {
+    const same = alarms.filter((other) => describeAlarm(other) === describeAlarm(entry))
+    const names = same.flatMap(({ memberId }) => memberNameOrId(cluster, memberId) || [])
+    return when(entry === same[0], {
+      kind: 'alarm',
+      about: names.length === 0 ? ABOUT_CLUSTER : aboutMembers(...names),
+      problem: `has raised ${describeAlarm(entry)}`,
+      next: alarmAdvice(entry.alarm),
+    })
+  })
+}
 
 const memberNameOrId = (cluster: ClusterObserved | undefined, memberId: string): string =>
   cluster?.members.find(({ id }) => id === memberId)?.name || memberId
@@ -87,8 +94,8 @@ export const quotaFindings = (desired: Desired, cluster: ClusterObserved | undef
     return when(isNearQuota(dbSize, quota), {
       kind: 'near-quota',
       about: aboutMembers(member),
-      problem: `its database holds ${dbSize} bytes, 80 % or more of the quota of ${quota} bytes`,
-      next: 'compact and defragment it, or raise --quota-backend-bytes in etcd-args',
+      problem: `its database holds ${shortSize(dbSize)}, 80 % or more of the quota of ${shortSize(quota)}`,
+      next: NEAR_QUOTA_ADVICE,
     })
   })
 
@@ -294,7 +301,8 @@ export const checkHost = (planned: WorkOnHost): readonly HostFinding[] =>
 export const restartFindings = (desired: Desired, observed: Observed): readonly Finding[] => [
   ...authenticationFindings(observed),
   ...alarmFindings(observed.cluster),
-  ...quotaFindings(desired, observed.cluster),
+  // Under the alarm, only its own advice can be followed.
+  ...(isFull(observed) ? [] : quotaFindings(desired, observed.cluster)),
 ]
 
 /** Returns the problems that do not block the planned work, but would block a later restart of the member. */

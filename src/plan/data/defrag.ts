@@ -1,8 +1,14 @@
 import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { type Member, faultTolerance, quorumOf } from '../../cluster/member.js'
-import { type Observed, clusterNamed } from '../../cluster/observed.js'
+import { type MemberStatus, type Observed, clusterNamed } from '../../cluster/observed.js'
 import { OLD_MEMBERS_ADVICE } from '../../cluster/raft-members.js'
-import { spaceForDefragment, inMebibytes } from '../../cluster/sizes.js'
+import {
+  ANY_GAIN,
+  isNearQuota,
+  NEAR_QUOTA_ADVICE,
+  spaceForDefragment,
+  inMebibytes,
+} from '../../cluster/sizes.js'
 import { count } from '../../text.js'
 import { blocked, refusalOfDivergence, refusalOfClusterState } from '../blocked.js'
 import { authenticationFindings, deniesAccess } from '../checks/authentication.js'
@@ -24,7 +30,7 @@ import { membersIn } from '../stage.js'
 import { isFull, recoversFromNoSpace, describeThreshold, estimateDefragGain } from '../stages/defrag.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
-import { quotaOfMember } from '../warnings/risks.js'
+import { fullDatabases, quotaOfMember } from '../warnings/risks.js'
 
 /**
  * Reports what keeps every member from being taken out of service: the others are not all there, or do not
@@ -117,6 +123,10 @@ const fullDatabaseFindings = ({ defrag }: Desired, observed: Observed): readonly
   })
 }
 
+/** No member is replaced under the alarm NOSPACE either, so this is the only way out if one is lost. */
+const BY_HAND =
+  '; if it cannot come back soon, free the space on the others with etcdctl (docs/defragmentation.md)'
+
 /** Reports members that returned no status, except those that only reject our certificate. */
 const silentFindings = (
   { members }: Desired,
@@ -136,14 +146,14 @@ const silentFindings = (
           state === 'active'
             ? `does not answer${why === undefined ? '' : ` (${why})`}`
             : `its service is ${state}`,
-        next: `look at its journal and bring it back first: no member is ${done} while another one is down`,
+        next: `look at its journal and bring it back first: no member is ${done} while another one is down${isFull({ cluster }) ? BY_HAND : ''}`,
         down: true,
       }
     })
 
 /**
  * Reports a host's first obstacle: an unconfirmed change or, if its member is among the `members` to
- * defragment, missing data or too little space. A recovery from NOSPACE checks the space later.
+ * defragment, missing data or too little space.
  */
 const defragHostFindings = (
   desired: Desired,
@@ -152,8 +162,7 @@ const defragHostFindings = (
   members: readonly string[],
 ): readonly Finding[] => {
   const layout = layoutOf(desired, { name })
-  const { hosts, cluster } = observed
-  const host = hosts.find(({ member }) => member === name)
+  const host = observed.hosts.find(({ member }) => member === name)
   const about = aboutMembers(name)
   if (host?.unconfirmed === true) return [unconfirmedChangeFinding(name)]
   if (host === undefined || !members.includes(name)) return []
@@ -162,11 +171,15 @@ const defragHostFindings = (
       'set data-dir to its data directory: the new database is written beside the old one, and needs space there'
     return [{ kind: 'data-missing', about, problem: `its data is not in ${layout.dataDir}`, next }]
   }
-  const inUse = cluster?.statuses?.find(({ member }) => member === name)?.dbSizeInUse ?? 0
-  const [free, need] = [host.dataDir.availableBytes, spaceForDefragment(inUse)]
-  // A compaction lowers the need, so a recovery checks the space later, before each member.
-  if (free >= need || recoversFromNoSpace(desired, observed)) return []
-  const problem = `${layout.dataDir} has ${inMebibytes(free)} free, and ${inMebibytes(need)} are needed: etcd writes the new database beside the old one`
+  // Nobody knows how much a compaction leaves, so a recovery is refused only if nothing would fit.
+  const compacts = recoversFromNoSpace(desired, observed)
+  const [free, least] = [host.dataDir.availableBytes, spaceForDefragment(0)]
+  const most = spaceOfMember(observed, name)
+  if (free >= (compacts ? least : most)) return []
+  const needed = compacts
+    ? `at least ${inMebibytes(least)}, and up to ${inMebibytes(most)},`
+    : inMebibytes(most)
+  const problem = `${layout.dataDir} has ${inMebibytes(free)} free, and ${needed} are needed: etcd writes the new database beside the old one`
   return [
     {
       kind: 'no-space',
@@ -175,6 +188,45 @@ const defragHostFindings = (
       next: `free up space there${oldDataAdvice(host, layout, host.dataDir)}`,
     },
   ]
+}
+
+/** Returns the free bytes that a member needs to defragment all that its database has in use now. */
+const spaceOfMember = ({ cluster }: Observed, name: string): number =>
+  spaceForDefragment(cluster?.statuses?.find(({ member }) => member === name)?.dbSizeInUse ?? 0)
+
+/** Warns of each disk on which the new database fits only if the compaction frees enough. */
+const tightDiskWarnings = (desired: Desired, observed: Observed): readonly string[] =>
+  observed.hosts.flatMap(({ member, dataDir: { availableBytes: free } }) =>
+    when(
+      free < spaceOfMember(observed, member),
+      `${member}: ${layoutOf(desired, { name: member }).dataDir} has ${inMebibytes(free)} free, and up to ${inMebibytes(spaceOfMember(observed, member))} are needed: unless the compaction frees enough, the run stops there with the history deleted; to be sure, free up space there first`,
+    ),
+  )
+
+/** Warns of databases that will still be near their quota after `members` are defragmented. */
+const stillFullWarnings = (
+  { defrag }: Desired,
+  observed: Observed,
+  members: readonly string[],
+): readonly string[] => {
+  const near = (observed.cluster?.statuses ?? []).filter(({ member }) =>
+    fullDatabases(observed).includes(member),
+  )
+  const wouldShrink = ({ member, dbSize = 0, dbSizeInUse = dbSize }: MemberStatus): boolean =>
+    !isNearQuota(dbSizeInUse, quotaOfMember(observed, member))
+  const left = near.filter((status) => !members.includes(status.member) || !wouldShrink(status))
+  const reachesAnyGain = ({ dbSize = 0, dbSizeInUse = dbSize }: MemberStatus): boolean =>
+    dbSizeInUse <= 0.9 * dbSize
+  const next = left.every((status) => wouldShrink(status) && reachesAnyGain(status))
+    ? `run operation: defrag with defrag-threshold: ${ANY_GAIN}`
+    : NEAR_QUOTA_ADVICE
+  const unused = defrag.recoverSpace
+    ? '; recover-space deletes history only once the alarm NOSPACE is raised'
+    : ''
+  return when(
+    left.length > 0,
+    `${left.map(({ member }) => member).join(', ')}: the database stays at 80 % or more of its quota, so no member can be restarted${unused}; ${next}`,
+  )
 }
 
 /** Requires `allow-downtime` if the cluster cannot spare a member. */
@@ -211,6 +263,9 @@ export const planDefrag = (desired: Desired, observed: Observed): Plan => {
       (status) =>
         `${status.member} is left alone: ${estimateDefragGain(desired.defrag.threshold, status).clause}`,
     )
+  const warnings = recoversFromNoSpace(desired, observed)
+    ? tightDiskWarnings(desired, observed)
+    : stillFullWarnings(desired, observed, members)
   const limit = `defrag-threshold: ${describeThreshold(desired.defrag.threshold)}`
   return {
     kind: 'ready',
@@ -223,6 +278,7 @@ export const planDefrag = (desired: Desired, observed: Observed): Plan => {
     clusterId: cluster?.clusterId,
     quorum: members.length > 0 ? defragQuorumPlan(desired.members.length) : undefined,
     ...(notes.length > 0 && { notes }),
+    ...(warnings.length > 0 && { warnings }),
   }
 }
 

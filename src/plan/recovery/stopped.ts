@@ -8,14 +8,15 @@ import { blocked, refusalOfOtherCluster } from '../blocked.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { memberIdentityFindings, foreignDataFindings } from '../change/identity.js'
 import { isCutOff } from '../change/links.js'
-import { checkHost, restartFindings } from '../checks/checks.js'
+import { authenticationFindings } from '../checks/authentication.js'
+import { alarmFindings, checkHost, restartFindings } from '../checks/checks.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { unprovenMemberFindings } from '../members/adopted.js'
 import { listedAt, membershipDifferences } from '../members/member-list.js'
 import { membershipChange, surplusFinding } from '../members/who-joins-and-leaves.js'
 import { conflictsWithMember, runningOtherEtcds } from '../other-etcds/other-etcds.js'
 import { otherServiceFindings } from '../other-etcds/other-services.js'
-import { aboutMembers, type Finding, type Plan } from '../plan.js'
+import { aboutMembers, type Finding, type Plan, subjectName } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
 import { type Survivors, hasDataForQuorum, findSurvivors } from './lost-quorum.js'
@@ -201,12 +202,16 @@ export const planStart = (desired: Desired, observed: Observed, now: Date): Plan
   if (judged?.kind !== 'start') return judged?.plan
   const { clusterId, members, reason } = judged
   const stopped = members.map(({ name }) => ({ member: name, reason }))
+  const warnings = alarmFindings(observed.cluster).map(
+    ({ about, problem }) => `the run will stop after the repair: ${subjectName(about)} ${problem}`,
+  )
   return {
     kind: 'ready',
     clusterId,
     units: [],
     stages: stagesFor({ ...NO_WORK, desired, observed, stopped, skipsVerdict: true }),
     summary: `start ${count(members.length, 'stopped member')} of ${clusterNamed(clusterId)}`,
+    ...(warnings.length > 0 && { warnings }),
   }
 }
 
@@ -235,9 +240,8 @@ export const startedByDeploy = (desired: Desired, observed: Observed, now: Date)
     return []
   const judged = decideStart(desired, observed, now)
   if (judged?.kind === 'blocked') return []
-  return (judged?.members ?? startableMembers(desired, observed, desired.members, now)).map(
-    ({ name }) => name,
-  )
+  const rolled = blocksRestarts(desired, observed) ? [] : desired.members
+  return (judged?.members ?? startableMembers(desired, observed, rolled, now)).map(({ name }) => name)
 }
 
 /**
@@ -248,7 +252,7 @@ const decideStart = (desired: Desired, observed: Observed, now: Date): Judgement
   if (desired.etcd.clusterState === 'new' || hasConflictingEtcd(desired, observed)) return undefined
   const standing = findSurvivors(desired, observed)
   return standing === undefined
-    ? (decideStartBeforeReplacement(desired, observed, now) ?? decideStartOfAdopted(desired, observed, now))
+    ? (decideStartBeforeReplacement(desired, observed, now) ?? decideStartWithoutRoll(desired, observed, now))
     : decideStartWithoutQuorum(desired, observed, standing, now)
 }
 
@@ -378,11 +382,15 @@ const decideStartBeforeReplacement = (
     : undefined
 }
 
+const blocksRestarts = (desired: Desired, observed: Observed): boolean =>
+  restartFindings(desired, observed).length > 0
+
 /**
- * Chooses the stopped members to start in a running cluster that another tool has set up; undefined if there
- * are none. One that has failed is left to the rolling restart, because it may need other files.
+ * Chooses the members of a running cluster that no rolling restart would start; undefined if there are none.
+ * Those are other tools' stopped members, and all while a full database blocks restarts: its defragmentation
+ * needs them. Otherwise one that has failed is left to the rolling restart, because it may need other files.
  */
-const decideStartOfAdopted = (desired: Desired, observed: Observed, now: Date): Judgement | undefined => {
+const decideStartWithoutRoll = (desired: Desired, observed: Observed, now: Date): Judgement | undefined => {
   const { cluster, hosts } = observed
   if (cluster === undefined || cluster.elsewhere || hosts.some(({ unconfirmed }) => unconfirmed))
     return undefined
@@ -390,9 +398,9 @@ const decideStartOfAdopted = (desired: Desired, observed: Observed, now: Date): 
     const { adopted, service } = hostOf(observed, member)
     const isVoter = listedAt(cluster, member.peerUrl)?.isLearner === false
     return (
-      adopted &&
+      (blocksRestarts(desired, observed) || (adopted && service.activeState === 'inactive')) &&
       isVoter &&
-      service.activeState === 'inactive' &&
+      hasNoProcess(hostOf(observed, member)) &&
       unprovenMemberFindings(observed, [member]).length === 0
     )
   })
@@ -404,8 +412,8 @@ const decideStartOfAdopted = (desired: Desired, observed: Observed, now: Date): 
 }
 
 /**
- * Returns those of `members` that are stopped and can be started into the running cluster. Returns none while
- * anything, such as an alarm, blocks restarts.
+ * Returns those of `members` that are stopped and can be started into the running cluster. A full database is
+ * no obstacle, because a start stops nothing and writes no key. Under another alarm, their data may be wrong.
  */
 const startableMembers = (
   desired: Desired,
@@ -413,7 +421,8 @@ const startableMembers = (
   members: readonly Member[],
   now: Date,
 ): readonly Member[] => {
-  if (observed.cluster === undefined || restartFindings(desired, observed).length > 0) return []
+  const isSuspect = observed.cluster?.alarms?.some(({ alarm }) => alarm !== 'NOSPACE')
+  if (observed.cluster === undefined || isSuspect || authenticationFindings(observed).length > 0) return []
   return members.filter((member) => {
     const host = hostOf(observed, member)
     return (

@@ -2,6 +2,7 @@
 import type { Desired } from '../../cluster/desired.js'
 import { faultTolerance, quorumOf } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
+import { NEAR_QUOTA_ADVICE } from '../../cluster/sizes.js'
 import { count } from '../../text.js'
 import { formatAge } from '../../time/format.js'
 import { containerFindings } from '../adopted/not-ours.js'
@@ -131,7 +132,7 @@ const turnFindings = (
       kind: 'near-quota',
       about: aboutMembers(name),
       problem: 'its database holds 80 % or more of its quota',
-      next: 'run defrag, or deploy with a larger --quota-backend-bytes in etcd-args',
+      next: NEAR_QUOTA_ADVICE,
     })),
     ...(obstacle
       ? [{ ...obstacle, kind: 'raft-snapshots-needed', problem: `${obstacle.problem}; and ${owed?.reason}` }]
