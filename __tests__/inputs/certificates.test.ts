@@ -46,7 +46,16 @@ describe('the CA of a deploy', () => {
       { 'ca-cert': '', 'ca-key': '', 'ca-sign-command': 'sign' },
       [empty('ca-cert')],
     ],
-    ['the certificate is not set', { 'ca-cert': '' }, [empty('ca-cert')]],
+    [
+      'the certificate is not set',
+      { 'ca-cert': '' },
+      [
+        empty('ca-cert').replace(
+          'empty',
+          'empty, although ca-key is set (leave that out if the cluster has no CA)',
+        ),
+      ],
+    ],
     [
       'key of another CA',
       { 'ca-key': otherCa.keyPem },
@@ -78,6 +87,19 @@ describe('the CA of a deploy', () => {
   it('may lack its key until the hosts show whose cluster it is', () => {
     expect(problemsIn({ ...deploy, 'ca-key': ' ' })).toEqual([])
   })
+
+  it('is not asked for because of a slip in another input', () =>
+    expect(problemsIn({ ...deploy, 'ca-cert': '', 'ca-key': '', version: '3.5' })).toEqual([
+      expect.stringMatching(/^version/),
+    ]))
+
+  it.each(['status', 'snapshots', 'plan-restart'])(
+    'is not asked for by %s because of a stray key',
+    (operation) =>
+      expect(readWith({ ...deploy, operation, 'ca-cert': '' }).warnings).toContain(
+        'ca-key does nothing here: ca-cert is not set',
+      ),
+  )
 
   it('is refused when it has expired', () => {
     const late = new Date('2100-01-01T00:00:00Z')

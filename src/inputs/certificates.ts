@@ -172,8 +172,11 @@ const readCa = (form: Form, { asked, tlsEndpoints, now }: CertificateNeeds): Ca 
   const needed = operationNeeds(asked)?.ca === true
   const signCommand = form.text('ca-sign-command').trim()
   const asksForCa = signCommand !== '' || form.isSet('layout') || form.isSet('tls')
-  const certNeeded = (needed && asksForCa) || tlsEndpoints || key !== ''
-  if (cert === '' && certNeeded) form.fault('ca-cert', emptySecretFault(form.secrets, 'ca-cert'))
+  const isAsked = (needed && asksForCa) || tlsEndpoints
+  const certNeeded = isAsked || (needed && key !== '')
+  const because = isAsked ? '' : ', although ca-key is set (leave that out if the cluster has no CA)'
+  if (cert === '' && key !== '' && !certNeeded) form.warnUnused('ca-key', 'ca-cert is not set')
+  if (cert === '' && certNeeded) form.fault('ca-cert', emptySecretFault(form.secrets, 'ca-cert', because))
   // Another tool's cluster may have no CA, which only the hosts can tell (run/deploy.ts).
   else if (cert === '' && needed) form.doubt('ca-cert', emptySecretFault(form.secrets, 'ca-cert'))
   if (key !== '' && signCommand !== '') {
