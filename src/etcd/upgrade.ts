@@ -75,7 +75,7 @@ const judgeDowngrade = (
   if (hop !== undefined && hop.from !== target) {
     return refuseUpgrade(
       `etcd goes back one minor version at a time, and ${from} to ${target} skips ${hop.from}`,
-      `go back to ${BEST_PATCH[hop.from] ?? hop.from} first, with allow-downgrade set to true`,
+      `go back to ${BEST_PATCH[hop.from] ?? hop.from} first${allowDowngrade ? '' : ', with allow-downgrade set to true'}`,
     )
   }
   const ready = members.every(
@@ -94,7 +94,7 @@ const judgeDowngrade = (
     return {
       ...refuseUpgrade(
         `a downgrade goes only to ${hop.minimumFrom} or later, from which the members can return to ${from}: ${hop.why}`,
-        `set version to ${version}, and allow-downgrade to true`,
+        `set version to ${version}${allowDowngrade ? '' : ', and allow-downgrade to true'}`,
       ),
       advice: { set: { version, 'allow-downgrade': 'true' } },
     }

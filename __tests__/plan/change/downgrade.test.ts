@@ -129,6 +129,14 @@ describe('allow-downgrade', () => {
       REFUSED.flatMap(([, world, asked]) => refusalOf(planOf(world, asked))),
     ))
 
+  it.each([
+    [V36, '3.5.16'],
+    [V37, V35],
+  ])('once it is set, advises neither to set it nor to stay on %s', (from, version) => {
+    const { next } = refusalOf(planOf(all(from), back(version)))[0]!
+    expect(next).not.toMatch(/allow-downgrade|leave it out/)
+  })
+
   it.each([V35, '3.5.16'])('has advice for %s that leads to a plan', (version) => {
     const { set = {} } = refusalOf(planOf(all(V36), to(version)))[0]!.advice!
     expect(set['allow-downgrade']).toBe('true')

@@ -287,7 +287,8 @@ const NO_QUORUM = 'the cluster has no quorum until these members are back'
  */
 const refusalOfRelease = (change: Assessment): BlockedPlan | undefined => {
   const { desired, observed, releases, changes, rolling, release, staleAdvice } = change
-  const advice = staleAdvice === undefined ? '' : `${staleAdvice}; to downgrade anyway: `
+  const advice =
+    staleAdvice === undefined || desired.allowDowngrade ? '' : `${staleAdvice}; to downgrade anyway: `
   return blockedIfAny('the members cannot be restarted with these inputs', [
     ...(release?.ok === false ? [releaseFinding({ ...release, next: advice + release.next })] : []),
     ...(enablesDowngrade(change) ? enablingFindings(changes) : []),
