@@ -11,6 +11,7 @@ import {
 } from 'node:fs'
 import { dirname } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import { unwantedServicesFile } from '../../src/cluster/restarts.js'
 import { closeTurn, forgetTurn, openTurn, readBootFacts } from '../../src/host/restarts.js'
 import { ENVIRONMENT } from '../../src/ssh/shell.js'
 import { desiredOf } from '../etcd/desired.fixture.js'
@@ -218,13 +219,38 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
     ['runs', 'boot', 'ActiveState=active', undefined, false],
     ['has failed', 'boot', 'ActiveState=failed Result=exit-code', 'failed', true],
     ['was not started', 'boot', 'Result=success ExecMainStartTimestampMonotonic=0', 'inactive', true],
-    ['waits for a person', 'manual', 'Result=success ExecMainStartTimestampMonotonic=0', 'inactive', false],
+    ['waits for a person', 'manual', 'Result=success ExecMainStartTimestampMonotonic=0', 'inactive', true],
     ['had nothing to do', 'boot', 'Result=success ExecMainStartTimestampMonotonic=5', 'ended', false],
     ['was disabled since', 'boot', 'Result=exit-code UnitFileState=disabled', 'ended', false],
   ])('law 24: a service that %s after the reboot', async (_, kind, facts, state, isOpen) => {
     put('/var/lib/etcd-deploy/etcd/reboot', `earlier\nopen\nshop.service\t${kind}\n`)
     program('systemctl', `printf '%s\\n' ${facts}`)
     expect(await closeTurn(site(), 'reboot', 0)).toEqual(state ? [{ unit: 'shop.service', state }] : [])
-    expect((await readBootFacts(site(), 'reboot', [])).note).toMatchObject({ isOpen })
+    const { note, stillDown = [] } = await readBootFacts(site(), 'reboot', [])
+    expect(note).toMatchObject({ isOpen })
+    expect(stillDown).toEqual(isOpen ? [{ unit: 'shop.service', state }] : [])
+  })
+
+  it('law 25: the file that the advice names gives up a service, for this turn alone', async () => {
+    const noteService = () => put('/var/lib/etcd-deploy/etcd/reboot', 'earlier\nopen\nshop.service\tmanual\n')
+    const file = unwantedServicesFile('etcd')
+    noteService()
+    program('systemctl', 'echo Result=exit-code')
+    expect(await closeTurn(site(), 'reboot', 0)).toEqual([{ unit: 'shop.service', state: 'failed' }])
+    put(file, 'shop\n')
+    expect((await readBootFacts(site(), 'reboot', [])).stillDown).toBeUndefined()
+    expect(await closeTurn(site(), 'reboot', 0)).toEqual([{ unit: 'shop.service', state: 'ended' }])
+    expect((await readBootFacts(site(), 'reboot', [])).note).toMatchObject({ isOpen: false })
+    for (const end of [forgetTurn, openTurn]) {
+      put(file)
+      await end(site(), 'reboot')
+      expect(existsSync(root + file)).toBe(false)
+    }
+  })
+
+  it('a service that stopped before any reboot is not one that a reboot took down', async () => {
+    const bootId = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8')
+    put('/var/lib/etcd-deploy/etcd/reboot', `${bootId}open\nshop.service\tboot\n`)
+    expect((await readBootFacts(site(), 'reboot', [])).stillDown).toBeUndefined()
   })
 })

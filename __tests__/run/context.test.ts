@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Canary } from '../../src/apply/canary.js'
+import type { HealthVerdict } from '../../src/cluster/health.js'
 import type { PhaseSpan } from '../../src/cluster/roll-phase.js'
+import { withChecksLeftOut } from '../../src/cluster/verdict.js'
 import { rollListener } from '../../src/run/context.js'
 import type { Run } from '../../src/run/run.js'
 import { memberOf, viewOf } from '../engine/views.fixture.js'
@@ -37,6 +39,18 @@ describe('rollListener', () => {
       '',
       "comparing the members' data",
     ])
+  })
+
+  it('law 21: warns of a check that was left out, and keeps it for the verdict', () => {
+    const warnings: string[] = []
+    const run = {
+      progress: {},
+      ci: { warning: (text: string) => void warnings.push(text) },
+    } as unknown as Run
+    rollListener(run, undefined, { members: [] }).listener.leftOut?.('no comparison')
+    const verdict = withChecksLeftOut({ healthy: true } as HealthVerdict, run.progress.leftOut)
+    expect(warnings).toEqual(['no comparison'])
+    expect(verdict).toEqual({ healthy: true, unchecked: [{ kind: 'during-run', text: 'no comparison' }] })
   })
 
   it('keeps phases in whole milliseconds, and members as they were seen last', () => {

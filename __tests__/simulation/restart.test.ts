@@ -14,7 +14,7 @@ const simulateRestart = (scenario: Scenario, act: 'restart' | 'reboot', rules = 
       isDue: () => Promise.resolve(true),
       openTurn: (member) => world.audit(member, ''),
       reboot: (member, wake) => world.restart(member).then(() => world.sleep(5_000, wake)),
-      closeTurn: (member) => world.audit(member, '').then(() => []),
+      closeTurn: (member) => world.audit(member, '').then(() => undefined),
     })({ ...task, act }, policy, world, signal, rules)
   return simulateDefragment(scenario, engine, ({ stops }) => stops > 0)
 }

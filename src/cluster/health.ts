@@ -81,6 +81,7 @@ export interface Unchecked {
     | 'data'
     | 'certificates'
     | 'settings'
+    | 'during-run'
   /** What it is, as words that follow "not checked:". */
   readonly text: string
 }

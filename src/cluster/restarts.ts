@@ -1,4 +1,5 @@
 /** The vocabulary of `restart` and `reboot`. */
+import { STATE_DIR } from './places.js'
 
 /** The request of the operation `reboot`. */
 export interface RebootAsked {
@@ -43,6 +44,8 @@ export interface BootFacts {
   readonly bootId: string
   readonly isShuttingDown: boolean
   readonly note?: TurnNote
+  /** The services that ran before the noted reboot and do not run now, however old the note is. */
+  readonly stillDown?: readonly { readonly unit: string; readonly state: string }[]
   /** The paths that etcd needs to start, and that do not exist. */
   readonly missing: readonly string[]
   /** Set if the service's process has the database and the log open that its settings name. */
@@ -56,3 +59,11 @@ export interface BootFacts {
   /** Set if the action runs on this host, or in a container there. */
   readonly runsAction?: true
 }
+
+/** Returns the file on a host in which a person lists the services that need not come back from its reboot. */
+export const unwantedServicesFile = (serviceName: string): string =>
+  `${STATE_DIR}/${serviceName}/reboot-without`
+
+/** Returns the advice for services that a reboot has taken down. */
+export const adviceOnServicesDown = (serviceName: string): string =>
+  `read the journal of each there (journalctl -b -u UNIT) and start it, and enable it if it is not; if one is not wanted any more, say so there as root: echo UNIT >>${unwantedServicesFile(serviceName)}`

@@ -31,6 +31,8 @@ export type RollPhase =
   | 'confirm'
   | 'gate after'
   | 'after-member'
+  /** The services that stopped with the member, or with its host, must run again. */
+  | 'other services'
   | 'revert'
   /** Phases of the cluster: first check, wait for unhealthy members, data comparison, final health check. */
   | 'look'

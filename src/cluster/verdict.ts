@@ -217,6 +217,12 @@ export const withDataComparison = (
   return { ...verdict, notes: [...(verdict.notes ?? []), note] }
 }
 
+/** Adds to a verdict the checks that the run has left out before it. */
+export const withChecksLeftOut = (verdict: HealthVerdict, texts: readonly string[] = []): HealthVerdict => {
+  const more = texts.map((text): Unchecked => ({ kind: 'during-run', text }))
+  return more.length === 0 ? verdict : { ...verdict, unchecked: [...(verdict.unchecked ?? []), ...more] }
+}
+
 /**
  * Adds to a verdict the members whose raft disagrees with the member list. Only a mismatch that exists now
  * makes it unhealthy, and becomes its first problem, as it may be why another member is down.

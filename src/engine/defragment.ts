@@ -1,10 +1,10 @@
 import { inMebibytes, timeForDatabase } from '../cluster/sizes.js'
 import { errorClause, errorSentence } from '../failure.js'
-import { defineEngine, requireSameData, waitForCluster } from './engine.js'
+import { defineEngine, oneByOneWithSameData, requireSameData, waitForCluster } from './engine.js'
 import { judgeCluster, judgeMember } from './gates.js'
 import { type ClusterView, refusalFacts, type Verdict, type RollResult } from './port.js'
 import { cancelledBefore, causeFacts, rollFailure, type RollFailure, wordsForTask } from './stop.js'
-import { type Act, oneByOne, refuseDowntime, changeMemberWithChecks } from './turns.js'
+import { type Act, refuseDowntime, changeMemberWithChecks } from './turns.js'
 import { findLeader, findMember, voterNames } from './view.js'
 import { waitFor, type WaitResult } from './wait.js'
 import {
@@ -172,8 +172,9 @@ export const DEFRAGMENT_RULES: RollRules = {
  */
 export const defragmentEngine = defineEngine<RollResult>(async (work) => {
   refuseDowntime(work)
-  await requireSameData(work, 'before the first member was defragmented')
-  await oneByOne(work, (turn) => changeMemberWithChecks(work, turn, defragmentMember))
+  await oneByOneWithSameData(work, 'before the first member was defragmented', (turn) =>
+    changeMemberWithChecks(work, turn, defragmentMember),
+  )
   await waitForCluster(work, [], 'all members were defragmented, but the cluster is not healthy', false)
   await requireSameData(work, 'after the last member was defragmented')
   return successResult(work)

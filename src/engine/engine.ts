@@ -14,10 +14,11 @@ import {
   refusalFacts,
 } from './port.js'
 import { cancelledBefore, rollFailure, wordsForTask } from './stop.js'
-import { moveLeadershipIfOutdated } from './turns.js'
+import { moveLeadershipIfOutdated, oneByOne, type Turn } from './turns.js'
 import { findMemberId, newestRevision } from './view.js'
 import { waitFor } from './wait.js'
 import {
+  describeUnhealthy,
   nextMember,
   enterPhase,
   endPhase,
@@ -123,9 +124,9 @@ export const requireSameData = async (
     if (attempt > 0) await world.sleep(policy.pollMs * attempt, work.signal)
     try {
       const { view } = await look(work)
-      const isSick = unhealthyMembers(work, view, undefined).length > 0
-      if (isSick && remainingMembers(work).length > 0 && compare !== 'always') {
-        world.say(`data not compared ${when}: not every member is healthy`)
+      const sick = unhealthyMembers(work, view, undefined)
+      if (sick.length > 0 && remainingMembers(work).length > 0 && compare !== 'always') {
+        world.say(`the data is compared once all members are healthy (${describeUnhealthy(sick)})`)
         return false
       }
       const pace = hashPaceFor(view.members.flatMap(({ status }) => status ?? []))
@@ -142,4 +143,27 @@ export const requireSameData = async (
     }
   }
   throw rollFailure(work, { what: `could not verify that the members have the same data ${when}`, why, next })
+}
+
+/**
+ * Like `oneByOne`, but compares the members' data first, or else as soon as all are healthy. Only a repair
+ * goes ahead without that, and the listener is told. Throws RollFailure.
+ */
+export const oneByOneWithSameData = async (
+  work: EngineState,
+  when: string,
+  act: (turn: Turn) => Promise<void>,
+): Promise<void> => {
+  let compared = await requireSameData(work, when)
+  await oneByOne(work, async (turn) => {
+    const { member, sick, whySick } = turn
+    const order = `${member} goes first, whatever the plan's order, because it is unhealthy (${whySick})`
+    if (sick.length === 0) compared ||= await requireSameData(work, `before ${member} was touched`, 'always')
+    else if (compared) work.world.say(order)
+    else
+      work.listener.leftOut?.(`the members' data was not compared before the restart of ${member}: ${order}`)
+    await act(turn)
+    // A member that was down may come back with different data.
+    if (sick.length > 0) compared = false
+  })
 }

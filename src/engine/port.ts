@@ -296,6 +296,8 @@ export interface RollListener {
   defragmented?(of: Defragmented): void
   /** Reports a decision worth a notice, as a sentence without a full stop. */
   decided?(what: string): void
+  /** Reports a check that was left out, and why, as a sentence without a full stop. */
+  leftOut?(what: string): void
 }
 
 export interface CurrentPhase {

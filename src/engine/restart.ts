@@ -2,10 +2,17 @@
 import { errorClause, Failure } from '../failure.js'
 import { formatDuration } from '../time/format.js'
 import { checkBeforeOutage, DEFRAGMENT_RULES } from './defragment.js'
-import { defineEngine, type Engine, requireSameData, ROLL_RULES, waitForCluster } from './engine.js'
+import {
+  defineEngine,
+  type Engine,
+  oneByOneWithSameData,
+  requireSameData,
+  ROLL_RULES,
+  waitForCluster,
+} from './engine.js'
 import type { ClusterView, RollResult, Verdict } from './port.js'
-import { cancelledBefore, causeFacts, rollFailure, type Stop, wordsForTask } from './stop.js'
-import { type Act, actBetweenGates, finishTurn, oneByOne, refuseDowntime, runBeforeHook } from './turns.js'
+import { cancelledBefore, causeFacts, rollFailure, type Stop, thenRunAgain, wordsForTask } from './stop.js'
+import { type Act, actBetweenGates, finishTurn, refuseDowntime, runBeforeHook } from './turns.js'
 import { findMember } from './view.js'
 import { waitFor, whyUnhealthy } from './wait.js'
 import {
@@ -25,8 +32,8 @@ export interface RestartHosts {
   openTurn(member: string): Promise<void>
   /** Reboots the host, and waits until it is back and locked again, or `wake` is aborted. */
   reboot(member: string, wake: AbortSignal): Promise<void>
-  /** Notes that the turn is over. Returns a clause for each service that ran before a reboot, and is down. */
-  closeTurn(member: string): Promise<readonly string[]>
+  /** Notes that the turn is over. If services that ran before a reboot are down, says so instead. */
+  closeTurn(member: string): Promise<{ readonly why: string; readonly next: string } | undefined>
 }
 
 /** The rules of a roll, except that a restart repairs nothing: any unhealthy member blocks it. */
@@ -109,14 +116,15 @@ const requireHealthyAgain = async (work: EngineState, member: string, notPid?: n
  */
 const finishAndCloseTurn = async (work: EngineState, hosts: RestartHosts, member: string): Promise<void> => {
   await finishTurn(work, member)
+  enterPhase(work, member, 'other services')
   const stop = { what: 'the end of its turn could not be noted', member, shown: true }
   const down = await callOrStop(work, stop, () => hosts.closeTurn(member))
-  if (down.length === 0) return
+  if (down === undefined) return
   throw rollFailure(work, {
     ...stop,
     what: 'services that ran before the reboot do not run again',
-    why: down.join(', '),
-    next: 'read the journal of each there (journalctl -b -u UNIT), and start or disable it, then run again: the next run continues from here',
+    why: down.why,
+    next: thenRunAgain(down.next),
     kinds: ['service-down'],
   })
 }
@@ -130,8 +138,7 @@ export const restartEngine = (hosts: RestartHosts): Engine<RollResult> =>
   defineEngine(async (work) => {
     const { act, done } = wordsForTask(work.task)
     refuseDowntime(work)
-    await requireSameData(work, `before the first ${act}`)
-    await oneByOne(work, async (turn) => {
+    await oneByOneWithSameData(work, `before the first ${act}`, async (turn) => {
       const { member } = turn
       await runBeforeHook(work, member)
       const stop = { what: `it was not ${done} after before-member`, member, shown: true }

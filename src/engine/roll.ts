@@ -1,7 +1,7 @@
 import { isPlainUrl } from '../cluster/member.js'
 import { minorOf } from '../cluster/version.js'
 import { errorClause } from '../failure.js'
-import { defineEngine, requireSameData, waitForCluster } from './engine.js'
+import { defineEngine, oneByOneWithSameData, requireSameData, waitForCluster } from './engine.js'
 import { type MemberRequirements, whyCannotGoBack } from './gates.js'
 import { retryRequest, chooseCoordinator } from './members.js'
 import { PEERS_CANNOT_CONNECT, requireConnectedPeers } from './peers-with-tls.js'
@@ -9,7 +9,7 @@ import { type ClusterView, type RollTask, describeRefusal, type Verdict, type Ro
 import { revertAndExplain, RESERVE_MS, type PendingChange, settleUnconfirmedMembers } from './revert.js'
 import { rollFailure } from './stop.js'
 import { armAndSwap, confirmSwap, stepOrRevert } from './swap.js'
-import { type Turn, type Act, oneByOne, refuseDowntime, changeMemberWithChecks } from './turns.js'
+import { type Turn, type Act, refuseDowntime, changeMemberWithChecks } from './turns.js'
 import { findLeader, findMember, voterNames } from './view.js'
 import { waitFor, type WaitResult, whyUnhealthy } from './wait.js'
 import {
@@ -253,16 +253,10 @@ const rollAll = async (work: EngineState): Promise<RollResult> => {
   await settleUnconfirmedMembers(work, 'continue')
   if (remainingMembers(work).length === 0) return successResult(work)
   refuseDowntime(work)
-  let compared = await requireSameData(work, 'before the rolling restart')
-  await oneByOne(work, async (turn) => {
+  await oneByOneWithSameData(work, 'before the rolling restart', async (turn) => {
     if (work.task.minorUpgrade && remainingMembers(work).length === 1)
       await checkBeforeLastMember(work, turn.sick)
-    if (!compared && turn.sick.length === 0) {
-      compared = await requireSameData(work, `before ${turn.member} was touched`, 'always')
-    }
     await changeMemberWithChecks(work, turn, rollMember)
-    // A member that was down may come back with different data.
-    if (turn.sick.length > 0) compared = false
   })
   await verifyAfterRoll(work)
   return successResult(work)

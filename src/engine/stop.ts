@@ -184,6 +184,10 @@ export const rollFailure = (work: EngineState, stop: Stop): RollFailure => {
     unsettled.length > 0 ? `still unconfirmed from an earlier run: ${unsettled.join(', ')}` : undefined,
     untouched.length > 0 ? `not touched: ${untouched.join(', ')}` : undefined,
   ].filter((clause) => clause !== undefined)
+  const slow =
+    work.slowMember === undefined || cancelled
+      ? ''
+      : `${work.slowMember} answers but does not keep up, and operation: diagnose shows whether its disk or a link is slow; `
   return new RollFailure(
     {
       what,
@@ -193,7 +197,7 @@ export const rollFailure = (work: EngineState, stop: Stop): RollFailure => {
       cause,
       kinds: stop.kinds,
       member: stop.blames ?? (stop.shown ? undefined : member),
-      next: stop.next ?? (cancelled ? JUST_RUN_AGAIN : FIX_AND_RUN_AGAIN),
+      next: slow + (stop.next ?? (cancelled ? JUST_RUN_AGAIN : FIX_AND_RUN_AGAIN)),
     },
     { rolled: [...work.rolled], reverted: reverted ? member : undefined, untouched },
     cancelled,

@@ -10,6 +10,7 @@ import { cancelledBefore, rollFailure, wordsForTask, causeFacts } from './stop.j
 import { findLeader, voterNames } from './view.js'
 import { waitFor } from './wait.js'
 import {
+  describeUnhealthy,
   enterPhase,
   servingVoters,
   doneMembers,
@@ -146,7 +147,7 @@ export const stopIfCancelledOrWritesStalled = (work: EngineState): void => {
   if (policy.maxWriteGapMs === undefined || longest <= policy.maxWriteGapMs) return
   throw rollFailure(work, {
     what: `writes stopped for ${formatDuration(longest)}, longer than max-write-gap allows (${formatDuration(policy.maxWriteGapMs)})`,
-    next: 'find the cause or raise max-write-gap, then run again: the next run continues from here',
+    next: 'find the cause (operation: diagnose) or raise max-write-gap, then run again: the next run continues from here',
   })
 }
 
@@ -156,6 +157,8 @@ export const stopIfCancelledOrWritesStalled = (work: EngineState): void => {
 export interface Turn {
   readonly member: string
   readonly sick: readonly string[]
+  /** Why they are unhealthy, as one clause with their names. */
+  readonly whySick: string
 }
 
 /**
@@ -168,6 +171,7 @@ export const oneByOne = async (work: EngineState, act: (turn: Turn) => Promise<v
     const turn = await chooseNext(work)
     if (!turn) return
     await act(turn)
+    work.slowMember = undefined
   }
 }
 
@@ -194,7 +198,7 @@ const chooseNext = async (work: EngineState): Promise<Turn | undefined> => {
   if (!verdict.ok) throw rollFailure(work, { what: wordsForTask(task).blocked, ...refusalFacts(verdict) })
   const chosen = next as Next
   return chosen.kind === 'next'
-    ? { member: chosen.member, sick: sick.map(({ member }) => member) }
+    ? { member: chosen.member, sick: sick.map(({ member }) => member), whySick: describeUnhealthy(sick) }
     : undefined
 }
 
@@ -244,8 +248,10 @@ export const DEPENDENTS_DOWN = {
  * would happen on the next host.
  */
 const requireDependents = async (work: EngineState, member: string): Promise<void> => {
-  const down = await work.world.dependentsDown?.(member).catch((cause: unknown) => [errorClause(cause)])
-  if (down === undefined || down.length === 0) return
+  if (!work.world.dependentsDown) return
+  enterPhase(work, member, 'other services')
+  const down = await work.world.dependentsDown(member).catch((cause: unknown) => [errorClause(cause)])
+  if (down.length === 0) return
   throw rollFailure(work, { ...DEPENDENTS_DOWN, member, why: down.join(', '), shown: true })
 }
 

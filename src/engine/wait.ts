@@ -1,6 +1,7 @@
 import { MEMBER_CONDITIONS } from '../cluster/roll-phase.js'
 import { NO_WORDS, type LastWords } from '../etcd/last-words.js'
 import { errorClause, errorSentence } from '../failure.js'
+import { judgeMember } from './gates.js'
 import { notYet, type Refusal, describeRefusal, type Verdict, type ClusterView } from './port.js'
 import { findMember } from './view.js'
 import { recordVerdict, look, type EngineState } from './work.js'
@@ -48,6 +49,17 @@ const withEarlierReason = (last: Refusal, earlier: Refusal | undefined): Refusal
     ? last
     : { ...last, reason: `${last.reason}; until then: ${describeRefusal(earlier, last.member)}` }
 
+/** Returns the member that a refusal blames, if it answers and sees a leader, but does not keep up. */
+const slowMemberIn = (
+  view: ClusterView,
+  index: string | undefined,
+  { member }: Refusal,
+): string | undefined => {
+  if (member === undefined) return undefined
+  const own = judgeMember(view, { name: member, clusterId: '', memberId: undefined, index })
+  return !own.ok && (own.condition === 'ready' || own.condition === 'caught up') ? member : undefined
+}
+
 /**
  * Polls the cluster until `judge` has passed for `steadyMs`, its refusal is final, the deadline is reached,
  * or a cancel ends the wait. Returns the last verdict and view. A look that throws counts as a failed check.
@@ -69,6 +81,7 @@ export const waitFor = async (
   let answered: Refusal | undefined
   /** The start of the current series of passing looks. */
   let since: number | undefined
+  let slowMember: string | undefined
   const began = world.now()
   const deadline = () => {
     if (work.cancelledAt === undefined || onCancel === 'stop') return until
@@ -84,6 +97,7 @@ export const waitFor = async (
       const seen = await look(work, closely)
       view = seen.view
       verdict = judge(view, seen.index)
+      if (!verdict.ok) slowMember = slowMemberIn(view, seen.index, verdict)
     } catch (error) {
       verdict = notYet(errorClause(error))
     }
@@ -102,6 +116,7 @@ export const waitFor = async (
       if (verdict.final) return { verdict, view, cancelled: false }
     }
     if (world.now() + policy.pollMs > deadline()) {
+      work.slowMember ??= slowMember
       const unsteady = notYet('it was healthy, but not long enough before the deadline')
       return { verdict: verdict.ok ? unsteady : withEarlierReason(verdict, answered), view, cancelled }
     }

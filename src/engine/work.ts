@@ -26,6 +26,10 @@ export interface Unhealthy {
   readonly reason: string
 }
 
+/** Returns one clause with the name and the reason of each member. */
+export const describeUnhealthy = (sick: readonly Unhealthy[]): string =>
+  sick.map((one) => describeRefusal(one)).join('; ')
+
 /**
  * Chooses the next member to restart: an unhealthy one first, then followers whose restart repairs a
  * connection, then the other followers in the order of `hosts`, and the leader last.
@@ -98,6 +102,8 @@ export interface EngineState {
   leaderIndex: string | undefined
   /** The last look, kept until the next action or wait. */
   cachedLook: ViewWithIndex | undefined
+  /** The first member that has made a wait of this turn fail by being slow, not down. */
+  slowMember?: string | undefined
   /** The phase in progress, set by `enterPhase`. */
   currentPhase: CurrentPhase | undefined
 }

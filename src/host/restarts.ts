@@ -64,6 +64,9 @@ export const readBootFacts = async (
     ...(note && {
       note: { ageMs: Number(note[0]) * 1000, hadEffect: note[1] === 'yes', isOpen: note[2] === 'open' },
     }),
+    ...(all('down').length > 0 && {
+      stillDown: all('down').map(([unit = '', state = '']) => ({ unit, state })),
+    }),
     missing: all('missing').map(([path = '']) => path),
     ...(all('holds').length > 0 && { holdsData: true }),
     ...(need && {

@@ -51,6 +51,7 @@ const PHASE_DESCRIPTIONS: Readonly<Record<RollPhase, string>> = {
   confirm: 'confirming',
   'gate after': 'checking that all are healthy',
   'after-member': 'running after-member',
+  'other services': 'waiting for the services that stopped with it',
   revert: 'being reverted',
   look: 'looking at all members',
   choose: 'waiting until it is safe to continue with the next member',
@@ -126,6 +127,10 @@ export const rollListener = (
     },
     defragmented: (sizes) => {
       run.progress.defragmented = [...(run.progress.defragmented ?? []), sizes]
+    },
+    leftOut: (text) => {
+      run.ci.warning(text)
+      run.progress.leftOut = [...(run.progress.leftOut ?? []), text]
     },
     decided: (what) => run.ci.notice(`${what} at ${formatTimeOfDay(new Date())}`),
   }

@@ -24,6 +24,8 @@ export interface RunPlace {
 export type Progress = { -readonly [K in keyof RunResults]: RunResults[K] } & {
   /** The hosts showed that an input is missing or wrong, before anything was changed. */
   hasInvalidInput?: true
+  /** The checks that were left out on the way. Each later verdict names them. */
+  leftOut?: readonly string[]
   /** The position of the run, for the message of a cancel: `during "Plan"`. */
   at: string
 }

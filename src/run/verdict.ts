@@ -14,7 +14,12 @@ import { OPERATIONS } from '../cluster/operations.js'
 import { type Discovery, tlsFilePaths } from '../cluster/places.js'
 import type { AtOdds } from '../cluster/raft-members.js'
 import type { MemberReading } from '../cluster/status.js'
-import { judgeClusterHealth, withDataComparison, withRaftMismatches } from '../cluster/verdict.js'
+import {
+  judgeClusterHealth,
+  withChecksLeftOut,
+  withDataComparison,
+  withRaftMismatches,
+} from '../cluster/verdict.js'
 import { requestTimeoutMs } from '../etcd/etcdctl.js'
 import { databaseQuota } from '../etcd/flags.js'
 import { judgeInForce } from '../etcd/in-force.js'
@@ -260,7 +265,8 @@ export const gateOnHealth = (
       known ??
       (answers &&
         (await untilAborted(compareData(comparableMembers(answers), dataQueries(limited)), run.signal)))
-    const verdict = withDataComparison(withRaftMismatches(waited, await raft), compared ?? {})
+    const judged = withDataComparison(withRaftMismatches(waited, await raft), compared ?? {})
+    const verdict = withChecksLeftOut(judged, run.progress.leftOut)
     run.progress.verdict = verdict
     for (const line of verdictLines(verdict)) run.ci.info(line)
     logWarnings(run, verdict)

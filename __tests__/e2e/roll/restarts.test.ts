@@ -160,7 +160,7 @@ describe('three members', () => {
     await expectNoNotes()
   })
 
-  test('a service that does not come back stops the run, whose notes count for less than a day', async () => {
+  test('a service that does not come back stops this run and the next, whose notes count for less than a day', async () => {
     await cluster.onAll('touch /run/reboot-required /run/once')
     for (const host of cluster.hosts)
       await startService(cluster.lab, host, 'frail', 'ExecStartPre=/bin/test -e /run/once', ...AT_BOOT)
@@ -169,7 +169,14 @@ describe('three members', () => {
     expect([kindsOf(stopped), stopped.failure]).toEqual([['service-down'], expect.stringContaining('frail')])
     expect(hostsChanged(before, await bootIds())).toHaveLength(1)
     const summary = async () => (await cluster.operate('plan-reboot', ALWAYS)).outputs['plan-summary']
+    const again = failed(await cluster.operate('reboot'))
+    expect(findingsOf(again)).toEqual([finding('service-down', undefined, 'frail')])
+    await cluster.onAll('f=/var/lib/etcd-deploy/etcd/reboot; [ ! -f $f ] || echo frail.service >>$f-without')
     expect(await summary()).toMatch(/^reboot 2 of 3 hosts/)
+    await cluster.onAll('systemctl disable -q frail')
+    expect(findingsOf(failed(await cluster.operate('reboot')))).toEqual(
+      Array(2).fill(finding('service-not-enabled', undefined, 'frail')),
+    )
     await cluster.onAll(
       'systemctl disable -q --now frail; touch -c -d "1 day ago" /var/lib/etcd-deploy/etcd/reboot',
     )

@@ -19,6 +19,7 @@ const RESTART: Desired = { ...w.desired, operation: 'restart' }
 const NEEDED: Desired = { ...w.desired, operation: 'reboot', reboot: { when: 'needed', timeoutMs: 900_000 } }
 const ALWAYS: Desired = { ...NEEDED, reboot: { when: 'always', timeoutMs: 900_000 } }
 const PATCHING: Desired = { ...NEEDED, roll: { ...NEEDED.roll, beforeMember: 'patch' } }
+const STARTING: Desired = { ...NEEDED, roll: { ...NEEDED.roll, afterMember: 'start' } }
 
 type Boots = Readonly<Record<number, Partial<BootFacts>>>
 
@@ -116,7 +117,7 @@ it('the plan of a reboot says what else goes down', () => {
     binaries: runs('3.6.15')(seen).binaries!,
     foreignEtcd: [EVENTS],
   })
-  const plan = readyOf(planFor(NEEDED, { 1: { ...NEEDS, services }, 2: noted() }, changed({ 1: host })))
+  const plan = readyOf(planFor(STARTING, { 1: { ...NEEDS, services }, 2: noted() }, changed({ 1: host })))
   expect([...planLines(plan), ...plan.warnings!].join('\n')).toMatchInlineSnapshot(`
     "reboot 1 of 3 hosts of cluster cdf818194e3a8c32, one at a time
       Reboots: etcd-10.0.0.2
@@ -132,6 +133,50 @@ it('the plan of a reboot says what else goes down', () => {
     etcd-10.0.0.2: these services end with the reboot, and nothing starts them again: run-r1.service
     etcd-10.0.0.2: another etcd stops with the host, without a check of its cluster or a hand-over: etcd-events.service"
   `)
+})
+
+describe('law 24: a service beside etcd', () => {
+  const unit = 'patroni.service'
+  const byHand = { 1: { ...NEEDS, services: [{ unit, start: 'manual' }] } } as const
+  const left = (state: string, ageMs = HOUR_MS) => ({
+    1: { ...noted({ isOpen: true, ageMs }), stillDown: [{ unit, state }] },
+    2: NEEDS,
+  })
+
+  it('that nothing would start again is refused, with the ways out', () =>
+    expect(findingsOf(planFor(NEEDED, byHand))).toMatchObject([
+      { kind: 'service-not-enabled', next: mentioning('enable', 'stop', 'after-member') },
+    ]))
+
+  it('is not refused if a hook may stop or start it, the run starts it, or its host has no turn', () => {
+    expect(turnsOf(planFor(STARTING, byHand))).toEqual([two])
+    expect(turnsOf(planFor(PATCHING, byHand))).toEqual([two, three, one])
+    expect(turnsOf(planFor(NEEDED, byHand, changed({ 1: service({ dependents: [unit] }) })))).toEqual([two])
+    expect(turnsOf(planFor(NEEDED, { 1: { services: byHand[1].services }, 2: NEEDS }))).toEqual([three])
+  })
+
+  it.each<[string, Desired, Boots]>([
+    ['an hour ago', NEEDED, left('inactive')],
+    ['a month ago, whatever after-member is', STARTING, left('failed', 720 * HOUR_MS)],
+    ['with no host left', NEEDED, { 1: left('failed')[1] }],
+  ])('that a reboot took down keeps the run refused: %s', (_, desired, boots) =>
+    expect(findingsOf(planFor(desired, boots))).toMatchObject([
+      { kind: 'service-down', next: mentioning('start', '/var/lib/etcd-deploy/etcd/reboot-without') },
+    ]),
+  )
+
+  it('that may still come back is waited for before any other host', () => {
+    for (const plan of [
+      planFor(STARTING, left('inactive')),
+      planFor(NEEDED, left('activating')),
+      planFor(NEEDED, left('inactive'), changed({ 1: service({ notedDependents: [unit] }) })),
+    ])
+      expect(
+        stagesOf(plan)
+          .map(({ kind }) => kind)
+          .slice(0, 2),
+      ).toEqual(['finish-turns', 'reboot'])
+  })
 })
 
 const fleeting = (kind: FleetingPath['kind'], place: string): Partial<BootFacts> => ({
@@ -284,6 +329,16 @@ describe('refusals', () => {
     const others = { ...cluster, statuses: statuses().filter(({ member }) => member !== two) }
     const plan = planFor(NEEDED, {}, changed({ 1: down }, { cluster: others }))
     expect(findingsOf(plan)).toEqual([finding('member-down', two)])
+  })
+
+  it('hosts without etcd are not told to bring a service back', () => {
+    const bare: Change = (host) => ({
+      ...down(host),
+      service: { ...host.service, loadState: 'not-found', activeState: 'inactive' },
+      hasMemberData: false,
+    })
+    const plan = planFor(RESTART, {}, changed({ 0: bare, 1: bare, 2: bare }, { cluster: undefined }))
+    expect(findingsOf(plan)).toEqual(w.names.map((name) => finding('no-service', name)))
   })
 
   it('an unfinished restore, with its own advice', () =>

@@ -2,6 +2,7 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { RestartOperation } from '../../cluster/operations.js'
+import { adviceOnServicesDown } from '../../cluster/restarts.js'
 import type { RollResult, RollTask } from '../../engine/port.js'
 import { finishTurnsEngine, RESTART_RULES, restartEngine, type RestartHosts } from '../../engine/restart.js'
 import { RollFailure } from '../../engine/stop.js'
@@ -10,8 +11,10 @@ import type { RunLock } from '../../host/lock.js'
 import { closeTurn, forgetTurn, openTurn } from '../../host/restarts.js'
 import type { AuditEntry } from '../../host/service.js'
 import type { Site } from '../../host/site.js'
+import { hostOf } from '../../plan/bootstrap/evidence.js'
 import { comebackFindings } from '../../plan/restart/comeback.js'
 import { pendingEdits } from '../../plan/restart/edits.js'
+import { strandedServiceFindings } from '../../plan/restart/neighbours.js'
 import { bootFactsOf, describeEdits, unknownNeedWarning } from '../../plan/restart/turns.js'
 import type { Item, StageItems } from '../../plan/stage.js'
 import { listUnits } from '../../plan/warnings/dependents.js'
@@ -54,7 +57,10 @@ const isDueAfterHook = async (
   else if (ifNeeded)
     context.say(`${member}: needs ${facts.need?.answer === 'yes' ? 'a' : 'no'} reboot: ${facts.need?.reason}`)
   if (ifNeeded && facts.need?.answer !== 'yes') return false
-  const findings = comebackFindings(desired, observed, member, new Date())
+  const findings = [
+    ...comebackFindings(desired, observed, member, new Date()),
+    ...strandedServiceFindings(desired, hostOf(observed, { name: member }), facts),
+  ]
   const further = pendingEdits(
     desired,
     observed,
@@ -99,11 +105,13 @@ const restartHosts = (context: RestartContext, items: readonly Turn[], spared: S
       }),
     closeTurn: async (member) => {
       // After a cancel there is no time to wait for services, so the next run ends the turn.
-      if (spared.has(member) || context.signal.aborted) return []
+      if (spared.has(member) || context.signal.aborted) return undefined
       const units = await closeTurn(siteOf(member), operation, desired.health.timeoutMs)
       const ended = units.flatMap(({ unit, state }) => (state === 'ended' ? unit : []))
       if (ended.length > 0) context.warn(`${member}: ran before the reboot, and not now: ${listUnits(ended)}`)
-      return units.flatMap(({ unit, state }) => (state === 'ended' ? [] : `${unit} is ${state}`))
+      const down = units.flatMap(({ unit, state }) => (state === 'ended' ? [] : `${unit} is ${state}`))
+      const next = adviceOnServicesDown(siteOf(member).layout.serviceName)
+      return down.length > 0 ? { why: down.join(', '), next } : undefined
     },
   }
 }

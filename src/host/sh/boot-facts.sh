@@ -13,6 +13,11 @@ if [ -f "$note" ]; then
   { read -r before; read -r turn; } <"$note"
   [ "$before" = "$(mark)" ] && effect=no || effect=yes
   say note $(($(date +%s) - $(stat -c %Y -- "$note"))) "$effect" "$turn"
+  [ $effect = no ] || tail -n +3 -- "$note" | while read -r unit kind; do
+    [ "$kind" != transient ] || continue
+    now=$(state_of "$unit" "$kind")
+    case $now in active | ended) ;; *) say down "$unit" "$now" ;; esac
+  done
 fi
 for path; do [ -e "$path" ] || say missing "$path"; done
 # Succeeds if the service's process has one of these files open.

@@ -2,4 +2,4 @@
 
 . lib/boot.sh
 guard "$state"
-rm -f -- "$note" "$note.part"
+rm -f -- "$note" "$note.part" "$unwanted"

@@ -1,11 +1,13 @@
 /** What else a reboot takes down: the other services of a host, and the members of other clusters. */
+import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { groupBy } from '../../cluster/group-by.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import type { BootFacts, RunningService } from '../../cluster/restarts.js'
+import { adviceOnServicesDown, type BootFacts, type RunningService } from '../../cluster/restarts.js'
 import { when } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
 import { listUnits } from '../warnings/dependents.js'
+import { bootFactsOf, recentNote } from './turns.js'
 
 /** Returns the units that run other etcds on a host. */
 export const otherEtcdUnits = ({ foreignEtcd }: HostObserved): readonly string[] => [
@@ -45,11 +47,54 @@ export const neighbourFindings = (
   ]
 }
 
+/** Checks whether a unit depends on the member's etcd, so that the run starts it. */
+const isStartedByRun = ({ service }: HostObserved, unit: string): boolean =>
+  [...(service.dependents ?? []), ...(service.notedDependents ?? [])].includes(unit)
+
+/**
+ * Reports the services of a host that a reboot would take down for good, so that the run would stop there.
+ * Call it for a host whose `before-member` has run or is not set, because that may stop them.
+ */
+export const strandedServiceFindings = (
+  { roll }: Desired,
+  host: HostObserved,
+  { services }: BootFacts,
+): readonly Finding[] => {
+  const units = services.flatMap(({ unit, start }) =>
+    start === 'manual' && !isStartedByRun(host, unit) ? unit : [],
+  )
+  return when(units.length > 0 && roll.afterMember === '', {
+    kind: 'service-not-enabled',
+    about: aboutMembers(host.member),
+    problem: `these services run, and would not come back, because they are not enabled: ${listUnits(units)}`,
+    next: 'enable each there (systemctl enable UNIT), or stop it if it is not wanted, or start it in after-member',
+  })
+}
+
+/**
+ * Reports the services that an earlier reboot has taken down, and that this run would not bring back. It does
+ * try that for a recent turn, before it touches another host (`finish-turns`).
+ */
+export const downServiceFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
+  observed.hosts.flatMap((host) => {
+    const facts = bootFactsOf(observed, host.member)
+    const mayComeBack = (unit: string, state: string): boolean =>
+      recentNote(facts) !== undefined &&
+      (state === 'activating' || desired.roll.afterMember !== '' || isStartedByRun(host, unit))
+    const down = (facts.stillDown ?? []).filter(({ unit, state }) => !mayComeBack(unit, state))
+    return when(down.length > 0, {
+      kind: 'service-down',
+      about: aboutMembers(host.member),
+      problem: `these services ran before its reboot, and still do not run again: ${listUnits(down.map(({ unit }) => unit))}`,
+      next: adviceOnServicesDown(layoutOf(desired, { name: host.member }).serviceName),
+    })
+  })
+
 /** Returns what the plan says of the rest of a host that is rebooted. */
 export const neighbourRemarks = (host: HostObserved, { services }: BootFacts) => {
-  const { member, service, foreignEtcd } = host
+  const { member, foreignEtcd } = host
   // The plan has a line of its own for the units that depend on etcd, and the run starts them.
-  const others = services.filter(({ unit }) => !service.dependents?.includes(unit))
+  const others = services.filter(({ unit }) => !isStartedByRun(host, unit))
   const say = (start: RunningService['start'], words: string): readonly string[] => {
     const units = others.flatMap((one) => (one.start === start ? one.unit : []))
     return when(units.length > 0, `${member}: ${words}: ${listUnits(units)}`)

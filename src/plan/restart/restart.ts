@@ -1,5 +1,5 @@
 /** Plans `restart` and `reboot`. */
-import type { Desired } from '../../cluster/desired.js'
+import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { faultTolerance, quorumOf } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { NEAR_QUOTA_ADVICE } from '../../cluster/sizes.js'
@@ -23,9 +23,15 @@ import {
 import { membersIn, type Stage } from '../stage.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
+import { listUnits } from '../warnings/dependents.js'
 import { fullDatabases } from '../warnings/risks.js'
 import { comebackFindings } from './comeback.js'
-import { neighbourFindings, neighbourRemarks } from './neighbours.js'
+import {
+  downServiceFindings,
+  neighbourFindings,
+  neighbourRemarks,
+  strandedServiceFindings,
+} from './neighbours.js'
 import {
   bootFactsOf,
   describeEdits,
@@ -44,7 +50,8 @@ export const planRestart = (desired: Desired, observed: Observed, now: Date): Pl
     blockedIfAny(
       'this action cannot start members in containers, nor tell that they would come back',
       containerFindings(observed),
-    )
+    ) ??
+    blockedIfAny('not every host has an etcd service', absentServiceFindings(desired, observed))
   if (refusal) return refusal
   const turns = restartTurns(desired, observed)
   const names = turns.map(({ member }) => member)
@@ -69,6 +76,17 @@ export const planRestart = (desired: Desired, observed: Observed, now: Date): Pl
   }
 }
 
+/** Reports the hosts that have nothing to restart, which is not the same as a member that is down. */
+const absentServiceFindings = (desired: Desired, { hosts }: Observed): readonly Finding[] =>
+  hosts
+    .filter(({ service, restoring }) => service.loadState === 'not-found' && !restoring)
+    .map(({ member }) => ({
+      kind: 'no-service',
+      about: aboutMembers(member),
+      problem: `it has no service ${layoutOf(desired, { name: member }).serviceName}`,
+      next: 'if its member is not set up yet, run deploy; otherwise check hosts and service-name',
+    }))
+
 /** Returns the stages. Raft snapshots are saved only for the sake of a restart. */
 const plannedRestartStages = (desired: Desired, observed: Observed, names: readonly string[]) => {
   const stages = stagesFor({ ...NO_WORK, desired, observed, skipsVerdict: false }).filter(
@@ -81,6 +99,7 @@ const plannedRestartStages = (desired: Desired, observed: Observed, names: reado
 const unsettledFindings = (desired: Desired, observed: Observed): readonly Finding[] => [
   ...wholeClusterFindings(desired, observed, { work: 'restart members one at a time', done: 'restarted' }),
   ...alarmFindings(observed.cluster),
+  ...downServiceFindings(desired, observed),
   ...observed.hosts.flatMap(({ member, unconfirmed, unprovenSwitch, restoring }) => [
     ...when(unconfirmed, unconfirmedChangeFinding(member)),
     // A reboot would end the timer, and leave clients locked out for good.
@@ -127,6 +146,9 @@ const turnFindings = (
       withSubject(aboutMembers(name), comebackFindings(desired, observed, name, now)),
     ),
     ...(reboot ? neighbourFindings(observed, names) : []),
+    ...observed.hosts
+      .filter(({ member }) => names.includes(member) && roll.beforeMember === '')
+      .flatMap((host) => strandedServiceFindings(desired, host, bootFactsOf(observed, host.member))),
     ...linkFindings(desired, observed, new Map()),
     ...fullDatabases(observed).map((name) => ({
       kind: 'near-quota',
@@ -179,6 +201,13 @@ const restartRemarks = (desired: Desired, observed: Observed, turns: readonly Re
       // Edits are what a restart is for, but whoever reboots may not know of them.
       ...(reboot ? edited : []),
       ...cannotTell(desired, observed, turns).map(unknownNeedWarning),
+      ...observed.hosts
+        .map(({ member }) => bootFactsOf(observed, member))
+        .flatMap(({ member, stillDown }) =>
+          stillDown
+            ? `${member}: these services do not run since its reboot, and must before the run goes on: ${listUnits(stillDown.map(({ unit }) => unit))}`
+            : [],
+        ),
       ...neighbours.flatMap(({ warnings }) => warnings),
       ...(obstacle ? [describeSnapshotObstacle(owed, obstacle)] : []),
     ],

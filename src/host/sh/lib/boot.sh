@@ -3,9 +3,10 @@
 #
 # Before a member is restarted, its host gets a note that is named after the operation. The first line is the
 # mark from before. While the turn is not over, the second is `open`, and the rows of `running_services` follow.
+# In the file `$unwanted`, a person may list those of them that need not come back. It ends with the note.
 
 # shellcheck disable=SC2034 # not every script needs the note
-state=$1 service=$2 operation=$3 note=$1/$3
+state=$1 service=$2 operation=$3 note=$1/$3 unwanted=$1/$3-without
 shift 3
 . lib/private-way.sh
 . lib/own-state.sh
@@ -54,6 +55,23 @@ running_services() (
     esac
   done
 )
+
+# Prints the state of the unit $1, which ran before the reboot and was of the kind $2. It is `ended` if
+# nothing is wrong with its absence.
+state_of() {
+  facts=" $(systemctl show -p LoadState,ActiveState,Job,Result,UnitFileState,ExecMainStartTimestampMonotonic,ConditionResult,ConditionTimestampMonotonic -- "$1" | tr '\n' ' ')"
+  has() { case $facts in *\ $1\ *) ;; *) false ;; esac; }
+  if has ActiveState=active || has ActiveState=reloading; then echo active
+  elif grep -q -s -x -F -e "$1" -e "${1%.service}" -- "$unwanted"; then echo ended
+  elif has ActiveState=activating || has 'Job=[1-9]*'; then echo activating
+  elif has LoadState=not-found || has LoadState=masked; then echo ended
+  elif [ "$2" = boot ] && has UnitFileState=disabled; then echo ended
+  elif ! has Result=success; then echo failed
+  # It has left when it had nothing to do, or its conditions say that this boot does not need it.
+  elif ! has ExecMainStartTimestampMonotonic=0; then echo ended
+  elif has ConditionResult=no && ! has ConditionTimestampMonotonic=0; then echo ended
+  else echo inactive; fi
+}
 
 # Replaces the note with stdin, so that it outlasts a power failure.
 put_note() { cat >"$note.part" && sync -- "$note.part" && mv -f -T -- "$note.part" "$note" && sync -- "$state"; }

@@ -1,0 +1,86 @@
+import { describe, expect, it } from 'vitest'
+import type { RollListener, RollWorld } from '../../src/engine/port.js'
+import { RESTART_RULES, restartEngine } from '../../src/engine/restart.js'
+import { mentioning } from '../plan/findings.js'
+import { defaultAdvice, failureOf, POLICY, setUp } from './rolling.fixture.js'
+
+/** Three members, of which the leader etcd-1 answers, but serves no reads while `isSlow` says so. */
+const withSlowLeader = (isSlow: (calls: readonly string[], looks: number) => boolean) => {
+  const setting = setUp(['good', 'good', 'good'])
+  const { run, task, calls } = setting
+  let looks = 0
+  const look: RollWorld['look'] = async (closely) => {
+    const view = await run.world.look(closely)
+    const ready = !isSlow(calls(), ++looks)
+    return {
+      ...view,
+      members: view.members.map((one) =>
+        one.name === 'etcd-1' ? { ...one, ready: one.ready && ready } : one,
+      ),
+    }
+  }
+  const restart = (listener: RollListener = {}, more: Partial<RollWorld> = {}, closed = () => {}) =>
+    restartEngine({
+      isDue: () => Promise.resolve(true),
+      openTurn: () => Promise.resolve(),
+      reboot: () => Promise.resolve(),
+      closeTurn: () => Promise.resolve(closed()).then(() => undefined),
+    })(
+      { ...task, act: 'restart', members: task.members.map((one) => ({ ...one, version: '' })) },
+      POLICY,
+      { ...run.world, look, ...more },
+      run.signal,
+      RESTART_RULES,
+      listener,
+    )
+  return { ...setting, look, restart }
+}
+
+describe('a failed gate', () => {
+  it.each<[string, (calls: readonly string[]) => boolean]>([
+    ['before the first turn', () => true],
+    ['after a turn', (calls) => calls.includes('restart etcd-2')],
+  ])('points to diagnose if a member is slow %s', async (_, isSlow) => {
+    const { facts } = await failureOf(withSlowLeader(isSlow).restart())
+    expect(facts.next).toEqual(mentioning('etcd-1', 'diagnose'))
+  })
+
+  it('does so after a revert, too', async () => {
+    const { go, look } = withSlowLeader((calls) => calls.includes('swap etcd-2'))
+    expect((await failureOf(go({ look }))).facts.next).toEqual(mentioning('etcd-1', 'diagnose'))
+  })
+
+  it('does not if the member is down', async () => {
+    const { restart, cluster } = withSlowLeader(() => false)
+    cluster.takeDown(cluster.hosts[2]!, 'other', true)
+    expect((await failureOf(restart())).facts.next).toBe(defaultAdvice())
+  })
+})
+
+describe('law 21: the comparison of data before the first restart', () => {
+  it('is named as left out, with the member that goes first and why', async () => {
+    const { go, look } = withSlowLeader((calls) => !calls.includes('restart etcd-1'))
+    const said: string[] = []
+    const { rolled } = await go({ look }, {}, undefined, { leftOut: (text) => said.push(text) })
+    expect(rolled[0]).toBe('etcd-1')
+    expect(said).toEqual([mentioning('not compared', 'etcd-1', 'goes first', 'linearizable')])
+  })
+
+  it('is made up for if the member recovers by itself', async () => {
+    const { restart, calls } = withSlowLeader((_, looks) => looks < 3)
+    const said: string[] = []
+    await restart({ leftOut: (text) => said.push(text) })
+    expect([calls()[0], said]).toEqual(['hashKv', []])
+  })
+})
+
+it('the wait for other services is not shown as after-member', async () => {
+  let phase = ''
+  const during = new Set<string>()
+  const note = () => void during.add(phase)
+  const dependentsDown = () => Promise.resolve(note()).then(() => [])
+  const listener: RollListener = { began: (_, name) => (phase = name) }
+  await withSlowLeader(() => false).restart(listener, {}, note)
+  await setUp(['good', 'good', 'good']).go({ dependentsDown }, {}, undefined, listener)
+  expect([...during]).toEqual(['other services'])
+})
