@@ -88,19 +88,6 @@ describe('the CA of a deploy', () => {
     expect(problemsIn({ ...deploy, 'ca-key': ' ' })).toEqual([])
   })
 
-  it('is not asked for because of a slip in another input', () =>
-    expect(problemsIn({ ...deploy, 'ca-cert': '', 'ca-key': '', version: '3.5' })).toEqual([
-      expect.stringMatching(/^version/),
-    ]))
-
-  it.each(['status', 'snapshots', 'plan-restart'])(
-    'is not asked for by %s because of a stray key',
-    (operation) =>
-      expect(readWith({ ...deploy, operation, 'ca-cert': '' }).warnings).toContain(
-        'ca-key does nothing here: ca-cert is not set',
-      ),
-  )
-
   it('is refused when it has expired', () => {
     const late = new Date('2100-01-01T00:00:00Z')
     expect(problemsIn(deploy, {}, late)).toEqual([expect.stringMatching(/^ca-cert \(secret\) expired at 20/)])

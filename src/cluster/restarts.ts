@@ -1,5 +1,4 @@
 /** The vocabulary of `restart` and `reboot`. */
-import { STATE_DIR } from './places.js'
 
 /** The request of the operation `reboot`. */
 export interface RebootAsked {
@@ -59,11 +58,3 @@ export interface BootFacts {
   /** Set if the action runs on this host, or in a container there. */
   readonly runsAction?: true
 }
-
-/** Returns the file on a host in which a person lists the services that need not come back from its reboot. */
-export const unwantedServicesFile = (serviceName: string): string =>
-  `${STATE_DIR}/${serviceName}/reboot-without`
-
-/** Returns the advice for services that a reboot has taken down. */
-export const adviceOnServicesDown = (serviceName: string): string =>
-  `read the journal of each there (journalctl -b -u UNIT) and start it, and enable it if it is not; if one is not wanted any more, say so there as root: echo UNIT >>${unwantedServicesFile(serviceName)}`

@@ -13,7 +13,7 @@ if [ -f "$note" ]; then
   { read -r before; read -r turn; } <"$note"
   [ "$before" = "$(mark)" ] && effect=no || effect=yes
   say note $(($(date +%s) - $(stat -c %Y -- "$note"))) "$effect" "$turn"
-  [ $effect = no ] || tail -n +3 -- "$note" | while read -r unit kind; do
+  [ "$effect" = no ] || tail -n +3 -- "$note" | while read -r unit kind; do
     [ "$kind" != transient ] || continue
     now=$(state_of "$unit" "$kind")
     case $now in active | ended) ;; *) say down "$unit" "$now" ;; esac

@@ -3,7 +3,8 @@ import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { groupBy } from '../../cluster/group-by.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { adviceOnServicesDown, type BootFacts, type RunningService } from '../../cluster/restarts.js'
+import { STATE_DIR } from '../../cluster/places.js'
+import type { BootFacts, RunningService } from '../../cluster/restarts.js'
 import { when } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
 import { listUnits } from '../warnings/dependents.js'
@@ -46,6 +47,14 @@ export const neighbourFindings = (
     ),
   ]
 }
+
+/** Returns the file in which a person lists the services that need not come back from a reboot. */
+export const unwantedServicesFile = (serviceName: string): string =>
+  `${STATE_DIR}/${serviceName}/reboot-without`
+
+/** Returns the advice for services that a reboot has taken down. */
+export const adviceOnServicesDown = (serviceName: string): string =>
+  `read the journal of each there (journalctl -b -u UNIT) and start it, and enable it if it is not; if one is not wanted any more, say so there as root: echo UNIT >>${unwantedServicesFile(serviceName)}`
 
 /** Checks whether a unit depends on the member's etcd, so that the run starts it. */
 const isStartedByRun = ({ service }: HostObserved, unit: string): boolean =>
