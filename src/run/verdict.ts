@@ -270,10 +270,8 @@ export const gateOnHealth = (
     run.progress.verdict = verdict
     for (const line of verdictLines(verdict)) run.ci.info(line)
     logWarnings(run, verdict)
-    if (!verdict.healthy)
-      throw unhealthyFailure(run, verdict).withFacts(
-        stopped ? { what: 'the cluster is not healthy, because it is stopped' } : {},
-      )
+    const what = 'the cluster is not healthy, because it is stopped'
+    if (!verdict.healthy) throw unhealthyFailure(run, verdict).withFacts(stopped ? { what } : {})
   })
 
 /** Logs the warnings that follow from a verdict, such as a nearly full database or an outdated release. */
