@@ -104,6 +104,18 @@ describe.each(SHELLS)('the sizes of keys under $name', ({ argv }) => {
     })
   })
 
+  it('count no row twice if etcd has used the newest leaf for a branch meanwhile', async () => {
+    // Two leaves under one branch: the pages 3 (the newest), 5 and 6.
+    const file = boltFile(['a', 'b', 'c', 'd'].map((key) => ({ key, valueBytes: 500, lease: 0 })))
+    file.copy(file, 3 * 4096 + 8, 6 * 4096 + 8, 7 * 4096)
+    file.writeUInt32LE(2, 3 * 4096 + 16 + 16 + 8)
+    expect((await read(file)).contents).toMatchObject({
+      keys: 3,
+      historyBytes: 0,
+      estimates: [expect.stringContaining('could not be read')],
+    })
+  })
+
   it('are refused for another file', () =>
     expect(read(Buffer.from('root:x:0:0\n'))).rejects.toThrow('the file is damaged'))
 })

@@ -102,33 +102,39 @@ function row(bucket, at, size, end,  name, root) {
   }
 }
 function fits(bucket, size) { return bucket == "key" ? size == 17 || size == 18 : bucket != "lease" || size == 8 }
+function revision_at(at) { return sprintf("%.0f.%.0f", big(at + 1, 7), big(at + 13, 4)) }
 
-# Reads a node of a tree. The children of the two large buckets are only marked, for `sweep`.
-function node(bucket, at, end, depth, is_edge,  type, count, i, place, starts, sizes, ends, children) {
+# Reads a node of a tree. The children of the two large buckets are only marked, for `sweep`. A page of the
+# edge may have got another use since its parent was read, and then does not begin with the revision `first`.
+function node(bucket, at, end, depth, is_edge, first,  type, count, i, place, starts, sizes, ends, children) {
   type = little(at + 8, 2); count = little(at + 10, 2); place = at + 16 + 16 * count
   if ((type != 1 && type != 2) || place > end || depth > 12) return ++lost
   for (i = 0; i < count; i++) {
     at += 16
-    if (type == 1) { sizes[i] = little(at + 4, 2); children[i] = little(at + 8, 6) }
-    else {
+    if (type == 1) {
+      if (is_edge) starts[i] = at + little(at, 2)
+      sizes[i] = little(at + 4, 2); children[i] = little(at + 8, 6)
+    } else {
       starts[i] = i ? place : at + little(at + 4, 4); sizes[i] = little(at + 8, 2)
       place = ends[i] = starts[i] + sizes[i] + little(at + 12, 4)
     }
     if (place > end || !fits(bucket, sizes[i])) return ++lost
   }
+  if (first != "" && (count == 0 || revision_at(starts[0]) != first)) return ++lost
   for (i = 0; i < count; i++) {
     if (type == 2) row(bucket, starts[i], sizes[i], ends[i])
     else if (bucket != "key" && bucket != "lease") { if (++small < 1000) page(bucket, children[i], depth + 1) }
-    else if (is_edge && i == count - 1) page(bucket, children[i], depth + 1, 1)
+    else if (is_edge && i == count - 1)
+      page(bucket, children[i], depth + 1, 1, bucket == "key" ? revision_at(starts[i]) : "")
     else mark(bucket, children[i], depth + 1)
   }
 }
-function page(bucket, number, depth, is_edge,  at, more) {
+function page(bucket, number, depth, is_edge, first,  at, more) {
   at = number * page_size
   if (number < 2 || number >= pages || little(at, 6) != number) return ++lost
   more = little(at + 12, 4)
   if (number + more >= pages) return ++lost
-  node(bucket, at, at + (more + 1) * page_size, depth, is_edge)
+  node(bucket, at, at + (more + 1) * page_size, depth, is_edge, first)
 }
 # One number of WANTED stands for 30 pages, which keeps this small beside a large database.
 function mark(bucket, number, depth,  group, bit) {
@@ -176,7 +182,7 @@ function edge(  commit, tries) {
     commit = newest(); buckets(); enter("alarm"); enter("lease"); enter("key")
     if (!("key" in ROOT)) lost++
     if (newest() == commit) return 1
-    # A very busy etcd leaves no pause. Pages that have the right form must do then.
+    # A very busy etcd leaves no pause. Pages that fit their parents must do then.
     if (tries > 15 && !lost) break
   }
   return 0
