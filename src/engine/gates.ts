@@ -2,7 +2,7 @@ import type { KeysHash } from '../cluster/divergence.js'
 import { hasPeerUrl, quorumOf } from '../cluster/member.js'
 import { clusterNamed } from '../cluster/observed.js'
 import { type MemberCondition, CLUSTER_CONDITIONS, type ClusterCondition } from '../cluster/roll-phase.js'
-import { isNearQuota } from '../cluster/sizes.js'
+import { isNearQuota, shortSize } from '../cluster/sizes.js'
 import type { MendsLinks } from '../cluster/verdict.js'
 import { compareMinors, minorOf } from '../cluster/version.js'
 import {
@@ -323,7 +323,7 @@ const judgeRoomInDatabase = ({ members }: ClusterView, { task }: ClusterRequirem
     const quota = task.members.find((member) => member.name === name)?.quotaBytes ?? status?.dbSizeQuota
     if (status && quota !== undefined && quota > 0 && isNearQuota(status.dbSize, quota)) {
       return finalRefusal(
-        `its database holds ${status.dbSize} bytes, 80 % or more of the quota of ${quota} bytes`,
+        `its database holds ${shortSize(status.dbSize)}, 80 % or more of the quota of ${shortSize(quota)}`,
         name,
       )
     }

@@ -116,7 +116,8 @@ describe('databases with unused room', () => {
     const follower = HOSTS[(await cluster.leaderNow()) % HOSTS.length]!
     await cluster.lab.on(follower, 'systemctl stop etcd')
     expect(failed(await defrag(recover)).failure).toContain('operation deploy starts it')
-    passed(await cluster.go(VERSION, { operation: 'plan' }))
+    const toStart = await cluster.go(VERSION, { operation: 'plan' })
+    expect(toStart.exitCode, toStart.log).toBe(0)
     const started = failed(await cluster.go(VERSION, { 'health-timeout': '15s' }))
     expect(started.log).toContain(`${cluster.name(follower)} serves again`)
     expect(started.outputs['changed']).toBe('true')
