@@ -38,6 +38,12 @@ describe('what etcd says of authentication', () => {
     '',
   ])('is nothing in: %s', (text) => expect(authenticationRefusal(text)).toBeUndefined())
 
+  it.each(['no-user', 'no-name', 'password'] as const)('names a way without the password for %s', (cause) =>
+    expect(authenticationAdvice({ cause, said: '' }, 'etcd')).toContain(
+      'docs/authentication.md#a-lost-password',
+    ),
+  )
+
   it('is answered by commands that can be copied, whatever the name', () => {
     const next = (user: string): string => authenticationAdvice({ cause: 'no-user', said: '' }, user)
     expect(next('etcd')).toContain('etcdctl user add etcd --no-password; etcdctl user grant-role etcd root')

@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { healthAdvice, HOST_MAY_BE_OFF, firstDownEndpoint } from '../../src/cluster/health-advice.js'
+import {
+  cannotBeJudged,
+  distinctProblems,
+  healthAdvice,
+  HOST_MAY_BE_OFF,
+  firstDownEndpoint,
+} from '../../src/cluster/health-advice.js'
 import {
   type EndpointHealth,
   type HealthVerdict,
@@ -105,6 +111,23 @@ describe('advice on an unhealthy cluster', () => {
     expect(firstDownEndpoint(verdict([], alarmed, well))).toBeUndefined()
     expect(firstDownEndpoint(verdict([], alarmed, { ...ill(DOWN), name: 'etcd-3' }))?.name).toBe('etcd-3')
   })
+})
+
+describe('a cluster that passes the probe and denies everything else', () => {
+  const denied = ['etcd-1 did not return its status', 'the alarms could not be read'].map((what) => ({
+    kind: 'authentication' as const,
+    text: `${what}: etcdserver: user name not found`,
+  }))
+  const down = { kind: 'down', text: DOWN } as const
+
+  it('cannot be judged, unless something else is wrong with it', () => {
+    expect(cannotBeJudged({ ...verdict([], well), problems: denied })).toBe(true)
+    expect(cannotBeJudged({ ...verdict([], well, ill(DOWN)), problems: [...denied, down] })).toBe(false)
+    expect(cannotBeJudged(verdict([], well))).toBe(false)
+  })
+
+  it('has its refusal told once', () =>
+    expect(distinctProblems([...denied, down, down])).toEqual([denied[0], down, down]))
 })
 
 describe('what an answer complains of', () => {

@@ -113,7 +113,7 @@ describe('user-passwords', () => {
     ['a=sesame # comment', 'has a blank'],
     ['a=sesame\u200b', 'invisible character'],
     [`a=${'sesame'.repeat(13)}`, 'more than 72 bytes'],
-    ['a=sesame2', 'would lock this action out', login],
+    ['a=sesame2', 'lock this action out; to change it, log in as a second user', login],
     ['a=x', 'must have root: true and login: password', { ...login, 'etcd-user': 'b' }],
     ['', 'has a blank', { ...login, 'etcd-password': 'open sesame' }],
     [`a=x${'\n#'.repeat(1000)}`, 'more than 1000 lines'],

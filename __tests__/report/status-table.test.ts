@@ -114,6 +114,12 @@ describe('the table', () => {
     `)
   })
 
+  it('shows the certificate of a member that serves TLS beside the plain HTTP that it advertises', () => {
+    const endpoints = [1, 2].map((number) => up(number, { endpoint: `http://192.168.1.${number}:2379` }))
+    const members = ON_HOSTS.members.map((one, at) => ({ ...one, servesTls: at === 0 }))
+    expect(shown(checked({ endpoints }, { ...ON_HOSTS, members }))).toMatch(/ 364 d\n.* no TLS\n/)
+  })
+
   it('blames no member that a login without root could not ask', () => {
     const seen: Partial<HealthVerdict> = {
       endpoints: [up(1), up(2, { ...SILENT, error: NO_SESSION })],

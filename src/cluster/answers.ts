@@ -176,7 +176,8 @@ export const CANNOT_BE_JUDGED = 'the cluster cannot be judged, because its authe
 export const isLockedOut = (text: string): boolean =>
   ['no-user', 'no-name', 'password'].includes(authenticationRefusal(text)?.cause ?? '')
 
-const LOG_IN = 'set etcd-user and etcd-password to a user with the role root'
+const IF_LOST = '(if that is lost: docs/authentication.md#a-lost-password)'
+const LOG_IN = `set etcd-user and etcd-password to a user with the role root and its password ${IF_LOST}`
 
 /**
  * Returns advice on an authentication error, as a clause. `user` is the refused user, or empty if it is
@@ -192,9 +193,9 @@ export const authenticationAdvice = ({ cause }: AuthenticationRefusal, user: str
     case 'no-role':
       return `as etcd's root user, give the user ${user || 'in etcd-user, or else in the common name (CN) of the client certificate,'} the role root: etcdctl user grant-role ${arg} root`
     case 'no-name':
-      return `${LOG_IN} (docs/authentication.md)`
+      return LOG_IN
     case 'password':
-      return 'check that etcd-user is a user of this cluster, and etcd-password its password'
+      return `check that etcd-user is a user of this cluster, and etcd-password its password ${IF_LOST}`
     case 'token':
       return 'run again; if the error persists, check the journal of that member: its authentication state differs from that of the others'
   }

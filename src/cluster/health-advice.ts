@@ -1,6 +1,12 @@
-import { adviceOnAuthenticationError, type AlarmEntry, isLockedOut } from './answers.js'
+import {
+  adviceOnAuthenticationError,
+  type AlarmEntry,
+  authenticationRefusal,
+  isLockedOut,
+} from './answers.js'
 import { DIVERGED_NEXT } from './divergence.js'
 import {
+  type HealthProblem,
   type HealthVerdict,
   alarmAdvice,
   type EndpointHealth,
@@ -60,9 +66,20 @@ export const worksWithOldMembers = (verdict: HealthVerdict): boolean =>
 export const memberToBlame = (verdict: HealthVerdict): string | undefined =>
   memberWithOldRaft(verdict) ?? firstDownEndpoint(verdict)?.name
 
-/** Checks whether nothing is known of a cluster's health, because it refuses the action at every endpoint. */
-export const cannotBeJudged = ({ endpoints }: HealthVerdict): boolean =>
-  endpoints.some(({ error }) => isLockedOut(error)) && !endpoints.some(({ healthy }) => healthy)
+/**
+ * Checks whether a cluster's health is unknown because it refuses the action: at every endpoint or, as some
+ * releases let anybody pass the probe, in everything that went wrong.
+ */
+export const cannotBeJudged = ({ endpoints, problems }: HealthVerdict): boolean =>
+  endpoints.some(({ healthy }) => healthy)
+    ? problems.length > 0 && problems.every(({ text }) => isLockedOut(text))
+    : endpoints.some(({ error }) => isLockedOut(error))
+
+/** Leaves out each refusal of the action's login that repeats an earlier one. All members share the users. */
+export const distinctProblems = (problems: readonly HealthProblem[]): readonly HealthProblem[] => {
+  const causes = problems.map(({ text }) => isLockedOut(text) && authenticationRefusal(text)?.cause)
+  return problems.filter((_, at) => !causes[at] || causes.indexOf(causes[at]) === at)
+}
 
 /** Ends the problem of a member that only other hosts could ask. */
 export const HOST_MAY_BE_OFF = 'a firewall may close its client port to the other hosts, or the host is off'

@@ -12,6 +12,8 @@ export interface MemberReading {
   /** The member's name, or its URL in `endpoints`. */
   readonly of: string
   readonly certificateDaysLeft?: number | undefined
+  /** It listens for clients with TLS, whatever it advertises. */
+  readonly servesTls?: boolean
   /** The quota in the settings of its process, in bytes; 0 if it is switched off. */
   readonly quota?: number | undefined
 }
@@ -52,7 +54,7 @@ export interface MemberAtAGlance {
   readonly quota: number | null
   /** The time that a read through the leader took. */
   readonly latencyMs: number | null
-  /** False if it serves its clients without TLS. */
+  /** False if it serves its clients only without TLS. */
   readonly hasCertificate: boolean | null
   /** Whole days; negative if the certificate has expired. */
   readonly certificateDaysLeft: number | null
@@ -101,7 +103,7 @@ const checkedMember = (
   const hasStatus = seen.version !== ''
   const isLearner = seen.isLearner || listed?.isLearner === true
   // The URL of a metrics port says nothing about the client port.
-  const hasCertificate = from === 'metrics' ? null : !seen.endpoint.startsWith('http:')
+  const hasCertificate = from === 'metrics' ? null : read?.servesTls || !seen.endpoint.startsWith('http:')
   return {
     name: seen.name || listed?.name || seen.endpoint,
     health: healthWord(seen),

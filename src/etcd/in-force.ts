@@ -54,6 +54,9 @@ export const socketsIn = (urls: string): readonly (Socket & { readonly isPlain: 
 export const socketsOf = (settings: readonly EtcdFlag[], flag: Listener) =>
   socketsIn(lastFlag(settings, flag) ?? '')
 
+export const servesClientsWithTls = (settings: readonly EtcdFlag[]): boolean =>
+  socketsOf(settings, 'listen-client-urls').some(({ isPlain }) => !isPlain)
+
 /**
  * Checks whether an address stands for every interface: empty, `0.0.0.0` or `::`. In Go, each covers IPv4 and
  * IPv6.

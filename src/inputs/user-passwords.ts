@@ -69,7 +69,7 @@ export const checkUserPasswords = (
     if (why) reject(`in its line ${line} ${why}`)
     else if (name === ownName && ownPassword !== '' && password !== ownPassword)
       reject(
-        `in its line ${line} gives etcd-user another password than etcd-password, which would lock this action out`,
+        `in its line ${line} gives etcd-user another password than etcd-password, which would lock this action out; to change it, log in as a second user with root: true and login: password, which an earlier deploy has added`,
       )
     else if (!user) unused.push(line)
   }

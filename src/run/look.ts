@@ -1,4 +1,5 @@
 /** Connects to a cluster, locks it and looks at it. */
+import { authenticationRefusal } from '../cluster/answers.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../cluster/observed.js'
 import { isRestartOperation, OPERATIONS } from '../cluster/operations.js'
@@ -145,10 +146,25 @@ const logHosts = ({ ci }: Run, { hosts }: Observed): void => {
  * Logs whether a cluster answers, and which members do not. Keeps the first statuses of the run for the
  * report, as the state before any change.
  */
-const logCluster = ({ ci, progress }: Run, { cluster, silent = [] }: Observed): void => {
-  for (const { member, reason } of silent) ci.info(`${member}: its etcd does not answer: ${reason}`)
-  progress.before ??= cluster?.statuses
-  ci.info(cluster ? `${clusterNamed(cluster.clusterId)} answers` : 'no cluster answers')
+const logCluster = ({ ci, progress }: Run, observed: Observed): void => {
+  progress.before ??= observed.cluster?.statuses
+  for (const line of clusterLines(observed)) ci.info(line)
+}
+
+/** Returns a line for each member that told nothing, and one for the cluster. A refusal is an answer. */
+export const clusterLines = ({
+  cluster,
+  silent = [],
+}: Pick<Observed, 'cluster' | 'silent'>): readonly string[] => {
+  const refusing = silent.filter(({ reason }) => authenticationRefusal(reason) !== undefined)
+  const without = refusing.length > 0 ? 'the cluster does not let this action in' : 'no cluster answers'
+  return [
+    ...silent.map(
+      (one) =>
+        `${one.member}: its etcd ${refusing.includes(one) ? 'refuses the login' : 'does not answer'}: ${one.reason}`,
+    ),
+    cluster ? `${clusterNamed(cluster.clusterId)} answers` : without,
+  ]
 }
 
 /**

@@ -3,6 +3,7 @@ import { CANNOT_BE_JUDGED, type ClusterAnswers } from '../cluster/answers.js'
 import { type Desired, type DesiredCertificates, stayingAndLeavingMembers } from '../cluster/desired.js'
 import {
   cannotBeJudged,
+  distinctProblems,
   healthAdvice,
   memberToBlame,
   worksWithOldMembers,
@@ -22,7 +23,7 @@ import {
 } from '../cluster/verdict.js'
 import { requestTimeoutMs } from '../etcd/etcdctl.js'
 import { databaseQuota } from '../etcd/flags.js'
-import { judgeInForce } from '../etcd/in-force.js'
+import { judgeInForce, servesClientsWithTls } from '../etcd/in-force.js'
 import { quotaInSettings } from '../etcd/quota.js'
 import { knownSettings } from '../etcd/settings.js'
 import { isOurUnit } from '../etcd/unit.js'
@@ -299,7 +300,7 @@ export const unhealthyFailure = ({ inputs: { desired } }: Run, verdict: HealthVe
       divergence === undefined && !isOld && desired.health.timeoutMs > 0
         ? `the cluster is not healthy after ${formatDuration(desired.health.timeoutMs)}`
         : 'the cluster is not healthy',
-    why: problemTexts(problems).join('; '),
+    why: problemTexts(distinctProblems(problems)).join('; '),
     state:
       divergence !== undefined
         ? `${healthyCount}, each with its own copy: what a client reads depends on the member it asks`
@@ -420,6 +421,7 @@ export const inspectRunningMembers = async (
           pems: site.discovery?.pems ?? host.pems,
           warnings: runningWarnings(desired, host, site.discovery),
           quota: quotaInSettings(knownSettings(host, site.discovery?.config)),
+          servesTls: servesClientsWithTls(knownSettings(host, site.discovery?.config) ?? []),
           silent: '',
         }),
         (error: unknown) => ({
@@ -427,6 +429,7 @@ export const inspectRunningMembers = async (
           process: undefined,
           isRestoring: true,
           quota: undefined,
+          servesTls: false,
           warnings: [],
           silent: `${site.member}: ${errorClause(error)}`,
         }),
@@ -440,10 +443,11 @@ export const inspectRunningMembers = async (
     certificates: replies.map(({ pems }) => pems),
     requestMs: requestTimeoutMs(desired, replies),
     mayBeRestoring: replies.some(({ isRestoring }) => isRestoring),
-    readings: replies.map(({ pems, quota }, index) => ({
+    readings: replies.map(({ pems, quota, servesTls }, index) => ({
       of: sites[index]!.member,
       certificateDaysLeft: daysLeft(pems.certificate, startedAt),
       quota,
+      servesTls,
     })),
   }
 }

@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest'
+import { clusterLines } from '../../src/run/look.js'
+
+it.each([
+  ['context deadline exceeded', 'does not answer', 'no cluster answers'],
+  [
+    'etcdserver: authentication failed, invalid user ID or password',
+    'refuses the login',
+    'the cluster does not let this action in',
+  ],
+])('words a member that says %s', (reason, verb, last) =>
+  expect(clusterLines({ cluster: undefined, silent: [{ member: 'a', reason }] })).toEqual([
+    `a: its etcd ${verb}: ${reason}`,
+    last,
+  ]),
+)
