@@ -31,6 +31,16 @@ describe('mergeFileChanges', () => {
     ])
   })
 
+  it('says why a file that is written has no lines, and leaves out one that stays', () => {
+    const files = [
+      { ...of('a'), after: 'new' },
+      { ...of('a'), path: '/etc/same' },
+    ]
+    expect(mergeFileChanges(files, ['a', 'b'])).toEqual([
+      { title: '/etc/x of a', diff: [expect.stringContaining('not shown')] },
+    ])
+  })
+
   it('shows each where what changes differs', () => {
     const files = ['a', 'b'].map((name) => of(name, `+--name=${name}`))
     expect(mergeFileChanges(files, ['a', 'b']).map(({ title }) => title)).toEqual([

@@ -99,7 +99,9 @@ export const mergeFileChanges = (
   files: readonly FileChange[],
   allMembers: readonly string[],
 ): readonly ShownFile[] =>
-  groupBy(files, ({ path, diff }) => JSON.stringify([path, diff.map(withoutContext)])).map((group) => {
+  groupBy(files.flatMap(withSomethingToShow), ({ path, diff }) =>
+    JSON.stringify([path, diff.map(withoutContext)]),
+  ).map((group) => {
     const [{ path, diff }] = group
     const members = group.map(({ member }) => member)
     const lines = diff.map((line, at) => (group.every((one) => one.diff[at] === line) ? line : LEFT_OUT))
@@ -110,6 +112,13 @@ export const mergeFileChanges = (
   })
 
 const LEFT_OUT = '...'
+
+/** Gives a file without a diff a line that says why, or drops it if it stays as it is. */
+const withSomethingToShow = (file: FileChange): readonly FileChange[] => {
+  if (file.diff.length > 0) return [file]
+  const diff = ['(it is written; its lines are not shown, because they may hold passwords)']
+  return file.before === file.after ? [] : [{ ...file, diff }]
+}
 
 /** Blanks a context line of a diff, so that diffs that differ only in context compare as equal. */
 const withoutContext = (line: string): string => (line.startsWith(' ') ? ' ' : line)
