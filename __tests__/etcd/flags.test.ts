@@ -92,11 +92,6 @@ describe('memberFlags', () => {
     expect(changed.map(({ name }) => name)).toEqual([...names, 'heartbeat-interval'])
     expect(changed.find(({ name }) => name === 'snapshot-count')?.value).toBe('10000')
   })
-
-  it('refuses the plain listener beside a DNS name, where both would take the same port', () =>
-    expect(() => flagsOf({ addresses: ['a.example.com'], etcd: { localHttpListener: true } })).toThrow(
-      /^etcd-a\.example\.com: local-http-listener cannot be combined .* already takes 127\.0\.0\.1:2379; give that member/,
-    ))
 })
 
 describe('flags that an input owns', () => {

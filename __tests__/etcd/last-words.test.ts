@@ -291,3 +291,11 @@ describe('connections that a member has rejected', () => {
     expect(rejectedPeers(line)).toEqual([])
   })
 })
+
+it('points to the manual if a member that waits is called without TLS at its peer port', () => {
+  const error = 'tls: first record does not look like a TLS handshake'
+  const said = (port: string) =>
+    read([JSON.stringify({ level: 'warn', msg: `rejected connection on ${port} endpoint`, error })], []).said
+  expect(said('peer')).toContain('"If tls stops" in docs/clients.md')
+  expect(said('client')).not.toContain('docs/')
+})

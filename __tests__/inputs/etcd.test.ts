@@ -39,13 +39,6 @@ describe('inputs of etcd that are wrong', () => {
     [{ 'cluster-state': 'old' }, ['cluster-state "old" is not one of auto, new, existing (example: auto)']],
     [{ hardening: 'yes' }, ['hardening "yes" is neither true nor false (example: true)']],
     [
-      { 'local-http-listener': 'true', hosts: 'etcd.example.com' },
-      [
-        'local-http-listener "true" cannot be used: etcd-etcd.example.com is addressed by a DNS name, so etcd listens on ' +
-          'every address, where 127.0.0.1 is already used (example: false)',
-      ],
-    ],
-    [
       { 'etcd-args': 'snapshot-count=1' },
       [`etcd-args "snapshot-count=1" is not a flag of etcd: --flag=value, in lower case ${FLAG}`],
     ],

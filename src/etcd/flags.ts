@@ -9,7 +9,6 @@ import {
 } from '../cluster/desired.js'
 import { type Member, bareHost, isIpAddress } from '../cluster/member.js'
 import { tlsFilePaths, walFolder } from '../cluster/places.js'
-import { Failure } from '../failure.js'
 import { inFormOf } from './downgrade-flags.js'
 import { isGoFalse } from './flag-catalogue.js'
 import { ALLOWED_CN, ALLOWED_HOSTNAME, canBeAllowed, commonNameIn } from './peer-names.js'
@@ -185,7 +184,7 @@ export const TUNING: readonly TuningFlag[] = [
 /**
  * Returns a member's flags: those of kubeasz's setup guide in its order, this action's, then the inherited
  * and the user's, which replace tuning values in place. A member from another tool gets no default tuning.
- * `options.kept` overrides values. Throws Failure if inputs clash.
+ * `options.kept` overrides values.
  */
 export const memberFlags = (
   desired: Desired,
@@ -259,22 +258,13 @@ export const listenPeerUrls = (member: Member, inherited?: Inherited): string =>
 const urlsAt = (url: string, addresses: readonly string[]): string =>
   addresses.map((address) => withAddress(url, address)).join(',')
 
-/** Returns a member's `--listen-client-urls`. Throws Failure if the local HTTP listener would clash. */
+/** Returns a member's `--listen-client-urls`. A plan refuses a local HTTP listener that would clash. */
 const listenClientUrls = ({ etcd }: Desired, member: Member, inherited: Inherited | undefined): string => {
   const url = listenUrl(member.clientUrl)
   const urls = member.listen
     ? urlsAt(member.clientUrl, bindAddresses(member).client)
     : (inheritedUrls(inherited, 'listen-client-urls', url) ?? url)
-  if (!etcd.localHttpListener) return urls
-  if (url !== member.clientUrl && urls === url) {
-    throw new Failure({
-      what: 'local-http-listener cannot be combined with a member that is addressed by a DNS name',
-      where: member.name,
-      why: `etcd then listens on every address of the host, and ${url} already takes 127.0.0.1:${etcd.clientPort}`,
-      next: 'give that member by its IP address in hosts, or leave local-http-listener off',
-    })
-  }
-  return `${urls},http://127.0.0.1:${etcd.clientPort}`
+  return etcd.localHttpListener ? `${urls},http://127.0.0.1:${etcd.clientPort}` : urls
 }
 
 /**

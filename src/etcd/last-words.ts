@@ -74,17 +74,26 @@ export const exitReasonInJournal = (journal: string): LastWords => {
   const said = ended === '' ? latestProblemText(byEtcd) : fatalLogText(byEtcd) || failedSystemdStep(bySystemd)
   // A killed process had no warning, so its last line is about something else.
   const last = ended.startsWith('exited') ? byEtcd.at(-1)?.text : undefined
-  return { ended, said: withV2Hint(sanitizeClause(said || (last ?? ''))) }
+  return { ended, said: withManualHint(sanitizeClause(said || (last ?? ''))) }
 }
 
-/**
- * Adds a pointer to the manual if an error is about v2 data. etcd 3.6 and later exit on such data without
- * saying so clearly (etcd server/storage/util.go, etcdserver/apply_v2.go).
- */
-const withV2Hint = (said: string): string =>
-  /\bdisallowed (?:custom content in v2store|v2 WAL)\b/.test(said)
-    ? `${said}: this is data of the old v2 API, see "Before 3.6" in docs/upgrading.md`
-    : said
+/** Errors that do not say what is wrong, each with a pointer to the manual. */
+const MANUAL_HINTS: readonly (readonly [RegExp, string])[] = [
+  // etcd 3.6 and later exit on such data (etcd server/storage/util.go, etcdserver/apply_v2.go).
+  [
+    /\bdisallowed (?:custom content in v2store|v2 WAL)\b/,
+    'this is data of the old v2 API, see "Before 3.6" in docs/upgrading.md',
+  ],
+  [
+    /\bpeer endpoint: tls: first record does not look like a TLS handshake/,
+    'the member list may have it with http, see "If tls stops" in docs/clients.md',
+  ],
+]
+
+const withManualHint = (said: string): string => {
+  const hint = MANUAL_HINTS.find(([pattern]) => pattern.test(said))?.[1]
+  return hint === undefined ? said : `${said}: ${hint}`
+}
 
 /** Returns the fatal error in etcd's own output, else the last error or warning, else an empty string. */
 export const mainLoggedError = (output: string): string => {

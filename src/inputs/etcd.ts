@@ -158,7 +158,6 @@ export const readEtcdInputs = (
 ): DesiredEtcd | undefined => {
   const localHttpListener = form.ask('local-http-listener', parseBoolean)
   const hardening = form.ask('hardening', parseBoolean)
-  if (localHttpListener === true) checkLocalListener(form, members)
   // The hardened unit hands etcd the capability to listen there.
   if (hardening === false && user !== undefined && user !== 'root') checkLowPorts(form, ports, user)
   const metricsUrls = readMetricsUrls(form, ports, members)
@@ -236,21 +235,6 @@ const checkLowPorts = (form: Form, ports: Ports, user: string): void => {
     if (port === undefined || port >= 1024) continue
     const rule = `is below 1024, where ${user} (service-user) may listen only with hardening set to true`
     form.fault(input, { value: String(port), rule, example })
-  }
-}
-
-/**
- * Reports each member whose address is 127.0.0.1 or a DNS name. Its etcd already listens on 127.0.0.1, which
- * `local-http-listener` needs for itself.
- */
-const checkLocalListener = (form: Form, members: readonly Member[]): void => {
-  for (const member of members) {
-    const [address, { name }] = [localAddress(member), member]
-    const why =
-      isIP(address) === 0 ? 'by a DNS name, so etcd listens on every address' : 'by 127.0.0.1 itself'
-    if (isIP(address) !== 0 && address !== '127.0.0.1') continue
-    const rule = `cannot be used: ${name} is addressed ${why}, where 127.0.0.1 is already used`
-    form.fault('local-http-listener', { value: 'true', rule, example: 'false' })
   }
 }
 

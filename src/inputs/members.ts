@@ -167,8 +167,12 @@ const checkListenLists = (form: Form): boolean => {
       const word = row[index]!.split(/\s/).at(-1) ?? ''
       const key = ['listen=', 'peer='].find((one) => word.startsWith(one))
       if (key === undefined || next.includes(key)) return []
-      const rule = `has a comma, after which another member begins; give that one a line of its own${key === 'listen=' ? ', or join the addresses of one member with +' : ''}`
-      return { value: `${word},${next}`, rule, example: '192.168.1.1 listen=192.168.1.1+10.0.0.1' }
+      const [orJoin, example] =
+        key === 'listen='
+          ? [', or join the addresses of one member with +', '192.168.1.1 listen=192.168.1.1+10.0.0.1']
+          : ['', '192.168.1.1 peer=10.0.0.1,192.168.1.2 peer=10.0.0.2']
+      const rule = `has a comma after ${key}, where a second address would be taken for another member; give that member a line or a ${key} of its own${orJoin}`
+      return { value: `${word},${next}`, rule, example }
     }),
   )
   for (const fault of faults) form.fault('hosts', fault)

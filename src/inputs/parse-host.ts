@@ -167,7 +167,11 @@ export const parseHostLine = (text: string): Parsed<HostLine> => {
     return bad(text, 'is too long to be the member name as well; set name=', `${EXAMPLE}`)
   }
   if (listen?.every(isLoopbackIp) && !listen.includes(address.value.address))
-    return bad(`listen=${listenText}`, 'has only loopback, where no other host reaches it', LISTEN_EXAMPLE)
+    return bad(
+      `listen=${listenText}`,
+      'has only loopback, so nobody would reach the address that the member advertises; to keep clients out, use a firewall',
+      LISTEN_EXAMPLE,
+    )
   return good({
     address: address.value.address,
     ...(listen && { listen }),

@@ -24,7 +24,7 @@ import { planUnfinishedRestore, withUnfinishedRestore } from './restore/cancel.j
 import { membersIn } from './stage.js'
 import { workFingerprint } from './steps/digest.js'
 import { observedAfter } from './steps/forecast.js'
-import { inputsAfterTlsStep } from './tls/steps.js'
+import { inputsAfterTlsStep, tlsNotes } from './tls/steps.js'
 import { blockNewRisks } from './unset-inputs/release-and-token.js'
 import { withUsersLast } from './users/plan-users.js'
 import { withDroppedFlags } from './warnings/dropped-flags.js'
@@ -49,7 +49,11 @@ export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): P
   const plan = withUnfinishedRestore(checked, observed)
   if (plan.kind === 'blocked') return { ...first, plan }
   const step = {
-    plan: withClientNotes(withWeaknesses(withDroppedFlags(plan, asked, observed), asked, observed), asked),
+    plan: withClientNotes(
+      withWeaknesses(withDroppedFlags(plan, asked, observed), asked, observed),
+      asked,
+      observed,
+    ),
     target: first.target,
     observed,
   }
@@ -60,11 +64,13 @@ export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): P
 const planWholeStep = (asked: Desired, observed: Observed, options: PlanOptions): PlanFor =>
   withUsersLast(withV2KeyChecks(planNextStep(asked, observed, options), observed), observed)
 
-/** Adds a note to the plan for each client certificate that the run issues at its end. */
-const withClientNotes = (plan: ReadyPlan, { certificates: { clients = [] } }: Desired): ReadyPlan => {
-  const notes = clients.map(
-    ({ name, folder }) => `${name} gets a client certificate at the end, in ${folder}`,
-  )
+/** Adds notes to the plan on what clients get: each certificate at the end of the run, and no plain HTTP. */
+const withClientNotes = (plan: ReadyPlan, asked: Desired, observed: Observed): ReadyPlan => {
+  const { clients = [] } = asked.certificates
+  const notes = [
+    ...clients.map(({ name, folder }) => `${name} gets a client certificate at the end, in ${folder}`),
+    ...tlsNotes(asked, observed),
+  ]
   return notes.length === 0 ? plan : { ...plan, notes: [...(plan.notes ?? []), ...notes] }
 }
 

@@ -1,172 +1,26 @@
 import { describe, expect, test } from 'vitest'
 import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
-import { type Member, withScheme } from '../../../src/cluster/member.js'
-import type { CheckedFile, HostObserved, WantedFile } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { memberFlags } from '../../../src/etcd/flags.js'
-import { parseExecStart } from '../../../src/etcd/parse-unit.js'
-import { withAdoptedFacts } from '../../../src/observe/discovered.js'
-import { isAdopted } from '../../../src/plan/adopted/start.js'
-import {
-  describeAdopted,
-  filesToCheckForAdopted,
-  wantedConfigs,
-} from '../../../src/plan/locate/adopted-layout.js'
-import { planNextStep } from '../../../src/plan/decisions.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planSetup } from '../../../src/plan/members/adopted.js'
 import { hostRole } from '../../../src/plan/members/who-joins-and-leaves.js'
 import { type Plan, stepsIn } from '../../../src/plan/plan.js'
-import { observedAfter } from '../../../src/plan/steps/forecast.js'
-import { startFlagsOf } from '../../../src/plan/tls/member.js'
-import { inputsAfterTlsStep } from '../../../src/plan/tls/steps.js'
-import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { memberAt } from '../../pki/members.js'
 import { findingsOf, readyOf } from '../acts.js'
 import * as w from '../world.js'
+import {
+  afterRun,
+  afterStep,
+  firstMemberHas,
+  type Made,
+  options,
+  planOf,
+  type Situation,
+  situation,
+} from './plain-world.js'
 
-const RUNS = '3.5.30'
 const OURS = '/etc/etcd-deploy/etcd/tls'
-const options = { now: w.now }
-
-type Settings = Readonly<Record<string, string>>
-type Situation = readonly [Desired, Observed]
-
-/** How another tool has set the members up. */
-interface Made {
-  readonly form?: 'flags' | 'variables' | 'config file' | 'bash -c'
-  readonly clients?: 'https'
-  readonly peers?: 'https'
-  /** Further settings, with ADDRESS for the member's own. */
-  readonly more?: Settings
-  /** The lines of the section [Unit]. */
-  readonly unit?: string
-}
-
-const settingsOf = ({ name, clientUrl, peerUrl, address }: Member, made: Made): Settings => {
-  const files = (prefix: string) => ({
-    [`${prefix}cert-file`]: '/tls/a.crt',
-    [`${prefix}key-file`]: '/tls/a.key',
-    [`${prefix}trusted-ca-file`]: '/tls/ca.crt',
-  })
-  const more = Object.entries(made.more ?? {}).map(
-    ([flag, value]) => [flag, value.replace('ADDRESS', address)] as const,
-  )
-  return {
-    name,
-    'data-dir': '/var/lib/etcd',
-    'listen-client-urls': clientUrl,
-    'advertise-client-urls': clientUrl,
-    'listen-peer-urls': peerUrl,
-    'initial-advertise-peer-urls': peerUrl,
-    ...(made.clients && files('')),
-    ...(made.peers && files('peer-')),
-    ...Object.fromEntries(more),
-  }
-}
-
-const hostOf = (member: Member, made: Made, memberId: string): HostObserved => {
-  const { form = 'flags' } = made
-  const settings = Object.entries(settingsOf(member, made))
-  const line = {
-    flags: `/usr/bin/etcd ${settings.map(([name, value]) => `--${name}=${value}`).join(' ')}`,
-    variables: '/usr/bin/etcd',
-    'config file': '/usr/bin/etcd --config-file=/etc/etcd.yml',
-    'bash -c': '/bin/bash -c "GOMAXPROCS=$(nproc) /usr/bin/etcd"',
-  }[form]
-  const unitText = `[Unit]\n${made.unit ?? ''}\n[Service]\nExecStart=${line}\n`
-  const argv = form === 'bash -c' ? ['/usr/bin/etcd'] : parseExecStart(unitText)!
-  const rows = (kind: 'file' | 'process') =>
-    (form === 'variables' || form === 'bash -c' ? settings : []).map(([name, value]) => {
-      const text = `ETCD_${name.toUpperCase().replaceAll('-', '_')}=${value}`
-      return { kind, text, file: '/etc/default/etcd', line: 1, hidden: false }
-    })
-  const environment = { given: rows('file'), process: rows('process') }
-  const host = w.runningHost(member)
-  const texts: Record<string, string | undefined> = {
-    '/usr/bin/etcd': `etcd Version: ${RUNS}`,
-    '/tls/a.crt': host.files.serverCertificate?.text,
-    '/tls/ca.crt': host.files.ca?.text,
-    '/etc/etcd.yml': `${settings.map(([name, value]) => `${name}: ${value}\n`).join('')}peer-transport-security:\n`,
-  }
-  const stat = { mode: '600', owner: 'etcd', group: 'etcd', modified: 0 }
-  const read = (file: WantedFile): CheckedFile => ({
-    ...file,
-    state: 'ok',
-    pem: texts[file.path] ?? '',
-    stat,
-  })
-  const rights = { pid: 0, uid: 9, gid: 9, groups: '', container: '' }
-  const running = {
-    process: rights,
-    program: '/usr/bin/etcd',
-    dataDir: '/var/lib/etcd',
-    hasHostNetwork: true,
-  }
-  const units = [{ path: '/etc/systemd/system/etcd.service', unitText }]
-  const unread = {
-    etcd: { owner: 'etcd.service', argv, running },
-    service: { serviceName: 'etcd', units, environment, user: 'etcd', group: 'etcd', rights },
-    files: [],
-  }
-  const configs = wantedConfigs(unread).map(read)
-  const files = [...configs, ...filesToCheckForAdopted({ ...unread, files: configs }, {}).map(read)]
-  const dataOf = { clusterId: w.cluster.clusterId, memberId }
-  return withAdoptedFacts(
-    { ...host, environment, dataOf, process: { pid: 7, exeSha256: '', argv } },
-    describeAdopted(member, { ...unread, files }, {}).facts,
-  )
-}
-
-/** Returns the inputs and the hosts as a look finds them. */
-const situation = (inputs: Partial<Desired>, made: Made = {}): Situation => {
-  const members = w.members.map((member) => ({
-    ...member,
-    clientUrl: withScheme(member.clientUrl, made.clients ?? 'http'),
-    peerUrl: withScheme(member.peerUrl, made.peers ?? 'http'),
-  }))
-  const rows = w.cluster.members.map((row, at) => ({
-    ...row,
-    peerUrls: [members[at]!.peerUrl],
-    clientUrls: [members[at]!.clientUrl],
-  }))
-  const hosts = members.map((member, at) => hostOf(member, made, rows[at]!.id))
-  const statuses = w.names.map((member, at) => ({
-    member,
-    version: RUNS,
-    storageVersion: '',
-    isLeader: at === 0,
-  }))
-  const cluster = { ...w.cluster, members: rows, statuses }
-  const asked = {
-    ...w.desired,
-    leftOut: KEPT_INPUTS,
-    release: { ...w.desired.release, version: '' },
-    ...inputs,
-  }
-  if (inputs.ownLayout) {
-    const moving = hosts.map((host, at) => ({ ...host, destination: w.bareHost(members[at]!) }))
-    const observed = w.world(moving, { cluster })
-    return [fillUnsetInputs(asked, observed), observed]
-  }
-  const layouts = Object.fromEntries(hosts.map(({ member, adopted }) => [member, adopted!.layout]))
-  return [{ ...asked, members, layout: hosts[0]!.adopted!.layout, layouts }, w.world(hosts, { cluster })]
-}
-
-const planOf = (...args: Parameters<typeof situation>): Plan => makePlan(...situation(...args), options)
-
-/** Returns the situation after the next step. */
-const afterStep = ([asked, observed]: Situation): Situation => {
-  const { plan, target } = planNextStep(asked, observed, options)
-  const forecast = observedAfter({ ...observed, cluster: observed.cluster! }, { ...readyOf(plan), target })
-  return [inputsAfterTlsStep(asked, target, forecast), forecast]
-}
-
-const afterRun = (now: Situation): Situation =>
-  readyOf(planNextStep(...now, options).plan).stages.length === 0 ? now : afterRun(afterStep(now))
-
-const firstMemberHas = ([, { hosts }]: Situation): Settings =>
-  Object.fromEntries(startFlagsOf(hosts.filter(isAdopted)[0]!).map(({ name, value }) => [name, value]))
 
 /** Returns each step as the parts that its restarts change, after `+` if it places certificates. */
 const course = (plan: Plan): readonly string[] =>

@@ -1,8 +1,10 @@
 import { type Desired, desiredFor, layoutOf } from '../../cluster/desired.js'
-import { quorumOf, faultTolerance } from '../../cluster/member.js'
+import { faultTolerance, hasPeerAddress, isPlainUrl, quorumOf } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { tlsFilePaths } from '../../cluster/places.js'
+import { knownSettings } from '../../etcd/settings.js'
+import { urlsInEffect } from '../../etcd/tls-settings.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { count } from '../../text.js'
 import { formatDuration } from '../../time/format.js'
@@ -35,6 +37,45 @@ export const differentCaCause = (
   }
 }
 
+/** Returns a running member's peer URL in the member list, if it listens only with the other scheme. */
+const listedWithOtherScheme = (
+  { cluster, offlineData = [] }: Observed,
+  { member, host }: MemberChange,
+): string | undefined => {
+  const settings = knownSettings(host)
+  const rows = cluster?.members ?? offlineData.find((one) => one.member === member.name)?.members ?? []
+  const listed = rows.find((row) => hasPeerAddress(row, member.peerUrl))?.peerUrls ?? []
+  const isServed = (url: string): boolean =>
+    urlsInEffect(settings ?? [], 'listen-peer-urls').some((own) => isPlainUrl(own) === isPlainUrl(url))
+  return settings === undefined || listed.some(isServed) ? undefined : listed[0]
+}
+
+/**
+ * If the scheme of the members' peer ports was changed by hand and not in the member list, returns what
+ * replaces a finding that `change` is down. Otherwise returns {}. One such member, which an interrupted run
+ * can leave, still connects to the others, and so is no cause.
+ */
+const peerSchemeCause = (
+  observed: Observed,
+  change: MemberChange,
+  changes: readonly MemberChange[],
+): Partial<HostFinding> => {
+  const url = listedWithOtherScheme(observed, change)
+  if (url === undefined || changes.filter((one) => listedWithOtherScheme(observed, one)).length < 2) return {}
+  const [scheme, how] = isPlainUrl(url) ? ['http', 'with'] : ['https', 'without']
+  return {
+    kind: 'peer-scheme-differs',
+    problem: `is listed at ${url}, but listens there ${how} TLS, so the other members cannot connect`,
+    next: `write ${scheme}:// again in its listen-peer-urls and initial-advertise-peer-urls, and restart it; once the cluster serves, a deploy with tls changes both the settings and the member list`,
+  }
+}
+
+/** Returns advice on a member that is missing from the quorum. Starting one that runs would do nothing. */
+const adviceToBringBack = (desired: Desired, { member, host: { service, process } }: MemberChange): string =>
+  process !== undefined && ['active', 'activating'].includes(service.activeState)
+    ? 'its service runs, so look at its journal for why it does not reach the others, and start those that are stopped'
+    : `bring the members back first (systemctl start ${layoutOf(desired, member).serviceName})`
+
 export interface QuorumJudgement {
   readonly quorum: QuorumPlan
   /** True if the members that are up form a quorum. */
@@ -50,11 +91,12 @@ export interface QuorumJudgement {
  */
 export const judgeQuorum = (
   desired: Desired,
-  { cluster, hosts, silent = [] }: Observed,
+  observed: Observed,
   changes: readonly MemberChange[],
   rolling: readonly MemberChange[],
 ): QuorumJudgement => {
   const { members, roll, health } = desired
+  const { cluster, hosts, silent = [] } = observed
   const voters = cluster?.members.filter(({ isLearner }) => !isLearner).length ?? members.length
   const quorum = quorumOf(voters)
   const tolerance = faultTolerance(voters)
@@ -83,9 +125,10 @@ export const judgeQuorum = (
             about: aboutMembers(change.member.name),
             problem: `${downClause(change)}, and ${voters - down.length} of ${voters} voters are up, fewer than the quorum of ${quorum}`,
             down: true,
-            next: `bring the members back first (systemctl start ${layoutOf(desired, change.member).serviceName}); nothing is restarted, and no certificate replaced, until there is a quorum`,
+            next: `${adviceToBringBack(desired, change)}; nothing is restarted, and no certificate replaced, until there is a quorum`,
             ...differentCaCause(desiredFor(desired, change.member), change.host, hosts),
             ...rejectedSourceCause(change.host),
+            ...peerSchemeCause(observed, change, changes),
           }))
         : []),
       ...(tolerance > 0 && held && running.some((change) => !change.down)

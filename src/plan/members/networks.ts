@@ -22,7 +22,7 @@ import {
 import { isIpAddress, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { OWN_ADDRESS } from '../../etcd/flags.js'
+import { memberFlags, OWN_ADDRESS } from '../../etcd/flags.js'
 import { socketsOf, isEveryAddress } from '../../etcd/in-force.js'
 import { hasAddressesOf } from '../../etcd/read-unit.js'
 import { serviceSettings } from '../../etcd/settings.js'
@@ -82,6 +82,7 @@ export const networkFindings = (desired: Desired, observed: Observed): readonly 
     ...about(desired.members.filter(isTheirs), (member) =>
       theirAddressFindings(member, hostOf(observed, member)),
     ),
+    ...about(ours, (member) => localListenerFindings(desired, member)),
     ...about(changing, (member) => bindFindings(desired, observed, member)),
   ]
   if (ofHosts.length > 0 || changing.length === 0 || observed.networks === undefined) return ofHosts
@@ -121,12 +122,24 @@ const bindFindings = ({ etcd }: Desired, { networks }: Observed, member: Member)
       problem: `advertises ${member.address}, which its host has, and would not listen there`,
       next: `write listen=${[member.address, ...(member.listen ?? [])].join('+')} in its line of hosts`,
     }),
-    ...when(etcd.localHttpListener && member.listen?.includes(EVERY_ADDRESS), {
-      kind: 'address-takes-loopback',
-      problem: 'would listen on every address, so local-http-listener could not have 127.0.0.1',
-      next: 'name its addresses after listen=, or set local-http-listener to false',
-    }),
   ]
+}
+
+/**
+ * Reports a member in this action's layout whose other listeners take the socket of `local-http-listener`.
+ * etcd shares a socket between two schemes only if both URLs spell its address alike.
+ */
+const localListenerFindings = (desired: Desired, member: Member): readonly HostFinding[] => {
+  const { localHttpListener, clientPort } = desired.etcd
+  if (!localHttpListener || layoutOf(desired, member).adopted) return []
+  const taken = socketsOf(memberFlags(desired, member), 'listen-client-urls').find(
+    ({ address, port }) => port === clientPort && (isEveryAddress(address) || address === 'localhost'),
+  )
+  return when(taken !== undefined, {
+    kind: 'address-takes-loopback',
+    problem: `would listen on ${taken?.address === 'localhost' ? 'localhost' : 'every address'}, so local-http-listener could not have 127.0.0.1:${clientPort}`,
+    next: 'name its IP addresses after listen= in its line of hosts, or set local-http-listener to false',
+  })
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Finds what keeps a member from getting a new layout. */
+import { peerAddressOf, withAddress } from '../../cluster/addresses.js'
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
-import { isPlainUrl, type Member } from '../../cluster/member.js'
+import { hasPeerUrl, isPlainUrl, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { tlsFilePaths, walFolder } from '../../cluster/places.js'
@@ -121,6 +122,17 @@ const membershipObstacles = (
   if (!isPlain && runsWithoutCa([hostOf(observed, member)])) {
     const problem = "uses no CA, and this action's layout needs TLS with one"
     return [{ kind: 'layout-without-ca', problem, next: 'leave layout out', advice }]
+  }
+  const [peerUrl = ''] = peerUrls
+  const peer = peerAddressOf({ peerUrl })
+  const differsOnlyForPeers =
+    row === undefined &&
+    clientUrls.includes(member.clientUrl) &&
+    hasPeerUrl({ peerUrls }, withAddress(member.peerUrl, peer))
+  if (differsOnlyForPeers && member.peer === undefined) {
+    const problem = `has the peer URL ${peerUrl}, and a new layout changes no address`
+    const next = `write peer=${peer} in its line of hosts; a later deploy can give it another`
+    return [{ kind: 'layout-with-urls', problem, next }]
   }
   return when(row?.clientUrls.includes(member.clientUrl) !== true || row.name !== member.name, {
     kind: 'layout-with-urls',

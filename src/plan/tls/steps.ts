@@ -7,6 +7,7 @@ import { type Desired, KEPT_INPUTS, isGiven, lastFlag, type TlsStep } from '../.
 import { hasPeerAddress, isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { isLoopbackAddress, socketsOf, usesAutoTls } from '../../etcd/in-force.js'
+import { serviceSettings } from '../../etcd/settings.js'
 import { lacksTlsStep, servesPlainClients, TLS_STEPS, urlsInEffect } from '../../etcd/tls-settings.js'
 import { count } from '../../text.js'
 import { type AdoptedMember, isAdopted } from '../adopted/start.js'
@@ -187,3 +188,16 @@ export const inputsAfterTlsStep = (asked: Desired, target: Desired, forecast: Ob
   const { inherited, ...etcd } = asked.etcd
   return { ...asked, etcd: fillUnsetInputs({ ...asked, etcd }, forecast).etcd }
 }
+
+/** Returns a note if `tls: both` meets a cluster without plain HTTP, where it may be meant as a way back. */
+export const tlsNotes = ({ operation, tls }: Desired, { hosts, cluster }: Observed): readonly string[] =>
+  when(
+    operation === 'deploy' &&
+      tls === 'both' &&
+      cluster !== undefined &&
+      !hosts.some((host) => {
+        const settings = isAdopted(host) ? startFlagsOf(host) : serviceSettings(host)?.known
+        return settings !== undefined && servesPlainClients(settings)
+      }),
+    'plain HTTP stays off: tls: both keeps it where it is served, and no input brings it back',
+  )

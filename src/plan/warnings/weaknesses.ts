@@ -8,7 +8,13 @@ import type { Observed } from '../../cluster/observed.js'
 import { weaknessOf } from '../../etcd/flag-catalogue.js'
 import { memberFlags } from '../../etcd/flags.js'
 import { redactValue } from '../../etcd/hidden.js'
-import { isLoopbackAddress, type Listener, socketsOf, usesAutoTls } from '../../etcd/in-force.js'
+import {
+  isLoopbackAddress,
+  type Listener,
+  servesClientsWithTls,
+  socketsOf,
+  usesAutoTls,
+} from '../../etcd/in-force.js'
 import { resolveSettings, runningSettings } from '../../etcd/settings.js'
 import { sandboxLines } from '../../etcd/unit.js'
 import { settingsAfterRun } from '../adopted/differences.js'
@@ -31,13 +37,15 @@ export const settingWarnings = (settings: readonly EtcdFlag[], isInContainer = f
   const onNetwork = (flag: Listener) => plain(flag).filter(({ address }) => !isLoopbackAddress(address))
   const isOpen = onNetwork('listen-client-urls').length + onNetwork('listen-peer-urls').length > 0
   const [local] = plain('listen-client-urls')
-  const canClose = !isInContainer && socketsOf(settings, 'listen-client-urls').some(({ isPlain }) => !isPlain)
+  const canClose = !isInContainer && servesClientsWithTls(settings)
   const canUseTls = !isInContainer && settings.some(({ name, value }) => name === 'cert-file' && value !== '')
   const wayOut = isInContainer
     ? 'no input changes that in a container'
-    : canClose
-      ? 'once every client uses TLS, tls: only ends that'
-      : 'tls: both adds TLS without locking a client out, and tls: only then ends plain HTTP'
+    : !canClose
+      ? 'tls: both adds TLS without locking a client out, and tls: only then ends plain HTTP'
+      : onNetwork('listen-peer-urls').length > 0
+        ? 'other members still reach it by plain HTTP, and tls: both ends that'
+        : 'once every client uses TLS, tls: only ends that'
   const metricsPorts = [...new Set(onNetwork('listen-metrics-urls').map(({ port }) => port))]
   return [
     ...(isOpen

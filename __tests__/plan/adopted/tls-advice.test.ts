@@ -1,0 +1,104 @@
+import { describe, expect, test } from 'vitest'
+import { KEPT_INPUTS } from '../../../src/cluster/desired.js'
+import { withScheme } from '../../../src/cluster/member.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import { deploy, readWith } from '../../inputs/setting.js'
+import { findingsOf, readyOf } from '../acts.js'
+import { advice, finding, mentioning } from '../findings.js'
+import * as w from '../world.js'
+import { afterRun, afterStep, firstMemberHas, options, planOf, situation } from './plain-world.js'
+
+const SECURED = { clients: 'https', peers: 'https' } as const
+const membersIn = (hosts: string) => readWith({ ...deploy, hosts }).desired.members
+
+describe('members that all run and have no quorum', () => {
+  const findings = (peers: 'http' | 'https', listedWith: readonly ('http' | 'https')[]) => {
+    const etcd = { ...w.desired.etcd, args: [{ name: 'snapshot-count', value: '7' }] }
+    const [asked, { cluster, ...observed }] = situation({ etcd }, peers === 'https' ? SECURED : {})
+    const members = cluster!.members.map((row, at) => ({
+      ...row,
+      peerUrls: [withScheme(row.peerUrls[0]!, listedWith[at] ?? peers)],
+    }))
+    const offlineData = observed.hosts.map(({ member, dataOf }) => ({ member, of: dataOf!, members }))
+    return findingsOf(makePlan(asked, { ...observed, cluster: undefined, offlineData }, options))
+  }
+
+  test.each([
+    ['https', 'http'],
+    ['http', 'https'],
+  ] as const)('are told that they listen with %s and are listed with %s', (runs, listed) =>
+    expect(findings(runs, [listed, listed, listed])).toEqual(
+      w.names.map((name) => advice('peer-scheme-differs', name, `write ${listed}:// again`)),
+    ),
+  )
+
+  test('are not told to start, nor blamed for the one peer URL of an interrupted run', () =>
+    expect(findings('http', ['https']).map(({ kind, next }) => [kind, next])).toEqual(
+      w.names.map(() => ['no-quorum', mentioning('its service runs, so look at its journal')]),
+    ))
+})
+
+describe('local-http-listener with members that listen on every address', () => {
+  const members = membersIn('a.example.com\nb.example.com\nc.example.com')
+  const inputs = {
+    leftOut: KEPT_INPUTS.filter((input) => input !== 'local-http-listener'),
+    etcd: { ...w.desired.etcd, localHttpListener: true },
+  }
+
+  test('is not refused before the hosts are known', () =>
+    expect(
+      readWith({ ...deploy, hosts: 'a.example.com', 'local-http-listener': 'true' }).desired.etcd,
+    ).toMatchObject({ localHttpListener: true }))
+
+  test("keeps another tool's listener at a port of its own", () => {
+    const more = { 'listen-client-urls': 'http://0.0.0.0:2379,http://127.0.0.1:4001' }
+    const after = afterRun(situation({ ...inputs, tls: 'only' }, { members, more }))
+    expect(firstMemberHas(after)['listen-client-urls']).toBe(
+      'https://0.0.0.0:2379,http://127.0.0.1:4001,https://127.0.0.1:4001',
+    )
+  })
+
+  test.each(['a.example.com', 'localhost', '10.0.0.1 listen=0.0.0.0'])(
+    'is refused in our layout for %s',
+    (line) => {
+      const one = membersIn(line)
+      const plan = makePlan({ ...w.desired, ...inputs, members: one }, w.world(one.map(w.bareHost)), options)
+      expect(findingsOf(plan)).toEqual([finding('address-takes-loopback', one[0]!.name, '127.0.0.1:2379')])
+    },
+  )
+})
+
+describe('a single member with its peer URL on loopback', () => {
+  const members = [{ ...w.members[0]!, peerUrl: 'https://localhost:2380' }]
+  const roll = { ...w.desired.roll, allowDowntime: true }
+
+  test('gets our layout with the word that the refusal names', () => {
+    const planFor = (hosts: string) =>
+      planOf({ ownLayout: true, roll, members: membersIn(hosts) }, { ...SECURED, members })
+    expect(findingsOf(planFor('10.0.0.1'))).toEqual([
+      advice('layout-with-urls', members[0]!.name, 'write peer=localhost '),
+    ])
+    expect(readyOf(planFor('10.0.0.1 peer=localhost')).summary).toContain('in a new layout')
+  })
+
+  test('hears of its open peer port in the first plan of tls', () =>
+    expect(
+      readyOf(planOf({ tls: 'only', etcdUser: 'root', roll }, { members, form: 'variables' })).warnings,
+    ).toContainEqual(mentioning('add --peer-cert-allowed-cn=etcd ')))
+})
+
+test('a run without tls says that an earlier one has not finished', () => {
+  const [{ tls, ...asked }, observed] = afterStep(situation({ tls: 'both' }))
+  expect(readyOf(makePlan(asked, observed, options)).warnings).toContainEqual(
+    mentioning('other members still reach it by plain HTTP, and tls: both ends that'),
+  )
+})
+
+test('tls: both says that it does not bring plain HTTP back, and only where that is off', () => {
+  const notesAfter = (tls: 'both' | 'only') => {
+    const [asked, observed] = afterRun(situation({ tls }))
+    return readyOf(makePlan({ ...asked, tls: 'both' }, observed, options)).notes?.join() ?? ''
+  }
+  expect(notesAfter('only')).toContain('plain HTTP stays off')
+  expect(notesAfter('both')).not.toContain('plain HTTP stays off')
+})
