@@ -198,9 +198,7 @@ const LOOK_EVERY_MS = 250
  */
 export const commandTimeoutMs = (timeoutMs: number): number => Math.min(5000, Math.max(2000, timeoutMs))
 
-/**
- * Returns a health probe with the time limit for each of its queries, which follows from `health-timeout`.
- */
+/** Returns a health probe with the time limit for each query, which follows from `health-timeout`. */
 export const withQueryTimeout = ({ inputs: { desired } }: Run, probe: HealthProbe): HealthProbe => ({
   ...probe,
   commandTimeoutMs: commandTimeoutMs(desired.health.timeoutMs),
@@ -420,16 +418,14 @@ export const inspectRunningMembers = async (
           ...host,
           pems: site.discovery?.pems ?? host.pems,
           warnings: runningWarnings(desired, host, site.discovery),
-          quota: quotaInSettings(knownSettings(host, site.discovery?.config)),
-          servesTls: servesClientsWithTls(knownSettings(host, site.discovery?.config) ?? []),
+          settings: knownSettings(host, site.discovery?.config),
           silent: '',
         }),
         (error: unknown) => ({
           pems: { certificate: '', ca: '' },
           process: undefined,
           isRestoring: true,
-          quota: undefined,
-          servesTls: false,
+          settings: undefined,
           warnings: [],
           silent: `${site.member}: ${errorClause(error)}`,
         }),
@@ -443,11 +439,11 @@ export const inspectRunningMembers = async (
     certificates: replies.map(({ pems }) => pems),
     requestMs: requestTimeoutMs(desired, replies),
     mayBeRestoring: replies.some(({ isRestoring }) => isRestoring),
-    readings: replies.map(({ pems, quota, servesTls }, index) => ({
+    readings: replies.map(({ pems, settings }, index) => ({
       of: sites[index]!.member,
       certificateDaysLeft: daysLeft(pems.certificate, startedAt),
-      quota,
-      servesTls,
+      quota: quotaInSettings(settings),
+      servesTls: servesClientsWithTls(settings ?? []),
     })),
   }
 }
