@@ -66,6 +66,27 @@ describe.each(SHELLS)('readFacts under $name', ({ argv }) => {
     expect(Math.abs(facts.clockSkewMs)).toBeLessThanOrEqual(facts.clockErrorMs + 2)
   })
 
+  it('sees which addresses a blank host can bind, unless it cannot tell', async () => {
+    const seenWith = async (script: string) => {
+      put(join(folder, 'stub/ip'), `#!/bin/sh\n${script}\n`, 0o755)
+      const env = { ...process.env, PATH: `${join(folder, 'stub')}:${process.env['PATH']}` }
+      const { addresses } = await readFacts(localSession(argv, env), { layout: layout(), ports: [] })
+      // These follow the settings of this machine's kernel.
+      return addresses?.filter((one) => !one.endsWith('/0'))
+    }
+    const routes = `echo 'local 10.0.0.1 dev eth0 proto kernel'; echo 'local 10.8.0.0/16 dev lo proto kernel'
+echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
+    const own = "echo '2: eth0 inet 10.0.0.1/24 brd'; echo '2: eth0 inet6 fd00::1/64 scope'"
+    expect(await seenWith(`case $* in *route*) ${routes} ;; *) ${own} ;; esac`)).toEqual([
+      '10.0.0.1',
+      'fd00::1',
+      '10.8.0.0/16',
+      '10.7.0.1/32',
+    ])
+    expect(await seenWith('exit 1')).toBeUndefined()
+    expect(await seenWith("seq -f '3: ipvs inet 10.96.0.%g/32' 300")).toBeUndefined()
+  })
+
   it('sees which ways others than root can change, each by its first such directory', async () => {
     expect((await read()).exposed).toBeUndefined()
     mkdirSync(join(folder, 'shared/wal'), { recursive: true })

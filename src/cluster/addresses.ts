@@ -96,8 +96,6 @@ export const throughDetours = (detours: Member['detours'], address: string): str
 /** What a host says of its network. */
 export interface HostNetwork {
   readonly member: string
-  /** Its own IP addresses. */
-  readonly addresses: readonly string[]
   /** For each IP address of a peer, the address from which the host connects to it. */
   readonly routes: readonly { readonly to: string; readonly from: string }[]
 }

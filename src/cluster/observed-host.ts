@@ -321,7 +321,7 @@ export interface HostObserved extends HostHistory {
    * none, or the member serves.
    */
   readonly locked?: { readonly path: string; readonly user: string; readonly owner: string }
-  /** The host's IP addresses; absent if its member serves or has no data, or they could not be read. */
+  /** The host's IP addresses, and further ranges that it can bind (ADDRESS/PREFIX); absent if unknown. */
   readonly addresses?: readonly string[]
   /**
    * The members that its raft works with, for `judgeRaftAgreement`. Absent if it is not on 3.6, has no data,

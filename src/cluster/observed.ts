@@ -145,7 +145,7 @@ export interface Observed {
   readonly refused?: readonly AccessRefused[]
   /** The metrics of a member show that etcd has, or once had, users or roles. */
   readonly hasUsers?: true
-  /** The hosts' addresses and routes; read only if a member has `listen=` or `peer=`. */
+  /** The hosts' routes; read only if a member has `listen=` or `peer=`. */
   readonly networks?: readonly HostNetwork[]
   /** Read only for `users`, `authentication` and some joins. Else `usersUnread` may say why not. */
   readonly users?: UsersSeen

@@ -76,12 +76,12 @@ export const addressesOfName = async (session: HostSession, name: string): Promi
 }
 
 /**
- * Returns a host's addresses, and from which of them it would connect to each of these IP addresses. Both are
- * empty on a host without `ip`. Throws Failure.
+ * Returns from which address a host would connect to each of these IP addresses; nothing on a host without
+ * `ip`. Throws Failure.
  */
 export const askForRoutes = async (session: HostSession, peers: readonly string[]): Promise<HostNetwork> => {
   const command = {
-    label: 'read its addresses and routes',
+    label: 'read its routes',
     script: sh.routes,
     args: peers,
     timeoutMs: 10_000,
@@ -89,7 +89,6 @@ export const askForRoutes = async (session: HostSession, peers: readonly string[
   const rows = (await runScript(session, command)).stdout.split('\n').map((line) => line.split(' '))
   return {
     member: session.member,
-    addresses: rows.flatMap(([word, address = '']) => (word === 'address' ? canonicalAddress(address) : [])),
     routes: rows.flatMap(([word, to = '', from = '']) =>
       word === 'route' && isIpAddress(from) ? { to, from: canonicalAddress(from) } : [],
     ),

@@ -1,4 +1,4 @@
-/** Looks at the hosts' addresses and routes, in a cluster whose members have `listen=` or `peer=`. */
+/** Looks at the hosts' routes, in a cluster whose members have `listen=` or `peer=`. */
 import { hasAddressWords, type HostNetwork, peerAddressOf } from '../cluster/addresses.js'
 import type { Desired } from '../cluster/desired.js'
 import { hasPeerUrl, isIpAddress } from '../cluster/member.js'
@@ -8,7 +8,7 @@ import { askForRoutes } from '../host/network.js'
 import type { SeenHost } from './links.js'
 
 /**
- * Returns each host's addresses, and its routes to where the members are and are asked to be. Asks nothing,
+ * Returns each host's routes to where the members are and are asked to be. Asks nothing,
  * and returns undefined, if no member has `listen=` or `peer=`, or the operation configures none.
  */
 export const observeNetworks = async (

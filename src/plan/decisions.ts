@@ -148,7 +148,7 @@ const firstDecisionThatApplies = (asked: Desired, observed: Observed, options: O
     answer(planUnfinishedMoves(desired, observed)) ??
     //    Authentication is on, and no run has proven the logins: switch it off. It may lock this run out.
     answer(planUnprovenSwitch(desired, observed)) ??
-    //    Members cannot have the addresses of listen= and peer=: refuse. They may seem down for that.
+    //    Members cannot have the addresses that hosts gives them: refuse. They may seem down for that.
     answer(blockedIfAny('the members cannot have these addresses', networkFindings(desired, observed))) ??
     // 2. Members run in containers, or cannot start for a reason that only a person can fix: leave them.
     stepForContainers(question) ??

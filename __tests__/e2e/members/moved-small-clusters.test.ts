@@ -151,7 +151,11 @@ for (const size of [1, 2]) {
       // No host has it.
       const nowhere = addressAt('home').replace(/\d+$/, '250')
       const inputs = { ...(await inputsFor('home', nowhere)), ...DOWNTIME, 'health-timeout': '20s' }
-      const result = await run(inputs, cluster.options)
+      expect(kindsOf(await run(inputs, cluster.options))).toEqual(['address-not-on-host'])
+      // Without this program the plan cannot know that.
+      const ip = (await cluster.lab.on(1, 'readlink -f "$(command -v ip)"')).trim()
+      await cluster.lab.on(1, `chmod a-x ${ip}`)
+      const result = await run(inputs, cluster.options).finally(() => cluster.lab.on(1, `chmod a+x ${ip}`))
       expect(result.exitCode).toBe(1)
       expect(result.outputs['failure'], shownLog(result)).toContain('reverted and is healthy')
       await expectAt('home', await go('home'))

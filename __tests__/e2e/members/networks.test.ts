@@ -77,6 +77,9 @@ test('a cluster behind NAT is created, changed, backed up and restored, and repl
     expect(result.exitCode, shownLog(result)).toBe(0)
     return result.outputs
   }
+  const unaware = await run({ ...always, hosts: hostsWith(() => ''), operation: 'plan' }, cache.options)
+  expect(new Set(kindsOf(unaware)), shownLog(unaware)).toEqual(new Set(['address-not-on-host']))
+  expect(unaware.outputs['failure']).toContain('write listen=')
   const created = await go({ hosts: hostsWith((at) => `listen=${own[at]}`), 'local-http-listener': 'true' })
   expect(JSON.parse(created['endpoints']!)).toMatchObject(
     outside.map((address) => ({ endpoint: `https://${address}:2379` })),

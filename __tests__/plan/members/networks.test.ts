@@ -8,6 +8,7 @@ import { readCertificate } from '../../../src/pki/certificate.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { firstStep, planRun } from '../../../src/plan/make-plan.js'
 import { networkFindings } from '../../../src/plan/members/networks.js'
+import { refusalIfCannotStart } from '../../../src/plan/recovery/cannot-start.js'
 import { compareWithShown } from '../../../src/plan/steps/compare.js'
 import {
   fillUnsetInputs,
@@ -17,7 +18,7 @@ import {
 import { makeSite } from '../../../src/run/locate/sites.js'
 import type { HostSession } from '../../../src/ssh/port.js'
 import { deploy, problemsIn, readWith } from '../../inputs/setting.js'
-import { blockedOf, readyOf } from '../acts.js'
+import { blockedOf, findingsOf, readyOf } from '../acts.js'
 import { expectWording, mentioning } from '../findings.js'
 import { carryOut, clusterBefore, inputsFor, look, type Model } from '../steps/model.js'
 import * as w from '../world.js'
@@ -104,14 +105,18 @@ const sourceTo = (to: string, number: number): string => `${to.slice(0, -1)}${nu
 /** Each host has an address in both networks, and connects from the one in the network of its peer. */
 const networks: readonly HostNetwork[] = w.names.map((member, index) => ({
   member,
-  addresses: NETWORKS.map((network) => `${network}${index + 1}`),
   routes: NETWORKS.flatMap((network) => [1, 2, 3].map((number) => `${network}${number}`))
     .filter((to) => !to.endsWith(`.${index + 1}`))
     .map((to) => ({ to, from: sourceTo(to, index + 1) })),
 }))
 
 const planOn = (model: Model, hosts: string, more: Partial<Observed> = {}) => {
-  const observed = { ...look(model, asking(hosts)), networks, ...more }
+  const seen = look(model, asking(hosts))
+  const withAddresses = seen.hosts.map((host, index) => ({
+    ...host,
+    addresses: NETWORKS.map((network) => `${network}${index + 1}`),
+  }))
+  const observed = { ...seen, hosts: withAddresses, networks, ...more }
   return planRun(fillUnsetInputs(asking(hosts), observed), observed, { now: w.now })
 }
 const ipsOf = ({ certificate }: Model[number]) => readCertificate(certificate)!.sans.ips
@@ -207,5 +212,52 @@ describe('a running cluster', () => {
     expect(kinds('10.0.0.N listen=10.0.0.N peer=10.0.0.N')).toEqual([])
     for (const word of ['listen=10.0.0.N+10.9.0.N', 'peer=10.9.0.N'])
       expect(kinds(`10.0.0.N ${word}`)).toEqual(w.names.map(() => 'adopted-addresses-differ'))
+  })
+})
+
+describe('the addresses that a member must bind', () => {
+  const bootstrap = (line: string, addresses: readonly string[] | undefined) => {
+    const desired = asking(line)
+    const hosts = desired.members.map((member) => ({
+      ...w.bareHost(member),
+      ...(addresses && { addresses }),
+    }))
+    return findingsOf(planRun(desired, w.world(hosts), { now: w.now }).plan)
+  }
+
+  it('are checked before a bootstrap, also without listen= and peer=', () =>
+    expect(bootstrap('203.0.113.1', ['127.0.0.1', '10.0.0.1', '10.8.0.0/16'])).toMatchObject([
+      { kind: 'address-not-on-host', problem: mentioning('(it has 10.0.0.1)'), next: mentioning('listen=') },
+    ]))
+
+  it.each<[string, readonly string[] | undefined]>([
+    ['203.0.113.1 listen=10.0.0.1', ['10.0.0.1']],
+    ['203.0.113.1 listen=0.0.0.0', ['10.0.0.1']],
+    ['203.0.113.1', undefined],
+    ['203.0.113.1', ['10.0.0.1', '0.0.0.0/0']],
+    ['203.0.113.1', ['10.0.0.1', '203.0.113.0/24']],
+    ['db.example.com', ['10.0.0.1']],
+    ['FD00:0::1', ['fd00:0:0::1']],
+  ])('are there for %s on a host with %j', (line, addresses) =>
+    expect(bootstrap(line, addresses)).toEqual([]),
+  )
+
+  const kindsAmong = (hosts: Observed['hosts'], operation: Desired['operation']) =>
+    networkFindings(
+      { ...w.desired, operation },
+      w.world(hosts.map((host) => ({ ...host, addresses: ['10.9.9.9'] }))),
+    ).map(({ kind }) => kind)
+  const stopped = w.but(w.butService(w.runningHost, { activeState: 'failed' }), { process: undefined })
+
+  it('are checked for a new member, and for a stopped one before a restore, but for none that runs', () => {
+    const hosts = w.hostsOf(w.runningHost, stopped, w.bareHost)
+    expect(kindsAmong(hosts, 'deploy')).toEqual(['address-not-on-host'])
+    expect(kindsAmong(hosts, 'restore')).toEqual(['address-not-on-host', 'address-not-on-host'])
+  })
+
+  it('may be corrected after a first start that could not bind them', () => {
+    const desired = asking(lines('10.0.0.N listen=10.9.9.9'))
+    const hosts = w.members.map((one) => ({ ...stopped(one), hasMemberData: false, addresses: ['10.9.9.9'] }))
+    expect(refusalIfCannotStart(desired, w.world(hosts))).toBeUndefined()
   })
 })

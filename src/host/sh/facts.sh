@@ -64,6 +64,7 @@ read_member() {
 . facts/process.sh
 . facts/files.sh
 . lib/as-user.sh
+. facts/addresses.sh
 . facts/at-rest.sh
 . facts/listeners.sh
 {

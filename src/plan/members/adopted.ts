@@ -16,6 +16,7 @@ import { type AdoptedMember, isAdopted, runsWithoutCa, startOf } from '../adopte
 import { blocked, blockedIfAny } from '../blocked.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { sha256 } from '../differences/text-diff.js'
+import { unbindableFindings } from '../checks/addresses.js'
 import { type HostFinding, when } from '../findings.js'
 import { isLocalUrl } from '../locate/places.js'
 import {
@@ -97,7 +98,11 @@ export const planSetup = (desired: Desired, observed: Observed, joiner: Joiner):
   const copy = planFilesOfBlankHost(request, folders)
   return {
     setup: { layout, folders, copy, foreseen: forecastOfNewHost(request, copy) },
-    findings: [...blankHostFindings(request), ...missingUserFindings(desired, observed, copy)],
+    findings: [
+      ...blankHostFindings(request),
+      ...unbindableFindings(member, host, request.flags),
+      ...missingUserFindings(desired, observed, copy),
+    ],
   }
 }
 

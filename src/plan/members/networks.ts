@@ -5,10 +5,8 @@
  */
 import {
   allAddressesOf,
-  bindAddresses,
   EVERY_ADDRESS,
   hasAddressWords,
-  isLoopbackIp,
   localAddress,
   peerAddressOf,
   standInAddress,
@@ -19,19 +17,21 @@ import {
   stayingAndLeavingMembers,
   withMembersReplaced,
 } from '../../cluster/desired.js'
-import { isIpAddress, type Member } from '../../cluster/member.js'
+import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { memberFlags, OWN_ADDRESS } from '../../etcd/flags.js'
+import { memberFlags } from '../../etcd/flags.js'
 import { socketsOf, isEveryAddress } from '../../etcd/in-force.js'
 import { hasAddressesOf } from '../../etcd/read-unit.js'
 import { serviceSettings } from '../../etcd/settings.js'
 import { memberCertificateRequest } from '../../pki/issue.js'
-import { orOwnLayout } from '../adopted/start.js'
+import { isAdopted, orOwnLayout } from '../adopted/start.js'
 import { reachabilityFindings } from '../bootstrap/bootstrap.js'
 import { hostOf } from '../bootstrap/evidence.js'
+import { unbindableFindings } from '../checks/addresses.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
+import { startFlagsOf } from '../tls/member.js'
 import { unitTextOf } from '../unset-inputs/present.js'
 import { isCoveredNow } from './new-address.js'
 
@@ -66,8 +66,8 @@ const getsOtherAddresses = (member: Member, host: HostObserved): boolean =>
   !host.hasMemberData || !hasAddressesOf(unitTextOf(host), member)
 
 /**
- * Reports what is wrong with the members' addresses, if any has `listen=` or `peer=`: another tool's member
- * does not have them, a host lacks them, or members could not connect. Call `withSourcesKept` first.
+ * Reports what is wrong with the members' addresses: a host lacks one, another tool's member does not have
+ * those of `listen=` or `peer=`, or members could not connect. Call `withSourcesKept` first.
  */
 export const networkFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
   const isTheirs = (member: Member): boolean => {
@@ -83,7 +83,10 @@ export const networkFindings = (desired: Desired, observed: Observed): readonly 
       theirAddressFindings(member, hostOf(observed, member)),
     ),
     ...about(ours, (member) => localListenerFindings(desired, member)),
-    ...about(changing, (member) => bindFindings(desired, observed, member)),
+    ...about(desired.members, (member) =>
+      firstStartFindings(desired, member, hostOf(observed, member), isTheirs(member)),
+    ),
+    ...about(changing, (member) => listenFindings(desired, member, hostOf(observed, member))),
   ]
   if (ofHosts.length > 0 || changing.length === 0 || observed.networks === undefined) return ofHosts
   // New members have a check of their own, which knows who is lost.
@@ -95,28 +98,34 @@ export const networkFindings = (desired: Desired, observed: Observed): readonly 
   ]
 }
 
-/** Reports addresses that a member must bind and its host lacks, and one that it has and would not serve. */
-const bindFindings = ({ etcd }: Desired, { networks }: Observed, member: Member): readonly HostFinding[] => {
-  const own = networks?.find((one) => one.member === member.name)?.addresses ?? []
-  if (own.length === 0) return []
-  const { client, peer } = bindAddresses(member)
-  const metrics = when(
-    etcd.metricsUrls?.some((url) => url.includes(OWN_ADDRESS)),
-    localAddress(member),
-  )
-  const missing = [...new Set([...client, ...peer, ...metrics])].filter(
-    (address) =>
-      isIpAddress(address) && address !== EVERY_ADDRESS && !isLoopbackIp(address) && !own.includes(address),
-  )
-  const usable = own.filter((address) => !isLoopbackIp(address) && !address.startsWith('fe80:'))
+/**
+ * Reports the addresses that a member could not bind, if it is new, restored, or gets other addresses.
+ * `planSetup` does that for a blank host in another tool's layout, whose flags only it knows.
+ */
+const firstStartFindings = (
+  desired: Desired,
+  member: Member,
+  host: HostObserved,
+  isTheirs: boolean,
+): readonly HostFinding[] => {
+  if (host.addresses === undefined || host.runBy !== undefined) return []
+  const startsAnew = desired.operation === 'restore' || !host.hasMemberData
+  if (isTheirs && isAdopted(host)) {
+    const next = 'correct that with the tool that set it up, or give the host that address'
+    return startsAnew
+      ? unbindableFindings(member, host, startFlagsOf(host)).map((one) => ({ ...one, next }))
+      : []
+  }
+  if (layoutOf(desired, member).adopted || !(startsAnew || getsOtherAddresses(member, host))) return []
+  // That listener is on loopback, and a clash with it has a message of its own.
+  const etcd = { ...desired.etcd, localHttpListener: false }
+  return unbindableFindings(member, host, memberFlags({ ...desired, etcd }, member))
+}
+
+/** Reports a `listen=` that leaves out an advertised address of the host, or takes that of another input. */
+const listenFindings = ({ etcd }: Desired, member: Member, host: HostObserved): readonly HostFinding[] => {
+  const { addresses: own = [] } = host
   return [
-    ...when(missing.length > 0, {
-      kind: 'address-not-on-host',
-      problem: `must listen at ${missing.join(' and ')}, which its host does not have (it has ${usable.join(', ')})`,
-      next: missing.includes(member.address)
-        ? `if NAT leads ${member.address} to that host, write listen= with the address that it leads to; otherwise correct its line in hosts`
-        : 'correct listen= or peer= in its line of hosts, or give the host that address',
-    }),
     ...when(localAddress(member) !== member.address && own.includes(member.address), {
       kind: 'address-not-served',
       problem: `advertises ${member.address}, which its host has, and would not listen there`,

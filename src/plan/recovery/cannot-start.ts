@@ -1,9 +1,9 @@
 import type { Desired } from '../../cluster/desired.js'
-import { bareHost, canonicalAddress, isIpAddress } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { unitSettings } from '../../etcd/settings.js'
 import { blockedIfAny } from '../blocked.js'
+import { routableAddresses, unbindableAddresses } from '../checks/addresses.js'
 import { when } from '../findings.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { findSurvivors } from './lost-quorum.js'
@@ -74,23 +74,8 @@ const addressFindings = (host: HostObserved): readonly Finding[] => {
   })
 }
 
-/** Returns the listen addresses of the unit that the host does not have; none if either is unknown. */
-const missingAddresses = (host: HostObserved): readonly string[] => {
-  const settings = host.addresses === undefined ? undefined : unitSettings(host)
-  if (settings === undefined) return []
-  const urls = settings.urls('listen-peer-urls', 'listen-client-urls')
-  const listened = urls.flatMap((url) => (URL.canParse(url) ? [bareHost(new URL(url).hostname)] : []))
-  const own = (host.addresses ?? []).map(canonicalAddress)
-  return [...new Set(listened)].filter(
-    (address) =>
-      isIpAddress(address) &&
-      !WILDCARD_ADDRESSES.includes(address) &&
-      !own.includes(canonicalAddress(address)),
-  )
-}
-
-const WILDCARD_ADDRESSES = ['0.0.0.0', '::']
-
-/** Returns the host's addresses, except loopback and link-local ones. */
-const routableAddresses = ({ addresses = [] }: HostObserved): readonly string[] =>
-  addresses.filter((address) => !/^(?:127\.|::1$|fe80:)/.test(address))
+/** Returns the listen addresses that the host of a stopped member with data lacks, as far as is known. */
+const missingAddresses = (host: HostObserved): readonly string[] =>
+  host.hasMemberData && host.service.activeState !== 'active'
+    ? unbindableAddresses(host, unitSettings(host)?.known ?? [])
+    : []

@@ -1,13 +1,8 @@
-# Looks for reasons why a member does not serve, also in a restart loop. Prints the host's addresses, and
-# `locked PATH USER OWNER` for the first data path that the service user cannot access.
+# Looks for reasons why a member does not serve, also in a restart loop. Prints `locked PATH USER OWNER`
+# for the first data path that the service user cannot access.
 
 case $slow$end in *"ActiveState=active$end"*) served=yes ;; *) served=no ;; esac
 if [ $served = no ] && [ -f "$unit" ] && [ -d "$data/member" ]; then
-  while read -r _ _ family address _; do
-    case $family in inet*) say address "${address%%/*}" ;; esac
-  done <<EOF
-$(ip -o address show 2>/dev/null)
-EOF
   owner=$(systemctl show -p User -- "$service.service" 2>/dev/null)
   owner=${owner#User=}
   set -- "$data" "$data/member" "$data/member/snap" "$data/member/snap/db"
