@@ -38,7 +38,7 @@ import { NOT_SHOWN, redactValue } from './hidden.js'
 import { whyFlagUnknown } from './judge-flag.js'
 import { listenerEdits } from './local-listener.js'
 import type { Setting } from './settings.js'
-import { keepsAddresses, mergeTlsRequests, tlsEdits } from './tls-settings.js'
+import { certificateNameFindings, keepsAddresses, mergeTlsRequests, tlsEdits } from './tls-settings.js'
 import {
   GATES,
   isAlreadySetIn,
@@ -393,10 +393,13 @@ export const planDropIn = (start: ForeignStart, wish: DropInWish): DropInPlan =>
   const isCopyLost = now.config !== undefined && now.config.text === undefined
   const findings = isCopyLost
     ? []
-    : riskyUnitChangeFindings(
-        names.filter((name) => !isForTls(name)),
-        theirs,
-      )
+    : [
+        ...riskyUnitChangeFindings(
+          names.filter((name) => !isForTls(name)),
+          theirs,
+        ),
+        ...certificateNameFindings(wish.args ?? [], now.known, next.known),
+      ]
   const changes = [
     ...(isCopyLost ? [`${CONFIG_COPY} is missing`] : changed.map(({ clause }) => clause)),
     ...(unresolvedStartWords(now) === unresolvedStartWords(next)

@@ -83,15 +83,13 @@ const markRisky = (rule: FlagRule): FlagRule => ({ ...rule, risk: true })
 const PRINTS = refused('makes etcd print something and exit, so that no member would ever start')
 const AUTO_TLS =
   'is for certificates that etcd creates itself and nobody can verify: those of members come from ca-cert and ca-key'
-const CERTIFICATE_AUTH = [
-  markRisky(
-    refused(
-      'lets anyone who can reach the port read and write everything, without a certificate',
-      isOffValue,
-    ),
-  ),
+const NO_CERTIFICATE = markRisky(
+  refused('lets anyone who can reach the port read and write everything, without a certificate', isOffValue),
+)
+const PEER_CERTIFICATE_AUTH = [
+  NO_CERTIFICATE,
   refused(
-    'is always true in the layout of this action, and in that of another tool it can lock clients out; leave it out',
+    'is always true in the layout of this action, and in that of another tool it can lock members out; leave it out',
   ),
 ]
 const OTHER_PAIR = kept(
@@ -187,7 +185,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
     ],
   },
   'client-cert-allowed-hostname': { rules: [NAMES_ALLOWED] },
-  'client-cert-auth': { rules: CERTIFICATE_AUTH },
+  'client-cert-auth': { rules: [NO_CERTIFICATE] },
   'client-cert-file': { rules: [OTHER_PAIR] },
   'client-crl-file': { rules: [REVOKED] },
   'client-key-file': { rules: [OTHER_PAIR] },
@@ -345,7 +343,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   },
   'peer-cert-allowed-hostname': { rules: [NAMES_ALLOWED] },
   'peer-cert-file': { owner: 'ca-dir' },
-  'peer-client-cert-auth': { rules: CERTIFICATE_AUTH },
+  'peer-client-cert-auth': { rules: PEER_CERTIFICATE_AUTH },
   'peer-client-cert-file': { rules: [OTHER_PAIR] },
   'peer-client-key-file': { rules: [OTHER_PAIR] },
   'peer-crl-file': { rules: [REVOKED] },

@@ -196,6 +196,8 @@ export const memberFlags = (
   const inherited = inheritedBy(desired, member)
   const args = new Map([...(inherited?.flags ?? []), ...etcd.args].map(({ name, value }) => [name, value]))
   limitPeerPort(desired, args)
+  // Every member of this layout has it, further down.
+  args.delete('client-cert-auth')
   const kept = new Map(keptFlags(desired, member.name).map(({ name, value }) => [name, value]))
   const token = kept.get(TOKEN) ?? etcd.clusterToken
   // Our values would change a cluster that has run with etcd's own, for example by compacting its history.

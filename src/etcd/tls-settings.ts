@@ -4,6 +4,7 @@
  */
 import { type EtcdFlag, lastFlag, type TlsStep } from '../cluster/desired.js'
 import { isPlainUrl, withScheme } from '../cluster/member.js'
+import { isOnValue } from './flag-catalogue.js'
 import { isLoopbackAddress, socketsIn } from './in-force.js'
 
 export const TLS_STEPS: readonly TlsStep[] = ['listen', 'peers', 'close']
@@ -48,6 +49,29 @@ export const servesPlainClients = (settings: Flags): boolean =>
 
 export const servesPlainPeers = (settings: Flags): boolean =>
   urlsInEffect(settings, 'listen-peer-urls', 'initial-advertise-peer-urls').some(isPlainUrl)
+
+/** Checks whether these flags have `--client-cert-auth`, which makes the name in a certificate a user. */
+export const namesUsersByCertificate = (flags: Flags): boolean =>
+  isOnValue(lastFlag(flags, 'client-cert-auth') ?? '')
+
+/**
+ * Reports `--client-cert-auth` in `args`, if it is new to a member whose `next` start is unfit for it. Beside
+ * plain HTTP, the JSON gateway would lend the member's name to anybody. Without a CA, no client gets in.
+ */
+export const certificateNameFindings = (args: Flags, now: Flags, next: Flags) => {
+  const isPlain = servesPlainClients(next)
+  const isNew = namesUsersByCertificate(args) && !namesUsersByCertificate(now)
+  if (!isNew || (!isPlain && lastFlag(next, 'trusted-ca-file'))) return []
+  return [
+    {
+      kind: 'certificate-names-without-tls',
+      problem: isPlain
+        ? "serves plain HTTP, where --client-cert-auth would let anybody act under the member's name"
+        : 'trusts no CA for clients, so --client-cert-auth would lock all of them out',
+      next: `take that flag out of etcd-args${isPlain ? ', and add it after a deploy with tls: only' : ''}`,
+    },
+  ]
+}
 
 /** Returns the prefixes of the TLS flags of each port that serves plain HTTP and has no certificate. */
 export const portsWithoutCertificate = (settings: Flags): readonly ('' | 'peer-')[] =>

@@ -5,6 +5,7 @@
 import { type Desired, lastFlag, stayingAndLeavingMembers, type Target } from '../cluster/desired.js'
 import { clusterNamed, type ClusterObserved, type Observed } from '../cluster/observed.js'
 import { ALLOWED_CN } from '../etcd/peer-names.js'
+import { withHiddenEdits } from './adopted/hidden-edits.js'
 import { describeFinding } from './blocked.js'
 import { withoutOurDowngrade } from './change/downgrade.js'
 import { describeWaypoint } from './change/upgrade.js'
@@ -47,7 +48,7 @@ export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): P
   const first = planWholeStep(asked, observed, options)
   const checked = blockNewRisks(withRecoveryOptions(first.plan, asked, observed), asked, observed)
   const plan = withUnfinishedRestore(checked, observed)
-  if (plan.kind === 'blocked') return { ...first, plan }
+  if (plan.kind === 'blocked') return { ...first, plan: withHiddenEdits(plan, observed) }
   const step = {
     plan: withClientNotes(
       withWeaknesses(withDroppedFlags(plan, asked, observed), asked, observed),
@@ -57,7 +58,7 @@ export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): P
     target: first.target,
     observed,
   }
-  return { ...first, plan: planToTheEnd(asked, [step], options) }
+  return { ...first, plan: withHiddenEdits(planToTheEnd(asked, [step], options), observed) }
 }
 
 /** Plans the next step for the members, with its checks of v2 keys, and the users if nothing else is left. */

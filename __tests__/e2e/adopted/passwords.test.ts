@@ -271,7 +271,8 @@ test('layout: own is refused while it would lock clients out, and keeps them aft
   const folder = await mkdtemp(join(tmpdir(), 'clients-'))
   onTestFinished(() => rm(folder, { recursive: true }))
   await cluster.succeed('health', { ...LOGIN, 'client-certificates': `app=${folder}/app login=password` })
-  await restartAfter(`sed -i '/trusted-ca-file/a\\  client-cert-auth: true' /etc/etcd/prod.yml`)
+  const withNames = { ...LOGIN, 'etcd-args': '--client-cert-auth=true', 'allow-downtime': 'true' }
+  expect((await cluster.succeed('deploy', withNames)).warnings.join()).toContain('gRPC client')
   await cluster.succeed('deploy', own)
   const app = await clientIn(join(folder, 'app'), cluster.clientUrls)
   await app.put('/app/kept/1')

@@ -8,6 +8,7 @@ import { foreignSettings, startLine } from '../../etcd/foreign-start.js'
 import { parseUnit } from '../../etcd/parse-unit.js'
 import { unitRequiresWal } from '../../etcd/unit.js'
 import { type HostFinding, when } from '../findings.js'
+import { hiddenEditAdvice } from './hidden-edits.js'
 import { type AdoptedMember, fitsOwnLayout, orOwnLayout, startOf } from './start.js'
 
 /** Returns a key's last value in a member's unit and drop-ins, in any section; empty if there is none. */
@@ -151,7 +152,7 @@ export const overrideRemarks = (host: AdoptedMember, runs: string, unasked: Drop
         changes.length > 0 && findings.length === 0,
         unmet.length > 0
           ? `${dropIn} does not have the effect that ${inputs} once asked for (${changes.join(', ')}); deploy with ${inputs} again to correct that`
-          : `${dropIn} hides later edits of its settings (${changes.join(', ')}); the next change of version or etcd-args applies them`,
+          : `${dropIn} hides later edits of its settings (${changes.join(', ')}); the next change of version or etcd-args applies them; to have them sooner, ${hiddenEditAdvice(host)}`,
       ),
     ],
   }

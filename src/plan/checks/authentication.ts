@@ -5,10 +5,12 @@ import {
   CANNOT_BE_JUDGED,
   isLockedOut,
 } from '../../cluster/answers.js'
+import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { isOnValue } from '../../etcd/flag-catalogue.js'
 import { serviceSettings } from '../../etcd/settings.js'
+import { namesUsersByCertificate } from '../../etcd/tls-settings.js'
 import { blocked } from '../blocked.js'
 import { when } from '../findings.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
@@ -70,3 +72,12 @@ export const ignoresCertificateNames = (host: HostObserved): boolean => {
   if (settings === undefined || settings.configFile?.isRead === false) return false
   return !isOnValue(settings.value('client-cert-auth') || 'false')
 }
+
+/** Warns of what clients will notice if `etcd-args` brings `--client-cert-auth` to another tool's members. */
+export const certificateNameWarnings = ({ etcd }: Desired, { hosts }: Observed): readonly string[] =>
+  namesUsersByCertificate(etcd.args) && hosts.some((host) => host.adopted && ignoresCertificateNames(host))
+    ? [
+        'with --client-cert-auth and authentication, the JSON gateway, which Patroni and APISIX use, rejects every client whose certificate has a name (CN); first give those a certificate from client-certificates with login=password',
+        "with --client-cert-auth and authentication, a gRPC client with a password may be denied until it restarts, and the members' name (CN) must be no user, because the JSON gateway lends it to certificates without one (docs/authentication.md)",
+      ]
+    : []

@@ -7,6 +7,7 @@ import type { Observed } from '../../cluster/observed.js'
 import { tlsFilePaths, walFolder } from '../../cluster/places.js'
 import { metricsPorts } from '../../etcd/flags.js'
 import { foreignSettings } from '../../etcd/foreign-start.js'
+import { namesUsersByCertificate } from '../../etcd/tls-settings.js'
 import { sameCaBundle } from '../../pki/trust.js'
 import { type AdoptedMember, pendingEditFindings, runsWithoutCa, startOf } from '../adopted/start.js'
 import { hostOf } from '../bootstrap/evidence.js'
@@ -188,14 +189,14 @@ export const memberObstacles = (
 
 /**
  * Reports a member with passwords that would get `--client-cert-auth` with the new layout. Its JSON gateway
- * would then reject every client whose certificate has a CN.
+ * would then reject every client whose certificate has a CN. That flag in `etcd-args` is the consent.
  */
-const gatewayObstacles = ({ etcdUser }: Desired, host: AdoptedMember): readonly HostFinding[] =>
-  when(etcdUser !== undefined && ignoresCertificateNames(host), {
+const gatewayObstacles = ({ etcdUser, etcd }: Desired, host: AdoptedMember): readonly HostFinding[] =>
+  when(etcdUser !== undefined && ignoresCertificateNames(host) && !namesUsersByCertificate(etcd.args), {
     kind: 'layout-locks-clients-out',
     problem:
       'runs without --client-cert-auth, and with it etcd would reject clients of the JSON gateway, such as Patroni and APISIX, whose certificate has a name (CN)',
-    next: 'leave layout out; or first give these clients certificates without a CN (login=password in client-certificates), and set that flag with the tool that made the cluster',
+    next: 'leave layout out; or first give these clients certificates without a CN (login=password in client-certificates), and add --client-cert-auth=true to etcd-args',
     advice: { set: { layout: '' } },
   })
 

@@ -26,8 +26,9 @@ export interface Present extends PresentUnit {
 export const unitTextOf = ({ adopted, service }: HostObserved): string =>
   adopted?.units[0]?.unitText ?? service.unit?.text ?? ''
 
-/** Flags that are about the old unit: its source of settings, and pairs that our one pair replaces. */
-const LEFT_BEHIND = /^(?:config-file|discovery.*|(?:peer-)?(?:client-(?:cert|key)-file|auto-tls))$/
+/** Flags that are about the old unit: its source of settings, and what our TLS settings replace. */
+const LEFT_BEHIND =
+  /^(?:config-file|discovery.*|client-cert-auth|(?:peer-)?(?:client-(?:cert|key)-file|auto-tls))$/
 
 /**
  * Returns the settings that another tool's member can take along into this action's unit: those that

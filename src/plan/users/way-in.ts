@@ -113,7 +113,7 @@ export const lockOutFindings = (desired: Desired, entrance: Entrance): readonly 
       kind: 'certificates-name-nobody',
       about: aboutMembers(...deaf),
       problem: `serves plain HTTP, or runs without --client-cert-auth, so no certificate can log in ${byCertificate.join(', ')}`,
-      next: 'give each of them login: password in users, and a line in user-passwords',
+      next: 'give each of them login: password in users, and a line in user-passwords; or, once the members serve only TLS, add --client-cert-auth=true to etcd-args',
     }),
     ...users.flatMap(({ name, isRoot }) =>
       when(own.includes(name) && !isRoot, {

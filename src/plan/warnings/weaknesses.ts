@@ -21,6 +21,7 @@ import { settingsAfterRun } from '../adopted/differences.js'
 import { UNIT_SANDBOX } from '../adopted/remarks.js'
 import { isAdopted } from '../adopted/start.js'
 import { hostOf } from '../bootstrap/evidence.js'
+import { certificateNameWarnings } from '../checks/authentication.js'
 import { nextStartOf } from '../checks/environment.js'
 import { when } from '../findings.js'
 import type { ReadyPlan } from '../plan.js'
@@ -126,6 +127,10 @@ export const withWeaknesses = (plan: ReadyPlan, desired: Desired, observed: Obse
       (text) => `${member.name}: ${text}`,
     ),
   )
-  const warnings = [...ofMembers, ...openPeerPortWarnings(desired, observed)]
+  const warnings = [
+    ...ofMembers,
+    ...openPeerPortWarnings(desired, observed),
+    ...certificateNameWarnings(desired, observed),
+  ]
   return warnings.length === 0 ? plan : { ...plan, warnings: [...(plan.warnings ?? []), ...warnings] }
 }

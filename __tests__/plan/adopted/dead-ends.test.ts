@@ -1,0 +1,109 @@
+import { describe, expect, test } from 'vitest'
+import type { Desired } from '../../../src/cluster/desired.js'
+import { judgeFlag } from '../../../src/etcd/judge-flag.js'
+import { isAdopted } from '../../../src/plan/adopted/start.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import { planSetup } from '../../../src/plan/members/adopted.js'
+import { networkFindings } from '../../../src/plan/members/networks.js'
+import type { Plan } from '../../../src/plan/plan.js'
+import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
+import { memberAt } from '../../pki/members.js'
+import { findingsOf, readyOf } from '../acts.js'
+import * as w from '../world.js'
+import { afterRun, firstMemberHas, options, planOf, type Situation, situation } from './plain-world.js'
+
+describe.each(['flags', 'config file'] as const)(
+  '--client-cert-auth after tls: only with passwords and %s',
+  (form) => {
+    const etcd = { ...w.desired.etcd, args: [{ name: 'client-cert-auth', value: 'true' }] }
+    const closed = () => afterRun(situation({ tls: 'only', etcdUser: 'root' }, { form }))
+    const planOwnLayout = ([, seen]: Situation, inputs: Partial<Desired> = {}): Plan => {
+      const hosts = seen.hosts.map((host, at) => ({ ...host, destination: w.bareHost(w.members[at]!) }))
+      const [asked] = situation(
+        { ownLayout: true, etcdUser: 'root', ...inputs },
+        { clients: 'https', peers: 'https' },
+      )
+      const { inherited, ...given } = asked.etcd
+      const observed = { ...seen, hosts }
+      return makePlan(fillUnsetInputs({ ...asked, etcd: given }, observed), observed, options)
+    }
+    const WARNED = /whose certificate has a name.*gRPC client/
+
+    test('is set by etcd-args, with a warning for as long as members lack it', () => {
+      const [asked, observed] = closed()
+      expect(judgeFlag('3.5.30', etcd.args[0]!)).toBeUndefined()
+      expect(readyOf(makePlan({ ...asked, etcd }, observed, options)).warnings?.join()).toMatch(WARNED)
+      const after = afterRun([{ ...asked, etcd }, observed])
+      expect(firstMemberHas(after)).toMatchObject({ 'client-cert-auth': 'true' })
+      expect(readyOf(makePlan(...after, options)).warnings?.join()).not.toMatch(WARNED)
+      expect(readyOf(planOwnLayout(after)).summary).toContain('in a new layout')
+    })
+
+    test('comes with our layout, as its refusal advises', () => {
+      expect(findingsOf(planOwnLayout(closed()))[0]).toMatchObject({
+        kind: 'layout-locks-clients-out',
+        next: expect.stringContaining('add --client-cert-auth=true to etcd-args') as string,
+      })
+      const { units, warnings } = readyOf(planOwnLayout(closed(), { etcd }))
+      expect(units[0]!.settled.match(/--client-cert-auth/g)).toHaveLength(1)
+      expect(warnings?.join()).toMatch(WARNED)
+    })
+
+    test('is refused beside plain HTTP, and without a CA', () => {
+      const [asked, observed] = afterRun(situation({ tls: 'both' }, { form }))
+      const withoutCa = { clients: 'https', peers: 'https', more: { 'trusted-ca-file': '' } } as const
+      for (const plan of [makePlan({ ...asked, etcd }, observed, options), planOf({ etcd }, withoutCa)])
+        expect(findingsOf(plan)[0]).toMatchObject({ kind: 'certificate-names-without-tls' })
+    })
+
+    test("is said to be hidden by our drop-in if it was set in the other tool's files", () => {
+      const [asked, observed] = closed()
+      const hosts = observed.hosts.filter(isAdopted).map(({ adopted, ...host }) => {
+        const { config, units } = adopted
+        const edited = config
+          ? {
+              config: {
+                ...config,
+                lines: `${config.lines}client-transport-security:\n  client-cert-auth: true\n`,
+              },
+            }
+          : {
+              units: [
+                {
+                  ...units[0]!,
+                  unitText: units[0]!.unitText.replace('--name', '--client-cert-auth=true --name'),
+                },
+              ],
+            }
+        return { ...host, adopted: { ...adopted, ...edited } }
+      })
+      const hidden = (plan: Plan) => findingsOf(plan).filter(({ kind }) => kind === 'edit-hidden')
+      expect(hidden(planOwnLayout(closed()))).toEqual([])
+      expect(hidden(planOwnLayout([asked, { ...observed, hosts }]))).toMatchObject(
+        w.names.map(() => ({
+          problem: expect.stringContaining('--client-cert-auth: (none) -> true') as string,
+          next: expect.stringContaining(
+            form === 'flags' ? 'zz-etcd-deploy.conf' : 'zz-etcd-deploy.yml',
+          ) as string,
+        })),
+      )
+    })
+  },
+)
+
+describe('a member that joins', () => {
+  const joiner = { member: memberAt('10.0.0.4'), joinFlags: [], now: w.now }
+
+  test.each([
+    ['ADDRESS', true],
+    ['0.0.0.0', false],
+  ])('behind NAT, beside members that listen at %s, is refused: %s', (at, isRefused) => {
+    const more = { 'listen-client-urls': `http://${at}:2379`, 'listen-peer-urls': `http://${at}:2380` }
+    const [asked, observed] = situation({}, { more })
+    const grown = { ...asked, members: [...asked.members, joiner.member] }
+    const hosts = [...observed.hosts, { ...w.bareHost(joiner.member), addresses: ['10.9.9.9'] }]
+    const { findings } = planSetup(grown, { ...observed, hosts }, joiner)!
+    expect(findings.some(({ kind }) => kind === 'address-not-on-host')).toBe(isRefused)
+    expect(networkFindings(grown, { ...observed, hosts })).toEqual([])
+  })
+})

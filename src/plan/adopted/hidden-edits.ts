@@ -1,0 +1,50 @@
+/*
+ * Our drop-in repeats the other tool's ExecStart=, or names a copy of its config file, and so hides later
+ * edits of those. Whoever has made one because a refusal asked for it must learn why it has not helped.
+ */
+import type { Observed } from '../../cluster/observed.js'
+import { folderOf, overridePaths } from '../../cluster/places.js'
+import { planDropIn } from '../../etcd/drop-in.js'
+import { aboutMembers, type Finding, type Plan } from '../plan.js'
+import { servedVersion } from '../unset-inputs/release-and-token.js'
+import { type AdoptedMember, isAdopted, startOf } from './start.js'
+
+/** Returns how to bring into effect the edits that our drop-in hides from a member. */
+export const hiddenEditAdvice = ({ adopted }: AdoptedMember): string => {
+  const { dropIn, config } = overridePaths(adopted.layout)
+  const where = adopted.override.config ? `${config} too` : `${dropIn} too, run systemctl daemon-reload`
+  return `make them in ${where}, and run operation: restart`
+}
+
+/** Reports the edits of the other tool's files that our drop-in hides from a member. */
+const hiddenEditFindings = (host: AdoptedMember, { cluster }: Observed): readonly Finding[] => {
+  const runs = servedVersion(host, cluster)
+  if (host.adopted.override.unitText === undefined || host.unconfirmed || runs === '') return []
+  const { dropIn } = overridePaths(host.adopted.layout)
+  const { changes, findings, unmet } = planDropIn(startOf(host), {
+    folder: folderOf(dropIn),
+    runs,
+    version: runs,
+  })
+  // With findings, the edits must not be applied. With unmet inputs, it is our files that were edited.
+  if (changes.length === 0 || findings.length + unmet.length > 0) return []
+  return [
+    {
+      kind: 'edit-hidden',
+      about: aboutMembers(host.member),
+      problem: `${dropIn} hides later edits of its settings (${changes.join(', ')}), so they do not count here`,
+      next: `if they are meant to solve another of these problems, ${hiddenEditAdvice(host)}`,
+    },
+  ]
+}
+
+/** Adds the edits that our drop-in hides to a refusal, for the members that it is about. */
+export const withHiddenEdits = (plan: Plan, observed: Observed): Plan => {
+  if (plan.kind !== 'blocked') return plan
+  const named = plan.findings.flatMap(({ about }) => (about.kind === 'members' ? about.names : []))
+  const hosts = observed.hosts.filter(isAdopted).filter(({ member }) => named.includes(member))
+  return {
+    ...plan,
+    findings: [...plan.findings, ...hosts.flatMap((host) => hiddenEditFindings(host, observed))],
+  }
+}
