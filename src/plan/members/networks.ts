@@ -5,7 +5,6 @@
  */
 import {
   allAddressesOf,
-  EVERY_ADDRESS,
   hasAddressWords,
   localAddress,
   peerAddressOf,
@@ -86,7 +85,7 @@ export const networkFindings = (desired: Desired, observed: Observed): readonly 
     ...about(desired.members, (member) =>
       firstStartFindings(desired, member, hostOf(observed, member), isTheirs(member)),
     ),
-    ...about(changing, (member) => listenFindings(desired, member, hostOf(observed, member))),
+    ...about(changing, (member) => listenFindings(member, hostOf(observed, member))),
   ]
   if (ofHosts.length > 0 || changing.length === 0 || observed.networks === undefined) return ofHosts
   // New members have a check of their own, which knows who is lost.
@@ -117,13 +116,11 @@ const firstStartFindings = (
       : []
   }
   if (layoutOf(desired, member).adopted || !(startsAnew || getsOtherAddresses(member, host))) return []
-  // That listener is on loopback, and a clash with it has a message of its own.
-  const etcd = { ...desired.etcd, localHttpListener: false }
-  return unbindableFindings(member, host, memberFlags({ ...desired, etcd }, member))
+  return unbindableFindings(member, host, memberFlags(desired, member))
 }
 
-/** Reports a `listen=` that leaves out an advertised address of the host, or takes that of another input. */
-const listenFindings = ({ etcd }: Desired, member: Member, host: HostObserved): readonly HostFinding[] => {
+/** Reports a `listen=` that leaves out an advertised address which the host has. */
+const listenFindings = (member: Member, host: HostObserved): readonly HostFinding[] => {
   const { addresses: own = [] } = host
   return [
     ...when(localAddress(member) !== member.address && own.includes(member.address), {
