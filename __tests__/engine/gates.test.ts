@@ -142,7 +142,7 @@ const CASES: readonly Case[] = [
     want: { task: taskWithQuota(() => 1250) },
     member: 'a',
     condition: 'room in the database',
-    reason: /quota of 1250/,
+    reason: /quota of 1.2 KiB/,
     final: true,
   },
   {
