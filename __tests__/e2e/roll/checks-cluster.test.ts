@@ -104,7 +104,7 @@ describe('what etcd itself has to allow', () => {
       const unknown = await bothRefused({ ...WIDER, version: VERSION })
       expect(findingsOf(unknown)).toContainEqual(finding('authentication', undefined, 'user not found'))
       const none = unknown.failure
-      const [, user = ''] = /\(CN\) (\S+):/.exec(none) ?? []
+      const [, user = ''] = /rejects the user (\S+):/.exec(none) ?? []
       const [, add = ''] = /(etcdctl user add [^;]*);/.exec(none) ?? []
       const [, grant = ''] = /(etcdctl user grant-role [^)]*)\)/.exec(none) ?? []
       expect(none).not.toMatch(/disk|lsattr/)
@@ -114,7 +114,7 @@ describe('what etcd itself has to allow', () => {
       passed(await go(WIDER))
       passed(await go({ operation: 'health' }))
       expect(findingsOf(await bothRefused({ ...WIDER, version: VERSION }))).toContainEqual(
-        finding('authentication', undefined, `(CN) ${user}`, 'permission denied'),
+        finding('authentication', undefined, `rejects the user ${user}:`, 'permission denied'),
       )
       await lab.on(1, said(grant))
       passed(await go({ ...WIDER, version: VERSION }))

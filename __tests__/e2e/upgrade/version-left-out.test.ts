@@ -111,7 +111,8 @@ describe('a cluster whose version nobody asks for', () => {
     passed(result)
     expect(result.outputs).toMatchObject({ changed: 'true', version: FOUNDED, 'cluster-id': clusterId })
     const after = await Promise.all(HOSTS.map((host) => runningArgv(lab, host)))
-    expect(after).toEqual(argv.map((words) => [...words, '--heartbeat-interval=200']))
+    // The flag for the peer port comes last, after those of etcd-args.
+    expect(after).toEqual(argv.map((words) => words.toSpliced(-1, 0, '--heartbeat-interval=200')))
     leftOut = inputs
     given = { ...given, 'etcd-args': inputs['etcd-args'] }
   })
