@@ -121,7 +121,7 @@ test(
     const before = await pids('etcd')
     await whileWriting(moveElsewhere)
     expect(await unit('etcd-c')).toMatch(
-      /User=other.*=\/opt\/c\/etcd .*=\/etc\/c\/ca.pem .*=\/srv\/wal\/wal .*metrics-urls=http:\/\/127.0.0.1:2381\n/s,
+      /User=other.*=\/opt\/c\/etcd .*=\/etc\/c\/ca.pem .*=\/srv\/wal\/wal .*metrics-urls=http:\/\/127.0.0.1:2381\s/s,
     )
     expect(await lab.on(2, 'openssl x509 -noout -text -in /etc/c/etcd.pem')).toMatch(
       /Subject: CN ?= ?b\n.*DNS:b.example/s,
@@ -147,7 +147,7 @@ test(
       finding('place-of-other-cluster', undefined, '/etc/c', 'etcd-c', 'ca-dir'),
     )
     await deploy(ports)
-    expect(await unit('etcd-d')).toContain('--listen-metrics-urls=http://127.0.0.1:22381\n')
+    expect(await unit('etcd-d')).toMatch(/--listen-metrics-urls=http:\/\/127.0.0.1:22381\s/)
     await whileWriting(() =>
       Promise.all([
         deploy({ 'service-name': 'etcd-c', 'service-user': 'etcd' }),

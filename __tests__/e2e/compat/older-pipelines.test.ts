@@ -68,13 +68,14 @@ const SYSTEMS: Readonly<Record<string, (release: string, inputs: Texts) => Promi
   },
 }
 
-const runPipeline = async (lab: Lab, runJob: (inputs: Texts) => Promise<Result>) => {
+/** Runs all jobs on a blank host. Only the one that creates the cluster gets the inputs in `founding`. */
+const runPipeline = async (lab: Lab, runJob: (inputs: Texts) => Promise<Result>, founding: Texts = {}) => {
   await resetHosts(lab, [HOST])
   const given = await lab.inputs([HOST], VERSION)
   const job = (more: Texts) =>
     runJob({ ...given, 'cluster-token': 'main', 'allow-downtime': 'true', soak: '0s', ...more })
   const setting = { 'etcd-args': '--snapshot-count=20000' }
-  const bootstrap = await job({})
+  const bootstrap = await job(founding)
   const again = await job({})
   const plan = await job({ ...setting, operation: 'plan' })
   const unapproved = await job({ ...setting, 'expect-plan': 'a'.repeat(64) })
@@ -101,12 +102,16 @@ const fieldsIn = (value: unknown, path = ''): string[] => {
   return Object.entries(value).flatMap(([name, inner]) => fieldsIn(inner, `${path}.${name}`))
 }
 
+/** Older releases left a new cluster's peer port open to clients, and only equal units give equal digests. */
+const OPEN_PEER_PORT = { 'etcd-args': '--peer-cert-allowed-cn=' }
+
 const resultsToday = new Map<string, ReadonlyMap<string, Result>>()
 
 /** Runs the pipeline with today's release, once for each system: all older releases are compared with that. */
 const runToday = async (lab: Lab, system: string): Promise<ReadonlyMap<string, Result>> => {
   const results =
-    resultsToday.get(system) ?? new Map(await runPipeline(lab, (inputs) => SYSTEMS[system]!(TODAY, inputs)))
+    resultsToday.get(system) ??
+    new Map(await runPipeline(lab, (inputs) => SYSTEMS[system]!(TODAY, inputs), OPEN_PEER_PORT))
   resultsToday.set(system, results)
   return results
 }
