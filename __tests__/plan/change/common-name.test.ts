@@ -203,6 +203,22 @@ describe('a running cluster', () => {
     expect((await runOn(model, { name: 'new' })).states.at(-1)).toBe('new admits new')
   })
 
+  it('gives a member with the files of another CA its certificate together with the CA file', async () => {
+    const model = await clusterWith('etcd')
+    const foreign = { ...model[2]!, ca: w.otherCa.certPem, certificate: w.otherCa.certPem }
+    const observed = look(model.with(2, foreign), asking({ name: 'etcd' }))
+    const waiting = observed.hosts[2]!
+    const hosts = observed.hosts.with(2, {
+      ...waiting,
+      service: { ...waiting.service, activeState: 'activating' },
+    })
+    const kinds = actsOf(makePlan(asking({ name: 'etcd' }), { ...observed, hosts }, options)).map(
+      ({ kind }) => kind,
+    )
+    expect(kinds).toContain('roll')
+    expect(kinds).not.toContain('certificates')
+  })
+
   it('lets in no name for the sake of one stray certificate or unit', async () => {
     const [stray] = await clusterWith('etcd', 'stray')
     const models = [(await clusterWith('etcd')).with(0, stray!), await clusterWith(['stray', 'etcd', 'etcd'])]

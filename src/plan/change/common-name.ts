@@ -44,12 +44,17 @@ export const peerNameOn = ({ files }: HostObserved): string | undefined => {
 const allowedOn = (host: HostObserved): readonly string[] =>
   [runningSettings(host), unitSettings(host)].flatMap((settings) => settings?.value(ALLOWED_CN) || [])
 
-/** Checks whether a member has peers, and all of them turn it away for its common name. */
+/**
+ * Checks whether a member has peers, and all of them turn it away for its common name alone. With a
+ * certificate of another CA, its own CA file may be wrong too, and a new pair would not bring it back.
+ */
 export const isNameTurnedAway = (host: HostObserved, hosts: readonly HostObserved[]): boolean => {
   const others = hostsOfMembers(hosts).filter(({ member }) => member !== host.member)
   const turnsAway = (other: HostObserved): boolean =>
     allowedOn(other).length > 0 && !allowedOn(other).some((one) => admitsName(one, peerNameOn(host) ?? ''))
-  return others.length > 0 && others.every(turnsAway)
+  const trusts = ({ files, adopted }: HostObserved): boolean =>
+    isTrustedBy(host.files.peerCertificate?.text ?? '', adopted?.peerCaPem ?? files.ca?.text ?? '')
+  return others.every(turnsAway) && others.some(trusts)
 }
 
 /** Returns the value of `ALLOWED_CN` in this action's unit for these inputs; empty if it has no such flag. */
