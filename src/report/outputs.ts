@@ -22,7 +22,6 @@ export const OUTPUT_NAMES = [
   'leader',
   'version',
   'members',
-  'diagnosis',
   'changed',
   'plan',
   'plan-kind',
@@ -44,6 +43,7 @@ export const OUTPUT_NAMES = [
   'certificate-days-left',
   'clusters',
   'waves',
+  'diagnosis',
   'report',
   'failure',
 ] as const

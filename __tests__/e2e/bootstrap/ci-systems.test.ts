@@ -129,7 +129,6 @@ const SYSTEMS: Readonly<Record<string, System>> = {
 
 /** Outputs of such a run that have no value: GitLab takes 20 variables, and one that is not there is as empty to a later job. */
 const EMPTY = [
-  'diagnosis',
   'snapshot-sha256',
   'snapshot-revision',
   'snapshot-file',
@@ -141,6 +140,7 @@ const EMPTY = [
   'downtime-ms',
   'clusters',
   'waves',
+  'diagnosis',
   'failure',
 ]
 
