@@ -69,7 +69,6 @@ export const renderOutputs = (outcome: Outcome): Readonly<Record<OutputName, str
   leader: outcome.verdict?.leader ?? '',
   version: outcome.verdict?.version ?? '',
   members: JSON.stringify(outcome.verdict?.members ?? []),
-  diagnosis: outcome.operation === 'diagnose' ? JSON.stringify(outcome.diagnosis ?? null) : '',
   changed: String(outcome.changed),
   plan: JSON.stringify(outcome.plan ? planJson(outcome.plan) : null),
   'plan-kind': outcome.plan ? planKind(outcome.plan) : '',
@@ -88,6 +87,8 @@ export const renderOutputs = (outcome: Outcome): Readonly<Record<OutputName, str
   // Only the operation `clusters` has them.
   clusters: '',
   waves: '',
+  // New outputs go here: GitLab's limit on variables drops empty ones from the end.
+  diagnosis: outcome.operation === 'diagnose' ? JSON.stringify(outcome.diagnosis ?? null) : '',
   report: outcome.reportPath ?? '',
   failure: outcome.failure ? failureText(outcome.failure) : '',
 })
