@@ -246,6 +246,8 @@ export const startRun = (
       pass(DEFRAGMENT_MS)
     },
     ...membership(cluster, onHost, { stops, changes, tookPart: () => tookPart }),
+    connectedPeers: (member) =>
+      Promise.resolve(cluster.hosts.filter(({ name, process }) => name !== member && process).length),
     lastWords: (member) => onHost('lastWords', member, () => NO_WORDS),
     hook: (when) => (hooks ? call(`hook-${when}`, '', () => true) : Promise.resolve(false)),
     audit: (member) => onHost('audit', member, () => undefined),

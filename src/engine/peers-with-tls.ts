@@ -16,7 +16,7 @@ export const requireConnectedPeers = async (
   const { world } = work
   const until = Math.min(world.now() + CONNECT_MS, latest)
   for (let connected = 0; connected < others;) {
-    connected = (await world.connectedPeers?.(member)) ?? others
+    connected = await world.connectedPeers(member)
     if (connected < others && (world.now() > until || work.cancelledAt !== undefined))
       throw new Error(
         `${connected} of ${others} are connected; if its journal says "rejected connection", add the address that it names to certificate-sans`,

@@ -148,7 +148,7 @@ export interface RollWorld {
   /** Sets the peer URLs of a member (with commas) in the member list, unless they are set already. */
   readdress(id: string, peerUrl: string, through: string): Promise<void>
   /** Counts the hosts that keep a connection to the member's peer port open. It needs no metrics. */
-  connectedPeers?(member: string): Promise<number>
+  connectedPeers(member: string): Promise<number>
   /** Removes a member from the member list, if it is still there. */
   remove(id: string, through: string): Promise<void>
   /**

@@ -176,7 +176,7 @@ const watchActions = (world: RollWorld, onAction: () => void): RollWorld => {
     audit: action(world.audit),
     ...(world.leftChange && { leftChange: action(world.leftChange) }),
     ...(world.dependentsDown && { dependentsDown: action(world.dependentsDown) }),
-    ...(world.connectedPeers && { connectedPeers: action(world.connectedPeers) }),
+    connectedPeers: action(world.connectedPeers),
     ...(world.oldMembers && { oldMembers: action(world.oldMembers) }),
   }
 }
