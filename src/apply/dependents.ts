@@ -1,5 +1,7 @@
 /** Sees that the units which were stopped or restarted with etcd run again. Asks no host that has none. */
+import { STATE_DIR } from '../cluster/places.js'
 import type { Engine } from '../engine/engine.js'
+import { thenRunAgain } from '../engine/stop.js'
 import { DEPENDENTS_DOWN } from '../engine/turns.js'
 import { Failure } from '../failure.js'
 import { forgetDependents, resumeDependents } from '../host/dependents.js'
@@ -10,8 +12,9 @@ import type { ApplyContext, StageContext } from './context.js'
 
 interface HostWithUnits {
   readonly site: Site
-
   readonly units: readonly string[]
+  /** The units that an earlier run has started in vain. Only the turn of a healthy member waits for them. */
+  readonly leftDown: readonly string[]
 }
 
 /**
@@ -22,8 +25,13 @@ const hostsWithDependentUnits = ({ observed, hosts }: StageContext): readonly Ho
   hosts.flatMap(({ member, site }) => {
     const service = observed.hosts.find((host) => host.member === member.name)?.service
     const units = [...new Set([...(service?.dependents ?? []), ...(service?.notedDependents ?? [])])]
-    return units.length > 0 ? { site, units } : []
+    const leftDown = service?.downDependents ?? []
+    return units.length + leftDown.length > 0 ? { site, units, leftDown } : []
   })
+
+/** Returns the advice for units that a second run could not start either. */
+const adviceOnUnitsLeftDown = (serviceName: string): string =>
+  `read the journal of each unit there (journalctl -u UNIT) and start it; if they may stay down, say so there as root: rm ${STATE_DIR}/${serviceName}/dependents-down`
 
 /** Checks whether a systemd `ActiveState` is that of a unit that runs. */
 const isRunningState = (state: string): boolean => state === 'active' || state === 'reloading'
@@ -34,7 +42,7 @@ const isRunningState = (state: string): boolean => state === 'active' || state =
  */
 const startDependentUnits = async (
   { desired, say }: StageContext,
-  { site, units }: HostWithUnits,
+  { site, units }: Omit<HostWithUnits, 'leftDown'>,
 ): Promise<readonly string[]> => {
   const states = await resumeDependents(site, { units, timeoutMs: desired.health.timeoutMs })
   const running = states.filter(({ state }) => isRunningState(state)).map(({ unit }) => unit)
@@ -46,18 +54,37 @@ const startDependentUnits = async (
 
 /**
  * Wraps an engine so that it starts the systemd units that depend on a member's etcd, and waits for them,
- * before it stops the next member.
+ * before it stops the next member. That goes for the units that an earlier run has left down too. Their own
+ * member may have its turn, because that may be the change that they need.
  */
 export const waitingForDependentUnits =
   <T>(context: ApplyContext, engine: Engine<T>): Engine<T> =>
   (task, policy, world, ...rest) => {
     const hosts = hostsWithDependentUnits(context)
+    const waiting = new Set(hosts.filter(({ leftDown }) => leftDown.length > 0))
+    const triedAfterTurn = new Set<HostWithUnits>()
+    const hostWith = (member: string) => hosts.find(({ site }) => site.member === member)
     const dependentsDown = async (member: string): Promise<readonly string[]> => {
-      const host = hosts.find(({ site }) => site.member === member)
+      const host = hostWith(member)
       // After a cancel the host starts them by itself, and no other member is stopped.
-      return host && !context.signal.aborted ? startDependentUnits(context, host) : []
+      if (!host || context.signal.aborted) return []
+      const units = [...new Set([...host.units, ...(triedAfterTurn.has(host) ? host.leftDown : [])])]
+      return startDependentUnits(context, { site: host.site, units })
     }
-    return engine(task, policy, hosts.length === 0 ? world : { ...world, dependentsDown }, ...rest)
+    const dependentsLeftDown = async (member: string) => {
+      const own = hostWith(member)
+      if (own && waiting.delete(own)) return void triedAfterTurn.add(own)
+      for (const host of waiting) {
+        const { site, leftDown } = host
+        const down = await startDependentUnits(context, { site, units: leftDown })
+        const next = thenRunAgain(adviceOnUnitsLeftDown(site.layout.serviceName))
+        if (down.length > 0) return { why: `on ${site.member}, ${down.join(', ')}`, next }
+        waiting.delete(host)
+      }
+      return undefined
+    }
+    const checks = { dependentsDown, ...(waiting.size > 0 && { dependentsLeftDown }) }
+    return engine(task, policy, hosts.length === 0 ? world : { ...world, ...checks }, ...rest)
   }
 
 /**

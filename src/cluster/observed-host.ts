@@ -143,6 +143,8 @@ export interface ServiceFact {
   readonly dependents?: readonly string[]
   /** Such units that a run has stopped, and not yet seen started again; absent if there are none. */
   readonly notedDependents?: readonly string[]
+  /** Such units that a run has started again in vain, and that are still down; absent if there are none. */
+  readonly downDependents?: readonly string[]
   /** Such units that are enabled, but do not run; absent if there are none. */
   readonly idleDependents?: readonly string[]
   /** `/etc/systemd/system/NAME.service` as it is on disk. */

@@ -161,6 +161,11 @@ export interface RollWorld {
    * run again. Absent if no host has such units.
    */
   dependentsDown?(member: string): Promise<readonly string[]>
+  /**
+   * Starts the units that an earlier run could not bring back on other hosts than the member's, and describes
+   * those that stay down. Absent if no host has such units.
+   */
+  dependentsLeftDown?(member: string): Promise<{ readonly why: string; readonly next: string } | undefined>
   /** Logs the journal of the member's last start, and returns whether and why that process exited. */
   lastWords(member: string): Promise<LastWords>
   /** Runs the user's hook on the runner and returns whether there is one. Throws if it fails. */

@@ -170,6 +170,8 @@ export const oneByOne = async (work: EngineState, act: (turn: Turn) => Promise<v
     stopIfCancelledOrWritesStalled(work)
     const turn = await chooseNext(work)
     if (!turn) return
+    // A repair takes nothing down that runs, and must not wait for other services.
+    if (turn.sick.length === 0) await requireEarlierDependents(work, turn.member)
     await act(turn)
     work.slowMember = undefined
   }
@@ -253,6 +255,20 @@ const requireDependents = async (work: EngineState, member: string): Promise<voi
   const down = await work.world.dependentsDown(member).catch((cause: unknown) => [errorClause(cause)])
   if (down.length === 0) return
   throw rollFailure(work, { ...DEPENDENTS_DOWN, member, why: down.join(', '), shown: true })
+}
+
+/**
+ * Throws RollFailure if a unit that an earlier run has stopped on another host still does not start.
+ * Otherwise each new run would take that unit down on one more host.
+ */
+const requireEarlierDependents = async (work: EngineState, member: string): Promise<void> => {
+  if (!work.world.dependentsLeftDown) return
+  enterPhase(work, member, 'gate')
+  const down = await work.world.dependentsLeftDown(member).catch((cause: unknown) => causeFacts(cause))
+  if (work.signal.aborted) throw cancelledBefore(work, `${member} was touched`)
+  if (down === undefined) return
+  const what = `${DEPENDENTS_DOWN.what}, so ${member} was not touched`
+  throw rollFailure(work, { ...DEPENDENTS_DOWN, ...down, what, shown: true })
 }
 
 /** Waits until the cluster is healthy, apart from `sick`, and returns that view. Throws RollFailure. */

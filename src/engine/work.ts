@@ -176,6 +176,7 @@ const watchActions = (world: RollWorld, onAction: () => void): RollWorld => {
     audit: action(world.audit),
     ...(world.leftChange && { leftChange: action(world.leftChange) }),
     ...(world.dependentsDown && { dependentsDown: action(world.dependentsDown) }),
+    ...(world.dependentsLeftDown && { dependentsLeftDown: action(world.dependentsLeftDown) }),
     connectedPeers: action(world.connectedPeers),
     ...(world.oldMembers && { oldMembers: action(world.oldMembers) }),
   }

@@ -13,7 +13,8 @@ export interface UnitState {
 
 /**
  * Starts the units that were stopped with etcd, and deletes the host's list of them. Waits up to `timeoutMs`
- * for those among `units`, and returns their states. Does nothing if etcd is not active. Throws Failure.
+ * for those among `units`, and returns their states. Also starts those among `units` that an earlier run
+ * could not start. Does nothing if etcd is not active. Throws Failure.
  */
 export const resumeDependents = async (
   site: Site,

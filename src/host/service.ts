@@ -28,6 +28,7 @@ export const parseServiceState = (lines: readonly string[]): ServiceState => {
   const all = (name: string) =>
     lines.flatMap((line) => (line.startsWith(`${name}=`) ? splitOnce(line, '=')[1] : []))
   const [dependents, notedDependents, idleDependents] = [all('Dependent'), all('Noted'), all('Idle')]
+  const downDependents = all('Down')
   return {
     loadState: values.get('LoadState') || 'not-found',
     activeState,
@@ -43,6 +44,7 @@ export const parseServiceState = (lines: readonly string[]): ServiceState => {
     ...(dependents.length === 0 ? {} : { dependents }),
     ...(notedDependents.length === 0 ? {} : { notedDependents }),
     ...(idleDependents.length === 0 ? {} : { idleDependents }),
+    ...(downDependents.length === 0 ? {} : { downDependents }),
   }
 }
 

@@ -129,11 +129,16 @@ describe('units that depend on etcd', () => {
     await expectRunning()
   })
 
-  test('stop a roll at the first host where one does not come back', async () => {
+  test('stop a roll at the first host where one does not come back, and the next run too', async () => {
     await cluster.onAll('touch /run/broken')
-    const result = failed(await cluster.go('', { 'etcd-args': '--heartbeat-interval=130' }))
-    expect(kindsOf(result)).toEqual(['dependent-unit-down'])
-    expect((await states()).filter((units) => units === AS_BEFORE)).toHaveLength(2)
+    for (const advice of ['journalctl -u UNIT', 'rm /var/lib/etcd-deploy/etcd/dependents-down']) {
+      const result = failed(await cluster.go('', { 'etcd-args': '--heartbeat-interval=130' }))
+      expect([kindsOf(result), result.failure]).toEqual([
+        ['dependent-unit-down'],
+        expect.stringContaining(advice),
+      ])
+      expect((await states()).filter((units) => units === AS_BEFORE)).toHaveLength(2)
+    }
     await cluster.onAll(`rm /run/broken; systemctl start ${NAMES.slice(0, 2).join(' ')}`)
     await expectRunning()
   })

@@ -76,6 +76,12 @@ describe('units that depend on etcd', () => {
   it('give a run nothing to do', () =>
     expect(shown(changed({ 0: service({ dependents: ['patroni.service'] }) })).stages).toEqual([]))
 
+  it('are warned of while an earlier run has left them down, and hold up no plan', () => {
+    const { stages, warnings } = shown(changed({ 1: service({ downDependents: ['patroni.service'] }) }))
+    expect(stages).toEqual([])
+    expect(warnings).toContainEqual(expect.stringMatching(`^${w.names[1]}: .* are down .*: patroni.service$`))
+  })
+
   it('are started first if an earlier run has stopped them', () => {
     const { stages, clientEffects } = shown(changed({ 1: service({ notedDependents: ['patroni.service'] }) }))
     expect(stagesBeforeNextLook(stages)).toMatchObject([{ kind: 'resume', items: [{ member: w.names[1] }] }])

@@ -49,6 +49,7 @@ slow=$(
   offers 2>/dev/null &
   all_dependents "$service" 2>/dev/null &
   noted_dependents "$service" 2>/dev/null | while IFS= read -r line; do printf 'Noted=%s\n' "$line"; done
+  down_dependents "$service" 2>/dev/null | while read -r line _; do printf 'Down=%s\n' "$line"; done
   show_service "$service" 2>/dev/null
   wait
 )

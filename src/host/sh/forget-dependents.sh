@@ -1,8 +1,8 @@
-# Deletes the note of the units that depend on a service which stays stopped.
+# Deletes the notes of the units that depend on a service which stays stopped.
 # Arguments: state folder, service.
 
 state=$1
 . lib/dependents.sh
 
 guard "$state"
-forget_dependents "$2"
+forget_dependents "$2" && rm -f -- "$_note-down"

@@ -8,7 +8,7 @@ import { membersIn, type Stage, type StageKind } from '../stage.js'
 /** A host, with the units that depend on its member. */
 export interface HostWithDependents {
   readonly member: string
-  readonly service: Pick<ServiceFact, 'dependents' | 'notedDependents' | 'idleDependents'>
+  readonly service: Pick<ServiceFact, 'dependents' | 'notedDependents' | 'idleDependents' | 'downDependents'>
 }
 
 /** Stages that end with a member that was started, so that its dependents must run too. */
@@ -109,12 +109,20 @@ export const idleDependentWarnings = (
   stages: readonly Stage[],
   hosts: readonly HostWithDependents[],
 ): readonly string[] =>
-  hosts.flatMap(({ member, service: { idleDependents = [], notedDependents = [] } }) => {
-    const idle = idleDependents.filter((unit) => !notedDependents.includes(unit))
+  hosts.flatMap(({ member, service: { idleDependents = [], notedDependents = [], downDependents = [] } }) => {
+    const idle = idleDependents.filter((unit) => ![...notedDependents, ...downDependents].includes(unit))
     return idle.length > 0 && startedIn(stages).includes(member)
       ? `${member}: this run does not start enabled units that need etcd and are down; start them afterwards with systemctl start: ${listUnits(idle)}`
       : []
   })
+
+/** Returns a warning for each host with units that an earlier run has started in vain. */
+const leftDownWarnings = (hosts: readonly HostWithDependents[]): readonly string[] =>
+  hosts.flatMap(({ member, service: { downDependents } }) =>
+    downDependents
+      ? `${member}: these units are down since an earlier run stopped them with etcd; a run that restarts a healthy member tries to start them, and restarts no other while they stay down: ${listUnits(downDependents)}`
+      : [],
+  )
 
 /**
  * Adds to each step of a plan what it does to the units that depend on etcd, before its other effects on
@@ -129,7 +137,8 @@ export const withDependentEffects = (plan: Plan, hosts: readonly HostWithDepende
         ? hosts
         : hosts.map((host) => ({ ...host, service: { ...host.service, notedDependents: [] } }))
     const effects = dependentEffects(step.stages, known)
-    const warnings = index === 0 ? idleDependentWarnings(step.stages, hosts) : []
+    const warnings =
+      index === 0 ? [...leftDownWarnings(hosts), ...idleDependentWarnings(step.stages, hosts)] : []
     return {
       ...step,
       ...(effects.length > 0 && { clientEffects: [...effects, ...(step.clientEffects ?? [])] }),

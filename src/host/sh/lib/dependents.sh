@@ -53,6 +53,19 @@ dependents() { all_dependents "$1" | sed -n 's/^Dependent=//p'; }
 # Prints the units that were noted and have not been started successfully since.
 noted_dependents() { find_note "$1" && { [ ! -f "$_note" ] || cat -- "$_note"; }; }
 
+# Prints the rows `UNIT STATE` of the note `dependents-down`: the units that a run has started in vain.
+# Leaves out those that somebody has dealt with since: started, stopped on purpose, masked or deleted.
+down_dependents() {
+  find_note "$1"
+  [ -f "$_note-down" ] || return 0
+  while read -r _unit _was; do
+    case $(systemctl show -p LoadState,ActiveState -- "$_unit"),$_was in
+      *=not-found* | *=masked*) ;;
+      *=failed* | *=activating* | *=inactive*,inactive) printf '%s %s\n' "$_unit" "$_was" ;;
+    esac
+  done <"$_note-down"
+}
+
 # Adds the running dependents to the note. Fails if it cannot be written.
 note_dependents() (
   find_note "$1"
@@ -66,6 +79,14 @@ note_dependents() (
     sync -- "$_note.part" && mv -f -T -- "$_note.part" "$_note" && sync -- "${_note%/*}"
 )
 
+# Has systemd start one unit, without waiting.
+start_dependent() {
+  # A target would also start units that did not run.
+  case $1 in *.target) _mode=ignore-requirements ;; *) _mode=replace ;; esac
+  systemctl reset-failed -- "$1" 2>/dev/null || :
+  systemctl start --no-block --job-mode=$_mode -- "$1" 2>/dev/null || :
+}
+
 # Has systemd start the noted units, without waiting. They pull etcd in, so it must be meant to run.
 #
 # Once etcd is active, the host renames the note to `dependents-started`, where the run looks up what to check.
@@ -74,12 +95,7 @@ note_dependents() (
 start_dependents() {
   find_note "$1"
   [ -f "$_note" ] || return 0
-  while IFS= read -r _unit; do
-    # A target would also start units that did not run.
-    case $_unit in *.target) _mode=ignore-requirements ;; *) _mode=replace ;; esac
-    systemctl reset-failed -- "$_unit" 2>/dev/null || :
-    systemctl start --no-block --job-mode=$_mode -- "$_unit" 2>/dev/null || :
-  done <"$_note"
+  while IFS= read -r _unit; do start_dependent "$_unit"; done <"$_note"
   [ ! -d "${_note%/*}/previous" ] || return 0
   systemctl reset-failed -- "etcd-deploy-resume-$1.service" 2>/dev/null || :
   systemd-run --quiet --no-block --unit="etcd-deploy-resume-$1" --property="Requires=$1.service" \
