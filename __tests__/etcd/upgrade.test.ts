@@ -107,7 +107,7 @@ describe('an upgrade that is refused', () => {
       ok: false,
       reason: expect.stringContaining('authentication is switched on'),
       path: [],
-      next: expect.stringMatching(/etcdctl auth disable, .* etcdctl auth enable/),
+      next: expect.stringMatching(/authentication: false, .* authentication: true/),
     })
     expect(judge(['3.5.33'], '3.6.14', { facts })).toMatchObject({ ok: true })
   })

@@ -371,7 +371,7 @@ const refuseWithPath = (reason: string, path: readonly string[]): UpgradeJudgeme
 
 const AUTHENTICATION = refuseUpgrade(
   'authentication is switched on, and etcd does not support 3.4 and 3.5 side by side with it, because they write it to the log differently (etcd.io docs/v3.5/upgrades/upgrade_3_5)',
-  'run etcdctl auth disable, deploy this version, then run etcdctl auth enable: users, roles and permissions stay; until then every client can read all keys: block those that must not',
+  'deploy the running version with authentication: false, then this one with authentication: true; users, roles and permissions stay; until then every client can read all keys: block those that must not',
 )
 
 /** Compares two releases for sorting, oldest first. Returns 0 if either is not a version. */

@@ -77,11 +77,11 @@ describe('a cluster of three, from 3.4 on', () => {
       1,
       `for user in root etcd; do ${at} user add $user:pw; ${at} user grant-role $user root; done; ${at} auth enable`,
     )
-    expect(await refuses(VERSION)).toContainEqual(unreachable('etcdctl auth disable'))
+    expect(await refuses(VERSION)).toContainEqual(unreachable('authentication: false'))
 
-    await lab.on(1, `${at} auth disable`)
-    passed(await go(VERSION, TLS12))
-    await lab.on(1, `${at} auth enable`)
+    passed(await go(OLD, { authentication: 'false' }))
+    passed(await go(VERSION, { ...TLS12, authentication: 'true' }))
+    expect(await lab.on(1, `${at} auth status`)).toContain('Status: true')
     await servesOn(lab, HOSTS)
     expect(await lab.on(1, `${at} user list`)).toBe('etcd\nroot\n')
     await lab.on(1, `${at} auth disable`)
