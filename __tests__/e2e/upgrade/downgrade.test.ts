@@ -21,6 +21,8 @@ const lab = await e2eLab()
 const missing = missingIn(lab, LATEST)
 
 interface Status {
+  readonly header: { readonly member_id: number }
+  readonly leader: number
   readonly version: string
   readonly storageVersion?: string
   readonly downgradeInfo?: { readonly enabled?: boolean }
@@ -182,6 +184,20 @@ describe.skipIf(missing.length > 0)('three members with authentication', () => {
     for (const command of await cluster.onAll('ps -ww -o args= -C etcd'))
       expect(command).toContain('--experimental-compact-hash-check-enabled=true')
     expect((await cluster.go(V35, { ...ALLOWED, operation: 'plan' })).outputs['plan-kind']).toBe('none')
+  })
+
+  test('half-way, a member that lost its data joins, and the run goes on', { tags: ['long'] }, async () => {
+    await beginAt36()
+    await goHalfWay()
+    // A follower, because a new leader on 3.5 would end the downgrade by itself.
+    const lost = (await Promise.all(HOSTS.map(statusOf))).findIndex(
+      ({ version, header, leader }) => version === V36 && header.member_id !== leader,
+    )
+    await lab.on(HOSTS[lost]!, 'systemctl stop etcd && rm -r /var/lib/etcd/member')
+    const result = await cluster.go(V35, ALLOWED)
+    passed(result)
+    expect(shownLog(result)).toContain('the downgrade that an earlier run had left enabled is cancelled')
+    await expectSettledOn(V35)
   })
 
   test('come up again from 3.5 to 3.7, and no write fails', async () => {
