@@ -4,6 +4,7 @@
  */
 import { type ClientHttp2Session, connect } from 'node:http2'
 import type { PeerCertificate, SecureContext, TLSSocket } from 'node:tls'
+import { grpcStream } from '../lab/grpc.js'
 import { decode, encode, type Fields, type Message } from './protobuf.js'
 
 const ANSWER_MS = 3000
@@ -20,37 +21,7 @@ const stream = (
   { method, request, ms }: { readonly method: string; readonly request: Fields; readonly ms: number },
   take: (answer: Message) => void,
 ): Promise<void> =>
-  new Promise((resolve, reject) => {
-    const call = session.request(
-      {
-        ':method': 'POST',
-        ':path': `/etcdserverpb.${method}`,
-        'content-type': 'application/grpc',
-        te: 'trailers',
-      },
-      { signal: AbortSignal.timeout(ms) },
-    )
-    let status: Readonly<Record<string, unknown>> = {}
-    let received = Buffer.alloc(0)
-    for (const event of ['response', 'trailers']) call.on(event, (found: typeof status) => (status = found))
-    call.on('data', (piece: Buffer) => {
-      received = Buffer.concat([received, piece])
-      while (received.length >= 5 && received.length >= 5 + received.readUInt32BE(1)) {
-        const end = 5 + received.readUInt32BE(1)
-        take(decode(received.subarray(5, end)))
-        received = received.subarray(end)
-      }
-    })
-    call.on('error', reject).on('close', () => {
-      if (status['grpc-status'] === '0') resolve()
-      else reject(new Error(`${method}: ${(status['grpc-message'] as string | undefined) ?? 'no answer'}`))
-    })
-    const body = encode(request)
-    const head = Buffer.alloc(5)
-    head.writeUInt32BE(body.length, 1)
-    call.write(Buffer.concat([head, body]))
-    if (!method.startsWith('Watch/')) call.end()
-  })
+  grpcStream(session, { method, body: encode(request), ms }, (answer) => take(decode(answer)))
 
 const ask = async (session: ClientHttp2Session, method: string, request: Fields, ms: number) => {
   const answers: Message[] = []

@@ -1,5 +1,6 @@
 /** The little of gRPC that tests need, for messages of less than 128 bytes. */
-import type { ClientHttp2Session, IncomingHttpHeaders } from 'node:http2'
+import type { ClientHttp2Session } from 'node:http2'
+import { grpcStream } from '../../../lab/grpc.js'
 
 export interface Login {
   readonly name: string
@@ -11,36 +12,16 @@ export const field = (number: number, text: string): Buffer =>
   Buffer.from([(number << 3) | 2, Buffer.byteLength(text), ...Buffer.from(text)])
 
 /** Calls a method of etcd, such as `KV/Put`, and returns its answer. Rejects with etcd's or the socket's error. */
-export const grpcCall = (
+export const grpcCall = async (
   session: ClientHttp2Session,
   method: string,
-  message: Buffer,
+  body: Buffer,
   token = '',
-): Promise<Buffer> =>
-  new Promise((resolve, reject) => {
-    const call = session.request(
-      {
-        ':method': 'POST',
-        ':path': `/etcdserverpb.${method}`,
-        'content-type': 'application/grpc',
-        te: 'trailers',
-        ...(token !== '' && { token }),
-      },
-      { signal: AbortSignal.timeout(3000) },
-    )
-    const parts: Buffer[] = []
-    let ending: IncomingHttpHeaders = {}
-    // An error comes with the first headers, and a success after the answer.
-    for (const event of ['response', 'trailers'])
-      call.on(event, (headers: IncomingHttpHeaders) => (ending = headers))
-    call.on('data', (part: Buffer) => parts.push(part)).on('error', reject)
-    call.on('close', () =>
-      ending['grpc-status'] === '0'
-        ? resolve(Buffer.concat(parts).subarray(5))
-        : reject(new Error(String(ending['grpc-message'] ?? 'the connection was closed'))),
-    )
-    call.end(Buffer.from([0, 0, 0, 0, message.length, ...message]))
-  })
+): Promise<Buffer> => {
+  const answers: Buffer[] = []
+  await grpcStream(session, { method, body, ms: 3000, token }, (answer) => answers.push(answer))
+  return Buffer.concat(answers)
+}
 
 /** Logs in, and returns the token. */
 export const tokenOf = async (session: ClientHttp2Session, { name, password }: Login): Promise<string> => {
