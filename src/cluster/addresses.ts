@@ -45,10 +45,11 @@ export const hasAddressWords = ({ listen, peer }: Addressing): boolean => (liste
 export const standInAddress = (member: Addressing): string | undefined => {
   const { listen } = unusualAddresses(member)
   if (listen === undefined || listen.includes(member.address)) return undefined
-  return listen.find((address) => !isLoopbackIp(address))
+  return listen.find((address) => !isLoopbackAddress(address))
 }
 
-export const isLoopbackIp = (address: string): boolean => address === '::1' || address.startsWith('127.')
+export const isLoopbackAddress = (address: string): boolean =>
+  address === 'localhost' || address === '::1' || (isIpAddress(address) && address.startsWith('127.'))
 
 /** Returns the one address of its host that stands for a member's advertised one, where that is known. */
 export const localAddress = (member: Addressing): string => {

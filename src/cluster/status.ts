@@ -1,6 +1,7 @@
 /** A cluster at a glance: what the table of `status` and `health` shows, and their reports hold. */
 import { isLockedOut, type MemberListed } from './answers.js'
 import type { EndpointHealth, HealthVerdict } from './health.js'
+import { isPlainUrl } from './member.js'
 import { isUnasked } from './metrics-verdict.js'
 import type { StoredSnapshot } from './snapshots.js'
 
@@ -103,7 +104,7 @@ const checkedMember = (
   const hasStatus = seen.version !== ''
   const isLearner = seen.isLearner || listed?.isLearner === true
   // The URL of a metrics port says nothing about the client port.
-  const hasCertificate = from === 'metrics' ? null : read?.servesTls || !seen.endpoint.startsWith('http:')
+  const hasCertificate = from === 'metrics' ? null : read?.servesTls || !isPlainUrl(seen.endpoint)
   return {
     name: seen.name || listed?.name || seen.endpoint,
     health: healthWord(seen),

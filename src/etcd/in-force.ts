@@ -1,6 +1,7 @@
 /** Compares the settings of a running etcd with what the kernel and etcd itself report about it. */
+import { isLoopbackAddress } from '../cluster/addresses.js'
 import { type EtcdFlag, lastFlag } from '../cluster/desired.js'
-import { bareHost, canonicalAddress, isIpAddress, type Socket } from '../cluster/member.js'
+import { bareHost, canonicalAddress, isIpAddress, isPlainUrl, type Socket } from '../cluster/member.js'
 import { canonicalValue } from './config-keys.js'
 import { QUOTA_FLAG, quotaFor } from './quota.js'
 
@@ -43,7 +44,7 @@ export const socketsIn = (urls: string): readonly (Socket & { readonly isPlain: 
       return {
         address: canonicalAddress(bareHost(url.slice(url.indexOf('//') + 2, colon))),
         port: Number.parseInt(url.slice(colon + 1), 10),
-        isPlain: url.startsWith('http:'),
+        isPlain: isPlainUrl(url),
       }
     })
 
@@ -62,9 +63,6 @@ export const servesClientsWithTls = (settings: readonly EtcdFlag[]): boolean =>
  * IPv6.
  */
 export const isEveryAddress = (address: string): boolean => ['', '0.0.0.0', '::'].includes(address)
-
-export const isLoopbackAddress = (address: string): boolean =>
-  address === 'localhost' || address === '::1' || (isIpAddress(address) && address.startsWith('127.'))
 
 /**
  * Checks whether an open socket may be the one that a listen URL asks for (`named`). A host name there may

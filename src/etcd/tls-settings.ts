@@ -2,10 +2,11 @@
  * The settings that take a member from plain HTTP to TLS. etcd serves both on one client port if both URLs
  * are listed (server/embed/etcd.go, configureClientListeners). A peer port serves only one of them.
  */
+import { isLoopbackAddress } from '../cluster/addresses.js'
 import { type EtcdFlag, lastFlag, type TlsStep } from '../cluster/desired.js'
 import { isPlainUrl, withScheme } from '../cluster/member.js'
 import { isOnValue } from './flag-catalogue.js'
-import { isLoopbackAddress, socketsIn } from './in-force.js'
+import { socketsIn } from './in-force.js'
 
 export const TLS_STEPS: readonly TlsStep[] = ['listen', 'peers', 'close']
 

@@ -2,14 +2,14 @@
  * Describes a cluster by the inputs that it does not keep by itself when they are left out. Nothing here
  * decides that the inputs are right. `init` asks the planner for that.
  */
-import { type Addressing, addressWords } from '../cluster/addresses.js'
+import { type Addressing, addressWords, isLoopbackAddress } from '../cluster/addresses.js'
 import type { Desired } from '../cluster/desired.js'
 import { type Member, defaultMemberName } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { memberFlags, TOKEN, TUNING } from '../etcd/flags.js'
 import { findPlaces } from '../etcd/found-start.js'
 import { redactValue } from '../etcd/hidden.js'
-import { isEveryAddress, isLoopbackAddress } from '../etcd/in-force.js'
+import { isEveryAddress } from '../etcd/in-force.js'
 import { judgeFlag } from '../etcd/judge-flag.js'
 import { mainUrl, inputsFromUnit } from '../etcd/read-unit.js'
 import { resolveSettings, serviceSettings, type Settings } from '../etcd/settings.js'

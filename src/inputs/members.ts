@@ -1,4 +1,4 @@
-import { detoursTo, isLoopbackIp } from '../cluster/addresses.js'
+import { detoursTo, isLoopbackAddress } from '../cluster/addresses.js'
 import type { Desired } from '../cluster/desired.js'
 import { type Member, type SshTarget, faultTolerance } from '../cluster/member.js'
 import { type Asked, operationNeeds } from '../cluster/operations.js'
@@ -145,7 +145,7 @@ const checkPeerAddresses = (form: Form, lines: readonly HostLine[]): boolean => 
   const faults = [
     ...new Set(lines.flatMap(({ address, peer = address }) => (peer === address ? [] : peer))),
   ].flatMap((peer) => {
-    const isLocal = lines.length > 1 && (isLoopbackIp(peer) || peer === 'localhost')
+    const isLocal = lines.length > 1 && isLoopbackAddress(peer)
     const rule = isLocal
       ? 'is a loopback address, so the other members cannot reach it'
       : 'is the address of more than one member'

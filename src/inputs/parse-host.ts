@@ -1,4 +1,4 @@
-import { EVERY_ADDRESS, isLoopbackIp } from '../cluster/addresses.js'
+import { EVERY_ADDRESS, isLoopbackAddress } from '../cluster/addresses.js'
 import { defaultMemberName } from '../cluster/member.js'
 import { parseAddress, type Address, portParser, parseMemberName } from './parse.js'
 import { bad, type Parsed, good, type Fault } from './table.js'
@@ -166,7 +166,7 @@ export const parseHostLine = (text: string): Parsed<HostLine> => {
   if (fallback?.ok === false) {
     return bad(text, 'is too long to be the member name as well; set name=', `${EXAMPLE}`)
   }
-  if (listen?.every(isLoopbackIp) && !listen.includes(address.value.address))
+  if (listen?.every(isLoopbackAddress) && !listen.includes(address.value.address))
     return bad(
       `listen=${listenText}`,
       'has only loopback, so nobody would reach the address that the member advertises; to keep clients out, use a firewall',

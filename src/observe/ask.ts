@@ -7,6 +7,7 @@ import {
   type MemberListReply,
   type StatusEntry,
 } from '../cluster/answers.js'
+import { isPlainUrl } from '../cluster/member.js'
 import {
   alarmList,
   endpointHashKv,
@@ -123,7 +124,7 @@ const askWithOneRunner = <T>(
   const askSeparately = (route: EndpointRoute): Promise<Answer<T>> => askEndpoint(route, question)
   const [first] = routes
   // http and https endpoints need different flags, so they cannot share a command.
-  const schemes = new Set(routes.map(({ access }) => access.endpoint.startsWith('http:')))
+  const schemes = new Set(routes.map(({ access }) => isPlainUrl(access.endpoint)))
   if (!first || routes.length === 1 || schemes.size > 1) return routes.map(askSeparately)
 
   const { argv, timeoutMs } = joinEndpoints(

@@ -16,7 +16,7 @@ export const observeNetworks = async (
   hosts: readonly SeenHost[],
   cluster: ClusterObserved | undefined,
 ): Promise<readonly HostNetwork[] | undefined> => {
-  const configures = operationNeeds(desired)?.configuresMembers !== false || desired.operation === 'restore'
+  const configures = operationNeeds(desired)?.configuresMembers !== false
   if (!configures || !hosts.some(({ member }) => hasAddressWords(member))) return undefined
   const urls = [
     ...hosts.map(({ member }) => member.peerUrl),

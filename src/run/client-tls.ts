@@ -1,3 +1,4 @@
+import { isPlainUrl } from '../cluster/member.js'
 import { tlsFilePaths } from '../cluster/places.js'
 import { readPublicFile } from '../host/files.js'
 import type { Site } from '../host/site.js'
@@ -20,7 +21,7 @@ export const clientTls = async (
   sites: readonly Site[],
 ): Promise<ForwardedTls | undefined> => {
   const { authority, secrets, desired } = inputs
-  if (desired.members.some(({ clientUrl }) => clientUrl.startsWith('http:'))) return undefined
+  if (desired.members.some(({ clientUrl }) => isPlainUrl(clientUrl))) return undefined
   // Members with auto-tls have no certificate that `ca-cert` could verify.
   if (sites.some(({ discovery }) => discovery?.pems.selfMadeIn)) return undefined
   const { caPem } = desired.certificates

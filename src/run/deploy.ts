@@ -390,7 +390,7 @@ const withStoredSnapshots = async (
 
 /**
  * Runs `decideNextStep`, and throws its Failure. Before the run's first plan it lists the stored snapshots if
- * needed; if that plan changes the CA or ends plain HTTP, it also logs the connected clients.
+ * needed; if that plan may lock clients out, it also logs the connected clients.
  */
 const decideAndLogClients = async (
   run: Run,
@@ -399,16 +399,19 @@ const decideAndLogClients = async (
   done?: Decision,
 ): Promise<Decision> => {
   const decided = decideNextStep(run, done ? observed : await withStoredSnapshots(run, sites, observed), done)
-  const locksOut = allStages(decided.plan).some(
+  const unknown = done ? undefined : unknownAboutClients(run, observed, decided.plan)
+  if (unknown !== undefined) await logConnectedClients(run, sites, unknown)
+  return decided
+}
+
+/** Returns what cannot be known about the clients that a plan may lock out; undefined if there are none. */
+const unknownAboutClients = ({ inputs }: Run, observed: Observed, plan: ReadyPlan): string | undefined => {
+  if (stepsIn(plan).some(({ caStep }) => caStep !== undefined))
+    return 'etcd does not report which CA they use'
+  if (openTlsSteps(inputs.desired, observed).includes('close'))
+    return 'nothing shows which of them use plain HTTP, and those that connect only now and then are missing'
+  const switchesOn = allStages(plan).some(
     (stage) => stage.kind === 'authentication' && stage.items.some(({ isOn }) => isOn),
   )
-  if (done === undefined && stepsIn(decided.plan).some(({ caStep }) => caStep !== undefined))
-    await logConnectedClients(run, sites, 'etcd does not report which CA they use')
-  else if (done === undefined && openTlsSteps(run.inputs.desired, observed).includes('close')) {
-    const unknown =
-      'nothing shows which of them use plain HTTP, and those that connect only now and then are missing'
-    await logConnectedClients(run, sites, unknown)
-  } else if (done === undefined && locksOut && observed.cluster)
-    await logConnectedClients(run, sites, 'etcd does not report whether they log in')
-  return decided
+  return switchesOn && observed.cluster ? 'etcd does not report whether they log in' : undefined
 }

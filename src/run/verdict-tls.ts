@@ -1,10 +1,10 @@
 /** Looks at the members at the end of a deploy with `tls`, to see that they serve what it asks for. */
-import { throughDetours } from '../cluster/addresses.js'
+import { isLoopbackAddress, throughDetours } from '../cluster/addresses.js'
 import type { Desired } from '../cluster/desired.js'
 import { isPlainUrl, type Member, type Socket, withScheme } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
-import { isEveryAddress, isLoopbackAddress, socketsIn, socketsOf } from '../etcd/in-force.js'
+import { isEveryAddress, socketsIn, socketsOf } from '../etcd/in-force.js'
 import { knownSettings } from '../etcd/settings.js'
 import { Failure } from '../failure.js'
 import { canQuery } from '../host/as-member.js'

@@ -63,6 +63,10 @@ export const hostOf = ({ hosts }: Observed, { name }: Pick<Member, 'name'>): Hos
   return host
 }
 
+/** Returns the CA file that a host's member has for its peers, as PEM; empty if there is none. */
+export const peerCaOn = ({ adopted, files }: HostObserved): string =>
+  adopted?.peerCaPem ?? files.ca?.text ?? ''
+
 /**
  * Checks whether a host has our unit, and its service runs or has data in that unit's directories, whichever
  * directories the inputs name.

@@ -23,6 +23,7 @@ import { runningSettings, unitSettings } from '../../etcd/settings.js'
 import { checkSubject } from '../../pki/der.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { blocked } from '../blocked.js'
+import { peerCaOn } from '../bootstrap/evidence.js'
 import { when } from '../findings.js'
 import { aboutInput, type Finding, type Plan, type Remedy } from '../plan.js'
 import { subjectOfCertificate } from '../steps/foreseen-certificate.js'
@@ -52,8 +53,8 @@ export const isNameTurnedAway = (host: HostObserved, hosts: readonly HostObserve
   const others = hostsOfMembers(hosts).filter(({ member }) => member !== host.member)
   const turnsAway = (other: HostObserved): boolean =>
     allowedOn(other).length > 0 && !allowedOn(other).some((one) => admitsName(one, peerNameOn(host) ?? ''))
-  const trusts = ({ files, adopted }: HostObserved): boolean =>
-    isTrustedBy(host.files.peerCertificate?.text ?? '', adopted?.peerCaPem ?? files.ca?.text ?? '')
+  const trusts = (other: HostObserved): boolean =>
+    isTrustedBy(host.files.peerCertificate?.text ?? '', peerCaOn(other))
   return others.every(turnsAway) && others.some(trusts)
 }
 

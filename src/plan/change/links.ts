@@ -9,7 +9,7 @@ import { listensForPeersOf, runningSettings } from '../../etcd/settings.js'
 import { readCertificate } from '../../pki/certificate.js'
 import { splitSansByKind } from '../../pki/der.js'
 import { isTrustedBy } from '../../pki/trust.js'
-import { hostOf } from '../bootstrap/evidence.js'
+import { hostOf, peerCaOn } from '../bootstrap/evidence.js'
 import { when } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
 import { isNameTurnedAway } from './common-name.js'
@@ -35,12 +35,7 @@ export const isCutOff = (host: HostObserved, hosts: readonly HostObserved[], now
   const known = hosts.every(
     ({ files, process }) => files.ca !== undefined && process?.caChangedSince !== true,
   )
-  return (
-    known &&
-    !hosts.some(({ files, adopted }) =>
-      isTrustedBy(certificate.text, adopted?.peerCaPem ?? files.ca?.text ?? ''),
-    )
-  )
+  return known && !hosts.some((other) => isTrustedBy(certificate.text, peerCaOn(other)))
 }
 
 /** Returns the source addresses that peers have rejected, and that the member's certificate still lacks. */

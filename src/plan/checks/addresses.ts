@@ -1,9 +1,10 @@
 /** Checks that a host can bind the addresses at which its member is to listen. */
 import { BlockList, isIP } from 'node:net'
+import { isLoopbackAddress } from '../../cluster/addresses.js'
 import type { EtcdFlag } from '../../cluster/desired.js'
 import { canonicalAddress, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { isEveryAddress, isLoopbackAddress, socketsIn } from '../../etcd/in-force.js'
+import { isEveryAddress, socketsIn } from '../../etcd/in-force.js'
 import { runningSettings } from '../../etcd/settings.js'
 import { type HostFinding, when } from '../findings.js'
 

@@ -6,6 +6,7 @@ import {
   allAddressesOf,
   bindAddresses,
   EVERY_ADDRESS,
+  isLoopbackAddress,
   standInAddress,
   withAddress,
 } from '../../cluster/addresses.js'
@@ -23,7 +24,7 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import { folderOf, withoutEndingSlashes } from '../../cluster/places.js'
 import { foreignSettings, startLine } from '../../etcd/foreign-start.js'
 import { etcdCommand } from '../../etcd/found-start.js'
-import { isEveryAddress, isLoopbackAddress, socketsOf } from '../../etcd/in-force.js'
+import { isEveryAddress, socketsOf } from '../../etcd/in-force.js'
 import { parseExecStart } from '../../etcd/parse-unit.js'
 import { valuesInEffect } from '../../etcd/rewrite-start.js'
 import { knownSettings } from '../../etcd/settings.js'

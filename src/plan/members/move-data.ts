@@ -299,7 +299,7 @@ export const planAddressCorrection = (
     }
     const isIn = (flag: string): boolean => hasPeerUrl({ peerUrls: settings.urls(flag) }, member.peerUrl)
     // A member with TLS that listens on all addresses may not have a certificate for the new one yet.
-    const isPlain = member.peerUrl.startsWith('http:') && isIn('initial-advertise-peer-urls')
+    const isPlain = isPlainUrl(member.peerUrl) && isIn('initial-advertise-peer-urls')
     return isPlain ? listensAt(settings, member.peerUrl) : isIn('listen-peer-urls')
   })
   if (unlisted.length === 0) return undefined

@@ -1,4 +1,5 @@
 /** Finds what would keep a member from coming back. A restart changes no file, so no revert could help. */
+import { isLoopbackAddress } from '../../cluster/addresses.js'
 import { type Desired, desiredFor, layoutOf } from '../../cluster/desired.js'
 import { groupBy } from '../../cluster/group-by.js'
 import type { Member } from '../../cluster/member.js'
@@ -8,7 +9,7 @@ import { STATE_DIR, tlsFilePaths, toolPath, unitName } from '../../cluster/place
 import type { BootFacts, FleetingPath } from '../../cluster/restarts.js'
 import { isDowngrade, minorOf } from '../../cluster/version.js'
 import { isTrustedBy } from '../../pki/trust.js'
-import { hostOf } from '../bootstrap/evidence.js'
+import { hostOf, peerCaOn } from '../bootstrap/evidence.js'
 import { isCutOff } from '../change/links.js'
 import { checkHost, privatePathsCheck } from '../checks/checks.js'
 import type { WorkOnHost } from '../checks/space.js'
@@ -113,7 +114,7 @@ const unusableTlsFindings = (
   hosts: readonly HostObserved[],
   now: Date,
 ): readonly HostFinding[] => {
-  const peerCa = host.adopted?.peerCaPem ?? host.files.ca?.text ?? ''
+  const peerCa = peerCaOn(host)
   // Peers with plain HTTP, or with certificates of their own making, have none, or do not use it.
   if (host.adopted && (peerCa === '' || host.adopted.layout.adopted?.files.peerCertificate.path === ''))
     return []
@@ -186,7 +187,7 @@ const routeFindings = (
   const isNamed = jumps.some(({ host, port }) => [ssh.host, address].includes(host) && port === ssh.port)
   // A host that connects to its own address uses that as the source. The agent of a cloud's tunnel connects
   // over loopback, and comes back by itself.
-  const isLoopback = route !== undefined && (route.from.startsWith('127.') || route.from === '::1')
+  const isLoopback = route !== undefined && isLoopbackAddress(route.from)
   const isFromItself = isLoopback ? jumps.length > 0 : route !== undefined && route.from === route.to
   return when(isNamed || isFromItself, {
     kind: 'is-jump-host',

@@ -2,6 +2,7 @@
 import { type Access, type Accounts, commonNameOf } from '../../cluster/access.js'
 import type { AuthenticationRefusal } from '../../cluster/answers.js'
 import { type Bytes, listSample, NO_KEYS, sampleWithKey } from '../../cluster/keys.js'
+import { isPlainUrl } from '../../cluster/member.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { ignoresCertificateNames } from '../checks/authentication.js'
 import { when } from '../findings.js'
@@ -67,7 +68,7 @@ export const accessWarnings = (old: readonly Access[], snapshot: Access): readon
 const mayKnowCertificate = ({ desired, observed }: RestoreSituation, users: Accounts): boolean =>
   desired.members.some((member) => {
     const host = hostOf(observed, member)
-    if (member.clientUrl.startsWith('http:') || (host.adopted && ignoresCertificateNames(host))) return false
+    if (isPlainUrl(member.clientUrl) || (host.adopted && ignoresCertificateNames(host))) return false
     const names = [
       ...[host.files.serverCertificate, host.files.peerCertificate].map((file) =>
         commonNameOf(file?.text ?? ''),

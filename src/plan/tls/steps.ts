@@ -3,10 +3,11 @@
  * No member takes a step before all have taken the one before it: a member needs its certificate before
  * another one demands it. Each look shows by the members' settings which step is next.
  */
+import { isLoopbackAddress } from '../../cluster/addresses.js'
 import { type Desired, KEPT_INPUTS, isGiven, lastFlag, type TlsStep } from '../../cluster/desired.js'
 import { hasPeerAddress, isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
-import { isLoopbackAddress, socketsOf, usesAutoTls } from '../../etcd/in-force.js'
+import { socketsOf, usesAutoTls } from '../../etcd/in-force.js'
 import { serviceSettings } from '../../etcd/settings.js'
 import { lacksTlsStep, servesPlainClients, TLS_STEPS, urlsInEffect } from '../../etcd/tls-settings.js'
 import { count } from '../../text.js'

@@ -3,9 +3,9 @@
  * only if the request has an Accept header (server/auth/store.go, AuthInfoFromTLS). So whoever the gateway
  * lets in can act under that name: a certificate without a CN, and everybody at a listener without TLS.
  */
+import { isLoopbackAddress } from '../../cluster/addresses.js'
 import type { Desired } from '../../cluster/desired.js'
 import { ROOT } from '../../cluster/users.js'
-import { isLoopbackAddress } from '../../etcd/in-force.js'
 import { when } from '../findings.js'
 import { aboutInput, type Finding } from '../plan.js'
 import { showName } from './difference.js'

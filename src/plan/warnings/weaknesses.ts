@@ -2,19 +2,14 @@
  * Warns of what weakens a member. The warnings follow from the settings that it runs with, or will run with
  * after the run. So they stay when an input is left out and its value is kept, and go when the weakness does.
  */
+import { isLoopbackAddress } from '../../cluster/addresses.js'
 import { type Desired, desiredFor, type EtcdFlag } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { weaknessOf } from '../../etcd/flag-catalogue.js'
 import { memberFlags } from '../../etcd/flags.js'
 import { redactValue } from '../../etcd/hidden.js'
-import {
-  isLoopbackAddress,
-  type Listener,
-  servesClientsWithTls,
-  socketsOf,
-  usesAutoTls,
-} from '../../etcd/in-force.js'
+import { type Listener, servesClientsWithTls, socketsOf, usesAutoTls } from '../../etcd/in-force.js'
 import { resolveSettings, runningSettings } from '../../etcd/settings.js'
 import { sandboxLines } from '../../etcd/unit.js'
 import { settingsAfterRun } from '../adopted/differences.js'
