@@ -15,8 +15,9 @@ export const commandsOf = (path: string): string => {
   return blocks.slice(first, blocks.findIndex((text) => /^ssh-keyscan /m.test(text)) + 1).join('\n')
 }
 
-/** The etcd-clusters.yml on a page: its first piece of YAML. */
-export const firstFile = (path: string): string => blocksOf(path, 'yaml')[0] ?? ''
+/** The first etcd-clusters.yml on a page. */
+export const firstFile = (path: string): string =>
+  blocksOf(path, 'yaml').find((text) => text.startsWith('clusters:')) ?? ''
 
 /** The inputs of the cluster in that file, as they are written. */
 export const firstCluster = (path: string): Readonly<Record<string, string>> => {
