@@ -21,7 +21,3 @@ export const projectPages = (): ReadonlyMap<string, Page> =>
       .filter((path) => path.endsWith('.md'))
       .map((path) => [path, readPage(textOf(path))]),
   )
-
-/** Commands of a page with the default paths, which most tests use, in the place of those that it has readers fill in. */
-export const withDefaultPaths = (commands: string): string =>
-  commands.replaceAll('/usr/local/bin', '/opt/kube/bin').replaceAll('/etc/etcd/pki', '/etc/kubernetes/ssl')

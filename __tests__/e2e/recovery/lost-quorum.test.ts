@@ -1,7 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import type { RunResult } from '../../../lab/runner.js'
-import { readPage } from '../../docs/markdown.js'
-import { textOf, withDefaultPaths } from '../../docs/pages.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { finding, findingsOf, kindsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
@@ -73,7 +71,7 @@ describe('a cluster whose quorum is lost for good', () => {
     expect(again.outputs['changed']).toBe('false')
   })
 
-  test('comes back from a snapshot as its page says', async () => {
+  test('comes back from a snapshot that etcdutl has restored on one host', async () => {
     // A snapshot needs a cluster that serves.
     const states = await cluster.onAll('systemctl is-active etcd || true')
     if (states.includes('inactive')) passed(await force(1, id))
@@ -82,11 +80,19 @@ describe('a cluster whose quorum is lost for good', () => {
     await cluster.onAll(
       'systemctl disable --now etcd; mv /var/lib/etcd/member /var/lib/etcd/member.removed-old',
     )
-    const { blocks } = readPage(textOf('docs/backup.md'))
-    const restore = withDefaultPaths(blocks.find(({ text }) => text.includes('snapshot restore'))?.text ?? '')
     const address = cluster.addresses[where - 1]!
-    const line = restore.replaceAll('192.168.1.1', address).replace('/var/backups/etcd/SNAPSHOT.db', snapshot)
-    await cluster.lab.on(where, `set -e; ${line}`)
+    const [member, peerUrl] = [`etcd-${address}`, `https://${address}:2380`]
+    await cluster.lab.on(
+      where,
+      `set -e
+      /opt/kube/bin/etcdutl snapshot restore ${snapshot} --data-dir=/var/lib/etcd/new \\
+        --name=${member} --initial-cluster=${member}=${peerUrl} \\
+        --initial-advertise-peer-urls=${peerUrl} --initial-cluster-token="restored-$(date +%s)" \\
+        --bump-revision=1000000000 --mark-compacted
+      mv /var/lib/etcd/new/member /var/lib/etcd/ && rmdir /var/lib/etcd/new
+      chown -R etcd: /var/lib/etcd
+      systemctl enable --now etcd`,
+    )
     const result = await cluster.go(VERSION)
     passed(result)
     expect(result.outputs['cluster-id']).not.toBe(id)

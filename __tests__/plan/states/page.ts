@@ -139,7 +139,7 @@ export const statesPage = (): string => `# What \`deploy\` does in every state
 
 ${single()}
 
-A member whose data is lost or damaged is removed and added again, and copies the data from the others. The old data is [kept](../members.md#old-data).
+A member whose data is lost or damaged is removed and added again, and copies the data from the others. The old data is [kept](../backup.md#old-data).
 
 A host that cannot be reached while its line is in \`hosts\` stops every run before anything else is checked.
 
