@@ -1,4 +1,5 @@
 /** `diagnose` on a large database: the runner's memory, the growth of its time, and what a writer notices. */
+import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { peakMemoryOf } from '../__tests__/e2e/support/memory.js'
 import { putMany } from '../__tests__/e2e/support/fill.js'
@@ -40,7 +41,8 @@ const timedWriter = (ask: Ask) => {
 /** Diagnoses once under a writer, which then goes on alone for as long as the database was read. */
 const diagnoseOnce = async (inputs: Readonly<Record<string, string>>, ask: Ask, keys: number) => {
   const writer = timedWriter(ask)
-  const { result, peakMib } = await peakMemoryOf(await start({ ...inputs, operation: 'diagnose' }))
+  const node = join(import.meta.dirname, 'yielding-node.sh')
+  const { result, peakMib } = await peakMemoryOf(await start({ ...inputs, operation: 'diagnose' }, { node }))
   const { diagnosis, timings } = result.report as ReportDocument
   const readMs = timings.at(-1)!.ms
   await sleep(readMs).finally(writer.stop)

@@ -16,10 +16,16 @@
 [ -f "$1" ] || { echo "there is no $1" >&2; exit 21; }
 # A defragmentation puts another file in its place.
 exec 3<"$1"
-gently='nice -n 10'
-! ionice -c 2 -n 7 true 2>/dev/null || gently="$gently ionice -c 2 -n 7"
-# shellcheck disable=SC2016,SC2086 # awk expands it; word splitting is intended
-exec $gently awk '
+gently() {
+  set -- nice -n 10 "$@"
+  ! ionice -c 2 -n 7 true 2>/dev/null || set -- ionice -c 2 -n 7 "$@"
+  # A kernel with autogroups shares the processor among sessions first, and `nice` counts only within one.
+  # shellcheck disable=SC2016 # the inner shell expands it
+  ! command -v setsid >/dev/null || set -- setsid sh -c '{ echo 10 >/proc/self/autogroup; } 2>/dev/null; exec "$@"' sh "$@"
+  "$@"
+}
+# shellcheck disable=SC2016 # awk expands it
+gently awk '
 # awk reads no binary data, so base64 stands between. `line` has the bytes from `from` to `to`.
 function fetch(at,  block) {
   if (at < from || at >= limit || at > to + 1048576) {
@@ -209,3 +215,5 @@ BEGIN {
   }
   print "end " steady
 }'
+# Not the last command, which a shell may exec: setsid would then fork, and not wait.
+exit $?
