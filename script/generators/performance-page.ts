@@ -8,8 +8,10 @@ const MADE = 'made from docs/performance.json by script/generate'
 
 /** The page on performance with what was measured between its markers. Throws where a marker is missing. */
 export const withPerformance = (page: string, result: Result): string => {
-  const { floor, members, delay, changes, downtime, database } = tablesOf(result)
-  return Object.entries({ setup: setup(result), floor, members, delay, changes, downtime, database }).reduce(
+  // The other sizes are in the chart.
+  const measured = result.measured.filter(({ members }) => members === 3)
+  const { floor, delay, changes, downtime, database } = tablesOf({ ...result, measured })
+  return Object.entries({ setup: setup(result), floor, delay, changes, downtime, database }).reduce(
     (text, [name, content]) => between(text, name, MADE, content),
     page,
   )
@@ -17,10 +19,10 @@ export const withPerformance = (page: string, result: Result): string => {
 
 /** The headline figures in a sentence, for each language that has a README. */
 const HEADLINES = {
-  en: (fresh: string, nothing: string, roll: string): string =>
-    `With three members, a new cluster takes ${fresh} s, a run with nothing to change ${nothing} s, and a rolling upgrade ${roll} s plus the pauses of \`soak\`.`,
-  zh: (fresh: string, nothing: string, roll: string): string =>
-    `三个成员：新建集群 ${fresh} 秒，无需改动的运行 ${nothing} 秒，滚动升级 ${roll} 秒（不含 \`soak\` 的等待时间）。`,
+  en: (fresh: string, nothing: string, roll: string, gap: string): string =>
+    `With three members, a new cluster takes ${fresh} s, a run with nothing to change ${nothing} s, and a rolling upgrade ${roll} s plus the pauses of \`soak\`.\nDuring that upgrade, clients wait up to ${gap} ms for a write.`,
+  zh: (fresh: string, nothing: string, roll: string, gap: string): string =>
+    `三个成员：新建集群 ${fresh} 秒，无需改动的运行 ${nothing} 秒，滚动升级 ${roll} 秒（不含 \`soak\` 的等待时间）。升级期间，客户端的写入最多等待 ${gap} 毫秒。`,
 } as const
 
 /** A README with the headline figures between its markers. Throws where a marker or a figure is missing. */
@@ -29,16 +31,18 @@ export const withHeadline = (
   { measured }: Result,
   language: keyof typeof HEADLINES,
 ): string => {
-  const seconds = (name: Case): string => {
+  const ofThree = (name: Case): Measured => {
     const found = measured.find((one) => one.case === name && one.members === 3 && one.rttMs === undefined)
     if (found === undefined) throw new Error(`nothing was measured of ${name} with three members`)
-    return (median(found.ours) / 1000).toFixed(0)
+    return found
   }
+  const seconds = (name: Case): string => (median(ofThree(name).ours) / 1000).toFixed(0)
+  const gap = Math.max(...ofThree('roll').gaps).toFixed(0)
   return between(
     page,
     'figures',
     MADE,
-    HEADLINES[language](seconds('fresh'), seconds('nothing'), seconds('roll')),
+    HEADLINES[language](seconds('fresh'), seconds('nothing'), seconds('roll'), gap),
   )
 }
 
