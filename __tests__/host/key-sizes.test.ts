@@ -1,4 +1,4 @@
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { afterAll, describe, expect, it } from 'vitest'
 import { keySizesReader } from '../../src/etcd/key-sizes.js'
@@ -115,6 +115,19 @@ describe.each(SHELLS)('the sizes of keys under $name', ({ argv }) => {
       estimates: [expect.stringContaining('could not be read')],
     })
   })
+
+  it.skipIf(!existsSync('/proc/self/autogroup'))(
+    'are read in an autogroup of low priority, and the session keeps its own',
+    async () => {
+      writeFileSync(`${dataDir}/member/snap/db`, SAMPLE)
+      const awk = '#!/bin/sh\ncut -d" " -f2- /proc/self/autogroup /proc/$PPID/autogroup\n'
+      writeFileSync(`${dataDir}/awk`, awk, { mode: 0o755 })
+      const session = localSession(argv, { PATH: `${dataDir}:${process.env['PATH']}` })
+      const lines: string[] = []
+      await streamKeySizes(siteOf(session, { dataDir }), 0, (line) => lines.push(line))
+      expect(lines).toEqual(['nice 10', 'nice 0'])
+    },
+  )
 
   it('are refused for another file', () =>
     expect(read(Buffer.from('root:x:0:0\n'))).rejects.toThrow('the file is damaged'))
