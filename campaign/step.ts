@@ -39,7 +39,7 @@ const fits = (cluster: Cluster, name: OperationName): boolean => OPERATIONS[name
 const fitting = (cluster: Cluster, name: OperationName): OperationName => {
   const { length } = cluster.wanted.members
   const instead = length < 3 ? 'grow' : length === HOSTS.length ? 'shrink' : 'setting'
-  return ([name, 'own-layout'] as const).find((one) => fits(cluster, one)) ?? instead
+  return ([name, 'tls', 'own-layout'] as const).find((one) => fits(cluster, one)) ?? instead
 }
 
 /** Runs the plan of a job, if it has one. It must pass where the job is to pass, or advise another run first. */
