@@ -1,0 +1,42 @@
+import { execFile } from 'node:child_process'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { expect, onTestFinished, test } from 'vitest'
+import { bySourcing, startElsewhere } from '../support/elsewhere.js'
+import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
+
+const PROJECT = join(import.meta.dirname, '../../..')
+const HOST = 5
+
+const sh = (script: string, cwd: string) => promisify(execFile)('sh', ['-ec', script, 'sh', PROJECT], { cwd })
+
+/** Each prints what `npm install` is then given. The repository has this checkout's files as they are now. */
+const SOURCES = {
+  'npm pack': 'echo "./$(npm pack --silent --offline "$1")"',
+  'a git address':
+    'git init -q --bare origin; export GIT_DIR=$PWD/origin GIT_WORK_TREE=$1; git add -A; ' +
+    'git -c user.name=test -c user.email=test@example.com commit -qm all; echo "git+file://$GIT_DIR"',
+}
+
+test.for(Object.entries(SOURCES))('the package from %s, installed elsewhere, deploys', async ([, source]) => {
+  const lab = await e2eLab()
+  await resetHosts(lab, [HOST])
+  const folder = await mkdtemp(join(tmpdir(), 'installed-'))
+  onTestFinished(() => rm(folder, { recursive: true }))
+  await writeFile(join(folder, 'package.json'), '{}')
+  await sh(`npm install --offline --no-audit --no-fund --cache cache "$(${source})"`, folder)
+
+  const inputs = Object.entries(await lab.inputs([HOST], VERSION))
+  const result = await startElsewhere({
+    bundle: join(folder, 'node_modules/.bin/etcd-deploy'),
+    words: ['deploy'],
+    env: Object.fromEntries(
+      inputs.map(([name, value]) => [`ETCD_DEPLOY_${name.toUpperCase().replaceAll('-', '_')}`, value]),
+    ),
+  })
+  expect(result.exitCode, result.log).toBe(0)
+  expect((await bySourcing(result))['healthy']).toBe('true')
+  expect((await lab.on(HOST, 'systemctl is-active etcd')).trim()).toBe('active')
+})
