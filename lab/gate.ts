@@ -91,5 +91,7 @@ const nameOf = (command: string): string => {
   // The script comes first, and no word of it is one of these.
   const words = [...unpackShellWords(pieces).matchAll(/ '([a-z-]+)'(?= |$)/g)].map(([, word]) => word)
   // The tools of another tool's member are started through further shells.
-  return [plain, ...words.filter((word) => !word?.startsWith('-') && word !== 'sh')].join(' ')
+  const name = [plain, ...words.filter((word) => !word?.startsWith('-') && word !== 'sh')].join(' ')
+  // A call is the same with a login, which puts the user and one of these words before it.
+  return name.replace(/ [a-z-]+ (?:always|if-refused)\b/g, '')
 }

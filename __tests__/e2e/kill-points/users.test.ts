@@ -6,7 +6,7 @@ import { clusterAtWork } from '../support/cluster-at-work.js'
 import { disturbed, killing, recorded } from '../support/kill-at.js'
 import { VERSION } from '../support/lab.js'
 import { etcdctl } from '../support/roll-faults.js'
-import type { KillPoint } from '../support/roll-kill-points.js'
+import { atChanges, type KillPoint } from '../support/roll-kill-points.js'
 import { notReached, type Victims } from '../support/roll-kill.js'
 import { passed } from '../support/shape.js'
 import { authenticationIsOn, LEFT_OF_SWITCH, newPassword } from '../support/users.js'
@@ -94,6 +94,7 @@ test('users are killed at every command, and the next run finishes or undoes tha
     ),
   }
   const bad: string[] = []
-  for (const [of, one] of Object.entries(cases)) bad.push(...(await tryAll({ clusters: [one], of })))
+  for (const [of, one] of Object.entries(cases))
+    bad.push(...(await tryAll({ clusters: [one], of, ...(of !== 'switch on' && { choose: atChanges }) })))
   expect(bad).toEqual([])
 })

@@ -117,14 +117,16 @@ export const oneOfEachKind = (points: readonly KillPoint[]): readonly KillPoint[
 /** These have points of their own in a roll, but change nothing either. */
 const CHECKS = /^(see |check |rate |watch |count |connect to |have etcd read )/
 
+/** The points at commands that change something. To die at another is to die before the next of these. */
+export const atChanges = (points: readonly KillPoint[]): readonly KillPoint[] =>
+  points.filter((point) => changes(point) && !CHECKS.test(point.command))
+
 /**
  * One point for each turn of each command that changes something: inside it. Where a timer is armed, the next run
  * begins at once in odd turns, and when the host has healed in even ones.
  */
 export const oneOfEachTurn = (points: readonly KillPoint[]): readonly KillPoint[] => {
-  const inside = points.filter(
-    (point) => point.fate === 'orphan' && changes(point) && !CHECKS.test(point.command),
-  )
+  const inside = atChanges(points).filter(({ fate }) => fate === 'orphan')
   const chosen = inside.filter(({ next, turn }) => next === 'healed' || turn % 2 === 1)
   return [...new Map(chosen.map((point) => [`${point.command} ${point.turn}`, point])).values()]
 }
