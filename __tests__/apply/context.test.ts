@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { leftoversTask, renewalTask, rollTask } from '../../src/apply/tasks.js'
+import { leftoversTask, memberTask, renewalTask, rollTask } from '../../src/apply/tasks.js'
 import type { Observed } from '../../src/cluster/observed.js'
 import type { Stage } from '../../src/plan/stage.js'
 import { changed } from '../plan/change/worlds.js'
@@ -54,4 +54,27 @@ it('the task of a renewal holds no member to the version that was seen before a 
     [second, '', true, false],
     [third, '', false, false],
   ])
+})
+
+describe('the task of a change of members', () => {
+  const { members, release } = w.desired
+  const versions = (act: 'join' | 'remove', secondRuns: string) => {
+    const statuses = members.map(({ name }, at) => ({
+      member: name,
+      storageVersion: '',
+      isLeader: at === 0,
+      version: at === 1 ? secondRuns : release.version,
+    }))
+    const input = { desired: w.desired, observed: { ...observed, cluster: { ...w.cluster, statuses } } }
+    const task = memberTask(input, act, { staying: members.slice(0, 2), moving: [{ member: members[2]! }] })
+    return task.members.map(({ version }) => version)
+  }
+
+  it('holds every member to the release that all run', () =>
+    expect(versions('join', release.version)).toEqual(members.map(() => release.version)))
+
+  it('holds only a new member to a release half-way through an upgrade or a downgrade', () => {
+    expect(versions('join', '3.7.1')).toEqual(['', '', release.version])
+    expect(versions('remove', '3.7.1')).toEqual(['', '', ''])
+  })
 })

@@ -129,12 +129,14 @@ export const memberTask = (
   { staying, moving }: { readonly staying: readonly Member[]; readonly moving: ChangingMembers },
 ): RollTask => {
   const { version } = desired.release
+  // Half-way through a change of release, new members get the oldest, and the others keep what they run.
+  const kept = observed.cluster?.statuses?.some((status) => status.version !== version) ? '' : version
   return {
     members: [
       ...staying.map((member) => ({
         name: member.name,
         votes: isVoter(observed, member),
-        version,
+        version: kept,
         roll: false,
         ...outdatedListField(observed, member.name),
       })),
@@ -142,7 +144,7 @@ export const memberTask = (
         name: member.name,
         ...how,
         votes: act !== 'join' && isVoter(observed, member),
-        version,
+        version: act === 'join' ? version : kept,
         roll: true,
         // A joining member starts with empty data, so its member list cannot be outdated.
         ...(act === 'join' ? {} : outdatedListField(observed, member.name)),

@@ -112,6 +112,14 @@ describe.skipIf(missing.length > 0)('three members with authentication', () => {
     return hostWith(V35)
   }
 
+  /** A follower, because a new leader on 3.5 would end a downgrade by itself. */
+  const loseDataOfFollowerOn = async (release: string): Promise<void> => {
+    const lost = (await Promise.all(HOSTS.map(statusOf))).findIndex(
+      ({ version, header, leader }) => version === release && header.member_id !== leader,
+    )
+    await lab.on(HOSTS[lost]!, 'systemctl stop etcd && rm -r /var/lib/etcd/member')
+  }
+
   shareUntilFailure(async () => {
     cluster = await clusterAtWork(3, V37, { ...DIGESTS, 'etcd-args': ARGS })
     const writer = /CN=(.*)/.exec(new X509Certificate(cluster.client.cert).subject)![1]!
@@ -189,15 +197,22 @@ describe.skipIf(missing.length > 0)('three members with authentication', () => {
   test('half-way, a member that lost its data joins, and the run goes on', { tags: ['long'] }, async () => {
     await beginAt36()
     await goHalfWay()
-    // A follower, because a new leader on 3.5 would end the downgrade by itself.
-    const lost = (await Promise.all(HOSTS.map(statusOf))).findIndex(
-      ({ version, header, leader }) => version === V36 && header.member_id !== leader,
-    )
-    await lab.on(HOSTS[lost]!, 'systemctl stop etcd && rm -r /var/lib/etcd/member')
+    await loseDataOfFollowerOn(V36)
     const result = await cluster.go(V35, ALLOWED)
     passed(result)
     expect(shownLog(result)).toContain('the downgrade that an earlier run had left enabled is cancelled')
     await expectSettledOn(V35)
+  })
+
+  test('half-way up, a member that lost its data joins too', { tags: ['long'] }, async () => {
+    await beginAt36()
+    passed(await cluster.go(V35, ALLOWED))
+    outputsOf(await cluster.go(V36, { 'after-member': 'exit 1' }), 1)
+    expect(await states()).toEqual([V35, V35, expect.stringContaining(V36)])
+    await loseDataOfFollowerOn(V35)
+    // The new member begins with 3.5, and flags that it lacks would be refused.
+    passed(await cluster.go(V36, { 'etcd-args': '--snapshot-count=20' }))
+    await expectSettledOn(V36)
   })
 
   test('come up again from 3.5 to 3.7, and no write fails', async () => {
