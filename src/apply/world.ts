@@ -1,7 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { adviceOnAuthenticationError, type MemberListed } from '../cluster/answers.js'
 import { hasPeerUrl, type Member, portOf } from '../cluster/member.js'
-import { dataDirOnHost } from '../cluster/places.js'
 import { findRaftMismatch } from '../cluster/raft-members.js'
 import { spaceForDefragment, inMebibytes } from '../cluster/sizes.js'
 import type { Successor, RollWorld, WriteGap } from '../engine/port.js'
@@ -31,7 +30,7 @@ import {
   enableAndStart,
   restartService,
 } from '../host/service.js'
-import type { Site } from '../host/site.js'
+import { dataDirAt, type Site } from '../host/site.js'
 import { queryFreeSpace } from '../host/snapshot.js'
 import { syncDatabase } from '../host/sync-database.js'
 import { queryKeyHashes } from '../observe/data.js'
@@ -46,14 +45,11 @@ import { readStatusOn } from './snapshot.js'
 const defragmentFailure = (name: string, why: string, next?: string): Failure =>
   new Failure({ what: 'cannot defragment it', where: name, why, next })
 
-const databaseDirOn = (site: Site): string =>
-  site.discovery ? dataDirOnHost(site.discovery) : site.layout.dataDir
-
 /** Throws Failure unless a member's new database file would fit, because etcd exits on a full disk. */
 const requireRoomOn = async (site: Site, { name, clientUrl }: Member): Promise<void> => {
   const status = await readStatusOn(site, { endpoint: clientUrl })
   if (!status.ok) throw defragmentFailure(name, status.reason)
-  const dataDir = databaseDirOn(site)
+  const dataDir = dataDirAt(site)
   const need = spaceForDefragment(status.value.dbSizeInUse)
   const free = await queryFreeSpace(site, dataDir)
   if (free < need) {
@@ -77,7 +73,7 @@ export const defragmentOn = async (
   const command = defrag({ endpoint: clientUrl, commandTimeoutMs: timeoutMs })
   const answer = toAnswer(await untilAborted(runEtcdctl(site, command), wake), () => undefined)
   if (!answer.ok) throw defragmentFailure(name, answer.reason, adviceOnAuthenticationError(answer.reason))
-  const unsynced = await syncDatabase(site, databaseDirOn(site))
+  const unsynced = await syncDatabase(site, dataDirAt(site))
   return (
     unsynced &&
     `${name}: its new database file could not be synced into place (${unsynced}); run sync on that host, so that a power failure cannot bring the old one back`

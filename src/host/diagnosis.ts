@@ -2,16 +2,11 @@
 import { Writable } from 'node:stream'
 import { throughDetours } from '../cluster/addresses.js'
 import { bareHost, type Member, portOf } from '../cluster/member.js'
-import { dataDirOnHost } from '../cluster/places.js'
 import { timeForBytes } from '../cluster/sizes.js'
 import { clientFiles, memberPrefix, toolkitOf } from './as-member.js'
 import { commandFailure } from './refusal.js'
 import sh from './sh.json'
-import type { Site } from './site.js'
-
-/** Returns the member's data directory as its host sees it; empty if it is unknown. */
-export const dataDirAt = ({ discovery, layout }: Site): string =>
-  discovery ? dataDirOnHost(discovery) : layout.dataDir
+import { dataDirAt, type Site } from './site.js'
 
 /** The slowest reading allowed for, in bytes a second: a file of tiny keys, on a busy host. */
 const SLOWEST_READING = 512 * 1024

@@ -2,7 +2,7 @@ import type { EtcdLogin } from '../cluster/access.js'
 import type { Layout } from '../cluster/desired.js'
 import { groupBy } from '../cluster/group-by.js'
 import type { Member } from '../cluster/member.js'
-import type { Discovery } from '../cluster/places.js'
+import { dataDirOnHost, type Discovery } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
 
 /** A session to a host, from which etcdctl reaches the cluster. */
@@ -25,6 +25,10 @@ export interface Site extends EtcdSession {
   /** What a search of the host has shown. Absent for a member in our layout, which says it all. */
   readonly discovery?: Discovery
 }
+
+/** Returns the member's data directory as its host sees it; empty if it is unknown. */
+export const dataDirAt = ({ discovery, layout }: Site): string =>
+  discovery ? dataDirOnHost(discovery) : layout.dataDir
 
 /** Words a command for a message: "systemctl start etcd on a, b and systemctl start etcd3 on c". */
 export const systemctlOn = (verb: string, sites: readonly Site[]): string =>

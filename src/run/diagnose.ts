@@ -2,8 +2,7 @@
 import { findCauses, withCommas } from '../cluster/causes.js'
 import type { Examination, MemberExamined } from '../cluster/diagnosis.js'
 import { errorClause, Failure } from '../failure.js'
-import { dataDirAt } from '../host/diagnosis.js'
-import type { Site } from '../host/site.js'
+import { dataDirAt, type Site } from '../host/site.js'
 import {
   measureDatabase,
   type MemberWatched,

@@ -209,9 +209,8 @@ const stillFullWarnings = (
   observed: Observed,
   members: readonly string[],
 ): readonly string[] => {
-  const near = (observed.cluster?.statuses ?? []).filter(({ member }) =>
-    fullDatabases(observed).includes(member),
-  )
+  const full = fullDatabases(observed)
+  const near = (observed.cluster?.statuses ?? []).filter(({ member }) => full.includes(member))
   const wouldShrink = ({ member, dbSize = 0, dbSizeInUse = dbSize }: MemberStatus): boolean =>
     !isNearQuota(dbSizeInUse, quotaOfMember(observed, member))
   const left = near.filter((status) => !members.includes(status.member) || !wouldShrink(status))

@@ -394,13 +394,14 @@ const decideStartWithoutRoll = (desired: Desired, observed: Observed, now: Date)
   const { cluster, hosts } = observed
   if (cluster === undefined || cluster.elsewhere || hosts.some(({ unconfirmed }) => unconfirmed))
     return undefined
+  const isBlocked = blocksRestarts(desired, observed)
   const stopped = desired.members.filter((member) => {
-    const { adopted, service } = hostOf(observed, member)
+    const host = hostOf(observed, member)
     const isVoter = listedAt(cluster, member.peerUrl)?.isLearner === false
     return (
-      (blocksRestarts(desired, observed) || (adopted && service.activeState === 'inactive')) &&
+      (isBlocked || (host.adopted && host.service.activeState === 'inactive')) &&
       isVoter &&
-      hasNoProcess(hostOf(observed, member)) &&
+      hasNoProcess(host) &&
       unprovenMemberFindings(observed, [member]).length === 0
     )
   })
