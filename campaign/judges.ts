@@ -4,6 +4,7 @@ import { X509Certificate } from 'node:crypto'
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
+import { parse } from 'yaml'
 import { type Acknowledged, type Call, type Clients, LEDGER, type Seen } from './clients.js'
 import type { Backup, Cluster } from './cluster.js'
 import { below, type Connection, connectionTo, headerOf } from './etcd.js'
@@ -172,6 +173,14 @@ const judgeData = async (cluster: Cluster): Promise<void> => {
   Object.assign(cluster, { id: clusterId, required, judged, restoring: undefined })
 }
 
+/** Returns the user and the command line of a member, followed by the settings of its config file as flags. */
+const processOn = async ({ lab, service }: Cluster, host: number): Promise<string> => {
+  const line = await lab.on(host, `ps -ww -o user:32=,args= -p $(systemctl show -P MainPID ${service})`)
+  const file = /--config-file[= ](\S+)/.exec(line)?.[1]
+  const settings = file ? (parse(await lab.on(host, `cat ${file}`)) as Record<string, unknown>) : {}
+  return [line, ...Object.entries(settings).map(([name, value]) => `--${name}=${String(value)}`)].join(' ')
+}
+
 /** Returns what a running member lacks of the workflow's inputs. */
 const differencesOn = (cluster: Cluster, host: number): Promise<readonly string[]> =>
   cluster.at(host, async (member) => {
@@ -180,10 +189,7 @@ const differencesOn = (cluster: Cluster, host: number): Promise<readonly string[
     const served = await member.certificate()
     const certificate = served && new X509Certificate(served.raw)
     const plain = connectionTo(() => cluster.plainWaysTo(host))
-    const process = await cluster.lab.on(
-      host,
-      `ps -ww -o user:32=,args= -p $(systemctl show -P MainPID ${cluster.service})`,
-    )
+    const process = await processOn(cluster, host)
     const status = await member.ask('Maintenance/Status', {}, SLOW_MS)
     const seen = {
       members: rows
