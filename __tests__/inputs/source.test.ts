@@ -42,6 +42,7 @@ describe('an input', () => {
     ['comes from a variable of ours', { env: { ETCD_DEPLOY_SSH_PORT: '23' } }, '23'],
     ['has its default where that variable is empty', { env: { ETCD_DEPLOY_SSH_PORT: '' } }, '22'],
     ['comes from a setting of the plugin', { plugin: true, env: { PLUGIN_SSH_PORT: '23' } }, '23'],
+    ['comes from a setting as Drone spells it', { plugin: true, env: { 'PLUGIN_SSH-PORT': '23' } }, '23'],
     [
       'takes the setting before the variable',
       { plugin: true, env: { PLUGIN_SSH_PORT: '23', ETCD_DEPLOY_SSH_PORT: '24' } },

@@ -99,6 +99,11 @@ const RUNNER_PATHS: ReadonlySet<InputName> = new Set([
 /** The prefix of the variables that hold a plugin's settings. */
 const PLUGIN = 'PLUGIN_'
 
+/** Returns the variables of a setting: Woodpecker replaces the hyphens of its name, and Drone keeps them. */
+const pluginVariables = (name: InputName): readonly string[] => [
+  ...new Set([variableOf(name, PLUGIN), `${PLUGIN}${name.toUpperCase()}`]),
+]
+
 /**
  * Variables with our prefix that are not inputs: other settings, facts for hooks, outputs of earlier jobs.
  */
@@ -201,8 +206,7 @@ const textsOfRun = ({ env, commandLine, plugin }: SourceOptions, { problems, bla
     if (HIDDEN_INPUTS.has(name) && value !== '') problems.push(secretOnCommandLine(name))
     return value
   }
-  const variableText = (name: InputName, prefix?: string): string | undefined => {
-    const variable = variableOf(name, prefix)
+  const variableText = (name: InputName, variable = variableOf(name)): string | undefined => {
     const value = env[variable]
     // GitLab's variables of type File: the value is the path of a file that is named as the variable.
     return value && isAbsolute(value) && basename(value) === variable
@@ -215,11 +219,13 @@ const textsOfRun = ({ env, commandLine, plugin }: SourceOptions, { problems, bla
     if (text) variables[name] = variableOf(name)
     return text || undefined
   }
+  const pluginSetting = (name: InputName): string | undefined =>
+    (plugin ? pluginVariables(name) : []).map((variable) => variableText(name, variable)).find(Boolean)
   const textOf = (name: InputName): string | undefined => {
     const flags = commandLine.flags.get(name)
     if (flags !== undefined) return flags.map((value) => flagText(name, value)).join('\n')
     const input = env[`INPUT_${name.toUpperCase()}`]
-    if (input === undefined) return (plugin && variableText(name, PLUGIN)) || ownVariable(name)
+    if (input === undefined) return pluginSetting(name) ?? ownVariable(name)
     return input.trim() !== '' || DEFAULTED_BY_RUNNER.has(name) ? input : undefined
   }
   const texts: Texts = Object.fromEntries(
@@ -306,8 +312,10 @@ const unknownFlagsAndSettings = ({ env, commandLine, plugin }: SourceOptions): r
 ]
 
 /** Returns the names of the variables that have a prefix of inputs, but belong to none. */
-const unknownVariables = (env: NodeJS.ProcessEnv, prefix: string): readonly string[] =>
-  Object.keys(env).filter((name) => name.startsWith(prefix) && !isInputVariable(name, prefix))
+const unknownVariables = (env: NodeJS.ProcessEnv, prefix: string): readonly string[] => {
+  const known = INPUT_NAMES.flatMap((name) => (prefix === PLUGIN ? pluginVariables(name) : variableOf(name)))
+  return Object.keys(env).filter((name) => name.startsWith(prefix) && !known.includes(name))
+}
 
 const isInputName = (name: string): boolean => DEFAULTS.has(name)
 
@@ -317,9 +325,6 @@ const suggestVariable = (variable: string): string => {
   const suggestion = closestWord(name, INPUT_NAMES)
   return suggestion === undefined ? '' : `: did you mean ${variableOf(suggestion)}?`
 }
-
-const isInputVariable = (variable: string, prefix: string): boolean =>
-  INPUT_NAMES.some((name) => variableOf(name, prefix) === variable)
 
 /** Converts a plugin's variable to the name of its setting: `PLUGIN_SSH_PORT` -> `ssh-port`. */
 const pluginSettingName = (variable: string): string =>

@@ -100,7 +100,10 @@ const SYSTEMS: Readonly<Record<string, System>> = {
         CI: 'true',
         DRONE: 'true',
         DRONE_BUILD_LINK: 'https://drone.test/7',
-        ...variables(texts, 'PLUGIN_'),
+        // Drone keeps the hyphens (drone-runner-docker, engine/compiler/step.go).
+        ...Object.fromEntries(
+          Object.entries(texts).map(([name, text]) => [`PLUGIN_${name.toUpperCase()}`, text]),
+        ),
         ETCD_DEPLOY_CA_KEY: caKey,
       },
     }),
