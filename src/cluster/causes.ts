@@ -185,7 +185,7 @@ const historyCause = (examination: Examination, database: DatabaseContents, nami
   const [hot] = database.mostRewritten
   const now = alarms.includes('NOSPACE')
     ? RECOVER
-    : `run ${commandFor(naming, 'etcdctl')} -- compact ${database.revision}, which deletes the history, and then ${commandFor(naming, 'defrag')} --defrag-threshold '${ANY_GAIN}'`
+    : `run ${commandFor(naming, 'etcdctl')} -- compact ${database.revision} --physical --command-timeout 10m, which deletes the history, and then ${commandFor(naming, 'defrag')} --defrag-threshold '${ANY_GAIN}'`
   return {
     kind: isCompacted ? 'long-history' : 'no-compaction',
     members: [],

@@ -5,6 +5,7 @@ import { causesIn, countThroughApi, diagnosisOf, lastingCausesIn } from '../supp
 import { fill, putMany } from '../support/fill.js'
 import { VERSION } from '../support/lab.js'
 import { type Ask, base64, memberGateway } from '../support/member-gateway.js'
+import { etcdctl as etcdctlOn } from '../support/roll-faults.js'
 import { passed, shownLog } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
 import { worldOf } from '../support/world.js'
@@ -95,8 +96,8 @@ test('a huge prefix, then its history, then its free pages are found, and the ad
     expect.objectContaining({ prefix: '/state/', keys: 1, liveBytes: 100_010, historyBytes: 39 * 100_010 }),
   )
 
-  const revision = /compact (\d+)/.exec(history.findings[0]!.next)?.[1]
-  await ask('/v3/kv/compaction', { revision, physical: true })
+  const [, words, revision] = /-- (compact (\d+)[^,]*),/.exec(history.findings[0]!.next)!
+  await cluster.lab.on(1, `${etcdctlOn(cluster.lab, 1)} ${words}`)
   const free = await diagnose()
   expect(lastingCausesIn(free)).toEqual(['free-pages'])
   expect(free.database).toMatchObject({ compactedRevision: Number(revision), historyBytes: 0 })
