@@ -23,8 +23,11 @@ export const isNearQuota = (dbSize: number, quota: number): boolean =>
 export const NEAR_QUOTA_ADVICE =
   'run operation: diagnose, which shows what fills it and how to free that, or deploy with a larger --quota-backend-bytes in etcd-args'
 
-/** A `defrag-threshold` that every database reaches whose unused space matters for its quota. */
-export const ANY_GAIN = '10% 1MiB'
+/** The unused share of a database from which on its space matters for the quota. */
+export const ANY_GAIN_SHARE = 0.1
+
+/** A `defrag-threshold` that every such database reaches. */
+export const ANY_GAIN = `${100 * ANY_GAIN_SHARE}% 1MiB`
 
 const MIB = 1024 * 1024
 

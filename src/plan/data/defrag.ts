@@ -4,6 +4,7 @@ import { type MemberStatus, type Observed, clusterNamed } from '../../cluster/ob
 import { OLD_MEMBERS_ADVICE } from '../../cluster/raft-members.js'
 import {
   ANY_GAIN,
+  ANY_GAIN_SHARE,
   isNearQuota,
   NEAR_QUOTA_ADVICE,
   spaceForDefragment,
@@ -215,7 +216,7 @@ const stillFullWarnings = (
     !isNearQuota(dbSizeInUse, quotaOfMember(observed, member))
   const left = near.filter((status) => !members.includes(status.member) || !wouldShrink(status))
   const reachesAnyGain = ({ dbSize = 0, dbSizeInUse = dbSize }: MemberStatus): boolean =>
-    dbSizeInUse <= 0.9 * dbSize
+    dbSizeInUse <= (1 - ANY_GAIN_SHARE) * dbSize
   const next = left.every((status) => wouldShrink(status) && reachesAnyGain(status))
     ? `run operation: defrag with defrag-threshold: ${ANY_GAIN}`
     : NEAR_QUOTA_ADVICE
