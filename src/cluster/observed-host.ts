@@ -304,6 +304,8 @@ export interface HostObserved extends HostHistory {
   }
   /** etcd's TLS files, by role. */
   readonly files: Readonly<Record<FileRole, PlacedFile | undefined>>
+  /** The paths of the API server's and the kubelet's certificates in `ca-dir`; absent if it has none. */
+  readonly kubernetesCertificates?: readonly string[]
   readonly dataDir: DirectoryFact
   /** The data directory holds an etcd member (a WAL), wherever `wal-dir` puts it. */
   readonly hasMemberData: boolean

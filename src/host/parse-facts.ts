@@ -231,6 +231,7 @@ export const parseFacts = (input: FactsText): HostObserved => {
     process,
     binaries,
     files: filesByRole(layout, (label, path) => parseFile(output, label, path)),
+    ...(first('kubernetes') && { kubernetesCertificates: values('kubernetes') }),
     hasMemberData: first('data') !== undefined,
     ...parseRaftSnapshotName(first('snap')?.[0]),
     ...parseInaccessiblePath(first('locked')),

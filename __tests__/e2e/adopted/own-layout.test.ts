@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { openGates } from '../../../lab/gate.js'
 import type { Lab } from '../../../lab/lab.js'
@@ -195,3 +196,22 @@ test(
     await expectEmptyPlan(cluster, two)
   },
 )
+
+test('a new CA leaves the CA file of Kubernetes as it is', { timeout: MINUTES }, async () => {
+  const cluster = await adopt(lab, 'kubeasz')
+  await lab.on(2, 'touch /etc/kubernetes/ssl/kubelet.pem')
+  const before = await onAll('cat /etc/kubernetes/ssl/ca.pem')
+  await cluster.succeed('deploy', OWN)
+  const newCa = {
+    'ca-cert': await readFile(lab.ca.ecdsaCertFile, 'utf8'),
+    'ca-key': await readFile(lab.ca.ecdsaKeyFile, 'utf8'),
+  }
+  const refused = await cluster.refusal('deploy', newCa)
+  expect(kindsOf(refused)).toEqual(['ca-file-shared'])
+
+  const caDir = /such as (\S+);/.exec(refused.failure)![1]!
+  await cluster.succeed('deploy', { 'ca-dir': caDir })
+  await cluster.succeed('deploy', newCa)
+  expect(await onAll(`grep -c BEGIN ${caDir}/ca.pem`)).toEqual(thrice('2'))
+  expect(await onAll('cat /etc/kubernetes/ssl/ca.pem')).toEqual(before)
+})

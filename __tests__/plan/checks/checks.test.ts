@@ -158,6 +158,23 @@ describe('a host that is asked before something is done there', () => {
     await expectWording('checks-shared', checkHost({ ...work, works: new Set(['restart', 'install']) }))
   })
 
+  it.each(['bootstrap', 'restart'] as const)('leaves Kubernetes its CA file in a %s', (work) => {
+    const [ours, other] = [w.testCa.certPem, w.otherCa.certPem]
+    const kinds = (present: string, wanted: string, theirs = '/etc/kubernetes/ssl/kubelet.pem') => {
+      const planned = asked(work, (host) => ({
+        ...w.files({ ca: w.publicFile(present) })(host),
+        kubernetesCertificates: [theirs],
+      }))
+      const certificates = { ...w.desired.certificates, caPem: wanted }
+      return checkHost({ ...planned, desired: { ...w.desired, certificates } }).map(({ kind }) => kind)
+    }
+    expect(kinds(other, ours)).toEqual(['ca-file-shared'])
+    expect(kinds(other, ours + other)).toEqual(['ca-file-shared'])
+    expect(kinds(ours + other, ours)).toEqual(['ca-file-shared'])
+    expect(kinds(ours, ours)).toEqual([])
+    expect(kinds(other, ours, '/former/ca-dir/kubelet.pem')).toEqual([])
+  })
+
   it('has nothing to answer for where all is well, and every finding says what to do', () => {
     for (const work of WORKS) expect(checkHost(asked(work, () => ({})))).toEqual([])
     for (const [, change, , [work]] of FAULTS)

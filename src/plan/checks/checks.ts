@@ -7,12 +7,14 @@ import type { Desired } from '../../cluster/desired.js'
 import { alarmAdvice, describeAlarm } from '../../cluster/health.js'
 import type { HostObserved, ExposedFact } from '../../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../../cluster/observed.js'
-import { hasForeignDirectories } from '../../cluster/places.js'
+import { folderOf, hasForeignDirectories } from '../../cluster/places.js'
 import { isNearQuota, NEAR_QUOTA_ADVICE, shortSize } from '../../cluster/sizes.js'
 import { databaseQuota } from '../../etcd/flags.js'
 import { archOfMachine } from '../../etcd/release.js'
+import { casMissingFrom } from '../../pki/trust.js'
 import { formatDuration } from '../../time/format.js'
 import { type HostFinding, when } from '../findings.js'
+import { separateCaDir } from '../other-etcds/neighbours.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding } from '../plan.js'
 import { isFull } from '../stages/defrag.js'
 import { authenticationFindings } from './authentication.js'
@@ -275,6 +277,25 @@ const DIRECTORY_NAMES: Readonly<Record<ExposedFact['of'], (desired: Desired) => 
     snapshot: ({ snapshot }) => ['snapshot-dir', snapshot.dir],
   }
 
+/**
+ * Checks that the CA file gets no other CAs if Kubernetes reads it too, as it does with kubeasz in the
+ * default `ca-dir`. A second CA is as bad as another one: its controller manager accepts only one there.
+ */
+const sharedCaFileCheck: Check = {
+  name: 'CA file of Kubernetes',
+  stops: ['bootstrap', 'restart'],
+  find: ({ desired: { layout, certificates }, host: { files, kubernetesCertificates = [] } }) => {
+    const theirs = kubernetesCertificates.find((path) => folderOf(path) === layout.caDir)
+    if (theirs === undefined || layout.adopted || !files.ca || certificates.caPem === '') return []
+    const [present, wanted] = [files.ca.text, certificates.caPem]
+    return when(casMissingFrom(present, wanted).length + casMissingFrom(wanted, present).length > 0, {
+      kind: 'ca-file-shared',
+      problem: `${files.ca.path} would get other CAs from ca-cert, but it lies beside ${theirs}: Kubernetes reads it too, and would fail`,
+      next: `set ca-dir to a folder that only etcd uses, such as ${separateCaDir(layout.serviceName)}; for a running cluster, deploy that before you change ca-cert`,
+    })
+  },
+}
+
 /** All checks of a host, for every operation. */
 export const CHECKS: readonly Check[] = [
   systemdCheck,
@@ -287,6 +308,7 @@ export const CHECKS: readonly Check[] = [
   snapshotMountCheck,
   accountCheck,
   privatePathsCheck,
+  sharedCaFileCheck,
   spaceCheck,
   settingsCheck,
 ]

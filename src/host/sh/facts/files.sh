@@ -18,6 +18,7 @@ text unit "$unit"
 text ca "$ca/ca.pem"
 text certificate "$ca/etcd.pem"
 text marker "$marker"
+for path in "$ca/kubernetes.pem" "$ca/kubelet.pem"; do [ ! -f "$path" ] || say kubernetes "$path"; done
 [ ! -d "${marker%/*}/previous" ] || say unconfirmed yes
 . lib/temporary.sh
 abandoned() { say abandoned yes; }
