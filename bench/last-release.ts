@@ -1,7 +1,15 @@
 import { spawnSync } from 'node:child_process'
+import type { Case } from './result.js'
 
 /** The commit that users pin until there is a tagged release. */
 const BEFORE_ANY_TAG = 'ddedb33a'
+
+/** By case, the ratio to another bundle's time that is accepted. Absent: 1. */
+export type Accepted = Readonly<Partial<Record<Case, number>>>
+
+/** Returns how much slower than a release cases are known to be. docs/performance.md gives the reasons. */
+export const acceptedAgainst = (release: string): Accepted =>
+  release === BEFORE_ANY_TAG ? { health: 1.5, nothing: 1.2 } : {}
 
 /**
  * Returns the newest tag vX.Y.Z before the checked-out commit. A tag of that commit itself does not count,

@@ -2,6 +2,7 @@ import { table } from '../script/generators/between.js'
 import { count } from '../src/text.js'
 import type { Bundle } from './bundles.js'
 import { isRegression, median, ratios, slope, spread, verdict } from './figures.js'
+import type { Accepted } from './last-release.js'
 import {
   type BigRoll,
   type Case,
@@ -150,15 +151,15 @@ const changesTable = (changes: readonly Changed[]): string =>
     ]),
   )
 
-/** Returns the cases that both bundles ran, with their times round by round. */
-const comparisons = ({ measured, database, changes = [] }: Result) => {
+/** Returns the cases that both bundles ran, with their times by round. `accepted` multiplies the other's. */
+const comparisons = ({ measured, database, changes = [] }: Result, accepted: Accepted = {}) => {
   const tookOf = (bundle: Bundle) =>
     database.filter((roll) => roll.bundle === bundle).map(({ tookMs }) => tookMs)
   const rows = [
     ...measured.map(({ case: name, members, rttMs, ours, against }) => ({
       title: `${CASES[name]}, ${count(members, 'member')}${rttMs === undefined ? '' : `, round trip ${rttMs} ms`}`,
       ours,
-      against,
+      against: against.map((ms) => ms * (accepted[name] ?? 1)),
     })),
     ...changes.map(({ change, ours, against = [] }) => ({ title: CHANGES[change], ours, against })),
     { title: 'roll with a big database', ours: tookOf('ours'), against: tookOf('against') },
@@ -175,8 +176,8 @@ const againstTable = (result: Result): string =>
     }),
   )
 
-/** Returns the titles of the cases in which our bundle is slower than the other by more than the spread. */
-export const regressions = (result: Result): readonly string[] =>
-  comparisons(result)
+/** Returns the titles of the cases in which our bundle is slower than is accepted, by more than the spread. */
+export const regressions = (result: Result, accepted?: Accepted): readonly string[] =>
+  comparisons(result, accepted)
     .filter(({ ours, against }) => isRegression(ratios(ours, against)))
     .map(({ title }) => title)

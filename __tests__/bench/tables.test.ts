@@ -105,6 +105,8 @@ it('names the cases that have become slower', () => {
     'run with nothing to change, 3 members',
     'add a member',
   ])
+  expect(regressions({ ...result, measured, changes }, { nothing: 1.3 })).toEqual(['add a member'])
+  expect(regressions({ ...result, measured, changes }, { nothing: 1.1, roll: 2 })).toHaveLength(2)
 })
 
 it('makes no headline of a benchmark without three members', () => {
