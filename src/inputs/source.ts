@@ -154,7 +154,7 @@ export const collectInputTexts = (options: SourceOptions): Source => {
     empty: blanks.map(({ name }) => name).filter((name) => read(name) === ''),
     warnings: [
       ...blanks.map(({ warning }) => warning),
-      ...unknownVariables(env, VARIABLE_PREFIX)
+      ...unknownVariables(env, VARIABLE_PREFIX, variableOf)
         .filter((name) => !NO_INPUT.test(name))
         .map((name) => `${name} matches no input and is ignored${suggestVariable(name) || '.'}`),
     ],
@@ -305,15 +305,19 @@ const unknownFlagsAndSettings = ({ env, commandLine, plugin }: SourceOptions): r
         `is not an input${didYouMean(name, INPUT_NAMES, '--') || '; etcd-deploy help inputs lists them'}`,
       ),
     ),
-  ...(plugin ? unknownVariables(env, PLUGIN) : []).map(pluginSettingName).map((setting) => {
+  ...(plugin ? unknownVariables(env, PLUGIN, pluginVariables) : []).map(pluginSettingName).map((setting) => {
     const rule = `is not a setting of this plugin; its settings are the inputs${didYouMean(setting, INPUT_NAMES)}`
     return problemWithoutValue(setting, rule)
   }),
 ]
 
 /** Returns the names of the variables that have a prefix of inputs, but belong to none. */
-const unknownVariables = (env: NodeJS.ProcessEnv, prefix: string): readonly string[] => {
-  const known = INPUT_NAMES.flatMap((name) => (prefix === PLUGIN ? pluginVariables(name) : variableOf(name)))
+const unknownVariables = (
+  env: NodeJS.ProcessEnv,
+  prefix: string,
+  spell: (name: InputName) => string | readonly string[],
+): readonly string[] => {
+  const known = INPUT_NAMES.flatMap((name) => spell(name))
   return Object.keys(env).filter((name) => name.startsWith(prefix) && !known.includes(name))
 }
 
