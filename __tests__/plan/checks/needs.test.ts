@@ -11,8 +11,18 @@ import type { Work } from '../../../src/plan/checks/space.js'
 import { expectWording } from '../findings.js'
 import * as w from '../world.js'
 
-const WORKS = ['bootstrap', 'restart', 'start', 'install', 'renew', 'correct', 'backup', 'restore'] as const
-const CHANGES = WORKS.slice(0, -2)
+const WORKS = [
+  'bootstrap',
+  'restart',
+  'start',
+  'install',
+  'renew',
+  'correct',
+  'backup',
+  'restore',
+  'rework',
+] as const
+const CHANGES = WORKS.slice(0, -3)
 const member = w.members[0]!
 const BIN = w.desired.layout.binDir
 
@@ -55,6 +65,12 @@ const CASES: readonly (readonly [string, Case, string, readonly Work[]])[] = [
   ['no awk', { offers: { lacks: ['awk'] } }, 'program-missing', CHANGES],
   ['no flock', { offers: { lacks: ['flock'] } }, 'program-missing', [...CHANGES, 'backup']],
   ['no setsid', { offers: { lacks: ['setsid'] } }, 'program-missing', ['restore']],
+  [
+    'no way to be the service user',
+    { offers: { lacks: ['runuser', 'setpriv'] } },
+    'program-missing',
+    ['restore', 'rework'],
+  ],
   ['only one of two programs', { offers: { lacks: ['adduser', 'setpriv'] } }, '', []],
   ['no way to add a user', { offers: { lacks: ['adduser', 'useradd'] } }, 'program-missing', ['bootstrap']],
   [

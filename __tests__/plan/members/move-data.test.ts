@@ -67,6 +67,13 @@ describe('data that are to be elsewhere', () => {
 
   const toFast = { ...layoutOf(DATA, '/fast'), moveData: true } as const
 
+  it('stay where they are while a host cannot work as the service user', () => {
+    const { hosts, ...world } = worldIn(DATA, '')
+    const bare = { ...hosts[2]!, offers: { lacks: ['runuser', 'setpriv'], closed: [] } }
+    const plan = planOf({ ...world, hosts: [...hosts.slice(0, 2), bare] }, toFast)
+    expect(findingsOf(plan)).toEqual([finding('program-missing', w.names[2]!)])
+  })
+
   it('are moved before new members come', async () => {
     const { hosts, ...world } = worldIn(DATA, '')
     const members = w.cluster.members.slice(0, 2)

@@ -42,6 +42,12 @@ it('force-new-cluster is refused for a name that no member has, also while the c
     ])
 })
 
+it('force-new-cluster stops no other member if the chosen host cannot work as the service user', () => {
+  const bare = w.but(stopped, { offers: { lacks: ['runuser', 'setpriv'], closed: [] } })
+  const seen = left(w.hostsOf(bare, lost, lost), offlineData(0, '3', '120'))
+  expect(findingsOf(forced(seen))).toEqual([finding('program-missing', one)])
+})
+
 describe('force-new-cluster, where data contradict each other,', () => {
   it('is refused where others are a quorum of what was before one was made the only member by hand', () => {
     const alone = offlineData(0, '4', '200', { members: members.slice(0, 1) })

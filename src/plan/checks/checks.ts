@@ -3,8 +3,9 @@
  * `deploy` would. Each check names the work that it blocks: a member is never stopped if it could not start
  * again.
  */
-import type { Desired } from '../../cluster/desired.js'
+import { type Desired, desiredFor } from '../../cluster/desired.js'
 import { alarmAdvice, describeAlarm } from '../../cluster/health.js'
+import type { Member } from '../../cluster/member.js'
 import type { HostObserved, ExposedFact } from '../../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../../cluster/observed.js'
 import { folderOf, hasForeignDirectories } from '../../cluster/places.js'
@@ -13,7 +14,8 @@ import { databaseQuota } from '../../etcd/flags.js'
 import { archOfMachine } from '../../etcd/release.js'
 import { casMissingFrom } from '../../pki/trust.js'
 import { formatDuration } from '../../time/format.js'
-import { type HostFinding, when } from '../findings.js'
+import { hostOf } from '../bootstrap/evidence.js'
+import { type HostFinding, when, withSubject } from '../findings.js'
 import { separateCaDir } from '../other-etcds/neighbours.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding } from '../plan.js'
 import { isFull } from '../stages/defrag.js'
@@ -317,6 +319,18 @@ export const CHECKS: readonly Check[] = [
 export const checkHost = (planned: WorkOnHost): readonly HostFinding[] =>
   CHECKS.filter(({ stops }) => stops.some((work) => planned.works.has(work))).flatMap(({ find }) =>
     find(planned),
+  )
+
+/** Reports what keeps a member's host from moving or rewriting its data. */
+export const reworkFindings = (desired: Desired, observed: Observed, member: Member): readonly Finding[] =>
+  withSubject(
+    aboutMembers(member.name),
+    checkHost({
+      desired: desiredFor(desired, member),
+      observed,
+      host: hostOf(observed, member),
+      works: new Set(['rework']),
+    }),
   )
 
 /** Reports problems of the cluster that block the restart of any member. */

@@ -59,7 +59,7 @@ export const PROGRAM_NEEDS: readonly ProgramNeed[] = [
     programs: ['setpriv', 'runuser'],
     inPackage: 'util-linux',
     purpose: 'work as the service user',
-    works: ['restore'],
+    works: ['restore', 'rework'],
     only: hasServiceUser,
   },
   { programs: ['setsid'], inPackage: 'util-linux', purpose: 'try the restored data', works: ['restore'] },
@@ -68,7 +68,7 @@ export const PROGRAM_NEEDS: readonly ProgramNeed[] = [
 
 const programsCheck: Check = {
   name: 'programs',
-  stops: [...CHANGES, 'backup', 'restore'],
+  stops: [...CHANGES, 'backup', 'restore', 'rework'],
   find: (planned) =>
     PROGRAM_NEEDS.filter(
       ({ programs, works, only }) =>

@@ -11,6 +11,7 @@ import { blocked, blockedIfAny } from '../blocked.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { foreignDataFindings, memberIdentityFindings } from '../change/identity.js'
 import { linksMendedBy } from '../change/links.js'
+import { reworkFindings } from '../checks/checks.js'
 import { unitChange } from '../differences/text-diff.js'
 import { unitForExistingMember } from '../differences/unit.js'
 import { when } from '../findings.js'
@@ -128,6 +129,9 @@ export const planDataMoves = (
   const runs = lowestVersion(hosts.map((host) => servedVersion(host, observed.cluster)))
   const findings = [
     ...hosts.flatMap((host) => missingDataFindings(desired, host)),
+    ...relocated.flatMap(({ member, moves }) =>
+      moves.length > 0 ? reworkFindings(desired, observed, member) : [],
+    ),
     ...relocated.flatMap((one) => moveTargetExistsFindings(one, hostOf(observed, one.member))),
     ...learnerDuringMoveFindings(observed.cluster!),
     ...listedElsewhereFindings(desired, observed),

@@ -3,6 +3,7 @@ import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { unitSettings } from '../../etcd/settings.js'
 import { blocked } from '../blocked.js'
 import { dormantEvidence, type Evidence, evidenceOf, FINDING_KINDS, hostOf } from '../bootstrap/evidence.js'
+import { reworkFindings } from '../checks/checks.js'
 import { when } from '../findings.js'
 import { aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
@@ -191,6 +192,9 @@ export const planForceNewCluster = (
   if (force === undefined || standing === undefined) return undefined
   const findings = [
     ...survivorFindings(force, standing, observed),
+    ...asked.members.flatMap((member) =>
+      member.name === force.member ? reworkFindings(asked, observed, member) : [],
+    ),
     ...otherMemberFindings(asked, observed, force, standing),
   ]
   if (findings.length > 0) {
