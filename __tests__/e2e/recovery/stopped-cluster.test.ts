@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { membersIn } from '../../../src/plan/stage.js'
@@ -6,7 +7,7 @@ import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { keysOn, putKeys } from '../support/lost-disks.js'
-import { expiredPair } from '../support/openssl.js'
+import { expiredCa, expiredPair } from '../support/openssl.js'
 import { failed, refused, tracesOf } from '../support/refusal.js'
 import { passed, shownLog } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
@@ -80,12 +81,16 @@ describe('three members that are stopped', () => {
     await expectBack(await cluster.go(VERSION, { 'client-port': '2379' }), id)
   })
 
-  test('with expired certificates get new ones, and are started with them', async () => {
-    await stopAll()
+  test('with expired certificates get new ones, by the advice also if their CA has expired', async () => {
+    await stopAll(`${STOP}; echo '${await expiredCa(cluster.lab)}' >${SSL}/ca.pem`)
     for (const host of cluster.hosts) {
       const { certificate, key } = await expiredPair(cluster.lab, cluster.addresses[host - 1]!)
       await cluster.lab.on(host, `echo '${key}' >${SSL}/etcd-key.pem; echo '${certificate}' >${SSL}/etcd.pem`)
     }
+    expect(findingsOf(failed(await cluster.go(VERSION)))).toContainEqual(
+      finding('issuer-not-trusted', cluster.name(1), `replace ${SSL}/ca.pem`),
+    )
+    await cluster.onAll(`echo '${await readFile(cluster.lab.ca.certFile, 'utf8')}' >${SSL}/ca.pem`)
     await expectBack(await cluster.go(VERSION), id)
   })
 

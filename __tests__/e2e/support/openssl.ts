@@ -45,6 +45,10 @@ export const expiredPair = (lab: Pick<Lab, 'ca'>, address: string): Promise<Pair
   return signedByLab(lab, '/C=CN/ST=HangZhou/L=XS/O=k8s/OU=System/CN=etcd', usage, 0)
 }
 
+/** A certificate with the name and key of the lab's CA, which ends as soon as it is made. */
+export const expiredCa = async ({ ca }: Pick<Lab, 'ca'>): Promise<string> =>
+  (await call('openssl', ['x509', '-in', ca.certFile, '-signkey', ca.keyFile, '-days', '0'])).stdout
+
 /** PEM. */
 export interface Pair {
   readonly certificate: string

@@ -108,7 +108,7 @@ describe('members of etcd 3.6 save raft snapshots', () => {
     const refused = [{ members: w.names, user: 'etcd', reason: 'etcdserver: permission denied' }]
     const world = { ...three([UNTIL_RESTART]), refused }
     const desired = { ...w.desired, ...RESTARTS }
-    const context = { trust: judgeTrust(desired, world.hosts), now: w.now }
+    const context = { trust: judgeTrust(desired, world.hosts, w.now), now: w.now }
     const changes = w.members.map((member) => memberChange(desired, world, member, context))
     expect(limitChangesUntilRaftSnapshots(desired, world, changes).findings).toMatchObject([
       { kind: 'raft-snapshots-needed' },

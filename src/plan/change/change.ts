@@ -83,7 +83,7 @@ export const planRejectedCertificatesFirst = (
     return undefined
   const desired = { ...asked, members }
   const hosts = members.map((member) => hostOf(observed, member))
-  const trust = judgeTrust(desired, hosts)
+  const trust = judgeTrust(desired, hosts, now)
   const changes = members
     .map((member) => memberChange(desired, { ...observed, hosts }, member, { trust, now }))
     .filter(({ cutOff, findings }) => cutOff && findings.length === 0)
@@ -200,7 +200,7 @@ const assessChange = (
   waypoints: readonly Desired[],
 ): Assessment => {
   const releases = laterReleases(desired, waypoints)
-  const trust = judgeTrust(desired, observed.hosts)
+  const trust = judgeTrust(desired, observed.hosts, now)
   const wanted = desired.members.map((member) =>
     memberChange(desired, observed, member, { trust, now, moved }),
   )

@@ -227,7 +227,7 @@ const decideRenewal = (
   { certificates }: Desired,
   { files: { serverCertificate: certificate } }: HostObserved,
   reasons: readonly string[],
-  { trust: { mayRenew }, isRefused }: { readonly trust: Trust; readonly isRefused: boolean },
+  { trust: { mayRenew, remedy }, isRefused }: { readonly trust: Trust; readonly isRefused: boolean },
 ): RenewalDecision => {
   if (reasons.length === 0) return { renew: [], notes: [], findings: [] }
   const waits = certificates.caChange?.step === 'trust' && !isRefused
@@ -245,7 +245,7 @@ const decideRenewal = (
           {
             kind: 'issuer-not-trusted',
             problem: `${reasons.join('; ')}, and not every member trusts the CA that would sign a new certificate`,
-            next: 'set ca-cert and ca-key to a CA that all members trust',
+            next: remedy,
           },
         ],
       }

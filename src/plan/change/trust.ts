@@ -1,12 +1,15 @@
 import { type Desired, layoutOf } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { sameCaBundle, bundleHolds, droppedCaNames, isTrustedBy } from '../../pki/trust.js'
+import { tlsFilePaths } from '../../cluster/places.js'
+import { sameCaBundle, bundleHolds, droppedCaNames, issuerIn, isTrustedBy } from '../../pki/trust.js'
 import { aboutMembers, type Finding } from '../plan.js'
 
 /** The verdict on changing CAs and certificates while members run with old and new files side by side. */
 export interface Trust {
   /** Every running member trusts the CA that new certificates would come from. */
   readonly mayRenew: boolean
+  /** The advice for a member that needs a new certificate while none may be issued. */
+  readonly remedy: string
   readonly findings: readonly Finding[]
   readonly notes: readonly string[]
 }
@@ -17,8 +20,8 @@ export interface Trust {
  * (client/pkg/transport/listener.go). So a CA is never removed while members have certificates from it, and a
  * new CA signs only once every member trusts it.
  */
-export const judgeTrust = (desired: Desired, all: readonly HostObserved[]): Trust => {
-  const { certificates } = desired
+export const judgeTrust = (desired: Desired, all: readonly HostObserved[], now: Date): Trust => {
+  const { certificates, layout } = desired
   const wanted = certificates.caPem
   const hosts = all.filter((host) => !isDownWithForeignCa(host, all))
   const present = hosts.map(({ files }) => files.ca?.text ?? '')
@@ -36,6 +39,10 @@ export const judgeTrust = (desired: Desired, all: readonly HostObserved[]): Trus
   const dropped = changes ? [...new Set(present.flatMap((ca) => droppedCaNames(ca, wanted)))] : []
   return {
     mayRenew,
+    // Members that reject each other cannot be restarted one at a time with another CA file.
+    remedy: haveAllIssuersExpired(hosts, now)
+      ? `the members' CA has expired: stop ${layout.serviceName} on all hosts, replace ${tlsFilePaths(layout).ca} on each with ca-cert, and run again`
+      : 'set ca-cert and ca-key to a CA that all members trust',
     findings: refused.map(({ member }) => ({
       kind: 'ca-still-in-use',
       about: aboutMembers(member),
@@ -50,6 +57,14 @@ export const judgeTrust = (desired: Desired, all: readonly HostObserved[]): Trus
             (name) => `clients with a certificate from ${name} are rejected once their member is restarted`,
           ),
   }
+}
+
+/** Checks whether the members' certificates come from CAs that, by their own CA files, have all expired. */
+const haveAllIssuersExpired = (hosts: readonly HostObserved[], now: Date): boolean => {
+  const issuers = hosts.flatMap(
+    ({ files }) => issuerIn(files.peerCertificate?.text ?? '', files.ca?.text ?? '') ?? [],
+  )
+  return issuers.length > 0 && issuers.every(({ notAfter }) => notAfter < now)
 }
 
 /**

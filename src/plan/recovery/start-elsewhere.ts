@@ -54,7 +54,7 @@ export const planStartElsewhere = (asked: Desired, observed: Observed, now: Date
   const version = installedVersion(hostOf(observed, member))
   if (version === '') return undefined
   const desired = { ...asked, release: { ...release, version } }
-  const trust = judgeTrust(desired, observed.hosts)
+  const trust = judgeTrust(desired, observed.hosts, now)
   const change = memberChange(desired, observed, member, { trust, now, moved: [first] })
   if (change.findings.length + trust.findings.length > 0) return undefined
   const { findings, notes } = judgeReadiness(desired, observed, [change], { snapshotOn: undefined, rolls: 1 })
