@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { createServer, type RequestListener } from 'node:http'
 import type { Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -5,6 +6,7 @@ import { afterEach, describe, expect, it } from 'vitest'
 import type { Site } from '../../src/host/site.js'
 import {
   askLoopback,
+  connectedAhead,
   isReady,
   type KeptLoopback,
   keptLoopback,
@@ -282,5 +284,38 @@ describe('readMetricsPort', () => {
       peers: undefined,
       clusterVersion: undefined,
     })
+  })
+})
+
+describe('connections that are opened in advance', () => {
+  const member = async () => {
+    const sockets: Socket[] = []
+    const server = createServer(paths({ '/readyz': 200 })).on('connection', (socket) => sockets.push(socket))
+    return { sockets, site: await hostWith(server) }
+  }
+
+  it('serve the first requests, and later ones get their own', async () => {
+    const { sockets, site } = await member()
+    const ask = askLoopback(connectedAhead(site, 2))
+    await expect.poll(() => sockets.length).toBe(2)
+    expect(await Promise.all([isReady(ask, 20_000), isReady(ask, 20_000)])).toEqual([true, true])
+    expect(sockets).toHaveLength(2)
+    expect(await isReady(ask, 20_000)).toBe(true)
+    expect(sockets).toHaveLength(3)
+  })
+
+  it('are replaced if the member has ended them', async () => {
+    const { sockets, site } = await member()
+    const ask = askLoopback(connectedAhead(site, 1))
+    await expect.poll(() => sockets.length).toBe(1)
+    await once(sockets[0]!.end(), 'close')
+    expect(await isReady(ask, 20_000)).toBe(true)
+  })
+
+  it('are replaced if the member did not listen yet', async () => {
+    const { site } = await member()
+    const tries = [site, without('refused')]
+    const late = siteOf({ openTcp: (...to) => tries.pop()!.openTcp(...to) })
+    expect(await isReady(askLoopback(connectedAhead(late, 1)), 20_000)).toBe(true)
   })
 })

@@ -62,6 +62,34 @@ export const askLoopback =
     }
   }
 
+/** How long a connection that was opened in advance waits for its request. */
+const AHEAD_MS = 5000
+
+/**
+ * Opens `count` connections to a member's metrics port now, and returns a route that uses those first. That
+ * saves requests which follow within seconds a round trip. One that has failed or ended is replaced.
+ */
+export const connectedAhead = <Route extends MetricsRoute>(site: Route, count: number): Route => {
+  if (!site.metricsUrl) return site
+  const url = new URL(site.metricsUrl)
+  const [address, port] = [bareHost(url.hostname), portOf(url)]
+  // Nothing arrives before a request, but only a stream that is read notices its end.
+  const spares = Array.from({ length: count }, () =>
+    site.openTcp(address, port, AHEAD_MS).then(
+      (stream) => stream.resume(),
+      () => undefined,
+    ),
+  )
+  const closeUnused = (): void =>
+    spares.splice(0).forEach((spare) => void spare.then((one) => one?.destroy()))
+  setTimeout(closeUnused, AHEAD_MS).unref()
+  const openTcp: MetricsRoute['openTcp'] = async (to, toPort, timeoutMs) => {
+    const spare = to === address && toPort === port ? await spares.pop() : undefined
+    return spare?.destroyed === false ? spare : site.openTcp(to, toPort, timeoutMs)
+  }
+  return { ...site, openTcp }
+}
+
 /** A request in progress. `reused` is true if it uses a connection that an earlier request left open. */
 export interface LoopbackCall {
   readonly reply: Promise<LoopbackReply>

@@ -17,7 +17,7 @@ import { type DataCompared, observedComparison } from '../observe/data.js'
 import { memberAgent, memberSites } from '../observe/gateway.js'
 import { type HealthProbe, withReadsAhead } from '../observe/health.js'
 import { withOpenStreams, areAllLinked } from '../observe/links.js'
-import { readPeersAndLeaderChanges } from '../observe/loopback.js'
+import { connectedAhead, readPeersAndLeaderChanges } from '../observe/loopback.js'
 import { askRaftMembers } from '../observe/raft-members.js'
 import { touchesMembers } from '../plan/plan-kind.js'
 import { type ReadyPlan } from '../plan/plan.js'
@@ -252,6 +252,8 @@ export const finalChecks = (run: Run, { plan, observed, sites: all, earlyProbe }
   let effects: ReturnType<typeof checkSettingsInForce> | undefined
   /** Throws Failure if the cluster is unhealthy, members cannot reach each other, or a setting is ignored. */
   const verify = async (): Promise<void> => {
+    // Each member's metrics are asked for its peers and for its quota.
+    const connected = touchesMembers(plan) ? sites.map((site) => connectedAhead(site, 2)) : sites
     await gateOnHealth(run, probeFromHosts(run, sites), {
       checkRaft: raftMembershipCheck(sites),
       ...(plan.stages.length === 0
@@ -260,9 +262,9 @@ export const finalChecks = (run: Run, { plan, observed, sites: all, earlyProbe }
       whileComparing: ({ endpoints }) => {
         // A plan with nothing before its verdict may end a run whose earlier steps have started members.
         if (touchesMembers(plan) || ((plan.stages[0]?.kind ?? 'verify') === 'verify' && run.progress.changed))
-          effects = checkSettingsInForce(run, { plan, observed, sites }, endpoints)
+          effects = checkSettingsInForce(run, { plan, observed, sites: connected }, endpoints)
         if (plan.stages.length === 0) return
-        replies = readPeerLinks(endpoints, sites)
+        replies = readPeerLinks(endpoints, connected)
         if (certifiedIn(plan.stages).length === 0) return
         certificates = readMemberPems(sites)
         // `close` gets the error. If the verdict fails, nothing awaits this promise.
