@@ -63,6 +63,18 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('ensureDirectories under 
     ])
   })
 
+  it('does not mind an upload that makes bin-dir at the same moment', async () => {
+    const { binDir } = layout()
+    mkdirSync(join(folder, 'racing'))
+    const ahead = `case $* in *./opt) /bin/mkdir opt ;; *./bin) /bin/mkdir bin ;; esac`
+    writeFileSync(join(folder, 'racing/mkdir'), `#!/bin/sh\n${ahead}\nexec /bin/mkdir "$@"\n`, {
+      mode: 0o755,
+    })
+    const racing = localSession(argv, { PATH: `${join(folder, 'racing')}:${process.env.PATH}` })
+    await ensureDirectories(siteOf(racing, layout()))
+    expect([join(folder, 'opt'), binDir].map(look)).toEqual(['755 root', '755 root'])
+  })
+
   it('goes through links of root, and gives away the directory, never the link', async () => {
     mkdirSync(join(folder, 'disk/etcd'), { recursive: true })
     mkdirSync(join(folder, 'var'))

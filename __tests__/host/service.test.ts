@@ -2,8 +2,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { writeAuditEntry } from '../../src/host/service.js'
+import { serviceState, writeAuditEntry } from '../../src/host/service.js'
 import { localSession, SHELLS } from './local-session.js'
+import { siteOf } from './site.js'
 
 let folder: string
 beforeEach(() => {
@@ -37,4 +38,25 @@ describe.each(SHELLS)('audit under $name', ({ argv }) => {
       /cannot write into the journal: no journal/,
     )
   })
+})
+
+describe.each(SHELLS)('the state of a service under $name', ({ argv }) => {
+  /** Asks a systemd that reports `start` so often, and then `next`. */
+  const asked = async (starting: number, next: string, options?: { awaitsStart: boolean }) => {
+    const count = join(folder, 'count')
+    const shown = `[ "$(wc -l <'${count}')" -le ${starting} ] && echo SubState=start || echo SubState=${next}`
+    writeFileSync(join(folder, 'systemctl'), `#!/bin/sh\necho >>'${count}'\n${shown}\n`, { mode: 0o755 })
+    const session = localSession(argv, { ...process.env, PATH: `${folder}:${process.env['PATH']}` })
+    const { subState } = await serviceState(siteOf(session), options)
+    return [subState, readFileSync(count).length]
+  }
+
+  it('comes at once', async () => expect(await asked(2, 'running')).toEqual(['start', 1]))
+
+  it.each(['running', 'auto-restart'])('can wait for a start that ends in %s', async (next) =>
+    expect(await asked(2, next, { awaitsStart: true })).toEqual([next, 3]),
+  )
+
+  it('does not wait for ever', async () =>
+    expect(await asked(100, 'running', { awaitsStart: true })).toEqual(['start', 21]))
 })

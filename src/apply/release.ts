@@ -22,30 +22,21 @@ export const etcdBinary = (layout: Pick<Layout, 'binDir' | 'adopted'>, release?:
 /** An upload slower than this many bytes a second counts as stalled. */
 const MIN_UPLOAD_RATE = 50_000
 
-/** Checks whether a host has the desired release in its store. Changes nothing. Throws Failure. */
-export const isReleaseStored = async (
-  { desired: { release }, materials }: ApplyContext,
-  { machine, site }: HostContext,
-): Promise<boolean> => {
-  const { sha256 } = await materials.archiveFor(machine, release.version)
-  return releaseInstalled(site, { binDir: site.layout.binDir, version: release.version, sha256 })
-}
-
 /**
  * Uploads, checks and unpacks the desired release on a host, unless it is there already, and does not
- * activate it. `isStored` may have been asked earlier. Throws Failure.
+ * activate it. With `isMissing`, the host is not asked first. Throws Failure.
  */
 export const sendRelease = async (
   context: ApplyContext,
   host: HostContext,
-  isStored = isReleaseStored(context, host),
+  isMissing = false,
 ): Promise<StoredRelease> => {
   const [{ desired, materials, say, debug, live }, { member, machine, site }] = [context, host]
-  const isThere = await isStored
   const [{ layout }, { release }] = [site, desired]
   const { path, sha256, size, arch } = await materials.archiveFor(machine, release.version)
   const place = { binDir: layout.binDir, version: release.version, sha256 }
-  if (isThere) debug(`${member.name}: etcd ${release.version} is already there`)
+  if (!isMissing && (await releaseInstalled(site, place)))
+    debug(`${member.name}: etcd ${release.version} is already there`)
   else {
     const timeoutMs = timeForBytes(size, MIN_UPLOAD_RATE)
     const onBytes = (bytes: number): void =>

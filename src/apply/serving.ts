@@ -49,12 +49,14 @@ export const waitUntilActive = async (
 
   const timeoutMs = timeToJoin(context)
   let waiting = hosts
+  const lookAt = async (host: HostContext) => {
+    const state = await serviceState(host.site, { awaitsStart: true })
+    // A member that has become active is told of even if another one still starts, or has failed.
+    if (state.activeState === 'active') onActive(host)
+    return { host, state }
+  }
   const look = async (): Promise<readonly HostContext[]> => {
-    const states = await Promise.all(
-      waiting.map(async (host) => ({ host, state: await serviceState(host.site) })),
-    )
-    // A member that has become active is told of even if another one has failed.
-    for (const { host, state } of states) if (state.activeState === 'active') onActive(host)
+    const states = await Promise.all(waiting.map(lookAt))
     for (const { host, state } of states) if (hasServiceFailed(state)) throw exitFailure(host, state)
     return (waiting = states.filter(({ state }) => state.activeState !== 'active').map(({ host }) => host))
   }

@@ -48,13 +48,16 @@ export const parseServiceState = (lines: readonly string[]): ServiceState => {
   }
 }
 
-/** Reads the current state of the service from systemd. Throws Failure. */
-export const serviceState = async (site: Site): Promise<ServiceState> => {
+/**
+ * Reads the current state of the service from systemd. With `awaitsStart`, the host holds its answer back for
+ * about a second while the service is starting, so that the end is known at once. Throws Failure.
+ */
+export const serviceState = async (site: Site, { awaitsStart = false } = {}): Promise<ServiceState> => {
   const { serviceName } = site.layout
   const { stdout } = await runScript(site, {
     label: `look at ${serviceName}`,
     script: sh['service-state'],
-    args: [serviceName],
+    args: [serviceName, ...(awaitsStart ? ['20'] : [])],
     timeoutMs: 15_000,
     what: `cannot read the state of the service ${serviceName}`,
   })

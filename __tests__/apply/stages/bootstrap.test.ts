@@ -1,5 +1,6 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { startNewCluster, requireWalOnceActive, prepareHosts } from '../../../src/apply/stages/bootstrap.js'
+import type { Site } from '../../../src/host/site.js'
 import { names } from '../../plan/world.js'
 import { hostsThat } from '../context.fixture.js'
 
@@ -60,6 +61,20 @@ it('tells of a unit that could not be guarded, also where the run fails with ano
     `${last} (root@host:22): etcd did not start`,
   )
   expect(said.join('\n')).toContain(`${first}: its unit does not yet check that the data exists: `)
+})
+
+it('guards an active member while the host of another one still holds its answer back', async () => {
+  const { context, ran } = hostsThat(() => ({ stdout: 'ActiveState=active' }))
+  const isGuarded = () => ran.some((line) => line.startsWith(`${first}: write`))
+  const slow = (site: Site): Site => ({
+    ...site,
+    run: (command) => vi.waitUntil(isGuarded).then(() => site.run(command)),
+  })
+  const hosts = context.hosts.map((host) =>
+    host.member.name === last ? { ...host, site: slow(host.site) } : host,
+  )
+  await requireWalOnceActive(items, { ...context, hosts })
+  expect(ran.filter((line) => line.includes(': write'))).toHaveLength(names.length)
 })
 
 const ASKED = 'check how fast its disk is'

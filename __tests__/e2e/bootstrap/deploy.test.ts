@@ -205,19 +205,19 @@ describe('three hosts that are far away', { retry: 1 }, () => {
     }
   }
 
-  test('a fresh deploy takes 20 round trips, besides the upload and the wait for the members', async () => {
+  test('a fresh deploy takes 17 round trips, besides the upload and the wait for the members', async () => {
     await blankHosts(await e2eLab())
     const { trips, until, commands } = await counted()
     const parts = [
-      until(': create directories'),
+      until('::group::Bootstrap the cluster'),
       until('starting etcd-') - until(`${VERSION} sent`),
       trips - until('::group::Health of every endpoint'),
     ]
     expect(
       parts.reduce((sum, part) => sum + part),
       parts.join(' + '),
-    ).toBeLessThanOrEqual(20 + ifBusy(3))
-    expect(commands.length, commands.join('\n')).toBeLessThanOrEqual(23)
+    ).toBeLessThanOrEqual(17 + ifBusy(3))
+    expect(commands.length, commands.join('\n')).toBeLessThanOrEqual(22)
   })
 
   test.each([

@@ -12,6 +12,7 @@ import {
 } from '../../host/files.js'
 import { activateRelease } from '../../host/release.js'
 import { enableAndStart } from '../../host/service.js'
+import { hostOf } from '../../plan/bootstrap/evidence.js'
 import { bootstrapMarker } from '../../plan/bootstrap/marker.js'
 import { UNKNOWN_MEMBER_ID } from '../../plan/members/who-joins-and-leaves.js'
 import type { StageItems, Preparation } from '../../plan/stage.js'
@@ -27,7 +28,7 @@ import {
 } from '../context.js'
 import { startDiskCheck } from '../disk.js'
 import { requireEtcdAcceptsNewPair } from '../judge-pair.js'
-import { isReleaseStored, sendRelease, type StoredRelease } from '../release.js'
+import { sendRelease, type StoredRelease } from '../release.js'
 import { waitUntilActive } from '../serving.js'
 
 /**
@@ -140,35 +141,38 @@ export const prepareHosts = async (
   items: readonly Pick<StageItems['prepare'], 'member' | 'act'>[],
   context: ApplyContext,
 ): Promise<void> => {
-  const { hosts, materials, signal } = context
+  const { hosts, materials, observed, signal } = context
   const has = ({ member }: HostContext, act: Preparation): boolean =>
     items.some((item) => item.member === member.name && item.act === act)
   const perform = async (host: HostContext, act: keyof typeof PREPARATIONS): Promise<void> => {
     if (has(host, act)) await PREPARATIONS[act](context, host)
   }
   const work = async (host: HostContext): Promise<void> => {
-    const { site } = host
-    const isStored = has(host, 'install-release') ? isReleaseStored(context, host) : undefined
-    // `send` gets the error, unless an earlier one ends the work.
-    isStored?.catch(() => undefined)
+    const { member, site } = host
+    let diskIsFast: (() => Promise<void>) | undefined
+    const setUp = async (): Promise<void> => {
+      await perform(host, 'create-user')
+      await perform(host, 'make-directories')
+      await perform(host, 'clear-failed-start')
+      if (has(host, 'make-directories')) diskIsFast = startDiskCheck(context, host)
+      await perform(host, 'note-bootstrap')
+    }
     let release: StoredRelease | undefined
     const send = withDurationLogged('send release', async () => {
       if (site.layout.adopted) await ensureDirectories(site)
-      release = await sendRelease(context, host, isStored)
+      // A bootstrap is the first work after the look, so a `bin-dir` that was missing holds no release.
+      const isMissing = has(host, 'note-bootstrap') && hostOf(observed, member).binDir?.exists === false
+      release = await sendRelease(context, host, isMissing)
     })
-    await perform(host, 'create-user')
-    await perform(host, 'make-directories')
-    await perform(host, 'clear-failed-start')
     const places = has(host, 'place-certificates')
-    const diskIsFast = has(host, 'make-directories') ? startDiskCheck(context, host) : undefined
-    // The upload needs the network and the key needs the processor, so they run in parallel.
+    // The upload needs the network and the key needs the processor, so they run beside the rest.
     await awaitAll(
       [
-        perform(host, 'note-bootstrap'),
-        ...(isStored ? [send(context, host)] : []),
-        ...(places ? [materials.certificateFor(host.member).then(() => undefined)] : []),
+        setUp(),
+        ...(has(host, 'install-release') ? [send(context, host)] : []),
+        ...(places ? [materials.certificateFor(member).then(() => undefined)] : []),
       ],
-      { where: host.member.name, signal },
+      { where: member.name, signal },
     )
     // The unit is written after the disk check: the next run skips the check on a host that has its files.
     const unit = async (): Promise<void> => {
@@ -180,10 +184,7 @@ export const prepareHosts = async (
     }
     await awaitAll(
       [activate(), unit(), ...(places ? [requireEtcdAcceptsFirstPair(context, host, release)] : [])],
-      {
-        where: host.member.name,
-        signal,
-      },
+      { where: member.name, signal },
     )
   }
   await onAllHosts(hosts, NOTHING_STARTED, work, signal)

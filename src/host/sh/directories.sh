@@ -42,7 +42,8 @@ while [ $# -ge 4 ]; do
   esac
   if [ ! -e "./$last" ]; then
     # It gets its mode in the same step, because a later run would leave a shared directory as it is.
-    ( umask 022; mkdir -m "$mode" -- "./$last" )
+    # shellcheck disable=SC2174 # -p is for bin-dir, which the upload of a release may make at the same moment
+    ( umask 022; mkdir -p -m "$mode" -- "./$last" )
     made=yes
     echo "made $path"
   fi

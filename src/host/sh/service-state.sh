@@ -1,4 +1,13 @@
-# Prints the systemd properties of a service. Argument: service.
+# Prints the systemd properties of a service.
+# Arguments: service, and optionally how often to look again, 50 ms apart, while it is starting.
 
 . lib/show-service.sh
-show_service "$1"
+
+again=${2:-0}
+while :; do
+  shown=$(show_service "$1") || exit
+  case $shown in *SubState=start*) [ "$again" -gt 0 ] || break ;; *) break ;; esac
+  again=$((again - 1))
+  sleep 0.05
+done
+printf '%s\n' "$shown"

@@ -67,7 +67,8 @@ approach() {
       continue
     fi
     [ -n "$_rest" ] || return 0
-    [ $making = no ] || [ -e "./$last" ] || ( umask 022; mkdir -m 0755 -- "./$last" ) || return 28
+    # shellcheck disable=SC2174 # -p is for a folder that another script makes at the same moment
+    [ $making = no ] || [ -e "./$last" ] || ( umask 022; mkdir -p -m 0755 -- "./$last" ) || return 28
     [ -d "./$last" ] && cd -P "./$last" || return 28
     private || return
   done
