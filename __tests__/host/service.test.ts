@@ -42,10 +42,12 @@ describe.each(SHELLS)('audit under $name', ({ argv }) => {
 
 describe.each(SHELLS)('the state of a service under $name', ({ argv }) => {
   /** Asks a systemd that reports `start` so often, and then `next`. */
-  const asked = async (starting: number, next: string, options?: { awaitsStart: boolean }) => {
+  const asked = async (starting: number, next: string, options?: { awaitsStart: boolean }, first = '') => {
     const count = join(folder, 'count')
     const shown = `[ "$(wc -l <'${count}')" -le ${starting} ] && echo SubState=start || echo SubState=${next}`
-    writeFileSync(join(folder, 'systemctl'), `#!/bin/sh\necho >>'${count}'\n${shown}\n`, { mode: 0o755 })
+    writeFileSync(join(folder, 'systemctl'), `#!/bin/sh\n${first}\necho >>'${count}'\n${shown}\n`, {
+      mode: 0o755,
+    })
     const session = localSession(argv, { ...process.env, PATH: `${folder}:${process.env['PATH']}` })
     const { subState } = await serviceState(siteOf(session), options)
     return [subState, readFileSync(count).length]
@@ -54,9 +56,9 @@ describe.each(SHELLS)('the state of a service under $name', ({ argv }) => {
   it('comes at once', async () => expect(await asked(2, 'running')).toEqual(['start', 1]))
 
   it.each(['running', 'auto-restart'])('can wait for a start that ends in %s', async (next) =>
-    expect(await asked(2, next, { awaitsStart: true })).toEqual([next, 3]),
+    expect(await asked(1, next, { awaitsStart: true })).toEqual([next, 2]),
   )
 
-  it('does not wait for ever', async () =>
-    expect(await asked(100, 'running', { awaitsStart: true })).toEqual(['start', 21]))
+  it('waits no longer for a slow systemd', async () =>
+    expect(await asked(100, 'running', { awaitsStart: true }, 'sleep 1.1')).toEqual(['start', 1]))
 })

@@ -100,6 +100,13 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('releases under $name', (
     expect(lstatSync(join(binDir, 'etcd')).ino).toBe(before)
   })
 
+  it("makes a missing bin-dir behind root's link to a missing folder", async () => {
+    symlinkSync('disk/kube', join(folder, 'linked'))
+    const wanted = { ...complete('3.5.16'), binDir: join(folder, 'linked/bin') }
+    await uploadArchive(session, wanted)
+    expect(readdirSync(join(folder, 'disk/kube/bin/.etcd'))).toEqual([release(wanted)])
+  })
+
   it.each([
     [false, /^etcd - 3\.5\.16 /],
     [true, /^etcd [0-9a-f]{64} 3\.5\.16 /],

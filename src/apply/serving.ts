@@ -56,7 +56,10 @@ export const waitUntilActive = async (
     return { host, state }
   }
   const look = async (): Promise<readonly HostContext[]> => {
-    const states = await Promise.all(waiting.map(lookAt))
+    const looks = waiting.map(lookAt)
+    // `onActive` must not be called after this has thrown.
+    await Promise.allSettled(looks)
+    const states = await Promise.all(looks)
     for (const { host, state } of states) if (hasServiceFailed(state)) throw exitFailure(host, state)
     return (waiting = states.filter(({ state }) => state.activeState !== 'active').map(({ host }) => host))
   }

@@ -57,7 +57,7 @@ export const serviceState = async (site: Site, { awaitsStart = false } = {}): Pr
   const { stdout } = await runScript(site, {
     label: `look at ${serviceName}`,
     script: sh['service-state'],
-    args: [serviceName, ...(awaitsStart ? ['20'] : [])],
+    args: [serviceName, ...(awaitsStart ? ['100'] : [])],
     timeoutMs: 15_000,
     what: `cannot read the state of the service ${serviceName}`,
   })

@@ -252,7 +252,7 @@ export const finalChecks = (run: Run, { plan, observed, sites: all, earlyProbe }
   let effects: ReturnType<typeof checkSettingsInForce> | undefined
   /** Throws Failure if the cluster is unhealthy, members cannot reach each other, or a setting is ignored. */
   const verify = async (): Promise<void> => {
-    // Each member's metrics are asked for its peers and for its quota.
+    // Each member's metrics are asked for its peers and, before 3.6, for its quota.
     const connected = touchesMembers(plan) ? sites.map((site) => connectedAhead(site, 2)) : sites
     await gateOnHealth(run, probeFromHosts(run, sites), {
       checkRaft: raftMembershipCheck(sites),

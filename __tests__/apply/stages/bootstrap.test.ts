@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it, vi } from 'vitest'
 import { startNewCluster, requireWalOnceActive, prepareHosts } from '../../../src/apply/stages/bootstrap.js'
 import type { Site } from '../../../src/host/site.js'
@@ -75,6 +76,17 @@ it('guards an active member while the host of another one still holds its answer
   )
   await requireWalOnceActive(items, { ...context, hosts })
   expect(ran.filter((line) => line.includes(': write'))).toHaveLength(names.length)
+})
+
+it('ends only after a member is guarded that became active while another host was lost', async () => {
+  const { context, ran } = hostsThat(() => ({ stdout: 'ActiveState=active' }))
+  const run = (site: Site): Site['run'] =>
+    site.member === first
+      ? () => Promise.reject(new Error('lost'))
+      : (command) => sleep(20).then(() => site.run(command))
+  const hosts = context.hosts.map((host) => ({ ...host, site: { ...host.site, run: run(host.site) } }))
+  await expect(requireWalOnceActive(items, { ...context, hosts })).rejects.toThrow('lost')
+  expect(ran.filter((line) => line.includes(': write'))).toHaveLength(names.length - 1)
 })
 
 const ASKED = 'check how fast its disk is'

@@ -1,13 +1,14 @@
 # Prints the systemd properties of a service.
-# Arguments: service, and optionally how often to look again, 50 ms apart, while it is starting.
+# Arguments: service, and optionally the hundredths of a second to wait while it is starting.
 
 . lib/show-service.sh
 
-again=${2:-0}
+tick() { read -r now _ </proc/uptime && now=${now%.*}${now#*.}; }
+tick || now=0
+end=$((now + ${2:-0}))
 while :; do
   shown=$(show_service "$1") || exit
-  case $shown in *SubState=start*) [ "$again" -gt 0 ] || break ;; *) break ;; esac
-  again=$((again - 1))
+  case $shown in *SubState=start*) { tick && [ "$now" -lt "$end" ]; } || break ;; *) break ;; esac
   sleep 0.05
 done
 printf '%s\n' "$shown"

@@ -27,6 +27,8 @@ record() {
 }
 
 umask 022
+# A missing bin-dir is made as directories.sh would make it, which may run at the same moment.
+( making=yes; approach "$store" ) || exit 23
 mkdir -p -- "$store" && rm -rf -- "$store"/.upload-* || exit 23
 mkdir -m 0700 -- "$work" && mkdir -- "$work/release" || exit 23
 
