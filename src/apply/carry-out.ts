@@ -206,8 +206,8 @@ const carryOutChapter = (
   execute: (stage: Stage) => Promise<void>,
 ): Promise<void> => {
   const work = async (): Promise<void> => {
-    if (parallel) return awaitAllThenThrowFirst(stages.map(execute))
-    for (const stage of stages) await execute(stage)
+    if (parallel) await awaitAllThenThrowFirst(stages.map(execute))
+    else for (const stage of stages) await execute(stage)
   }
   const changesHosts = stages.some((stage) => touchedBy(stage).length > 0)
   const part = (): Promise<void> =>

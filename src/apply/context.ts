@@ -205,10 +205,10 @@ export const awaitAll = async (
   })
 }
 
-/** Waits for all promises, even if one fails, then throws the first failure. */
-export const awaitAllThenThrowFirst = async (works: readonly Promise<void>[]): Promise<void> => {
-  const failed = (await Promise.allSettled(works)).find((outcome) => outcome.status === 'rejected')
-  if (failed) throw failed.reason
+/** Waits for all promises, even if one fails, then throws the first failure or returns their results. */
+export const awaitAllThenThrowFirst = async <T>(works: readonly Promise<T>[]): Promise<T[]> => {
+  await Promise.allSettled(works)
+  return Promise.all(works)
 }
 
 /** Runs work on a host, then logs `what` ("new files staged") with the time that it took. */

@@ -6,7 +6,7 @@ import { OpenFailure } from '../ssh/port.js'
 import { servedSerial } from '../ssh/tls.js'
 import { formatDuration } from '../time/format.js'
 import { pollUntil } from '../time/poll.js'
-import { type ApplyContext, type HostContext, namesOfHosts } from './context.js'
+import { type ApplyContext, awaitAllThenThrowFirst, type HostContext, namesOfHosts } from './context.js'
 import { timeToJoin } from './start-in-turn.js'
 
 /**
@@ -56,10 +56,8 @@ export const waitUntilActive = async (
     return { host, state }
   }
   const look = async (): Promise<readonly HostContext[]> => {
-    const looks = waiting.map(lookAt)
     // `onActive` must not be called after this has thrown.
-    await Promise.allSettled(looks)
-    const states = await Promise.all(looks)
+    const states = await awaitAllThenThrowFirst(waiting.map(lookAt))
     for (const { host, state } of states) if (hasServiceFailed(state)) throw exitFailure(host, state)
     return (waiting = states.filter(({ state }) => state.activeState !== 'active').map(({ host }) => host))
   }

@@ -37,9 +37,12 @@ export type AskLoopback = (request: LoopbackRequest) => Promise<LoopbackReply>
  * Returns an HTTP agent that reaches a member's metrics port through its host, and can keep connections open.
  * Without `metricsUrl` it refuses every connection.
  */
-export const loopbackAgent = (site: MetricsRoute): Agent => {
-  const url = new URL(site.metricsUrl ?? METRICS_URL)
-  return forwardedAgent(site.metricsUrl ? site : NO_METRICS, bareHost(url.hostname), portOf(url))
+export const loopbackAgent = (site: MetricsRoute): Agent =>
+  forwardedAgent(site.metricsUrl ? site : NO_METRICS, ...metricsSocket(site))
+
+const metricsSocket = ({ metricsUrl }: MetricsRoute): readonly [address: string, port: number] => {
+  const url = new URL(metricsUrl ?? METRICS_URL)
+  return [bareHost(url.hostname), portOf(url)]
 }
 
 /** The route to a found member without metrics. The usual port of its host may be another cluster's. */
@@ -71,8 +74,7 @@ const AHEAD_MS = 5000
  */
 export const connectedAhead = <Route extends MetricsRoute>(site: Route, count: number): Route => {
   if (!site.metricsUrl) return site
-  const url = new URL(site.metricsUrl)
-  const [address, port] = [bareHost(url.hostname), portOf(url)]
+  const [address, port] = metricsSocket(site)
   // Nothing arrives before a request, but only a stream that is read notices its end.
   const spares = Array.from({ length: count }, () =>
     site.openTcp(address, port, AHEAD_MS).then(

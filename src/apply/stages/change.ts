@@ -271,12 +271,13 @@ type Staged = StageItems['staging']
  * Puts the files that the restarts need on all hosts at once, and waits for every host even if one fails.
  * Throws Failure.
  */
-export const stageRestarts = (items: readonly Staged[], context: ApplyContext): Promise<void> =>
-  awaitAllThenThrowFirst(
+export const stageRestarts = async (items: readonly Staged[], context: ApplyContext): Promise<void> => {
+  await awaitAllThenThrowFirst(
     itemsWithHosts(context, items).map(({ item, host }) =>
       logDuration(context, host, 'new files staged', () => stageMember(item, context, host)),
     ),
   )
+}
 
 /**
  * Stages a member's new layout, or else its release and files, and has the etcd that will run try the flags.
