@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { createHash } from 'node:crypto'
+import { createHash, randomBytes } from 'node:crypto'
 import {
   chmodSync,
   existsSync,
@@ -16,6 +16,7 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import type { Readable } from 'node:stream'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import {
   activateRelease,
@@ -223,6 +224,52 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('releases under $name', (
     }
     await expect(uploadArchive(cut, wanted)).rejects.toThrow(/archive was cut off: \d+ of \d+ bytes/)
     expect(store()).toEqual([])
+  })
+
+  describe('with an archive that is sent in halves', () => {
+    const large = (): ReleaseArchive =>
+      archiveOf('large', '3.5.16', {
+        etcd: prints('3.5.16'),
+        etcdctl: randomBytes(4_300_000).toString('latin1'),
+      })
+    /** Uploads, and returns the number of bytes that the first session has carried. */
+    const uploadWith = async (wanted: ReleaseArchive, second: typeof session.run): Promise<number> => {
+      let bytes = 0
+      const run = (command: Command) => {
+        if (command.label.includes('second half')) return second(command)
+        const counted = (command.stdin as Readable).map((chunk: Buffer) => ((bytes += chunk.length), chunk))
+        return session.run({ ...command, stdin: counted })
+      }
+      await uploadArchive({ ...session, run }, wanted)
+      return bytes
+    }
+
+    /** Runs a command, and begins to read its input before the first half can be through. */
+    const atOnce: typeof session.run = (command) => (
+      (command.stdin as Readable).read(0),
+      session.run(command)
+    )
+
+    it.each<[string, typeof session.run, number]>([
+      ['arrives', atOnce, 0.5],
+      ['waits for a session', () => new Promise(() => {}), 1],
+      ['gets no session', () => Promise.reject(new Error('refused')), 1],
+      ['arrives, but its answer does not', (one) => atOnce(one).then(() => Promise.reject(new Error())), 1],
+    ])('installs it if the second half %s', async (_, second, share) => {
+      const wanted = large()
+      expect(await uploadWith(wanted, second)).toBe(Math.floor(wanted.size * share))
+      expect(await releaseInstalled(session, wanted)).toBe(true)
+      expect(store()).toEqual([release(wanted)])
+    })
+
+    it('refuses it if the second half is not its own', async () => {
+      const wanted = large()
+      const stdin = Buffer.alloc(Math.ceil(wanted.size / 2))
+      await expect(
+        uploadWith(wanted, (one) => ((one.stdin as Readable).read(0), session.run({ ...one, stdin }))),
+      ).rejects.toThrow('the archive that arrived is not the one asked for')
+      expect(store()).toEqual([])
+    })
   })
 
   it('refuses to write where a directory is in the place of a binary', async () => {

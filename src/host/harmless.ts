@@ -25,6 +25,7 @@ const HARMLESS: ReadonlySet<string> = new Set([
   sh['start-service'],
   sh['sync-times'],
   sh['upload-release'],
+  sh['upload-rest'],
 ])
 
 /** Checks whether a command is known to print neither secrets nor data of the cluster's users. */

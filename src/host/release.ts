@@ -4,7 +4,9 @@
  * `etcdctl` and `etcdutl` are links, switched by rename. A manifest of sizes and times saves hashing 60 MB in
  * every run.
  */
-import { createReadStream } from 'node:fs'
+import { randomBytes } from 'node:crypto'
+import { createReadStream, type ReadStream } from 'node:fs'
+import { Readable } from 'node:stream'
 import { releaseName, STORE, STATE_DIR, folderOf } from '../cluster/places.js'
 import { Failure } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
@@ -65,27 +67,57 @@ export const releaseInstalled = async (session: HostSession, place: ReleasePlace
 }
 
 /**
+ * OpenSSH accepts 2 MiB for each session and round trip (channels.h, CHAN_SES_WINDOW_DEFAULT). So an archive
+ * of more than twice that is sent in two halves at once.
+ */
+const MAX_BYTES_IN_ONE_PIECE = 4 << 20
+
+/**
  * Uploads a release archive and unpacks it below `bin-dir`. The folder gets its final name only after the
  * host has checked the digest, and that etcd runs and has the right version. Removes leftovers of failed
  * uploads, and does not touch the running release. Throws Failure; the host then has what it had before.
  */
 export const uploadArchive = async (session: HostSession, release: ReleaseArchive): Promise<void> => {
-  const { version, sha256, size } = release
-  const file = createReadStream(release.archive, { highWaterMark: 1 << 20 })
-  const timer = setInterval(() => release.onBytes?.(file.bytesRead), 1000)
+  const { version, sha256, size, timeoutMs } = release
+  const store = `${release.binDir}/${STORE}`
+  const work = `${store}/.upload-${randomBytes(6).toString('hex')}`
+  const half = size > MAX_BYTES_IN_ONE_PIECE ? size >> 1 : undefined
+  const files: ReadStream[] = []
+  const read = (start: number, end = Infinity): ReadStream =>
+    (files[start === 0 ? 0 : 1] = createReadStream(release.archive, { start, end, highWaterMark: 1 << 20 }))
+  let sendsRest: 'first session' | 'second session' | undefined
+  async function* secondHalf(middle: number): AsyncGenerator<Buffer> {
+    if ((sendsRest ??= 'second session') === 'second session') yield* read(middle)
+  }
+  /** Yields the first half, and the second too if its own session has not begun by then, or fails. */
+  async function* inHalves(middle: number): AsyncGenerator<Buffer> {
+    const label = `send the second half of etcd ${version}`
+    const stdin = Readable.from(secondHalf(middle), { objectMode: false })
+    const hasArrived = session
+      .run({ label, script: sh['upload-rest'], args: [work], stdin, timeoutMs })
+      .then(({ code }) => code === 0)
+      .catch(() => false)
+    yield* read(0, middle - 1)
+    if ((sendsRest ??= 'first session') === 'first session' || !(await hasArrived)) yield* read(middle)
+  }
+  const timer = setInterval(
+    () => release.onBytes?.(files.reduce((sum, file) => sum + file.bytesRead, 0)),
+    1000,
+  )
   await runScript(session, {
     label: `send etcd ${version}`,
     script: sh['upload-release'],
     args: [
-      `${release.binDir}/${STORE}`,
+      store,
       releasePath(release),
       sha256,
       String(size),
       version,
       release.recordsDigest ? 'yes' : 'no',
+      work,
     ],
-    stdin: file,
-    timeoutMs: release.timeoutMs,
+    stdin: half === undefined ? read(0) : Readable.from(inHalves(half), { objectMode: false }),
+    timeoutMs,
     what: `cannot install etcd ${version}`,
     state: 'the release that was there is untouched',
     failures: ({ stderr }) => uploadFailures(release, stderr.trim().split('\n').at(-1) ?? ''),

@@ -217,7 +217,7 @@ describe('three hosts that are far away', { retry: 1 }, () => {
       parts.reduce((sum, part) => sum + part),
       parts.join(' + '),
     ).toBeLessThanOrEqual(17 + ifBusy(3))
-    expect(commands.length, commands.join('\n')).toBeLessThanOrEqual(22)
+    expect(commands.length, commands.join('\n')).toBeLessThanOrEqual(23)
   })
 
   test.each([

@@ -1,5 +1,7 @@
 # Verifies the archive on stdin, and unpacks it into the release store.
-# Arguments: store, folder of the release, digest, size, version, and `yes` to record etcd's own digest.
+# If stdin ends early, the archive goes on in what upload-rest.sh has received by then.
+# Arguments: store, folder of the release, digest, size, version, `yes` to record etcd's own digest, and the
+# folder to work in.
 
 . lib/private-way.sh
 . lib/intact.sh
@@ -7,8 +9,7 @@
 . lib/unprivileged.sh
 . lib/any-machine.sh
 
-store=$1 release=$2 digest=$3 size=$4 version=$5 hashing=$6
-work=$store/.upload-$$
+store=$1 release=$2 digest=$3 size=$4 version=$5 hashing=$6 work=$7
 stop() { echo "$2" >&2; exit "$1"; }
 guard "$store" "$release"
 trap 'rm -rf -- "$work"' EXIT
@@ -32,8 +33,13 @@ umask 022
 mkdir -p -- "$store" && rm -rf -- "$store"/.upload-* || exit 23
 mkdir -m 0700 -- "$work" && mkdir -- "$work/release" || exit 23
 
+receive() {
+  tee -- "$work/archive"
+  [ "$(stat -c %s -- "$work/archive")" -ge "$size" ] || [ ! -f "$work/rest" ] || tee -a -- "$work/archive" <"$work/rest"
+}
 # The archive is hashed while it arrives.
-arrived=$(tee -- "$work/archive" | sha256) || exit 23
+arrived=$(receive | sha256) || exit 23
+rm -f -- "$work/rest"
 [ "$(stat -c %s -- "$work/archive")" -eq "$size" ] && written=yes || written=no
 if [ "${arrived%% *}" != "$digest" ]; then
   [ "$written" = yes ] || stop 22 "$(stat -c %s -- "$work/archive") of $size bytes"
