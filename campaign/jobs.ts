@@ -127,6 +127,7 @@ export const asAdvised = (cluster: Cluster, job: Job, result: RunResult): Job | 
     .flatMap(({ set = {} }) => Object.entries(set))
     .filter(([input]) => staying.includes(input))
   cluster.wanted = withInputs(cluster.wanted, Object.fromEntries(takenBack))
+  cluster.hasAdvisedSans ||= runs.some(({ set = {} }) => 'certificate-sans' in set)
   return isDeepStrictEqual(advised.inputs, { ...job.inputs }) ? undefined : advised
 }
 

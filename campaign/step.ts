@@ -149,7 +149,9 @@ export const playStep = async (cluster: Cluster, step: Step, played: Played): Pr
   const hasHit = played.fault !== undefined && FAULTS[played.fault].hitsMembers
   // A deploy that has passed has left nothing to do. If a fault came after its last look, members come back.
   const isDone = last.operation === 'deploy' ? !last.mustFail : !isShaken && !operation.hitsMembers
-  if (!isDone) await finishJob(cluster, DEPLOY, { isShaken })
+  // The address of a member that has left goes out of the certificates again.
+  if (!isDone || cluster.hasAdvisedSans) await finishJob(cluster, DEPLOY, { isShaken })
+  cluster.hasAdvisedSans = false
   await judgeService(cluster)
   const { outputs } = await runJob(cluster, { operation: 'plan' })
   if (outputs['plan-kind'] !== 'none')

@@ -1,5 +1,5 @@
 /** Turns the stages of a plan into tasks for the engine. */
-import type { Member } from '../cluster/member.js'
+import { hasPeerUrl, type Member } from '../cluster/member.js'
 import { listedAt } from '../plan/members/member-list.js'
 import { membersWithOutdatedList } from '../plan/members/outdated-list.js'
 import type { Observed } from '../cluster/observed.js'
@@ -91,6 +91,9 @@ export const renewalTask = (
     }
   }),
   act: 'renew',
+  leftOut: (observed.cluster?.members ?? [])
+    .filter((row) => !members.some(({ name, peerUrl }) => name === row.name || hasPeerUrl(row, peerUrl)))
+    .map(({ id }) => id),
   clusterId: observed.cluster?.clusterId ?? '',
   full: fullDatabases(observed),
   minorUpgrade: false,

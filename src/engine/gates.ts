@@ -254,7 +254,7 @@ const judgeMemberList = (
   for (const row of listed) {
     const { name, id, isLearner, peerUrls, clientUrls } = row
     if (changing.some(({ leaves, joins = '' }) => leaves === id || hasPeerUrl({ peerUrls }, joins))) continue
-    if (except.some((of) => isUnnamed(of, row))) continue
+    if (task.leftOut?.includes(id) === true || except.some((of) => isUnnamed(of, row))) continue
     if (name === '')
       return finalRefusal(`the member ${id} at ${peerUrls.join(', ')} was added but has never started`)
     if (isLearner) return finalRefusal(`member ${name} is a learner, not a voter`)

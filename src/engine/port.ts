@@ -234,6 +234,8 @@ export interface RollTask {
   }[]
   /** The kind of change; default `roll`. `renew` replaces keys and certificates without a restart. */
   readonly act?: 'roll' | 'renew' | 'restart' | 'reboot' | 'defragment' | 'join' | 'remove' | 'move'
+  /** The IDs of members that the plan has left out, such as a learner. The member list may have them. */
+  readonly leftOut?: readonly string[]
   /** Members that this run has already reverted because an earlier run left them unconfirmed. */
   readonly undone?: readonly string[]
   /** The cluster ID; empty if it is unknown because there is no quorum. */

@@ -1,4 +1,5 @@
-/** Looks at the hosts' routes, in a cluster whose members have `listen=` or `peer=`. */
+/** Looks at the hosts' routes, in a cluster whose members are in several networks. */
+import { isIPv4, isIPv6 } from 'node:net'
 import { hasAddressWords, type HostNetwork, peerAddressOf } from '../cluster/addresses.js'
 import type { Desired } from '../cluster/desired.js'
 import { hasPeerUrl, isIpAddress } from '../cluster/member.js'
@@ -8,8 +9,9 @@ import { askForRoutes } from '../host/network.js'
 import type { SeenHost } from './links.js'
 
 /**
- * Returns each host's routes to where the members are and are asked to be. Asks nothing,
- * and returns undefined, if no member has `listen=` or `peer=`, or the operation configures none.
+ * Returns each host's routes to where the members are and are asked to be, if a member has `listen=` or
+ * `peer=`, or `hosts` has both IPv4 and IPv6. Otherwise, or if the operation configures no member, it asks
+ * nothing and returns undefined.
  */
 export const observeNetworks = async (
   desired: Desired,
@@ -17,7 +19,9 @@ export const observeNetworks = async (
   cluster: ClusterObserved | undefined,
 ): Promise<readonly HostNetwork[] | undefined> => {
   const configures = operationNeeds(desired)?.configuresMembers !== false
-  if (!configures || !hosts.some(({ member }) => hasAddressWords(member))) return undefined
+  const addresses = hosts.map(({ member }) => member.address)
+  const isMixed = addresses.some(isIPv4) && addresses.some(isIPv6)
+  if (!configures || !(isMixed || hosts.some(({ member }) => hasAddressWords(member)))) return undefined
   const urls = [
     ...hosts.map(({ member }) => member.peerUrl),
     ...(cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls).filter((url) => URL.canParse(url)),

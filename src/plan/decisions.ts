@@ -12,7 +12,7 @@ import {
 import { planBootstrap } from './bootstrap/bootstrap.js'
 import { evidenceOf } from './bootstrap/evidence.js'
 import { judgeSituation } from './bootstrap/situation.js'
-import { planChange, planRejectedCertificatesFirst } from './change/change.js'
+import { planChange } from './change/change.js'
 import {
   clientNameFindings,
   explainNameStep,
@@ -27,6 +27,7 @@ import { planBackup } from './data/backup.js'
 import { planDefrag } from './data/defrag.js'
 import { when } from './findings.js'
 import { refusalInOtherLayout } from './members/adopted.js'
+import { planCertificatesBeforeJoins, planRejectedCertificatesFirst } from './members/certificates-first.js'
 import {
   planAddressCorrection,
   planDataMoves,
@@ -172,6 +173,8 @@ const firstDecisionThatApplies = (asked: Desired, observed: Observed, options: O
     answer(planStart(desired, observed, now)) ??
     // 7. The members must change while the certificates of some are rejected: renew those.
     answer(planRejectedCertificatesFirst(desired, observed, now)) ??
+    //    The same for those that a joining member would reject, because they lack a source address.
+    interimStep(planCertificatesBeforeJoins(desired, observed, now)) ??
     // 8. A member's raft works with old members: replace that member.
     interimStep(planOutdatedListRepair(desired, observed, now)) ??
     //    In 9 to 11, a learner or a lost member is dealt with first if it is in the way of the rest.

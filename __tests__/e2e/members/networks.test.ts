@@ -3,6 +3,7 @@ import { run } from '../../../lab/runner.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { kindsOf } from '../support/findings.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
+import { etcdctl } from '../support/roll-faults.js'
 import { makeToolCache, passed, shownLog } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
 import { readBack, startWriter } from '../support/writers.js'
@@ -60,6 +61,37 @@ describe('members with listen= and peer=', () => {
     expect(await sockets()).toEqual(cluster.addresses.map((own) => `${own}:2379 ${own}:2380`))
     expect((await cluster.go(VERSION, { operation: 'plan' })).outputs['plan-kind']).toBe('none')
   })
+})
+
+test('a cluster moves to a host with an IPv6 address, also if that is a learner already', async () => {
+  const always = { ...QUICK, 'allow-even-members': 'true', 'allow-downtime': 'true' }
+  const cluster = await clusterAtWork(1, VERSION, always)
+  onTestFinished(cluster.leave)
+  const { lab } = cluster
+  const [old, next] = [lab.hosts[0]!, lab.hosts[1]!]
+  const inputs = {
+    'ssh-known-hosts': (await lab.inputs([1, 2], VERSION))['ssh-known-hosts']!,
+    hosts: `${old.address} leave\n${next.address6} name=next ssh=${next.address}`,
+  }
+  const refused = await cluster.go(VERSION, inputs)
+  expect(new Set(kindsOf(refused)), shownLog(refused)).toEqual(new Set(['source-address-not-in-certificate']))
+  const advised = { ...inputs, 'certificate-sans': `${old.address6},${next.address}` }
+  const learner = `next --learner --peer-urls='https://[${next.address6}]:2380'`
+  await lab.on(1, `${etcdctl(lab, 1)} member add ${learner}`)
+  const moved = await cluster.go(VERSION, advised)
+  passed(moved)
+  expect(shownLog(moved)).not.toContain('not in the plan that was shown')
+  expect(JSON.parse(moved.outputs['endpoints']!)).toMatchObject([{ name: 'next' }])
+})
+
+test('a member whose disk is lost comes back in a network for peers, and the others follow', async () => {
+  const cluster = await clusterAtWork(3, VERSION, QUICK)
+  onTestFinished(cluster.leave)
+  const hosts = cluster.lab.hosts.slice(0, 3)
+  await cluster.lab.on(3, 'systemctl stop etcd; rm -r /var/lib/etcd/member')
+  const inputs = { hosts: hosts.map(({ address, address6 }) => `${address} peer=${address6}`).join('\n') }
+  passed(await cluster.go(VERSION, { ...inputs, prune: 'true' }))
+  expect((await cluster.go(VERSION, { ...inputs, operation: 'plan' })).outputs['plan-kind']).toBe('none')
 })
 
 test('a cluster behind NAT is created, changed, backed up and restored, and replaces a member', async () => {

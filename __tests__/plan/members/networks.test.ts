@@ -8,7 +8,9 @@ import { readCertificate } from '../../../src/pki/certificate.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { firstStep, planRun } from '../../../src/plan/make-plan.js'
 import { networkFindings } from '../../../src/plan/members/networks.js'
+import { allStages } from '../../../src/plan/plan.js'
 import { refusalIfCannotStart } from '../../../src/plan/recovery/cannot-start.js'
+import { membersIn } from '../../../src/plan/stage.js'
 import { compareWithShown } from '../../../src/plan/steps/compare.js'
 import {
   fillUnsetInputs,
@@ -213,6 +215,64 @@ describe('a running cluster', () => {
     for (const word of ['listen=10.0.0.N+10.9.0.N', 'peer=10.9.0.N'])
       expect(kinds(`10.0.0.N ${word}`)).toEqual(w.names.map(() => 'adopted-addresses-differ'))
   })
+})
+
+describe('a member that joins in another network', () => {
+  const before = clusterBefore({ size: [2, 2] })
+  const ALL = lines('10.0.0.N peer=10.9.0.N')
+  const ONLY_NEW = lines('10.0.0.N', '10.0.0.N', '10.0.0.N peer=10.9.0.N')
+  const EXCHANGE = '10.0.0.2 peer=10.9.0.2\n10.0.0.3 peer=10.9.0.3\n10.0.0.1 leave'
+  const SANS = ['10.9.0.1', '10.9.0.2']
+
+  const planFor = (
+    model: Model,
+    hosts: string,
+    sans: readonly string[],
+    change = (seen: Observed) => seen,
+  ) => {
+    const { members, leaving = [] } = readWith({ ...deploy, hosts, 'allow-even-members': 'true' }).desired
+    const inputs = inputsFor({ size: [3, 3] })
+    const asked = { ...inputs, members, leaving, certificates: { ...inputs.certificates, sans } }
+    const observed = change({ ...look(model, asked), networks })
+    return planRun(fillUnsetInputs(asked, observed), observed, { now: w.now })
+  }
+
+  it.each([
+    ['while all move there', ALL, []],
+    ['while all move there, with a name of a load balancer', ALL, ['etcd.example.com']],
+    ['while the others stay', ONLY_NEW, SANS],
+    ['in the place of one that never gets there', EXCHANGE, SANS.slice(0, 1)],
+  ])('%s is added once it would accept the others', async (_, hosts, sans) => {
+    let model = await before
+    const kinds: string[] = []
+    while (!kinds.includes('join') && kinds.length < 9) {
+      const { plan, target } = planFor(model, hosts, sans)
+      const ready = readyOf(plan)
+      expect(membersIn(allStages(ready), 'join')).toEqual([w.names[2]])
+      kinds.push(...ready.stages.map(({ kind }) => kind))
+      if (!kinds.includes('join')) model = await carryOut(model, { plan: ready, target, remaining: [] })
+    }
+    expect(kinds.filter((kind) => /certificates|join/.test(kind))).toEqual(['certificates', 'join'])
+    expect(model.map((host, index) => ipsOf(host).includes(SANS[index]!))).toEqual([true, true])
+  })
+
+  it('and is a learner already gets them too', async () => {
+    const row = { id: 'abc', name: '', peerUrls: ['https://10.9.0.3:2380'], clientUrls: [], isLearner: true }
+    const { plan } = planFor(await before, ALL, [], (seen) => ({
+      ...seen,
+      cluster: { ...seen.cluster!, members: [...seen.cluster!.members, row] },
+    }))
+    expect(membersIn(readyOf(plan).stages, 'certificates').toSorted()).toEqual(w.names.slice(0, 2))
+  })
+
+  it.each([
+    ['one that leaves', EXCHANGE, '10.9.0.1'],
+    ['itself', '10.9.0.3 name=etcd-10.0.0.3\n10.0.0.1 leave\n10.0.0.2 leave', '10.0.0.3', SANS],
+  ])('is refused if no input has the source address of %s', async (_, hosts, address, sans = []) =>
+    expect(blockedOf(planFor(await before, hosts, sans).plan).findings).toMatchObject([
+      { kind: 'source-address-not-in-certificate', next: `add ${address} to certificate-sans` },
+    ]),
+  )
 })
 
 describe('the addresses that a member must bind', () => {

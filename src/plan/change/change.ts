@@ -1,15 +1,13 @@
 import { type Desired, describeCluster } from '../../cluster/desired.js'
-import type { Member } from '../../cluster/member.js'
 import { type Observed, clusterNamed } from '../../cluster/observed.js'
 import type { UpgradeJudgement } from '../../etcd/upgrade.js'
 import { overrideChanges } from '../adopted/differences.js'
 import { isAdopted } from '../adopted/start.js'
-import { blocked, blockedIfAny } from '../blocked.js'
-import { hostOf } from '../bootstrap/evidence.js'
+import { blockedIfAny } from '../blocked.js'
 import { environmentRemarks } from '../checks/environment.js'
 import { unitChange } from '../differences/text-diff.js'
 import { withSubject } from '../findings.js'
-import { listedAt, membershipDifferences } from '../members/member-list.js'
+import { membershipDifferences } from '../members/member-list.js'
 import type { Moved } from '../members/new-address.js'
 import { surplusFinding } from '../members/who-joins-and-leaves.js'
 import { onlyFinishesEarlierWork } from '../plan-kind.js'
@@ -23,7 +21,6 @@ import {
   type Finding,
   type PlanOptions,
 } from '../plan.js'
-import { hasDataForQuorum, findSurvivors } from '../recovery/lost-quorum.js'
 import { type Stage, membersIn } from '../stage.js'
 import { snapshotBeforeRoll, snapshotMember } from '../stages/change.js'
 import { NO_WORK } from '../stages/planned-work.js'
@@ -57,61 +54,12 @@ import {
  * Reduces a member's change to what is possible without a quorum: no restart, and a new certificate only if
  * all members reject its present one.
  */
-export const onlyCutOffRenewal = (change: MemberChange): MemberChange => ({
+const onlyCutOffRenewal = (change: MemberChange): MemberChange => ({
   ...change,
   parts: new Map(),
   rewritten: false,
   renew: change.cutOff ? change.renew : [],
 })
-
-/**
- * Plans a step that only replaces the certificates that all members reject, if members are also to be added
- * or removed. Membership can change only once the rejected members answer again. Returns undefined if the
- * step is not needed or cannot help, and refuses if the hosts are not ready.
- */
-export const planRejectedCertificatesFirst = (
-  asked: Desired,
-  observed: Observed,
-  now: Date,
-): Plan | undefined => {
-  const members = asked.members.filter((member) => isVoterWithData(observed, member))
-  const listed = observed.cluster?.members ?? members
-  if (members.length === asked.members.length && members.length === listed.length) return undefined
-  // New certificates help only if enough members have data for a quorum.
-  const standing = observed.cluster === undefined ? findSurvivors(asked, observed) : undefined
-  if (observed.cluster === undefined && (standing === undefined || !hasDataForQuorum(standing)))
-    return undefined
-  const desired = { ...asked, members }
-  const hosts = members.map((member) => hostOf(observed, member))
-  const trust = judgeTrust(desired, hosts, now)
-  const changes = members
-    .map((member) => memberChange(desired, { ...observed, hosts }, member, { trust, now }))
-    .filter(({ cutOff, findings }) => cutOff && findings.length === 0)
-    .map((change) => ({ ...onlyCutOffRenewal(change), correct: [], tools: [] }))
-  if (changes.length === 0 || trust.findings.length > 0) return undefined
-  const { findings, notes } = judgeReadiness(desired, observed, changes, { snapshotOn: undefined, rolls: 1 })
-  if (findings.length > 0) return blocked('the hosts are not ready for new certificates', { findings })
-  const clusterId = observed.cluster?.clusterId
-  return {
-    kind: 'ready',
-    stages: stagesFor({ ...NO_WORK, desired, observed, changes, skipsVerdict: true }),
-    summary: summariseChange({ clusterId, changes, rolling: [], upgrade: undefined }),
-    clusterId,
-    notes,
-    units: [],
-  }
-}
-
-/**
- * Checks whether a member has undamaged data and is listed as a voter. If no cluster answers, the data is
- * enough.
- */
-const isVoterWithData = (observed: Observed, member: Member): boolean => {
-  const { hasMemberData, damaged } = hostOf(observed, member)
-  const { cluster } = observed
-  const votes = cluster === undefined || listedAt(cluster, member.peerUrl)?.isLearner === false
-  return hasMemberData && damaged === undefined && votes
-}
 
 /**
  * Returns the plan for a cluster that already matches the inputs. Its stages, if any, only finish the work of

@@ -1,22 +1,24 @@
 /*
- * Members with `listen=` or `peer=`. A member accepts a peer only from an address in that peer's certificate
+ * Members in several networks. A member accepts a peer only from an address in that peer's certificate
  * (etcd client/pkg/transport/listener_tls.go, checkCertSAN), and the peer's host chooses that address by its
  * routes. So a certificate follows the routes to where the others are, and to where they will be.
  */
 import {
   allAddressesOf,
   hasAddressWords,
+  type HostNetwork,
   localAddress,
   peerAddressOf,
   standInAddress,
 } from '../../cluster/addresses.js'
 import {
   type Desired,
+  type EtcdFlag,
   layoutOf,
   stayingAndLeavingMembers,
   withMembersReplaced,
 } from '../../cluster/desired.js'
-import type { Member } from '../../cluster/member.js'
+import { isIpAddress, isPlainUrl, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { memberFlags } from '../../etcd/flags.js'
@@ -30,6 +32,7 @@ import { hostOf } from '../bootstrap/evidence.js'
 import { unbindableFindings } from '../checks/addresses.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
+import { namesOfCertificate } from '../steps/foreseen-certificate.js'
 import { startFlagsOf } from '../tls/member.js'
 import { unitTextOf } from '../unset-inputs/present.js'
 import { isCoveredNow } from './new-address.js'
@@ -93,7 +96,9 @@ export const networkFindings = (desired: Desired, observed: Observed): readonly 
   const links = observed.links.filter(({ to }) => moving.some(({ name }) => name === to))
   return [
     ...reachabilityFindings(desired.members, { ...observed, links }),
-    ...(desired.layouts ? [] : about(ours, (member) => sourceFindings(desired, observed, member))),
+    ...(desired.layouts
+      ? []
+      : about(ours, (member) => sourceFindings(desired, observed, member, desired.members))),
   ]
 }
 
@@ -148,26 +153,104 @@ const localListenerFindings = (desired: Desired, member: Member): readonly HostF
   })
 }
 
+/** Returns the routes from a member's host to `peers` whose source address is not among `names`. */
+export const uncoveredRoutes = (
+  observed: Observed,
+  member: Member,
+  names: readonly string[],
+  peers: readonly Member[],
+): HostNetwork['routes'] => {
+  const targets = peers.filter(({ name }) => name !== member.name).map(peerAddressOf)
+  return routesFrom(observed, member).filter(({ to, from }) => targets.includes(to) && !names.includes(from))
+}
+
 /**
- * Reports addresses from which a member's host would connect to the others, and which its certificate would
- * lack. The others see another address if it is behind NAT, and look up names, so those cases are left out.
+ * Returns a route over which `peers` are sure to reject a certificate with `names`. They see another address
+ * if the host is behind NAT, and look up DNS names, so nothing is sure in those cases.
  */
-const sourceFindings = (desired: Desired, observed: Observed, member: Member): readonly HostFinding[] => {
+const rejectedRoute: (
+  ...route: Parameters<typeof uncoveredRoutes>
+) => HostNetwork['routes'][number] | undefined = (observed, member, names, peers) => {
+  const isLookedUp = names.some((name) => name !== 'localhost' && !isIpAddress(name))
+  const lacksOwnAddress = routesFrom(observed, member).some(
+    ({ to, from }) => to === peerAddressOf(member) && from !== to,
+  )
+  if (isLookedUp || lacksOwnAddress || standInAddress(member) !== undefined) return undefined
+  return uncoveredRoutes(observed, member, names, peers)[0]
+}
+
+/** Checks whether these flags make a member accept its peers from any address. */
+const skipsSourceCheck = (flags: readonly EtcdFlag[]): boolean =>
+  flags.some(({ name, value }) => name.endsWith('peer-skip-client-san-verification') && value !== 'false')
+
+/** Reports an address from which a member's host connects to `peers`, if its certificate would lack it. */
+const sourceFindings = (
+  desired: Desired,
+  observed: Observed,
+  member: Member,
+  peers: readonly Member[],
+): readonly HostFinding[] => {
   const { members, certificates, etcd } = desired
   const { dns, ips } = memberCertificateRequest({ member, members, certificates }).sans
-  const isUnchecked = etcd.args.some(({ name }) => name.endsWith('peer-skip-client-san-verification'))
-  if (isUnchecked || standInAddress(member) !== undefined || dns.some((name) => name !== 'localhost'))
-    return []
-  const peers = members.filter(({ name }) => name !== member.name).map(peerAddressOf)
-  const route = routesFrom(observed, member).find(({ to, from }) => peers.includes(to) && !ips.includes(from))
-  if (route === undefined) return []
+  const route = rejectedRoute(observed, member, [...dns, ...ips], peers)
+  if (route === undefined || skipsSourceCheck(etcd.args)) return []
+  // A member that leaves keeps its peer URL, and one that joins may need both networks.
+  const canMove = peers === members ? `write peer=${route.from} in its line of hosts, or ` : ''
   return [
     {
       kind: 'source-address-not-in-certificate',
-      problem: `its host connects to ${route.to} from ${route.from}, and the member there would reject a certificate without that address`,
-      next: `write peer=${route.from} in its line of hosts, or add ${route.from} to certificate-sans`,
+      problem: rejectionOf(route),
+      next: `${canMove}add ${route.from} to certificate-sans`,
       advice: { set: { 'certificate-sans': [...certificates.sans, route.from].join() } },
     },
+  ]
+}
+
+const rejectionOf = ({ to, from }: HostNetwork['routes'][number]): string =>
+  `its host connects to ${to} from ${from}, and the member there would reject a certificate without that address`
+
+/**
+ * Reports members that could not connect while new ones join: `old` ones with the certificates that they have
+ * now, and `coming` ones with those that they get. A learner that rejects the leader never catches up.
+ */
+export const joinSourceFindings = (
+  desired: Desired,
+  observed: Observed,
+  old: readonly Member[],
+  coming: readonly Member[],
+): readonly Finding[] => {
+  const withTls = coming.filter(({ peerUrl }) => !isPlainUrl(peerUrl))
+  const ofOld = (member: Member): readonly HostFinding[] => {
+    const host = hostOf(observed, member)
+    const names = namesOfCertificate(host.files.peerCertificate)
+    const route = rejectedRoute(observed, member, names, withTls)
+    // In another tool's layout, new members get the settings of the old ones.
+    const settings = serviceSettings(host)
+    const isChecked = desired.layouts
+      ? Boolean(settings?.value('peer-trusted-ca-file')) && !skipsSourceCheck(settings?.known ?? [])
+      : !skipsSourceCheck(desired.etcd.args)
+    if (route === undefined || names.length === 0 || !isChecked) return []
+    const finding = { kind: 'source-address-not-in-certificate', problem: rejectionOf(route) }
+    if (desired.layouts)
+      return [{ ...finding, next: `first have the tool that set it up add ${route.from} to its certificate` }]
+    const [unasked] = sourceFindings(desired, observed, member, coming)
+    return [
+      unasked ?? {
+        ...finding,
+        next: 'first deploy with only the present members, and finish any change of the CA (ca-rotation: finish)',
+        advice: {
+          onlyHosts: old.map(({ address }) => address),
+          set: { 'ca-rotation': 'finish' },
+          isFirst: true,
+        },
+      },
+    ]
+  }
+  return [
+    ...old.flatMap((member) => withSubject(aboutMembers(member.name), ofOld(member))),
+    ...(desired.layouts ? [] : coming).flatMap((member) =>
+      withSubject(aboutMembers(member.name), sourceFindings(desired, observed, member, old)),
+    ),
   ]
 }
 

@@ -45,6 +45,7 @@ import {
   setupDifferences,
   unprovenMemberFindings,
 } from './adopted.js'
+import { joinSourceFindings } from './networks.js'
 import {
   removedFirst,
   type MembershipChange,
@@ -84,6 +85,7 @@ export const memberChangeFindings = (
     ),
     ...staying.flatMap((member) => localPeerFindings(desired, observed, member, coming)),
     ...reachabilityFindings([...old, ...coming], observed),
+    ...joinSourceFindings(desired, observed, old, coming),
     ...takenNameFindings(coming, leaving),
     ...(joining.length > 0 ? enabledDowngradeFindings(observed, 'no new member can start meanwhile') : []),
     ...(joining.length > 0 ? joinReleaseFindings(desired, asked) : []),

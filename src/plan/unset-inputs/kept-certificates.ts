@@ -58,7 +58,13 @@ export const keptCertificates = (
   const coverOthers =
     isTakenOver || isShared || mode === 'shared' || new Set(leaves.map(({ pem }) => pem)).size < leaves.length
   // Otherwise a member's own address is in a minority of the certificates, unless there is only one.
-  const own = leaves.length < 2 ? present.flatMap(({ address }) => address ?? []) : []
+  const own =
+    leaves.length < 2
+      ? [
+          ...present.flatMap(({ address }) => address ?? []),
+          ...asked.members.flatMap((member) => allAddressesOf(member).slice(1)),
+        ]
+      : []
   const implied = [
     '127.0.0.1',
     'localhost',
