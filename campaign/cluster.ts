@@ -39,7 +39,7 @@ export class Cluster {
   readonly folder: string
   readonly clients: Clients
   wanted: Wanted
-  /** True once a refusal of this step has asked for an address in `certificate-sans` that the workflow lacks. */
+  /** True once a refusal of this step has advised a `certificate-sans` that the workflow lacks. */
   hasAdvisedSans = false
   /** In hexadecimal, as the judges saw it last. */
   id = ''
