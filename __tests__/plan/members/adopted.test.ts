@@ -115,6 +115,37 @@ it('adds nobody to a member that accepts peers only on loopback and cannot be op
   expect(kinds).toContain('peer-url-is-local')
 })
 
+describe('a member whose host reaches the new one from another address', () => {
+  const CHECKS = ' --peer-trusted-ca-file /pki/ca.crt'
+  const ELSEWHERE = { to: third.address, from: '10.9.0.1' }
+  const planWith = (model: Build, ...routes: (typeof ELSEWHERE)[]) =>
+    plan({ ...adding(w.bareHost, model), networks: [{ member: first.name, routes }] })
+  const advice = (planned: Plan) =>
+    findings(planned).flatMap(({ kind, next }) => (kind === 'source-address-not-in-certificate' ? next : []))
+
+  it('must first get that address from its own tool', async () => {
+    expect(advice(planWith(theirs(CHECKS), ELSEWHERE))).toEqual([
+      'first have the tool that set it up add 10.9.0.1 to its certificate',
+    ])
+    const certificates = { ...w.desired.certificates, sans: [ELSEWHERE.from] }
+    const request = memberCertificateRequest({ ...w.desired, certificates, member: first })
+    const issued = await issueForRequest(authorityOf(w.testCa, w.now), request, { days: 300, now: w.now })
+    const renewed: Build = (member) => {
+      const host = theirs(CHECKS)(member)
+      return { ...host, ...w.files({ certificate: w.publicFile(issued.certificatePem) })(host) }
+    }
+    expect(advice(planWith(renewed, ELSEWHERE))).toEqual([])
+  })
+
+  it.each([
+    ['it is behind NAT', CHECKS, [{ to: first.address, from: ELSEWHERE.from }]],
+    ['peers do not check addresses', `${CHECKS} --peer-skip-client-san-verification`, []],
+    ['peers do not check certificates', '', []],
+  ])('is no obstacle if %s', (_, more, routes) =>
+    expect(advice(planWith(theirs(more), ELSEWHERE, ...routes))).toEqual([]),
+  )
+})
+
 describe('a blank host', () => {
   it("gets the model's unit with its own values, and nothing is left to do", () => {
     const { units, steps, openEnd } = ready(plan(adding()))

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { type HostNetwork, peerAddressOf } from '../../../src/cluster/addresses.js'
-import type { Desired } from '../../../src/cluster/desired.js'
+import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { settingsIn } from '../../../src/etcd/read-unit.js'
 import { toolCommand, withEndpointAsAsked } from '../../../src/host/as-member.js'
@@ -17,6 +17,7 @@ import {
   guessUnsetInputs,
   needsAnotherLook,
 } from '../../../src/plan/unset-inputs/kept-inputs.js'
+import { planJson } from '../../../src/report/json.js'
 import { makeSite } from '../../../src/run/locate/sites.js'
 import type { HostSession } from '../../../src/ssh/port.js'
 import { deploy, problemsIn, readWith } from '../../inputs/setting.js'
@@ -228,10 +229,9 @@ describe('a member that joins in another network', () => {
     model: Model,
     hosts: string,
     sans: readonly string[],
-    change = (seen: Observed) => seen,
+    { change = (seen: Observed) => seen, inputs = inputsFor({ size: [3, 3] }) } = {},
   ) => {
     const { members, leaving = [] } = readWith({ ...deploy, hosts, 'allow-even-members': 'true' }).desired
-    const inputs = inputsFor({ size: [3, 3] })
     const asked = { ...inputs, members, leaving, certificates: { ...inputs.certificates, sans } }
     const observed = change({ ...look(model, asked), networks })
     return planRun(fillUnsetInputs(asked, observed), observed, { now: w.now })
@@ -258,10 +258,11 @@ describe('a member that joins in another network', () => {
 
   it('and is a learner already gets them too', async () => {
     const row = { id: 'abc', name: '', peerUrls: ['https://10.9.0.3:2380'], clientUrls: [], isLearner: true }
-    const { plan } = planFor(await before, ALL, [], (seen) => ({
+    const change = (seen: Observed) => ({
       ...seen,
       cluster: { ...seen.cluster!, members: [...seen.cluster!.members, row] },
-    }))
+    })
+    const { plan } = planFor(await before, ALL, [], { change })
     expect(membersIn(readyOf(plan).stages, 'certificates').toSorted()).toEqual(w.names.slice(0, 2))
   })
 
@@ -273,6 +274,51 @@ describe('a member that joins in another network', () => {
       { kind: 'source-address-not-in-certificate', next: `add ${address} to certificate-sans` },
     ]),
   )
+
+  it('is reported as a later step, because the renewal brings nobody back', async () => {
+    const { first, later, anew } = planJson(planFor(await before, ALL, []).plan)
+    expect([first, anew]).toEqual([undefined, true])
+    expect(later).not.toHaveLength(0)
+  })
+
+  it.each([
+    ['true', 'ready'],
+    ['false', 'blocked'],
+  ])(
+    'with peer-skip-client-san-verification=%s and without the source address is %s',
+    async (value, kind) => {
+      const usual = inputsFor({ size: [3, 3] })
+      const args = [{ name: 'peer-skip-client-san-verification', value }]
+      const inputs = { ...usual, etcd: { ...usual.etcd, args } }
+      const running = { ...inputs, members: inputs.members.slice(0, 2) }
+      const model = (await before).map((host) => ({ ...host, unit: wantedUnit(running, host.member) }))
+      expect(planFor(model, EXCHANGE, [], { inputs }).plan.kind).toBe(kind)
+    },
+  )
+
+  it('waits for a change of the CA, and is added after the advised deploy', async () => {
+    const inputs = inputsFor({ size: [3, 3], ca: true })
+    const bothCas = w.otherCa.certPem + w.testCa.certPem
+    let model: Model = (await before).map((host) => ({ ...host, ca: bothCas }))
+    const [finding] = blockedOf(planFor(model, ALL, [], { inputs }).plan).findings
+    expect(finding?.next).toContain('first deploy with only the present members')
+    for (let steps = 0; ; steps++) {
+      const { plan, target } = planFor(model, ALL.split('\n').slice(0, 2).join('\n'), [], { inputs })
+      if (readyOf(plan).stages.length === 0) break
+      model = await carryOut(model, { plan: readyOf(plan), target, remaining: [] })
+      expect(steps).toBeLessThan(6)
+    }
+    expect(membersIn(readyOf(planFor(model, ALL, [], { inputs }).plan).stages, 'join')).toEqual([w.names[2]])
+  })
+
+  it("does not get the peer address of a cluster's only member, which has just been renewed for it", async () => {
+    const inputs = { ...inputsFor({ size: [3, 3] }), leftOut: KEPT_INPUTS }
+    const alone = await clusterBefore({ size: [1, 1] })
+    const { plan, target } = planFor(alone, ALL, [], { inputs })
+    const renewed = await carryOut(alone, { plan: readyOf(plan), target, remaining: [] })
+    expect(ipsOf(renewed[0]!)).toContain('10.9.0.1')
+    expect(planFor(renewed, ALL, [], { inputs }).target.certificates.sans).toEqual([])
+  })
 })
 
 describe('the addresses that a member must bind', () => {
