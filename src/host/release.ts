@@ -81,25 +81,9 @@ export const uploadArchive = async (session: HostSession, release: ReleaseArchiv
   const { version, sha256, size, timeoutMs } = release
   const store = `${release.binDir}/${STORE}`
   const work = `${store}/.upload-${randomBytes(6).toString('hex')}`
-  const half = size > MAX_BYTES_IN_ONE_PIECE ? size >> 1 : undefined
   const files: ReadStream[] = []
-  const read = (start: number, end = Infinity): ReadStream =>
+  const read: ReadPart = (start, end = Infinity) =>
     (files[start === 0 ? 0 : 1] = createReadStream(release.archive, { start, end, highWaterMark: 1 << 20 }))
-  let sendsRest: 'first session' | 'second session' | undefined
-  async function* secondHalf(middle: number): AsyncGenerator<Buffer> {
-    if ((sendsRest ??= 'second session') === 'second session') yield* read(middle)
-  }
-  /** Yields the first half, and the second too if its own session has not begun by then, or fails. */
-  async function* inHalves(middle: number): AsyncGenerator<Buffer> {
-    const label = `send the second half of etcd ${version}`
-    const stdin = Readable.from(secondHalf(middle), { objectMode: false })
-    const hasArrived = session
-      .run({ label, script: sh['upload-rest'], args: [work], stdin, timeoutMs })
-      .then(({ code }) => code === 0)
-      .catch(() => false)
-    yield* read(0, middle - 1)
-    if ((sendsRest ??= 'first session') === 'first session' || !(await hasArrived)) yield* read(middle)
-  }
   const timer = setInterval(
     () => release.onBytes?.(files.reduce((sum, file) => sum + file.bytesRead, 0)),
     1000,
@@ -116,12 +100,43 @@ export const uploadArchive = async (session: HostSession, release: ReleaseArchiv
       release.recordsDigest ? 'yes' : 'no',
       work,
     ],
-    stdin: half === undefined ? read(0) : Readable.from(inHalves(half), { objectMode: false }),
+    stdin:
+      size > MAX_BYTES_IN_ONE_PIECE
+        ? Readable.from(inHalves(session, release, work, read), { objectMode: false })
+        : read(0),
     timeoutMs,
     what: `cannot install etcd ${version}`,
     state: 'the release that was there is untouched',
     failures: ({ stderr }) => uploadFailures(release, stderr.trim().split('\n').at(-1) ?? ''),
   }).finally(() => clearInterval(timer))
+}
+
+/** Reads an archive from byte `start` up to and including byte `end`, or to its end. */
+type ReadPart = (start: number, end?: number) => ReadStream
+
+/**
+ * Yields the first half of an archive, while a second session sends the rest to the folder `work`. Yields the
+ * rest too if that session has not begun by then, or fails.
+ */
+async function* inHalves(
+  session: HostSession,
+  { version, size, timeoutMs }: ReleaseArchive,
+  work: string,
+  read: ReadPart,
+): AsyncGenerator<Buffer> {
+  const middle = size >> 1
+  let sendsRest: 'first session' | 'second session' | undefined
+  async function* secondHalf(): AsyncGenerator<Buffer> {
+    if ((sendsRest ??= 'second session') === 'second session') yield* read(middle)
+  }
+  const label = `send the second half of etcd ${version}`
+  const stdin = Readable.from(secondHalf(), { objectMode: false })
+  const hasArrived = session
+    .run({ label, script: sh['upload-rest'], args: [work], stdin, timeoutMs })
+    .then(({ code }) => code === 0)
+    .catch(() => false)
+  yield* read(0, middle - 1)
+  if ((sendsRest ??= 'first session') === 'first session' || !(await hasArrived)) yield* read(middle)
 }
 
 /**

@@ -22,7 +22,7 @@ import {
 import { refusalOfUnknownSurvivor } from './recovery/force.js'
 import { withRecoveryOptions } from './recovery/lost-quorum.js'
 import { planUnfinishedRestore, withUnfinishedRestore } from './restore/cancel.js'
-import { membersIn, type Stage } from './stage.js'
+import { membersIn } from './stage.js'
 import { workFingerprint } from './steps/digest.js'
 import { observedAfter } from './steps/forecast.js'
 import { inputsAfterTlsStep, tlsNotes } from './tls/steps.js'
@@ -94,8 +94,7 @@ const planToTheEnd = (asked: Desired, steps: Steps, options: PlanOptions): Plan 
   const { cluster } = observed
   const endOpen = (openEnd: string): ReadyPlan => ({ ...joinSteps(steps), openEnd })
   if (target.isFinal) return joinSteps(steps)
-  const repairs = bringsMembersBack(plan) && !plan.stages.every(renewsServingMembers)
-  if (cluster === undefined || repairs || membersIn(plan.stages, 'force').length > 0)
+  if (cluster === undefined || bringsMembersBack(plan) || membersIn(plan.stages, 'force').length > 0)
     return endOpen('the state of the members is known only once they serve again')
   if (observed.hosts.some(({ moving }) => moving)) return endOpen('the data of a member is being moved')
   if (membersWithOutdatedList(observed).length > 0)
@@ -121,10 +120,6 @@ const planToTheEnd = (asked: Desired, steps: Steps, options: PlanOptions): Plan 
     options,
   )
 }
-
-/** Checks whether a stage only renews certificates that nobody rejects now. */
-const renewsServingMembers = (stage: Stage): boolean =>
-  stage.kind === 'certificates' && !stage.items.some(({ cutOff }) => cutOff)
 
 /** Checks whether a step restores or replaces a member that is down, or completes an interrupted change. */
 const isRepair = ({ plan: { stages }, observed: { hosts, cluster } }: PlannedStep): boolean =>

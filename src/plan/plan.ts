@@ -240,7 +240,12 @@ export type PlanKind = (typeof PLAN_KINDS)[number]
 export const bringsMembersBack = ({ stages }: Pick<StepPlan, 'stages'>): boolean =>
   membersIn(stages, 'verify').length === 0 &&
   membersInNewLayout(stages).length === 0 &&
-  membersIn(stages, 'start', 'certificates', 'tools', 'roll').length > 0
+  membersIn(stages, 'start', 'certificates', 'tools', 'roll').length > 0 &&
+  !stages.every(renewsServingMembers)
+
+/** Checks whether a stage only renews certificates that nobody rejects now. */
+const renewsServingMembers = (stage: Stage): boolean =>
+  stage.kind === 'certificates' && !stage.items.some(({ cutOff }) => cutOff)
 
 /** Returns the steps of a run, also if there is only one. */
 export const stepsIn = (plan: Omit<ReadyPlan, 'units'>): readonly StepPlan[] => plan.steps ?? [plan]

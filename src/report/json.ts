@@ -122,7 +122,7 @@ const withReportedStages = ({ steps, ...plan }: Omit<ReadyPlan, 'units'>) => ({
 const continuationFields = (
   plan: Omit<ReadyPlan, 'units'>,
 ): Pick<PlanDocument, 'later' | 'first' | 'anew'> => {
-  if (bringsMembersBack(plan) && plan.steps === undefined) return { first: true }
+  if (bringsMembersBack(plan)) return { first: true }
   const [first, ...following] = plan.steps ?? []
   const later = following.map(({ version, caStep, summary }) => ({
     version,

@@ -98,7 +98,9 @@ export const networkFindings = (desired: Desired, observed: Observed): readonly 
     ...reachabilityFindings(desired.members, { ...observed, links }),
     ...(desired.layouts
       ? []
-      : about(ours, (member) => sourceFindings(desired, observed, member, desired.members))),
+      : about(ours, (member) =>
+          sourceFindings(desired, observed, member, desired.members, { mayMove: true }),
+        )),
   ]
 }
 
@@ -183,24 +185,28 @@ const rejectedRoute: (
 const skipsSourceCheck = (flags: readonly EtcdFlag[]): boolean =>
   flags.some(({ name, value }) => name.endsWith('peer-skip-client-san-verification') && value !== 'false')
 
-/** Reports an address from which a member's host connects to `peers`, if its certificate would lack it. */
+/**
+ * Reports an address from which a member's host connects to `peers`, if its certificate would lack it. With
+ * `mayMove`, the advice also offers it as the peer address. That is no help during a join: a member that
+ * leaves keeps its peer URL, and one that joins may need both networks.
+ */
 const sourceFindings = (
   desired: Desired,
   observed: Observed,
   member: Member,
   peers: readonly Member[],
+  { mayMove = false } = {},
 ): readonly HostFinding[] => {
   const { members, certificates, etcd } = desired
   const { dns, ips } = memberCertificateRequest({ member, members, certificates }).sans
   const route = rejectedRoute(observed, member, [...dns, ...ips], peers)
   if (route === undefined || skipsSourceCheck(etcd.args)) return []
-  // A member that leaves keeps its peer URL, and one that joins may need both networks.
-  const canMove = peers === members ? `write peer=${route.from} in its line of hosts, or ` : ''
+  const move = mayMove ? `write peer=${route.from} in its line of hosts, or ` : ''
   return [
     {
       kind: 'source-address-not-in-certificate',
       problem: rejectionOf(route),
-      next: `${canMove}add ${route.from} to certificate-sans`,
+      next: `${move}add ${route.from} to certificate-sans`,
       advice: { set: { 'certificate-sans': [...certificates.sans, route.from].join() } },
     },
   ]
