@@ -20,9 +20,9 @@ export const withPerformance = (page: string, result: Result): string => {
 /** The headline figures in a sentence, for each language that has a README. */
 const HEADLINES = {
   en: (fresh: string, nothing: string, roll: string, gap: string): string =>
-    `With three members, a new cluster takes ${fresh} s, a run with nothing to change ${nothing} s, and a rolling upgrade ${roll} s plus the pauses of \`soak\`.\nDuring that upgrade, clients wait up to ${gap} ms for a write.`,
+    `With three members, a new cluster takes ${fresh} s, a run with nothing to change ${nothing} s, and a rolling upgrade ${roll} s plus the pauses of \`soak\`.\nIn those upgrades, a client's longest wait for a write was ${gap} ms.`,
   zh: (fresh: string, nothing: string, roll: string, gap: string): string =>
-    `三个成员：新建集群 ${fresh} 秒，无需改动的运行 ${nothing} 秒，滚动升级 ${roll} 秒（不含 \`soak\` 的等待时间）。升级期间，客户端的写入最多等待 ${gap} 毫秒。`,
+    `三个成员：新建集群 ${fresh} 秒，无需改动的运行 ${nothing} 秒，滚动升级 ${roll} 秒（不含 \`soak\` 的等待时间）。在这些升级中，客户端写入的最长等待为 ${gap} 毫秒。`,
 } as const
 
 /** A README with the headline figures between its markers. Throws where a marker or a figure is missing. */
