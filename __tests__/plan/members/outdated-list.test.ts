@@ -87,6 +87,20 @@ describe('a member that works with old members is replaced on its host, and noth
     await expectWording('old-members', findingsOf(plan).slice(1))
   })
 
+  it('is not replaced while it is marked to leave at another port', () => {
+    const [first, leaves, third] = w.members.map((member) => ({
+      ...member,
+      peerUrl: member.peerUrl.replace(':2380', ':2390'),
+    }))
+    const hosts = THREE.hosts.map((host, at) => ({
+      ...host,
+      dataOf: { clusterId: CLUSTER, memberId: ids[at]! },
+    }))
+    const plan = planOf(withOld({ ...THREE, hosts }, 2), { members: [first!, third!], leaving: [leaves!] })
+    expect(findingsOf(plan).map(({ kind }) => kind)).toEqual(['not-in-hosts', 'old-members'])
+    expect(findingsOf(plan)[0]?.next).toContain('first deploy with peer-port 2380')
+  })
+
   it('is not replaced while a member is there that no line of hosts names', () => {
     const former = rowOf(2, { id: 'def', name: 'old', peerUrls: ['https://10.0.0.9:2380'] })
     const plan = planOf(withOld(worldOf([...rows, former], w.runningHost), 2), { prune: true })

@@ -6,7 +6,7 @@ import { clusterNamed, type ClusterObserved, type Observed } from '../../cluster
 import { type AtOdds, findRaftMismatch } from '../../cluster/raft-members.js'
 import { blocked } from '../blocked.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
-import { listedAt } from './member-list.js'
+import { listedAt, remedyAtOldPort } from './member-list.js'
 import { withOldAddresses, findMovedMembers } from './new-address.js'
 import { planMembers } from './plan-members.js'
 import { type Joining, hostRole, type MembershipChange } from './who-joins-and-leaves.js'
@@ -55,28 +55,26 @@ export const planOutdatedListRepair = (
     return { plan: blocked(ALL_AFFECTED, { findings: manualRepairFindings(desired, old) }), desired: asked }
   }
   const begun = unfinishedRepair(desired, observed, everyone)
-  const joining = begun ?? replacementFor(cluster, listed.find(isOld)!, old)
+  const known = everyone.map(({ peerUrl }) => listedAt(cluster, peerUrl)?.id)
+  const unknown = cluster.members
+    .filter(({ id }) => !known.includes(id))
+    .map((row) => ({ ...notInHostsFinding(row), ...remedyAtOldPort(asked, row) }))
+  const affected = listed.find(isOld)
+  const joining = begun ?? (affected && replacementFor(cluster, affected, old))
+  if (joining === undefined)
+    return {
+      plan: blocked(CANNOT_REPAIR, { findings: [...unknown, ...old.map(waitingFinding)] }),
+      desired: asked,
+    }
   const staying = listed
     .filter(({ name }) => name !== joining.member.name)
     // The first of them gives the snapshot.
     .sort((one, other) => Number(correct.includes(other)) - Number(correct.includes(one)))
   const members = everyone.filter((member) => staying.includes(member) || member.name === joining.member.name)
-  const known = everyone.map(({ peerUrl }) => listedAt(cluster, peerUrl)?.id)
-  const change: MembershipChange = {
-    staying,
-    joining: [joining],
-    leaving: [],
-    findings: cluster.members.filter(({ id }) => !known.includes(id)).map(notInHostsFinding),
-  }
+  const change: MembershipChange = { staying, joining: [joining], leaving: [], findings: unknown }
   const planned = planMembers({ ...desired, members }, observed, change, now)
   if (planned.plan.kind === 'blocked') {
-    const others = old.map(({ member, says }) => ({
-      kind: 'old-members',
-      about: aboutMembers(member),
-      problem: says,
-      next: WAIT_ADVICE,
-    }))
-    const findings = [...(planned.plan.findings ?? []), ...others]
+    const findings = [...(planned.plan.findings ?? []), ...old.map(waitingFinding)]
     return { plan: { ...planned.plan, summary: CANNOT_REPAIR, findings }, desired: asked }
   }
   const rest = old.length > 1 || begun ? '; other affected members are repaired next' : ''
@@ -94,8 +92,14 @@ export const planOutdatedListRepair = (
 
 const CANNOT_REPAIR = 'a member works with old members, and cannot be repaired now'
 const ALL_AFFECTED = 'no member works with the current member list, so none can repair the others'
-const WAIT_ADVICE =
-  'deploy repairs it once the other problems are fixed; until then do not restart, add or remove any member'
+
+/** Returns the finding for an affected member whose repair has to wait. */
+const waitingFinding = ({ member, says }: AtOdds): Finding => ({
+  kind: 'old-members',
+  about: aboutMembers(member),
+  problem: says,
+  next: 'deploy repairs it once the other problems are fixed; until then do not restart, add or remove any member',
+})
 
 /** Checks whether the member answers. */
 const hasStatus = ({ statuses = [] }: ClusterObserved, { name }: Member): boolean =>
