@@ -14,6 +14,7 @@ import {
   type RestoreTraces,
 } from '../cluster/restore-record.js'
 import { authenticationInDatabase } from '../etcd/database.js'
+import { unitSettings } from '../etcd/settings.js'
 import { Failure } from '../failure.js'
 import { readMemberRows } from '../host/data.js'
 import { sinceRestore } from '../host/history.js'
@@ -232,11 +233,16 @@ const factsForSnapshotChoice = (situation: LookForRestore): SourceContext => {
     ...members.flatMap((member) => [member.address, peerAddressOf(member)]),
     ...hosts.flatMap(etcdsOn).flatMap((etcd) => etcd.addresses),
   ]
+  const inUnits = hosts.flatMap((host) =>
+    ['initial-advertise-peer-urls', 'listen-peer-urls'].flatMap(
+      (flag) => unitSettings(host)?.urls(flag) ?? [],
+    ),
+  )
   return {
     placed: runFor(situation.run, situation.desired),
     clusterId: oldClusterId(situation),
     destroyedId: firstDestroyedMember(hosts)?.clusterId,
-    own: { peerUrls: members.map(({ peerUrl }) => peerUrl), addresses },
+    own: { peerUrls: members.map(({ peerUrl }) => peerUrl), addresses, inUnits },
   }
 }
 

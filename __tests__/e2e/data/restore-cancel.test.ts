@@ -133,6 +133,18 @@ describe('an interrupted restore', () => {
     },
   )
 
+  test(
+    'is cancelled before the peers move to another network, also if one host has begun it',
+    LONG,
+    async () => {
+      const three = cluster.lab.hosts.slice(0, 3)
+      await killAt(['record the restore as begun', 2])
+      await cancel({ hosts: three.map(({ address, address6 }) => `${address} peer=${address6}`).join('\n') })
+      await cluster.succeed({ hosts: three.map(({ address }) => `${address} peer=${address}`).join('\n') })
+      await expectOldCluster()
+    },
+  )
+
   test('is cancelled before the data is moved as the deploy asks', LONG, async () => {
     await killAt(ALL_ASIDE)
     await cancel({ 'data-dir': '/var/lib/etcd-b', 'move-data': 'true' })

@@ -61,6 +61,37 @@ describe('cancel-restore', () => {
     expect([...new Set(findingsIn(planFor(hosts)).map((one) => one.kind))]).toEqual([kind]),
   )
 
+  describe('with another peer= than the restore', () => {
+    const inSecondNetwork = (text: string): string => text.replace('10.0.0.', '10.9.0.')
+    const members = w.members.map((one) => ({
+      ...one,
+      peer: inSecondNetwork(one.address),
+      peerUrl: inSecondNetwork(one.peerUrl),
+    }))
+    const there = Object.fromEntries(members.map(({ name, peerUrl }) => [name, peerUrl]))
+    const asideThere = w.but(ASIDE, { unfinishedRestore: { ...record('begun'), members: there } })
+    const withSecondAddress =
+      (host: Host): Host =>
+      (member) => ({ ...host(member), addresses: [member.address, inSecondNetwork(member.address)] })
+
+    it('knows the hosts that have no record by their addresses in hosts', () =>
+      expect(planFor([OLD, ASIDE, OLD], { cancelRestore: true, members }).kind).toBe('ready'))
+
+    it('knows them by the addresses that they have, also a blank one', () =>
+      expect(planFor([BLANK, asideThere, BLANK].map(withSecondAddress)).kind).toBe('ready'))
+
+    it('takes no host for two of the restore', () => {
+      const withThird = w.but(ASIDE, { addresses: [w.members[2]!.address] })
+      expect(findingsIn(planFor([ASIDE, withThird]))).toMatchObject([{ kind: 'restore-host-unseen' }])
+    })
+
+    it('takes no host for one of the restore by its name alone', () =>
+      expect(findingsIn(planFor([OLD, asideThere, OLD]))).toMatchObject([
+        { kind: 'restore-host-unseen' },
+        { kind: 'restore-host-unseen' },
+      ]))
+  })
+
   it('is refused for another cluster than the expected one', () => {
     const health = { ...w.desired.health, expectClusterId: 'beef' }
     expect(findingsIn(planFor([ASIDE, ASIDE, ASIDE], { cancelRestore: true, health }))).toMatchObject([

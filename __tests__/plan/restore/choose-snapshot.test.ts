@@ -77,7 +77,7 @@ describe('the snapshots of a cluster without data', () => {
     expect(chooseSnapshot(files, { from: LATEST, clusterId: '', destroyedId, dir })).toBe(chosen),
   )
 
-  const own = { peerUrls: ['https://10.0.0.1:2382'], addresses: ['10.0.0.1', '10.0.1.1'] }
+  const own = { peerUrls: ['https://10.0.0.1:2382'], addresses: ['10.0.0.1', '10.0.1.1'], inUnits: [] }
   it.each([[['https://10.0.0.1:2380']], [['https://10.0.0.9:2380', 'https://10.0.1.1:2382']]])(
     'are not those with members at %j',
     (urls) => expect(() => refuseSnapshotOfNeighbour(OTHER, urls, own)).toThrow('another one on these hosts'),
@@ -95,6 +95,11 @@ describe('the snapshots of a cluster without data', () => {
     for (const urls of [own.peerUrls, ['https://10.0.0.9:2380'], []])
       expect(() => refuseSnapshotOfSuccessor(OTHER, urls, own)).toThrow(`restore-from to ${OTHER.name}`)
     expect(() => refuseSnapshotOfSuccessor(OTHER, ['https://10.0.0.1:2380'], own)).not.toThrow()
+  })
+
+  it('are in doubt too if the later cluster has left its units, with other peer URLs than the inputs', () => {
+    const inUnits = ['https://10.0.0.1:2380']
+    expect(() => refuseSnapshotOfSuccessor(OTHER, inUnits, { ...own, inUnits })).toThrow('a newer snapshot')
   })
 })
 

@@ -168,6 +168,16 @@ describe('the plan of a restore', () => {
     expect(oldMembersNotInHosts(blank, w.cluster.members.slice(1))).toEqual([])
   })
 
+  it('finds the members of a begun restore on their hosts, whatever their peer URLs are to be', () => {
+    const members = w.members.map((one) => ({ ...one, peerUrl: one.peerUrl.replace('10.0.0.', '10.9.0.') }))
+    const unlisted = (listed: typeof members) =>
+      oldMembersNotInHosts(interrupted(['begun'], { desired: { members: listed } }), []).map(
+        ({ name }) => name,
+      )
+    expect(unlisted(members)).toEqual([])
+    expect(unlisted(members.slice(0, 2))).toEqual(w.names.slice(2))
+  })
+
   it('knows a member that the snapshot lists elsewhere by its unit, unless something answers there', () => {
     const kindsWith = (changes: Parameters<typeof situation>[0], answers = false) =>
       outsiderFindings(situation(changes), [{ name: w.names[0]!, answers }]).map(({ kind }) => kind)

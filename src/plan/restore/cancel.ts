@@ -2,7 +2,7 @@
  * Decides what a run other than a restore does about an unfinished one. Only `deploy` with `cancel-restore`
  * goes on, and only if no host can have committed it: otherwise the hosts would hold two clusters.
  */
-import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
+import type { Desired } from '../../cluster/desired.js'
 import { quorumOf, urlHostname } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -13,11 +13,11 @@ import {
   type UnfinishedRestore,
 } from '../../cluster/restore-record.js'
 import { blocked, refusalOfOtherCluster, blockedIfAny } from '../blocked.js'
-import { hostOf } from '../bootstrap/evidence.js'
 import { when } from '../findings.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { cancel } from '../stages/restore.js'
+import { hostOfRecordedMember } from './old-cluster.js'
 
 const UNFINISHED = 'a restore is unfinished'
 
@@ -161,29 +161,21 @@ const cancelRestoreFindingsOn = (host: HostObserved, hosts: readonly HostObserve
  */
 const unlistedRestoreHostFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
   const records = unfinishedRestoresOn(observed.hosts)
-  const members = Object.entries(
-    Object.assign({}, ...records.map((one) => one.members)) as Record<string, string>,
-  )
-  const hostFor = ([name, url]: readonly [string, string]): HostObserved | undefined => {
-    const member = stayingAndLeavingMembers(desired).find(
-      (one) =>
-        urlHostname(one.peerUrl) === urlHostname(url) ||
-        (one.name === name && hostOf(observed, one).restoring),
-    )
-    return member && hostOf(observed, member)
-  }
-  const seen = members.flatMap((entry) => hostFor(entry) ?? [])
+  const recorded = Object.assign({}, ...records.map((one) => one.members)) as Record<string, string>
+  const members = Object.entries(recorded)
+  const hostFor = (name: string) => hostOfRecordedMember({ desired, observed }, recorded, name)
+  const seen = members.flatMap(([name]) => hostFor(name) ?? [])
   const hasOldData = ({ dataOf }: HostObserved): boolean =>
     records.every(({ oldClusterId }) => oldClusterId === dataOf?.clusterId)
   if (seen.length >= quorumOf(members.length) && seen.some(hasOldData)) return []
   return members
-    .filter((entry) => hostFor(entry) === undefined)
+    .filter(([name]) => hostFor(name) === undefined)
     .map(([name, url]) => ({
       kind: 'restore-host-unseen',
       about: aboutMembers(name),
       problem: `takes part in the restore and may have committed it, but its host (${urlHostname(url)}) is not listed in hosts`,
       next:
-        'add its host to hosts; if it is permanently lost, list a blank host at its address, or finish the restore, which loses all ' +
-        'writes since the snapshot: run operation: restore again without that host, and name it in gone-members',
+        'add its host to hosts, with that address or peer=; if it is permanently lost, list a blank host at its address, or finish ' +
+        'the restore, which loses all writes since the snapshot: run operation: restore again without that host, and name it in gone-members',
     }))
 }

@@ -107,6 +107,8 @@ export const chooseSnapshot = (
 export interface OwnPeers {
   readonly peerUrls: readonly string[]
   readonly addresses: readonly string[]
+  /** The peer URLs in the present units of their service. */
+  readonly inUnits: readonly string[]
 }
 
 /**
@@ -165,7 +167,8 @@ export const refuseSnapshotOfSuccessor = (
   inSnapshot: readonly string[],
   own: OwnPeers,
 ): void => {
-  if (neighbourPeerUrl(inSnapshot, own) !== undefined) return
+  const peerUrls = [...own.peerUrls, ...own.inUnits]
+  if (neighbourPeerUrl(inSnapshot, { ...own, peerUrls }) !== undefined) return
   throw new Failure({
     what: 'cannot choose a snapshot',
     why: `cluster ${clusterId} has a newer snapshot than the cluster that was destroyed on these hosts`,

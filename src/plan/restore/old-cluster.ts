@@ -1,8 +1,10 @@
 /** Decides what a restore would replace, whether it may, and how far an earlier one got. */
+import { peerAddressOf } from '../../cluster/addresses.js'
 import type { MemberListed } from '../../cluster/answers.js'
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { firstDestroyedMember, isRestoredFrom } from '../../cluster/history.js'
-import { hasPeerUrl } from '../../cluster/member.js'
+import { canonicalAddress, hasPeerUrl } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import {
   highestKnownRevision,
@@ -13,6 +15,7 @@ import {
 } from '../../cluster/restore-record.js'
 import type { ChosenSnapshot, RestoreAsked } from '../../cluster/snapshots.js'
 import { inputsFromUnit } from '../../etcd/read-unit.js'
+import { hostOf } from '../bootstrap/evidence.js'
 import { aboutInput, aboutMembers, type Finding } from '../plan.js'
 
 /** The inputs and the hosts, as a restore sees them. */
@@ -166,6 +169,26 @@ export const identityFindings = (situation: RestoreSituation): readonly Finding[
 }
 
 /**
+ * Finds the listed host of the member `name` in the record of a restore. `peer=` may have changed since, so
+ * every address of a host counts, unless the host is that of another recorded member. The name alone counts
+ * only on a host that is restoring: the restore may have given it to another host.
+ */
+export const hostOfRecordedMember = (
+  { desired, observed }: Pick<RestoreSituation, 'desired' | 'observed'>,
+  recorded: RestoreRecord['members'],
+  name: string,
+): HostObserved | undefined => {
+  const address = canonicalAddress(peerAddressOf({ peerUrl: recorded[name] ?? '' }))
+  const found = stayingAndLeavingMembers(desired).find((member) => {
+    const { addresses = [], restoring } = hostOf(observed, member)
+    const isAnother = member.name !== name && Object.hasOwn(recorded, member.name)
+    const all = [peerAddressOf(member), ...(isAnother ? [] : [member.address, ...addresses])]
+    return all.map(canonicalAddress).includes(address) || (member.name === name && restoring)
+  })
+  return found && hostOf(observed, found)
+}
+
+/**
  * Returns the old members that this run cannot stop, because their hosts are not listed. If no host has a
  * member list, the snapshot's list is used, provided that one of its members was on these hosts.
  */
@@ -177,17 +200,15 @@ export const oldMembersNotInHosts = (
   const isOnHosts = (row: MemberListed): boolean =>
     stayingAndLeavingMembers(situation.desired).some(({ peerUrl }) => hasPeerUrl(row, peerUrl)) ||
     hosts.some(({ dataOf }) => dataOf?.memberId === row.id)
+  const recorded = begunRestore(situation)?.members ?? {}
   const known = [
     ...(cluster?.members ?? offlineData.flatMap(({ members }) => members)),
-    ...Object.entries(begunRestore(situation)?.members ?? {}).map(([name, url]) => ({
-      id: '',
-      name,
-      peerUrls: [url],
-      clientUrls: [],
-      isLearner: false,
-    })),
+    ...Object.entries(recorded)
+      .filter(([name]) => hostOfRecordedMember(situation, recorded, name) === undefined)
+      .map(([name, url]) => ({ id: '', name, peerUrls: [url], clientUrls: [], isLearner: false })),
   ]
-  const rows = known.length === 0 && inSnapshot.some(isOnHosts) ? inSnapshot : known
+  const isUnknown = known.length === 0 && Object.keys(recorded).length === 0
+  const rows = isUnknown && inSnapshot.some(isOnHosts) ? inSnapshot : known
   return [...new Map(rows.filter((row) => !isOnHosts(row)).map((row) => [row.peerUrls.join(), row])).values()]
 }
 

@@ -1,7 +1,7 @@
 /** Plans a restore, or the rest of one that is committed. */
 import type { AuthenticationRefusal } from '../../cluster/answers.js'
 import type { Clients } from '../../cluster/clients.js'
-import { type Desired, describeCluster, stayingAndLeavingMembers, layoutOf } from '../../cluster/desired.js'
+import { describeCluster, stayingAndLeavingMembers, layoutOf } from '../../cluster/desired.js'
 import { firstDestroyedMember } from '../../cluster/history.js'
 import type { SnapshotContents } from '../../cluster/keys.js'
 import { hasPeerUrl } from '../../cluster/member.js'
@@ -426,10 +426,10 @@ const otherInputFindings = (
     problem,
     next: 'run it again with its own inputs; another restore can follow',
   })
-  const urlOf = ({ members }: Desired, name: string) =>
-    members.find((member) => member.name === name)?.peerUrl
+  const urlOf = (name: string) => situation.desired.members.find((member) => member.name === name)?.peerUrl
+  const recorded = Object.entries(record.members).map(([name, url]) => `${name} at ${url}`)
   const hasOtherHosts =
-    closed.some((name) => urlOf(situation.desired, name) !== record.members[name]) ||
+    closed.some((name) => urlOf(name) !== record.members[name]) ||
     hostsWithMember(situation).some(({ member, id }) => !closed.includes(member) && id !== record.clusterId)
   const leases = record.revokesLeases ? 'revoke' : 'keep'
   const confirm = record.oldClusterId && ` with confirm: ${record.oldClusterId}`
@@ -442,9 +442,6 @@ const otherInputFindings = (
       (situation.asked.leases ?? leases) !== leases,
       otherInput('restore-leases', `the earlier restore has built its data with ${leases}`),
     ),
-    ...when(
-      hasOtherHosts,
-      otherInput('hosts', `the earlier restore has the members ${Object.keys(record.members).join(', ')}`),
-    ),
+    ...when(hasOtherHosts, otherInput('hosts', `the earlier restore has the members ${recorded.join(', ')}`)),
   ]
 }
