@@ -106,6 +106,12 @@ describe('a member that works with old members is replaced on its host, and noth
     const plan = planOf(withOld(worldOf([...rows, former], w.runningHost), 2), { prune: true })
     expect(findingsOf(plan)[0]).toEqual(advice('not-in-hosts', 'old (def)', 'etcdctl member remove def'))
   })
+
+  it('is not replaced while a former member is listed at another port of a present one', () => {
+    const former = rowOf(2, { id: 'def', name: 'old', peerUrls: ['https://10.0.0.1:2390'] })
+    const plan = planOf(withOld(worldOf([...rows, former], w.runningHost), 2))
+    expect(findingsOf(plan)[0]).toEqual(advice('not-in-hosts', 'old (def)', 'etcdctl member remove def'))
+  })
 })
 
 it('leaves a member alone that is right until its next restart, and one that tells nothing', () => {

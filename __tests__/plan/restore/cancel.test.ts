@@ -69,7 +69,10 @@ describe('cancel-restore', () => {
       peerUrl: inSecondNetwork(one.peerUrl),
     }))
     const there = Object.fromEntries(members.map(({ name, peerUrl }) => [name, peerUrl]))
-    const asideThere = w.but(ASIDE, { unfinishedRestore: { ...record('begun'), members: there } })
+    const asideThere = w.but(ASIDE, {
+      hasNewData: true,
+      unfinishedRestore: { ...record('begun'), members: there },
+    })
     const withSecondAddress =
       (host: Host): Host =>
       (member) => ({ ...host(member), addresses: [member.address, inSecondNetwork(member.address)] })
@@ -81,8 +84,16 @@ describe('cancel-restore', () => {
       expect(planFor([BLANK, asideThere, BLANK].map(withSecondAddress)).kind).toBe('ready'))
 
     it('takes no host for two of the restore', () => {
-      const withThird = w.but(ASIDE, { addresses: [w.members[2]!.address] })
+      const withThird = w.but(ASIDE, { hasNewData: true, addresses: [w.members[2]!.address] })
       expect(findingsIn(planFor([ASIDE, withThird]))).toMatchObject([{ kind: 'restore-host-unseen' }])
+    })
+
+    it('takes no host that leaves for the new one that has got its name or its address', () => {
+      const recorded = { ...shared.members, [w.names[2]!]: 'https://10.0.0.4:2380' }
+      const leaves = w.but(ASIDE, { unfinishedRestore: { ...record('begun'), members: recorded } })
+      const stays = w.but(leaves, { hasNewData: true })
+      for (const third of [leaves, w.but(leaves, { addresses: ['10.0.0.4'] })])
+        expect(findingsIn(planFor([stays, stays, third]))).toMatchObject([{ kind: 'restore-host-unseen' }])
     })
 
     it('takes no host for one of the restore by its name alone', () =>

@@ -56,9 +56,10 @@ export const planOutdatedListRepair = (
   }
   const begun = unfinishedRepair(desired, observed, everyone)
   const known = everyone.map(({ peerUrl }) => listedAt(cluster, peerUrl)?.id)
+  const unlisted = everyone.filter((member) => !listed.includes(member))
   const unknown = cluster.members
     .filter(({ id }) => !known.includes(id))
-    .map((row) => ({ ...notInHostsFinding(row), ...remedyAtOldPort(asked, row) }))
+    .map((row) => ({ ...notInHostsFinding(row), ...remedyAtOldPort({ members: unlisted }, row) }))
   const affected = listed.find(isOld)
   const joining = begun ?? (affected && replacementFor(cluster, affected, old))
   if (joining === undefined)
@@ -134,7 +135,7 @@ const notInHostsFinding = (row: MemberListed): Finding => ({
   kind: 'not-in-hosts',
   about: { kind: 'listed', row },
   problem: 'is in the member list but not in hosts, and a repair must check all members',
-  next: `add its host to hosts; if that host is permanently lost, run etcdctl member remove ${row.id}`,
+  next: `add its host to hosts, with that address or peer=; if that host is permanently lost, run etcdctl member remove ${row.id}`,
 })
 
 /**

@@ -167,7 +167,7 @@ const unlistedRestoreHostFindings = (desired: Desired, observed: Observed): read
   const seen = members.flatMap(([name]) => hostFor(name) ?? [])
   const hasOldData = ({ dataOf }: HostObserved): boolean =>
     records.every(({ oldClusterId }) => oldClusterId === dataOf?.clusterId)
-  if (seen.length >= quorumOf(members.length) && seen.some(hasOldData)) return []
+  if (new Set(seen).size >= quorumOf(members.length) && seen.some(hasOldData)) return []
   return members
     .filter(([name]) => hostFor(name) === undefined)
     .map(([name, url]) => ({

@@ -170,8 +170,8 @@ export const identityFindings = (situation: RestoreSituation): readonly Finding[
 
 /**
  * Finds the listed host of the member `name` in the record of a restore. `peer=` may have changed since, so
- * every address of a host counts, unless the host is that of another recorded member. The name alone counts
- * only on a host that is restoring: the restore may have given it to another host.
+ * every address of a host counts, and its name if it is restoring. Neither counts on a host that has another
+ * part in the restore: it is that of another member, or it leaves, and so is restoring without new data.
  */
 export const hostOfRecordedMember = (
   { desired, observed }: Pick<RestoreSituation, 'desired' | 'observed'>,
@@ -180,10 +180,14 @@ export const hostOfRecordedMember = (
 ): HostObserved | undefined => {
   const address = canonicalAddress(peerAddressOf({ peerUrl: recorded[name] ?? '' }))
   const found = stayingAndLeavingMembers(desired).find((member) => {
-    const { addresses = [], restoring } = hostOf(observed, member)
-    const isAnother = member.name !== name && Object.hasOwn(recorded, member.name)
-    const all = [peerAddressOf(member), ...(isAnother ? [] : [member.address, ...addresses])]
-    return all.map(canonicalAddress).includes(address) || (member.name === name && restoring)
+    const { addresses = [], restoring, hasNewData } = hostOf(observed, member)
+    const isAt = (...all: readonly string[]): boolean => all.map(canonicalAddress).includes(address)
+    if (isAt(peerAddressOf(member))) return true
+    if (member.name !== name && Object.hasOwn(recorded, member.name)) return false
+    if (isAt(member.address)) return true
+    return restoring
+      ? hasNewData === true && (member.name === name || isAt(...addresses))
+      : isAt(...addresses)
   })
   return found && hostOf(observed, found)
 }
