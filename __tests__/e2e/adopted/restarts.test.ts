@@ -1,4 +1,4 @@
-/** `restart` and `reboot` of clusters that other tools have set up. */
+/** Starts, `restart` and `reboot` of clusters that other tools have set up. */
 import { expect, test } from 'vitest'
 import { adopt } from '../support/adopted.js'
 import { finding, findingsOf, reportOf } from '../support/findings.js'
@@ -61,6 +61,19 @@ test.for(['motley', 'plain-http'] as const)(
     const cluster = await adopt(await e2eLab(), form)
     const result = await cluster.underWrites(() => cluster.succeed('restart'))
     expect(reportOf(result).roll?.rolled).toHaveLength(3)
+    await cluster.expectFilesUnchanged()
+  },
+)
+
+test.for(['plain-http', 'auto-tls'] as const)(
+  '%s: a deploy starts one stopped member, and all',
+  async (form) => {
+    const lab = await e2eLab()
+    const cluster = await adopt(lab, form)
+    for (const hosts of [[3], HOSTS]) {
+      await Promise.all(hosts.map((host) => lab.on(host, 'systemctl kill -s KILL etcd; systemctl stop etcd')))
+      expect((await cluster.succeed('deploy')).outputs).toMatchObject({ changed: 'true', healthy: 'true' })
+    }
     await cluster.expectFilesUnchanged()
   },
 )

@@ -7,8 +7,10 @@ import { planSetup } from '../../../src/plan/members/adopted.js'
 import { networkFindings } from '../../../src/plan/members/networks.js'
 import type { Plan } from '../../../src/plan/plan.js'
 import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
+import { membersIn } from '../../../src/plan/stage.js'
 import { memberAt } from '../../pki/members.js'
 import { findingsOf, readyOf } from '../acts.js'
+import { remainsOf } from '../recovery/worlds.js'
 import * as w from '../world.js'
 import { afterRun, firstMemberHas, options, planOf, type Situation, situation } from './plain-world.js'
 
@@ -90,6 +92,32 @@ describe.each(['flags', 'config file'] as const)(
     })
   },
 )
+
+describe.each([
+  ['plain HTTP', {}],
+  ['TLS only for clients', { clients: 'https' }],
+  ['TLS without a CA for peers', { clients: 'https', peers: 'https', more: { 'peer-trusted-ca-file': '' } }],
+] as const)('stopped members with %s', (_, made) => {
+  const [asked, { cluster, ...observed }] = situation({}, made)
+  const stopped = observed.hosts.map((host) => ({
+    ...host,
+    process: undefined,
+    listeners: [],
+    service: { ...host.service, activeState: 'inactive', subState: 'dead', mainPid: 0 },
+  }))
+  const started = (seen: Situation[1]) => membersIn(readyOf(makePlan(asked, seen, options)).stages, 'start')
+
+  test('are all started', () => {
+    const offlineData = [0, 1, 2].map((index) => remainsOf(index, { members: cluster!.members }))
+    expect(started({ ...observed, hosts: stopped, cluster: undefined, offlineData })).toEqual(w.names)
+  })
+
+  test('are started beside those that serve', () => {
+    const hosts = [...observed.hosts.slice(0, 2), stopped[2]!]
+    const serving = { ...cluster!, statuses: cluster!.statuses!.slice(0, 2) }
+    expect(started({ ...observed, hosts, cluster: serving })).toEqual(w.names.slice(2))
+  })
+})
 
 describe('a member that joins', () => {
   const joiner = { member: memberAt('10.0.0.4'), joinFlags: [], now: w.now }

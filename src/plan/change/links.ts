@@ -22,20 +22,23 @@ import { isNameTurnedAway } from './common-name.js'
 export const isCutOff = (host: HostObserved, hosts: readonly HostObserved[], now: Date): boolean => {
   const { handshake, pairRefused } = host
   const { peerCertificate: certificate, peerKey: key } = host.files
-  if (certificate === undefined || key === undefined) return true
   if (handshake?.kind === 'broken' || pairRefused !== undefined) return true
-  const leaf = readCertificate(certificate.text)
-  if (leaf === undefined || isNameTurnedAway(host, hosts)) return true
   const clocks = [now, ...hosts.map((other) => hostTime(other, now))]
   // A separate certificate for clients takes the member out of service too.
-  const served = readCertificate(host.files.serverCertificate?.text ?? '') ?? leaf
-  if ([leaf, served].some(({ notAfter }) => clocks.every((clock) => notAfter <= clock))) return true
-  if (clocks.every((clock) => leaf.notBefore > clock)) return true
-  // If a CA file changed after its process started, the CAs that the process trusts are unknown.
-  const known = hosts.every(
-    ({ files, process }) => files.ca !== undefined && process?.caChangedSince !== true,
+  const [leaf, served] = [certificate, host.files.serverCertificate].map((file) =>
+    readCertificate(file?.text ?? ''),
   )
-  return known && !hosts.some((other) => isTrustedBy(certificate.text, peerCaOn(other)))
+  if ([leaf, served].some((one) => one && clocks.every((clock) => one.notAfter <= clock))) return true
+  // Another tool's peers with plain HTTP, or with certificates of their own making, need no pair.
+  if (host.adopted?.layout.adopted?.files.peerCertificate.path === '') return false
+  if (leaf === undefined || key === undefined || isNameTurnedAway(host, hosts)) return true
+  if (clocks.every((clock) => leaf.notBefore > clock)) return true
+  // The CAs that a process trusts are unknown if it has no CA file, or that has changed since its start.
+  const known = hosts.every(
+    ({ files, process, adopted }) =>
+      files.ca !== undefined && adopted?.peerCaPem !== '' && process?.caChangedSince !== true,
+  )
+  return known && !hosts.some((other) => isTrustedBy(certificate?.text ?? '', peerCaOn(other)))
 }
 
 /** Returns the source addresses that peers have rejected, and that the member's certificate still lacks. */
