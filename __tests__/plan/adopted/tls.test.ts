@@ -95,6 +95,16 @@ test.each<[string, Partial<Desired>, Made, readonly string[]]>([
   ],
   ['only with our layout', { tls: 'only', ownLayout: true }, {}, ['+unit', 'unit,address', 'unit', 'layout']],
   [
+    'only with our layout and one more address for clients',
+    {
+      tls: 'only',
+      ownLayout: true,
+      members: w.members.map((one) => ({ ...one, listen: [one.address, '::1'] })),
+    },
+    {},
+    ['+unit', 'unit,address', 'unit', 'layout'],
+  ],
+  [
     'both with our layout, where clients have TLS',
     { tls: 'both', ownLayout: true },
     { clients: 'https' },

@@ -3,7 +3,7 @@
  * No member takes a step before all have taken the one before it: a member needs its certificate before
  * another one demands it. Each look shows by the members' settings which step is next.
  */
-import { isLoopbackAddress } from '../../cluster/addresses.js'
+import { isLoopbackAddress, standInAddress } from '../../cluster/addresses.js'
 import { type Desired, KEPT_INPUTS, isGiven, lastFlag, type TlsStep } from '../../cluster/desired.js'
 import { hasPeerAddress, isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
@@ -152,7 +152,9 @@ export const inPresentLayout = (
   const { members: listed = [], statuses = [] } = observed.cluster ?? {}
   const members = asked.members.map((member) => {
     const host = hosts.find((one) => one.member === member.name)
-    return host ? withSchemesOf(member, host) : member
+    // Further addresses for clients come with the layout. Behind NAT, `listen=` says how to reach the member.
+    const { listen, ...asItRuns } = member
+    return host ? withSchemesOf(standInAddress(member) === undefined ? asItRuns : member, host) : member
   })
   const fitsAfterwards =
     listed.length === members.length &&
