@@ -32,7 +32,7 @@ describe('the task of a roll', () => {
   })
 
   it('expects no quorum where new certificates are to bring it', () => {
-    const items = [{ member: first, reason: '' }]
+    const items = [{ member: first, reason: '', cutOff: true }]
     const actWith = (...kinds: readonly ('certificates' | 'verify')[]) =>
       leftoversTask({
         desired: w.desired,
