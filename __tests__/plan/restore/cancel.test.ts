@@ -69,10 +69,8 @@ describe('cancel-restore', () => {
       peerUrl: inSecondNetwork(one.peerUrl),
     }))
     const there = Object.fromEntries(members.map(({ name, peerUrl }) => [name, peerUrl]))
-    const asideThere = w.but(ASIDE, {
-      hasNewData: true,
-      unfinishedRestore: { ...record('begun'), members: there },
-    })
+    const discardedThere = w.but(ASIDE, { unfinishedRestore: { ...record('begun'), members: there } })
+    const asideThere = w.but(discardedThere, { hasNewData: true })
     const withSecondAddress =
       (host: Host): Host =>
       (member) => ({ ...host(member), addresses: [member.address, inSecondNetwork(member.address)] })
@@ -86,6 +84,31 @@ describe('cancel-restore', () => {
     it('takes no host for two of the restore', () => {
       const withThird = w.but(ASIDE, { hasNewData: true, addresses: [w.members[2]!.address] })
       expect(findingsIn(planFor([ASIDE, withThird]))).toMatchObject([{ kind: 'restore-host-unseen' }])
+    })
+
+    it('takes no other host for a member whose floating address it has', () => {
+      const spare = { ...w.members[2]!, name: 'spare', address: '10.0.0.9', peerUrl: 'https://10.0.0.9:2380' }
+      const seen = [
+        ...w.members.slice(0, 2).map(ASIDE),
+        w.but(BLANK, { addresses: [spare.address, w.members[2]!.address] })(spare),
+      ]
+      const desired: Desired = {
+        ...w.desired,
+        cancelRestore: true,
+        members: [...w.members.slice(0, 2), spare],
+      }
+      expect(findingsIn(makePlan(desired, w.world(seen), { now: w.now }))).toMatchObject([
+        { kind: 'restore-host-unseen' },
+      ])
+    })
+
+    it('asks for the peer= of the restore once a cancel has deleted the new data, and goes on with it', () => {
+      const hosts = w.members.map(() => discardedThere)
+      expect(findingsIn(planFor(hosts))[0]).toMatchObject({
+        problem: expect.stringContaining(members[0]!.peer) as unknown,
+        next: expect.stringContaining('with that address or peer=') as unknown,
+      })
+      expect(planFor(hosts, { cancelRestore: true, members }).kind).toBe('ready')
     })
 
     it('takes no host that leaves for the new one that has got its name or its address', () => {

@@ -166,6 +166,11 @@ describe('the plan of a restore', () => {
     const blank = situation({ all: w.bareHost, desired: { members: w.members.slice(0, 1) } })
     expect(oldMembersNotInHosts(blank, w.cluster.members).map(({ name }) => name)).toEqual(w.names.slice(1))
     expect(oldMembersNotInHosts(blank, w.cluster.members.slice(1))).toEqual([])
+    const beforeTls = w.cluster.members.map((row) => ({
+      ...row,
+      peerUrls: [row.peerUrls[0]!.replace('https', 'http')],
+    }))
+    expect(oldMembersNotInHosts(blank, beforeTls).map(({ name }) => name)).toEqual(w.names.slice(1))
   })
 
   it('finds the members of a begun restore on their hosts, whatever their peer URLs are to be', () => {

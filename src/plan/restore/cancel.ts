@@ -17,7 +17,7 @@ import { when } from '../findings.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { cancel } from '../stages/restore.js'
-import { hostOfRecordedMember } from './old-cluster.js'
+import { recordedMembersWithHosts } from './old-cluster.js'
 
 const UNFINISHED = 'a restore is unfinished'
 
@@ -162,18 +162,17 @@ const cancelRestoreFindingsOn = (host: HostObserved, hosts: readonly HostObserve
 const unlistedRestoreHostFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
   const records = unfinishedRestoresOn(observed.hosts)
   const recorded = Object.assign({}, ...records.map((one) => one.members)) as Record<string, string>
-  const members = Object.entries(recorded)
-  const hostFor = (name: string) => hostOfRecordedMember({ desired, observed }, recorded, name)
-  const seen = members.flatMap(([name]) => hostFor(name) ?? [])
+  const members = recordedMembersWithHosts({ desired, observed }, recorded)
+  const seen = members.flatMap(({ host }) => host ?? [])
   const hasOldData = ({ dataOf }: HostObserved): boolean =>
     records.every(({ oldClusterId }) => oldClusterId === dataOf?.clusterId)
   if (new Set(seen).size >= quorumOf(members.length) && seen.some(hasOldData)) return []
   return members
-    .filter(([name]) => hostFor(name) === undefined)
-    .map(([name, url]) => ({
+    .filter(({ host }) => host === undefined)
+    .map(({ name, peerUrl }) => ({
       kind: 'restore-host-unseen',
       about: aboutMembers(name),
-      problem: `takes part in the restore and may have committed it, but its host (${urlHostname(url)}) is not listed in hosts`,
+      problem: `takes part in the restore and may have committed it, but its host (${urlHostname(peerUrl)}) is not listed in hosts`,
       next:
         'add its host to hosts, with that address or peer=; if it is permanently lost, list a blank host at its address, or finish ' +
         'the restore, which loses all writes since the snapshot: run operation: restore again without that host, and name it in gone-members',

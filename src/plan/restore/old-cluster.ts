@@ -3,7 +3,7 @@ import { peerAddressOf } from '../../cluster/addresses.js'
 import type { MemberListed } from '../../cluster/answers.js'
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { firstDestroyedMember, isRestoredFrom } from '../../cluster/history.js'
-import { canonicalAddress, hasPeerUrl } from '../../cluster/member.js'
+import { canonicalAddress, hasPeerAddress } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import {
@@ -169,28 +169,28 @@ export const identityFindings = (situation: RestoreSituation): readonly Finding[
 }
 
 /**
- * Finds the listed host of the member `name` in the record of a restore. `peer=` may have changed since, so
- * every address of a host counts, and its name if it is restoring. Neither counts on a host that has another
- * part in the restore: it is that of another member, or it leaves, and so is restoring without new data.
+ * Returns each member in the record of a restore with its host, if that is listed. `peer=` may have changed
+ * since, so the address in `hosts` counts too, unless that host is another member of the record.
  */
-export const hostOfRecordedMember = (
+export const recordedMembersWithHosts = (
   { desired, observed }: Pick<RestoreSituation, 'desired' | 'observed'>,
   recorded: RestoreRecord['members'],
-  name: string,
-): HostObserved | undefined => {
-  const address = canonicalAddress(peerAddressOf({ peerUrl: recorded[name] ?? '' }))
-  const found = stayingAndLeavingMembers(desired).find((member) => {
-    const { addresses = [], restoring, hasNewData } = hostOf(observed, member)
-    const isAt = (...all: readonly string[]): boolean => all.map(canonicalAddress).includes(address)
-    if (isAt(peerAddressOf(member))) return true
-    if (member.name !== name && Object.hasOwn(recorded, member.name)) return false
-    if (isAt(member.address)) return true
-    return restoring
-      ? hasNewData === true && (member.name === name || isAt(...addresses))
-      : isAt(...addresses)
+): readonly { readonly name: string; readonly peerUrl: string; readonly host: HostObserved | undefined }[] =>
+  Object.entries(recorded).map(([name, peerUrl]) => {
+    const isRecordedAddress = (address: string): boolean =>
+      canonicalAddress(address) === canonicalAddress(peerAddressOf({ peerUrl }))
+    const found = stayingAndLeavingMembers(desired).find((member) => {
+      const isOtherMember = member.name !== name && Object.hasOwn(recorded, member.name)
+      const isListedThere = [peerAddressOf(member), ...(isOtherMember ? [] : [member.address])].some(
+        isRecordedAddress,
+      )
+      // A name needs more: a host that leaves may have had it. Such a host is restoring without new data.
+      const { addresses = [], restoring, hasNewData } = hostOf(observed, member)
+      const confirmsName = restoring ? hasNewData === true : addresses.some(isRecordedAddress)
+      return isListedThere || (member.name === name && confirmsName)
+    })
+    return { name, peerUrl, host: found && hostOf(observed, found) }
   })
-  return found && hostOf(observed, found)
-}
 
 /**
  * Returns the old members that this run cannot stop, because their hosts are not listed. If no host has a
@@ -202,14 +202,14 @@ export const oldMembersNotInHosts = (
 ): readonly MemberListed[] => {
   const { cluster, offlineData = [], hosts } = situation.observed
   const isOnHosts = (row: MemberListed): boolean =>
-    stayingAndLeavingMembers(situation.desired).some(({ peerUrl }) => hasPeerUrl(row, peerUrl)) ||
+    stayingAndLeavingMembers(situation.desired).some(({ peerUrl }) => hasPeerAddress(row, peerUrl)) ||
     hosts.some(({ dataOf }) => dataOf?.memberId === row.id)
   const recorded = begunRestore(situation)?.members ?? {}
   const known = [
     ...(cluster?.members ?? offlineData.flatMap(({ members }) => members)),
-    ...Object.entries(recorded)
-      .filter(([name]) => hostOfRecordedMember(situation, recorded, name) === undefined)
-      .map(([name, url]) => ({ id: '', name, peerUrls: [url], clientUrls: [], isLearner: false })),
+    ...recordedMembersWithHosts(situation, recorded)
+      .filter(({ host }) => host === undefined)
+      .map(({ name, peerUrl }) => ({ id: '', name, peerUrls: [peerUrl], clientUrls: [], isLearner: false })),
   ]
   const isUnknown = known.length === 0 && Object.keys(recorded).length === 0
   const rows = isUnknown && inSnapshot.some(isOnHosts) ? inSnapshot : known

@@ -4,7 +4,7 @@ import type { Clients } from '../../cluster/clients.js'
 import { describeCluster, stayingAndLeavingMembers, layoutOf } from '../../cluster/desired.js'
 import { firstDestroyedMember } from '../../cluster/history.js'
 import type { SnapshotContents } from '../../cluster/keys.js'
-import { hasPeerUrl } from '../../cluster/member.js'
+import { hasPeerAddress } from '../../cluster/member.js'
 import { isRestoreUnfinished, lostRevisions, type RestoreRecord } from '../../cluster/restore-record.js'
 import { inMebibytes } from '../../cluster/sizes.js'
 import type { ChosenSnapshot } from '../../cluster/snapshots.js'
@@ -287,7 +287,7 @@ const inputNotes = (situation: RestoreSituation, hosts: readonly RestoredHost[])
 const restoreWarnings = (situation: RestoreSituation, proven: ProvenSnapshot): readonly string[] => {
   const { snapshot, contents } = proven
   const { members, release } = situation.desired
-  const isClone = !contents.members.some((row) => members.some(({ peerUrl }) => hasPeerUrl(row, peerUrl)))
+  const isClone = !contents.members.some((row) => members.some(({ peerUrl }) => hasPeerAddress(row, peerUrl)))
   const unlinked = situation.observed.hosts.filter(({ process, hasMemberData }) => process && !hasMemberData)
   return [
     ...[describeLossToEmptySnapshot(situation, proven) ?? []].flat(),
