@@ -280,11 +280,13 @@ export const finalChecks = (run: Run, { plan, observed, sites: all, earlyProbe }
     noteCertificateDays(
       run,
       (await certificates) ??
-        observed.hosts.filter(isMember).map(({ files, runBy }) => ({
-          isInContainer: runBy !== undefined,
-          certificate: files.serverCertificate?.text ?? '',
-          ca: files.ca?.text ?? '',
-        })),
+        observed.hosts.filter(isMember).map(({ member, files, runBy }) => {
+          const found = sites.find((site) => site.member === member)?.discovery?.pems
+          // No setting names a certificate that etcd has made itself, so only the search has read it.
+          if (found?.selfMadeIn) return found
+          const [certificate = '', ca = ''] = [files.serverCertificate?.text, files.ca?.text]
+          return { isInContainer: runBy !== undefined, certificate, ca }
+        }),
     )
     await probeCommits(run, sites, requestTimeoutMs(run.inputs.desired, observed.hosts))
   }

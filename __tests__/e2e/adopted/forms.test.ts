@@ -111,6 +111,7 @@ const testForm = (name: FormName): void => {
         `echo ${quote(certificate)} >${folder}/client/cert.pem; echo ${quote(key)} >${folder}/client/key.pem`,
       )
       expect(warnings).toMatch(new RegExp(`expires in (9|10) days.* delete ${folder} `))
+      expect((await cluster.succeed('deploy', NO_CA)).warnings.join('\n')).toContain(` delete ${folder} `)
       expect(await restart(`rm -r ${folder}`)).not.toContain('expires')
     })
   }
