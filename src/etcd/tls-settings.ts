@@ -6,7 +6,7 @@ import { isLoopbackAddress } from '../cluster/addresses.js'
 import { type EtcdFlag, lastFlag, type TlsStep } from '../cluster/desired.js'
 import { isPlainUrl, withScheme } from '../cluster/member.js'
 import { isOnValue } from './flag-catalogue.js'
-import { socketsIn } from './in-force.js'
+import { socketsIn, usesAutoTls } from './in-force.js'
 
 export const TLS_STEPS: readonly TlsStep[] = ['listen', 'peers', 'close']
 
@@ -50,6 +50,15 @@ export const servesPlainClients = (settings: Flags): boolean =>
 
 export const servesPlainPeers = (settings: Flags): boolean =>
   urlsInEffect(settings, 'listen-peer-urls', 'initial-advertise-peer-urls').some(isPlainUrl)
+
+/** Checks whether all listeners of a port are plain HTTP. Its TLS settings have no effect then. */
+export const listensOnlyPlain = (settings: Flags, port: 'client' | 'peer'): boolean =>
+  socketsIn(urlsInEffect(settings, `listen-${port}-urls`).join()).every(({ isPlain }) => isPlain)
+
+/** Checks whether a member serves a port with a certificate that it has made itself. */
+export const servesWithAutoTls = (settings: Flags): boolean =>
+  (usesAutoTls(settings, 'auto-tls') && !listensOnlyPlain(settings, 'client')) ||
+  (usesAutoTls(settings, 'peer-auto-tls') && !listensOnlyPlain(settings, 'peer'))
 
 /** Checks whether these flags have `--client-cert-auth`, which makes the name in a certificate a user. */
 export const namesUsersByCertificate = (flags: Flags): boolean =>

@@ -154,7 +154,7 @@ const firstDecisionThatApplies = (asked: Desired, observed: Observed, options: O
     // 2. Members run in containers, or cannot start for a reason that only a person can fix: leave them.
     stepForContainers(question) ??
     //    tls asks for what the members cannot get: refuse. If our layout needs it, they get it first (13).
-    answer(refusalOfTls(desired, observed)) ??
+    answer(refusalOfTls(desired, observed, now)) ??
     planTlsBeforeLayout(question) ??
     //    Members must get our layout, or other places in it: that comes before all other changes.
     interimStep(planNewLayout(withKeptFlags(desired, asked, observed), observed, now)) ??

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
 import { judgeFlag } from '../../../src/etcd/judge-flag.js'
+import { withRenewedInPlace } from '../../../src/plan/adopted/certificates.js'
 import { isAdopted } from '../../../src/plan/adopted/start.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planSetup } from '../../../src/plan/members/adopted.js'
@@ -8,6 +9,7 @@ import { networkFindings } from '../../../src/plan/members/networks.js'
 import type { Plan } from '../../../src/plan/plan.js'
 import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { membersIn } from '../../../src/plan/stage.js'
+import { refusalOfTls } from '../../../src/plan/tls/steps.js'
 import { memberAt } from '../../pki/members.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { remainsOf } from '../recovery/worlds.js'
@@ -93,22 +95,107 @@ describe.each(['flags', 'config file'] as const)(
   },
 )
 
+const UNUSED_PAIR = {
+  'peer-cert-file': '/tls/a.crt',
+  'peer-key-file': '/tls/a.key',
+  'peer-trusted-ca-file': '/tls/ca.crt',
+}
+const PEER_AUTO_TLS = {
+  peers: 'https',
+  more: { 'peer-auto-tls': 'true', 'peer-cert-file': '', 'peer-key-file': '', 'peer-trusted-ca-file': '' },
+} as const
+const kindsIn = (plan: Plan) => [...new Set(findingsOf(plan).map(({ kind }) => kind))]
+
+describe('settings that have no effect beside plain HTTP', () => {
+  test.each([
+    ['a pair for peers without a CA', { ...UNUSED_PAIR, 'peer-trusted-ca-file': '' }, '--peer-cert-file'],
+    ['a missing pair for peers', { ...UNUSED_PAIR, 'peer-cert-file': '/tls/gone.crt' }, '--peer-cert-file'],
+    ['a missing pair for clients', { 'cert-file': '/tls/gone.crt', 'key-file': '/tls/a.key' }, '--cert-file'],
+    ['users named by certificates', { 'client-cert-auth': 'true' }, '--client-cert-auth'],
+  ])('keep tls from starting: %s', (_, more, flag) =>
+    expect(findingsOf(planOf({ tls: 'both' }, { more }))).toMatchObject(
+      w.names.map(() => ({ kind: 'tls-with-unused-setting', next: expect.stringContaining(flag) as string })),
+    ),
+  )
+
+  test('pass on a new member, whose certificate is only foreseen', () => {
+    const [asked, observed] = situation({ tls: 'both' }, { more: UNUSED_PAIR })
+    const [, , third] = observed.hosts
+    const foreseen = { ...third!, files: withRenewedInPlace(observed.hosts[0]!.files) }
+    expect(
+      refusalOfTls(asked, { ...observed, hosts: observed.hosts.with(2, foreseen) }, w.now),
+    ).toBeUndefined()
+  })
+
+  test("are used by tls if they fit, but not with another member's certificate", () => {
+    const [asked, observed] = situation({ tls: 'only' }, { more: UNUSED_PAIR })
+    expect(firstMemberHas(afterRun([asked, observed]))).toMatchObject(UNUSED_PAIR)
+    const hosts = observed.hosts.map((host) => ({ ...host, files: observed.hosts[0]!.files }))
+    expect(findingsOf(makePlan(asked, { ...observed, hosts }, options))).toMatchObject(
+      w.names.slice(1).map((member) => ({ kind: 'tls-with-unused-setting', member })),
+    )
+  })
+})
+
+describe('members that can never get our layout', () => {
+  test.each([
+    ['no CA for clients', { tls: 'only' }, { clients: 'https', more: { 'trusted-ca-file': '' } }],
+    ['auto-tls for peers', {}, PEER_AUTO_TLS],
+  ] as const)('are told so with %s', (_, inputs, made) =>
+    expect(kindsIn(planOf({ ...inputs, ownLayout: true }, made))).toEqual(['layout-without-ca']),
+  )
+
+  test('are not advised to set tls, which auto-tls rules out', () =>
+    expect(readyOf(planOf({}, PEER_AUTO_TLS)).warnings?.join()).not.toContain('tls: both'))
+
+  test.each([{}, { clients: 'https' }] as const)('learn how to finish a change of address: %j', (made) => {
+    const [asked, { cluster, ...observed }] = situation({}, made)
+    const row = { ...cluster!.members[2]!, peerUrls: ['http://10.0.9.3:2380'] }
+    const before = { ...cluster!, members: cluster!.members.with(2, row) }
+    expect(findingsOf(makePlan(asked, { ...observed, cluster: before }, options))).toMatchObject([
+      { next: expect.stringContaining(`member update ${row.id} --peer-urls=http://10.0.0.3:2380`) as string },
+    ])
+  })
+
+  test('are not promised a move once their hosts have lost their addresses', () => {
+    const [asked, observed] = situation({})
+    const hosts = observed.hosts.map((host) => ({
+      ...host,
+      process: undefined,
+      addresses: ['10.9.9.9'],
+      service: { ...host.service, activeState: 'inactive' },
+    }))
+    const [first] = findingsOf(makePlan(asked, { ...observed, hosts, cluster: undefined }, options))
+    expect(first).toMatchObject({ kind: 'address-lost' })
+    expect(first!.next).toMatch(/^(?!.*certificate).*etcdctl member update/)
+  })
+})
+
 describe.each([
   ['plain HTTP', {}],
   ['TLS only for clients', { clients: 'https' }],
+  ['plain HTTP beside expired certificates', { more: { ...UNUSED_PAIR, 'cert-file': '/tls/a.crt' } }],
   ['TLS without a CA for peers', { clients: 'https', peers: 'https', more: { 'peer-trusted-ca-file': '' } }],
-] as const)('stopped members with %s', (_, made) => {
-  const [asked, { cluster, ...observed }] = situation({}, made)
+] as const)('stopped members with %s', (title, made) => {
+  const now = title.includes('expired') ? new Date('2200-01-01') : w.now
+  const { issuerPem, ...certificates } = { ...w.desired.certificates, caPem: '' }
+  const [asked, { cluster, ...observed }] = situation({ certificates }, made)
   const stopped = observed.hosts.map((host) => ({
     ...host,
     process: undefined,
     listeners: [],
     service: { ...host.service, activeState: 'inactive', subState: 'dead', mainPid: 0 },
   }))
-  const started = (seen: Situation[1]) => membersIn(readyOf(makePlan(asked, seen, options)).stages, 'start')
+  const started = (seen: Situation[1]) => membersIn(readyOf(makePlan(asked, seen, { now })).stages, 'start')
 
   test('are all started', () => {
     const offlineData = [0, 1, 2].map((index) => remainsOf(index, { members: cluster!.members }))
+    expect(started({ ...observed, hosts: stopped, cluster: undefined, offlineData })).toEqual(w.names)
+  })
+
+  test('are all started after a move to TLS that has only changed the member list', () => {
+    const members = cluster!.members.with(1, { ...cluster!.members[1]!, peerUrls: [w.members[1]!.peerUrl] })
+    const offlineData = [0, 1, 2].map((index) => remainsOf(index, { members }))
     expect(started({ ...observed, hosts: stopped, cluster: undefined, offlineData })).toEqual(w.names)
   })
 
@@ -121,6 +208,17 @@ describe.each([
 
 describe('a member that joins', () => {
   const joiner = { member: memberAt('10.0.0.4'), joinFlags: [], now: w.now }
+
+  test.each([
+    [{}, true],
+    [{ more: UNUSED_PAIR }, false],
+  ])('with TLS for peers in its unit, beside plain members with %j, is refused: %s', (made, isRefused) => {
+    const [asked, observed] = situation({}, made)
+    const [{ members }, { hosts }] = situation({}, PEER_AUTO_TLS)
+    const mixed = { ...observed, hosts: observed.hosts.with(2, hosts[2]!) }
+    const { findings } = planSetup(asked, mixed, { ...joiner, member: members[2]! })!
+    expect(findings.some(({ problem }) => problem.includes('it uses TLS for peers'))).toBe(isRefused)
+  })
 
   test.each([
     ['ADDRESS', true],

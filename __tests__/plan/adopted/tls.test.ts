@@ -105,6 +105,12 @@ test.each<[string, Partial<Desired>, Made, readonly string[]]>([
     ['+unit', 'unit,address', 'unit', 'layout'],
   ],
   [
+    'only with our layout and every address for clients',
+    { tls: 'only', ownLayout: true, members: w.members.map((one) => ({ ...one, listen: ['0.0.0.0'] })) },
+    {},
+    ['+unit', 'unit,address', 'unit', 'layout'],
+  ],
+  [
     'both with our layout, where clients have TLS',
     { tls: 'both', ownLayout: true },
     { clients: 'https' },

@@ -5,10 +5,12 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { MendsLinks } from '../../cluster/verdict.js'
 import { formatVariable, proxyFor, processVariables, type Variable } from '../../etcd/environment.js'
-import { listensForPeersOf, runningSettings } from '../../etcd/settings.js'
+import { listensForPeersOf, runningSettings, serviceSettings } from '../../etcd/settings.js'
+import { listensOnlyPlain } from '../../etcd/tls-settings.js'
 import { readCertificate } from '../../pki/certificate.js'
 import { splitSansByKind } from '../../pki/der.js'
 import { isTrustedBy } from '../../pki/trust.js'
+import { isAdopted } from '../adopted/start.js'
 import { hostOf, peerCaOn } from '../bootstrap/evidence.js'
 import { when } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
@@ -24,15 +26,20 @@ export const isCutOff = (host: HostObserved, hosts: readonly HostObserved[], now
   const { peerCertificate: certificate, peerKey: key } = host.files
   if (handshake?.kind === 'broken' || pairRefused !== undefined) return true
   const clocks = [now, ...hosts.map((other) => hostTime(other, now))]
-  // A separate certificate for clients takes the member out of service too.
   const [leaf, served] = [certificate, host.files.serverCertificate].map((file) =>
     readCertificate(file?.text ?? ''),
   )
-  if ([leaf, served].some((one) => one && clocks.every((clock) => one.notAfter <= clock))) return true
+  const isUnused = (port: 'client' | 'peer'): boolean =>
+    isAdopted(host) && listensOnlyPlain(serviceSettings(host)?.known ?? [], port)
+  // A separate certificate for clients takes the member out of service too.
+  const shown = [...when(!isUnused('peer'), leaf), ...when(!isUnused('client'), served)]
+  if (shown.some((one) => one && clocks.every((clock) => one.notAfter <= clock))) return true
   // Another tool's peers with plain HTTP, or with certificates of their own making, need no pair.
   if (host.adopted?.layout.adopted?.files.peerCertificate.path === '') return false
-  if (leaf === undefined || key === undefined || isNameTurnedAway(host, hosts)) return true
-  if (clocks.every((clock) => leaf.notBefore > clock)) return true
+  // etcd does not start without a pair that its settings name, even if no port uses it.
+  if (leaf === undefined || key === undefined) return true
+  if (isUnused('peer')) return false
+  if (isNameTurnedAway(host, hosts) || clocks.every((clock) => leaf.notBefore > clock)) return true
   // The CAs that a process trusts are unknown if it has no CA file, or that has changed since its start.
   const known = hosts.every(
     ({ files, process, adopted }) =>

@@ -2,17 +2,25 @@
  * Adds to a change of members what another tool's layout needs. A blank host gets a copy of a member's files.
  * A host with that tool's unit keeps its files, and joins under a drop-in that is removed before it votes.
  */
-import { type Desired, type EtcdFlag, isGiven, type Layout, layoutOf } from '../../cluster/desired.js'
+import {
+  type Desired,
+  type EtcdFlag,
+  isGiven,
+  lastFlag,
+  type Layout,
+  layoutOf,
+} from '../../cluster/desired.js'
 import { firstStartPaths } from '../../cluster/member-setup.js'
 import { bareHost, isIpAddress, isPlainUrl, type Member } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { folderOf, unitName } from '../../cluster/places.js'
 import { minorOf } from '../../cluster/version.js'
+import { usesAutoTls } from '../../etcd/in-force.js'
 import { commonNameIn } from '../../etcd/peer-names.js'
 import { isPlainValue, renderFirstStart } from '../../etcd/rewrite-start.js'
 import { atCurrentAddress } from '../../etcd/settings.js'
 import { isOurUnit } from '../../etcd/unit.js'
-import { type AdoptedMember, isAdopted, runsWithoutCa, startOf } from '../adopted/start.js'
+import { type AdoptedMember, fitsOwnLayout, isAdopted, startOf } from '../adopted/start.js'
 import { blocked, blockedIfAny } from '../blocked.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { sha256 } from '../differences/text-diff.js'
@@ -29,6 +37,7 @@ import {
   OWN_LAYOUT_FIRST,
 } from '../plan.js'
 import { whyNotForceable } from '../recovery/lost-quorum.js'
+import { startFlagsOf } from '../tls/member.js'
 import { showName } from '../users/difference.js'
 import {
   blankHostFindings,
@@ -189,7 +198,7 @@ const whyFilesCannotJoin = (
   { release }: Desired,
   { cluster }: Observed,
   host: AdoptedMember,
-  { member, now }: Joiner,
+  { member, now, model }: Joiner & { readonly model: Model | undefined },
 ): readonly string[] => {
   const { layout, peerCaPem } = host.adopted
   const settings = nextStartSettings(host)
@@ -219,6 +228,13 @@ const whyFilesCannotJoin = (
       'it has no certificate for peers, and they use TLS',
     ),
     ...when(
+      !isPlainUrl(member.peerUrl) &&
+        model &&
+        isPlainUrl(model.member.peerUrl) &&
+        !hasPeerCertificate(model.host),
+      'it uses TLS for peers, and they have no certificate',
+    ),
+    ...when(
       certificate && !isCertificateValidFor({ ...member, address }, certificate.text, peerCaPem, now),
       `${certificate?.path} is not valid for ${member.peerUrl}`,
     ),
@@ -228,6 +244,9 @@ const whyFilesCannotJoin = (
   ]
   return [...new Set(reasons)]
 }
+
+const hasPeerCertificate = (host: AdoptedMember): boolean =>
+  Boolean(lastFlag(startFlagsOf(host), 'peer-cert-file')) || usesAutoTls(startFlagsOf(host), 'peer-auto-tls')
 
 /**
  * Checks whether `initial-cluster` is unset or names only this member, as it does for one that began a
@@ -400,11 +419,11 @@ export const refusalInOtherLayout = (desired: Desired, observed: Observed): Plan
       kind: 'adopted-member-moves',
       about: aboutMembers(member.name),
       problem: `holds the data of ${row.name}, which is listed at ${row.peerUrls.join(', ')}; its address is in the files and certificates of another tool`,
-      ...(runsWithoutCa(observed.hosts)
-        ? {
-            next: 'keep its present address in hosts, or add a member at the new one and mark this one with leave',
-          }
-        : { next: OWN_FIRST, advice: OWN_LAYOUT_FIRST }),
+      ...(observed.hosts.filter(isAdopted).every(fitsOwnLayout)
+        ? { next: OWN_FIRST, advice: OWN_LAYOUT_FIRST }
+        : {
+            next: `put the listed address back into its settings and into hosts; or, to finish the move, run etcdctl member update ${row.id} --peer-urls=${member.peerUrl}`,
+          }),
     })),
     ...(survivor && why
       ? [

@@ -7,9 +7,9 @@ import type { Observed } from '../../cluster/observed.js'
 import { tlsFilePaths, walFolder } from '../../cluster/places.js'
 import { metricsPorts } from '../../etcd/flags.js'
 import { foreignSettings } from '../../etcd/foreign-start.js'
-import { namesUsersByCertificate } from '../../etcd/tls-settings.js'
+import { namesUsersByCertificate, servesWithAutoTls } from '../../etcd/tls-settings.js'
 import { sameCaBundle } from '../../pki/trust.js'
-import { type AdoptedMember, pendingEditFindings, runsWithoutCa, startOf } from '../adopted/start.js'
+import { type AdoptedMember, isAdopted, pendingEditFindings, startOf } from '../adopted/start.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { ignoresCertificateNames } from '../checks/authentication.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
@@ -17,6 +17,7 @@ import { listedAt } from '../members/member-list.js'
 import { membersWithOutdatedList } from '../members/outdated-list.js'
 import { sharedPlaceFindings } from '../other-etcds/neighbours.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding, type Remedy } from '../plan.js'
+import { startFlagsOf } from '../tls/member.js'
 import { flagsToInherit, maybeSecret } from '../unset-inputs/present.js'
 import { listUnits } from '../warnings/dependents.js'
 import { hasOurUnit, localDropIns } from './old-unit.js'
@@ -95,6 +96,9 @@ export const clusterObstacles = (desired: Desired, observed: Observed): readonly
   ]
 }
 
+const lacksCaFile = ({ adopted: { layout } }: AdoptedMember): boolean =>
+  [layout.adopted?.files.ca.path, layout.adopted?.files.peerCa.path].includes('')
+
 /**
  * Reports a member that cannot get a new layout because it does not answer, or is not listed with the name
  * and URLs of the inputs.
@@ -114,15 +118,17 @@ const membershipObstacles = (
   const { peerUrls = [], clientUrls = [] } = cluster.members.find(({ name }) => name === member.name) ?? {}
   const isPlain = [peerUrls, clientUrls].some((urls) => urls.length > 0 && urls.every(isPlainUrl))
   const advice = { set: { layout: '' } }
+  const host = hostOf(observed, member)
+  // A port with plain HTTP gets a CA from `tls`.
+  if (isAdopted(host) && (isPlain ? servesWithAutoTls(startFlagsOf(host)) : lacksCaFile(host))) {
+    const problem = "uses no CA for its clients or its peers, and this action's layout needs one for both"
+    return [{ kind: 'layout-without-ca', problem, next: 'leave layout out', advice }]
+  }
   if (isPlain && tls !== 'only') {
     const problem = "advertises plain HTTP, and this action's layout has only TLS"
     const next =
       'leave layout out until every client uses TLS, which tls: both lets them change to; then set it together with tls: only'
     return [{ kind: 'layout-with-plain-http', problem, next, advice }]
-  }
-  if (!isPlain && runsWithoutCa([hostOf(observed, member)])) {
-    const problem = "uses no CA, and this action's layout needs TLS with one"
-    return [{ kind: 'layout-without-ca', problem, next: 'leave layout out', advice }]
   }
   const [peerUrl = ''] = peerUrls
   const peer = peerAddressOf({ peerUrl })
@@ -235,7 +241,7 @@ const trustObstacles = (
   const trustsCaCert = trusted.every((pem) => sameCaBundle(pem, certificates.caPem))
   const isOurs = hasOurUnit(host.adopted)
   return [
-    ...when(!trustsCaCert && !runsWithoutCa([host]), {
+    ...when(!trustsCaCert && !lacksCaFile(host), {
       kind: 'layout-with-other-ca',
       problem: 'does not trust exactly the CAs in ca-cert, for both clients and peers',
       ...(isOurs

@@ -2,6 +2,7 @@ import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { unitSettings } from '../../etcd/settings.js'
+import { fitsOwnLayout } from '../adopted/start.js'
 import { blockedIfAny } from '../blocked.js'
 import { routableAddresses, unbindableAddresses } from '../checks/addresses.js'
 import { when } from '../findings.js'
@@ -66,11 +67,19 @@ const unwritableDataFindings = (
 /** Reports a member that listens on an address which its host has lost. */
 const addressFindings = (host: HostObserved): readonly Finding[] => {
   const missing = missingAddresses(host)
+  const asSource =
+    host.adopted && !host.files.peerCertificate
+      ? ''
+      : `, make it the host's source address, because its certificate covers no other (ip route replace NETWORK dev DEVICE src ${missing[0]})`
+  const move =
+    host.adopted && !fitsOwnLayout(host)
+      ? 'give one member at a time its new URLs, in its settings and with etcdctl member update'
+      : `${host.adopted ? 'deploy with layout set to own, and ' : ''}run again with the old and the new addresses of all members in certificate-sans: the members then move to the new ones, one at a time`
   return when(missing.length > 0, {
     kind: 'address-lost',
     about: aboutMembers(host.member),
     problem: `its member listens on ${missing.join(' and ')}, which its host does not have any more (it has ${routableAddresses(host).join(', ')}), and without a quorum no member can be given another address`,
-    next: `add the old one back as a second address (ip address add ${missing[0]}/PREFIX dev DEVICE), make it the host's source address, because its certificate covers no other (ip route replace NETWORK dev DEVICE src ${missing[0]}), and start etcd; then run again with the old and the new addresses of all members in certificate-sans: the members then move to the new ones, one at a time`,
+    next: `add the old one back as a second address (ip address add ${missing[0]}/PREFIX dev DEVICE)${asSource}, and start etcd; then ${move}`,
   })
 }
 

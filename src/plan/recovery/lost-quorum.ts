@@ -1,6 +1,6 @@
 import type { MemberListed } from '../../cluster/answers.js'
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
-import { quorumOf, hasPeerUrl } from '../../cluster/member.js'
+import { quorumOf, hasPeerAddress } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed, OfflineData } from '../../cluster/observed.js'
 import { valuesInEffect } from '../../etcd/rewrite-start.js'
@@ -63,7 +63,7 @@ export const findSurvivors = (
   if (clusterId === undefined || reference === undefined) return undefined
   const everyone = stayingAndLeavingMembers(desired)
   const indexInHosts = (row: MemberListed): number => {
-    const place = everyone.findIndex(({ peerUrl }) => hasPeerUrl(row, peerUrl))
+    const place = everyone.findIndex(({ peerUrl }) => hasPeerAddress(row, peerUrl))
     return place < 0 ? everyone.length : place
   }
   const voters = reference.members

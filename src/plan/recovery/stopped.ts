@@ -1,5 +1,5 @@
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
-import { type Member, quorumOf, hasPeerUrl } from '../../cluster/member.js'
+import { type Member, quorumOf, hasPeerAddress } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type Observed, type OfflineData } from '../../cluster/observed.js'
 import { toolPath, unitName } from '../../cluster/places.js'
@@ -162,7 +162,7 @@ const unlistedVoterFindings = (
         .filter(
           (row) =>
             !row.isLearner &&
-            !stayingAndLeavingMembers(desired).some(({ peerUrl }) => hasPeerUrl(row, peerUrl)),
+            !stayingAndLeavingMembers(desired).some(({ peerUrl }) => hasPeerAddress(row, peerUrl)),
         )
         .map((row) => surplusFinding(desired, observed, row))
 

@@ -115,13 +115,12 @@ const unusableTlsFindings = (
   now: Date,
 ): readonly HostFinding[] => {
   const peerCa = peerCaOn(host)
-  // Peers with plain HTTP, or with certificates of their own making, have none, or do not use it.
-  if (host.adopted && (peerCa === '' || host.adopted.layout.adopted?.files.peerCertificate.path === ''))
-    return []
   const distrusted = hosts.filter(
     ({ files: { peerCertificate } }) => peerCertificate && !isTrustedBy(peerCertificate.text, peerCa),
   )
-  if (host.process?.caChangedSince && distrusted.length > 0) {
+  // Another tool's member may have no CA file for peers.
+  const checksPeers = !host.adopted || peerCa !== ''
+  if (checksPeers && host.process?.caChangedSince && distrusted.length > 0) {
     return [
       {
         kind: 'ca-edited',

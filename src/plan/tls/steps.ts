@@ -4,10 +4,10 @@
  * another one demands it. Each look shows by the members' settings which step is next.
  */
 import { isLoopbackAddress, standInAddress } from '../../cluster/addresses.js'
-import { type Desired, KEPT_INPUTS, isGiven, lastFlag, type TlsStep } from '../../cluster/desired.js'
+import { type Desired, KEPT_INPUTS, isGiven, type TlsStep } from '../../cluster/desired.js'
 import { hasPeerAddress, isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
-import { socketsOf, usesAutoTls } from '../../etcd/in-force.js'
+import { socketsOf } from '../../etcd/in-force.js'
 import { serviceSettings } from '../../etcd/settings.js'
 import { lacksTlsStep, servesPlainClients, TLS_STEPS, urlsInEffect } from '../../etcd/tls-settings.js'
 import { count } from '../../text.js'
@@ -15,13 +15,14 @@ import { type AdoptedMember, isAdopted } from '../adopted/start.js'
 import { blockedIfAny } from '../blocked.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { planChange } from '../change/change.js'
-import { type HostFinding, when, withSubject } from '../findings.js'
+import { when, withSubject } from '../findings.js'
 import { findMovedMembers, withNewAddresses } from '../members/new-address.js'
 import { hasOurUnit } from '../new-layout/old-unit.js'
 import { aboutInput, aboutMembers, type Plan } from '../plan.js'
 import { membersIn } from '../stage.js'
 import { fillUnsetInputs } from '../unset-inputs/kept-inputs.js'
 import { startFlagsOf } from './member.js'
+import { tlsObstacles } from './obstacles.js'
 
 /** Returns the hosts of the members that stay and have another tool's unit; none unless `tls` is set. */
 const hostsToSecure = ({ tls, members }: Desired, observed: Observed): readonly AdoptedMember[] =>
@@ -36,35 +37,18 @@ export const openTlsSteps = (desired: Desired, observed: Observed): readonly Tls
     hostsToSecure(desired, observed).some((host) => lacksTlsStep(startFlagsOf(host), step)),
   )
 
-/** Reports the settings of a member that leave no way to TLS with a CA while it serves. */
-const tlsObstacles = (host: AdoptedMember): readonly HostFinding[] => {
-  const settings = startFlagsOf(host)
-  const makesOwn = (
-    flag: 'auto-tls' | 'peer-auto-tls',
-    listener: 'listen-client-urls' | 'listen-peer-urls',
-  ) => usesAutoTls(settings, flag) && socketsOf(settings, listener).some(({ isPlain }) => !isPlain)
-  return [
-    ...when(makesOwn('auto-tls', 'listen-client-urls') || makesOwn('peer-auto-tls', 'listen-peer-urls'), {
-      kind: 'tls-with-auto-tls',
-      problem:
-        'makes its own certificates (auto-tls), and a port that demands one from a CA would at once reject the members and clients that have none yet',
-      next: 'leave tls out; for TLS with a CA, deploy a new cluster and restore a backup of this one there',
-      advice: { set: { tls: '' } },
-    }),
-    ...when(Boolean(lastFlag(settings, 'listen-client-http-urls')) && servesPlainClients(settings), {
-      kind: 'tls-with-http-port',
-      problem:
-        'runs with --listen-client-http-urls, so its client port cannot serve plain HTTP and TLS at once',
-      next: 'point its HTTP clients at the client port, remove that setting, and run operation: restart',
-    }),
-  ]
-}
-
 /** Refuses `tls` for a cluster that cannot get there; undefined if it can, or the input is not set. */
-export const refusalOfTls = (desired: Desired, observed: Observed): Plan | undefined =>
+export const refusalOfTls = (desired: Desired, observed: Observed, now: Date): Plan | undefined =>
   blockedIfAny('the cluster cannot be moved to TLS', [
     ...hostsToSecure(desired, observed).flatMap((host) =>
-      withSubject(aboutMembers(host.member), tlsObstacles(host)),
+      withSubject(
+        aboutMembers(host.member),
+        tlsObstacles(
+          desired.members.find(({ name }) => name === host.member)!,
+          host,
+          now,
+        ),
+      ),
     ),
     ...when(desired.givenLayout?.caDir !== undefined && openTlsSteps(desired, observed).includes('listen'), {
       kind: 'tls-with-ca-dir',
@@ -152,9 +136,13 @@ export const inPresentLayout = (
   const { members: listed = [], statuses = [] } = observed.cluster ?? {}
   const members = asked.members.map((member) => {
     const host = hosts.find((one) => one.member === member.name)
-    // Further addresses for clients come with the layout. Behind NAT, `listen=` says how to reach the member.
+    if (host === undefined) return member
+    // Other addresses for clients come with the layout. Behind NAT, `listen=` says how to reach the member.
     const { listen, ...asItRuns } = member
-    return host ? withSchemesOf(standInAddress(member) === undefined ? asItRuns : member, host) : member
+    const isBehindNat =
+      standInAddress(member) !== undefined &&
+      !socketsOf(startFlagsOf(host), 'listen-client-urls').some(({ address }) => address === member.address)
+    return withSchemesOf(isBehindNat ? member : asItRuns, host)
   })
   const fitsAfterwards =
     listed.length === members.length &&

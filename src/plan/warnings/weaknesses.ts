@@ -11,6 +11,7 @@ import { memberFlags } from '../../etcd/flags.js'
 import { redactValue } from '../../etcd/hidden.js'
 import { type Listener, servesClientsWithTls, socketsOf, usesAutoTls } from '../../etcd/in-force.js'
 import { resolveSettings, runningSettings } from '../../etcd/settings.js'
+import { servesWithAutoTls } from '../../etcd/tls-settings.js'
 import { sandboxLines } from '../../etcd/unit.js'
 import { settingsAfterRun } from '../adopted/differences.js'
 import { UNIT_SANDBOX } from '../adopted/remarks.js'
@@ -35,13 +36,15 @@ export const settingWarnings = (settings: readonly EtcdFlag[], isInContainer = f
   const [local] = plain('listen-client-urls')
   const canClose = !isInContainer && servesClientsWithTls(settings)
   const canUseTls = !isInContainer && settings.some(({ name, value }) => name === 'cert-file' && value !== '')
-  const wayOut = isInContainer
-    ? 'no input changes that in a container'
-    : !canClose
-      ? 'tls: both adds TLS without locking a client out, and tls: only then ends plain HTTP'
-      : onNetwork('listen-peer-urls').length > 0
-        ? 'other members still reach it by plain HTTP, and tls: both ends that'
-        : 'once every client uses TLS, tls: only ends that'
+  const hasAutoTls = servesWithAutoTls(settings)
+  const wayOut =
+    isInContainer || hasAutoTls
+      ? `no input changes that ${isInContainer ? 'in a container' : 'beside auto-tls'}`
+      : !canClose
+        ? 'tls: both adds TLS without locking a client out, and tls: only then ends plain HTTP'
+        : onNetwork('listen-peer-urls').length > 0
+          ? 'other members still reach it by plain HTTP, and tls: both ends that'
+          : 'once every client uses TLS, tls: only ends that'
   const metricsPorts = [...new Set(onNetwork('listen-metrics-urls').map(({ port }) => port))]
   return [
     ...(isOpen
