@@ -119,7 +119,8 @@ describe('a cluster with a config file', () => {
 
 test('one approved run gives a plain cluster TLS and then the own layout', async () => {
   cluster = await adopt(lab, 'plain-http', [1])
-  const inputs = { ...DOWNTIME, tls: 'only', layout: 'own' }
+  const hosts = `${hostLines(lab, 'plain-http', [1])} listen=0.0.0.0`
+  const inputs = { ...DOWNTIME, hosts, tls: 'only', layout: 'own' }
   const { 'plan-digest': digest = '' } = (await succeed('plan', inputs)).outputs
   await succeed('deploy', { ...inputs, 'expect-plan': digest })
   await expectOnlyTls(1)

@@ -87,6 +87,14 @@ describe('a single member with its peer URL on loopback', () => {
     ).toContainEqual(mentioning('add --peer-cert-allowed-cn=etcd ')))
 })
 
+test("another tool's member that binds only its address is asked there until it listens on all", () => {
+  const members = membersIn('10.0.0.1 listen=0.0.0.0')
+  const detoursIf = (more: Record<string, string>) =>
+    situation({ ownLayout: true, members }, { members, more })[0].members[0]!.detours
+  expect(detoursIf({})).toBeUndefined()
+  expect(detoursIf({ 'listen-client-urls': 'http://0.0.0.0:2379' })).toEqual(members[0]!.detours)
+})
+
 test('a run without tls says that an earlier one has not finished', () => {
   const [{ tls, ...asked }, observed] = afterStep(situation({ tls: 'both' }))
   expect(readyOf(makePlan(asked, observed, options)).warnings).toContainEqual(

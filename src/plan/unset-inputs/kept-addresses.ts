@@ -10,6 +10,8 @@ import {
 import { type Desired, stayingAndLeavingMembers, withMembersReplaced } from '../../cluster/desired.js'
 import { bareHost, type Member, urlHostname } from '../../cluster/member.js'
 import type { ClusterObserved } from '../../cluster/observed.js'
+import { socketsIn } from '../../etcd/in-force.js'
+import type { Settings } from '../../etcd/settings.js'
 import { isLocalUrl } from '../locate/places.js'
 import type { PresentUnit } from './present.js'
 
@@ -34,9 +36,20 @@ export const withKeptAddresses = (
       const peer = (advertised ? [advertised] : listed)
         .map((urls) => separatePeer(member, ...urls))
         .find(Boolean)
-      return withPeer(member, member.peer ?? peer)
+      return withWayToListeners(withPeer(member, member.peer ?? peer), unit?.settings)
     }),
   )
+
+/**
+ * Returns a member that its host asks at its address, if the present `settings` bind that and `listen=` asks
+ * for every address. Another tool's member may not listen at loopback until it has this action's unit.
+ */
+export const withWayToListeners = (member: Member, settings: Pick<Settings, 'urls'> | undefined): Member => {
+  const { detours, ...direct } = member
+  const bound = socketsIn(settings?.urls('listen-client-urls').join() ?? '')
+  const bindsAddress = bound.some(({ address }) => address === member.address)
+  return bindsAddress && standInAddress(member) === EVERY_ADDRESS ? direct : member
+}
 
 const [CLIENT_URLS, PEER_URLS] = ['advertise-client-urls', 'initial-advertise-peer-urls']
 

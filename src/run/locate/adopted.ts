@@ -26,6 +26,7 @@ import {
 } from '../../plan/locate/places.js'
 import { pathQuestions } from '../../plan/members/model.js'
 import { staysOurs } from '../../plan/new-layout/old-unit.js'
+import { withWayToListeners } from '../../plan/unset-inputs/kept-addresses.js'
 import type { HostSession } from '../../ssh/port.js'
 import type { Looking } from '../run.js'
 import { searchHost, withPortsOf, failureBeforeAnyChange, discoverMember, requireToolkits } from './search.js'
@@ -149,7 +150,10 @@ const examineMemberOnHost = async (
   etcd: EtcdCandidate | undefined,
 ): Promise<ExaminedHost> => {
   if (etcd === undefined) return { member, etcdName: '' }
-  const named = (start: EtcdCandidate) => ({ member, etcdName: startSettings(start)?.value('name') ?? '' })
+  const named = (start: EtcdCandidate) => ({
+    member: withWayToListeners(member, startSettings(start)),
+    etcdName: startSettings(start)?.value('name') ?? '',
+  })
   const { serviceName, ...container } = etcd
   if (serviceName === undefined || startsContainer(etcd))
     return { ...named(etcd), discovery: await discoverMember(run, session, member, container) }
