@@ -26,7 +26,6 @@ import { refusalOfLockedOut } from './checks/authentication.js'
 import { planBackup } from './data/backup.js'
 import { planDefrag } from './data/defrag.js'
 import { when } from './findings.js'
-import { refusalInOtherLayout } from './members/adopted.js'
 import { planCertificatesBeforeJoins, planRejectedCertificatesFirst } from './members/certificates-first.js'
 import {
   planAddressCorrection,
@@ -35,6 +34,7 @@ import {
   findDataMoves,
   withRunningRelease,
 } from './members/move-data.js'
+import { refusalInOtherLayout } from './members/needs-our-unit.js'
 import { networkFindings, withSourcesKept } from './members/networks.js'
 import {
   hasOldAddress,

@@ -6,7 +6,7 @@ import { isAdopted } from '../../../src/plan/adopted/start.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planSetup } from '../../../src/plan/members/adopted.js'
 import { networkFindings } from '../../../src/plan/members/networks.js'
-import type { Plan } from '../../../src/plan/plan.js'
+import { OWN_LAYOUT_FIRST, type Plan } from '../../../src/plan/plan.js'
 import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { membersIn } from '../../../src/plan/stage.js'
 import { refusalOfTls } from '../../../src/plan/tls/steps.js'
@@ -136,6 +136,32 @@ describe('settings that have no effect beside plain HTTP', () => {
     )
   })
 })
+
+describe.each(['flags', 'variables', 'config file'] as const)(
+  'plain members with %s at another port',
+  (form) => {
+    const planFor = (peerPort: number, inputs: Partial<Desired> = {}): Plan => {
+      const { hosts } = situation({}, { form })[1]
+      // No etcd matches the inputs, so the search shows no layout.
+      const unfound = hosts.map(({ adopted, ...host }) => ({
+        ...host,
+        listeners: host.listeners.filter(({ port }) => [2379, peerPort].includes(port)),
+      }))
+      const members = w.members.map((one) => ({ ...one, peerUrl: `https://${one.address}:${peerPort}` }))
+      const etcd = { ...w.desired.etcd, peerPort }
+      return makePlan({ ...w.desired, members, etcd, leftOut: [], ...inputs }, w.world(unfound), options)
+    }
+
+    test.each([{}, { ownLayout: true, tls: 'only' }] as const)('are to get our layout first: %j', (inputs) =>
+      expect(findingsOf(planFor(2480, inputs))).toMatchObject(
+        w.names.map(() => ({ kind: 'adopted-at-other-urls', advice: OWN_LAYOUT_FIRST })),
+      ),
+    )
+
+    test('are not said to be elsewhere at their own port', () =>
+      expect(kindsIn(planFor(2380))).not.toContain('adopted-at-other-urls'))
+  },
+)
 
 describe('members that can never get our layout', () => {
   test.each([

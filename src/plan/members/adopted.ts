@@ -2,41 +2,21 @@
  * Adds to a change of members what another tool's layout needs. A blank host gets a copy of a member's files.
  * A host with that tool's unit keeps its files, and joins under a drop-in that is removed before it votes.
  */
-import {
-  type Desired,
-  type EtcdFlag,
-  isGiven,
-  lastFlag,
-  type Layout,
-  layoutOf,
-} from '../../cluster/desired.js'
+import { type Desired, type EtcdFlag, lastFlag, type Layout } from '../../cluster/desired.js'
 import { firstStartPaths } from '../../cluster/member-setup.js'
 import { bareHost, isIpAddress, isPlainUrl, type Member } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
-import { folderOf, unitName } from '../../cluster/places.js'
+import { folderOf } from '../../cluster/places.js'
 import { minorOf } from '../../cluster/version.js'
 import { usesAutoTls } from '../../etcd/in-force.js'
 import { commonNameIn } from '../../etcd/peer-names.js'
 import { isPlainValue, renderFirstStart } from '../../etcd/rewrite-start.js'
-import { atCurrentAddress } from '../../etcd/settings.js'
-import { isOurUnit } from '../../etcd/unit.js'
-import { type AdoptedMember, fitsOwnLayout, isAdopted, startOf } from '../adopted/start.js'
-import { blocked, blockedIfAny } from '../blocked.js'
+import { type AdoptedMember, isAdopted, startOf } from '../adopted/start.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { sha256 } from '../differences/text-diff.js'
 import { unbindableFindings } from '../checks/addresses.js'
 import { type HostFinding, when } from '../findings.js'
-import { isLocalUrl } from '../locate/places.js'
-import {
-  aboutMembers,
-  type Aspect,
-  type Difference,
-  type FileChange,
-  type Finding,
-  type Plan,
-  OWN_LAYOUT_FIRST,
-} from '../plan.js'
-import { whyNotForceable } from '../recovery/lost-quorum.js'
+import { aboutMembers, type Aspect, type Difference, type FileChange, type Finding } from '../plan.js'
 import { startFlagsOf } from '../tls/member.js'
 import { showName } from '../users/difference.js'
 import {
@@ -62,7 +42,6 @@ import {
   usesDiscovery,
   withParents,
 } from './model.js'
-import { changesOnlyScheme, findMovedMembers } from './new-address.js'
 import type { Copy, MemberSetup } from './setup.js'
 import { isUnitOfCluster, type MembershipChange } from './who-joins-and-leaves.js'
 
@@ -366,75 +345,4 @@ export const membershipWarnings = (observed: Observed, change: MembershipChange)
         `the tool that set up this cluster may start ${name} (${peerUrl}) again: remove it from that tool's inventory and from your clients' endpoints`,
     ),
   ]
-}
-
-const OWN_FIRST = 'deploy with the old address and ports and with layout set to own, then change them'
-const NOT_IN_THEIR_LAYOUT = "this cannot be done in another tool's layout"
-
-/**
- * Refuses the run if every host has another tool's member at other HTTPS URLs than the inputs ask for.
- * Returns undefined if `service-user`, `bin-dir`, `ca-dir` or `hardening` is given, because the members then
- * get this action's unit.
- */
-const refusalOfMovingAll = (desired: Desired, observed: Observed): Plan | undefined => {
-  if ((['service-user', 'bin-dir', 'ca-dir', 'hardening'] as const).some((input) => isGiven(desired, input)))
-    return undefined
-  const findings = desired.members.flatMap((member) => {
-    const host = hostOf(observed, member)
-    const now = atCurrentAddress(member, host)
-    const isElsewhere =
-      [now.peerUrl, now.clientUrl].every((url) => url.startsWith('https:')) &&
-      (now.peerUrl !== member.peerUrl || now.clientUrl !== member.clientUrl)
-    if (!isElsewhere || isOurUnit(host.service.unit?.text ?? '')) return []
-    const problem = `another tool has set up its ${unitName(desired.layout)} at ${now.peerUrl} and ${now.clientUrl}`
-    return {
-      kind: 'adopted-at-other-urls',
-      about: aboutMembers(member.name),
-      problem,
-      next: `${OWN_FIRST}; for a second cluster, set service-name`,
-      advice: OWN_LAYOUT_FIRST,
-    }
-  })
-  return findings.length < desired.members.length ? undefined : blocked(NOT_IN_THEIR_LAYOUT, { findings })
-}
-
-/**
- * Refuses work on another tool's members that needs this action's unit: a new address or port, and a
- * `force-new-cluster` that their unit cannot run. Returns undefined if the run asks for neither.
- */
-export const refusalInOtherLayout = (desired: Desired, observed: Observed): Plan | undefined => {
-  if (!observed.hosts.some(isAdopted)) return refusalOfMovingAll(desired, observed)
-  // A drop-in is all that a single member on loopback needs to get peers.
-  const moved = findMovedMembers(desired, observed).filter(
-    ({ member, row }) =>
-      layoutOf(desired, member).adopted &&
-      !changesOnlyScheme({ member, row }) &&
-      !(row.peerUrls.every(isLocalUrl) && !isLocalUrl(member.peerUrl)),
-  )
-  const survivor =
-    observed.offlineData && observed.hosts.find(({ member }) => member === desired.force?.member)
-  const why = survivor && whyNotForceable(survivor)
-  const findings = [
-    ...moved.map(({ member, row }) => ({
-      kind: 'adopted-member-moves',
-      about: aboutMembers(member.name),
-      problem: `holds the data of ${row.name}, which is listed at ${row.peerUrls.join(', ')}; its address is in the files and certificates of another tool`,
-      ...(observed.hosts.filter(isAdopted).every(fitsOwnLayout)
-        ? { next: OWN_FIRST, advice: OWN_LAYOUT_FIRST }
-        : {
-            next: `put the listed address back into its settings and into hosts; or, to finish the move, run etcdctl member update ${row.id} --peer-urls=${member.peerUrl}`,
-          }),
-    })),
-    ...(survivor && why
-      ? [
-          {
-            kind: 'adopted-not-forceable',
-            about: aboutMembers(survivor.member),
-            problem: `cannot be started with force-new-cluster under the unit of another tool, because ${why}`,
-            next: 'rebuild it by hand (docs/members.md#clusters-of-other-tools), or restore a snapshot',
-          },
-        ]
-      : []),
-  ]
-  return blockedIfAny(NOT_IN_THEIR_LAYOUT, findings)
 }

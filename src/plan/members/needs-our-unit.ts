@@ -1,0 +1,106 @@
+/** Refuses the changes of members that cannot be made under the unit of another tool. */
+import { type Desired, isGiven, layoutOf } from '../../cluster/desired.js'
+import { isPlainUrl, type Member, portOf } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import { unitName } from '../../cluster/places.js'
+import { atCurrentAddress, runningSettings } from '../../etcd/settings.js'
+import { isOurUnit } from '../../etcd/unit.js'
+import { fitsOwnLayout, isAdopted } from '../adopted/start.js'
+import { blocked, blockedIfAny } from '../blocked.js'
+import { hostOf } from '../bootstrap/evidence.js'
+import { when } from '../findings.js'
+import { isLocalUrl } from '../locate/places.js'
+import { aboutMembers, OWN_LAYOUT_FIRST, type Plan } from '../plan.js'
+import { whyNotForceable } from '../recovery/lost-quorum.js'
+import { changesOnlyScheme, findMovedMembers } from './new-address.js'
+
+const OWN_FIRST = 'deploy with the old address and ports and with layout set to own, then change them'
+const NOT_IN_THEIR_LAYOUT = "this cannot be done in another tool's layout"
+
+/**
+ * Says where another tool's service runs on a member's host, as a phrase, if that is not where the inputs ask
+ * for it. The search of the hosts has not found such a member, so its config file is unread.
+ */
+const otherPlaceOf = (desired: Desired, member: Member, host: HostObserved): string | undefined => {
+  if (isOurUnit(host.service.unit?.text ?? '')) return undefined
+  if (runningSettings(host)?.configFile?.isRead === false) {
+    const { clientPort, peerPort } = desired.etcd
+    const unbound = [
+      ...when(isGiven(desired, 'client-port'), clientPort),
+      ...when(isGiven(desired, 'peer-port'), peerPort),
+    ].filter((wanted) => !host.listeners.some(({ port }) => port === wanted))
+    return unbound.length === 0 ? undefined : `without port ${unbound.join(' and ')}`
+  }
+  const now = atCurrentAddress(member, host)
+  const [urls, wanted] = [
+    [now.peerUrl, now.clientUrl],
+    [member.peerUrl, member.clientUrl],
+  ]
+  // With one of these inputs, members with TLS get this action's unit, and with it the new URLs.
+  const getsOurUnit = (['service-user', 'bin-dir', 'ca-dir', 'hardening'] as const).some((input) =>
+    isGiven(desired, input),
+  )
+  // Plain HTTP at another address is rather a package's own etcd than a member.
+  const isElsewhere = urls.some(isPlainUrl)
+    ? now.address === member.address &&
+      urls.some((url, at) => URL.canParse(url) && !isLocalUrl(url) && portOf(url) !== portOf(wanted[at]!))
+    : !getsOurUnit && urls.every((url) => url.startsWith('https:')) && urls.join() !== wanted.join()
+  return isElsewhere ? `at ${urls.join(' and ')}` : undefined
+}
+
+/** Refuses the run if every host has another tool's member at other URLs than the inputs ask for. */
+const refusalOfMovingAll = (desired: Desired, observed: Observed): Plan | undefined => {
+  const findings = desired.members.flatMap((member) => {
+    const place = otherPlaceOf(desired, member, hostOf(observed, member))
+    return when(place !== undefined, {
+      kind: 'adopted-at-other-urls',
+      about: aboutMembers(member.name),
+      problem: `another tool has set up its ${unitName(desired.layout)} ${place}`,
+      next: `${OWN_FIRST}; for a second cluster, set service-name`,
+      advice: OWN_LAYOUT_FIRST,
+    })
+  })
+  return findings.length < desired.members.length ? undefined : blocked(NOT_IN_THEIR_LAYOUT, { findings })
+}
+
+/**
+ * Refuses work on another tool's members that needs this action's unit: a new address or port, and a
+ * `force-new-cluster` that their unit cannot run. Returns undefined if the run asks for neither.
+ */
+export const refusalInOtherLayout = (desired: Desired, observed: Observed): Plan | undefined => {
+  if (!observed.hosts.some(isAdopted)) return refusalOfMovingAll(desired, observed)
+  // A drop-in is all that a single member on loopback needs to get peers.
+  const moved = findMovedMembers(desired, observed).filter(
+    ({ member, row }) =>
+      layoutOf(desired, member).adopted &&
+      !changesOnlyScheme({ member, row }) &&
+      !(row.peerUrls.every(isLocalUrl) && !isLocalUrl(member.peerUrl)),
+  )
+  const survivor =
+    observed.offlineData && observed.hosts.find(({ member }) => member === desired.force?.member)
+  const why = survivor && whyNotForceable(survivor)
+  const findings = [
+    ...moved.map(({ member, row }) => ({
+      kind: 'adopted-member-moves',
+      about: aboutMembers(member.name),
+      problem: `holds the data of ${row.name}, which is listed at ${row.peerUrls.join(', ')}; its address is in the files and certificates of another tool`,
+      ...(observed.hosts.filter(isAdopted).every(fitsOwnLayout)
+        ? { next: OWN_FIRST, advice: OWN_LAYOUT_FIRST }
+        : {
+            next: `put the listed address back into its settings and into hosts; or, to finish the move, run etcdctl member update ${row.id} --peer-urls=${member.peerUrl}`,
+          }),
+    })),
+    ...(survivor && why
+      ? [
+          {
+            kind: 'adopted-not-forceable',
+            about: aboutMembers(survivor.member),
+            problem: `cannot be started with force-new-cluster under the unit of another tool, because ${why}`,
+            next: 'rebuild it by hand (docs/members.md#clusters-of-other-tools), or restore a snapshot',
+          },
+        ]
+      : []),
+  ]
+  return blockedIfAny(NOT_IN_THEIR_LAYOUT, findings)
+}
