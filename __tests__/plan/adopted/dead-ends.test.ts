@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { Desired } from '../../../src/cluster/desired.js'
+import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
+import type { Member } from '../../../src/cluster/member.js'
 import { judgeFlag } from '../../../src/etcd/judge-flag.js'
 import { withRenewedInPlace } from '../../../src/plan/adopted/certificates.js'
 import { isAdopted } from '../../../src/plan/adopted/start.js'
@@ -137,29 +138,36 @@ describe('settings that have no effect beside plain HTTP', () => {
   })
 })
 
-describe.each(['flags', 'variables', 'config file'] as const)(
-  'plain members with %s at another port',
-  (form) => {
-    const planFor = (peerPort: number, inputs: Partial<Desired> = {}): Plan => {
-      const { hosts } = situation({}, { form })[1]
-      // No etcd matches the inputs, so the search shows no layout.
-      const unfound = hosts.map(({ adopted, ...host }) => ({
-        ...host,
-        listeners: host.listeners.filter(({ port }) => [2379, peerPort].includes(port)),
-      }))
-      const members = w.members.map((one) => ({ ...one, peerUrl: `https://${one.address}:${peerPort}` }))
-      const etcd = { ...w.desired.etcd, peerPort }
-      return makePlan({ ...w.desired, members, etcd, leftOut: [], ...inputs }, w.world(unfound), options)
-    }
-
-    test.each([{}, { ownLayout: true, tls: 'only' }] as const)('are to get our layout first: %j', (inputs) =>
-      expect(findingsOf(planFor(2480, inputs))).toMatchObject(
-        w.names.map(() => ({ kind: 'adopted-at-other-urls', advice: OWN_LAYOUT_FIRST })),
-      ),
+describe.each(['flags', 'variables', 'config file'] as const)('plain members with %s', (form) => {
+  test.each([
+    ['port', ':2380', ':2480', {}],
+    ['port', ':2380', ':2480', { ownLayout: true, tls: 'only' }],
+    ['address', '10.0.0.', '10.9.0.', { ownLayout: true, tls: 'only' }],
+  ] as const)('are to get our layout before another %s (%s, %s, %j)', (_, from, to, inputs) => {
+    // No etcd matches the inputs, so the search shows no layout.
+    const hosts = situation({}, { form })[1].hosts.map(({ adopted, ...host }) => host)
+    const members = JSON.parse(JSON.stringify(w.members).replaceAll(from, to)) as Member[]
+    const named = members.map((one, at) => ({ ...one, name: w.names[at]! }))
+    const desired = { ...w.desired, members: named, leftOut: KEPT_INPUTS, ...inputs }
+    expect(findingsOf(makePlan(desired, w.world(hosts), options))).toMatchObject(
+      w.names.map(() => ({ kind: 'adopted-at-other-urls', advice: OWN_LAYOUT_FIRST })),
     )
+  })
+})
 
-    test('are not said to be elsewhere at their own port', () =>
-      expect(kindsIn(planFor(2380))).not.toContain('adopted-at-other-urls'))
+test.each([{}, { clients: 'https', peers: 'https' }] as const)(
+  'our layout comes before a new peer=: %j',
+  (made) => {
+    const members = w.members.map((one) => ({
+      ...one,
+      peer: `${one.address}0`,
+      peerUrl: `https://${one.address}0:2380`,
+    }))
+    const [asked, observed] = situation({ ownLayout: true, tls: 'only' }, made)
+    expect(findingsOf(makePlan({ ...asked, members }, observed, options))[0]).toMatchObject({
+      kind: 'layout-with-urls',
+      advice: { asBefore: ['hosts', 'client-port', 'peer-port'], isFirst: true },
+    })
   },
 )
 

@@ -22,7 +22,7 @@ const hasOtherUnit = (host: HostObserved): boolean =>
  * certificate must be at our paths already. Also, one member must have our unit, or an input such as
  * `service-user` or `bin-dir` must be given.
  */
-const isTakeOverByInputs = (desired: Desired, hosts: readonly HostObserved[]): boolean => {
+export const isTakeOverByInputs = (desired: Desired, hosts: readonly HostObserved[]): boolean => {
   const { layout, ownLayout } = desired
   const theirs = hosts.filter(hasOtherUnit)
   const gives = (...inputs: Parameters<typeof isGiven>[1][]) =>

@@ -1,7 +1,6 @@
 /** Refuses the changes of members that cannot be made under the unit of another tool. */
 import { type Desired, isGiven, layoutOf } from '../../cluster/desired.js'
-import { isPlainUrl, type Member, portOf } from '../../cluster/member.js'
-import type { HostObserved } from '../../cluster/observed-host.js'
+import { isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { unitName } from '../../cluster/places.js'
 import { atCurrentAddress, runningSettings } from '../../etcd/settings.js'
@@ -10,6 +9,7 @@ import { fitsOwnLayout, isAdopted } from '../adopted/start.js'
 import { blocked, blockedIfAny } from '../blocked.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { when } from '../findings.js'
+import { isTakeOverByInputs } from '../locate/search.js'
 import { isLocalUrl } from '../locate/places.js'
 import { aboutMembers, OWN_LAYOUT_FIRST, type Plan } from '../plan.js'
 import { whyNotForceable } from '../recovery/lost-quorum.js'
@@ -22,37 +22,31 @@ const NOT_IN_THEIR_LAYOUT = "this cannot be done in another tool's layout"
  * Says where another tool's service runs on a member's host, as a phrase, if that is not where the inputs ask
  * for it. The search of the hosts has not found such a member, so its config file is unread.
  */
-const otherPlaceOf = (desired: Desired, member: Member, host: HostObserved): string | undefined => {
+const otherPlaceOf = (desired: Desired, observed: Observed, member: Member): string | undefined => {
+  const host = hostOf(observed, member)
   if (isOurUnit(host.service.unit?.text ?? '')) return undefined
-  if (runningSettings(host)?.configFile?.isRead === false) {
-    const { clientPort, peerPort } = desired.etcd
-    const unbound = [
-      ...when(isGiven(desired, 'client-port'), clientPort),
-      ...when(isGiven(desired, 'peer-port'), peerPort),
-    ].filter((wanted) => !host.listeners.some(({ port }) => port === wanted))
-    return unbound.length === 0 ? undefined : `without port ${unbound.join(' and ')}`
-  }
+  const { configFile } = runningSettings(host) ?? {}
+  if (configFile?.isRead === false && !isTakeOverByInputs(desired, observed.hosts))
+    return `at the URLs in ${configFile.source}, which are not those of the inputs`
   const now = atCurrentAddress(member, host)
-  const [urls, wanted] = [
-    [now.peerUrl, now.clientUrl],
-    [member.peerUrl, member.clientUrl],
-  ]
+  const urls = [now.peerUrl, now.clientUrl]
+  const isOther = (url: string, at: number): boolean =>
+    withScheme(url, 'https') !== [member.peerUrl, member.clientUrl][at]
   // With one of these inputs, members with TLS get this action's unit, and with it the new URLs.
   const getsOurUnit = (['service-user', 'bin-dir', 'ca-dir', 'hardening'] as const).some((input) =>
     isGiven(desired, input),
   )
-  // Plain HTTP at another address is rather a package's own etcd than a member.
-  const isElsewhere = urls.some(isPlainUrl)
-    ? now.address === member.address &&
-      urls.some((url, at) => URL.canParse(url) && !isLocalUrl(url) && portOf(url) !== portOf(wanted[at]!))
-    : !getsOurUnit && urls.every((url) => url.startsWith('https:')) && urls.join() !== wanted.join()
+  // Plain HTTP on loopback is the etcd that a package has started, and no member.
+  const isElsewhere = urls.every((url) => url.startsWith('https:'))
+    ? !getsOurUnit && urls.some(isOther)
+    : urls.some((url, at) => isPlainUrl(url) && !isLocalUrl(url) && isOther(url, at))
   return isElsewhere ? `at ${urls.join(' and ')}` : undefined
 }
 
 /** Refuses the run if every host has another tool's member at other URLs than the inputs ask for. */
 const refusalOfMovingAll = (desired: Desired, observed: Observed): Plan | undefined => {
   const findings = desired.members.flatMap((member) => {
-    const place = otherPlaceOf(desired, member, hostOf(observed, member))
+    const place = otherPlaceOf(desired, observed, member)
     return when(place !== undefined, {
       kind: 'adopted-at-other-urls',
       about: aboutMembers(member.name),

@@ -35,7 +35,8 @@ const FINISH_FIRST = 'some members have the new service-name already: first fini
 /**
  * Returns two pieces of advice, for a new layout that comes with a change of `members` or of their `urls`:
  * use separate runs. Normally the layout comes last. It comes first if only some members have the new service
- * name, because a run without `service-name` would not find them all.
+ * name, because a run without `service-name` would not find them all. It also comes before new URLs for
+ * another tool's members, which can get them only in this action's layout.
  */
 const layoutRemedies = (desired: Desired, observed: Observed): Record<'members' | 'urls', Remedy> => {
   const { statuses = [] } = observed.cluster ?? {}
@@ -44,16 +45,18 @@ const layoutRemedies = (desired: Desired, observed: Observed): Record<'members' 
   )
   const isRenamed = (member: Member): boolean =>
     [undefined, desired.layout.serviceName].includes(hostOf(observed, member).adopted?.layout.serviceName)
-  if (serving.every(isRenamed) || !serving.some(isRenamed)) return { members: SEPARATELY, urls: SEPARATELY }
+  const advice = { asBefore: ['hosts', 'client-port', 'peer-port'], isFirst: true } as const
+  if (serving.every(isRenamed) || !serving.some(isRenamed)) {
+    const areTheirs = observed.hosts.some(({ adopted }) => adopted && !hasOurUnit(adopted))
+    const next = 'first deploy with the earlier ones, then change them in another run'
+    return { members: SEPARATELY, urls: areTheirs ? { next, advice } : SEPARATELY }
+  }
   return {
     members: {
       next: `${FINISH_FIRST}, with only the present members in hosts and without leave`,
       advice: { onlyHosts: serving.map(({ address }) => address), isFirst: true },
     },
-    urls: {
-      next: `${FINISH_FIRST}, with the earlier addresses and ports`,
-      advice: { asBefore: ['hosts', 'client-port', 'peer-port'], isFirst: true },
-    },
+    urls: { next: `${FINISH_FIRST}, with the earlier addresses and ports`, advice },
   }
 }
 
