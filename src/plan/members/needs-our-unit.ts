@@ -51,7 +51,7 @@ const refusalOfMovingAll = (desired: Desired, observed: Observed): Plan | undefi
       kind: 'adopted-at-other-urls',
       about: aboutMembers(member.name),
       problem: `another tool has set up its ${unitName(desired.layout)} ${place}`,
-      next: `${OWN_FIRST}; for a second cluster, set service-name`,
+      next: 'list the address and ports that it advertises; to change them, first deploy with those and with layout set to own, and with tls: only if it has plain HTTP; if it is not to be a member, set another service-name',
       advice: OWN_LAYOUT_FIRST,
     })
   })
