@@ -51,9 +51,9 @@ export const servesPlainClients = (settings: Flags): boolean =>
 export const servesPlainPeers = (settings: Flags): boolean =>
   urlsInEffect(settings, 'listen-peer-urls', 'initial-advertise-peer-urls').some(isPlainUrl)
 
-/** Checks whether all listeners of a port are plain HTTP. Its TLS settings have no effect then. */
+/** Checks whether no listener of a port has TLS. Its TLS settings have no effect then. */
 export const listensOnlyPlain = (settings: Flags, port: 'client' | 'peer'): boolean =>
-  socketsIn(urlsInEffect(settings, `listen-${port}-urls`).join()).every(({ isPlain }) => isPlain)
+  urlsInEffect(settings, `listen-${port}-urls`).every((url) => /^(http|unix):/.test(url))
 
 /** Checks whether a member serves a port with a certificate that it has made itself. */
 export const servesWithAutoTls = (settings: Flags): boolean =>

@@ -4,6 +4,7 @@ import type { Member } from '../../../src/cluster/member.js'
 import { judgeFlag } from '../../../src/etcd/judge-flag.js'
 import { withRenewedInPlace } from '../../../src/plan/adopted/certificates.js'
 import { isAdopted } from '../../../src/plan/adopted/start.js'
+import { isCutOff } from '../../../src/plan/change/links.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planSetup } from '../../../src/plan/members/adopted.js'
 import { networkFindings } from '../../../src/plan/members/networks.js'
@@ -118,6 +119,25 @@ describe('settings that have no effect beside plain HTTP', () => {
       w.names.map(() => ({ kind: 'tls-with-unused-setting', next: expect.stringContaining(flag) as string })),
     ),
   )
+
+  test.each([
+    ['http://10.0.0.1:2380', false],
+    ['unix://peer:0', false],
+    ['unixs://peer:0', true],
+    ['http://10.0.0.1:2380,unixs://peer:0', true],
+  ])('cut a member off once they expire, if it listens for peers at %s: %s', (urls, isCut) => {
+    const { hosts } = situation({}, { more: { ...UNUSED_PAIR, 'listen-peer-urls': urls } })[1]
+    expect(isCutOff(hosts[0]!, hosts, new Date('2200-01-01'))).toBe(isCut)
+  })
+
+  test.each([
+    [{}, false],
+    [{ peers: 'https' }, true],
+  ] as const)("are judged by the next start if the process's are unknown: %j, %s", (made, isCut) => {
+    const { hosts } = situation({}, { ...made, more: UNUSED_PAIR })[1]
+    const host = { ...hosts[0]!, process: { ...hosts[0]!.process!, argv: ['etcd', '--config-file=/gone'] } }
+    expect(isCutOff(host, hosts, new Date('2200-01-01'))).toBe(isCut)
+  })
 
   test('pass on a new member, whose certificate is only foreseen', () => {
     const [asked, observed] = situation({ tls: 'both' }, { more: UNUSED_PAIR })

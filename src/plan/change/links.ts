@@ -5,7 +5,7 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { MendsLinks } from '../../cluster/verdict.js'
 import { formatVariable, proxyFor, processVariables, type Variable } from '../../etcd/environment.js'
-import { listensForPeersOf, runningSettings, serviceSettings } from '../../etcd/settings.js'
+import { listensForPeersOf, runningSettings } from '../../etcd/settings.js'
 import { listensOnlyPlain } from '../../etcd/tls-settings.js'
 import { readCertificate } from '../../pki/certificate.js'
 import { splitSansByKind } from '../../pki/der.js'
@@ -14,6 +14,7 @@ import { isAdopted } from '../adopted/start.js'
 import { hostOf, peerCaOn } from '../bootstrap/evidence.js'
 import { when } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
+import { startFlagsOf } from '../tls/member.js'
 import { isNameTurnedAway } from './common-name.js'
 
 /**
@@ -30,7 +31,7 @@ export const isCutOff = (host: HostObserved, hosts: readonly HostObserved[], now
     readCertificate(file?.text ?? ''),
   )
   const isUnused = (port: 'client' | 'peer'): boolean =>
-    isAdopted(host) && listensOnlyPlain(serviceSettings(host)?.known ?? [], port)
+    isAdopted(host) && listensOnlyPlain(startFlagsOf(host), port)
   // A separate certificate for clients takes the member out of service too.
   const shown = [...when(!isUnused('peer'), leaf), ...when(!isUnused('client'), served)]
   if (shown.some((one) => one && clocks.every((clock) => one.notAfter <= clock))) return true
