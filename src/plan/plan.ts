@@ -41,12 +41,11 @@ export const ALLOW_DOWNTIME: Remedy = {
   advice: { set: { 'allow-downtime': 'true' } },
 }
 
+/** A first run that leaves every member at its address and ports. */
+export const OLD_URLS_FIRST: AdvisedRun = { asBefore: ['hosts', 'client-port', 'peer-port'], isFirst: true }
+
 /** Only a member in this action's layout can get another address or port. */
-export const OWN_LAYOUT_FIRST: AdvisedRun = {
-  set: { layout: 'own' },
-  asBefore: ['hosts', 'client-port', 'peer-port'],
-  isFirst: true,
-}
+export const OWN_LAYOUT_FIRST: AdvisedRun = { set: { layout: 'own' }, ...OLD_URLS_FIRST }
 
 /** The advice of an operation that cannot finish what an earlier deploy has left. */
 export const DEPLOY_FIRST: AdvisedRun = { set: { operation: 'deploy' }, isFirst: true }

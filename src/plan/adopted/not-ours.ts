@@ -18,7 +18,7 @@ import { blocked, refusalOfDivergence, refusalOfOtherCluster, blockedIfAny } fro
 import { hostOf } from '../bootstrap/evidence.js'
 import { listMismatches } from '../locate/places.js'
 import { aboutInput, aboutMembers, type Finding, type Plan, OWN_LAYOUT_FIRST } from '../plan.js'
-import { fitsOwnLayout } from './start.js'
+import { allFitOwnLayout } from './start.js'
 
 const STILL_WORKS = 'health, backup and defrag work all the same'
 
@@ -134,7 +134,7 @@ export const refusalOfIncompleteAdopted = (desired: Desired, observed: Observed)
       kind: 'adopted-without-unit',
       about,
       problem,
-      ...(observed.hosts.some((host) => host.adopted && !fitsOwnLayout(host))
+      ...(!allFitOwnLayout(observed.hosts)
         ? { next: 'correct its address in hosts, or restore its unit' }
         : {
             next: 'correct its address in hosts, or restore its unit; to change an address, first deploy with the old one and layout set to own',

@@ -188,6 +188,10 @@ export const runsWithoutCa = (hosts: readonly HostObserved[]): boolean =>
 export const fitsOwnLayout = ({ files, adopted }: HostObserved): boolean =>
   Boolean(files.ca?.text) && sameCaBundle(files.ca?.text ?? '', adopted?.peerCaPem ?? '')
 
+/** Checks whether all members of another tool on these hosts can get `layout: own`. */
+export const allFitOwnLayout = (hosts: readonly HostObserved[]): boolean =>
+  hosts.filter(isAdopted).every(fitsOwnLayout)
+
 /** Returns the end of advice that `layout: own` would follow too; empty if the member cannot get it. */
 export const orOwnLayout = (host: HostObserved): string =>
   fitsOwnLayout(host) ? ', or set layout to own' : ''

@@ -5,7 +5,7 @@ import type { Observed } from '../../cluster/observed.js'
 import { unitName } from '../../cluster/places.js'
 import { atCurrentAddress, runningSettings } from '../../etcd/settings.js'
 import { isOurUnit } from '../../etcd/unit.js'
-import { fitsOwnLayout, isAdopted } from '../adopted/start.js'
+import { allFitOwnLayout, isAdopted } from '../adopted/start.js'
 import { blocked, blockedIfAny } from '../blocked.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { when } from '../findings.js'
@@ -79,7 +79,7 @@ export const refusalInOtherLayout = (desired: Desired, observed: Observed): Plan
       kind: 'adopted-member-moves',
       about: aboutMembers(member.name),
       problem: `holds the data of ${row.name}, which is listed at ${row.peerUrls.join(', ')}; its address is in the files and certificates of another tool`,
-      ...(observed.hosts.filter(isAdopted).every(fitsOwnLayout)
+      ...(allFitOwnLayout(observed.hosts)
         ? { next: OWN_FIRST, advice: OWN_LAYOUT_FIRST }
         : {
             next: `put the listed address back into its settings and into hosts; or, to finish the move, run etcdctl member update ${row.id} --peer-urls=${member.peerUrl}`,

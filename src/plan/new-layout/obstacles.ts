@@ -16,7 +16,7 @@ import { type HostFinding, when, withSubject } from '../findings.js'
 import { listedAt } from '../members/member-list.js'
 import { membersWithOutdatedList } from '../members/outdated-list.js'
 import { sharedPlaceFindings } from '../other-etcds/neighbours.js'
-import { ABOUT_CLUSTER, aboutMembers, type Finding, type Remedy } from '../plan.js'
+import { ABOUT_CLUSTER, aboutMembers, type Finding, OLD_URLS_FIRST, type Remedy } from '../plan.js'
 import { startFlagsOf } from '../tls/member.js'
 import { flagsToInherit, maybeSecret } from '../unset-inputs/present.js'
 import { listUnits } from '../warnings/dependents.js'
@@ -45,18 +45,17 @@ const layoutRemedies = (desired: Desired, observed: Observed): Record<'members' 
   )
   const isRenamed = (member: Member): boolean =>
     [undefined, desired.layout.serviceName].includes(hostOf(observed, member).adopted?.layout.serviceName)
-  const advice = { asBefore: ['hosts', 'client-port', 'peer-port'], isFirst: true } as const
   if (serving.every(isRenamed) || !serving.some(isRenamed)) {
     const areTheirs = observed.hosts.some(({ adopted }) => adopted && !hasOurUnit(adopted))
     const next = 'first deploy with the earlier ones, then change them in another run'
-    return { members: SEPARATELY, urls: areTheirs ? { next, advice } : SEPARATELY }
+    return { members: SEPARATELY, urls: areTheirs ? { next, advice: OLD_URLS_FIRST } : SEPARATELY }
   }
   return {
     members: {
       next: `${FINISH_FIRST}, with only the present members in hosts and without leave`,
       advice: { onlyHosts: serving.map(({ address }) => address), isFirst: true },
     },
-    urls: { next: `${FINISH_FIRST}, with the earlier addresses and ports`, advice },
+    urls: { next: `${FINISH_FIRST}, with the earlier addresses and ports`, advice: OLD_URLS_FIRST },
   }
 }
 
