@@ -36,6 +36,16 @@ it.each([
   expect(read(FILE).split('\n')[0]).toBe(`# yaml-language-server: $schema=${address}`)
 })
 
+it.each([
+  ['a/b/node24@v1', true],
+  ['a/b@v1.0.0', false],
+  ['./tools/etcd', false],
+])('says how to pin %s: %s', async (uses, isSaid) => {
+  const workflows = await newRepository().init([`--uses=${uses}`])
+  const saying = workflows.filter(({ text }) => String(text).includes('write its commit in place of v1'))
+  expect(saying).toHaveLength(isSaid ? 4 : 0)
+})
+
 it('repeats nothing of defaults, and overrides what differs', async () => {
   const defaults = "defaults:\n  version: 3.6.15\n  ssh-user: ops\n  ca-cert: '@ca.pem'\n  data-dir: /srv\n"
   const { root, init, read, request } = newRepository({ [FILE]: defaults, 'ca.pem': ca.certPem })

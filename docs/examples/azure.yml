@@ -8,6 +8,8 @@
 #   etcd-production       secret SNAPSHOT_IDENTITY (the file from `age-keygen`)
 #
 # Private repositories have required reviewers only with GitHub Enterprise. Without them, a restore starts at once: run plan-restore first.
+#
+# @v1 follows new releases. To pin one, write its commit in place of v1.
 name: etcd snapshots in Azure Blob Storage
 
 on:

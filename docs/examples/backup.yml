@@ -8,6 +8,8 @@
 # It needs etcd-clusters.yml and the environments of docs/secrets.md, and in etcd-production-read:
 #   variables  ETCD_ENDPOINTS (each member's client URL), SNAPSHOT_ENCRYPT_TO (the public key, age1...)
 #   secrets    CLIENT_CERT, CLIENT_KEY (client-certificates issues both)
+#
+# @v1 follows new releases. To pin one, write its commit in place of v1.
 name: etcd backup
 
 on:

@@ -2,6 +2,8 @@
 # A full database is not recovered here, because that deletes history: see docs/defragmentation.md
 #
 # It needs etcd-clusters.yml and the environments of docs/secrets.md. It runs in the one without reviewers, because nobody watches on Sunday.
+#
+# @v1 follows new releases. To pin one, write its commit in place of v1.
 name: etcd defragmentation
 
 on:

@@ -1,5 +1,6 @@
 # Plans after a merge. If something differs, a second job does exactly that, or refuses.
 # It waits for the environment's required reviewers, if there are any. Only later runs of this workflow wait with it.
+# @v1 follows new releases. To pin one, write its commit in place of v1.
 name: etcd production deploy
 on:
   push:

@@ -6,6 +6,8 @@
 # Describe them as the cluster drill, with the version of production, in etcd-drill.yml. That file has the form of etcd-clusters.yml, and is
 # apart so that runs over all clusters leave the spare hosts alone.
 # Settings -> Environments -> etcd-drill, limited to the default branch: secrets SSH_PRIVATE_KEY, CA_KEY, SNAPSHOT_IDENTITY (that second key).
+#
+# @v1 follows new releases. To pin one, write its commit in place of v1.
 name: etcd restore drill
 
 on:

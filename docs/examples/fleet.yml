@@ -5,6 +5,8 @@
 #   etcd-NAME-read  for each cluster: the secret SSH_PRIVATE_KEY
 #   etcd-NAME       for each cluster: the secrets SSH_PRIVATE_KEY and CA_KEY
 #   approve-etcd    the required reviewers, and no secret. Without reviewers, a change starts at once.
+#
+# @v1 follows new releases. To pin one, write its commit in place of v1.
 name: etcd fleet
 
 on:

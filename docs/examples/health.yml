@@ -7,6 +7,8 @@
 #
 # It needs etcd-clusters.yml and the environments of docs/secrets.md, and in etcd-production-read:
 #   secrets  HEALTH_SSH_PRIVATE_KEY (the key of etcd-health, not the one that deploys)
+#
+# @v1 follows new releases. To pin one, write its commit in place of v1.
 name: etcd health
 
 on:

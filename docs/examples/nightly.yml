@@ -3,6 +3,8 @@
 #
 # It needs etcd-clusters.yml and the environments of docs/secrets.md. It deploys all of the file, also a version that is merged and not yet
 # deployed. If etcd-production has required reviewers, each run waits for them.
+#
+# @v1 follows new releases. To pin one, write its commit in place of v1.
 name: etcd nightly
 
 on:

@@ -1,5 +1,6 @@
 # Shows on its summary page what a pull request would change. Forks start no job.
 # GitHub takes this workflow from the default branch. The pull request is only read: never run anything in proposed/.
+# @v1 follows new releases. To pin one, write its commit in place of v1.
 name: etcd production plan
 on:
   pull_request_target: # zizmor: ignore[dangerous-triggers] nothing of it is run

@@ -6,6 +6,8 @@
 #
 # A pull request from a fork starts no job. For the others, this file comes from the default branch, and the pull request is only read:
 # never run anything in proposed/.
+#
+# @v1 follows new releases. To pin one, write its commit in place of v1.
 name: etcd version
 
 on:

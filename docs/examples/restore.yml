@@ -4,6 +4,8 @@
 # It needs etcd-clusters.yml and the environments of docs/secrets.md, and in both the secret SNAPSHOT_IDENTITY (the key of the backups).
 #
 # Without required reviewers, the second job starts at once. Private repositories have them only with GitHub Enterprise: see two-runs.yml.
+#
+# @v1 follows new releases. To pin one, write its commit in place of v1.
 name: etcd restore
 
 on:

@@ -3,6 +3,8 @@
 # from that page. It does exactly what the plan showed, or refuses. Whoever may start the first run may start the second one too.
 #
 # It needs etcd-clusters.yml and the environments of docs/secrets.md. It replaces deploy.yml.
+#
+# @v1 follows new releases. To pin one, write its commit in place of v1.
 name: etcd in two runs
 
 on:

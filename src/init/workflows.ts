@@ -92,6 +92,12 @@ const renderJob = (request: InitRequest, all: InputTexts, wish: JobWish): string
 /** Returns a path as a workflow names it: from the root of the repository, with slashes. */
 const fromRoot = ({ root }: InitRequest, path: string): string => relative(root, path).replaceAll('\\', '/')
 
+/** Returns a line that says how to pin the action, if `uses` has a tag that moves with each release. */
+const howToPin = (uses: string): readonly string[] => {
+  const tag = /@(v\d+)$/.exec(uses)?.[1]
+  return tag ? [`@${tag} follows new releases. To pin one, write its commit in place of ${tag}.`] : []
+}
+
 /** Returns the workflows for a cluster with these inputs. They name the cluster and its secrets. */
 export const workflowFiles = (request: InitRequest, inputs: InputTexts): readonly NewFile[] => {
   const { cluster, configPath, branches } = request
@@ -109,7 +115,7 @@ export const workflowFiles = (request: InitRequest, inputs: InputTexts): readonl
     path: paths[purpose],
     isPrivate: false,
     text: [
-      ...parts.about.map((line) => `# ${line}`),
+      ...[...parts.about, ...howToPin(request.uses)].map((line) => `# ${line}`),
       `name: etcd ${cluster} ${purpose}`,
       'on:',
       ...parts.on,
