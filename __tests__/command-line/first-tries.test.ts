@@ -1,7 +1,4 @@
-import { readFileSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import { between, table } from '../../script/generators/between.js'
 import { answerWithoutRun } from '../../src/command-line/help.js'
 import { parseProgramArguments } from '../../src/command-line/words.js'
 import { Failure } from '../../src/failure.js'
@@ -10,8 +7,6 @@ import { collectInputTexts, userKnownHosts } from '../../src/inputs/source.js'
 import { BY_VARIABLE } from '../../src/inputs/table.js'
 import { ca, knownHost } from '../inputs/setting.js'
 import { now } from '../pki/now.js'
-
-const PAGE = fileURLToPath(new URL('../../docs/develop/first-tries.md', import.meta.url))
 
 /** What people type first, in a folder with ca.pem and ca-key.pem, where ssh knows the hosts and an agent has the key. */
 const TRIES = [
@@ -95,12 +90,11 @@ const answerTo = (typed: string): string => {
   }
 }
 
-/** Returns the first lines of an answer as a cell of a table. */
-const cell = (answer: string): string => {
-  const lines = answer.trim().split('\n')
-  return [...lines.slice(0, SHOWN_LINES), ...(lines.length > SHOWN_LINES ? ['…'] : [])]
-    .map((line) => line.replaceAll('<', '&lt;').trim())
-    .join('<br>')
+/** Returns a try with the first lines of its answer. */
+const transcriptOf = (typed: string): string => {
+  const lines = answerTo(typed).trim().split('\n')
+  const shown = [...lines.slice(0, SHOWN_LINES), ...(lines.length > SHOWN_LINES ? ['…'] : [])]
+  return `${[`$ etcd-deploy ${typed}`.trim(), ...shown].join('\n')}\n`
 }
 
 describe('the first tries of somebody at a terminal', () => {
@@ -116,11 +110,7 @@ describe('the first tries of somebody at a terminal', () => {
       ]),
   )
 
-  // Like the wording files of the planner, the page is written by `vitest --update`.
-  it('are in docs/develop/first-tries.md with what each says', async () => {
-    const rows = TRIES.map((typed) => [`\`etcd-deploy ${typed}\``, cell(answerTo(typed))])
-    const made = table(['typed', 'what it says'], rows)
-    const origin = 'made by __tests__/command-line/first-tries.test.ts'
-    await expect(between(readFileSync(PAGE, 'utf8'), 'tries', origin, made)).toMatchFileSnapshot(PAGE)
-  })
+  // Like the wording files of the planner, the file is written by `vitest --update`.
+  it('get the answers in first-tries.txt', () =>
+    expect(TRIES.map(transcriptOf).join('\n')).toMatchFileSnapshot('first-tries.txt'))
 })
