@@ -128,6 +128,19 @@ describe('in one step', () => {
     )
   })
 
+  it('the advice of that refusal leads to the pause, and no certificate changes before it', () => {
+    const [first, ...others] = begun
+    const disagreeing = [{ ...first!, ca: young, read: young }, ...others]
+    const findings = findingsOf(planned(asking('pause'), disagreeing).plan)
+    const refusal = findings.find(({ kind }) => kind === 'ca-still-in-use')
+    expect(refusal?.next).toMatch(/both .* deploy once; then take the old one out/)
+    const once = readyOf(planned(asking('pause', { caPem: both }), disagreeing).plan)
+    expect(acts(once).slice(3)).toEqual(rolled('ca'))
+    const paused = readyOf(planned(asking('pause'), at({ ca: both })).plan)
+    expect(planKind(paused)).toBe('none')
+    expect(paused.warnings?.[0]).toContain('the change of the CA pauses')
+  })
+
   it('a CA goes that one host alone has, and is spread to no other', () => {
     const [first, ...others] = begun
     const strange = { ...first!, ca: old + young, read: old + young }

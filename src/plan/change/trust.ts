@@ -48,7 +48,7 @@ export const judgeTrust = (desired: Desired, all: readonly HostObserved[], now: 
       about: aboutMembers(member),
       problem:
         'its certificate comes from a CA that is not in ca-cert: members that have read the new CA would reject it, and the others reject certificates from the new CA',
-      next: 'put both the old and the new CA in ca-cert and deploy; deploy again to get certificates from the new CA; then deploy with only the new CA',
+      next: 'put both the old and the new CA in ca-cert and deploy once; then take the old one out again, so that the change pauses until you have prepared the clients and set ca-rotation to finish',
     })),
     notes:
       refused.length > 0
