@@ -254,7 +254,7 @@ outputs:
   commit-latencies: JSON 对象：通过每个 endpoint 实际写入的 p50、p99 和最大延迟，毫秒；见 `commit-probe`。
 
   # 计划
-  plan: 计划，JSON：`kind`、`summary`、`stages`（各步骤及其原因）、`differences`（差异）和 `findings`（发现的问题）。
+  plan: 计划，JSON：`kind`、`summary`、`stages`（各阶段及其原因）、`differences`（差异）和 `findings`（发现的问题）。
   plan-kind: 计划的结果：`none`（无需改动）、`bootstrap`（新建）、`change`（变更）或 `blocked`（被阻止）。本次运行没有生成计划时为空。
   plan-digest: 计划主要内容的 SHA-256，供 `expect-plan` 使用；计划被阻止时为空。
   plan-summary: 用一行文字概括的计划。

@@ -165,7 +165,7 @@ describe('the plan', () => {
   it('is folded away, as what changed after success and as a plan after a failure', () => {
     const done = outcome({ plan: bootstrapPlan, changed: true })
     expect(pageOf(done)).toContain(
-      '<details>\n<summary><b>What changed</b>: bootstrap 1 member with etcd 3.6.14 (3 steps)</summary>\n\n' +
+      '<details>\n<summary><b>What changed</b>: bootstrap 1 member with etcd 3.6.14</summary>\n\n' +
         '| Change | What | Why |\n',
     )
     expect(pageOf(done)).toContain('| + | start etcd-192.168.1.1 | all at once |')

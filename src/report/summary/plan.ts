@@ -34,7 +34,8 @@ export const planSection = (outcome: Outcome): readonly Piece[] => {
   // After a failure it is not known here how far the steps came, so they are not called changes.
   const title = changed && failure === undefined ? 'What changed' : 'Plan'
   if (plan.stages.length === 0) return [block(`**Plan:** ${escapeMarkdown(plan.summary)}`)]
-  const summary = `<b>${title}</b>: ${escapeMarkdown(plan.summary)} (${count(plan.steps?.length ?? stageLines(plan.stages).length, 'step')})`
+  const steps = plan.steps ? ` (${count(plan.steps.length, 'step')})` : ''
+  const summary = `<b>${title}</b>: ${escapeMarkdown(plan.summary)}${steps}`
   return [{ title: summary, pieces: wholePlanDetails(plan) }]
 }
 
