@@ -10,6 +10,8 @@ const TO = RECOMMENDED
 /** The width of a README on GitHub, in pixels. */
 const README_WIDTH = 830
 const HOSTS = [1, 2, 3]
+const TLS = '/etc/kubernetes/ssl'
+const ETCDCTL = `/opt/kube/bin/etcdctl --cacert=${TLS}/ca.pem --cert=${TLS}/etcd.pem --key=${TLS}/etcd-key.pem`
 const FOLDER = join(import.meta.dirname, '../../docs/pictures')
 
 /** Draws the summary page of a run in both themes. Throws if the run did not end with `exitCode`. */
@@ -44,6 +46,11 @@ const main = async (): Promise<void> => {
   await lab.command('reset', 'all')
   const deployed = await run(await lab.inputs(HOSTS, FROM))
   if (deployed.exitCode !== 0) throw new Error(deployed.log)
+  // The snapshot of an empty cluster has revision 0, which looks like a fault.
+  await lab.on(
+    1,
+    `for key in $(seq 40); do ${ETCDCTL} --endpoints=https://${lab.hosts[0]?.address}:2379 put /app/$key value; done`,
+  )
 
   const good = { ...(await lab.inputs(HOSTS, TO)), 'max-write-gap': '5s' }
   await draw('plan', await run({ ...good, operation: 'plan' }), 0)
