@@ -174,6 +174,16 @@ describe('exitReasonInJournal', () => {
   })
 
   it.each([
+    ['warn', ''],
+    ['error', ''],
+    ['fatal', 'refused: tls: unsupported SSLv2 handshake received'],
+  ])('takes a line of a killed process as the reason only if it is fatal: %s', (level, said) => {
+    const line = JSON.stringify({ level, msg: 'refused', error: 'tls: unsupported SSLv2 handshake received' })
+    const killed = ['etcd.service: Main process exited, code=killed, status=9/KILL']
+    expect(read([line], killed).said).toBe(said)
+  })
+
+  it.each([
     [
       '3.4.23',
       'health check for peer fafd82087893bc42 could not connect: remote error: tls: bad certificate',

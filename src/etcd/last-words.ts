@@ -71,8 +71,10 @@ export const exitReasonInJournal = (journal: string): LastWords => {
     .filter((line) => !isSystemd(line))
     .flatMap(({ message }) => parseLoggedProblem(message))
   const ended = describeExit(bySystemd)
+  // What a killed process has logged is about something else, unless it was fatal.
+  if (ended.startsWith('was killed') && !byEtcd.some(({ weight }) => weight === 'end'))
+    return { ended, said: sanitizeClause(failedSystemdStep(bySystemd)) }
   const said = ended === '' ? latestProblemText(byEtcd) : fatalLogText(byEtcd) || failedSystemdStep(bySystemd)
-  // A killed process had no warning, so its last line is about something else.
   const last = ended.startsWith('exited') ? byEtcd.at(-1)?.text : undefined
   return { ended, said: withManualHint(sanitizeClause(said || (last ?? ''))) }
 }
