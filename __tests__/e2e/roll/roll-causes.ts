@@ -102,9 +102,9 @@ export const CAUSES: readonly Cause[] = [
     name: 'its certificate is wrong',
     change: { 'local-http-listener': 'false' },
     says: {
-      first: /^etcd exited with status 1 \(tls: private key does not match public key\)$/,
+      first: /^etcd exited with status 1 \(tls: private key type does not match public key type\)$/,
       middle: /activating\/start.*remote error: tls: bad certificate$/,
-      last: /^etcd exited with status 1 \(tls: private key does not match public key\)$/,
+      last: /^etcd exited with status 1 \(tls: private key type does not match public key type\)$/,
     },
     prepare: putForeign,
     breaks: (place) =>
