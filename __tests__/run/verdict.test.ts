@@ -13,7 +13,7 @@ const certificates = { renewBeforeMs: 30 * 86_400_000, caPem: '' }
 
 const DEPLOY = /^A certificate expires in \d+ days: deploy with ca-cert and ca-key renews it\.$/
 const REPLACE =
-  /^The CA of the members expires in \d+ days, .* replace the CA before that \(docs\/changing-the-ca\.md\)\.$/
+  /^The CA of the members expires in \d+ days, .* replace the CA before that \(docs\/ca-rotation\.md\)\.$/
 
 describe('a certificate that is due is warned of, with what renews it:', () => {
   it('a deploy, where its CA lasts longer', () => {

@@ -2,7 +2,7 @@
 # restore.yml gets the data back, and drill.yml proves every week that it can.
 #
 # It logs in to no host, and needs only a client certificate; with etcd's authentication on, its user needs the role root.
-# docs/least-rights.md says what a backup over SSH adds.
+# docs/least-privilege.md says what a backup over SSH adds.
 #
 # Create the key pair with `age-keygen -o backup-key.txt`, and keep that file away from GitHub: it decrypts the artifacts.
 # It needs etcd-clusters.yml and the environments of docs/secrets.md, and in etcd-production-read:

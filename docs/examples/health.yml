@@ -1,7 +1,7 @@
 # Checks every member every 15 minutes and changes nothing. While the cluster is unhealthy, one issue is open: the first failed
 # check opens it, later ones add a comment if the reason has changed, and the next good check closes it.
 #
-# Its key needs no root and opens no data: it may only forward to etcd's metrics port. docs/least-rights.md creates the user
+# Its key needs no root and opens no data: it may only forward to etcd's metrics port. docs/least-privilege.md creates the user
 # etcd-health, and lists what such a check cannot see, such as certificates that are about to expire. It cannot see the cluster's ID
 # either, so it fails if the file has expect-cluster-id or max-snapshot-age.
 #

@@ -57,7 +57,7 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
   [/^(README\.md|docs\/secrets\.md|docs\/examples\/|__tests__\/(docs|workflows)\/)/, ['bootstrap']],
   [/^docs\/secrets\.md/, ['tls-health']],
   [/^docs\/examples\//, ['data']],
-  [/^docs\/least-rights\.md/, ['bootstrap', 'tls-health']],
+  [/^docs\/least-privilege\.md/, ['bootstrap', 'tls-health']],
   [/^docs\/authentication\.md/, ['tls-health']],
   [/^docs\/clients\.md/, ['adopted']],
 

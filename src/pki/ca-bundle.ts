@@ -249,7 +249,7 @@ export const expiryWarnings = ({ notAfter }: CertificateFacts, now: Date): reado
   if (left < 0 || left >= WARN_BEFORE_MS) return []
   const days = Math.floor(left / 86_400_000)
   return [
-    `the CA certificate expires in ${days} days, at ${formatTimestamp(notAfter)}, and everything it signs expires with it: replace it before that (docs/changing-the-ca.md)`,
+    `the CA certificate expires in ${days} days, at ${formatTimestamp(notAfter)}, and everything it signs expires with it: replace it before that (docs/ca-rotation.md)`,
   ]
 }
 

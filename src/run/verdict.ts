@@ -136,7 +136,7 @@ export const expiryWarning = (
   if (withCa && caChange === undefined) {
     return (
       `The CA of the members expires in ${days} days, and their certificates with it: no deploy can renew them, ` +
-      'so replace the CA before that (docs/changing-the-ca.md).'
+      'so replace the CA before that (docs/ca-rotation.md).'
     )
   }
   const next =

@@ -36,4 +36,4 @@ export const sudoLogWarning = (members: readonly string[], user: string, recorde
   `${members.join(', ')}: sudo records the ${recorded.join(' and ')} of commands, so its log gets, unencrypted, ` +
   `${recorded.map((stream) => EXPOSED[stream]).join(', and ')}; to prevent that, make ` +
   `"${user} ALL=(root) NOPASSWD:NOLOG_INPUT:NOLOG_OUTPUT: ALL" the last rule for ${user} in sudoers there, ` +
-  'which still logs each command (docs/least-rights.md)'
+  'which still logs each command (docs/least-privilege.md)'

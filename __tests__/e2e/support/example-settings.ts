@@ -64,9 +64,9 @@ export const runDescribed = async (
   return run({ ...inputs, config }, options).finally(() => rm(folder, { recursive: true }))
 }
 
-/** Creates the user etcd-health with the commands in docs/least-rights.md, for the lab's key. */
+/** Creates the user etcd-health with the commands in docs/least-privilege.md, for the lab's key. */
 export const addHealthLogin = async (lab: Lab, hosts: readonly number[]): Promise<void> => {
-  const [, commands = ''] = /^KEY=.*\n([^`]+)```/m.exec(textOf('docs/least-rights.md')) ?? []
+  const [, commands = ''] = /^KEY=.*\n([^`]+)```/m.exec(textOf('docs/least-privilege.md')) ?? []
   for (const host of hosts)
     await lab.on(host, `set -e; KEY=$(head -n 1 /root/.ssh/authorized_keys)\n${commands}`)
 }

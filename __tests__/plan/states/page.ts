@@ -42,7 +42,7 @@ const STOPS: readonly (readonly [signs: readonly Fits[], means: string])[] = [
   ],
   [
     [anyOf('ca-still-in-use', 'issuer-not-trusted')],
-    'More than one host has files of another CA. See [changing the CA](../changing-the-ca.md).',
+    'More than one host has files of another CA. See [changing the CA](../ca-rotation.md).',
   ],
 ]
 
