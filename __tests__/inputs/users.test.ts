@@ -145,3 +145,12 @@ describe('client-certificates', () => {
     ]),
   )
 })
+
+it('gives advice that works for a prefix that ends with a star', () => {
+  const withPrefix = (item: string) => parseUsers(`{"c": {"readwrite": [${item}]}}`)
+  expect(withPrefix('"/a/*"')).toMatchObject({
+    faults: [{ rule: expect.stringMatching(/remove the star.* write '\["PREFIX\*"\]'/) as string }],
+  })
+  expect(withPrefix('"/a/"')).toMatchObject({ value: [{ grants: [{ prefix: '/a/' }] }] })
+  expect(withPrefix(`'["/a/*"]'`)).toMatchObject({ value: [{ grants: [{ prefix: '/a/*' }] }] })
+})

@@ -139,7 +139,9 @@ const contentLines = (text: string): readonly string[] =>
     .map(trimBlanksAndInvisibles)
     .filter((line) => line !== '' && !MARK.test(line))
 
-const STAR = 'ends with a star; a prefix needs none, and one that has it goes into a JSON list'
+/** The rule that a prefix written like a glob pattern breaks. */
+export const ENDS_WITH_STAR =
+  'ends with a star; a prefix needs none, and one that has it goes into a JSON list'
 
 /**
  * Parses `restore-keys` to key prefixes as written (maybe none), other readings of ambiguous lines, and
@@ -165,7 +167,7 @@ export const parsePrefixes = (text: string): Parsed<PrefixList> => {
   const starred = typed
     .flatMap(({ body }) => readAsPrefixList(body).prefixes)
     .find((prefix) => prefix.endsWith('*'))
-  if (starred !== undefined) return bad(starred, STAR, PREFIX_EXAMPLE)
+  if (starred !== undefined) return bad(starred, ENDS_WITH_STAR, PREFIX_EXAMPLE)
   return good({
     keys: [...new Set(read.map(({ line }) => line))],
     unclear: read.filter(({ readings }) => readings.length > 0),

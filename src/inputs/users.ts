@@ -5,7 +5,7 @@ import { settlePrefixes } from '../cluster/prefixes.js'
 import { type DeclaredUser, type Grant, type Right, RIGHTS, ROOT } from '../cluster/users.js'
 import type { Form } from './form.js'
 import { parseBoolean } from './parse.js'
-import { parsePrefixes } from './prefixes.js'
+import { ENDS_WITH_STAR, parsePrefixes } from './prefixes.js'
 import { bad, didYouMean, type Fault, good, type Parsed } from './table.js'
 import { checkUserPasswords } from './user-passwords.js'
 import { readYamlTree, type Tree, type TreeEntry } from './yaml-tree.js'
@@ -92,6 +92,9 @@ const mergeGrants = (grants: readonly Grant[]): readonly Grant[] => {
 
 const AS_LIST = '[/a/, /b/]'
 
+/** YAML consumes an unquoted JSON list, so only a quoted one marks its prefixes as literal. */
+const STAR_IN_YAML = `ends with a star; remove the star, because a prefix already matches every key that starts with it; if the star is part of the keys, write '["PREFIX*"]', including the single quotes`
+
 /** Returns the prefixes in a text or a list. `*` becomes the empty prefix, which nothing else may be. */
 const prefixesIn = (tree: Tree, reject: (rule: string, example?: string) => void): readonly string[] => {
   const none = (rule: string, example = ''): readonly string[] => (reject(rule, example), [])
@@ -107,7 +110,10 @@ const prefixesIn = (tree: Tree, reject: (rule: string, example?: string) => void
   if (text === '*') return ['']
   if (text.length > MAX_CHARACTERS / 8) return none('a text that is too long', AS_LIST)
   const parsed = parsePrefixes(text)
-  if (!parsed.ok) return none(`a prefix that ${parsed.faults[0]?.rule}`)
+  if (!parsed.ok) {
+    const rule = parsed.faults[0]?.rule
+    return none(`a prefix that ${rule === ENDS_WITH_STAR ? STAR_IN_YAML : rule}`)
+  }
   const { keys, unclear, hidden } = parsed.value
   if (keys.length === 0) return none("an empty prefix or none; for all keys write '*'", AS_LIST)
   // No keys can tell what is meant here, and a wrong guess would grant too much or too little.
