@@ -306,6 +306,6 @@ it('points to the manual if a member that waits is called without TLS at its pee
   const error = 'tls: first record does not look like a TLS handshake'
   const said = (port: string) =>
     read([JSON.stringify({ level: 'warn', msg: `rejected connection on ${port} endpoint`, error })], []).said
-  expect(said('peer')).toContain('"If tls stops" in docs/clients.md')
+  expect(said('peer')).toContain('"If the TLS migration fails" in docs/existing-clusters.md')
   expect(said('client')).not.toContain('docs/')
 })

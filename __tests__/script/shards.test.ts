@@ -40,7 +40,7 @@ describe('the shards', () => {
       ['access', 'slow', 'tls-health'],
     ],
     [['action.yml'], ['bootstrap', 'compat', 'fleet']],
-    [['docs/clients.md'], ['adopted']],
+    [['docs/existing-clusters.md'], ['adopted']],
     [['docs/hosts.md', '__tests__/plan/checks/checks.test.ts'], []],
     [['__tests__/e2e/roll/cancel.test.ts'], ['roll']],
     [['__tests__/simulation/scenario.ts'], ['slow']],

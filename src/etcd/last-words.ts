@@ -88,7 +88,7 @@ const MANUAL_HINTS: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /\bpeer endpoint: tls: first record does not look like a TLS handshake/,
-    'the member list may have it with http, see "If tls stops" in docs/clients.md',
+    'the member list may have it with http, see "If the TLS migration fails" in docs/existing-clusters.md',
   ],
 ]
 

@@ -152,7 +152,7 @@ const detectClusterInputs = async (
   throw new Failure({
     what: 'the inputs cannot describe this cluster',
     why: 'no member has a CA certificate',
-    next: 'pass the CA of its certificates as --ca-cert @FILE to see what a deploy would do; see docs/from-ansible.md',
+    next: 'pass the CA of its certificates as --ca-cert @FILE to see what a deploy would do; see docs/existing-clusters.md',
   })
 }
 

@@ -1,5 +1,5 @@
 /**
- * Follows docs/clients.md, with its inputs and its clients' settings, from an open cluster to a closed one.
+ * Follows "Enable TLS and authentication" in docs/existing-clusters.md, using its code blocks as written.
  * @module-tag long
  */
 import { execFile } from 'node:child_process'
@@ -22,7 +22,7 @@ import { waysIn } from '../support/ways-in.js'
 type Texts = Readonly<Record<string, string>>
 
 const HOSTS = [1, 2, 3]
-const PAGE = textOf('docs/clients.md')
+const PAGE = textOf('docs/existing-clusters.md')
 const { missing, ...programs } = findPatroni()
 
 let lab: Lab

@@ -91,7 +91,7 @@ export const refusalInOtherLayout = (desired: Desired, observed: Observed): Plan
             kind: 'adopted-not-forceable',
             about: aboutMembers(survivor.member),
             problem: `cannot be started with force-new-cluster under the unit of another tool, because ${why}`,
-            next: 'rebuild it by hand (docs/members.md#clusters-of-other-tools), or restore a snapshot',
+            next: 'rebuild it by hand (docs/existing-clusters.md#rebuild-from-one-member), or restore a snapshot',
           },
         ]
       : []),

@@ -50,7 +50,7 @@ type Advice = (desired: Desired, facts: OtherEtcdFacts) => string
 
 const LEAVE = 'leave it running'
 const KEEP = 'keep its data, which may be the only copy of what was written'
-const DOCS = 'see "Hosts that do not fit together" in docs/troubleshooting.md'
+const DOCS = 'see "Conflicting data or services" in docs/troubleshooting.md'
 const LET_FIND = 'leave service-name, client-port and peer-port out, so that it is found,'
 const PLAN = 'and run operation plan, which changes nothing and shows what would be changed'
 
