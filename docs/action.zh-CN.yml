@@ -1,11 +1,11 @@
-# The texts of action.yml in Chinese, by the same names. script/generate makes docs/inputs.zh-CN.md from both: defaults, order and
-# groups come from action.yml. What is missing here is shown in English, and a test fails. A text may be here before its input is.
+# Chinese translations of the descriptions in action.yml. script/generate builds docs/inputs.zh-CN.md from both files, and
+# takes the defaults, order and groups from action.yml. A missing translation falls back to English and fails a test.
 heads:
   inputs: [输入, 默认值, 说明]
   outputs: [输出, 内容]
 
 titles:
-  What to do, and where: 操作与目标
+  Operation and target: 操作与目标
   SSH: SSH
   Certificates: 证书
   Release: 版本与二进制包
@@ -19,12 +19,12 @@ titles:
   Defragmentation: 碎片整理
   Lost quorum: 失去多数派（quorum）
   Results: 结果
-  Verdict: 检查结论
+  Run result: 运行结果
   Cluster: 集群
   Many clusters: 多个集群
   Latency: 延迟
   Plan: 计划
-  Roll: 滚动更新
+  Rolling restarts and backups: 滚动更新与备份
 
 inputs:
   # 操作与目标
@@ -58,7 +58,7 @@ inputs:
     与 `ssh-private-key`（或 ssh-agent 中的私钥）配套的 OpenSSH 用户证书，即 `*-cert.pub` 文件的内容。ssh-agent 中已有的证书无需填写即可使用。
   ssh-known-hosts: >-
     所有主机和跳板机的 known_hosts 行（主机名可以是明文或哈希，其他端口写作 `[host]:port`）。在可信网络中用 `ssh-keyscan HOST`
-    获取，并在主机上核对指纹。主机未列出或公钥不一致时，在发送任何内容之前就会拒绝连接。
+    获取，并在主机上核对指纹。主机未列出或公钥不一致时，在发送任何内容之前就会拒绝连接。在 CI 中使用 SSH 时必填，除非 `ssh-host-key-checking` 为 `accept-new`。
   ssh-host-key-checking: >-
     `strict`：只接受 `ssh-known-hosts` 中的公钥。`accept-new`：接受未列出主机的公钥并写入日志，因此首次连接无法识别冒充的主机；公钥不一致时仍然拒绝。
   ssh-jump: 跳板机，按经过的顺序每行一个：`[USER@]HOST[:PORT]`。
@@ -158,8 +158,8 @@ inputs:
 
   # 健康检查
   health-timeout: 等待成员恢复健康的最长时间，例如 `60s`。
-  max-latency: 任一 endpoint 的响应时间超过此值时，健康检查失败，例如 `100ms`。默认不限制。
-  commit-probe: '`health` 通过每个 endpoint 写入的 key 数量，用来测量实际写入的提交延迟（见输出 `commit-latencies`）。这些 key 由租约自动删除。0 表示不写入。'
+  max-latency: 任一 endpoint 的响应时间超过此值时，健康检查失败，例如 `500ms`。该限制针对输出 `latencies`，它只是一次采样，且可能包含 TLS 握手，因此请留足余量。默认不限制。
+  commit-probe: '`health` 通过每个 endpoint 写入的 key 数量，用来测量写入耗时（见输出 `commit-latencies`）。这些 key 由租约自动删除。要得到准确的数值，请同时设置 `ca-key`，或 `client-cert` 和 `client-key`；否则每次采样都包含 etcdctl 的启动时间。0 表示不写入。'
   max-fsync: >-
     新成员所在磁盘同步一次 etcd 日志写入的耗时（p99）超过此值时，拒绝在该磁盘上创建成员，例如 `20ms`。每个新成员的磁盘都会在发送二进制包的同时测量，超过
     10 ms 时给出警告。默认不限制。
@@ -249,9 +249,9 @@ outputs:
   certificate-days-left: 最早到期的成员证书还剩多少整天。
 
   # 延迟
-  latencies: JSON 对象：每个 endpoint 的健康检查（一次线性一致读）所用的毫秒数。
+  latencies: JSON 对象：每个 endpoint 的健康检查所用的毫秒数。每个值是 `etcdctl endpoint health` 的一次采样：在新连接上做一次线性一致读，可能包含 TLS 握手。没有 sudo 时，该值是从 runner 到 metrics 端口的一次请求的耗时。endpoint 无响应时，该值是检查放弃之前等待的时间。
   max-latency-ms: '`latencies` 中的最大值，毫秒。'
-  commit-latencies: JSON 对象：通过每个 endpoint 实际写入的 p50、p99 和最大延迟，毫秒；见 `commit-probe`。
+  commit-latencies: JSON 对象：通过每个 endpoint 实际写入的 p50、p99 和最大延迟，毫秒；见 `commit-probe`。在 runner 上计时，因此包含到成员的网络耗时。无法使用 etcd 的 JSON 网关时（例如没有客户端证书），每次写入还要启动 etcdctl，数值会高出许多倍，日志中会注明“measured with etcdctl”。
 
   # 计划
   plan: 计划，JSON：`kind`、`summary`、`stages`（各阶段及其原因）、`differences`（差异）和 `findings`（发现的问题）。

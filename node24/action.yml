@@ -5,69 +5,69 @@ branding:
   icon: database
   color: blue
 
-# A runner hands `default:` over as if it had been typed, which would beat etcd-clusters.yml. So an input that can stand in that
-# file names its default in the last sentence of its description. script/generate makes the program's defaults and docs/inputs.md
-# from this file, and docs/inputs.zh-CN.md with the Chinese texts in docs/action.zh-CN.yml.
+# The runner passes a `default:` as if the user had set it, which would override etcd-clusters.yml. Inputs that can be
+# set in that file therefore declare their default in the last sentence of the description. script/generate derives the
+# runtime defaults, the CLI help and docs/inputs.md from this file, and docs/inputs.zh-CN.md from docs/action.zh-CN.yml.
 inputs:
-  # What to do, and where
+  # Operation and target
   operation:
     description: >-
-      `deploy` bootstraps a new cluster or updates an existing one, changes only what differs, and finishes with a
-      health check of every endpoint. `plan` shows what `deploy` would do, with a digest for `expect-plan`, and changes
-      nothing. `health` checks every endpoint, changes nothing, and fails unless all are healthy. `status` does the same
-      without waiting, and prints only a table of the members. `diagnose` finds out why the cluster is full or slow,
-      changes nothing, and passes whatever it finds. `backup` takes a
-      snapshot of a healthy member, verifies and keeps it, and restarts nothing. `defrag` reclaims unused space in the
-      databases, one member at a time, the leader last. `restart` restarts etcd in the same way, and `reboot` the hosts.
-      `snapshots` lists the snapshots and the old data on all hosts. `restore` makes the
-      hosts a cluster with the data of a snapshot. `restore-keys` writes single keys of a snapshot into the running
-      cluster. `destroy` stops and disables all members, and sets their data aside. `plan-backup`, `plan-defrag`, `plan-restart`,
-      `plan-reboot`, `plan-restore`, `plan-restore-keys` and `plan-destroy` show what these would do. `clusters` checks all of
-      `etcd-clusters.yml` without a host, and names its waves. `overview` makes one page from the reports of all clusters.
+      The operation to run. `deploy` creates or updates a cluster, changes only what differs, and ends with a health
+      check. `plan` is a dry run of `deploy` that outputs a digest for `expect-plan`. `health` checks every endpoint,
+      reports latencies, and fails unless all endpoints are healthy. `status` runs the same check without waiting and
+      prints only a table of the members. `diagnose` reports why the cluster is full or slow, and succeeds even if it
+      finds problems. `backup` takes, verifies and stores a snapshot without a restart. `snapshots` lists the snapshots
+      and old data directories on the hosts. `restore` rebuilds the cluster from a snapshot. `restore-keys` copies
+      selected keys from a snapshot into the running cluster. `defrag` defragments the databases, `restart` restarts
+      etcd and `reboot` reboots the hosts, each one member at a time with the leader last. `destroy` stops and disables
+      all members and keeps their data under a new name. `plan-backup`, `plan-defrag`, `plan-restart`, `plan-reboot`,
+      `plan-restore`, `plan-restore-keys` and `plan-destroy` are dry runs of those operations. `clusters` validates
+      `etcd-clusters.yml` offline and lists its waves. `overview` combines the reports of all clusters into one page.
     default: deploy
   cluster:
     description: >-
-      The name of a cluster in `etcd-clusters.yml`, which then gives every input that is not set here. Check out the
-      repository first. May be omitted if `config` is set and that file has one cluster.
+      Name of a cluster in `etcd-clusters.yml`. The file supplies every input that you do not set directly, so check out
+      the repository first. You can omit the name if `config` points to a file with only one cluster.
   config:
-    description: >-
-      The path of the file that describes the clusters. If only `cluster` is set, it is `etcd-clusters.yml`.
+    description: Path of the cluster file. If you set only `cluster`, the path is `etcd-clusters.yml`.
   reports:
     description: >-
-      For `overview`: the folder with the JSON reports of other runs, at any depth. A cluster without one is red.
-      Default: `reports`.
+      Directory that `overview` searches recursively for the JSON reports of other runs. A cluster without a report is
+      shown as failed. Default: `reports`.
   hosts:
     description: >-
-      The members, one per line: `ADDRESS [name=NAME] [ssh=[USER@]HOST[:PORT]] [listen=IP[+IP…]] [peer=ADDRESS] [leave]`.
-      ADDRESS is what etcd listens on and advertises (IPv4, IPv6 or DNS name). NAME defaults to `etcd-ADDRESS`. `ssh=` is needed only if SSH reaches
-      the host at another address, user or port. `listen=` says where etcd listens for clients instead, as behind NAT,
-      and `peer=` gives it another address for the other members; a member keeps both if they are omitted. A new line adds a member to a running cluster; `leave` removes the
-      member of its line and stops etcd there. `#` starts a comment.
+      The cluster's members, one per line:
+      `ADDRESS [name=NAME] [ssh=[USER@]HOST[:PORT]] [listen=IP[+IP…]] [peer=ADDRESS] [leave]`. ADDRESS is the IPv4
+      address, IPv6 address or DNS name that etcd listens on and advertises. NAME defaults to `etcd-ADDRESS`. Use `ssh=`
+      if SSH needs a different address, user or port. `listen=` overrides the client listen addresses, for example
+      behind NAT, and `peer=` sets a separate address for peer traffic. An existing member keeps both settings if you
+      omit them. Add a line to add a member to a running cluster. Append `leave` to remove a member and stop etcd on its
+      host. `#` starts a comment.
   endpoints:
     description: >-
-      For `health`, `status` and `backup` without SSH, instead of `hosts`: client URLs such as `https://192.168.1.1:2379`, one
-      per line, asked from the runner with `ca-cert`, `client-cert` and `client-key`.
+      Client URLs such as `https://192.168.1.1:2379`, one per line. Set them instead of `hosts` to run `health`,
+      `status` or `backup` without SSH. The connection is made from the runner with `ca-cert`, `client-cert` and
+      `client-key`.
   allow-even-members:
     description: >-
-      `true` allows an even number of hosts. An even number tolerates no more failures than one host fewer (4 members
-      tolerate one, as 3 do), so `deploy` refuses it by default. Default: `false`.
+      Allows an even number of members. `deploy` refuses an even number by default because the extra member adds no
+      fault tolerance: both 3 and 4 members tolerate one failure. Default: `false`.
   prune:
     description: >-
-      `true` removes members that are not listed in `hosts`, for example because their hosts no longer exist.
-      Otherwise `deploy` lists them and changes nothing. Default: `false`.
+      Removes members that are not listed in `hosts`, for example because their hosts no longer exist. Without `prune`,
+      `deploy` reports those members and changes nothing. Default: `false`.
   expect-cluster-id:
     description: >-
-      Refuses to change or report on any cluster other than this one. Cluster ID in hexadecimal, as in the `cluster-id`
-      output.
+      Expected cluster ID, in hexadecimal as in the `cluster-id` output. The run fails if it finds a different cluster.
 
   # SSH
   ssh-user:
     description: >-
-      SSH user for lines of `hosts` and `ssh-jump` that do not name one. A non-root user works through `sudo -n` and
-      needs a passwordless sudo rule. Only `health` also works without, through the metrics port. Default: `root`.
+      SSH user for entries in `hosts` and `ssh-jump` that do not specify a user. A non-root user needs passwordless sudo
+      (`sudo -n`). Only `health` works without sudo, by using etcd's metrics port. Default: `root`.
   ssh-port:
     description: >-
-      SSH port for lines of `hosts` and `ssh-jump` that do not name one. Default: `22`.
+      SSH port for entries in `hosts` and `ssh-jump` that do not specify a port. Default: `22`.
   ssh-private-key:
     description: >-
       Secret. Private key for the SSH login: the whole file, including its BEGIN and END lines (base64-encoded is also
@@ -76,379 +76,406 @@ inputs:
     description: Secret. Passphrase of `ssh-private-key`, if it has one.
   ssh-certificate:
     description: >-
-      OpenSSH user certificate for `ssh-private-key` or for a key in the agent: the text of the `*-cert.pub` file.
-      Certificates in the agent are used without it.
+      OpenSSH user certificate for `ssh-private-key` or for a key in the agent: the contents of the `*-cert.pub` file.
+      Certificates that are loaded into the agent are used automatically.
   ssh-known-hosts:
     description: >-
-      known_hosts lines of every host and jump host (plain or hashed names, `[host]:port` for other ports). Get them
-      with `ssh-keyscan HOST` over a network you trust, and compare the fingerprints on the host. A host that is not
-      listed, or whose key differs, is refused before anything is sent.
+      The known_hosts entries for every host and jump host. Required for SSH in CI unless `ssh-host-key-checking` is
+      `accept-new`. Names can be plain or hashed; use `[host]:port` for a port other than 22. Run `ssh-keyscan HOST` on
+      a network that you trust, and compare the fingerprints with those on the host. If a host is not listed or its key
+      differs, the connection is closed before any credentials or data are sent.
   ssh-host-key-checking:
     description: >-
-      `strict`: only keys in `ssh-known-hosts`. `accept-new`: accepts the key of an unlisted host and logs it, so the
-      first connection is open to impersonation; a key that differs is still refused. Default: `strict`.
+      How host keys are verified. `strict` accepts only the keys in `ssh-known-hosts`. `accept-new` also accepts and
+      logs the key of an unlisted host, so that host could be impersonated. Both modes reject a key that differs from
+      the listed key. Default: `strict`.
   ssh-jump:
-    description: 'Jump hosts, in order, one per line: `[USER@]HOST[:PORT]`.'
+    description: >-
+      Jump hosts (bastions) in connection order, one per line: `[USER@]HOST[:PORT]`.
   ssh-proxy-command:
     description: >-
-      Command on the runner whose stdin and stdout are the connection, like OpenSSH's ProxyCommand, for AWS SSM, Google
-      IAP, cloudflared and the like. `%h` is the host, `%p` the port, `%r` the SSH user, `%%` a percent sign. With
-      `ssh-jump` it connects to the first jump host.
+      Command that carries the SSH connection over its stdin and stdout, like OpenSSH's ProxyCommand. It runs on the
+      runner. Use it for tunnels such as AWS SSM, Google IAP or cloudflared. `%h` expands to the host, `%p` to the port,
+      `%r` to the SSH user and `%%` to a percent sign. With `ssh-jump`, the command connects to the first jump host.
 
   # Certificates
   ca-cert:
     description: >-
-      PEM of the CA certificate that signs the members' certificates (base64-encoded is also accepted). May be a bundle;
-      the certificate that matches `ca-key` signs. Required by `deploy` and `plan`, unless another tool's cluster runs
-      without a CA, and with https `endpoints`.
+      Certificate of the CA that signs the member certificates, in PEM format (optionally base64-encoded). In a bundle,
+      the certificate that matches `ca-key` is the issuer. Required by `deploy` and `plan`, except for an adopted
+      cluster that has no CA. Also required with https `endpoints`.
   ca-key:
     description: >-
-      Secret. PEM of the CA's private key: PKCS#1, PKCS#8 or EC, without a passphrase (base64-encoded is also
-      accepted). Required by `deploy` unless `ca-sign-command` is set; for another tool's cluster, only to issue a
-      certificate. It stays in the runner's memory: never on a disk, on a host, on a command line or in a log.
+      Secret. Private key of the CA in PEM format (optionally base64-encoded): PKCS#1, PKCS#8 or EC, without a
+      passphrase. Required by `deploy` unless `ca-sign-command` is set. An adopted cluster needs the key only when a
+      certificate must be issued. The key stays in the runner's memory and never appears on a disk, on a host, on a
+      command line or in a log.
   ca-sign-command:
     description: >-
-      Command on the runner that signs instead of `ca-key`, for Vault, step-ca, AWS Private CA and the like. It
-      gets a certificate request in PEM on stdin and prints the certificate in PEM, within one minute. Put the CA
-      that signs first in `ca-cert`.
+      Command that signs certificates in place of `ca-key`, for an external CA such as Vault, step-ca or AWS Private CA.
+      It runs on the runner, reads a PEM certificate request from stdin, and must print the PEM certificate within one
+      minute. The issuing CA must be the first certificate in `ca-cert`.
   ca-rotation:
     description: >-
-      How far `deploy` goes when `ca-cert` replaces the cluster's CA. `pause`: every member trusts both the old
-      and the new CA, and nothing changes for clients. `finish`: members get certificates from the new CA, then
-      trust only that one. Before that, every client must trust the new CA and have a certificate from it.
-      Default: `pause`.
+      Where `deploy` stops when `ca-cert` replaces the cluster's CA. With `pause`, every member trusts both the old and
+      the new CA, and clients are unaffected. With `finish`, members get certificates from the new CA and then stop
+      trusting the old CA. Before you use `finish`, every client must trust the new CA and have a certificate issued by
+      it. Default: `pause`.
   client-cert:
-    description: PEM of a client certificate, for runs without `ca-key`. Required with https `endpoints`, unless `etcd-user` is set.
+    description: >-
+      Client certificate in PEM format, for runs without `ca-key`. Required with https `endpoints` unless `etcd-user` is
+      set.
   client-key:
-    description: Secret. PEM of the private key of `client-cert`.
+    description: Secret. Private key of `client-cert`, in PEM format.
   etcd-user:
     description: >-
-      The user that this action logs in to etcd as, if authentication is on and works with passwords. It needs the role
-      root. If omitted, etcd knows the action by the name (CN) in the members' certificates, or in `client-cert`.
+      The etcd user to log in as on a cluster with password authentication. The user needs the root role. If omitted,
+      etcd identifies the action by the common name (CN) in the member certificates or in `client-cert`.
   etcd-password:
     description: Secret. The password of `etcd-user`.
   users:
     description: >-
-      The users that `deploy` sets up in etcd, as a YAML mapping such as `app: { readwrite: [/app/] }`. Each has
-      lists of prefixes in `read`, `write` and `readwrite`, or `root: true`. With `login: password` it logs in with
-      a password, and otherwise the name (CN) in its certificate counts. Users that are not listed are left alone.
+      The etcd users that `deploy` manages, as a YAML mapping such as `app: { readwrite: [/app/] }`. Give each user
+      lists of key prefixes under `read`, `write` and `readwrite`, or set `root: true`. A user authenticates with the
+      common name (CN) of a client certificate, or with a password if you set `login: password`. Users that are not
+      listed are not changed.
   user-passwords:
     description: >-
-      Secret. One `NAME=PASSWORD` per line, for the `users` with `login: password`. A `plan` without it cannot tell
-      whether a password differs, and so plans to set each.
+      Secret. Passwords for the `users` that have `login: password`, one `NAME=PASSWORD` per line. Without this input,
+      `plan` cannot compare the passwords and lists each of them as a change.
   authentication:
     description: >-
-      `true`: `deploy` switches etcd's authentication on, which locks out every client without a user, and tries the
-      login of each of the `users`. If one fails, it goes off again. `false` switches it off. If omitted, it stays as it is.
+      Whether `deploy` enables (`true`) or disables (`false`) etcd authentication. Enabling it locks out every client
+      that has no etcd user. `deploy` then tests the login of each of the `users`, and disables authentication again if
+      a login fails. If omitted, the cluster keeps its setting.
   client-certificates:
     description: >-
-      Client certificates to issue after a successful `deploy` or `health`, one `NAME=FOLDER` per line, for
-      example for an API server or a backup job. NAME is the common name (CN). FOLDER, on the runner and outside
-      the job's workspace, gets `ca.crt`, `client.crt` and `client.key`, readable only by their owner. Needs
-      `ca-key` or `ca-sign-command`. With `login=password` after FOLDER, or `login: password` in `users`, the
-      certificate has no CN, as clients of the JSON gateway need it, such as Patroni and APISIX.
+      Client certificates to issue after a successful `deploy` or `health`, one `NAME=FOLDER` per line. NAME is the
+      common name (CN). FOLDER is a directory on the runner, outside the job's workspace. It receives `ca.crt`,
+      `client.crt` and `client.key`, readable only by their owner. Requires `ca-key` or `ca-sign-command`. Clients that
+      log in through etcd's JSON gateway, such as Patroni and APISIX, need a certificate without a CN: add
+      `login=password` after FOLDER, or set `login: password` in `users`.
   certificate-mode:
     description: >-
-      `per-member`: each member has its own key and certificate, which names its own addresses, 127.0.0.1 and localhost.
-      `shared`: all members use one certificate that names every one of them.
-      If omitted, a cluster keeps what it has, and a new one gets `per-member`.
+      Whether members share a certificate. With `per-member`, each member has its own key and a certificate for its
+      addresses, 127.0.0.1 and localhost. With `shared`, one certificate covers all members. If omitted, an existing
+      cluster keeps its setting and a new one gets `per-member`.
   certificate-subject:
     description: >-
-      Subject of the members' certificates, `C=..,ST=..,L=..,O=..,OU=..,CN=..` in the desired order. Write a comma
-      inside a value as `\,`. The peer port of a new cluster admits only certificates with this CN.
-      If omitted, a cluster keeps what it has, and a new one gets `C=CN,ST=HangZhou,L=XS,O=k8s,OU=System,CN=etcd`.
+      Subject of the member certificates, as `C=..,ST=..,L=..,O=..,OU=..,CN=..` in the order that you want. Escape a
+      comma in a value as `\,`. The peer port of a new cluster accepts only certificates with this CN. If omitted, an
+      existing cluster keeps its setting and a new one gets `C=CN,ST=HangZhou,L=XS,O=k8s,OU=System,CN=etcd`.
   certificate-sans:
     description: >-
-      Additional names and addresses for the members' certificates, one per line, for example the name of a load
-      balancer, or `none`. If omitted, a cluster keeps what it has, and a new one gets `none`.
+      Additional subject alternative names (SANs) for the member certificates, such as the name of a load balancer. List
+      one DNS name or IP address per line, or use `none`. If omitted, an existing cluster keeps its setting and a new
+      one gets `none`.
   certificate-key:
     description: >-
-      Key type for the members' certificates: `rsa-2048`, `rsa-3072`, `rsa-4096`, `ecdsa-p256` or `ecdsa-p384`.
-      If omitted, a cluster keeps what it has, and a new one gets `rsa-2048`.
+      Key type of the member certificates: `rsa-2048`, `rsa-3072`, `rsa-4096`, `ecdsa-p256` or `ecdsa-p384`. If omitted,
+      an existing cluster keeps its setting and a new one gets `rsa-2048`.
   certificate-days:
     description: >-
-      Validity of the members' certificates in days; never beyond the CA's own expiry. Default: `3650`.
+      Validity of the member certificates, in days. A certificate never outlasts its CA. Default: `3650`.
   renew-before:
     description: >-
-      Renews a member's certificate when it expires within this time, for example `30d`. Default: `30d`.
+      `deploy` renews a member certificate that expires within this time. Default: `30d`.
 
   # Release
   version:
     description: >-
-      etcd version to run, `X.Y.Z`, 3.4.0 or later. If it is several minors ahead, the same run upgrades minor by minor.
-      If omitted, an existing cluster keeps the version its members run, and a new one gets the release that this
+      The etcd version to run, as `X.Y.Z` (3.4.0 or later). An upgrade across several minor versions goes through each
+      of them in one run. If omitted, an existing cluster keeps its version and a new one gets the release that this
       version of the action recommends, 3.6.15.
   download-base-url:
     description: >-
-      Where the runner downloads releases from, through `HTTPS_PROXY` if that is set. A mirror needs the upstream
-      layout: `BASE/vX.Y.Z/etcd-vX.Y.Z-linux-ARCH.tar.gz` and `BASE/vX.Y.Z/SHA256SUMS`. The digests of known
-      releases are built into the action, so a mirror cannot alter them.
+      Base URL from which the runner downloads etcd releases, through `HTTPS_PROXY` if it is set. A mirror must use the
+      upstream layout: `BASE/vX.Y.Z/etcd-vX.Y.Z-linux-ARCH.tar.gz` and `BASE/vX.Y.Z/SHA256SUMS`. The checksums of known
+      releases are built into the action, so a mirror cannot tamper with those releases.
       Default: `https://github.com/etcd-io/etcd/releases/download`.
   archive:
     description: >-
-      Path of a release archive on the runner, used instead of a download (air gap). `{arch}` in the name is replaced
-      per host (amd64, arm64, ppc64le or s390x), and `{version}` by X.Y.Z, for a run that goes through several releases.
-      Set `version` as well.
+      Path of an etcd release archive on the runner, for air-gapped installations. `{arch}` in the path expands to each
+      host's architecture (amd64, arm64, ppc64le or s390x). `{version}` expands to X.Y.Z, for upgrades that go through
+      several releases. Set `version` as well.
   archive-sha256:
     description: >-
-      Expected SHA-256 of the archive, in hexadecimal. For a run that goes through several releases, one `X.Y.Z DIGEST`
-      or `X.Y.Z/ARCH DIGEST` per line, or the lines that `sha256sum` prints for the archives. It takes precedence over
-      the built-in digest and over SHA256SUMS. If omitted, the built-in digest of a known release applies, otherwise the
-      mirror's SHA256SUMS, with a warning.
+      Expected SHA-256 checksum of the archive, in hexadecimal. For several archives, list one `X.Y.Z DIGEST` or
+      `X.Y.Z/ARCH DIGEST` per line, or paste the output of `sha256sum`. This input takes precedence over the built-in
+      checksums and SHA256SUMS. If omitted, known releases are verified against the built-in checksums, and other
+      releases against the mirror's SHA256SUMS, with a warning.
 
   # Layout on the hosts
   layout:
     description: >-
-      `own` gives the members of another tool's cluster this action's unit, programs, certificates, user and sandbox,
-      one member at a time. They keep their settings, URLs and data. If omitted, they keep their layout.
+      Set to `own` to migrate an adopted cluster to this action's systemd unit, binaries, certificates, service user and
+      sandbox, one member at a time. Members keep their settings, URLs and data. If omitted, the layout is not changed.
   tls:
     description: >-
-      Moves a cluster from plain HTTP to TLS, one member at a time. `both`: members use TLS with each other, and clients
-      may use either. `only`: plain HTTP ends. If omitted, a cluster stays as it is. None goes back to plain HTTP.
+      Migrates a cluster from plain HTTP to TLS, one member at a time. With `both`, peers use TLS and clients can use
+      TLS or plain HTTP. With `only`, clients must use TLS too. TLS cannot be disabled again. If omitted, the cluster
+      keeps its setting.
   bin-dir:
     description: >-
-      Directory for `etcd`, `etcdctl` and `etcdutl`.
-      If omitted, a cluster keeps what it has, and a new one gets `/opt/kube/bin`.
+      Directory for the `etcd`, `etcdctl` and `etcdutl` binaries. If omitted, an existing cluster keeps its setting and
+      a new one gets `/opt/kube/bin`.
   ca-dir:
     description: >-
-      Directory for `ca.pem`, `etcd.pem` and `etcd-key.pem`.
-      If omitted, a cluster keeps what it has, and a new one gets `/etc/kubernetes/ssl`.
+      Directory for `ca.pem`, `etcd.pem` and `etcd-key.pem`. If omitted, an existing cluster keeps its setting and a new
+      one gets `/etc/kubernetes/ssl`.
   data-dir:
     description: >-
-      Data directory of etcd, mode 0700. Nothing else may use it.
-      If omitted, a cluster keeps what it has, and a new one gets `/var/lib/etcd`.
+      The etcd data directory. It has mode 0700 and must not be used for anything else. If omitted, an existing cluster
+      keeps its setting and a new one gets `/var/lib/etcd`.
   wal-dir:
     description: >-
-      Directory for the write-ahead log, which is kept in `wal` below it; a separate disk makes writes faster.
-      `none`: the log is inside `data-dir`. If omitted, a cluster keeps what it has, and a new one gets `none`.
+      Directory for the write-ahead log (WAL), which is stored in its `wal` subdirectory. A separate disk makes writes
+      faster. Use `none` to store the log in `data-dir`. If omitted, an existing cluster keeps its setting and a new one
+      gets `none`.
   move-data:
     description: >-
-      `true` moves the members' data to a changed `data-dir` or `wal-dir`, one member at a time, each stopped
-      while its data is moved. Otherwise `deploy` refuses and says where the data is. Default: `false`.
+      Allows `deploy` to move the data when `data-dir` or `wal-dir` changes. Members are stopped and moved one at a
+      time. Without `move-data`, `deploy` refuses the change and reports where the data is. Default: `false`.
   service-name:
     description: >-
-      Name of the systemd unit, without `.service`.
-      If omitted, a cluster keeps what it has, and a new one gets `etcd`.
+      Name of the systemd unit, without `.service`. If omitted, an existing cluster keeps its setting and a new one gets
+      `etcd`.
   service-user:
     description: >-
-      System user that runs etcd; created if missing. `root` is allowed but not needed.
-      If omitted, a cluster keeps what it has, and a new one gets `etcd`.
+      System user that runs etcd. The user is created if it does not exist. `root` is allowed but not needed. If
+      omitted, an existing cluster keeps its setting and a new one gets `etcd`.
   hardening:
     description: >-
-      `true` adds systemd sandboxing to the unit.
-      If omitted, a cluster keeps what it has, and a new one gets `true`.
+      Adds systemd sandboxing options to the unit. If omitted, an existing cluster keeps its setting and a new one gets
+      `true`.
 
   # etcd
   client-port:
     description: >-
-      Port for clients. 2381 is reserved for etcd's metrics.
-      If omitted, a cluster keeps what it has, and a new one gets `2379`.
+      Port for client traffic. Port 2381 is reserved for metrics. If omitted, an existing cluster keeps its setting and
+      a new one gets `2379`.
   peer-port:
     description: >-
-      Port for the other members. 2381 is reserved for etcd's metrics.
-      If omitted, a cluster keeps what it has, and a new one gets `2380`.
+      Port for traffic between members. Port 2381 is reserved for metrics. If omitted, an existing cluster keeps its
+      setting and a new one gets `2380`.
   cluster-token:
     description: >-
-      Token that a new cluster's ID is derived from, together with its members' addresses. If omitted, each bootstrap
-      generates its own, so a cluster that is created again at the same addresses gets a different ID. An existing cluster
-      keeps its token.
+      Initial cluster token. etcd derives a new cluster's ID from the token and the member addresses. If omitted, each
+      bootstrap generates a token, so a cluster that is recreated at the same addresses gets a different ID. An existing
+      cluster keeps its token.
   cluster-state:
     description: >-
-      `auto`: bootstraps only if no host has data and no peer port answers. `new`: fails if a cluster exists.
-      `existing`: never bootstraps. Default: `auto`.
+      Whether `deploy` may bootstrap a cluster. `auto` bootstraps only if no host has data and no peer port responds.
+      `new` fails if a cluster already exists. `existing` never bootstraps. Default: `auto`.
   local-http-listener:
     description: >-
-      `true` adds `http://127.0.0.1:CLIENT-PORT` without TLS. Every local user of the host can then read and write
-      everything.
-      If omitted, a cluster keeps what it has, and a new one gets `false`.
+      Adds a listener without TLS at `http://127.0.0.1:CLIENT-PORT`. This exposes the data to every local user on the
+      host, for reading and writing. If omitted, an existing cluster keeps its setting and a new one gets `false`.
   metrics-urls:
     description: >-
-      URLs at which etcd serves its metrics, one per line, for example `http://{address}:2381` with each member's own
-      address, or `http://0.0.0.0:2381`. `http://127.0.0.1:2381` is always served too, because this action reads the
-      metrics there; a second cluster on the same hosts gets another port. `none`: only that URL.
-      If omitted, a cluster keeps what it has, and a new one gets `http://127.0.0.1:2381`.
+      URLs on which etcd serves metrics, one per line, such as `http://0.0.0.0:2381` or `http://{address}:2381`.
+      `{address}` expands to each member's address. The action reads metrics from `http://127.0.0.1:2381`, so that URL
+      is always served; a second cluster on the same hosts gets another port. Use `none` to serve only the loopback URL.
+      If omitted, an existing cluster keeps its setting and a new one gets `http://127.0.0.1:2381`.
   keep-proxy:
     description: >-
-      `true` lets etcd inherit proxy variables (`HTTPS_PROXY` and the like) from systemd or a drop-in, and connect to
-      the other members through that proxy. By default the unit removes them (`UnsetEnvironment=`). Default: `false`.
+      Lets etcd inherit proxy variables such as `HTTPS_PROXY` from systemd or a drop-in, and connect to its peers
+      through that proxy. By default, the unit removes these variables with `UnsetEnvironment=`. Default: `false`.
   etcd-args:
     description: >-
-      Additional etcd flags, one per line, `--flag=value`. They override the default tuning (`--snapshot-count=50000`,
+      Additional etcd flags, one `--flag=value` per line. They override the default tuning (`--snapshot-count=50000`,
       `--auto-compaction-mode=periodic`, `--auto-compaction-retention=1`, `--max-request-bytes=10485760`,
-      `--quota-backend-bytes=8589934592`). A flag is rejected if another input controls it, if it exposes etcd
-      or risks its data, or if the release does not know it. Members that already run with a risky flag may keep it.
+      `--quota-backend-bytes=8589934592`). A flag is rejected if another input controls it, if it exposes etcd or puts
+      data at risk, or if the etcd version does not support it. Members that already run with a risky flag can keep it.
 
   # Health
   health-timeout:
     description: >-
-      How long members may take to become healthy, for example `60s`. Default: `60s`.
+      How long to wait for members to become healthy. Default: `60s`.
   max-latency:
-    description: 'The health check fails if an endpoint takes longer than this, for example `100ms`. Default: no limit.'
+    description: >-
+      Fails the health check if an endpoint takes longer than this, for example `500ms`. The limit applies to the
+      `latencies` output, which is a single sample that can include a TLS handshake, so leave a wide margin. There is no
+      limit by default.
   commit-probe:
     description: >-
-      Number of keys that `health` writes through each endpoint to report the real commit latency in `commit-latencies`.
-      A lease removes them. 0 writes nothing. Default: `0`.
+      Number of test writes that `health` times through each endpoint for the `commit-latencies` output. The keys have a
+      lease and are removed afterwards. For accurate figures, also set `ca-key`, or `client-cert` and `client-key`;
+      otherwise each sample includes the startup time of etcdctl. `0` disables the probe. Default: `0`.
   max-fsync:
     description: >-
-      Refuses to put a member on a disk that takes longer than this to sync a write of etcd's log (p99), such as `20ms`.
-      Each new member's disk is measured while its release is sent, with a warning above 10 ms. No limit by default.
+      Highest acceptable fsync latency (p99) of a new member's WAL disk, for example `20ms`. `deploy` measures each new
+      member's disk while it uploads the release, warns above 10 ms, and refuses a disk that exceeds this limit. There
+      is no limit by default.
 
   # Changing a running cluster
   allow-downtime:
     description: >-
-      `true` allows a run to take a member out of service even if that interrupts writes. Required to restart, reboot,
+      Allows a run to take a member out of service even if that interrupts writes. Required to restart, reboot,
       defragment or move a member of a cluster with one or two members. Default: `false`.
   allow-downgrade:
     description: >-
-      `true` lets `deploy` go back one minor version, from 3.7 to 3.6 or from 3.6 to 3.5, if `version` asks for that.
-      It is for one run, and cannot stand in `etcd-clusters.yml`. Default: `false`.
+      Allows `deploy` to downgrade to `version` by one minor version, from 3.7 to 3.6 or from 3.6 to 3.5. This input
+      applies to one run and cannot be set in `etcd-clusters.yml`. Default: `false`.
   soak:
     description: >-
-      How long each member must stay healthy before the next one is changed, for example `5s`. Default: `5s`.
+      How long each member must stay healthy before the next member is changed. Default: `5s`.
   max-write-gap:
     description: >-
-      Stops a rolling restart before the next member if no write succeeded for longer than this, for example `2s`.
-      Needs `canary`. Default: no limit.
+      Stops a rolling restart before the next member if writes were interrupted for longer than this, for example `2s`.
+      Requires `canary`. There is no limit by default.
   canary:
     description: >-
-      `true` writes a leased key throughout a rolling restart and measures the longest interval without a successful write.
-      Default: `true`.
+      Runs a write probe during rolling restarts. The probe repeatedly writes a leased key and measures the longest
+      interval without a successful write. Default: `true`.
   before-member:
     description: >-
-      Shell command to run on the runner before each member is restarted, rebooted, defragmented, added, removed or moved,
-      for example to drain a load balancer. `ETCD_DEPLOY_MEMBER`, `ETCD_DEPLOY_ENDPOINT` and `ETCD_DEPLOY_STEP`
-      (`roll`, `reboot`, `defrag`, `join`, `remove`, `move` or `restore`) are in its environment. It has 10 minutes. If it fails,
-      the run stops before that member is touched.
+      Shell command to run on the runner before each member is restarted, rebooted, defragmented, added, removed or
+      moved, for example to drain a load balancer. The command receives the environment variables `ETCD_DEPLOY_MEMBER`,
+      `ETCD_DEPLOY_ENDPOINT` and `ETCD_DEPLOY_STEP` (`roll`, `reboot`, `defrag`, `join`, `remove`, `move` or `restore`),
+      and times out after 10 minutes. If it fails, the run stops before changing that member.
   after-member:
-    description: Like `before-member`, but run after each member is healthy again.
+    description: >-
+      Shell command to run after each member is healthy again. It has the same environment and timeout as
+      `before-member`.
   reboot-when:
     description: >-
-      Which hosts `reboot` reboots. `needed`: those that ask for it, as after an update of the kernel. With
-      `before-member`, each host is asked after that has run, so the hook can install updates. `always`: all. Default: `needed`.
+      Which hosts the `reboot` operation reboots. `needed` selects hosts that report a pending reboot, for example after
+      a kernel update. Each host is checked after `before-member` has run, so that hook can install updates. `always`
+      selects every host. Default: `needed`.
   reboot-timeout:
     description: >-
-      How long `reboot` waits for a host to go down and come back. If it does not, the run stops. Default: `15m`.
+      How long `reboot` waits for a host to shut down and come back before the run fails. Default: `15m`.
   expect-plan:
     description: >-
-      Digest of an approved plan, from the `plan-digest` output. An operation that changes something fails if its plan
-      no longer has this digest.
+      Digest of an approved plan, from the `plan-digest` output. An operation that makes changes fails if its current
+      plan has a different digest.
 
   # Snapshots
   snapshot:
     description: >-
-      When `deploy` takes a snapshot. `auto`: before it changes the version, and before it adds or removes
-      members. `always`: also before every other rolling restart. `never`: none. Default: `auto`.
+      When `deploy` takes a snapshot. `auto` takes a snapshot before a version change and before members are added or
+      removed. `always` also takes one before any other rolling restart. `never` disables these snapshots.
+      Default: `auto`.
   snapshot-dir:
     description: >-
       Directory on the host for snapshots. Default: `/var/backups/etcd`.
   snapshot-keep:
     description: >-
-      Number of snapshots of the cluster to keep there. Older ones are deleted once the new one is verified. If omitted,
-      the number that was last given for this cluster counts. If there is none, `backup` keeps 5, and other operations
-      delete no snapshot that a backup took.
+      Number of this cluster's snapshots to keep in `snapshot-dir`. Older snapshots are deleted after the new one is
+      verified. If omitted, the last value used for this cluster applies. If no value was ever set, `backup` keeps 5
+      snapshots, and other operations never delete a snapshot taken by `backup`.
   snapshot-download:
     description: >-
-      Directory on the runner to copy the snapshot to; the `snapshot-file` output has its path. If omitted, it stays on
-      the host only. Required by `backup` with `endpoints`.
+      Directory on the runner to download the snapshot to. The `snapshot-file` output contains the file's path. If
+      omitted, the snapshot is stored only on the host. Required by `backup` with `endpoints`.
   snapshot-encrypt-to:
     description: >-
-      age recipients (`age1…`, one per line) for whom the copy on the runner is encrypted, so that it can be uploaded as
-      an artifact. From a host it is never written there unencrypted; with `endpoints`, only to a file without a name.
+      The age recipients (`age1…`, one per line) to encrypt the downloaded snapshot for, so that you can upload it as an
+      artifact. With `hosts`, unencrypted data never reaches the runner's disk. With `endpoints`, it is written only to
+      an unlinked temporary file.
   snapshot-verify:
     description: >-
-      `digest`: verifies that the snapshot arrived complete. `restore`: also restores it into a scratch member on its
-      host, at low priority, and compares the data with the member it came from. This needs space for another copy of
-      the database. Default: `digest`.
+      How a new snapshot is verified. `digest` verifies its checksum. `restore` also runs a test restore into a
+      temporary, low-priority member on the same host and compares the data with the source member. The test restore
+      needs disk space for another copy of the database. Default: `digest`.
   max-snapshot-age:
     description: >-
-      `health` fails if the cluster's newest complete snapshot in `snapshot-dir` is older than this, for example `26h`.
-      Default: no limit.
+      Fails `health` if the cluster's newest complete snapshot in `snapshot-dir` is older than this, for example `26h`.
+      There is no limit by default.
 
   # Restore and destroy
   restore-from:
     description: >-
-      The snapshot for `restore`: `latest`; a time such as `2026-12-24T03:00Z`, for the newest snapshot up to then; a
-      name that `snapshots` lists, of a snapshot or of old data; a file on the runner (also encrypted with age,
-      compressed or in an archive) or a folder with only that file; or a file on a host, as `/path` or `MEMBER:/path`.
-      `latest` and a time choose only among the cluster's own snapshots.
+      The snapshot to restore. Use `latest`, or a time such as `2026-12-24T03:00Z` for the newest snapshot up to that
+      time; both consider only this cluster's snapshots. You can also use the name of a snapshot or old data directory
+      that `snapshots` lists, a file on a host (`/path` or `MEMBER:/path`), or a file on the runner. A file on the
+      runner can be age-encrypted, compressed or inside an archive, and you can give its directory if that contains no
+      other file.
   snapshot-identity:
     description: >-
-      Secret. age identity that decrypts the file in `restore-from`: the text that `age-keygen` wrote (base64-encoded is
-      also accepted). The decrypted snapshot is never written to the runner's disk.
+      Secret. The age identity that decrypts the file in `restore-from`, as written by `age-keygen` (optionally
+      base64-encoded). The decrypted snapshot is never written to the runner's disk.
   allow-unhashed-snapshot:
     description: >-
-      `true` allows `restore` from a database without etcd's digest at its end, such as a copy of `member/snap/db`.
-      Damage in such a file can go unnoticed. Default: `false`.
+      Allows `restore` to use a database that lacks etcd's trailing checksum, such as a copy of `member/snap/db`.
+      Corruption in such a file can go undetected. Default: `false`.
   restore-keys:
     description: >-
-      Key prefixes for the operation `restore-keys`, one per line or as a JSON list. It writes the keys with these
-      prefixes that the snapshot has and the cluster lacks. `restore` does the same if this is set.
+      Key prefixes for the `restore-keys` operation, one per line or as a JSON list. The operation writes the matching
+      keys that are in the snapshot but missing from the cluster. If this input is set, `restore` behaves like
+      `restore-keys`.
   restore-overwrite:
     description: >-
-      `true` makes `restore-keys` also replace values that differ from those in the snapshot. Default: `false`.
+      Makes `restore-keys` also overwrite keys whose values differ from the snapshot. Default: `false`.
   restore-leases:
     description: >-
-      What happens to the snapshot's keys that have a lease, such as locks and leader keys. `keep` brings them back,
-      single keys only if their lease still exists. `revoke` leaves them out: `restore` revokes their leases before
-      clients are let in. If omitted, `restore` keeps them with a warning, and `restore-keys` only lists them.
+      How to restore keys that have a lease, such as locks and leader election keys. `keep` restores them, although
+      `restore-keys` can do so only if the lease still exists. `revoke` omits them: `restore` revokes their leases
+      before clients can connect. If omitted, `restore` keeps these keys with a warning, and `restore-keys` lists them
+      without writing them.
   allow-v2-loss:
     description: >-
-      `true` allows a run that makes keys of etcd's v2 API unreachable: a `restore`, because no snapshot has them, or a
-      `deploy` that switches that API off. Default: `false`.
+      Allows a run that makes keys in etcd's v2 store unreachable. This applies to `restore`, because snapshots do not
+      contain v2 keys, and to a `deploy` that disables the v2 API. Default: `false`.
   cancel-restore:
     description: >-
-      `true` lets `deploy` put the old cluster back after an interrupted restore that has not committed.
+      Lets `deploy` roll back to the old cluster after a restore was interrupted before its commit point.
       Default: `false`.
   remove-data:
-    description: '`true` makes `destroy` delete the data of the members instead of setting it aside.'
+    description: Makes `destroy` delete the members' data instead of keeping it under a new name.
     default: 'false'
   remove-old-data:
     description: >-
-      After a verified `backup`, deletes the data that this action set aside on the hosts longer ago than this, for
-      example `30d`. `snapshots` lists such data. If omitted, none is deleted.
+      Retention time for the old data directories that this action renamed and kept on the hosts, for example `30d`. A
+      verified `backup` deletes those that have been kept for longer. `snapshots` lists them. If omitted, old data is
+      never deleted.
 
   # Defragmentation
   defrag-threshold:
     description: >-
-      `defrag` skips a database with less unused space than this share of the file, or less than 100 MiB. `40% 10MiB`
-      sets the minimum size too. Default: `40%`.
+      `defrag` skips a database whose unused space is below this percentage of the file or below 100 MiB. To change the
+      minimum size too, use a value such as `40% 10MiB`. Default: `40%`.
   recover-space:
     description: >-
-      `true` allows `defrag` to recover a database that has reached its quota (alarm NOSPACE): it compacts the history,
-      defragments every member, disarms the alarm and writes a key. Every key keeps its latest value. Default: `false`.
+      Allows `defrag` to recover a database that has reached its quota (the NOSPACE alarm). The run compacts the
+      history, defragments every member, disarms the alarm and makes a test write. Every key keeps its latest value.
+      Default: `false`.
 
   # Lost quorum
   force-new-cluster:
     description: >-
-      After a permanent loss of quorum: name of the member whose data `deploy` rebuilds the cluster from. The
-      other hosts rejoin with empty data; writes that only the lost members had are lost. `plan` and `health` say
-      which member has the newest data. Does nothing while there is a quorum. Needs `confirm`.
+      Name of the member from whose data `deploy` rebuilds the cluster after a permanent loss of quorum. The other hosts
+      rejoin with empty data, so writes that never reached this member are lost. `plan` and `health` report which member
+      has the newest data. Requires `confirm`, and has no effect while the cluster has a quorum.
   confirm:
     description: >-
-      ID of the cluster that is on the hosts now, as reported by the plans and `health`. Required by `force-new-cluster`,
-      by `destroy`, and by `restore` if any host has data.
+      ID of the cluster that is currently on the hosts, to confirm a destructive operation. Plans and `health` report
+      the ID. Required by `force-new-cluster` and `destroy`, and by `restore` if any host has data.
   gone-members:
     description: >-
-      With `force-new-cluster`, `restore` or `destroy`, the names of members whose hosts are permanently lost and not listed in `hosts`.
-      If one came back with its data, it could revive the old cluster alongside the new one.
+      Names of members whose hosts are permanently lost and not listed in `hosts`, for `force-new-cluster`, `restore`
+      and `destroy`. Make sure that these hosts never return with their data, because they could revive the old cluster
+      alongside the new one.
 
   # Results
   summary:
     description: >-
-      `false` adds no page to the job summary. The log, outputs and JSON report are unaffected. Default: `true`.
+      Adds a page to the job summary. This input does not affect the log, the outputs or the JSON report.
+      Default: `true`.
 
 outputs:
-  # Verdict
+  # Run result
   healthy:
     description: >-
-      `true` if every endpoint is healthy and all agree, otherwise `false`. Empty for `backup`, `snapshots`,
-      `destroy` and plans, which run no health check.
+      `true` if every endpoint is healthy and all members agree on the cluster's state, otherwise `false`. Empty for
+      `backup`, `snapshots`, `destroy` and plans, which run no health check.
   failure:
-    description: The failure message, in one sentence; empty on success.
+    description: The error message of a failed run. Empty on success.
   diagnosis:
     description: >-
-      JSON from `diagnose`: `findings` (kind, members, cause, evidence, next), `prefixes` (prefix, keys,
-      liveBytes, historyBytes), the largest first, and all other figures. It has names of keys, but no value.
+      JSON result of `diagnose`, with `findings` (kind, members, cause, evidence, next), `prefixes` (prefix, keys,
+      liveBytes, historyBytes; largest first) and all other measurements. It contains key names, but no values.
   changed:
     description: >-
       `true` if anything was changed on a host, otherwise `false`.
@@ -474,65 +501,75 @@ outputs:
   # Latency
   latencies:
     description: >-
-      JSON object: duration of each endpoint's health check (a linearizable read), in milliseconds.
+      JSON object that maps each endpoint to the duration of its health check, in milliseconds. Each value is one sample
+      from `etcdctl endpoint health`: a linearizable read on a new connection, which can include the TLS handshake.
+      Without sudo, the value is the duration of a request from the runner to the metrics port. For an endpoint that
+      does not respond, the value is the time until the check gave up.
   max-latency-ms:
     description: Highest value in `latencies`, in milliseconds.
   commit-latencies:
     description: >-
-      JSON object: p50, p99 and max of the real writes through each endpoint, in milliseconds; see `commit-probe`.
+      JSON object that maps each endpoint to the p50, p99 and max duration of the `commit-probe` writes, in
+      milliseconds. Writes are timed on the runner, so they include the network path to the member. If etcd's JSON
+      gateway cannot be used, for example without a client certificate, each write also starts etcdctl. The figures are
+      then many times higher, and the log reports "measured with etcdctl".
 
   # Plan
   plan:
-    description: 'JSON of the plan: `kind`, `summary`, `stages` with their reasons, `differences` and `findings`.'
+    description: >-
+      The plan as JSON: `kind`, `summary`, `stages` with their reasons, `differences` and `findings`.
   plan-kind:
     description: >-
       Result of the plan: `none` (nothing to change), `bootstrap`, `change` or `blocked`. Empty if the run made no plan.
   plan-digest:
-    description: SHA-256 of the plan's essential content, for `expect-plan`; empty if the plan is blocked.
+    description: SHA-256 digest that identifies the plan, for `expect-plan`. Empty if the plan is blocked.
   plan-summary:
-    description: The plan in one line.
+    description: One-line summary of the plan.
   plan-markdown:
     description: >-
-      The page of `plan` or another `plan-` operation as Markdown, short enough for a comment on a pull request.
-      Empty for other operations.
+      The plan as Markdown, short enough for a pull request comment. Set only by `plan` and the `plan-` operations.
 
-  # Roll
+  # Rolling restarts and backups
   max-write-gap-ms:
     description: Longest interval without a successful write during the restarts, in milliseconds; see `canary`.
   failed-writes:
-    description: Number of the canary's writes that failed.
+    description: Number of failed writes of the write probe; see `canary`.
   snapshot:
     description: Path of the snapshot on its host; empty with `endpoints`.
   snapshot-sha256:
-    description: SHA-256 of the snapshot.
+    description: SHA-256 checksum of the snapshot.
   snapshot-revision:
-    description: etcd revision that the snapshot holds.
+    description: The etcd revision of the snapshot.
   snapshot-file:
-    description: Path of the snapshot's copy on the runner; see `snapshot-download`.
+    description: Path of the downloaded snapshot on the runner; see `snapshot-download`.
 
   # Restore
   snapshots:
     description: >-
-      JSON list from `snapshots` or `max-snapshot-age`, the newest first: name, member, path, clusterId, revision, time,
-      size, release, sha256, proven, complete.
+      JSON list of snapshots, newest first: name, member, path, clusterId, revision, time, size, release, sha256, proven
+      (passed a test restore), complete. Set by `snapshots`, and by `health` with `max-snapshot-age`.
   restored-revision:
-    description: Newest revision in the snapshot of `restore` or `plan-restore`.
+    description: Latest revision in the snapshot that `restore` or `plan-restore` selected.
   data-age-s:
-    description: Seconds from that snapshot to the start of the run; empty if its name does not show when it was taken.
+    description: >-
+      Age of the selected snapshot at the start of the run, in seconds. Empty if its file name contains no timestamp.
   lost-revisions:
-    description: Number of revisions that the old cluster had after that snapshot; empty if it is unknown.
+    description: Number of revisions that the old cluster wrote after the selected snapshot. Empty if unknown.
   restore-time-s:
-    description: Seconds that a successful `restore` took; empty if it changed nothing.
+    description: Duration of a successful `restore`, in seconds. Empty if the restore changed nothing.
   downtime-ms:
-    description: Milliseconds in which no member served during a `restore`; empty if the old cluster did not serve when the run began.
+    description: >-
+      How long no member served clients during a `restore`, in milliseconds. Empty if the old cluster was already down
+      when the run started.
 
   # Many clusters
   clusters:
-    description: 'From the operation `clusters`: JSON list of the names in `etcd-clusters.yml`, wave by wave.'
+    description: >-
+      JSON list of the cluster names in `etcd-clusters.yml`, in wave order. Set by the `clusters` operation.
   waves:
     description: >-
-      From the operation `clusters`: JSON list with a list of names for each wave. A wave of more than 256 clusters,
-      which no matrix holds, has several lists.
+      JSON list that contains a list of cluster names for each wave. A wave that exceeds GitHub's matrix limit of 256
+      jobs is split into several lists. Set by the `clusters` operation.
 runs:
   using: node24
   main: ../dist/index.js

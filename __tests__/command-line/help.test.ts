@@ -22,7 +22,7 @@ describe('the help text', () => {
       ...names,
     ])
     const shown = help
-      .slice(help.indexOf('What to do, and where:'), help.indexOf('Flags:'))
+      .slice(help.indexOf('Operation and target:'), help.indexOf('Flags:'))
       .split('\n')
       .flatMap((line) => /^\S.*:$|^ {2}--\S+/.exec(line) ?? [])
     expect(shown.map((text) => text.replace(/^ {2}--(?:\[no-\])?/, ''))).toEqual(titles)
@@ -70,8 +70,8 @@ describe('the help text', () => {
   it('of an input has its variable, and the operations that use it', () => {
     expect(tell(['help', 'remove-data']).text).toMatchInlineSnapshot(`
       "  --[no-]remove-data   (default: false)
-            true makes destroy delete the data of the members instead of setting it
-            aside.
+            Makes destroy delete the members' data instead of keeping it under a new
+            name.
 
       As a variable: ETCD_DEPLOY_REMOVE_DATA. Used by destroy, plan-destroy.
       "

@@ -51,12 +51,12 @@ describe('the tables', () => {
   it('have a row for each name under the title it stands below', () => {
     const made = withTables(page, action)
     expect(made).toContain(
-      '### One\n\n| input | default | what it does |\n| --- | --- | --- |\n| `a` | `x` | First \\| line and more. |',
+      '### One\n\n| Input | Default | Description |\n| --- | --- | --- |\n| `a` | `x` | First \\| line and more. |',
     )
     expect(made).toContain(
-      '### Two\n\n| input | default | what it does |\n| --- | --- | --- |\n| `b` |  | B. |',
+      '### Two\n\n| Input | Default | Description |\n| --- | --- | --- |\n| `b` |  | B. |',
     )
-    expect(made).toContain('### Three\n\n| output | what it holds |\n| --- | --- |\n| `c` | C. |')
+    expect(made).toContain('### Three\n\n| Output | Description |\n| --- | --- |\n| `c` | C. |')
     expect(withTables(made, action)).toBe(made)
   })
 

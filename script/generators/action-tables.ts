@@ -27,7 +27,7 @@ export interface Translation {
 }
 
 const ENGLISH: Translation = {
-  heads: { inputs: ['input', 'default', 'what it does'], outputs: ['output', 'what it holds'] },
+  heads: { inputs: ['Input', 'Default', 'Description'], outputs: ['Output', 'Description'] },
   titles: {},
   inputs: {},
   outputs: {},

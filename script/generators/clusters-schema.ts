@@ -32,11 +32,11 @@ export const clustersSchema = (yaml: string): string => {
     required: ['clusters'],
     properties: {
       defaults: {
-        description: 'The inputs of every cluster that does not set them itself.',
+        description: 'Default inputs for all clusters. A cluster can override them.',
         allOf: [section],
       },
       clusters: {
-        description: 'The clusters by their names.',
+        description: 'The clusters, keyed by name.',
         type: 'object',
         minProperties: 1,
         maxProperties: MAX_CLUSTERS,
@@ -44,7 +44,7 @@ export const clustersSchema = (yaml: string): string => {
         additionalProperties: section,
       },
     },
-    patternProperties: { '^x-': { description: 'Ignored. A place for YAML anchors.' } },
+    patternProperties: { '^x-': { description: 'Ignored. Use it to define YAML anchors.' } },
     additionalProperties: false,
     definitions: {
       // An editor reads `3.6` or `2379` as a number. The program reads every value as it was written.
@@ -53,7 +53,7 @@ export const clustersSchema = (yaml: string): string => {
         type: 'object',
         properties: {
           wave: {
-            description: 'A change of all clusters goes wave by wave, from the lowest number.',
+            description: 'Rollout order for changes to all clusters. Lower numbers go first.',
             type: 'integer',
             minimum: 1,
             maximum: MAX_WAVE,
@@ -83,14 +83,18 @@ const USERS = {
     type: 'object',
     minProperties: 1,
     properties: {
-      read: { description: "The prefixes of the keys that it may read; '*' for all keys.", ...PREFIXES },
-      write: { description: 'The prefixes of the keys that it may write.', ...PREFIXES },
-      readwrite: { description: 'The prefixes of the keys that it may read and write.', ...PREFIXES },
+      read: { description: "Key prefixes that the user can read; '*' for all keys.", ...PREFIXES },
+      write: { description: 'Key prefixes that the user can write.', ...PREFIXES },
+      readwrite: { description: 'Key prefixes that the user can read and write.', ...PREFIXES },
       root: {
-        description: 'It has the role root, which allows everything.',
+        description: 'Grants the root role, which has every permission.',
         enum: [true, false, 'true', 'false'],
       },
-      login: { description: 'How it logs in.', enum: ['certificate', 'password'], default: 'certificate' },
+      login: {
+        description: 'How the user authenticates.',
+        enum: ['certificate', 'password'],
+        default: 'certificate',
+      },
     },
     additionalProperties: false,
   },

@@ -6,14 +6,14 @@ import { type Described, readActionAsRunner } from './action-tables.js'
 const JOB: Readonly<Record<string, Described>> = {
   'job-name': { description: 'Name of the job.', default: 'etcd-deploy' },
   stage: { description: 'Stage of the job.', default: 'deploy' },
-  image: { description: 'Container image made from the Dockerfile of etcd-deploy, with its tag or digest.' },
+  image: { description: 'Container image built from the Dockerfile of etcd-deploy, with its tag or digest.' },
   'resource-group': {
-    description: 'Jobs of one group run one after the other; give each cluster its own.',
+    description: 'Jobs in a resource group run one at a time. Use a separate group for each cluster.',
     default: 'etcd-deploy',
   },
   'git-strategy': {
     description:
-      'GIT_STRATEGY of the job. Set it to fetch with cluster or config, which read a file of the repository.',
+      'GIT_STRATEGY of the job. Set it to fetch if you use cluster or config, which need a checkout.',
     default: 'none',
   },
 }
@@ -44,7 +44,7 @@ export const gitlabTemplate = (yaml: string): string => {
   })
   return [
     '# Made from action.yml by script/generate. How to use it: docs/other-ci.md',
-    '# Not inputs, but CI/CD variables of the project, masked (as base64 of the file) or of type File:',
+    '# Set these as CI/CD variables of the project, either masked (base64-encoded) or of type File:',
     ...FROM_VARIABLES.map((name) => `#   ${variableOf(name)}${HIDDEN_INPUTS.has(name) ? ' (secret)' : ''}`),
     stringify({ spec }, { lineWidth: 120 }).trimEnd(),
     '---',
