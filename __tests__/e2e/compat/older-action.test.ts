@@ -37,6 +37,7 @@ const USUAL: Readonly<Record<Released, Readonly<Record<'defaults' | 'settings', 
   '69df501': { defaults: THREE, settings: ONE },
   a1e477f: { defaults: ONE, settings: THREE },
   ddedb33a: { defaults: ONE, settings: ONE },
+  '2ecca42e': { defaults: ONE, settings: ONE },
 }
 
 interface Cluster {

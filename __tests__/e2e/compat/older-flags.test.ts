@@ -3,15 +3,15 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { parseProgramArguments } from '../../../src/command-line/words.js'
 import { collectInputTexts } from '../../../src/inputs/source.js'
-import { olderAction, RELEASED } from '../support/older-action.js'
+import { olderAction, RELEASED, type Released, releasedSince } from '../support/older-action.js'
 
 /** Returns the help of a released commit, which lists its operations and flags. */
-const helpOf = async (commit: string): Promise<string> => {
+const helpOf = async (commit: Released): Promise<string> => {
   const older = await olderAction(commit)
   try {
-    return execFileSync(process.execPath, [join(older.options.dist, 'index.js'), '--help'], {
-      env: {},
-    }).toString()
+    const pages = [['--help'], ...(releasedSince('2ecca42e').includes(commit) ? [['help', 'inputs']] : [])]
+    const bundle = join(older.options.dist, 'index.js')
+    return pages.map((args) => execFileSync(process.execPath, [bundle, ...args], { env: {} })).join('')
   } finally {
     await older.remove()
   }
@@ -22,7 +22,7 @@ const spellings = (line: string): readonly (readonly string[])[] => {
   const [, negation, name, value] = /^ {2}--(\[no-\])?([a-z0-9-]+)(?: (@?[A-Z]+))?/.exec(line) ?? []
   if (name === undefined) return []
   // Both values of a switch may be written out too.
-  const text = value === '@FILE' ? '@file' : 'false'
+  const text = value === '@FILE' ? '@file' : name === 'parallel' ? '2' : 'false'
   return [
     ...(value ? [] : [[`--${name}`]]),
     ...(negation ? [[`--no-${name}`]] : []),
@@ -44,6 +44,6 @@ test.each(RELEASED)('every flag of %s is still read, in each of its spellings', 
       }).problems,
   )
   expect(problems).toEqual([])
-  for (const [, word] of help.matchAll(/^ {2}etcd-deploy ([a-z][a-z-]*) /gm))
-    expect(parseProgramArguments([word!]).asksFor, word).not.toBe('unknown')
+  const subcommands = [...help.matchAll(/^ {2}(?:etcd-deploy |(?=\S+ {2}))([a-z][a-z-]*) /gm)]
+  for (const [, word] of subcommands) expect(parseProgramArguments([word!]).asksFor, word).not.toBe('unknown')
 })

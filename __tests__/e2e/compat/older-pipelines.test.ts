@@ -8,7 +8,7 @@ import { variableOf } from '../../../src/inputs/table.js'
 import { longUnless } from '../../long.js'
 import { asGitlab, bySourcing, type ElsewhereResult, startElsewhere } from '../support/elsewhere.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
-import { olderAction, RELEASED } from '../support/older-action.js'
+import { olderAction, RELEASED, releasedSince } from '../support/older-action.js'
 
 // One pipeline runs twice on a blank host: with the release that it was written for, and with today's.
 
@@ -102,7 +102,7 @@ const fieldsIn = (value: unknown, path = ''): string[] => {
   return Object.entries(value).flatMap(([name, inner]) => fieldsIn(inner, `${path}.${name}`))
 }
 
-/** Older releases left a new cluster's peer port open to clients, and only equal units give equal digests. */
+/** Before 2ecca42e, a new cluster's peer port was open to clients. Only equal units give equal digests. */
 const OPEN_PEER_PORT = { 'etcd-args': '--peer-cert-allowed-cn=' }
 
 const resultsToday = new Map<string, ReadonlyMap<string, Result>>()
@@ -127,7 +127,8 @@ for (const { revision, system } of CASES) {
     const lab = await e2eLab()
     const older = await olderAction(revision)
     onTestFinished(older.remove)
-    const before = await runPipeline(lab, (inputs) => SYSTEMS[system]!(older.folder, inputs))
+    const founding = releasedSince('2ecca42e').includes(revision) ? OPEN_PEER_PORT : {}
+    const before = await runPipeline(lab, (inputs) => SYSTEMS[system]!(older.folder, inputs), founding)
     const today = await runToday(lab, system)
 
     const failed = before.filter(([, { exitCode }]) => exitCode !== 0).map(([job]) => job)

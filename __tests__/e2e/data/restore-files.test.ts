@@ -9,7 +9,7 @@ import { altered } from '../../etcd/snapshot.fixture.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { finding, findingsOf } from '../support/findings.js'
 import { newestIn, OLD, resetHosts, VERSION } from '../support/lab.js'
-import { hasCommit, olderAction, RELEASED } from '../support/older-action.js'
+import { hasCommit, olderAction, RELEASED, releasedSince } from '../support/older-action.js'
 import { refused } from '../support/refusal.js'
 import { etcdctl } from '../support/roll-faults.js'
 import { passed, shownLog } from '../support/shape.js'
@@ -165,7 +165,7 @@ for (const revision of RELEASED) {
       confirm = outputs['cluster-id']!
       const listing = await at.go('', { operation: 'snapshots' })
       // The earlier ones kept no record beside a snapshot.
-      const release = revision === 'ddedb33a' ? VERSION : ''
+      const release = releasedSince('ddedb33a').includes(revision) ? VERSION : ''
       expect(JSON.parse(listing.outputs['snapshots']!)).toMatchObject([
         { path: outputs['snapshot'], clusterId: confirm, release, complete: true },
       ])

@@ -7,8 +7,11 @@ import type { StartOptions } from '../../../lab/runner.js'
 const ROOT = resolve(import.meta.dirname, '../../..')
 
 /** The commits that were released, oldest first. Today's action keeps its promises to the users of each. */
-export const RELEASED = ['69df501', 'a1e477f', 'ddedb33a'] as const
+export const RELEASED = ['69df501', 'a1e477f', 'ddedb33a', '2ecca42e'] as const
 export type Released = (typeof RELEASED)[number]
+
+/** Lists a release and all later ones. */
+export const releasedSince = (first: Released): readonly Released[] => RELEASED.slice(RELEASED.indexOf(first))
 
 /** git on this repository, whoever owns it: the tests are root, and a checkout often is its user's. */
 const git = (...args: readonly string[]): readonly string[] => ['-C', ROOT, '-c', 'safe.directory=*', ...args]
