@@ -111,7 +111,7 @@ const USED: Readonly<Record<Operation, InputsUsed>> = {
     own: ['max-latency', 'expect-cluster-id', 'commit-probe', 'max-snapshot-age'],
     access: [...ON_HOSTS, ...LOGIN, ...CLIENT, ...RELEASE, 'renew-before', 'snapshot-dir'],
   },
-  diagnose: { own: [], access: [...ON_HOSTS, ...LOGIN] },
+  diagnose: { own: ['expect-cluster-id'], access: [...ON_HOSTS, ...LOGIN] },
   backup: {
     own: [...NEW_SNAPSHOT, ...APPROVAL, 'remove-old-data'],
     access: [...ON_HOSTS, ...LOGIN, ...CLIENT, ...RELEASE],

@@ -1,6 +1,6 @@
 import type { CaStep, Desired } from '../cluster/desired.js'
 import { describeDivergence, DIVERGED, DIVERGED_NEXT } from '../cluster/divergence.js'
-import { firstDestroyedMember, isRestoredFrom } from '../cluster/history.js'
+import { firstDestroyedMember } from '../cluster/history.js'
 import type { Observed } from '../cluster/observed.js'
 import { type Operation, operationWord } from '../cluster/operations.js'
 import { kindsAndAdviceOf, Failure } from '../failure.js'
@@ -128,26 +128,6 @@ export const refusalOfDivergence = ({ cluster }: Observed): Plan | undefined =>
       },
     ],
   })
-
-/** Refuses the run if a cluster answers that is not the one in `expect-cluster-id`. */
-export const refusalOfOtherCluster = (
-  { health }: Pick<Desired, 'health'>,
-  { cluster, hosts = [] }: Pick<Observed, 'cluster'> & Partial<Pick<Observed, 'hosts'>>,
-): Plan | undefined => {
-  const found = cluster?.clusterId
-  if (found === undefined || health.expectClusterId === '' || found === health.expectClusterId)
-    return undefined
-  const problem = `${found || 'unknown'}, expected ${health.expectClusterId}`
-  const [summary, next] = isRestoredFrom(hosts, found, health.expectClusterId)
-    ? ['a restore has given the expected cluster a new ID', `set expect-cluster-id to ${found}`]
-    : [
-        'the hosts belong to another cluster than the expected one',
-        'check hosts, or correct expect-cluster-id',
-      ]
-  return blocked(summary, {
-    findings: [{ kind: 'unexpected-cluster', about: { kind: 'cluster-id' }, problem, next }],
-  })
-}
 
 /**
  * Refuses an existing cluster if `cluster-state` is `new`. Refuses a bootstrap if `cluster-state` is

@@ -2,13 +2,7 @@ import type { Desired, Target } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
 import type { Operation } from '../cluster/operations.js'
 import { planContainers, refusalOfIncompleteAdopted } from './adopted/not-ours.js'
-import {
-  blocked,
-  blockedIfAny,
-  refusalOfDivergence,
-  refusalOfClusterState,
-  refusalOfOtherCluster,
-} from './blocked.js'
+import { blocked, blockedIfAny, refusalOfDivergence, refusalOfClusterState } from './blocked.js'
 import { planBootstrap } from './bootstrap/bootstrap.js'
 import { evidenceOf } from './bootstrap/evidence.js'
 import { judgeSituation } from './bootstrap/situation.js'
@@ -148,7 +142,7 @@ const firstDecisionThatApplies = (asked: Desired, observed: Observed, options: O
     //    A host has a move of data on record: finish or undo it. Until then its member may look lost.
     answer(planUnfinishedMoves(desired, observed)) ??
     //    Authentication is on, and no run has proven the logins: switch it off. It may lock this run out.
-    answer(planUnprovenSwitch(desired, observed)) ??
+    answer(planUnprovenSwitch(observed)) ??
     //    Members cannot have the addresses that hosts gives them: refuse. They may seem down for that.
     answer(blockedIfAny('the members cannot have these addresses', networkFindings(desired, observed))) ??
     // 2. Members run in containers, or cannot start for a reason that only a person can fix: leave them.
@@ -163,8 +157,7 @@ const firstDecisionThatApplies = (asked: Desired, observed: Observed, options: O
     answer(refusalInOtherLayout(asked, observed)) ??
     // 3. The quorum is lost and force-new-cluster is set: rebuild the cluster from one member.
     interimStep(planForceNewCluster(asked, observed)) ??
-    // 4. The cluster is not the expected one, its data has diverged, or a disk was cloned: refuse.
-    answer(refusalOfOtherCluster(desired, observed)) ??
+    // 4. The members' data has diverged, or a disk was cloned: refuse.
     answer(refusalOfDivergence(observed)) ??
     answer(refusalOfClonedData(desired, observed)) ??
     // 5. The quorum needs a stopped member that has a new address: start it there. The old one may be gone.

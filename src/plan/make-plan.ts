@@ -10,6 +10,8 @@ import { describeFinding } from './blocked.js'
 import { withoutOurDowngrade } from './change/downgrade.js'
 import { describeWaypoint } from './change/upgrade.js'
 import { type PlanFor, planNextStep } from './decisions.js'
+import { refusalByGuards } from './guards/guards.js'
+import { withUnfinishedRestore } from './guards/unfinished-restore.js'
 import { membersWithOutdatedList } from './members/outdated-list.js'
 import {
   type BlockedPlan,
@@ -21,7 +23,7 @@ import {
 } from './plan.js'
 import { refusalOfUnknownSurvivor } from './recovery/force.js'
 import { withRecoveryOptions } from './recovery/lost-quorum.js'
-import { planUnfinishedRestore, withUnfinishedRestore } from './restore/cancel.js'
+import { planUnfinishedRestore } from './restore/cancel.js'
 import { membersIn } from './stage.js'
 import { workFingerprint } from './steps/digest.js'
 import { observedAfter } from './steps/forecast.js'
@@ -42,8 +44,9 @@ export const makePlan = (asked: Desired, observed: Observed, options: PlanOption
 export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): PlanFor => {
   const observed = withoutOurDowngrade(sortObserved(asked, seen))
   const early =
-    asked.operation === 'deploy' &&
-    (refusalOfUnknownSurvivor(asked) ?? planUnfinishedRestore(asked, observed))
+    refusalByGuards(asked, observed) ??
+    (asked.operation === 'deploy' &&
+      (refusalOfUnknownSurvivor(asked) ?? planUnfinishedRestore(asked, observed)))
   if (early) return { plan: early, target: { ...asked, waypoints: [], isFinal: false }, logLines: [] }
   const first = planWholeStep(asked, observed, options)
   const checked = blockNewRisks(withRecoveryOptions(first.plan, asked, observed), asked, observed)

@@ -3,6 +3,7 @@ import { findCauses, withCommas } from '../cluster/causes.js'
 import type { Examination, MemberExamined } from '../cluster/diagnosis.js'
 import { errorClause, Failure } from '../failure.js'
 import { dataDirAt, type Site } from '../host/site.js'
+import { readClusterId } from '../observe/cluster-id.js'
 import {
   measureDatabase,
   type MemberWatched,
@@ -10,12 +11,41 @@ import {
   watchMember,
   withNamedRoundTrips,
 } from '../observe/examine.js'
+import { blockedFailure } from '../plan/blocked.js'
+import { refusalByGuards } from '../plan/guards/guards.js'
 import { formatAge } from '../time/format.js'
 import type { Run } from './run.js'
 import { withLocatedMembers } from './sessions.js'
 import { downMembers } from './why-it-failed.js'
 
 const WINDOW_MS = 5000
+
+/**
+ * Runs the guard step, and returns what it could not check. Every member must be of the expected cluster,
+ * because the database of any of them may be read. Throws Failure.
+ */
+const guardDiagnosis = async (
+  { inputs: { desired } }: Run,
+  sites: readonly Site[],
+): Promise<readonly string[]> => {
+  const { expectClusterId } = desired.health
+  if (expectClusterId === '') return []
+  const members = await Promise.all(
+    desired.members.map(async (member) => {
+      const site = sites.find((one) => one.member === member.name)
+      const clusterId = site && (await readClusterId(site, member))
+      return clusterId ? { name: member.name, clusterId } : []
+    }),
+  )
+  const known = members.flat()
+  for (const { name, clusterId } of known) {
+    const refusal = refusalByGuards(desired, { cluster: { clusterId }, hosts: [] })
+    if (refusal) throw blockedFailure(refusal).withFacts({ where: name })
+  }
+  return known.length > 0
+    ? []
+    : [`whether this is cluster ${expectClusterId}: no member reports its cluster ID`]
+}
 
 /** Watches all members at once, and finds out whether those that tell nothing are down. */
 const watchMembers = async (run: Run, sites: readonly Site[]): Promise<readonly MemberWatched[]> => {
@@ -85,10 +115,11 @@ const readOneDatabase = async (
 
 /**
  * Measures a cluster, and records the diagnosis. It changes nothing and takes no lock. A finding is an
- * answer, so it throws Failure only if nothing at all could be measured.
+ * answer, so it throws Failure only for an unexpected cluster, or if nothing at all could be measured.
  */
 export const diagnose = (asked: Run): Promise<void> =>
   withLocatedMembers(asked, async (run, sites) => {
+    const unverified = await guardDiagnosis(run, sites)
     // The database comes second, so that its reading is not in the members' figures.
     const watched = await run.part(`Watch the members for ${formatAge(WINDOW_MS)}`, () =>
       watchMembers(run, sites),
@@ -114,7 +145,7 @@ export const diagnose = (asked: Run): Promise<void> =>
       members,
       alarms: [...new Set([...watched.flatMap(({ alarms }) => alarms), ...(database?.alarms ?? [])])],
       ...(database && { database }),
-      unchecked: [...watched.flatMap((one) => one.unchecked), ...unchecked],
+      unchecked: [...unverified, ...watched.flatMap((one) => one.unchecked), ...unchecked],
     }
     run.progress.diagnosis = findCauses(examination, {
       clusterName: run.inputs.clusterName,

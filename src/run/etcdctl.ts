@@ -5,7 +5,8 @@ import { Failure } from '../failure.js'
 import { canQuery } from '../host/as-member.js'
 import { attachEtcdctl, etcdctlOn, type Streams } from '../host/etcdctl.js'
 import type { Site } from '../host/site.js'
-import { askEndpoint, type EndpointRoute, MEMBERS, STATUS } from '../observe/ask.js'
+import { askEndpoint, type EndpointRoute, STATUS } from '../observe/ask.js'
+import { askClusterId } from '../observe/cluster-id.js'
 import { findMembers } from './locate/for-queries.js'
 import { memberOn } from './locate/search.js'
 import type { Run } from './run.js'
@@ -85,12 +86,8 @@ const requireExpectedCluster = async (
 ): Promise<void> => {
   const expected = desired.health.expectClusterId
   if (expected === '') return
-  const ask = async (endpoint: string) => {
-    const route = { run: etcdctl, access: { endpoint, commandTimeoutMs: STATUS_MS } }
-    const status = await askEndpoint(route, STATUS)
-    // The status needs no quorum, and the member list no role.
-    return status.ok ? status : askEndpoint(route, MEMBERS)
-  }
+  const ask = (endpoint: string) =>
+    askClusterId({ run: etcdctl, access: { endpoint, commandTimeoutMs: STATUS_MS } })
   const answers = await Promise.all(endpoints.split(',').map(ask))
   const ids = answers.flatMap((answer) => (answer.ok ? answer.value.clusterId : []))
   const other = ids.find((id) => id !== expected)

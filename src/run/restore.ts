@@ -24,6 +24,7 @@ import type { Site } from '../host/site.js'
 import { pastRevision } from '../observe/past-revision.js'
 import { blockedFailure, requireExpectedDigest, describeStateBeforeStep } from '../plan/blocked.js'
 import { hostOf } from '../plan/bootstrap/evidence.js'
+import { refusalByGuards } from '../plan/guards/guards.js'
 import { etcdsOn } from '../plan/other-etcds/neighbours.js'
 import type { Finding, Plan, ReadyPlan } from '../plan/plan.js'
 import { ownershipFindings, restoreVersion, unchangeableFindings } from '../plan/restore/hosts.js'
@@ -82,6 +83,8 @@ const readRestoreSituation = async (look: Look): Promise<LookForRestore> => {
   // A file on the runner may have another path in the next run, or other content at the same path.
   const from = progress.restored?.snapshot.sha256 ?? JSON.stringify(asked.from)
   const situation = { ...look, desired, asked, from, traces: [] }
+  const refusal = refusalByGuards(desired, look.observed)
+  if (refusal) publishRestorePlan(situation, refusal)
   refuseRestoreOnFindings(situation, unchangeableFindings(situation))
   return {
     ...situation,

@@ -89,11 +89,6 @@ describe('a plan to defragment', () => {
 
     ['a full database', alarmed('NOSPACE'), finding('database-full', two, '500.0 MiB', '8192.0 MiB')],
     [
-      'an unconfirmed change',
-      withHost(2, () => ({ unconfirmed: true })),
-      finding('unconfirmed-change', three),
-    ],
-    [
       'a disk without room for the new file',
       withHost(1, ({ dataDir }) => ({ dataDir: { ...dataDir, availableBytes: 100 * MIB } })),
       finding('no-space', two, '100.0 MiB', '184.0 MiB'),

@@ -276,7 +276,6 @@ describe('a restore is refused', () => {
     ['release-cannot-bump', releaseFindings('3.5.9', { minor: '' })],
     ['release-cannot-bump', releaseFindings('3.4.23', { minor: '3.4' }, true)],
     ['not-ours-to-change', unchangeableFindings(situation({ first: { runBy: 'the container etcd' } }))],
-    ['change-unconfirmed', unchangeableFindings(situation({ first: { unconfirmed: true } }))],
     ['restore-keeps-layout', unchangeableFindings(situation({ first: { adopted } }))],
     [
       'restore-keeps-places',

@@ -14,7 +14,7 @@ import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { lowestVersion } from '../../cluster/version.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { count } from '../../text.js'
-import { blocked, refusalOfDivergence, refusalOfOtherCluster, blockedIfAny } from '../blocked.js'
+import { blocked, refusalOfDivergence, blockedIfAny } from '../blocked.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { listMismatches } from '../locate/places.js'
 import { aboutInput, aboutMembers, type Finding, type Plan, OWN_LAYOUT_FIRST } from '../plan.js'
@@ -93,7 +93,7 @@ export const planContainers = (
     problem: 'asks for a change of the members',
     next: 'make it match the cluster, or leave it out',
   }))
-  const refusal = refusalOfOtherCluster(asked, observed) ?? refusalOfDivergence(observed)
+  const refusal = refusalOfDivergence(observed)
   if (refusal) return { plan: refusal, desired: asked }
   if (cluster === undefined || inputs.length > 0 || versions.length < hosts.length) {
     const summary = 'this action neither changes nor starts members in containers'

@@ -11,7 +11,7 @@ import {
 } from '../../cluster/observed.js'
 import { OLD_MEMBERS_ADVICE } from '../../cluster/raft-members.js'
 import { minorOf } from '../../cluster/version.js'
-import { blocked, refusalOfDivergence, refusalOfOtherCluster } from '../blocked.js'
+import { blocked, refusalOfDivergence } from '../blocked.js'
 import { snapshotToolFindings } from '../change/upgrade.js'
 import { authenticationFindings, deniesAccess } from '../checks/authentication.js'
 import { alarmFindings, checkHost } from '../checks/checks.js'
@@ -45,8 +45,7 @@ interface SnapshotSource {
 export const planBackup = (desired: Desired, observed: Observed): Plan => {
   const { cluster } = observed
   const agreeing = cluster && agreeingMajority(cluster)
-  const refusal =
-    refusalOfOtherCluster(desired, observed) ?? (agreeing ? undefined : refusalOfDivergence(observed))
+  const refusal = agreeing ? undefined : refusalOfDivergence(observed)
   if (refusal !== undefined) return refusal
   const old = membersWithOutdatedList(observed)
   const sources = (cluster ? snapshotSources(desired, observed, cluster) : []).filter(

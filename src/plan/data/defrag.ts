@@ -11,7 +11,7 @@ import {
   inMebibytes,
 } from '../../cluster/sizes.js'
 import { count } from '../../text.js'
-import { blocked, refusalOfDivergence, refusalOfClusterState } from '../blocked.js'
+import { blocked, refusalOfDivergence } from '../blocked.js'
 import { authenticationFindings, deniesAccess } from '../checks/authentication.js'
 import { alarmFindings } from '../checks/checks.js'
 import { oldDataAdvice } from '../checks/old-data-advice.js'
@@ -97,15 +97,6 @@ export const defragFindings = (
   ]
 }
 
-/** Reports a member on which an earlier run has left a change that is neither confirmed nor reverted. */
-export const unconfirmedChangeFinding = (name: string): Finding => ({
-  kind: 'unconfirmed-change',
-  about: aboutMembers(name),
-  problem: 'an earlier run left an unconfirmed change on it',
-  next: 'run deploy, which confirms or reverts it, or wait a few minutes: its host reverts it on its own',
-  advice: DEPLOY_FIRST,
-})
-
 /** Reports each member that raised the alarm NOSPACE, unless `recover-space` is set. */
 const fullDatabaseFindings = ({ defrag }: Desired, observed: Observed): readonly Finding[] => {
   const { cluster } = observed
@@ -152,10 +143,7 @@ const silentFindings = (
       }
     })
 
-/**
- * Reports a host's first obstacle: an unconfirmed change or, if its member is among the `members` to
- * defragment, missing data or too little space.
- */
+/** Reports missing data or too little space, if the member is among the `members` to defragment. */
 const defragHostFindings = (
   desired: Desired,
   observed: Observed,
@@ -165,7 +153,6 @@ const defragHostFindings = (
   const layout = layoutOf(desired, { name })
   const host = observed.hosts.find(({ member }) => member === name)
   const about = aboutMembers(name)
-  if (host?.unconfirmed === true) return [unconfirmedChangeFinding(name)]
   if (host === undefined || !members.includes(name)) return []
   if (!host.hasMemberData) {
     const next =
@@ -247,10 +234,7 @@ const defragDowntimeFindings = (
  */
 export const planDefrag = (desired: Desired, observed: Observed): Plan => {
   const { cluster, hosts } = observed
-  const existing = { ...desired, etcd: { ...desired.etcd, clusterState: 'auto' as const } }
-  const refusal =
-    refusalOfClusterState(existing, observed, { kind: 'existing', evidence: [] }) ??
-    refusalOfDivergence(observed)
+  const refusal = refusalOfDivergence(observed)
   if (refusal) return refusal
   const stages = stagesFor({ ...NO_WORK, desired, observed, skipsVerdict: false })
   const members = membersIn(stages, 'defragment')

@@ -9,8 +9,9 @@ import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { isWithin } from '../../cluster/places.js'
 import { startSettings } from '../../etcd/found-start.js'
 import { count, visibleLine } from '../../text.js'
-import { blocked, refusalOfOtherCluster } from '../blocked.js'
+import { blocked } from '../blocked.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
+import { refusalByGuards } from '../guards/guards.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { confirmFindings } from '../restore/keys.js'
 import { NO_WORK } from '../stages/planned-work.js'
@@ -92,8 +93,11 @@ export const etcdsSharingDataDir = (
 export const planDestroy = (desired: Desired, found: readonly MemberToDestroy[]): Plan => {
   const { confirm = '', removeData = false } = desired.destroy ?? {}
   const clusterId = clusterIdToDestroy(found, confirm)
-  const other = clusterId && refusalOfOtherCluster(desired, { cluster: { clusterId, members: [] } })
-  if (other) return other
+  const refusal = refusalByGuards(desired, {
+    cluster: clusterId === '' ? undefined : { clusterId },
+    hosts: found.map(({ member, isMoving }) => ({ member, ...(isMoving && { moving: true }) })),
+  })
+  if (refusal) return refusal
   const findings = [
     ...(clusterId === '' ? [] : confirmFindings(confirm, clusterId)),
     ...found.flatMap((one) => destroyFindings(one, clusterId)),
@@ -161,7 +165,7 @@ const clusterIdToDestroy = (found: readonly MemberToDestroy[], confirm: string):
 
 /**
  * Reports what keeps one member from being destroyed as a part of cluster `clusterId`: its data cannot be
- * renamed, is being moved, is shared, or is of another or an unknown cluster.
+ * renamed, is shared, or is of another or an unknown cluster.
  */
 const destroyFindings = (one: MemberToDestroy, clusterId: string): readonly Finding[] =>
   withSubject(aboutMembers(one.member), [
@@ -170,11 +174,6 @@ const destroyFindings = (one: MemberToDestroy, clusterId: string): readonly Find
       problem: `${visibleLine(path)} cannot be renamed: it is a link or a mount point, is read-only, or another user controls the path to it`,
       next: 'correct that, or stop the member and remove its data manually',
     })),
-    ...when(one.isMoving, {
-      kind: 'change-unconfirmed',
-      problem: 'its data is being moved, and may not be where its unit says',
-      next: 'wait until its host has finished or undone that, or run deploy',
-    }),
     ...sharedDataFindings(one),
     ...when(one.clusterId !== '' && one.clusterId !== clusterId, {
       kind: 'destroy-mixed',

@@ -5,7 +5,6 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
-import { refusalOfOtherCluster } from '../blocked.js'
 import { holdsDataOfUnit, hostOf, layoutInUnit } from '../bootstrap/evidence.js'
 import type { Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
@@ -15,21 +14,19 @@ import { type Planned, planMembers } from './plan-members.js'
 import { membershipChange } from './who-joins-and-leaves.js'
 
 /**
- * Plans to end the moves of data that hosts have on record, or refuses another cluster; undefined without
- * moves. This comes first, because a member's unit and its data may be in different places.
+ * Plans to end the moves of data that hosts have on record; undefined without moves. This comes first,
+ * because a member's unit and its data may be in different places.
  */
 export const planUnfinishedMoves = (desired: Desired, observed: Observed): Plan | undefined => {
   const names = observed.hosts.flatMap(({ member, moving }) => (moving ? [member] : []))
   if (names.length === 0) return undefined
-  return (
-    refusalOfOtherCluster(desired, observed) ?? {
-      kind: 'ready',
-      units: [],
-      stages: stagesFor({ ...NO_WORK, desired, observed, skipsVerdict: false }),
-      summary: `finish or undo the move of the data of ${names.join(' and ')}, which an earlier run began`,
-      notes: ['a move is kept if the member serves from its new directory; otherwise the data is moved back'],
-    }
-  )
+  return {
+    kind: 'ready',
+    units: [],
+    stages: stagesFor({ ...NO_WORK, desired, observed, skipsVerdict: false }),
+    summary: `finish or undo the move of the data of ${names.join(' and ')}, which an earlier run began`,
+    notes: ['a move is kept if the member serves from its new directory; otherwise the data is moved back'],
+  }
 }
 
 /**

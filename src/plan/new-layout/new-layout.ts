@@ -10,12 +10,7 @@ import { tlsFilePaths, toolPath, unitName, walFolder } from '../../cluster/place
 import { formatName } from '../../pki/der.js'
 import { count } from '../../text.js'
 import { type AdoptedMember, isAdopted } from '../adopted/start.js'
-import {
-  refusalOfClusterState,
-  refusalOfDivergence,
-  refusalOfOtherCluster,
-  blockedIfAny,
-} from '../blocked.js'
+import { refusalOfClusterState, refusalOfDivergence, blockedIfAny } from '../blocked.js'
 import { evidenceOf, hostOf } from '../bootstrap/evidence.js'
 import { linkFindings } from '../change/links.js'
 import type { MemberChange } from '../change/member.js'
@@ -50,7 +45,7 @@ export const planNewLayout = (
   // A host that has left keeps the unit that it had.
   if (!desired.members.some((member) => hostOf(observed, member).destination)) return undefined
   const target = targetOfNewLayout(desired, observed)
-  const refusal = refusalOfOtherCluster(target, observed) ?? refusalOfDivergence(observed)
+  const refusal = refusalOfDivergence(observed)
   if (refusal) return { plan: refusal, desired: target }
   const plan =
     blockedIfAny(REFUSED, unlikeMemberFindings(target, observed)) ??

@@ -1,7 +1,7 @@
 import type { Desired } from '../../cluster/desired.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { isAtAddressesOf, unitSettings } from '../../etcd/settings.js'
-import { blocked, refusalOfOtherCluster } from '../blocked.js'
+import { blocked } from '../blocked.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { memberChange } from '../change/member.js'
 import { judgeReadiness } from '../change/quorum.js'
@@ -22,8 +22,7 @@ export const stoppedMembersToMove = (desired: Desired, observed: Observed): read
   const standing = observed.cluster === undefined ? findSurvivors(desired, observed) : undefined
   if (standing === undefined || !hasDataForQuorum(standing)) return []
   // A member that must not start at its old address must not start at a new one either.
-  const isOther = refusalOfOtherCluster(desired, { cluster: { clusterId: standing.clusterId, members: [] } })
-  if (isOther !== undefined || unsafeStartFindings(standing, observed).length > 0) return []
+  if (unsafeStartFindings(standing, observed).length > 0) return []
   if (desired.etcd.clusterState === 'new') return []
   const { holders, quorum } = standing
   const runs = holders.filter((entry) => hostOf(observed, { name: entry.member }).process !== undefined)

@@ -4,7 +4,7 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type Observed, type OfflineData } from '../../cluster/observed.js'
 import { toolPath, unitName } from '../../cluster/places.js'
 import { count } from '../../text.js'
-import { blocked, refusalOfOtherCluster } from '../blocked.js'
+import { blocked } from '../blocked.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { memberIdentityFindings, foreignDataFindings } from '../change/identity.js'
 import { isCutOff } from '../change/links.js'
@@ -337,8 +337,6 @@ const decideStartWithoutQuorum = (
     ...unlistedVoterFindings(desired, observed, standing),
   ]
   if (unsafe.length > 0) return { kind: 'blocked', plan: blocked(NOT_STARTED, { findings: unsafe }) }
-  const other = refusalOfOtherCluster(desired, { cluster: { clusterId, members: [] } })
-  if (other !== undefined) return { kind: 'blocked', plan: other }
   const holders = usableVoters(desired, observed, standing, now)
   const waiting = holders.filter(({ host }) => !hasNoProcess(host))
   const stopped = holders

@@ -6,20 +6,13 @@ import { NEAR_QUOTA_ADVICE } from '../../cluster/sizes.js'
 import { count } from '../../text.js'
 import { formatAge } from '../../time/format.js'
 import { containerFindings } from '../adopted/not-ours.js'
-import { blocked, blockedIfAny, refusalOfDivergence, refusalOfOtherCluster } from '../blocked.js'
+import { blocked, blockedIfAny, refusalOfDivergence } from '../blocked.js'
 import { linkFindings } from '../change/links.js'
 import { describeSnapshotObstacle, raftSnapshotsNeeded, snapshotObstacle } from '../change/raft-snapshots.js'
 import { alarmFindings } from '../checks/checks.js'
-import { unconfirmedChangeFinding, wholeClusterFindings } from '../data/defrag.js'
+import { wholeClusterFindings } from '../data/defrag.js'
 import { when, withSubject } from '../findings.js'
-import {
-  ALLOW_DOWNTIME,
-  aboutMembers,
-  DEPLOY_FIRST,
-  type Finding,
-  type Plan,
-  type QuorumPlan,
-} from '../plan.js'
+import { ALLOW_DOWNTIME, aboutMembers, type Finding, type Plan, type QuorumPlan } from '../plan.js'
 import { membersIn, type Stage } from '../stage.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
@@ -45,7 +38,6 @@ import {
 /** Plans a restart of the members, or a reboot of their hosts, or refuses it. */
 export const planRestart = (desired: Desired, observed: Observed, now: Date): Plan => {
   const refusal =
-    refusalOfOtherCluster(desired, observed) ??
     refusalOfDivergence(observed) ??
     blockedIfAny(
       'this action cannot start members in containers, nor tell that they would come back',
@@ -79,7 +71,7 @@ export const planRestart = (desired: Desired, observed: Observed, now: Date): Pl
 /** Reports the hosts that have nothing to restart, which is not the same as a member that is down. */
 const absentServiceFindings = (desired: Desired, { hosts }: Observed): readonly Finding[] =>
   hosts
-    .filter(({ service, restoring }) => service.loadState === 'not-found' && !restoring)
+    .filter(({ service }) => service.loadState === 'not-found')
     .map(({ member }) => ({
       kind: 'no-service',
       about: aboutMembers(member),
@@ -95,36 +87,19 @@ const plannedRestartStages = (desired: Desired, observed: Observed, names: reado
   return stages.every(({ kind }) => kind === 'verify') ? [] : stages
 }
 
-/** Reports what fails the run even without a turn: the cluster is not whole, or other work is open. */
+/** Reports what fails the run even without a turn: the cluster is not whole, or a host is going down. */
 const unsettledFindings = (desired: Desired, observed: Observed): readonly Finding[] => [
   ...wholeClusterFindings(desired, observed, { work: 'restart members one at a time', done: 'restarted' }),
   ...alarmFindings(observed.cluster),
   ...downServiceFindings(desired, observed),
-  ...observed.hosts.flatMap(({ member, unconfirmed, unprovenSwitch, restoring }) => [
-    ...when(unconfirmed, unconfirmedChangeFinding(member)),
-    // A reboot would end the timer, and leave clients locked out for good.
-    ...when(unprovenSwitch !== undefined, {
-      kind: 'switch-unproven',
-      about: aboutMembers(member),
-      problem: 'an earlier run switched authentication on there, and ended before it had proven the logins',
-      next: 'run deploy first, which undoes or finishes that',
-      advice: DEPLOY_FIRST,
-    }),
-    // The finding of the unfinished restore takes the place of this one (restore/cancel.ts).
-    ...when(restoring, {
-      kind: 'restore-unfinished',
-      about: aboutMembers(member),
-      problem: 'is kept from starting by an unfinished restore',
-      next: 'finish or cancel that',
-      down: true,
-    }),
-    ...when(bootFactsOf(observed, member).isShuttingDown, {
+  ...observed.hosts.flatMap(({ member }) =>
+    when(bootFactsOf(observed, member).isShuttingDown, {
       kind: 'host-shutting-down',
       about: aboutMembers(member),
       problem: 'its host is shutting down',
       next: 'wait until it is back',
     }),
-  ]),
+  ),
 ]
 
 /** Reports what keeps these members from having their turns. */

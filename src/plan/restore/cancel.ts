@@ -1,30 +1,22 @@
 /*
- * Decides what a run other than a restore does about an unfinished one. Only `deploy` with `cancel-restore`
- * goes on, and only if no host can have committed it: otherwise the hosts would hold two clusters.
+ * Plans `deploy` with `cancel-restore`. A restore can be cancelled only if no host can have committed it:
+ * otherwise the hosts would hold two clusters.
  */
 import type { Desired } from '../../cluster/desired.js'
 import { quorumOf, urlHostname } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
+import { FINISH_COMMITTED_RESTORE, RESTORE_PAGE } from '../../cluster/restore-record.js'
+import { blocked } from '../blocked.js'
 import {
-  CANCEL_OR_FINISH_RESTORE,
-  FINISH_COMMITTED_RESTORE,
-  RESTORE_PAGE,
-  type UnfinishedRestore,
-} from '../../cluster/restore-record.js'
-import { blocked, refusalOfOtherCluster, blockedIfAny } from '../blocked.js'
-import { when } from '../findings.js'
+  committedHosts,
+  refusalOfUnfinishedRestore,
+  unfinishedRestoresOn,
+} from '../guards/unfinished-restore.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { cancel } from '../stages/restore.js'
 import { recordedMembersWithHosts } from './old-cluster.js'
-
-const UNFINISHED = 'a restore is unfinished'
-
-const unfinishedRestoresOn = (hosts: readonly HostObserved[]): readonly UnfinishedRestore[] =>
-  hosts.flatMap(({ unfinishedRestore }) => unfinishedRestore ?? [])
-
-const memberNamesOf = (hosts: readonly HostObserved[]): readonly string[] => hosts.map(({ member }) => member)
 
 /**
  * Plans the cancel of an unfinished restore as the first step of a deploy. The plan is blocked without
@@ -32,78 +24,26 @@ const memberNamesOf = (hosts: readonly HostObserved[]): readonly string[] => hos
  */
 export const planUnfinishedRestore = (desired: Desired, observed: Observed): Plan | undefined => {
   const items = cancel.plan({ ...NO_WORK, desired, observed, skipsVerdict: true })
-  if (items.length === 0) return blockedIfAny(UNFINISHED, unfinishedRestoreFindings(observed))
+  if (items.length === 0) return refusalOfUnfinishedRestore(observed.hosts)
   const findings = cancelRestoreFindings(desired, observed)
   if (findings.length > 0) return blocked('the restore cannot be cancelled', { findings })
   const clusterId = unfinishedRestoresOn(observed.hosts).find(
     ({ oldClusterId }) => oldClusterId,
   )?.oldClusterId
-  return (
-    refusalOfOtherCluster(desired, {
-      cluster: clusterId ? { clusterId, members: [] } : observed.cluster,
-    }) ?? {
-      kind: 'ready',
-      units: [],
-      stages: [{ kind: cancel.kind, items }],
-      summary: `cancel the unfinished restore${clusterId ? `, and put cluster ${clusterId} back` : ''}`,
-      clusterId,
-      openEnd: 'the state of the members is known only once the restore is cancelled',
-    }
-  )
-}
-
-/**
- * Adds an unfinished restore to a plan. A ready plan only gets a warning, since a backup of the old cluster
- * is most valuable then. A blocked plan gets a finding in place of those on stopped members, whose advice
- * would be wrong, or of all if no cluster answers.
- */
-export const withUnfinishedRestore = (plan: Plan, observed: Observed): Plan => {
-  const [finding] = unfinishedRestoreFindings(observed)
-  if (finding === undefined) return plan
-  const names = memberNamesOf(observed.hosts.filter(({ restoring }) => restoring))
-  if (plan.kind === 'ready') {
-    const warning = `${UNFINISHED} on ${names.join(', ')}: ${finding.next}`
-    return { ...plan, warnings: [...(plan.warnings ?? []), warning] }
+  return {
+    kind: 'ready',
+    units: [],
+    stages: [{ kind: cancel.kind, items }],
+    summary: `cancel the unfinished restore${clusterId ? `, and put cluster ${clusterId} back` : ''}`,
+    clusterId,
+    openEnd: 'the state of the members is known only once the restore is cancelled',
   }
-  if (observed.cluster === undefined) return blocked(UNFINISHED, { findings: [finding] })
-  const isExplained = ({ about, down }: Finding): boolean =>
-    down === true && about.kind === 'members' && about.names.every((name) => names.includes(name))
-  return { ...plan, findings: [finding, ...plan.findings.filter((other) => !isExplained(other))] }
-}
-
-/**
- * Returns one finding for all hosts that are in the middle of a restore. It advises to finish the restore or,
- * if no host has committed it, to cancel it.
- */
-const unfinishedRestoreFindings = ({ hosts }: Observed): readonly Finding[] => {
-  const names = memberNamesOf(hosts.filter(({ restoring }) => restoring))
-  return when(names.length > 0, {
-    kind: 'restore-unfinished',
-    about: aboutMembers(...names),
-    problem: 'is in the middle of a restore: etcd may still run there, but may be unable to start',
-    ...(committedHosts(hosts).length > 0 ? FINISH_COMMITTED_RESTORE : CANCEL_OR_FINISH_RESTORE),
-  })
-}
-
-/**
- * Returns the hosts that have committed an unfinished restore: their record says so, or they already have the
- * restored cluster.
- */
-const committedHosts = (hosts: readonly HostObserved[]): readonly HostObserved[] => {
-  const newIds: readonly (string | undefined)[] = unfinishedRestoresOn(hosts).map(
-    ({ clusterId }) => clusterId,
-  )
-  return hosts.filter(
-    ({ unfinishedRestore, restored, dataOf }) =>
-      (unfinishedRestore && unfinishedRestore.phase !== 'begun') ??
-      [restored?.clusterId, dataOf?.clusterId].some((id) => newIds.includes(id)),
-  )
 }
 
 /** Reports why an unfinished restore must not be cancelled, which would put the old cluster back. */
 const cancelRestoreFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
   const { hosts } = observed
-  const committed = memberNamesOf(committedHosts(hosts))
+  const committed = committedHosts(hosts).map(({ member }) => member)
   if (committed.length > 0) {
     const problem = 'has committed the restore'
     return [

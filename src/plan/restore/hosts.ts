@@ -205,26 +205,21 @@ export const certificateFindings = (
 }
 
 /**
- * Reports members that a restore cannot work on: something else runs them, their host is about to revert a
- * change, or the inputs would change another tool's layout. It needs no more than the first look.
+ * Reports members that a restore cannot work on: something else runs them, or the inputs would change
+ * another tool's layout. It needs no more than the first look.
  */
 export const unchangeableFindings = ({
   desired,
   observed,
 }: Pick<RestoreSituation, 'desired' | 'observed'>): readonly Finding[] =>
   observed.hosts.flatMap((host) => {
-    const { member, runBy, adopted, unconfirmed } = host
+    const { member, runBy, adopted } = host
     return withSubject(aboutMembers(member), [
       ...rootInOpenDataFindings(host),
       ...when(runBy !== undefined, {
         kind: 'not-ours-to-change',
         problem: `is run by ${runBy}, which this action cannot stop and start`,
         next: 'restore it with the tool that runs it, restore to other hosts, or use restore-keys',
-      }),
-      ...when(unconfirmed, {
-        kind: 'change-unconfirmed',
-        problem: 'has a change of an earlier deploy that its host is about to revert',
-        next: 'wait for that, or run deploy',
       }),
       ...when(adopted && !layoutOf(desired, { name: member }).adopted, {
         kind: 'restore-keeps-layout',

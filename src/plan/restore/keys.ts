@@ -14,10 +14,12 @@ import type { OpenQuestion } from '../../cluster/prefixes.js'
 import { inMebibytes } from '../../cluster/sizes.js'
 import type { ChosenSnapshot } from '../../cluster/snapshots.js'
 import { count } from '../../text.js'
-import { blocked, refusalOfDivergence, refusalOfOtherCluster, blockedIfAny } from '../blocked.js'
+import { blocked, refusalOfDivergence, blockedIfAny } from '../blocked.js'
 import { alarmFindings } from '../checks/checks.js'
 import { snapshotClusterFindings, refusalWithoutSource, snapshotSources } from '../data/backup.js'
 import { when } from '../findings.js'
+import { refusalByGuards } from '../guards/guards.js'
+import { withUnfinishedRestore } from '../guards/unfinished-restore.js'
 import { aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
@@ -36,11 +38,12 @@ export const writableMembers = (desired: Desired, observed: Observed): readonly 
  */
 export const refusalOfWrites = (desired: Desired, observed: Observed): Plan | undefined => {
   const { cluster } = observed
-  const refusal = refusalOfOtherCluster(desired, observed) ?? refusalOfDivergence(observed)
+  const refusal = refusalByGuards(desired, observed) ?? refusalOfDivergence(observed)
   if (refusal) return refusal
   if (cluster === undefined || writableMembers(desired, observed).length === 0) {
     const ifDown = 'restore-keys needs a cluster with a quorum'
-    return refusalWithoutSource(desired, observed, { purpose: PURPOSE, ifDenied: REFUSED, ifDown })
+    const down = refusalWithoutSource(desired, observed, { purpose: PURPOSE, ifDenied: REFUSED, ifDown })
+    return withUnfinishedRestore(down, observed)
   }
   const findings = [
     ...confirmFindings(desired.restore?.confirm ?? '', cluster.clusterId),
@@ -108,7 +111,7 @@ export const planRestoreKeys = (desired: Desired, observed: Observed, surveyed: 
   const isForeign =
     snapshot.clusterId === '' &&
     !surveyed.contents.members.some(({ id }) => listed.some((row) => row.id === id))
-  return {
+  const plan: Plan = {
     kind: 'ready',
     stages: stagesFor({ ...NO_WORK, desired, observed, keysToWrite, skipsVerdict }),
     summary:
@@ -129,6 +132,7 @@ export const planRestoreKeys = (desired: Desired, observed: Observed, surveyed: 
       ...(isLeftOutByWish ? [] : leftOut),
     ],
   }
+  return withUnfinishedRestore(plan, observed)
 }
 
 /**

@@ -16,6 +16,7 @@ import {
 import type { ChosenSnapshot, RestoreAsked } from '../../cluster/snapshots.js'
 import { inputsFromUnit } from '../../etcd/read-unit.js'
 import { hostOf } from '../bootstrap/evidence.js'
+import { when } from '../findings.js'
 import { aboutInput, aboutMembers, type Finding } from '../plan.js'
 
 /** The inputs and the hosts, as a restore sees them. */
@@ -166,6 +167,21 @@ export const identityFindings = (situation: RestoreSituation): readonly Finding[
             next: `check hosts and ${input}`,
           }),
     }))
+}
+
+/** Reports an `expect-cluster-id` that is neither the old nor the new ID of a restore that is continued. */
+export const continuedIdentityFindings = (
+  { desired }: RestoreSituation,
+  { clusterId, oldClusterId: oldId }: RestoreRecord,
+): readonly Finding[] => {
+  const expected = desired.health.expectClusterId
+  // On blank hosts, the input only selects the snapshot.
+  return when(oldId !== '' && !['', oldId, clusterId].includes(expected), {
+    kind: 'unexpected-cluster',
+    about: aboutInput('expect-cluster-id'),
+    problem: `names cluster ${expected}, but the restore on these hosts replaces cluster ${oldId}`,
+    next: 'check hosts and expect-cluster-id',
+  })
 }
 
 /**

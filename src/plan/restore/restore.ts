@@ -48,6 +48,7 @@ import {
 import {
   asksForSameRestore,
   begunRestore,
+  continuedIdentityFindings,
   hostsWithMember,
   oldClusterId,
   oldRevision,
@@ -375,6 +376,8 @@ export const stateBeforeRestore = (
 
 /** Plans the rest of a committed restore: empty if it is done, blocked if inputs or hosts do not fit. */
 export const planRestOfRestore = (situation: RestoreSituation, record: RestoreRecord, now: Date): Plan => {
+  const refusal = refusalOfRestore(continuedIdentityFindings(situation, record))
+  if (refusal) return refusal
   const { desired } = situation
   const { clusterId, snapshot } = record
   const own = situation.traces.filter((trace) => trace.record?.token === record.token)

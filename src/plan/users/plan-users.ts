@@ -7,7 +7,7 @@ import { managesUsers, ROOT, type UsersSeen } from '../../cluster/users.js'
 import { isDowngrade } from '../../cluster/version.js'
 import { count } from '../../text.js'
 import { containerFindings } from '../adopted/not-ours.js'
-import { blocked, refusalOfOtherCluster } from '../blocked.js'
+import { blocked } from '../blocked.js'
 import { authenticationFindings } from '../checks/authentication.js'
 import { when, withSubject } from '../findings.js'
 import { onlyFinishesEarlierWork, planKind } from '../plan-kind.js'
@@ -33,7 +33,7 @@ import { type Door, doorsOf, lockOutFindings, neededUsers, ownNames } from './wa
  * Plans to switch authentication off if an earlier run switched it on and did not prove the logins, whatever
  * the inputs ask for now. Undefined if none did, or the members must be brought back first.
  */
-export const planUnprovenSwitch = (desired: Desired, observed: Observed): Plan | undefined => {
+export const planUnprovenSwitch = (observed: Observed): Plan | undefined => {
   const { hosts, cluster, silent = [] } = observed
   const unproven = hosts.flatMap(({ member, unprovenSwitch, dataOf }) => {
     if (unprovenSwitch === undefined) return []
@@ -43,15 +43,13 @@ export const planUnprovenSwitch = (desired: Desired, observed: Observed): Plan |
   })
   const answers = cluster !== undefined || silent.some(({ reason }) => authenticationRefusal(reason))
   if (unproven.length === 0 || !answers) return undefined
-  return (
-    refusalOfOtherCluster(desired, observed) ?? {
-      kind: 'ready',
-      stages: [{ kind: 'revert-authentication', items: unproven }],
-      summary: 'undo the switch to authentication that an earlier run did not prove',
-      clusterId: cluster?.clusterId,
-      units: [],
-    }
-  )
+  return {
+    kind: 'ready',
+    stages: [{ kind: 'revert-authentication', items: unproven }],
+    summary: 'undo the switch to authentication that an earlier run did not prove',
+    clusterId: cluster?.clusterId,
+    units: [],
+  }
 }
 
 /** A new cluster has no users. */

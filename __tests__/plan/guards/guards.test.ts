@@ -1,0 +1,181 @@
+import { describe, expect, it } from 'vitest'
+import type { Desired } from '../../../src/cluster/desired.js'
+import type { Observed } from '../../../src/cluster/observed.js'
+import { type Operation, OPERATIONS } from '../../../src/cluster/operations.js'
+import { GUARDS, refusalByGuards } from '../../../src/plan/guards/guards.js'
+import type { UnfinishedWork } from '../../../src/plan/guards/unfinished-work.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import type { Plan } from '../../../src/plan/plan.js'
+import { refusalOfWrites } from '../../../src/plan/restore/keys.js'
+import { planRestOfRestore } from '../../../src/plan/restore/restore.js'
+import { stagesOf } from '../acts.js'
+import { type Change, changed, cluster, service } from '../change/worlds.js'
+import { expectWording } from '../findings.js'
+import { lost, stopped, waits, world } from '../recovery/worlds.js'
+import { findingsIn, interrupted, record } from '../restore/scenes.js'
+import * as w from '../world.js'
+
+const ALL = Object.keys(OPERATIONS) as Operation[]
+const { clusterId } = cluster
+
+const asking = (operation: Operation, expectClusterId = '', more: Partial<Desired> = {}): Desired => ({
+  ...w.desired,
+  operation,
+  health: { ...w.desired.health, expectClusterId },
+  ...(operation === 'reboot' && { reboot: { when: 'always', timeoutMs: 1000 } }),
+  ...more,
+})
+
+const serving = (change: Change = () => ({})): Observed =>
+  changed(
+    { 1: change },
+    {
+      cluster: {
+        ...cluster,
+        statuses: cluster.statuses!.map((status) => ({ ...status, raft: { term: '2', index: '9' } })),
+      },
+      boots: w.names.map((member) => ({
+        member,
+        bootId: member,
+        isShuttingDown: false,
+        missing: [],
+        fleeting: [],
+        services: [],
+      })),
+    },
+  )
+
+/** Uses the operation's own planner if that needs only an observation. e2e/data/guards runs all of them. */
+const decide = (desired: Desired, observed: Observed): Plan | undefined =>
+  ['deploy', 'backup', 'defrag', 'restart', 'reboot'].includes(desired.operation)
+    ? makePlan(desired, observed, { now: w.now })
+    : (desired.operation === 'restore-keys' ? refusalOfWrites : refusalByGuards)(desired, observed)
+
+const kindsOf = (plan: Plan | undefined) => (plan ? findingsIn(plan).map(({ kind }) => kind) : [])
+
+const DISRUPTIVE = ['defrag', 'restart', 'reboot'] as const
+
+/** Each kind of work: its marker, the stage that finishes it, and the operations that must refuse it. */
+const WORK: Record<UnfinishedWork, { marker: Change; stage: string; refusedBy?: readonly Operation[] }> = {
+  restore: {
+    marker: () => ({ restoring: true, unfinishedRestore: record('begun') }),
+    stage: 'restore-cancel',
+    refusedBy: DISRUPTIVE,
+  },
+  'data-move': {
+    marker: () => ({ moving: true, unconfirmed: true }),
+    stage: 'revert-leftovers',
+    refusedBy: [...DISRUPTIVE, 'restore', 'destroy'],
+  },
+  'member-change': {
+    marker: () => ({ unconfirmed: true }),
+    stage: 'revert-leftovers',
+    refusedBy: [...DISRUPTIVE, 'restore'],
+  },
+  'authentication-switch': {
+    marker: () => ({ unprovenSwitch: clusterId }),
+    stage: 'revert-authentication',
+    refusedBy: DISRUPTIVE,
+  },
+  bootstrap: { marker: () => ({ bootstrapMarker: w.marker }), stage: 'confirm' },
+  downgrade: { marker: () => ({ downgradeNote: true }), stage: 'cancel-downgrade' },
+  'user-change': { marker: () => ({ unprovenUsers: true }), stage: 'logins' },
+  'stopped-dependents': { marker: service({ notedDependents: ['app.service'] }), stage: 'resume' },
+}
+
+describe.each(Object.keys(WORK) as UnfinishedWork[])('unfinished work: %s', (kind) => {
+  const { marker, stage, refusedBy = [] } = WORK[kind]
+  const observed = serving(marker)
+  const inputs = { cancelRestore: true } as const
+
+  it.each(refusedBy)('blocks %s, which advises another run', (operation) => {
+    expect(findingsIn(decide(asking(operation), observed)!)).toMatchObject([
+      { about: { names: [w.names[1]] }, advice: { set: expect.anything() as unknown } },
+    ])
+  })
+
+  it.each(ALL.filter((one) => !refusedBy.includes(one)))('does not block %s', (operation) => {
+    const plan = decide(asking(operation, clusterId, inputs), observed)
+    expect(kindsOf(plan)).toEqual([])
+    // Logins are verified only for declared users (plan/users/users.test.ts).
+    if (plan === undefined || kind === 'user-change') return
+    const isFinished = stagesOf(plan).some((planned) => planned.kind === stage)
+    expect(isFinished ? 'finish' : 'proceed').toBe(GUARDS[operation].work[kind])
+  })
+
+  it.each(ALL.filter((one) => GUARDS[one].identity === 'guard'))(
+    'does not let %s act on an unexpected cluster',
+    (operation) =>
+      expect(kindsOf(decide(asking(operation, 'abc', inputs), observed))).toEqual(['unexpected-cluster']),
+  )
+})
+
+it('words each refusal, with the finding kinds that were released', () =>
+  expectWording(
+    'guards',
+    (['defrag', 'restore'] as const).flatMap((operation) =>
+      Object.values(WORK).flatMap(
+        ({ marker }) => refusalByGuards(asking(operation), serving(marker))?.findings ?? [],
+      ),
+    ),
+  ))
+
+describe('expect-cluster-id', () => {
+  const dataOf = { clusterId, memberId: 'a1' }
+  const full = { ...serving().cluster!, alarms: [{ memberId: cluster.members[0]!.id, alarm: 'NOSPACE' }] }
+
+  it.each<[string, Operation, Partial<Desired>, Observed]>([
+    [
+      'compacting a full database',
+      'defrag',
+      { defrag: { ...w.desired.defrag, recoverSpace: true } },
+      { ...serving(), cluster: full },
+    ],
+    [
+      'rebuilding from one member',
+      'deploy',
+      { force: { member: w.names[0]!, clusterId, gone: [] } },
+      world(waits, lost, lost),
+    ],
+    ['starting stopped members', 'deploy', {}, world(stopped, stopped, stopped)],
+    [
+      'finishing a data move while no member answers',
+      'deploy',
+      {},
+      world(w.but(stopped, { moving: true, unconfirmed: true }), stopped, stopped),
+    ],
+    [
+      'disabling authentication while etcd denies access',
+      'deploy',
+      {},
+      {
+        ...serving(() => ({ dataOf, unprovenSwitch: clusterId })),
+        cluster: undefined,
+        silent: w.names.map((member) => ({ member, reason: 'etcdserver: permission denied' })),
+      },
+    ],
+  ])('is checked before %s', (_, operation, more, observed) => {
+    expect(stagesOf(decide(asking(operation, clusterId, more), observed)!)).not.toEqual([])
+    expect(kindsOf(decide(asking(operation, 'abc', more), observed))).toEqual(['unexpected-cluster'])
+  })
+
+  it('may be the old or the new ID of a committed restore, but no other', () => {
+    const committed = record('committed')
+    const kindsFor = (id: string) => {
+      const hosts = interrupted(['committed', 'committed', 'committed'], { desired: asking('restore', id) })
+      return kindsOf(planRestOfRestore(hosts, committed, w.now))
+    }
+    expect([committed.oldClusterId, committed.clusterId, 'abc'].map(kindsFor)).toEqual([
+      [],
+      [],
+      ['unexpected-cluster'],
+    ])
+  })
+
+  it('is not blamed while a restore is changing the ID', () => {
+    const unfinishedRestore = record('committed')
+    const observed = serving(() => ({ restoring: true, unfinishedRestore }))
+    const restored = { ...observed, cluster: { ...cluster, clusterId: unfinishedRestore.clusterId } }
+    expect(kindsOf(decide(asking('deploy', clusterId), restored))).toEqual(['restore-unfinished'])
+  })
+})
