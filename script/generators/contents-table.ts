@@ -10,7 +10,7 @@ export const withContents = (page: string): string => between(page, 'contents', 
 /** Renders the stages of each operation, in the order in which they run. */
 const stageTable = (): string =>
   table(
-    ['operation', 'stage', 'what it does'],
+    ['Operation', 'Stage', 'Description'],
     (Object.keys(OPERATIONS) as Operation[]).flatMap((operation) =>
       stageKindsOf(operation).map((kind, index) => [
         index === 0 ? `\`${operation}\`` : '',

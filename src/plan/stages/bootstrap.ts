@@ -19,7 +19,7 @@ declare module '../stage.js' {
 /** The releases of later steps are fetched too, so that a bad archive fails before any host is changed. */
 export const fetch: StageRecord<'fetch'> = {
   kind: 'fetch',
-  description: 'Downloads the release to this machine and checks it.',
+  description: 'Downloads the release to the runner and verifies its checksum.',
   words: { mark: ' ', action: ({ version }) => `fetch etcd ${version}` },
   writes: false,
   incidental: true,
@@ -129,7 +129,7 @@ const directoriesReason = ({ binDir, caDir, dataDir, walDir }: Layout): string =
 export const firstStart: StageRecord<'bootstrap'> = {
   kind: 'bootstrap',
   description:
-    'Enables and starts all members at once. Restarts one that runs on older files of an unfinished bootstrap. Reports call it `found`.',
+    'Enables and starts all members at once, and restarts any that use outdated files from an unfinished bootstrap. Reports call this stage `found`.',
   words: { mark: '+', action: 'start', noun: 'member' },
   writes: true,
   plan: ({ firstStarts }) => {

@@ -24,7 +24,7 @@ declare module '../stage.js' {
 /** This stage comes first, because no other one may build on files that a host is about to revert. */
 export const revertLeftovers: StageRecord<'revert-leftovers'> = {
   kind: 'revert-leftovers',
-  description: 'Confirms or reverts a change that an earlier run left unconfirmed.',
+  description: 'Confirms or rolls back a change that an earlier run left unconfirmed.',
   words: { mark: '~', action: 'confirm or revert', noun: 'member' },
   writes: true,
   stagesFiles: true,
@@ -45,7 +45,7 @@ export const revertLeftovers: StageRecord<'revert-leftovers'> = {
 export const correct: StageRecord<'correct'> = {
   kind: 'correct',
   description:
-    'Corrects file modes, owners, the start at boot and, with `unit`, the text of a unit whose settings are right.',
+    'Corrects file modes and owners, and enables the service. With `unit`, also rewrites a unit whose settings already match.',
   words: { mark: '~', action: 'correct', noun: 'host' },
   writes: true,
   plan: ({ changes }) =>
@@ -125,7 +125,7 @@ const orderedRenewals = (changes: readonly MemberChange[]): readonly Renewal[] =
 /** Stopped members start together, because none of them becomes ready without a quorum. */
 export const start: StageRecord<'start'> = {
   kind: 'start',
-  description: 'Starts stopped members whose data is intact, all at once, with the files that they have.',
+  description: 'Starts all stopped members whose data is intact, with their current configuration.',
   words: { mark: '~', action: 'start', noun: 'member' },
   writes: true,
   affectsMember: true,
@@ -136,7 +136,7 @@ export const start: StageRecord<'start'> = {
 export const snapshot: StageRecord<'snapshot'> = {
   kind: 'snapshot',
   description:
-    "Takes a snapshot, checks it and keeps it on the member's host. Then deletes the older ones in `deletes`.",
+    "Takes and verifies a snapshot on the member's host, then deletes the older snapshots listed in `deletes`.",
   words: { mark: '+', action: 'take snapshot on', noun: 'host', deletions: ({ deletes = [] }) => deletes },
   writes: true,
   digest: 'kind',
@@ -169,7 +169,7 @@ export const snapshotBeforeRoll = (on: MemberChange | undefined): Item | undefin
 
 export const staging: StageRecord<'staging'> = {
   kind: 'staging',
-  description: 'Puts everything that the restarts need on the hosts, before the first member is stopped.',
+  description: 'Uploads all files that the restarts need before the first member is stopped.',
   words: {
     mark: '+',
     action: 'stage files on',
@@ -195,7 +195,7 @@ export const staging: StageRecord<'staging'> = {
 export const roll: StageRecord<'roll'> = {
   kind: 'roll',
   description:
-    'Restarts one member at a time with the staged files, the leader last. A timer on the host reverts a restart that is not confirmed.',
+    'Restarts one member at a time with the staged files, the leader last. A timer on the host rolls back an unconfirmed change.',
   words: {
     mark: '~',
     action: 'restart',

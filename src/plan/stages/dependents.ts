@@ -9,8 +9,7 @@ declare module '../stage.js' {
 /** The note on a host is left if a run died, or failed, between a stop of etcd and its successful start. */
 export const resume: StageRecord<'resume'> = {
   kind: 'resume',
-  description:
-    'Starts the units that depend on etcd, if an earlier run stopped them and did not get to that.',
+  description: 'Starts dependent units that an interrupted run left stopped.',
   words: { mark: '~', action: 'start the units that depend on etcd on', noun: 'host' },
   writes: true,
   closes: true,

@@ -38,7 +38,7 @@ export const shutDown: StageRecord<'shut-down'> = {
 export const dispose: StageRecord<'dispose'> = {
   kind: 'dispose',
   description:
-    "Sets the members' data aside, or deletes it with `remove-data`. Removes this action's unit and drop-ins.",
+    "Renames the members' data, or deletes it with `remove-data`. Removes this action's unit and drop-ins.",
   words: {
     mark: '-',
     action: ({ act, isOurUnit }) =>

@@ -17,7 +17,7 @@ declare module '../stage.js' {
  */
 export const cancelDowngrade: StageRecord<'cancel-downgrade'> = {
   kind: 'cancel-downgrade',
-  description: 'Cancels a downgrade that an earlier run left enabled, unless this step goes on with it.',
+  description: 'Cancels a downgrade that an earlier run left enabled, unless this step continues it.',
   words: { mark: '~', action: 'cancel the downgrade of the cluster' },
   writes: true,
   closes: true,
@@ -51,7 +51,7 @@ export const enableDowngrade: StageRecord<'enable-downgrade'> = {
 /** A step that undoes half a downgrade has it too: the hosts keep their notes until all run one minor. */
 export const endDowngrade: StageRecord<'end-downgrade'> = {
   kind: 'end-downgrade',
-  description: 'Sees to it that no downgrade stays enabled once all members run the same minor.',
+  description: 'Ends any enabled downgrade once all members run the same minor version.',
   words: { mark: '~', action: 'end the downgrade of the cluster' },
   writes: true,
   digest: 'nothing',

@@ -22,7 +22,7 @@ declare module '../stage.js' {
 
 export const disband: StageRecord<'disband'> = {
   kind: 'disband',
-  description: 'After a lost quorum, stops and disables all members but one, and sets their data aside.',
+  description: 'After a loss of quorum, stops and disables all members but one, and renames their data.',
   words: { mark: '-', action: 'stop and disable etcd, and set its data aside, on', noun: 'host' },
   writes: true,
   plan: ({ observed, force }) =>
@@ -95,7 +95,7 @@ export const takeOut: StageRecord<'take-out'> = {
 
 export const makeReady: StageRecord<'make-ready'> = {
   kind: 'make-ready',
-  description: 'Prepares the hosts of new members, and sets old data aside.',
+  description: 'Prepares the hosts of new members, and renames any old data.',
   words: {
     mark: '+',
     action: ({ act }) => (act === 'clear' ? 'set old data aside on' : PREPARATION_WORDS[act]),
@@ -123,7 +123,7 @@ export const join: StageRecord<'join'> = {
 /** Running members are removed last, after all new members have joined. */
 export const remove: StageRecord<'remove'> = {
   kind: 'remove',
-  description: 'Removes one running member at a time. A leader hands over the leadership first.',
+  description: 'Removes one running member at a time. A leader transfers leadership first.',
   words: takeOut.words,
   writes: true,
   plan: ({ membership }) =>
@@ -135,7 +135,7 @@ export const remove: StageRecord<'remove'> = {
 /** A removed member exits by itself, and systemd would keep restarting it. */
 export const retire: StageRecord<'retire'> = {
   kind: 'retire',
-  description: 'Stops and disables the service of a removed member, and sets its data aside.',
+  description: 'Stops and disables the service of a removed member, and renames its data.',
   words: { mark: '-', action: 'stop and disable etcd on', noun: 'host' },
   writes: true,
   plan: ({ membership }) =>
@@ -164,7 +164,7 @@ export const readdress: StageRecord<'readdress'> = {
 export const relocate: StageRecord<'relocate'> = {
   kind: 'relocate',
   description:
-    'Stops one member at a time and moves its data or WAL. Its host moves it back unless the member starts.',
+    'Stops one member at a time and moves its data or WAL. The host rolls the move back if the member does not start.',
   words: { mark: '~', action: 'move the data of', noun: 'member', oneAtATime: true },
   writes: true,
   stagesFiles: true,

@@ -10,7 +10,7 @@ declare module '../stage.js' {
 /** The running members use none of these files, so nothing has to be reverted. */
 export const newPlaces: StageRecord<'new-places'> = {
   kind: 'new-places',
-  description: 'Creates the user, programs and certificates of a new layout, beside those in use.',
+  description: 'Creates the user, binaries and certificates of a new layout alongside those in use.',
   words: { mark: '+', action: ({ act }) => PREPARATION_WORDS[act], noun: 'host' },
   writes: true,
   certifies: ({ act }) => act === 'place-certificates',

@@ -21,7 +21,7 @@ declare module './planned-work.js' {
 
 export const removeOldData: StageRecord<'remove-old-data'> = {
   kind: 'remove-old-data',
-  description: 'Deletes data that this action set aside longer ago than `remove-old-data`.',
+  description: 'Deletes old data directories that have been kept for longer than `remove-old-data`.',
   words: {
     mark: '-',
     action: 'once the snapshot is verified, remove old data from',

@@ -13,7 +13,7 @@ declare module '../stage.js' {
 /** `before-member` may have taken the member out of a load balancer, so its counterpart must not be lost. */
 export const finishTurns: StageRecord<'finish-turns'> = {
   kind: 'finish-turns',
-  description: 'Runs `after-member`, and checks the other units, where an earlier run did not get to that.',
+  description: 'Runs the `after-member` hooks and unit checks that an interrupted run did not reach.',
   words: { mark: '~', action: 'finish the turn of', noun: 'member' },
   writes: true,
   closes: true,
@@ -27,7 +27,7 @@ export const finishTurns: StageRecord<'finish-turns'> = {
 
 export const restart: StageRecord<'restart'> = {
   kind: 'restart',
-  description: 'Restarts one member at a time with the files that it has, the leader last.',
+  description: 'Restarts one member at a time with its current configuration, the leader last.',
   words: { mark: '~', action: 'restart', noun: 'member', oneAtATime: true },
   writes: true,
   affectsMember: true,
@@ -43,7 +43,7 @@ export const reboot: StageRecord<'reboot'> = {
 
 export const forgetTurns: StageRecord<'forget-turns'> = {
   kind: 'forget-turns',
-  description: 'Deletes the notes by which a later run would know the members that have had their turn.',
+  description: 'Deletes the marker files that record which members have been restarted.',
   words: { mark: ' ', action: 'delete the note of the turn on', noun: 'host' },
   writes: false,
   closes: true,

@@ -39,7 +39,8 @@ const itemsForGroup =
 
 export const prepare: StageRecord<'restore-prepare'> = {
   kind: 'restore-prepare',
-  description: 'Creates a missing user and directories, and has etcd try a new release, unit or certificate.',
+  description:
+    'Creates the user and directories if needed, and validates a new release, unit or certificate with etcd.',
   words: { mark: '+', action: 'prepare', noun: 'host' },
   writes: true,
   digest: 'nothing',
@@ -72,7 +73,8 @@ export const stop: StageRecord<'restore-stop'> = {
 
 export const setAside: StageRecord<'restore-set-aside'> = {
   kind: 'restore-set-aside',
-  description: 'Renames the old data and reads its revision. Builds the new data again if that is too high.',
+  description:
+    'Renames the old data and reads its revision. Rebuilds the new data if the revision bump was too small.',
   words: { mark: '~', action: 'set old data aside on', noun: 'host' },
   writes: true,
   plan: itemsForGroup(
@@ -99,7 +101,7 @@ export const prove: StageRecord<'restore-prove'> = {
 
 export const commit: StageRecord<'restore-commit'> = {
   kind: 'restore-commit',
-  description: 'Records on each host that the new data counts. From here on, a later run only continues.',
+  description: 'Commits the restore on each host. After this point, it can no longer be cancelled.',
   words: { mark: '~', action: 'commit the restore on', noun: 'host' },
   writes: true,
   plan: itemsForGroup('closed', 'from here on, the old data is not put back'),
@@ -143,7 +145,7 @@ export const finish: StageRecord<'restore-finish'> = {
 
 export const cancel: StageRecord<'restore-cancel'> = {
   kind: 'restore-cancel',
-  description: 'Deletes the new data of a restore that is not committed, and puts the old cluster back.',
+  description: 'Deletes the new data of an uncommitted restore and rolls back to the old cluster.',
   words: { mark: '~', action: 'cancel the restore on', noun: 'host' },
   writes: true,
   affectsMember: true,

@@ -54,7 +54,7 @@ declare module './planned-work.js' {
 
 export const revertAuthentication: StageRecord<'revert-authentication'> = {
   kind: 'revert-authentication',
-  description: 'Switches authentication off if an earlier run switched it on, and did not prove the logins.',
+  description: 'Disables authentication if an earlier run enabled it without verifying the logins.',
   words: {
     mark: '~',
     action: ({ isOutdated }) =>
@@ -66,7 +66,7 @@ export const revertAuthentication: StageRecord<'revert-authentication'> = {
 
 export const users: StageRecord<'users'> = {
   kind: 'users',
-  description: 'Adds users, and sets their passwords and rights. It deletes none.',
+  description: 'Adds users and sets their passwords and permissions. Never deletes a user.',
   words: {
     mark: '~',
     action: ({ user, account }) => `${account?.startsWith('add') ? 'add' : 'change'} the user ${user}`,
@@ -78,7 +78,7 @@ export const users: StageRecord<'users'> = {
 export const authentication: StageRecord<'authentication'> = {
   kind: 'authentication',
   description:
-    'Switches authentication on or off. A timer on a host switches it off again unless the logins are proven.',
+    'Enables or disables authentication. After enabling, a timer on a host disables it again unless the logins are verified.',
   words: { mark: '~', action: ({ isOn }) => `switch authentication ${isOn ? 'on' : 'off'}` },
   writes: true,
   plan: ({ usersWork }) => usersWork?.switches ?? [],
@@ -86,7 +86,7 @@ export const authentication: StageRecord<'authentication'> = {
 
 export const logins: StageRecord<'logins'> = {
   kind: 'logins',
-  description: 'Logs in as each declared user on each member, and tries what it may and may not do.',
+  description: 'Logs in as each declared user on each member and tests allowed and forbidden requests.',
   words: { mark: ' ', action: 'try the logins on', noun: 'member' },
   writes: false,
   closes: true,
