@@ -141,6 +141,7 @@ jobs:
         env:
           OPERATION: ${{ inputs.operation }}
           CLUSTER: ${{ inputs.cluster }}
+          APPROVAL: ${{ inputs.approval }}
           CLUSTER_257: ${{ fromJSON(steps.file.outputs.clusters)[256] }}
           WAVE_6: ${{ join(fromJSON(steps.file.outputs.waves)[5], ', ') }}
         run: |
@@ -155,6 +156,8 @@ jobs:
             deploy) change=true first=plan ;;
             *) change=true first=plan-$OPERATION ;;
           esac
+          [[ $change == false || $APPROVAL == *[![:space:]]* ]] ||
+            refuse 'approval is empty, so no reviewer would be asked. Set it to the name of an environment, or omit it to use approve-etcd.'
           [ -z "$CLUSTER_257" ] ||
             refuse 'The file has more than 256 clusters, and a matrix of GitHub has at most 256 jobs. Split the file, and give each part a workflow with its own config; or use etcd-deploy --all.'
           [ "$change" = false ] || [ -z "$WAVE_6" ] ||

@@ -97,7 +97,7 @@ describe('the examples', () => {
   it.each(jobs)('%s names each secret and variable after its input', (_, job) => {
     for (const step of ourSteps(job))
       for (const [input, value] of Object.entries(step.with ?? {})) {
-        const [, name] = /\$\{\{ (?:secrets|vars)\.(\w+) \}\}/.exec(value) ?? []
+        const [, name] = /\$\{\{ (?:secrets|vars)\.(\w+) /.exec(value) ?? []
         if (name !== undefined)
           expect(name.replace(/^(?:ETCD|HEALTH)_/, '')).toBe(input.toUpperCase().replaceAll('-', '_'))
       }

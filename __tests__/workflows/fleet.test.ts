@@ -95,7 +95,8 @@ describe('the workflow for fleets', () => {
 })
 
 describe('the course of a fleet', () => {
-  const course = (env: object) => runStep(stepOf('clusters', 'course'), { CLUSTER: 'a', ...env })
+  const course = (env: object) =>
+    runStep(stepOf('clusters', 'course'), { CLUSTER: 'a', APPROVAL: 'approve-etcd', ...env })
 
   it.each(Object.entries(OPERATIONS))('plans %s first only if it changes a cluster', (OPERATION, needs) => {
     const [, isChange, first = ''] =
@@ -108,6 +109,7 @@ describe('the course of a fleet', () => {
   it.each<readonly [object, string]>([
     [{ OPERATION: 'overview' }, 'operation must be one that works on a cluster'],
     [{ OPERATION: 'deploy\nis-change=false' }, 'operation must be one that works on a cluster'],
+    [{ OPERATION: 'deploy', APPROVAL: ' ' }, 'approval is empty'],
     [{ OPERATION: 'health', CLUSTER_257: 'z' }, 'more than 256 clusters'],
     ...NEVER_FOR_ALL.map(
       (OPERATION) => [{ OPERATION, CLUSTER: '' }, 'is never run for all clusters'] as const,

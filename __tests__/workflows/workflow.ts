@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
+import { runInNewContext } from 'node:vm'
 import { parse } from 'yaml'
 
 export interface Step {
@@ -20,6 +21,7 @@ export interface Job {
   readonly permissions?: Readonly<Record<string, string>>
   readonly concurrency?: { readonly group: string; readonly 'cancel-in-progress': boolean }
   readonly environment?: string
+  readonly env?: Readonly<Record<string, string>>
   readonly 'timeout-minutes'?: number
   readonly strategy?: {
     readonly 'max-parallel'?: number
@@ -60,9 +62,32 @@ export const ourSteps = (job: Job): readonly Step[] => job.steps.filter(({ uses 
 /** What expressions may name, by the whole name: `secrets.CA_KEY`, `needs.plan.outputs.digest`. */
 export type Context = Readonly<Record<string, string>>
 
-/** Puts the value of each `${{ NAME }}` in its place; throws for a name that the context lacks. */
+const FUNCTIONS = {
+  always: () => true,
+  cancelled: () => false,
+  endsWith: (text: string, end: string) => text.endsWith(end),
+  fromJSON: (text: string): unknown => JSON.parse(text || '[]'),
+  join: (items: readonly string[] | undefined, separator: string) => items?.join(separator),
+}
+
+type Lookup = (name: string) => string
+
+/** Evaluates a GitHub expression. The operators that our workflows use mean the same in JavaScript. */
+export const evaluate = (expression: string, valueOf: Lookup): string | boolean | undefined =>
+  runInNewContext(
+    expression.replace(/'[^']*'|\b[a-z]+\.[\w.-]+/g, (token) =>
+      token.startsWith("'") ? token : JSON.stringify(valueOf(token)),
+    ),
+    { ...FUNCTIONS },
+  ) as string | boolean | undefined
+
+/** Replaces each `${{ EXPRESSION }}` with its value. */
+export const expand = (text: string, valueOf: Lookup): string =>
+  text.replace(/\$\{\{(.*?)\}\}/g, (_, expression: string) => String(evaluate(expression, valueOf) ?? ''))
+
+/** Expands the expressions in a text. Throws for a name that the context lacks. */
 export const filledIn = (text: string, context: Context): string =>
-  text.replace(/\$\{\{\s*([\w.-]+)\s*\}\}/g, (_, name: string) => {
+  expand(text, (name) => {
     const value = context[name]
     if (value === undefined) throw new Error(`nothing is known of ${name}`)
     return value

@@ -58,7 +58,14 @@ jobs:
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
           snapshot-verify: restore
           snapshot-download: etcd-backup
-          snapshot-encrypt-to: ${{ vars.SNAPSHOT_ENCRYPT_TO }}
+          # An empty value would disable encryption. The fallback makes the step fail instead.
+          snapshot-encrypt-to: ${{ vars.SNAPSHOT_ENCRYPT_TO || 'missing' }}
+
+      - name: Fail if the snapshot is not encrypted
+        if: ${{ !endsWith(steps.etcd.outputs.snapshot-file, '.age') }}
+        run: |
+          echo '::error::The snapshot is not encrypted and was not uploaded. Set SNAPSHOT_ENCRYPT_TO to an age public key.'
+          exit 1
 
       - name: Log in to Azure
         uses: azure/login@f5d393ae46f8fde4be8b75f32e3fc50e654ad0ca # v3.0.1

@@ -47,7 +47,14 @@ jobs:
           client-cert: ${{ secrets.CLIENT_CERT }}
           client-key: ${{ secrets.CLIENT_KEY }}
           snapshot-download: etcd-backup
-          snapshot-encrypt-to: ${{ vars.SNAPSHOT_ENCRYPT_TO }}
+          # An empty value would disable encryption. The fallback makes the step fail instead.
+          snapshot-encrypt-to: ${{ vars.SNAPSHOT_ENCRYPT_TO || 'missing' }}
+
+      - name: Fail if the snapshot is not encrypted
+        if: ${{ !endsWith(steps.etcd.outputs.snapshot-file, '.age') }}
+        run: |
+          echo '::error::The snapshot is not encrypted and was not uploaded. Set SNAPSHOT_ENCRYPT_TO to an age public key.'
+          exit 1
 
       - name: Keep it away from the hosts
         uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1

@@ -47,6 +47,7 @@ jobs:
         with:
           operation: deploy
           cluster: production
-          expect-plan: ${{ needs.plan.outputs.digest }}
+          # An empty digest would allow any plan. The fallback makes the step fail instead.
+          expect-plan: ${{ needs.plan.outputs.digest || 'missing' }}
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
           ca-key: ${{ secrets.CA_KEY }}

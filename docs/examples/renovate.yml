@@ -106,7 +106,8 @@ jobs:
         id: etcd
         uses: your-org/etcd-deploy@v1
         with:
-          expect-plan: ${{ steps.approved.outputs.digest }}
+          # An empty digest would allow any plan. The fallback makes the step fail instead.
+          expect-plan: ${{ steps.approved.outputs.digest || 'missing' }}
           cluster: production
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
           ca-key: ${{ secrets.CA_KEY }}

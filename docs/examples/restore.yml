@@ -98,7 +98,8 @@ jobs:
         uses: your-org/etcd-deploy@v1
         with:
           operation: restore
-          expect-plan: ${{ needs.plan.outputs.digest }}
+          # An empty digest would allow any plan. The fallback makes the step fail instead.
+          expect-plan: ${{ needs.plan.outputs.digest || 'missing' }}
           restore-from: ${{ inputs.restore-from }}
           snapshot-identity: ${{ secrets.SNAPSHOT_IDENTITY }}
           confirm: ${{ inputs.confirm }}

@@ -8,6 +8,8 @@ import type { InitRequest, InputTexts } from './decisions.js'
 
 const CHECKOUT = 'actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1'
 
+const FALLBACK_COMMENT = '# An empty digest would allow any plan. The fallback makes the step fail instead.'
+
 /** The folder that a pull request's files are checked out to. */
 const PROPOSED = 'proposed'
 
@@ -84,6 +86,7 @@ const renderJob = (request: InitRequest, all: InputTexts, wish: JobWish): string
     ...toYaml(inputs, 'block')
       .trimEnd()
       .split('\n')
+      .flatMap((line) => (line.startsWith('expect-plan:') ? [FALLBACK_COMMENT, line] : line))
       .map((line) => `      ${line}`),
   ]
   return [`  ${id}:`, ...body.map((line) => `    ${line}`)].join('\n')
@@ -150,7 +153,7 @@ export const workflowFiles = (request: InitRequest, inputs: InputTexts): readonl
           id: 'deploy',
           minutes: 120,
           lines: ['needs: plan', "if: needs.plan.outputs.kind != 'none'"],
-          inputs: { 'expect-plan': '${{ needs.plan.outputs.digest }}' },
+          inputs: { 'expect-plan': "${{ needs.plan.outputs.digest || 'missing' }}" },
         }),
       ],
     }),

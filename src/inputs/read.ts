@@ -42,6 +42,7 @@ import {
 } from './parse.js'
 import { refusalOfInputs } from './refusal.js'
 import { readGoneMembers, readOperationSpecificInputs } from './restore.js'
+import { rejectingFallback, reportEmptySafetyFlags } from './safeguards.js'
 import { gatherSecrets, type Secrets } from './secrets.js'
 import type { ReadInput, Source } from './source.js'
 import { readProxyCommand, checkSshCertificate, readSsh, readSshDefaults, type SshNeeds } from './ssh.js'
@@ -154,7 +155,7 @@ export const readSnapshotPolicy = (form: Form): SnapshotPolicy | undefined => {
     const rule = 'is inside data-dir, which only etcd may use, and would be lost with it'
     form.fault('snapshot-dir', { value: dir, rule, example: '/var/backups/etcd' })
   }
-  const encryptTo = form.askList('snapshot-encrypt-to', parseAgeRecipient)
+  const encryptTo = form.askList('snapshot-encrypt-to', rejectingFallback(parseAgeRecipient))
   if (
     new Set(
       encryptTo?.map((recipient) => ['age1pq1', 'age1tagpq1'].some((start) => recipient.startsWith(start))),
@@ -283,22 +284,6 @@ export interface InputOrigins {
 }
 
 /**
- * Reports `restore-keys`, `expect-plan` or `snapshot-encrypt-to` if it is given but empty, and the run would
- * so lose a safeguard. This catches `--expect-plan "$DIGEST"` with an unset variable.
- */
-const reportEmptySafetyFlags = (form: Form, asked: Asked | undefined): void => {
-  const guards = [
-    ['restore-keys', asked?.operation === 'restore', 'the whole cluster would be replaced'],
-    ['expect-plan', asked?.mode === 'do', 'any plan would be carried out'],
-    ['snapshot-encrypt-to', form.isSet('snapshot-download'), 'the copy would not be encrypted'],
-  ] as const
-  for (const [input, applies, otherwise] of guards) {
-    const rule = `is given, but empty, so ${otherwise}; if that is what you want, omit it`
-    if (applies && form.isGivenEmpty(input)) form.fault(input, { value: '', rule, example: '' })
-  }
-}
-
-/**
  * Reads `prune`, `force-new-cluster`, `max-fsync` and `move-data`. The result has no field for one that is
  * unset or false.
  */
@@ -382,7 +367,7 @@ export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKe
     snapshot: readSnapshotPolicy(form),
     defrag: readDefragPolicy(form, asked),
     ...specific,
-    expectPlan: form.askOr('expect-plan', parseSha256, ''),
+    expectPlan: form.askOr('expect-plan', rejectingFallback(parseSha256), ''),
   })
   // This only validates it. `wantsSummary` reads the value, which is needed even if other inputs are invalid.
   form.ask('summary', parseBoolean)

@@ -39,7 +39,8 @@ describe('the examples, with the inputs that they give the action', () => {
     lab = await e2eLab()
     cache = await makeToolCache()
     await resetHosts(lab)
-    const more = { 'needs.plan.outputs.digest': '' }
+    const planned = await runJob(jobOf('deploy', 'plan'), { version: OLDER })
+    const more = { 'needs.plan.outputs.digest': planned.outputs['plan-digest']! }
     passed(await runJob(jobOf('deploy', 'deploy'), { version: OLDER, more }))
     await addHealthLogin(lab, HOSTS)
   })
