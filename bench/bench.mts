@@ -93,7 +93,7 @@ const main = async (): Promise<void> => {
   print(result)
   const slower = regressions(result, acceptedAgainst(against))
   for (const title of regressions(result)) {
-    const known = slower.includes(title) ? '' : ' (known: see docs/performance.md)'
+    const known = slower.includes(title) ? '' : ' (known: see bench/last-release.ts)'
     console.error(`slower than ${against} by more than its spread: ${title}${known}`)
   }
   if (slower.length > 0) process.exitCode = 1

@@ -7,7 +7,10 @@ const BEFORE_ANY_TAG = 'ddedb33a'
 /** By case, the ratio to another bundle's time that is accepted. Absent: 1. */
 export type Accepted = Readonly<Partial<Record<Case, number>>>
 
-/** Returns how much slower than a release cases are known to be. docs/performance.md gives the reasons. */
+/**
+ * Returns the accepted slowdown against a release. The bundle is twice the size of `BEFORE_ANY_TAG` and takes
+ * 0.1 s longer to load, and `health` also lists the snapshots and reads each member's listen addresses.
+ */
 export const acceptedAgainst = (release: string): Accepted =>
   release === BEFORE_ANY_TAG ? { health: 1.5, nothing: 1.2 } : {}
 

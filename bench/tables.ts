@@ -36,7 +36,7 @@ const filled = (head: readonly string[], rows: readonly (readonly string[])[]): 
 
 const floorTable = (measured: readonly Measured[], { restore }: Result): string =>
   filled(
-    ['case', 'members', 'etcd-deploy, s', 'bare tools, s', 'ratio'],
+    ['Operation', 'Members', 'etcd-deploy (s)', 'Baseline (s)', 'Ratio'],
     [
       ...measured.map((one) => ({ ...one, title: CASES[one.case] })),
       ...(restore ? [{ ...restore, title: 'restore', members: 3 }] : []),
@@ -53,7 +53,7 @@ const floorTable = (measured: readonly Measured[], { restore }: Result): string 
 
 const downtimeTable = (found: Downtime | undefined): string =>
   filled(
-    ['case', 'no member served, s', 'plain restart of all at once, s', 'ratio'],
+    ['Operation', 'Downtime (s)', 'Restart of all members (s)', 'Ratio'],
     found === undefined
       ? []
       : Object.entries({ restore: found.whole, 'restore, one host gone': found.hostGone }).map(
@@ -69,7 +69,7 @@ const downtimeTable = (found: Downtime | undefined): string =>
 const membersTable = (measured: readonly Measured[]): string => {
   const sizes = [...new Set(measured.map(({ members }) => members))]
   return filled(
-    ['members', ...Object.values(CASES).map((title) => `${title}, s`), 'longest write gap of the roll, ms'],
+    ['Members', ...Object.values(CASES).map((title) => `${title} (s)`), 'Upgrade write gap (ms)'],
     sizes.map((size) => {
       const of = (name: Case) => measured.find((one) => one.case === name && one.members === size)
       return [
@@ -92,7 +92,7 @@ const delayTable = (measured: readonly Measured[]): string => {
   const rtts = [...new Set(measured.map(({ rttMs }) => rttMs))]
   const cases = (Object.keys(CASES) as Case[]).filter((name) => measured.some((one) => one.case === name))
   return filled(
-    ['case, 3 members', ...rtts.map((rtt) => `round trip ${rtt} ms`), 'sequential round trips'],
+    ['Operation (3 members)', ...rtts.map((rtt) => `RTT ${rtt} ms (s)`), 'Round trips (lower bound)'],
     cases.map((name) => {
       const ofCase = measured.filter((one) => one.case === name)
       const trips = slope(ofCase.map(({ rttMs = 0, ours }) => ({ x: rttMs, y: median(ours) })))
@@ -110,15 +110,15 @@ const databaseTable = (rolls: readonly BigRoll[], bundle: Bundle): string => {
   const times = (part: 'tookMs' | 'unavoidableMs' | 'comparingMs') => own.flatMap((roll) => roll[part] ?? [])
   return filled(
     [
-      'database, MB',
-      'roll, s',
-      'snapshot and restarts, s',
-      'ratio',
-      'comparing data, s',
-      'longest write gap, ms',
-      'writes',
-      'failed',
-      'lost',
+      'Database (MB)',
+      'Upgrade (s)',
+      'Snapshot and restarts (s)',
+      'Ratio',
+      'Data comparison (s)',
+      'Write gap (ms)',
+      'Writes',
+      'Failed',
+      'Lost',
     ],
     own.length === 0
       ? []
@@ -140,7 +140,7 @@ const databaseTable = (rolls: readonly BigRoll[], bundle: Bundle): string => {
 
 const changesTable = (changes: readonly Changed[]): string =>
   filled(
-    ['change', 'etcd-deploy, s', 'by hand, s', 'ratio', 'longest write gap, ms', 'the same by hand, ms'],
+    ['Change', 'etcd-deploy (s)', 'Baseline (s)', 'Ratio', 'Write gap (ms)', 'Baseline write gap (ms)'],
     changes.map(({ change, ours, floor, gaps, floorGaps }) => [
       CHANGES[change],
       seconds(ours),
@@ -169,7 +169,7 @@ const comparisons = ({ measured, database, changes = [] }: Result, accepted: Acc
 
 const againstTable = (result: Result): string =>
   filled(
-    ['case', 'this bundle, s', 'the other one, s', 'ratio', 'this one is'],
+    ['Operation', 'This bundle (s)', 'Other bundle (s)', 'Ratio', 'Result'],
     comparisons(result).map(({ title, ours, against }) => {
       const found = ratios(ours, against)
       return [title, seconds(ours), seconds(against), spread(found, 2), verdict(found)]

@@ -20,7 +20,7 @@ export const withPerformance = (page: string, result: Result): string => {
 /** The headline figures in a sentence, for each language that has a README. */
 const HEADLINES = {
   en: (fresh: string, nothing: string, roll: string, gap: string): string =>
-    `With three members, a new cluster takes ${fresh} s, a run with nothing to change ${nothing} s, and a rolling upgrade ${roll} s plus the pauses of \`soak\`.\nIn those upgrades, a client's longest wait for a write was ${gap} ms.`,
+    `With three members, a new cluster takes ${fresh} s and a run with nothing to change takes ${nothing} s. A rolling upgrade takes ${roll} s plus the \`soak\` time for each member.\nDuring those upgrades, the longest interruption of writes was ${gap} ms.`,
   zh: (fresh: string, nothing: string, roll: string, gap: string): string =>
     `三个成员：新建集群 ${fresh} 秒，无需改动的运行 ${nothing} 秒，滚动升级 ${roll} 秒（不含 \`soak\` 的等待时间）。在这些升级中，客户端写入的最长等待为 ${gap} 毫秒。`,
 } as const
@@ -47,16 +47,19 @@ export const withHeadline = (
 }
 
 const setup = ({ date, machine, versions, rounds }: Result): string =>
-  `Measured on ${date}: one machine, ${machine.cores} cores and ${machine.memoryGib} GiB shared by the runner and all hosts, ` +
-  `Node ${machine.node}, etcd ${versions.join(' and ')}. Rounds of each case: ${rounds}. ` +
-  (machine.processor ? `Processor: ${machine.processor}. Disk: ${machine.disk}. ` : '') +
-  `Load average of the minute before: ${machine.load}${machine.load > 1 ? ' (the machine was also doing other work)' : ''}.` +
-  (machine.stolen ? ` Other virtual machines took ${machine.stolen} % of the processor time.` : '')
+  [
+    `- Date: ${date}, with ${rounds} rounds per operation`,
+    `- Machine: ${machine.cores} cores and ${machine.memoryGib} GiB of memory`,
+    ...(machine.processor ? [`- Processor: ${machine.processor}`, `- Disk: ${machine.disk}`] : []),
+    `- Software: Node.js ${machine.node}, etcd ${versions.join(' and ')}`,
+    `- Load average at the start: ${machine.load}${machine.load > 1 ? ' (the machine was also doing other work)' : ''}`,
+    ...(machine.stolen ? [`- CPU steal time: ${machine.stolen}%`] : []),
+  ].join('\n')
 
 /** Seconds of each case by the number of members. */
 export const membersChart = ({ measured }: Result): string =>
   lineChart({
-    title: 'Growth with members',
+    title: 'Duration by cluster size',
     xTitle: 'members',
     yTitle: 'seconds',
     lines: linesBy(
@@ -68,7 +71,7 @@ export const membersChart = ({ measured }: Result): string =>
 /** Seconds of each case, three members, by the round trip between runner and hosts. */
 export const delayChart = ({ measured }: Result): string =>
   lineChart({
-    title: 'Growth with delay, 3 members',
+    title: 'Duration by network latency, 3 members',
     xTitle: 'round trip between runner and hosts, ms',
     yTitle: 'seconds',
     lines: linesBy(
