@@ -1,36 +1,36 @@
-name: Something went wrong
-description: A run failed, or did something it should not have done
+name: Bug report
+description: A run failed or behaved unexpectedly
 labels: [bug]
 body:
   - type: markdown
     attributes:
       value: |
-        Is a cluster down right now? The last message of the job's log says what state it is in and what to do next.
+        If a cluster is down, read the last message in the job's log. It reports the cluster's state and the next step.
         docs/emergency.md has the first steps, and docs/troubleshooting.md explains the messages.
 
-        **Leave secrets out**: no private keys, passphrases or CA keys. The action redacts them in its log and report;
-        look once more before you paste. Addresses and names may be replaced, each by the same one everywhere.
+        **Do not include secrets** such as private keys or passphrases. The action redacts them in its log and report,
+        but check before you paste. If you replace addresses or names, replace them consistently.
   - type: textarea
     id: failure
     attributes:
-      label: The failure sentence
-      description: The job's error annotation, which is also the output `failure`. If nothing failed, say what was wrong.
+      label: Error message
+      description: The job's error annotation, which is also the `failure` output. If the run succeeded, describe the problem.
       render: text
     validations:
       required: true
   - type: input
     id: action
     attributes:
-      label: Version of the action
-      description: What comes after `@` in `uses:`, a release or a commit
-      placeholder: a commit, such as 1a2b3c4d
+      label: etcd-deploy version
+      description: The tag or commit after `@` in `uses:`, or the output of `etcd-deploy --version`
+      placeholder: v1.0.0
     validations:
       required: true
   - type: input
     id: etcd
     attributes:
-      label: etcd
-      description: The version that ran before, and the one asked for
+      label: etcd version
+      description: The version that was running and the version that you requested
       placeholder: 3.5.30 to 3.6.15
     validations:
       required: true
@@ -45,21 +45,21 @@ body:
   - type: textarea
     id: step
     attributes:
-      label: The step of the workflow
-      description: The `uses:` and `with:` part; secrets stay `${{ secrets.NAME }}`
+      label: Workflow step or CLI command
+      description: Include `uses:` and `with:`, and leave secrets as `${{ secrets.NAME }}`
       render: yaml
     validations:
       required: true
   - type: textarea
     id: report
     attributes:
-      label: The report
-      description: The JSON file that the output `report` names, or the log of the step
+      label: Report or log
+      description: The JSON file from the `report` output, or the log of the step
       render: json
   - type: checkboxes
     id: secrets
     attributes:
       label: Secrets
       options:
-        - label: I looked through the text above, and there is no secret in it
+        - label: I have checked that this report contains no secrets
           required: true

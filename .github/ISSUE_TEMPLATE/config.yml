@@ -1,5 +1,5 @@
 blank_issues_enabled: false
 contact_links:
-  - name: A vulnerability
+  - name: Security vulnerability
     url: https://github.com/your-org/etcd-deploy/security/advisories/new
-    about: Tell it in private; SECURITY.md says how it goes on from there.
+    about: Report vulnerabilities privately. SECURITY.md describes the process.

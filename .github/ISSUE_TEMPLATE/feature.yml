@@ -1,23 +1,23 @@
-name: Something is missing
-description: What you want to do with a cluster and cannot
+name: Feature request
+description: Suggest a task that etcd-deploy should support
 labels: [enhancement]
 body:
   - type: textarea
     id: want
     attributes:
       label: What do you want to do?
-      description: The situation and the aim, rather than an input; how many clusters and members it is about
+      description: Describe your use case rather than a new input, and include the number of clusters and members.
     validations:
       required: true
   - type: textarea
     id: now
     attributes:
       label: How do you do it today?
-      description: By hand, with another tool, not at all
+      description: Describe any manual steps or other tools that you use.
     validations:
       required: true
   - type: textarea
     id: risk
     attributes:
-      label: What could go wrong with it?
-      description: To the data, to the quorum, to secrets; what should refuse to happen
+      label: What are the risks?
+      description: Consider data, quorum and secrets. When should the operation refuse to run?

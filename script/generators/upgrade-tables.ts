@@ -18,7 +18,15 @@ export const withUpgradeRules = (page: string): string => filled(page, { hops, r
 
 const hops = (): string =>
   table(
-    ['from', 'to', 'rejected below', 'a note below', 'rejected targets', 'raft snapshot first', 'etcd says'],
+    [
+      'From',
+      'To',
+      'Minimum version',
+      'Recommended version',
+      'Rejected targets',
+      'Raft snapshot required',
+      'Source',
+    ],
     HOPS.map(({ from, to, minimumFrom, why, recommendedFrom, advice, minimumTo, minimumToWhy, oldLog }) => [
       from,
       to,
@@ -47,29 +55,29 @@ const STARTS = ['3.4.0', '3.4.23', '3.5.0', '3.5.16', '3.6.0']
 const paths = (): string => {
   const targets = ['3.5', '3.6', '3.7'].map((minor) => BEST_PATCH[minor] ?? '')
   return table(
-    ['you run', ...targets.map((target) => `you want ${target}`)],
+    ['Current version', ...targets.map((target) => `Path to ${target}`)],
     STARTS.map((start) => [
       start,
-      ...targets.map((target) => pathBetween(start, target).join(' → ') || 'see [Going back](#going-back)'),
+      ...targets.map((target) => pathBetween(start, target).join(' → ') || 'see [Downgrade](#downgrade)'),
     ]),
   )
 }
 
 const releases = (): string =>
   table(
-    ['releases', 'what the action does', 'why'],
+    ['Releases', 'Treatment', 'Reason'],
     [
       ...BAD_RELEASES.map(({ first, last, why, refused }) => [
         `${first} to ${last}`,
-        refused ? 'refuses to bring a cluster there' : 'adds a note, and continues',
+        refused ? 'rejected as a target' : 'allowed, with a note',
         withoutIssues(why),
       ]),
       ...Object.entries(BEST_PATCH)
         .filter(([, release]) => pinnedDigest(release, 'amd64') !== undefined)
         .map(([minor, release]) => [
           release,
-          `uses it as the stop in ${minor}`,
-          'the newest release whose digests are known for amd64 and arm64',
+          `used for upgrades through ${minor}`,
+          'the newest release with built-in checksums for amd64 and arm64',
         ]),
     ],
   )
@@ -77,7 +85,7 @@ const releases = (): string =>
 const fixes = (): string => {
   const minors = Object.keys(BEST_PATCH).filter((minor) => FIXES.some((fix) => minor in fix.in))
   return table(
-    ['before that', ...minors],
+    ['Bug', ...minors],
     FIXES.map((fix) => [fix.fault, ...minors.map((minor) => fix.in[minor] ?? '')]),
   )
 }
@@ -96,12 +104,12 @@ const removedFlags = () =>
 
 const flags = (): string =>
   table(
-    ['flag', 'removed in', 'instead'],
+    ['Flag', 'Removed in', 'Replacement'],
     removedFlags()
       .filter(({ since }) => Number(since.split('.')[1]) <= NEWEST)
       .map(({ name, value, since, instead }) => [
         `\`--${name}${value === undefined ? '' : `=${value}`}\``,
         since,
-        instead === '' ? 'leave it out' : instead.startsWith('-') ? `\`${instead}\`` : instead,
+        instead === '' ? 'none' : instead.startsWith('-') ? `\`${instead}\`` : instead,
       ]),
   )

@@ -97,11 +97,11 @@ const VERSION = w.desired.release.version
 /** Every state of one host that is known of, by its name. */
 export const HOST_STATES = {
   bare: { is: 'is new', host: w.bareHost },
-  healthy: { is: 'serves', row: 'voter', votes: true, serves: VERSION, host: serving },
+  healthy: { is: 'is healthy', row: 'voter', votes: true, serves: VERSION, host: serving },
   stopped: { is: 'is stopped, with its data', row: 'voter', host: stopped },
-  looping: { is: 'exits again and again, with its data', row: 'voter', host: loops },
+  looping: { is: 'is in a crash loop with its data', row: 'voter', host: loops },
   damaged: {
-    is: 'exits again and again, because its log is damaged',
+    is: 'is in a crash loop because its log is damaged',
     row: 'voter',
     host: but(loops, {}, { damaged: 'walpb: crc mismatch' }),
   },
@@ -122,9 +122,9 @@ export const HOST_STATES = {
   },
   unstarted: { is: 'was added by hand and has never started', row: 'added', host: w.bareHost },
   learner: { is: 'is a learner', row: 'learner', serves: VERSION, host: serving },
-  older: { is: 'serves an older release', row: 'voter', votes: true, serves: OLDER, host: older },
+  older: { is: 'runs an older release', row: 'voter', votes: true, serves: OLDER, host: older },
   expired: { is: 'has an expired certificate', row: 'voter', votes: true, host: expired },
-  otherCa: { is: 'has files of another CA', row: 'voter', host: fromOthers },
+  otherCa: { is: 'has certificates from another CA', row: 'voter', host: fromOthers },
   unreachable: {
     is: 'is gone: its line was deleted from `hosts`, and `prune` is true',
     row: 'voter',

@@ -18,19 +18,19 @@ const exactly =
 const STOPS: readonly (readonly [signs: readonly Fits[], means: string])[] = [
   [
     [anyOf('alarm')],
-    'An alarm is raised. The message says how to clear it. Under NOSPACE, stopped members are started first.',
+    'An alarm is active. The error message explains how to clear it. Under NOSPACE, stopped members are started first.',
   ],
   [
     [anyOf('option-bring-members-back', 'option-start-added-member'), exactly('log-missing')],
-    'More than half of the members have lost their data. See [the quorum is lost](../lost-quorum.md).',
+    'More than half of the members have lost their data. See [quorum recovery](../lost-quorum.md).',
   ],
   [
     [anyOf('downtime-not-allowed')],
-    'A restart stops writes with one or two members. Set `allow-downtime: true`.',
+    'A restart interrupts writes in a cluster of one or two members. Set `allow-downtime: true`.',
   ],
   [
     [anyOf('data-of-other-cluster', 'data-of-unlisted-member'), exactly('has-data', 'no-data')],
-    'A host has data of another cluster. It is left alone. Remove the host from `hosts`.',
+    'A host has data from another cluster, which is never modified. Remove the host from `hosts`.',
   ],
   [
     [anyOf('data-copied')],
@@ -38,11 +38,11 @@ const STOPS: readonly (readonly [signs: readonly Fits[], means: string])[] = [
   ],
   [
     [anyOf('different-ca')],
-    'A member has files of another CA, so that the others reject it, and too many others are missing for a restart by the deploy. Give it the CA file of another member, restart it, and deploy again.',
+    'A member has certificates from another CA, so its peers reject it, and too many other members are down for a safe restart. Copy the CA file from another member, restart the rejected member, and deploy again.',
   ],
   [
     [anyOf('ca-still-in-use', 'issuer-not-trusted')],
-    'More than one host has files of another CA. See [changing the CA](../ca-rotation.md).',
+    'More than one host has certificates from another CA. See [CA rotation](../ca-rotation.md).',
   ],
 ]
 
@@ -63,13 +63,13 @@ const OTHERS: readonly (readonly [
   alarm?: true,
 ])[] = [
   ['are new', (count) => fill(count, 'bare')],
-  ['serve, but one is stopped', (count) => [...fill(count - 1, 'healthy'), 'stopped']],
-  ['serve, but one is a learner', (count) => [...fill(count - 1, 'healthy'), 'learner']],
+  ['are healthy, but one is stopped', (count) => [...fill(count - 1, 'healthy'), 'stopped']],
+  ['are healthy, but one is a learner', (count) => [...fill(count - 1, 'healthy'), 'learner']],
   [
-    'have lost their data, as many as a quorum',
+    'include a majority without data',
     (count) => [...fill(count - quorumOf(count + 1), 'healthy'), ...fill(quorumOf(count + 1), 'wiped')],
   ],
-  ['serve, under an alarm', (count) => fill(count, 'healthy'), true],
+  ['are running with an alarm', (count) => fill(count, 'healthy'), true],
 ]
 
 /** States of which a cluster of one member can tell that it is in them. */
@@ -98,7 +98,7 @@ const mark = (states: Hosts): string => {
 
 const single = (): string =>
   table(
-    ['state', 'the host', 'only member', 'one of 3', 'one of 5', 'on real hosts'],
+    ['State', 'The host', 'Single member', '3 members', '5 members', 'End-to-end test'],
     STATE_NAMES.map((state) => [
       `\`${state}\``,
       HOST_STATES[state].is,
@@ -110,7 +110,7 @@ const single = (): string =>
 
 const withOthers = (count: number): string =>
   table(
-    ['the host', ...OTHERS.map(([is]) => `the others ${is}`)],
+    ['State', ...OTHERS.map(([is]) => `The others ${is}`)],
     STATE_NAMES.map((state) => [
       `\`${state}\``,
       ...OTHERS.map(([, states, alarm]) => cell([...states(count), state], alarm)),
@@ -127,23 +127,23 @@ const pairs = (others: number): string =>
   )
 
 /** docs/develop/states.md */
-export const statesPage = (): string => `# What \`deploy\` does in every state
+export const statesPage = (): string => `# Host states
 
-\`deploy\` also repairs a cluster. From any state it either makes the cluster match the inputs, or stops, and says why and what to do.
+\`deploy\` also repairs a cluster. From any state it either makes the cluster match the inputs, or stops and reports the reason and the next step.
 
-\`script/generate states\` makes this page by asking the planner about every state and every pair of states. The numbers say [why it stops](#why-it-stops).
+\`script/generate states\` generates this page by running the planner on every state and every pair of states. Numbers in the tables refer to the [reasons for stopping](#reasons-for-stopping).
 
 <!-- prettier-ignore-start -->
 
-## One host has a problem, all others serve
+## One affected host in a healthy cluster
 
 ${single()}
 
 A member whose data is lost or damaged is removed and added again, and copies the data from the others. The old data is [kept](../backup.md#old-data).
 
-A host that cannot be reached while its line is in \`hosts\` stops every run before anything else is checked.
+If a host in \`hosts\` is unreachable, the run stops before any other check.
 
-## The others have a problem too
+## One affected host in a new or degraded cluster
 
 In a cluster of 3:
 
@@ -153,9 +153,9 @@ In a cluster of 5:
 
 ${withOthers(4)}
 
-## Two hosts at once, all others serve
+## Two affected hosts
 
-✓: the deploy gets there. In a cluster of 3:
+All other members are healthy. ✓ means that \`deploy\` reaches the desired state. In a cluster of 3:
 
 ${pairs(1)}
 
@@ -163,7 +163,7 @@ In a cluster of 5:
 
 ${pairs(3)}
 
-## Why it stops
+## Reasons for stopping
 
 ${STOPS.map(([, means], at) => `${at + 1}. ${means}`).join('\n')}
 
