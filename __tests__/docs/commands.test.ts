@@ -1,16 +1,19 @@
 import { describe, expect, it } from 'vitest'
 import { parseProgramArguments } from '../../src/command-line/words.js'
 import { INPUT_NAMES } from '../../src/inputs/table.js'
+import { readPage } from './markdown.js'
 import { projectFiles, projectPages, textOf } from './pages.js'
 
-/** Commands of ours in a page, in its code blocks and in its text. A page of tries shows wrong ones on purpose. */
+/** Returns the CLI commands in a page's code blocks and inline code, without comments and pipelines. */
 const commandsIn = (text: string): readonly string[] =>
-  [...text.matchAll(/(?:^|`)(etcd-deploy [^`\n]+)/gm)].map(([, command = '']) =>
-    command.replace(/\s+#.*/, ''),
-  )
+  [
+    ...readPage(text).blocks.flatMap((block) => [...block.text.matchAll(/^ *(etcd-deploy (?:\\\n|.)+)/gm)]),
+    ...text.matchAll(/`(etcd-deploy [^`\n]+)/g),
+  ].map(([, command = '']) => command.replaceAll('\\\n', '').replace(/\s+[#|].*/, ''))
 
-/** The words that a shell makes of it, where no word has a blank in it. */
-const wordsOf = (command: string): readonly string[] => command.replaceAll(/["']/g, '').split(/\s+/).slice(1)
+/** Splits a command into its arguments, keeping quoted text together. */
+const wordsOf = (command: string): readonly string[] =>
+  [...command.matchAll(/(?:"[^"]*"|'[^']*'|\S)+/g)].slice(1).map(([word]) => word.replaceAll(/["']/g, ''))
 
 /** What the program would complain of, but for values. */
 const problemsOf = (command: string): readonly string[] => {
@@ -30,7 +33,7 @@ describe('commands in the documentation', () => {
   it('are there, where somebody needs them most too', () => {
     const pages = commands.map(([path]) => path)
     expect(pages).toEqual(
-      expect.arrayContaining(['docs/emergency.md', 'docs/emergency.zh-CN.md', 'docs/other-ci.md']),
+      expect.arrayContaining(['docs/emergency.md', 'docs/emergency.zh-CN.md', 'docs/cli.md']),
     )
   })
 
@@ -48,7 +51,7 @@ it('every command of script/ and of package.json that a page names is there', ()
   const named = [...projectPages().keys()]
     .filter((path) => path !== 'CHANGELOG.md')
     .flatMap((path) =>
-      [...textOf(path).matchAll(/(?<![\w/-])(?:script\/|npm run )[\w-]+(?:\.\w+)?/g)].map(([command]) => ({
+      [...textOf(path).matchAll(/(?<![\w/-])(?:script\/|npm run )[\w-]+(?:[.:]\w+)?/g)].map(([command]) => ({
         path,
         command,
       })),
@@ -58,6 +61,11 @@ it('every command of script/ and of package.json that a page names is there', ()
 })
 
 describe('the check itself', () => {
+  it('reads code, including indented blocks, but no prose', () => {
+    const page = 'etcd-deploy has `etcd-deploy plan`.\n\n  ```sh\n  etcd-deploy health --json | jq .\n  ```\n'
+    expect(commandsIn(page)).toEqual(['etcd-deploy health --json', 'etcd-deploy plan'])
+  })
+
   it.each([
     ['an operation', 'etcd-deploy upgrade --hosts a', 'unknown operation'],
     ['a flag', 'etcd-deploy health --host a', 'host'],

@@ -9,7 +9,7 @@ import { newRepository } from '../init/setting.js'
 import { describedInputs } from '../workflows/described.js'
 import { type Context, example, inputsOf, namesUsed, ourSteps } from '../workflows/workflow.js'
 import { projectPages, textOf } from './pages.js'
-import { addFiles, commandsOf, firstCluster, firstFile } from './quick-start.js'
+import { addFiles, commandsOf, firstCluster, firstFile, setupCommandsOf, workflowsOn } from './quick-start.js'
 
 /** Folders with other programs named openssl, such as LibreSSL's and 1.1.1's, to be tried as well; separated by colons. */
 const OTHER_OPENSSL = (process.env['ETCD_DEPLOY_OPENSSL'] ?? '')
@@ -17,20 +17,15 @@ const OTHER_OPENSSL = (process.env['ETCD_DEPLOY_OPENSSL'] ?? '')
   .filter((folder) => folder !== '')
 
 /** Pages with the commands that create the secrets, and with the first file that uses them. */
-const PAGES = [
-  ['docs/secrets.md', 'README.md'],
-  ['docs/secrets.zh-CN.md', 'README.zh-CN.md'],
-] as const
+const PAGES = ['docs/secrets.md', 'docs/secrets.zh-CN.md']
 const shells = ['sh', 'bash', 'zsh'].filter((shell) => spawnSync(shell, ['-c', 'exit']).status === 0)
-const cases = PAGES.flatMap(([path, readme]) =>
-  [undefined, ...OTHER_OPENSSL].map(
-    (openssl) => [path, openssl ?? 'the openssl on PATH', openssl, readme] as const,
-  ),
+const cases = PAGES.flatMap((path) =>
+  [undefined, ...OTHER_OPENSSL].map((openssl) => [path, openssl ?? 'the openssl on PATH', openssl] as const),
 )
 
 describe.each(cases)(
   'the commands in %s, in an empty folder that is no repository, with %s',
-  (path, _, openssl, readme) => {
+  (path, _, openssl) => {
     const root = mkdtempSync(join(tmpdir(), 'etcd-deploy-quick start-'))
     const [folder, bin, github] = ['here', 'bin', 'github'].map((name) => join(root, name)) as [
       string,
@@ -82,7 +77,7 @@ describe.each(cases)(
         ...Object.fromEntries(names.map((name) => [name, readFileSync(join(there, name), 'utf8')])),
         'needs.plan.outputs.digest': '',
       }
-      const described = describedInputs(addFiles(folder, firstFile(readme)))
+      const described = describedInputs(addFiles(folder, firstFile(path)))
       const [step] = ourSteps(job)
       expect(problemsIn({ ...defaults, ...described, ...inputsOf(step!, context) }, {}, new Date())).toEqual(
         [],
@@ -90,7 +85,7 @@ describe.each(cases)(
     })
 
     it('go to the hosts of the first file', () => {
-      const hosts = firstCluster(readme)['hosts']!.split('\n')
+      const hosts = firstCluster(path)['hosts']!.split('\n')
       expect(calls()).toEqual([
         ...hosts.map((host) => `ssh-copy-id -i etcd-deploy.pub root@${host}`),
         `ssh-keyscan ${hosts.join(' ')}`,
@@ -113,9 +108,9 @@ describe('the commands of the quick start', () => {
   })
 
   it('are the same in both languages, and so is the first file', () => {
-    const [english, chinese] = PAGES.map(([path]) => commandsOf(path))
+    const [english, chinese] = PAGES.map((path) => commandsOf(path))
     expect(chinese).toBe(english)
-    const [first, other] = PAGES.map(([, readme]) => firstFile(readme).replace(/ #.*$/gm, ''))
+    const [first, other] = PAGES.map((path) => firstFile(path).replace(/ #.*$/gm, ''))
     expect(other).toBe(first)
   })
 
@@ -123,7 +118,7 @@ describe('the commands of the quick start', () => {
     const { root, init } = newRepository()
     await init(['production'])
     const written = describedInputs(join(root, 'etcd-clusters.yml'), 'production', (path) => `@${path}`)
-    expect(written).toEqual(firstCluster('README.md'))
+    expect(written).toEqual(firstCluster('docs/secrets.md'))
   })
 
   it('run on a runner that can reach the hosts, and no page sends anybody to one that cannot', () => {
@@ -132,6 +127,12 @@ describe('the commands of the quick start', () => {
         if (/192\.168\.|\b10\.\d+\./.test(text))
           expect([path, /runs-on: ubuntu/.test(text)]).toEqual([path, false])
   })
+})
+
+it('the Chinese README has the setup commands and the three workflows of the English one', () => {
+  expect(workflowsOn('README.md')).toHaveLength(3)
+  expect(workflowsOn('README.zh-CN.md')).toEqual(workflowsOn('README.md'))
+  expect(setupCommandsOf('README.zh-CN.md')).toBe(setupCommandsOf('README.md'))
 })
 
 /** Options that only the tools of one system know. */

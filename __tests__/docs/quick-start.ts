@@ -1,6 +1,8 @@
 import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { parse } from 'yaml'
 import { parseClustersFile } from '../../src/inputs/clusters-file.js'
+import type { Workflow } from '../workflows/workflow.js'
 import { readPage } from './markdown.js'
 import { textOf } from './pages.js'
 
@@ -14,6 +16,18 @@ export const commandsOf = (path: string): string => {
   const first = blocks.findIndex((text) => /^gh /m.test(text))
   return blocks.slice(first, blocks.findIndex((text) => /^ssh-keyscan /m.test(text)) + 1).join('\n')
 }
+
+/** Returns a README's setup commands, from creating the SSH key to storing the secrets. */
+export const setupCommandsOf = (readme: string): string =>
+  blocksOf(readme, 'sh')
+    .filter((text) => /^(?:ssh-keygen|openssl|gh) /m.test(text))
+    .join('\n')
+
+/** Returns the complete workflows on a page, in order. */
+export const workflowsOn = (path: string): readonly Workflow[] =>
+  blocksOf(path, 'yaml')
+    .filter((text) => /^jobs:/m.test(text))
+    .map((text) => parse(text) as Workflow)
 
 /** The first etcd-clusters.yml on a page. */
 export const firstFile = (path: string): string =>

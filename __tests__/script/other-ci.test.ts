@@ -7,12 +7,13 @@ import { HIDDEN_INPUTS, INPUT_NAMES, type InputName } from '../../src/inputs/tab
 const path = (name: string): URL => new URL(`../../${name}`, import.meta.url)
 const file = (name: string): string => readFileSync(path(name), 'utf8')
 const page = file('docs/other-ci.md')
+const cliPage = file('docs/cli.md')
 
 /** The examples of a page in one language. */
 const blocks = (language: string, of = page): readonly string[] =>
   [...of.matchAll(new RegExp(`\`\`\`${language}\\n([\\s\\S]*?)\`\`\``, 'g'))].map(([, text]) => text ?? '')
 
-describe('docs/other-ci.md', () => {
+describe('docs/other-ci.md and docs/cli.md', () => {
   it('uses inputs that the GitLab component has', () => {
     const { include } = parse(blocks('yaml')[0] ?? '') as { include: [{ inputs: object }] }
     const [spec] = parseAllDocuments(file('templates/etcd-deploy.yml'))
@@ -28,19 +29,19 @@ describe('docs/other-ci.md', () => {
   })
 
   it('uses flags that are inputs, and gives no secret as a value', () => {
-    const used = [...blocks('groovy'), ...blocks('sh')].flatMap((text) => [
-      ...text.matchAll(/--([a-z-]+)([= ]\S*)/g),
-    ])
+    const used = [
+      ...blocks('groovy'),
+      ...blocks('sh', cliPage).filter((text) => text.includes('--hosts')),
+    ].flatMap((text) => [...text.matchAll(/--([a-z-]+)([= ]\S*)/g)])
     expect(used.length).toBeGreaterThan(8)
     for (const [, name, value] of used) {
-      if (name === 'help' || name === 'global') continue
       expect(INPUT_NAMES).toContain(name)
       if (HIDDEN_INPUTS.has(name as InputName)) expect(value).toMatch(/^[= ]@/)
     }
   })
 
   it('names every file that results are in', () => {
-    for (const name of Object.values(FILES)) expect(page).toContain(`| \`${name}\` `)
+    for (const name of Object.values(FILES)) expect(cliPage).toContain(`| \`${name}\` `)
   })
 })
 
