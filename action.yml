@@ -59,6 +59,7 @@ inputs:
   expect-cluster-id:
     description: >-
       Expected cluster ID, in hexadecimal as in the `cluster-id` output. The run fails if it finds a different cluster.
+      `snapshots` ignores this input and lists the files of all clusters with their IDs.
 
   # SSH
   ssh-user:
@@ -349,7 +350,8 @@ inputs:
   expect-plan:
     description: >-
       Digest of an approved plan, from the `plan-digest` output. An operation that makes changes fails if its current
-      plan has a different digest.
+      plan has a different digest. In a workflow, an empty value allows any plan, so end the expression with
+      `|| 'missing'`.
 
   # Snapshots
   snapshot:
@@ -373,7 +375,8 @@ inputs:
     description: >-
       The age recipients (`age1…`, one per line) to encrypt the downloaded snapshot for, so that you can upload it as an
       artifact. With `hosts`, unencrypted data never reaches the runner's disk. With `endpoints`, it is written only to
-      an unlinked temporary file.
+      an unlinked temporary file. In a workflow, an empty value disables encryption, so end the expression with
+      `|| 'missing'`.
   snapshot-verify:
     description: >-
       How a new snapshot is verified. `digest` verifies its checksum. `restore` also runs a test restore into a
@@ -496,7 +499,9 @@ outputs:
       JSON list in the order of `hosts`: endpoint, name, memberId, healthy, tookMs, isLeader, isLearner, version,
       dbSize, raftTerm, raftIndex, alarms, error.
   certificate-days-left:
-    description: Whole days until the first member certificate expires.
+    description: >-
+      Whole days until the first certificate in any member's chain expires, including intermediates and the CA. Negative
+      after expiry. Empty for `health` without sudo.
 
   # Latency
   latencies:

@@ -46,7 +46,7 @@ inputs:
     `true`：允许偶数个成员。偶数个成员的容错能力并不比少一个时更强（4 个和 3 个都只能容忍 1 个故障），所以 `deploy` 默认拒绝。
   prune: >-
     `true`：移除 `hosts` 中没有列出的成员，例如主机已不存在的成员。否则 `deploy` 只列出这些成员，不做任何修改。
-  expect-cluster-id: 集群 ID（十六进制），见输出 `cluster-id`。拒绝修改或检查其他集群。
+  expect-cluster-id: 集群 ID（十六进制），见输出 `cluster-id`。拒绝修改或检查其他集群。`snapshots` 忽略此输入，列出所有集群的文件及其 ID。
 
   # SSH
   ssh-user: '`hosts` 和 `ssh-jump` 中未指定用户时使用的 SSH 用户。非 root 用户通过 `sudo -n` 执行，需要配置免密 sudo。只有 `health` 没有 sudo 也能运行，此时通过 metrics 端口检查。'
@@ -180,7 +180,7 @@ inputs:
   reboot-when: >-
     `reboot` 重启哪些主机。`needed`：需要重启的主机，例如内核更新之后。设置了 `before-member` 时，在它执行之后才询问每台主机，因此可以在其中安装更新。`always`：所有主机。
   reboot-timeout: '`reboot` 等待一台主机关机并重新启动的最长时间。超时则本次运行停止。'
-  expect-plan: 已审批计划的 SHA-256，来自输出 `plan-digest`。计划有变化、不再与它一致时，会做出变更的操作将失败。
+  expect-plan: 已审批计划的 SHA-256，来自输出 `plan-digest`。计划有变化、不再与它一致时，会做出变更的操作将失败。在工作流中，空值会放行任何计划，因此请在表达式末尾加上 `|| 'missing'`。
 
   # 快照
   snapshot: '`deploy` 何时创建快照。`auto`：改变版本之前，以及增减成员之前。`always`：其他滚动更新之前也创建。`never`：不创建。'
@@ -189,7 +189,7 @@ inputs:
     在该目录中保留的本集群快照数量。新快照通过校验后，才会删除旧快照。不填时，沿用上一次为本集群给出的数量；如果没有，`backup` 保留 5 个，其他操作不会删除 `backup` 创建的快照。
   snapshot-download: 将快照复制到 runner 上的这个目录，路径见输出 `snapshot-file`。不填时，快照只保存在主机上。`backup` 使用 `endpoints` 时必填。
   snapshot-encrypt-to: >-
-    age 公钥（`age1…`，每行一个）。runner 上的快照副本会用它们加密，从不以明文落盘，因此可以作为构件（artifact）上传。使用 `endpoints` 时，快照在加密之前保存在一个没有名字的临时文件中。
+    age 公钥（`age1…`，每行一个）。runner 上的快照副本会用它们加密，从不以明文落盘，因此可以作为构件（artifact）上传。使用 `endpoints` 时，快照在加密之前保存在一个没有名字的临时文件中。在工作流中，空值表示不加密，因此请在表达式末尾加上 `|| 'missing'`。
   snapshot-verify: >-
     `digest`：校验快照是否完整送达。`restore`：另外在其主机上以低优先级恢复出一个临时成员，核对其数据与来源成员一致；需要能再容纳一份数据库的空间。
   max-snapshot-age: 本集群在 `snapshot-dir` 中最新的完整快照超过此时长时，`health` 失败，例如 `26h`。默认不限制。
@@ -246,7 +246,7 @@ outputs:
   members: 成员列表，JSON：id、name、peerUrls、clientUrls、isLearner。
   endpoints: >-
     JSON 列表，顺序与 `hosts` 相同：endpoint、name、memberId、healthy、tookMs、isLeader、isLearner、version、dbSize、raftTerm、raftIndex、alarms、error。
-  certificate-days-left: 最早到期的成员证书还剩多少整天。
+  certificate-days-left: 各成员的证书链（包括中间证书和 CA）中最早到期的证书还剩多少整天。过期后为负数。没有 sudo 的 `health` 不输出此值。
 
   # 延迟
   latencies: JSON 对象：每个 endpoint 的健康检查所用的毫秒数。每个值是 `etcdctl endpoint health` 的一次采样：在新连接上做一次线性一致读，可能包含 TLS 握手。没有 sudo 时，该值是从 runner 到 metrics 端口的一次请求的耗时。endpoint 无响应时，该值是检查放弃之前等待的时间。

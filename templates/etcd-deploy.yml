@@ -74,7 +74,8 @@ spec:
         `prune`, `deploy` reports those members and changes nothing. Default: `false`."
       default: ""
     expect-cluster-id:
-      description: Expected cluster ID, in hexadecimal as in the `cluster-id` output. The run fails if it finds a different cluster.
+      description: Expected cluster ID, in hexadecimal as in the `cluster-id` output. The run fails if it finds a different
+        cluster. `snapshots` ignores this input and lists the files of all clusters with their IDs.
       default: ""
     ssh-user:
       description: "SSH user for entries in `hosts` and `ssh-jump` that do not specify a user. A non-root user needs
@@ -318,7 +319,8 @@ spec:
       default: ""
     expect-plan:
       description: Digest of an approved plan, from the `plan-digest` output. An operation that makes changes fails if its
-        current plan has a different digest.
+        current plan has a different digest. In a workflow, an empty value allows any plan, so end the expression with
+        `|| 'missing'`.
       default: ""
     snapshot:
       description: "When `deploy` takes a snapshot. `auto` takes a snapshot before a version change and before members are
@@ -340,7 +342,8 @@ spec:
     snapshot-encrypt-to:
       description: The age recipients (`age1…`, one per line) to encrypt the downloaded snapshot for, so that you can upload
         it as an artifact. With `hosts`, unencrypted data never reaches the runner's disk. With `endpoints`, it is
-        written only to an unlinked temporary file.
+        written only to an unlinked temporary file. In a workflow, an empty value disables encryption, so end the
+        expression with `|| 'missing'`.
       default: ""
     snapshot-verify:
       description: "How a new snapshot is verified. `digest` verifies its checksum. `restore` also runs a test restore into a
