@@ -1,4 +1,4 @@
-import { execFile } from 'node:child_process'
+import { execFile, execFileSync, spawnSync } from 'node:child_process'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
@@ -88,6 +88,24 @@ export const labUp = async (
     }),
   }
 }
+
+/** Returns why hosts cannot boot on this machine, or undefined if they can. May ask for the sudo password. */
+export const whyNoHosts = (): string | undefined => {
+  if (process.platform !== 'linux') return 'it does not run Linux'
+  const { status, stderr, error } = spawnSync(COMMAND, ['check'], { encoding: 'utf8' })
+  if (status === 0) return undefined
+  const reason = /hosts cannot boot on this machine: (.*)\.$/m.exec(stderr)?.[1]
+  // A broken check must not turn into skipped tests.
+  if (reason === undefined) throw error ?? new Error(`lab/lab check failed: ${stderr}`)
+  return reason
+}
+
+/** Returns the directory with the binaries of an etcd release, which is fetched on first use. Needs no root. */
+export const fetchBinaries = (version: string): string =>
+  execFileSync(COMMAND, ['binaries', version], {
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'inherit'],
+  }).trim()
 
 /** Stops a lab and removes all that it made, if there is one of this name. */
 export const labDown = async (name: string): Promise<void> => {

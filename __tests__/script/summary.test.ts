@@ -35,6 +35,25 @@ describe('the summary of script/test', () => {
     expect([summary.text.split('\n').at(-1), summary.ok]).toEqual([last, ok])
   })
 
+  describe('with tests that this machine cannot run', () => {
+    const explained = { ...part(true, { passed: 5, skipped: 300 }), skipReason: 'No root.' }
+
+    it('passes, and gives each reason once', () => {
+      const { text, ok } = summaryOf([explained, explained])
+      expect(text).toMatch(/\n\nNo root\.\n10 passed, 0 failed, 600 skipped$/)
+      expect(ok).toBe(true)
+    })
+
+    it('fails a strict run, which still allows a few other skips', () => {
+      expect(summaryOf([explained], true).ok).toBe(false)
+      expect(summaryOf([part(true, { skipped: 1 })], true).ok).toBe(true)
+    })
+
+    it('still limits the skips of other parts', () => {
+      expect(summaryOf([explained, part(true, { skipped: 21 })]).ok).toBe(false)
+    })
+  })
+
   it('repeats the failures, for whoever has only the end of the log', () => {
     expect(summaryOf([part(false, { failed: 1, failures: ['a.test.ts > b: c'] })]).text).toContain(
       'a.test.ts > b: c',

@@ -25,10 +25,9 @@ setup_is_done() {
 
 # Each host takes about a dozen inotify instances, and the kernel's usual 128 for all of root's are soon gone: then PID 1 dies.
 INOTIFY_INSTANCES=4096
-inotify_allow() {
-  local limit=/proc/sys/fs/inotify/max_user_instances
-  [ "$(cat "$limit")" -ge $INOTIFY_INSTANCES ] || echo $INOTIFY_INSTANCES >"$limit"
-}
+INOTIFY_LIMIT=/proc/sys/fs/inotify/max_user_instances
+inotify_suffices() { [ "$(cat $INOTIFY_LIMIT)" -ge $INOTIFY_INSTANCES ]; }
+inotify_allow() { inotify_suffices || echo $INOTIFY_INSTANCES >$INOTIFY_LIMIT; }
 
 # Up means: the lab was completed and its switch is there (it is not after a restart of the machine).
 lab_is_up() { [ -n "$INDEX" ] && [ -f "$LAB_DIR/lab.json" ] && [ -e "/run/netns/edl$INDEX" ]; }

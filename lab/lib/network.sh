@@ -1,13 +1,14 @@
 # The switch of a lab is a bridge in a network namespace of its own, so that no firewall rule of the machine applies
 # between hosts. `edl<index>` on the machine is the machine's port of that switch, `ve<n>` in the namespace is host n's.
 
-# The namespace's name is the claim on the index: `ip netns add` fails for a name that is taken.
+# The namespace's name is the claim on the index.
 network_claim() {
-  local index
+  local index error
   exec 8>/run/etcd-deploy-lab.lock
   flock 8
   for index in $(seq 1 250); do
-    if ! ip link show "edl$index" >/dev/null 2>&1 && ip netns add "edl$index" 2>/dev/null; then
+    if ! ip link show "edl$index" >/dev/null 2>&1 && [ ! -e "/run/netns/edl$index" ]; then
+      error=$(ip netns add "edl$index" 2>&1) || die "cannot create a network namespace: $error"
       INDEX=$index
       echo "$index" >"$LAB_DIR/index"
       break

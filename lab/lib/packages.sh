@@ -27,6 +27,7 @@ packages_need() {
 }
 
 packages_add() {
+  command -v apt-get >/dev/null || die "there is no apt-get to install $*"
   say "installing $*"
   export DEBIAN_FRONTEND=noninteractive
   ! packages_get "$@" >/dev/null 2>&1 || return 0

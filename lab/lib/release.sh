@@ -3,7 +3,7 @@
 
 UPSTREAM=https://github.com/etcd-io/etcd/releases/download
 
-release_name() { echo "etcd-v$1-linux-$(dpkg --print-architecture)"; }
+release_name() { echo "etcd-v$1-linux-$(uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/')"; }
 release_archive() { echo "$MIRROR_DIR/v$1/$(release_name "$1").tar.gz"; }
 release_digest() { awk -v file="$(release_name "$1").tar.gz" '$2 == file { print $1 }' "$MIRROR_DIR/v$1/SHA256SUMS"; }
 
@@ -24,7 +24,7 @@ release_want() {
   case $1 in
     *\?) release_fetch "${1%?}" || {
       [ -n "$NO_COMPILE" ] || touch "$(release_mark "$1")"
-      say "etcd ${1%?}: done without; see $STATE/releases/${1%?}.log"
+      say "etcd ${1%?} is not available, continuing without it; see $STATE/releases/${1%?}.log"
     } ;;
     *) release_ensure "$1" ;;
   esac
@@ -45,7 +45,7 @@ release_mark() { echo "$STATE/releases/${1%\?}.missing"; }
 release_ensure() {
   ! release_fetch "$1" || return 0
   tail -n 5 "$STATE/releases/$1.log" >&2
-  die "etcd $1 can be had neither from upstream, nor as a Debian package, nor with Go; see $STATE/releases/$1.log"
+  die "cannot download etcd $1 from GitHub or Debian, or build it with Go; see $STATE/releases/$1.log"
 }
 
 # Fails if no source has the release.
@@ -58,7 +58,7 @@ release_fetch() {
   for source in "${sources[@]}"; do
     rm -rf "$work"
     mkdir -p "$work/out"
-    say "etcd $version: trying $source"
+    say "fetching etcd $version (source: $source)"
     if "release_from_$source" "$version" "$work" >"$STATE/releases/$version.log" 2>&1; then
       echo "$source" >"$STATE/releases/$version.source"
       chmod -R a+rX "$work/out"

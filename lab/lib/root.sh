@@ -1,5 +1,15 @@
 # Namespaces, mounts and cgroups need root: the lab starts itself again through sudo when it is not.
 
+# Prints why the caller cannot become root, or nothing if sudo works.
+sudo_obstacle() {
+  local error
+  if ! command -v sudo >/dev/null; then
+    echo "you are not root, and sudo is not installed"
+  elif ! error=$(sudo -E -p '[sudo] password for %p, to boot test hosts: ' true 2>&1); then
+    echo "you are not root, and sudo failed (${error##*$'\n'})"
+  fi
+}
+
 become_root() {
   [ "$EUID" -ne 0 ] || return 0
   command -v sudo >/dev/null || die "root is needed and there is no sudo; run this as root"

@@ -17,6 +17,17 @@ stock() {
   echo "$folder"
 }
 
+# stock_binaries VERSION: like `stock programs`, but fetches the release, and needs neither root nor a base system.
+stock_binaries() {
+  { mkdir -p "$STATE" 2>/dev/null && [ -w "$STATE" ]; } || STATE=${XDG_CACHE_HOME:-$HOME/.cache}/etcd-deploy/lab
+  lab_paths
+  mkdir -p "$MIRROR_DIR" "$STATE/releases"
+  if ! release_is_there "$1"; then
+    (flock 9; release_ensure "$1") 9>"$STATE/setup.lock"
+  fi
+  stock programs "$1"
+}
+
 stock_programs() {
   release_is_there "$1" || { echo "the mirror lacks it; run: lab/lab setup --versions $1"; return 1; }
   tar -xzf "$(release_archive "$1")" -C "$2/out" --strip-components=1 --no-same-owner

@@ -7,6 +7,8 @@ export interface Part {
   readonly seconds: number
   readonly ok: boolean
   readonly results?: Results | undefined
+  /** Why this machine could not run some or all of the part's tests. */
+  readonly skipReason?: string | undefined
 }
 
 type Counts = Pick<Results, 'passed' | 'failed' | 'skipped'>
@@ -30,12 +32,13 @@ export const NOTHING: Results = { passed: 0, failed: 0, skipped: 0, failures: []
 const row = (name: string, seconds: number, rest = ''): string =>
   `${name.padEnd(24)} ${String(Math.round(seconds)).padStart(5)} s  ${rest}`.trimEnd()
 
+const statusOf = ({ ok, results, skipReason }: Part): string => {
+  if (!ok) return 'FAILED'
+  return skipReason !== undefined && results?.passed === 0 ? 'SKIPPED' : 'ok'
+}
+
 const linesOf = (part: Part): readonly string[] => [
-  row(
-    part.name,
-    part.seconds,
-    `${part.ok ? 'ok' : 'FAILED'}  ${part.results ? countsText(countsOf(part)) : ''}`,
-  ),
+  row(part.name, part.seconds, `${statusOf(part)}  ${part.results ? countsText(countsOf(part)) : ''}`),
   ...Object.entries(part.results?.seconds ?? {})
     .sort(([, a], [, b]) => b - a)
     .slice(0, SLOWEST_SHOWN)
@@ -43,12 +46,25 @@ const linesOf = (part: Part): readonly string[] => [
   ...(part.results?.failures ?? []).map((line) => `  ${line}`),
 ]
 
-/** Returns each part with its time, slowest files and failures, then the sum of all, and whether the run has passed. */
-export const summaryOf = (parts: readonly Part[]): { readonly text: string; readonly ok: boolean } => {
+/**
+ * Returns each part with its time, slowest files and failures, then the totals, and whether the run passed.
+ * A strict run fails if a part has a `skipReason`.
+ */
+export const summaryOf = (
+  parts: readonly Part[],
+  isStrict = false,
+): { readonly text: string; readonly ok: boolean } => {
   const sum = (of: (part: Part) => number): number => parts.reduce((all, part) => all + of(part), 0)
   const skipped = sum((part) => countsOf(part).skipped)
-  const tooMany = `${skipped} tests were skipped, which is more than ${MOST_SKIPPED}: see above what this machine lacks.`
-  const remarks = skipped > MOST_SKIPPED && parts.every(({ ok }) => ok) ? [tooMany] : []
+  const reasons = new Set(parts.flatMap(({ skipReason }) => skipReason ?? []))
+  const unexplained = sum((part) => (part.skipReason === undefined ? countsOf(part).skipped : 0))
+  const tooMany = `${unexplained} tests were skipped, which is more than ${MOST_SKIPPED}: see above what this machine lacks.`
+  const remarks = [
+    ...(unexplained > MOST_SKIPPED && parts.every(({ ok }) => ok) ? [tooMany] : []),
+    ...(isStrict && reasons.size > 0
+      ? ['Skipping these tests is a failure with --strict and on GitHub Actions.']
+      : []),
+  ]
   const failed = sum((part) => countsOf(part).failed) + remarks.length
   const lines = [
     ...parts.flatMap(linesOf),
@@ -57,6 +73,7 @@ export const summaryOf = (parts: readonly Part[]): { readonly text: string; read
       sum(({ seconds }) => seconds),
     ),
     '',
+    ...reasons,
     ...remarks,
     countsText({ passed: sum((part) => countsOf(part).passed), failed, skipped }),
   ]

@@ -1,14 +1,15 @@
-/** The parts of script/test, which explains its words. */
+/** Implements script/test, whose header documents the arguments. */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import type { Results } from '../../__tests__/results-reporter.js'
+import { whyNoHosts } from '../../lab/lab.js'
 import { folderOf, type Shard, SHARDS, shardsFor } from './shards.js'
 import { NOTHING, type Part, summaryOf } from './summary.js'
 
-const USAGE = `usage: script/test [--full [SHARD...] | --changed [REV] | --long [SHARD...]] [--list] [--record]
+const USAGE = `usage: script/test [--unit [FILE...] | --full [SHARD...] | --changed [REV] | --long [SHARD...]] [--strict] [--list] [--record]
 The shards are ${SHARDS.join(', ')}.`
 const SECONDS_FILE = '__tests__/seconds.json'
 /** The order of files that take less than this does not matter. */
@@ -16,12 +17,12 @@ const LEAST_RECORDED_SECONDS = 10
 
 const parts: Part[] = [{ name: 'npm packages', seconds: Number(process.env['PACKAGES_SECONDS']), ok: true }]
 
-/** Runs a command as a part, and returns whether it held. It may write its `Results` into RESULTS_FILE. */
-const run = (
+/** Runs a command, which may write its `Results` into RESULTS_FILE. */
+const execute = (
   name: string,
   [program, ...words]: readonly string[],
   counted?: (ok: boolean) => Results,
-): boolean => {
+): Part => {
   console.log(`\n== ${name}`)
   const folder = mkdtempSync(join(tmpdir(), 'etcd-deploy-test-'))
   const file = join(folder, 'results.json')
@@ -35,11 +36,17 @@ const run = (
     ? { ...NOTHING, ...(JSON.parse(readFileSync(file, 'utf8')) as Partial<Results>) }
     : counted?.(ok)
   rmSync(folder, { recursive: true })
-  parts.push({ name, seconds: (performance.now() - began) / 1000, ok, results })
-  return ok
+  return { name, seconds: (performance.now() - began) / 1000, ok, results }
 }
 
-/** Runs a command that counts as one test. */
+/** Runs a command, adds it to the summary, and returns whether it succeeded. */
+const run = (...args: Parameters<typeof execute>): boolean => {
+  const part = execute(...args)
+  parts.push(part)
+  return part.ok
+}
+
+/** Runs a command that counts as one test, unless it reports its own results. */
 const check = (name: string, ...command: readonly string[]): boolean =>
   run(name, command, (ok) => ({ ...NOTHING, passed: Number(ok) }))
 
@@ -50,13 +57,48 @@ const VITEST = [
   '--reporter=./__tests__/results-reporter.ts',
 ]
 
-const onHosts = (name: string, ...words: readonly string[]): boolean =>
-  run(name, ['script/as-root', ...VITEST, ...words])
+const IS_ROOT = process.getuid?.() === 0
 
-/** Runs projects without hosts: files that ask whether they are root as root, and the rest as whoever runs this. */
-const withoutHosts = (name: string, ...projects: readonly string[]): void => {
+/** What this machine allows the tests to do. */
+interface Machine {
+  readonly hasRoot: boolean
+  /** Why hosts cannot boot; undefined if they can. */
+  readonly obstacle: string | undefined
+}
+
+const inspectMachine = (): Machine => {
+  const obstacle = whyNoHosts()
+  if (obstacle !== undefined) console.log(`Hosts cannot boot on this machine: ${obstacle}.`)
+  // The lab's check has already asked for the password.
+  const hasRoot = IS_ROOT || obstacle === undefined || spawnSync('sudo', ['-nE', 'true']).status === 0
+  return { hasRoot, obstacle }
+}
+
+const setUp = ({ hasRoot, obstacle }: Machine, ...mode: readonly string[]): boolean => {
+  if (obstacle === undefined) return run('setting up the lab', ['script/setup', ...mode])
+  // Unit tests use a few of the lab's packages, such as ssh-keygen. Those may be present even if this fails.
+  if (hasRoot) spawnSync('lab/lab', ['packages'], { stdio: 'inherit' })
+  return true
+}
+
+/** Runs a part that needs hosts. If they cannot boot, the whole part counts as one skipped test. */
+const withHosts = ({ obstacle }: Machine, name: string, ...command: readonly string[]): void => {
+  if (obstacle === undefined) return void check(name, ...command)
+  const skipReason = `All tests on hosts were skipped. Hosts cannot boot on this machine: ${obstacle}.`
+  parts.push({ name, seconds: 0, ok: true, results: { ...NOTHING, skipped: 1 }, skipReason })
+}
+
+const asCurrentUser = (name: string, command: readonly string[]): void => {
+  const part = execute(name, command)
+  const lacksRoot = !IS_ROOT && (part.results?.skipped ?? 0) > 0
+  const skipReason = 'Tests that need root were skipped. To include them, run script/test with sudo access.'
+  parts.push(lacksRoot ? { ...part, skipReason } : part)
+}
+
+/** Runs projects that need no hosts. Only the files that call getuid go through sudo. */
+const withoutHosts = ({ hasRoot }: Machine, name: string, ...projects: readonly string[]): void => {
   const command = [...VITEST, ...projects.map((project) => `--project=${project}`)]
-  if (process.getuid?.() === 0) return void run(name, command)
+  if (IS_ROOT || !hasRoot) return asCurrentUser(name, command)
   const files = (which: string): readonly string[] =>
     linesOf('grep', '-r', which, '--include=*.test.ts', '--exclude-dir=e2e', 'getuid', '__tests__')
   run(name, [...command, ...files('--files-without-match')])
@@ -64,26 +106,27 @@ const withoutHosts = (name: string, ...projects: readonly string[]): void => {
 }
 
 /** Returns false if it stopped before the tests. */
-const defaultTier = (): boolean => {
-  if (!run('lint', ['script/lint']) || !run('setting up the lab', ['script/setup'])) return false
-  withoutHosts('unit', 'unit')
-  onHosts('smoke', '--project=smoke')
+const defaultTier = (machine: Machine): boolean => {
+  if (!run('lint', ['script/lint']) || !setUp(machine)) return false
+  withoutHosts(machine, 'unit', 'unit')
+  withHosts(machine, 'smoke', 'script/as-root', ...VITEST, '--project=smoke')
   return true
 }
 
-const runShards = (shards: readonly Shard[]): void => {
-  if (shards.length === 0 || !run('setting up the shards', ['script/setup', 'full'])) return
+const runShards = (machine: Machine, shards: readonly Shard[]): void => {
+  const canRunAny = machine.obstacle === undefined || shards.includes('slow')
+  if (canRunAny && !setUp(machine, 'full')) return
   for (const shard of shards) {
-    if (shard === 'slow') withoutHosts(shard, 'slow', 'bash')
-    else onHosts(shard, '--project=e2e', folderOf(shard))
+    if (shard === 'slow') withoutHosts(machine, shard, 'slow', 'bash')
+    else withHosts(machine, shard, 'script/as-root', ...VITEST, '--project=e2e', folderOf(shard))
   }
 }
 
-const everything = (): void => {
-  if (!defaultTier()) return
-  runShards(SHARDS)
+const everything = (machine: Machine): void => {
+  if (!defaultTier(machine)) return
+  runShards(machine, SHARDS)
   for (const kind of ['roll', 'members', 'restore', 'tls', 'users'])
-    check(`kill points: ${kind}`, 'script/kill-points', kind)
+    withHosts(machine, `kill points: ${kind}`, 'script/kill-points', kind)
   check('simulation', 'script/simulate', '100000')
 }
 
@@ -102,18 +145,27 @@ const changedSince = (revision?: string): readonly string[] => {
 }
 
 /** Reads the command line. Throws if it is none of those in the usage. */
-const readWish = () => {
+const readArguments = () => {
   const flag = { type: 'boolean' } as const
-  const options = { full: flag, changed: flag, long: flag, list: flag, record: flag }
+  const options = {
+    unit: flag,
+    full: flag,
+    changed: flag,
+    long: flag,
+    strict: flag,
+    list: flag,
+    record: flag,
+  }
   const { values, positionals: words } = parseArgs({ options, allowPositionals: true })
-  const modes = (['full', 'changed', 'long'] as const).filter((mode) => values[mode])
+  const modes = (['unit', 'full', 'changed', 'long'] as const).filter((mode) => values[mode])
   const [mode] = modes
   if (modes.length > 1) throw new Error(`--${modes.join(' and --')} exclude each other`)
   const most = mode === undefined ? 0 : mode === 'changed' ? 1 : Infinity
-  if (words.length > most) throw new Error(`${words[most]} is a word too many`)
+  if (words.length > most) throw new Error(`unexpected argument: ${words[most]}`)
+  if (mode === 'unit') return { ...values, mode, words, shards: [] }
   if (mode === 'changed') return { ...values, mode, words, shards: shardsFor(changedSince(words[0])) }
   const unknown = words.find((word) => !SHARDS.some((shard) => shard === word))
-  if (unknown !== undefined) throw new Error(`${unknown} is no shard`)
+  if (unknown !== undefined) throw new Error(`unknown shard: ${unknown}`)
   return {
     ...values,
     mode,
@@ -132,14 +184,14 @@ const recordSeconds = (): void => {
 }
 
 const main = (): number => {
-  let wish: ReturnType<typeof readWish>
+  let request: ReturnType<typeof readArguments>
   try {
-    wish = readWish()
+    request = readArguments()
   } catch (error) {
     console.error(`${(error as Error).message.trim()}\n${USAGE}`)
     return 2
   }
-  const { mode, words, shards, list, record } = wish
+  const { mode, words, shards, strict, list, record } = request
   if (list) {
     console.log(JSON.stringify(shards))
     return 0
@@ -147,12 +199,13 @@ const main = (): number => {
   if (mode === 'changed') console.log(`The changes need these shards: ${shards.join(', ') || 'none'}.`)
   if (mode === 'long') process.env['E2E_LONG'] = '1'
 
-  if (mode === undefined) defaultTier()
-  else if (mode === 'long' && words.length === 0) everything()
-  else runShards(shards)
+  if (mode === undefined) defaultTier(inspectMachine())
+  else if (mode === 'unit') asCurrentUser('unit', [...VITEST, '--project=unit', ...words])
+  else if (mode === 'long' && words.length === 0) everything(inspectMachine())
+  else if (shards.length > 0) runShards(inspectMachine(), shards)
 
   if (record) recordSeconds()
-  const { text, ok } = summaryOf(parts)
+  const { text, ok } = summaryOf(parts, strict ?? process.env['GITHUB_ACTIONS'] === 'true')
   console.log(`\n${text}`)
   return ok ? 0 : 1
 }
