@@ -1,32 +1,34 @@
-import { labUp } from './lab.js'
-import { run } from './runner.js'
+/** Implements script/demo, whose header documents the arguments. */
+import { spawnSync } from 'node:child_process'
+import { demoOnHosts } from './demo/on-hosts.js'
+import { demoOnLoopback } from './demo/on-loopback.js'
+import { Presenter } from './demo/presenter.js'
+import { whyNoHosts } from './lab.js'
 
-/** The version that the demo deploys: the newest that every machine can get, GitHub reachable or not. */
-const VERSION = '3.5.30'
-
-const title = (text: string): void => console.log(`\n\u2014\u2014 ${text} \u2014\u2014\n`)
-
-const main = async (): Promise<void> => {
-  title('Three bare systemd hosts')
-  const lab = await labUp('demo', 3)
-  for (const { number, name, address } of lab.hosts) console.log(`host ${number}: ${name} ${address}`)
-  const inputs = await lab.inputs([1, 2, 3], VERSION)
-  const deploy = (): ReturnType<typeof run> =>
-    run(inputs, { onText: (text) => process.stdout.write(text.replace(/^::add-mask::.*\n/gm, '')) })
-
-  title('Deploy: what a workflow step would show')
-  const first = await deploy()
-  if (first.exitCode !== 0) process.exit(1)
-
-  title('Once more: nothing to change')
-  const second = await deploy()
-  if (second.exitCode !== 0) process.exit(1)
-
-  title('Verdict')
-  console.log(`healthy    ${second.outputs['healthy']}`)
-  console.log(`latencies  ${second.outputs['latencies']}`)
-  console.log(`leader     ${second.outputs['leader']}`)
-  console.log(`changed    first run ${first.outputs['changed']}, second run ${second.outputs['changed']}`)
+const main = async (args: readonly string[]): Promise<number> => {
+  if (args.some((arg) => !['--loopback', '--verbose'].includes(arg))) {
+    console.error('usage: script/demo [--loopback] [--verbose]')
+    return 2
+  }
+  const presenter = new Presenter(args.includes('--verbose'))
+  if (args.includes('--loopback')) {
+    await demoOnLoopback(presenter)
+    return 0
+  }
+  const obstacle = whyNoHosts()
+  if (obstacle !== undefined) {
+    console.log(`Hosts cannot boot on this machine: ${obstacle}.`)
+    console.log('The demo uses a cluster on loopback instead.')
+    await demoOnLoopback(presenter)
+    return 0
+  }
+  if (process.getuid?.() !== 0)
+    return spawnSync('script/as-root', ['script/demo', ...args], { stdio: 'inherit' }).status ?? 1
+  await demoOnHosts(presenter, process.env['DEMO_LAB'] ?? 'demo')
+  return 0
 }
 
-await main()
+process.exitCode = await main(process.argv.slice(2)).catch((error: unknown) => {
+  console.error(`\nThe demo failed. ${(error as Error).message}`)
+  return 1
+})

@@ -244,7 +244,11 @@ const parseOutputs = (text: string): Readonly<Record<string, string>> => {
   return outputs
 }
 
+/** Decodes the message of a workflow command. */
+export const unescapeData = (data: string): string =>
+  data.replace(/%0D/g, '\r').replace(/%0A/g, '\n').replace(/%25/g, '%')
+
 const commands = (log: string, name: string): readonly string[] =>
   [...log.matchAll(new RegExp(`^::${name}(?: [^:]*)?::(.*)$`, 'gm'))].map(([, data]) =>
-    (data ?? '').replace(/%0D/g, '\r').replace(/%0A/g, '\n').replace(/%25/g, '%'),
+    unescapeData(data ?? ''),
   )

@@ -51,6 +51,7 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
   [/^src\/runner\//, ['access']],
 
   [/^lab\/(kinds\/|lib\/virtual)/, ['kinds']],
+  [/^(lab|script)\/demo/, ['lab']],
   [/^__tests__\/e2e\/smoke\/(own-cluster|runs|story)\.ts/, ['hosts', 'kinds']],
 
   // Pages and examples whose commands are run on hosts.
