@@ -84,25 +84,48 @@ describe('replay', () => {
     expect(same).toBe(true)
   })
 
-  it('says where it differs, and that the digest does', () => {
-    const report = JSON.parse(
-      reportOf(changed({ 1: unit('--snapshot-count=50000', '--snapshot-count=9') })),
-    ) as {
-      planDigest: string
-      plan: { summary: string; notes?: string[] }
-      recorded: { desired: { etcd: { clientPort: number } } }
-    }
-    report.plan.summary = 'change nothing'
-    report.plan.notes = ['all is well']
-    report.planDigest = 'aa'
-    const { same, lines } = replay(JSON.stringify(report))
+  const restart = () => reportOf(changed({ 1: unit('--snapshot-count=50000', '--snapshot-count=9') }))
+  const edited = (report: string, edit: (name: string, value: unknown) => unknown): string => {
+    const { plan, ...rest } = JSON.parse(report) as { plan: unknown }
+    return JSON.stringify({ ...rest, plan: JSON.parse(JSON.stringify(plan), edit) as unknown })
+  }
+
+  it('ignores the wording of any plan', () => {
+    const reword = (name: string, value: unknown) =>
+      name !== 'member' && typeof value === 'string' && value.includes(' ') ? 'other words' : value
+    fc.assert(
+      fc.property(anyWorld, (observed) => {
+        const { same, lines } = replay(edited(reportOf(observed), reword))
+        expect(same, lines.join('\n')).toBe(true)
+      }),
+      { numRuns: 40, seed: 1 },
+    )
+  })
+
+  it.each([
+    ['member', 'other'],
+    ['stages', []],
+    ['after', 'aa'],
+    ['files', undefined],
+    ['clusterId', 'aa'],
+  ])('reports a difference in %s', (field, other) => {
+    const { same, lines } = replay(edited(restart(), (name, value) => (name === field ? other : value)))
     expect(same).toBe(false)
     expect(lines).toContain('The plan differs from the one in the report:')
-    expect(lines.find((line) => line.startsWith('  plan.summary: '))).toMatch(
-      /: was "change nothing", is "change cluster /,
+    expect(lines).toContainEqual(expect.stringMatching(`^  plan\\S*\\.${field}\\S*: was `))
+  })
+
+  it('lists the fields that an older report lacks', () => {
+    const { same, lines } = replay(
+      edited(restart(), (name, value) => (name === 'quorum' ? undefined : value)),
     )
-    expect(lines.some((line) => line.startsWith('  plan.notes'))).toBe(true)
-    expect(lines.at(-1)).toMatch(/^The digest of the report is aa, this one is [0-9a-f]{64}\.$/)
+    expect([same, lines.at(-1)]).toEqual([true, 'Not in the report, and so not compared: plan.quorum.'])
+  })
+
+  it('prints a different digest without failing', () => {
+    const { same, lines } = replay(JSON.stringify({ ...(JSON.parse(restart()) as object), planDigest: 'aa' }))
+    expect(same).toBe(true)
+    expect(lines.at(-1)).toMatch(/^The digest of the report is aa, this one is [0-9a-f]{64}\./)
   })
 
   it('says that values were left out which may be secret', () => {

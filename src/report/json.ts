@@ -21,6 +21,7 @@ import { fromRecordedWorld, type Recorded, recordedInputs } from '../plan/record
 import { asReported, membersIn, type ReportedStage } from '../plan/stage.js'
 import { planDigest } from '../plan/steps/digest.js'
 import { withDependentEffects } from '../plan/warnings/dependents.js'
+import { comparePlans } from './compare-plans.js'
 import { planLines } from './lines.js'
 import type { Outcome, RunResults } from './outcome.js'
 import { statusAtAGlance } from './status-table.js'
@@ -239,7 +240,7 @@ export const renderReportJson = (outcome: Outcome): string =>
 export interface Replayed {
   /** The plan, and where it differs from that of the report, for people. */
   readonly lines: readonly string[]
-  /** The plan is the same as in the report. */
+  /** The plan does the same as the one in the report, whatever its wording. */
   readonly same: boolean
 }
 
@@ -266,9 +267,8 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
   const [asked, observed] = [recordedInputs(recorded), fromRecordedWorld(recorded.observed)]
   const made = planRun(asked, observed, { now: new Date(now) })
   const shown = shownPlan(withDependentEffects(made.plan, observed.hosts))
-  const [was, is] = [plan, withOnlyReportedFindingFields(plan, planJson(shown))].map(throughJson)
   const again = planDigest(made.plan, { ...made.target, etcd: asked.etcd })
-  const differences = jsonDifferences(was, is, 'plan')
+  const { differences, unreported } = comparePlans(plan, planJson(shown))
   const same = differences.length === 0
   return {
     same,
@@ -276,28 +276,19 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
       ...planLines(shown),
       ...(same
         ? ['The plan is the same as in the report.']
-        : ['The plan differs from the one in the report:', ...differences]),
-      ...(again === (digest ?? '') ? [] : [`The digest of the report is ${digest}, this one is ${again}.`]),
+        : ['The plan differs from the one in the report:', ...differences.map((line) => `  ${line}`)]),
+      ...(unreported.length > 0 ? [`Not in the report, and so not compared: ${unreported.join(', ')}.`] : []),
+      ...(again === (digest ?? '')
+        ? []
+        : [
+            `The digest of the report is ${digest}, this one is ${again}. Digests can differ between releases.`,
+          ]),
       ...(hides ? ['The report leaves out values that may be secret: plans that need them may differ.'] : []),
     ],
   }
 }
 
-/**
- * Removes `kind` from the findings of `made` if no finding of `reported` has it, and likewise `advice`.
- * Reports of earlier versions lack both, which must not count as a difference.
- */
-const withOnlyReportedFindingFields = (reported: PlanDocument | null, made: PlanDocument): PlanDocument => {
-  const has = (field: string): boolean => reported?.findings.some((finding) => field in finding) ?? true
-  const findings = made.findings.map(({ kind, advice, ...finding }) => ({
-    ...finding,
-    ...(has('kind') && kind !== undefined && { kind }),
-    ...(has('advice') && advice && { advice }),
-  }))
-  return { ...made, findings }
-}
-
-type Report = ReportDocument & { readonly recorded: Recorded }
+type Report = ReportDocument & { readonly recorded: Recorded; readonly plan: PlanDocument }
 
 /**
  * Parses a JSON report for a replay. Throws Failure if it is not JSON, has another schema, or lacks a plan or
@@ -325,21 +316,3 @@ const parseReport = (text: string): Report => {
 }
 
 const GIVE_A_REPORT = 'give the JSON report of a deploy or plan (output report)'
-
-/** Returns a value as it is after being written as JSON and read again. */
-const throughJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value))
-
-/** Returns a line for each place where two documents differ. */
-const jsonDifferences = (was: unknown, is: unknown, path: string): readonly string[] => {
-  if (JSON.stringify(was) === JSON.stringify(is)) return []
-  if (!isObjectOrArray(was) || !isObjectOrArray(is) || Array.isArray(was) !== Array.isArray(is))
-    return [`  ${path}: was ${jsonOrMissing(was)}, is ${jsonOrMissing(is)}`]
-  const names = [...new Set([...Object.keys(was), ...Object.keys(is)])]
-  return names.flatMap((name) => jsonDifferences(was[name], is[name], `${path}.${name}`))
-}
-
-const isObjectOrArray = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null
-
-/** Returns a value as JSON, or "missing" if it is undefined. */
-const jsonOrMissing = (value: unknown): string => (value === undefined ? 'missing' : JSON.stringify(value))

@@ -6,6 +6,7 @@ import { variableOf } from '../../../src/inputs/table.js'
 import { bySourcing, startElsewhere } from '../support/elsewhere.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { olderAction, releasedSince } from '../support/older-action.js'
+import { expectReplayable } from '../support/replay.js'
 import { etcdctl } from '../support/roll-faults.js'
 
 const HOST = 1
@@ -31,6 +32,7 @@ const withClusterFile = (inputs: Readonly<Record<string, string>>) => {
   return async (bundle: string, operation: string, ...flags: string[]) => {
     const result = await startElsewhere({ bundle, before, env, words: [operation, 'production', ...flags] })
     expect(result.exitCode, result.log).toBe(0)
+    if (operation.startsWith('plan')) await expectReplayable(result.files['report']!)
     return bySourcing(result)
   }
 }
@@ -50,6 +52,10 @@ test.each(releasedSince('2ecca42e'))(
     await resetHosts(lab, [HOST])
     const { 'cluster-id': clusterId } = await cli(older, 'deploy')
     expect(await cli(BUNDLE, 'plan')).toMatchObject({ 'plan-kind': 'none' })
+    for (const bundle of [older, BUNDLE]) {
+      const change = await cli(bundle, 'plan', '--certificate-sans=etcd.example.com')
+      expect(change).toMatchObject({ 'plan-kind': 'change' })
+    }
 
     await client('put key saved')
     const { snapshot } = await cli(older, 'backup', '--snapshot-keep=1')

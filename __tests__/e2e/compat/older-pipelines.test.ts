@@ -9,6 +9,7 @@ import { longUnless } from '../../long.js'
 import { asGitlab, bySourcing, type ElsewhereResult, startElsewhere } from '../support/elsewhere.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { olderAction, RELEASED, releasedSince } from '../support/older-action.js'
+import { expectReplayable } from '../support/replay.js'
 
 // One pipeline runs twice on a blank host: with the release that it was written for, and with today's.
 
@@ -140,6 +141,7 @@ for (const { revision, system } of CASES) {
       const emptied = Object.keys(then.outputs).filter((name) => then.outputs[name] && !now.outputs[name])
       expect.soft(emptied, `outputs of ${job}`).toEqual([])
       if (!isPromised) continue
+      if (['bootstrap', 'plan'].includes(job)) await expectReplayable(JSON.stringify(then.report))
       const fields = new Set(fieldsIn(now.report))
       const lost = fieldsIn(then.report).filter((field) => !fields.has(field))
       expect.soft(lost, `report of ${job}`).toEqual([])

@@ -1,0 +1,66 @@
+/** Compares two plans in their JSON form by what they do. */
+
+/** Text for people, which any release may reword. */
+const WORDING = [
+  'summary',
+  'reason',
+  'note',
+  'notes',
+  'warnings',
+  'clientEffects',
+  'openEnd',
+  'problem',
+  'next',
+  'what',
+  'detail',
+]
+
+/** These repeat the file hashes and the stages, in a form that differs between releases. */
+const DERIVED = ['diff', 'anew', 'restartsNext']
+
+/** Every release reports these fields, and omits them only when they are empty. */
+const EMPTY_FIELDS = { files: [], later: [] }
+
+export interface PlanComparison {
+  /** One line for each value that differs. */
+  readonly differences: readonly string[]
+  /** Paths of the fields that only the new plan has, usually because a later release added them. */
+  readonly unreported: readonly string[]
+}
+
+/** Compares the plan of a report with the one that was made again from its recorded facts. */
+export const comparePlans = (reported: object, replayed: object): PlanComparison => {
+  const differences: string[] = []
+  const unreported = new Set<string>()
+  const compare = (was: unknown, is: unknown, path: string): void => {
+    if (!isObjectOrArray(was) || !isObjectOrArray(is) || Array.isArray(was) !== Array.isArray(is)) {
+      if (was !== is) differences.push(`${path}: was ${jsonOrMissing(was)}, is ${jsonOrMissing(is)}`)
+      return
+    }
+    for (const name of new Set([...Object.keys(was), ...Object.keys(is)])) {
+      if (Array.isArray(was) || name in was) compare(was[name], is[name], `${path}.${name}`)
+      else unreported.add(`${path.replace(/\.\d{1,9}/g, '[]')}.${name}`)
+    }
+  }
+  compare(
+    substanceOf({ ...EMPTY_FIELDS, ...reported }),
+    substanceOf({ ...EMPTY_FIELDS, ...replayed }),
+    'plan',
+  )
+  return { differences, unreported: [...unreported] }
+}
+
+const substanceOf = (value: unknown): unknown => {
+  if (!isObjectOrArray(value)) return value
+  if (Array.isArray(value)) return value.map(substanceOf)
+  return Object.fromEntries(
+    Object.entries(value)
+      .filter(([name, inner]) => inner !== undefined && !WORDING.includes(name) && !DERIVED.includes(name))
+      .map(([name, inner]) => [name, substanceOf(inner)]),
+  )
+}
+
+const isObjectOrArray = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null
+
+const jsonOrMissing = (value: unknown): string => (value === undefined ? 'missing' : JSON.stringify(value))
