@@ -53,6 +53,14 @@ describe('a list of prefixes', () => {
     expect(settled(text, prefixes)).toEqual({ prefixes, questions: [] }),
   )
 
+  it.each(['/k,/j', '/k;/j', '[/k,/j]'])('reads %s as a list if only one item has keys', (text) => {
+    for (const key of ['/k1', '/j1'])
+      expect(settled(text, [key])).toEqual({ prefixes: ['/k', '/j'], questions: [] })
+  })
+
+  it('reads /k,/j as one prefix if that has keys and /j has none', () =>
+    expect(settled('/k,/j', ['/k,/j1', '/k1'])).toEqual({ prefixes: ['/k,/j'], questions: [] }))
+
   describe.each([
     '/odd/a,b/',
     '/odd/a;b/',
@@ -87,6 +95,7 @@ describe('a list of prefixes', () => {
   it.each([
     ['/a/, /b/', ['/a/, /b/1', '/b/1'], ['/a/', '/b/']],
     ['/odd/a,b/', ['/odd/a,b/1', 'b/1'], ['/odd/a', 'b/']],
+    ['/k,/j', ['/k,/j1', '/j1'], ['/k', '/j']],
     ['[acme]', ['[acme]1', 'acme1'], ['acme']],
   ])('asks about %s if both readings match, and each answer settles it', (line, stored, wide) => {
     expect(settled(line, stored).questions).toEqual([{ line, bothMatch: true, narrow: [line], wide }])

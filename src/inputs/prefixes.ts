@@ -70,7 +70,9 @@ const rateAsList = (pieces: readonly string[], prefixes: readonly string[]): Lin
   const isAlike = later.every(
     (prefix) => startsWithSlash(prefix) === startsWithSlash(first) && !first.startsWith(prefix),
   )
-  return isAlike ? 'possible' : 'unlikely'
+  if (!isAlike) return 'unlikely'
+  // `/k,/j` is a list, but `/k,/j/` may be one directory with a comma in its path.
+  return startsWithSlash(first) && !endsWithSlash(later.at(-1)!) ? 'plain' : 'possible'
 }
 
 /**
