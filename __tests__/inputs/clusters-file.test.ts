@@ -210,6 +210,24 @@ describe('a run', () => {
     expect(sourceOf('health', {}, 'ci').file).toBeUndefined()
   })
 
+  it.each([
+    ['allow-v2-loss', 'true', 'False'],
+    ['cancel-restore', 'true', 'false'],
+    ['restore-overwrite', 'true', 'false'],
+    ['gone-members', 'etcd-3', '[]'],
+    ['restore-keys', '/shop/', "''"],
+  ] as const)('accepts %s from the file, with a warning', (name, value, off) => {
+    const withFile = (text: string, flag = '') => {
+      write('one.yml', `defaults:\n  ${name}: ${text}\n${cluster('hosts: b')}`)
+      return sourceOf(`plan --config one.yml ${flag}`)
+    }
+    const { read, problems, warnings } = withFile(value)
+    expect([read(name), problems]).toEqual([value, []])
+    expect(warnings).toEqual([expect.stringContaining(`one.yml:2: ${name} is meant for a single run`)])
+    expect(withFile(off).warnings).toEqual([])
+    expect(withFile(off, `--${name}=${value}`).warnings).toEqual([])
+  })
+
   it('needs no name for the only cluster', () => {
     write('one.yml', cluster('hosts: b'))
     expect(sourceOf('health --config one.yml', {}, 'ci').read('hosts')).toBe('b')

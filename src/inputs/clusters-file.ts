@@ -52,6 +52,15 @@ const FOR_ONE_RUN: readonly string[] = [
   'expect-plan',
 ] satisfies InputName[]
 
+/** These also belong to one run, but released versions accept them in the file, so they get a warning. */
+export const DISCOURAGED_IN_FILE: ReadonlyMap<InputName, string> = new Map([
+  ['allow-v2-loss', 'lets every run discard v2 keys'],
+  ['cancel-restore', 'lets every deploy cancel an unfinished restore'],
+  ['gone-members', 'declares those members permanently lost in every run'],
+  ['restore-overwrite', 'lets every restore of keys overwrite current values'],
+  ['restore-keys', 'limits every restore to those keys'],
+] as const)
+
 /** The inputs that are run on the runner, where the secrets are. */
 export const RUN_BESIDE_SECRETS: readonly InputName[] = [
   'before-member',

@@ -8,7 +8,7 @@ import {
   leavesCheckout,
   openClustersFile,
 } from './chosen-cluster.js'
-import type { ClustersFile, DescribedCluster } from './clusters-file.js'
+import { type ClustersFile, type DescribedCluster, DISCOURAGED_IN_FILE } from './clusters-file.js'
 import { looksSecret } from './looks-secret.js'
 import {
   DEFAULTED_BY_RUNNER,
@@ -41,7 +41,7 @@ export interface Source {
   readonly variables: Readonly<Partial<Record<string, string>>>
   /** The inputs that a flag or a file gives, but without any text. Empty variables count as not set. */
   readonly empty: readonly InputName[]
-  /** Sentences about empty flags and files, and about variables with our prefix that belong to no input. */
+  /** Warnings about empty flags and files, single-run inputs in the cluster file, and unknown variables. */
   readonly warnings: readonly string[]
   /** The file that describes the cluster, if the run uses one. Its problems are in `problems` too. */
   readonly file: ClustersFile | undefined
@@ -154,6 +154,7 @@ export const collectInputTexts = (options: SourceOptions): Source => {
     empty: blanks.map(({ name }) => name).filter((name) => read(name) === ''),
     warnings: [
       ...blanks.map(({ warning }) => warning),
+      ...singleRunWarnings(origins, read),
       ...unknownVariables(env, VARIABLE_PREFIX, variableOf)
         .filter((name) => !NO_INPUT.test(name))
         .map((name) => `${name} matches no input and is ignored${suggestVariable(name) || '.'}`),
@@ -164,6 +165,14 @@ export const collectInputTexts = (options: SourceOptions): Source => {
     given: INPUT_NAMES.filter((name) => name in given),
   }
 }
+
+const singleRunWarnings = (origins: Source['origins'], read: ReadInput): readonly string[] =>
+  [...DISCOURAGED_IN_FILE]
+    .filter(([name]) => name in origins && !['', 'false'].includes(read(name).toLowerCase()))
+    .map(
+      ([name, effect]) =>
+        `${origins[name]}: ${name} is meant for a single run, but in this file it ${effect}; remove it, and pass it to the run that needs it`,
+    )
 
 /** Begins a collection with the faults of the command line. */
 const startNoticing = ({ commandLine, readFile }: SourceOptions): Noticed => {
