@@ -138,7 +138,14 @@ describe('what is asked for', () => {
   })
 })
 
-it.each(['hardening', 'local-http-listener'])(
+it.each(['false', '@file', ''])('a switch takes the next argument %j as its value', (value) =>
+  expect(parseProgramArguments(['--authentication', value])).toMatchObject({
+    flags: new Map([['authentication', [value]]]),
+    faults: [],
+  }),
+)
+
+it.each(['authentication', 'hardening', 'local-http-listener'])(
   '%s is a switch, although action.yml has no default',
   (name) => {
     expect(parseProgramArguments([`--${name}`, `--no-${name}`])).toMatchObject({

@@ -15,6 +15,7 @@ import {
 export const SWITCHES: ReadonlySet<string> = new Set([
   ...INPUT_NAMES.filter((name) => ['true', 'false'].includes(defaultOf(name))),
   // These have no default, because a cluster keeps what it has.
+  'authentication',
   'hardening',
   'local-http-listener',
 ])
@@ -218,6 +219,9 @@ const tokenize = (words: readonly string[]) => {
     .tokens
 }
 
+/** An argument that is the value of the switch before it: true, false, `@FILE`, or an empty variable. */
+const SWITCH_VALUE = /^(?:(?:true|false)?$|@)/i
+
 /** Passes each flag with its value, and each mistake, to the collector. */
 const readFlags = (words: readonly string[], { addValue, addFault }: FlagCollector): void => {
   const tokens = tokenize(words)
@@ -241,7 +245,7 @@ const readFlags = (words: readonly string[], { addValue, addFault }: FlagCollect
       if (value === undefined) addValue(negated, 'false')
       else addFault(rawName, `takes no value: it means that ${negated} is false`)
     } else if (needsNoValue(name)) {
-      const explicit = nextWord !== undefined && /^(?:true|false)$/i.test(nextWord) ? nextWord : undefined
+      const explicit = nextWord !== undefined && SWITCH_VALUE.test(nextWord) ? nextWord : undefined
       if (explicit !== undefined) at++
       addValue(name, value ?? explicit ?? 'true')
     } else if (name === 'dry-run') {
