@@ -166,6 +166,7 @@ describe('exitReasonInJournal', () => {
     const loader = "/opt/kube/bin/etcd: /lib/x86_64-linux-gnu/libc.so.6: version `GLIBC_2.38' not found"
     expect(read([loader], exited('1/FAILURE')).said).toBe(loader)
     expect(read(BY_3_4, exited('1/FAILURE')).said).toBe(BY_3_4[2])
+    expect(read([BY_3_4[2]!, BY_3_4[1]!], exited('1/FAILURE')).said).toBe(BY_3_4[2])
   })
 
   it('does not take it so where the process was killed', () => {
@@ -190,8 +191,36 @@ describe('exitReasonInJournal', () => {
     ],
     ['3.5.30', 'rejected connection on peer endpoint: remote error: tls: bad certificate'],
     ['3.6.14', 'rejected connection on peer endpoint: remote error: tls: bad certificate'],
-  ] as const)('says what a process of %s that still runs complained of last', (version, said) => {
-    expect(read([...RECORDED_COMPLAINTS[version], 'plain'], [])).toEqual({ ended: '', said })
+  ] as const)('says what a process of %s that still runs complained of last', (version, lastWarning) => {
+    expect(read([...RECORDED_COMPLAINTS[version], 'plain'], [])).toEqual({ ended: '', said: '', lastWarning })
+  })
+
+  const NOISE = [
+    ...Object.values(RECORDED_COMPLAINTS).flat(),
+    '{"level":"error","msg":"failed to reach a peer","error":"x509: certificate has expired"}',
+  ]
+  const REMOVED = 'the member has been permanently removed from the cluster'
+
+  it('finds no reason in warnings, errors, or routine lines without a level', () => {
+    const rejected = 'rejected connection from "10.0.0.9:4711" (error "tls: oversized record received")'
+    for (const line of [...NOISE, rejected, '{"level":"info","msg":"closed etcd server"}'])
+      expect(read(['starting etcd', line], exited('1/FAILURE')).said, line).toBe('')
+    expect(read(['stopped peer 3e63'], ["etcd.service: Failed with result 'protocol'."]).said).toBe('')
+  })
+
+  // The log formats of etcd 3.4 to 3.6. journalctl replaces a tab with eight spaces.
+  it.each([
+    [`2026-12-30 08:17:05.992049 E | etcdserver: ${REMOVED}`, REMOVED],
+    [REMOVED, REMOVED],
+    [`{"level":"warn","msg":"server error","error":"${REMOVED}"}`, `server error: ${REMOVED}`],
+    ['{"level":"fatal","msg":"failed to commit tx","error":"disk full"}', 'failed to commit tx: disk full'],
+    ['2026-12-30T08:17:45.835816Z\tfatal\tetcdmain/etcd.go:183\tdiscovery failed\t{"error": "no"}', 'no'],
+    [
+      '2026-12-30T08:17:45.252173Z        warn        etcdmain/etcd.go:66        failed to verify flags        {"error": "no"}',
+      'no',
+    ],
+  ])('finds the fatal line among unrelated errors, with or without an exit status: %s', (line, said) => {
+    for (const end of [exited('1/FAILURE'), []]) expect(read([...NOISE, line, ...NOISE], end).said).toBe(said)
   })
 
   it.each([
@@ -305,7 +334,8 @@ describe('connections that a member has rejected', () => {
 it('points to the manual if a member that waits is called without TLS at its peer port', () => {
   const error = 'tls: first record does not look like a TLS handshake'
   const said = (port: string) =>
-    read([JSON.stringify({ level: 'warn', msg: `rejected connection on ${port} endpoint`, error })], []).said
+    read([JSON.stringify({ level: 'warn', msg: `rejected connection on ${port} endpoint`, error })], [])
+      .lastWarning
   expect(said('peer')).toContain('"If the TLS migration fails" in docs/existing-clusters.md')
   expect(said('client')).not.toContain('docs/')
 })

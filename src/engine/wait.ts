@@ -140,10 +140,10 @@ export const whyUnhealthy = async (
   } catch (error) {
     world.say(errorSentence(error))
   }
-  const { ended, said } = words
+  const { ended, said, lastWarning: logged = said } = words
   const state = seen && findMember(seen, member)?.activeState
   // The journal explains nothing if etcd is running, or if no look has followed the restart.
   if (state === undefined || state === '' || state === 'active') return reason
   if (ended !== '') return `etcd ${ended}${said === '' ? '' : ` (${said})`}`
-  return said === '' ? reason : `${reason}, and etcd logged: ${said}`
+  return logged === '' ? reason : `${reason}, and etcd logged: ${logged}`
 }

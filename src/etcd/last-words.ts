@@ -46,8 +46,10 @@ export const describeStartFailure = (status: number, name: string): string => {
 export interface LastWords {
   /** A clause such as "exited with status 1" or "was killed by SIGSEGV". Empty if no end is known. */
   readonly ended: string
-  /** The logged reason as one clause, or empty if there is none. */
+  /** The fatal log line as one clause, or empty if there is none. */
   readonly said: string
+  /** The latest error or warning, if the journal shows no end. For display only: it may be unrelated. */
+  readonly lastWarning?: string
 }
 
 export const NO_WORDS: LastWords = { ended: '', said: '' }
@@ -56,8 +58,7 @@ const MAX_LENGTH = 300
 
 /**
  * Finds out how and why etcd ended, from the journal of one start (`journalctl --output=short-iso`, oldest
- * line first). systemd logs how (src/core/service.c, "Main process exited"), and etcd logs why. For a process
- * that still runs, `said` is its latest error or warning.
+ * line first). systemd logs how (src/core/service.c, "Main process exited"), and etcd logs why.
  */
 export const exitReasonInJournal = (journal: string): LastWords => {
   const lines = journal.split('\n').flatMap((line) => {
@@ -67,16 +68,27 @@ export const exitReasonInJournal = (journal: string): LastWords => {
   const isSystemd = ({ from }: { readonly from: string }): boolean => /^(?:systemd\b|\()/.test(from)
   const unitLines = lines.filter((line) => isSystemd(line) && UNIT.test(line.message))
   const bySystemd = unitLines.map(({ message }) => message.replace(UNIT, ''))
-  const byEtcd = lines
-    .filter((line) => !isSystemd(line))
-    .flatMap(({ message }) => parseLoggedProblem(message))
+  const byEtcd = lines.filter((line) => !isSystemd(line)).map(({ message }) => message)
+  const problems = byEtcd.flatMap(parseLoggedProblem)
   const ended = describeExit(bySystemd)
-  // What a killed process has logged is about something else, unless it was fatal.
-  if (ended.startsWith('was killed') && !byEtcd.some(({ weight }) => weight === 'end'))
-    return { ended, said: sanitizeClause(failedSystemdStep(bySystemd)) }
-  const said = ended === '' ? latestProblemText(byEtcd) : fatalLogText(byEtcd) || failedSystemdStep(bySystemd)
-  const last = ended.startsWith('exited') ? byEtcd.at(-1)?.text : undefined
-  return { ended, said: withManualHint(sanitizeClause(said || (last ?? ''))) }
+  const said =
+    fatalLogText(problems) || (ended && (failedSystemdStep(bySystemd) || finalPlainLine(byEtcd, ended)))
+  const lastWarning = ended === '' && said === '' ? latestProblemText(problems) : ''
+  const clause = (text: string): string => withManualHint(sanitizeClause(text))
+  return { ended, said: clause(said), ...(lastWarning !== '' && { lastWarning: clause(lastWarning) }) }
+}
+
+/** Blank lines, and the stderr output of etcd 3.4, which the journal may order after its fatal line. */
+const ROUTINE_LINE = /^\s*$|^\[WARNING\]|^raft\d{4}\//
+
+/** Warnings of etcd 3.4 that quote the TLS errors of clients and peers. */
+const CONNECTION_WARNING = /^(?:rejected connection from |health check for peer |failed to dial |WARNING: )/
+
+/** Output without log levels has no fatal marker, so only the last line of a failed process counts. */
+const finalPlainLine = (output: readonly string[], ended: string): string => {
+  const [last] = parseLoggedProblem(output.findLast((line) => !ROUTINE_LINE.test(line)) ?? '')
+  const hasFailed = /^exited with status [1-9]/.test(ended)
+  return hasFailed && last?.weight === 'plain' && !CONNECTION_WARNING.test(last.text) ? last.text : ''
 }
 
 /** Errors that do not say what is wrong, each with a pointer to the manual. */
@@ -97,11 +109,9 @@ const withManualHint = (said: string): string => {
   return hint === undefined ? said : `${said}: ${hint}`
 }
 
-/** Returns the fatal error in etcd's own output, else the last error or warning, else an empty string. */
-export const mainLoggedError = (output: string): string => {
-  const all = output.split('\n').flatMap(parseLoggedProblem)
-  return sanitizeClause(fatalLogText(all) || latestProblemText(all))
-}
+/** Returns the fatal error in etcd's own output, or an empty string. */
+export const mainLoggedError = (output: string): string =>
+  sanitizeClause(fatalLogText(output.split('\n').flatMap(parseLoggedProblem)))
 
 /**
  * A journal line, which begins like "2026-11-24T21:15:57+0000 HOST etcd[123]: ". Continued lines are indented
@@ -142,16 +152,35 @@ interface Complaint {
    */
   readonly weight: 'end' | 'error' | 'warning' | 'plain'
   readonly text: string
-  /** The field `error` of the log line, if it has one. */
-  readonly error?: string
 }
 
 /**
  * Parses a log line of etcd, JSON or plain text, into a problem with its severity. Returns a list of one, or
  * none for a routine line.
  */
-const parseLoggedProblem = (message: string): readonly Complaint[] =>
-  message.startsWith('{') ? parseJsonLoggedProblem(message) : parseTextLoggedProblem(message)
+const parseLoggedProblem = (message: string): readonly Complaint[] => {
+  if (message.startsWith('{')) return parseZapProblem(jsonFields(message))
+  // `--log-format=console` separates its columns by tabs, which journalctl prints as eight spaces.
+  const [time = '', level, ...columns] = message.split(/\t| {8}/)
+  if (!/^\d{4}-\d\d-\d\dT/.test(time) || columns.length < 2) return parseTextLoggedProblem(message)
+  const details = columns.at(-1)!.startsWith('{') ? jsonFields(columns.pop()!) : {}
+  return parseZapProblem({ ...details, level, msg: columns.at(-1) })
+}
+
+/**
+ * etcd always exits after these messages, but logs them as warnings or errors (server/etcdmain/etcd.go, and
+ * `run` in server/etcdserver/server.go).
+ */
+const FATAL_MESSAGES = [
+  /^(?:failed to verify flags|failed to start(?: etcd)?|server error)$/,
+  /^(?:[Rr]efusing to run|running) etcd on unsupported architecture since /,
+  /^(?:member has been registered with discovery|member with duplicated name|failed to bootstrap; discovery)/,
+  // The default logger of etcd 3.4.
+  /^(?:error verifying flags, |the member has been permanently removed from the cluster$)/,
+]
+
+const effectiveWeight = (logged: Complaint['weight'], message: string): Complaint['weight'] =>
+  FATAL_MESSAGES.some((pattern) => pattern.test(message)) ? 'end' : logged
 
 /** Messages that add nothing to the error that comes with them. */
 const WRAPPERS = [
@@ -172,17 +201,17 @@ const WEIGHTS = new Map<unknown, Complaint['weight']>([
 ])
 
 /**
- * Parses a JSON log line of etcd into a problem with its severity. Returns none unless it is fatal, an error,
+ * Parses a zap log line of etcd into a problem with its severity. Returns none unless it is fatal, an error,
  * or a warning with the field `error`.
  */
-const parseJsonLoggedProblem = (message: string): readonly Complaint[] => {
-  const fields = jsonFields(message)
-  const weight = WEIGHTS.get(fields['level'])
-  if (!weight) return []
+const parseZapProblem = (fields: Readonly<Record<string, unknown>>): readonly Complaint[] => {
+  const logged = WEIGHTS.get(fields['level'])
+  if (!logged) return []
   const msg = typeof fields['msg'] === 'string' ? fields['msg'] : ''
+  const weight = effectiveWeight(logged, msg)
   if (typeof fields['error'] === 'string') {
     const { error } = fields
-    return [{ weight, error, text: WRAPPERS.includes(msg) ? error : `${msg}: ${error}` }]
+    return [{ weight, text: WRAPPERS.includes(msg) ? error : `${msg}: ${error}` }]
   }
   if (weight === 'warning') return []
   const rest = Object.entries(fields).filter(
@@ -211,22 +240,22 @@ const parseTextLoggedProblem = (message: string): readonly Complaint[] => {
   const [, level, text] = CAPNSLOG.exec(message) ?? []
   if (level !== undefined && text !== undefined) {
     const weight = CAPNSLOG_WEIGHTS.get(level)
-    return weight ? [{ weight, text }] : []
+    return weight ? [{ weight: effectiveWeight(weight, text), text }] : []
   }
   if (GO_END.test(message)) return [{ weight: 'end', text: message }]
-  return /^\s*$|^\[WARNING\]|^raft\d{4}\//.test(message) ? [] : [{ weight: 'plain', text: message.trim() }]
+  return ROUTINE_LINE.test(message)
+    ? []
+    : [{ weight: effectiveWeight('plain', message), text: message.trim() }]
 }
 
-/**
- * Returns the first fatal line of a process, preceded by the last error before it if that adds something.
- * Without a fatal line, returns the last error or warning.
- */
+/** The fatal line after this error says only "invalid auth options" (etcd server/auth/jwt.go). */
+const JWT_ERROR = 'problem loading JWT options'
+
+/** Returns the first fatal line of a process, or an empty string. */
 const fatalLogText = (complaints: readonly Complaint[]): string => {
-  const at = complaints.findIndex(({ weight }) => weight === 'end')
-  const end = complaints[at]
-  if (end === undefined) return latestProblemText(complaints)
-  const cause = complaints.slice(0, at).findLast(({ weight }) => weight === 'error')?.text
-  return cause === undefined || cause.includes(end.error ?? end.text) ? end.text : `${cause} / ${end.text}`
+  const fatal = complaints.find(({ weight }) => weight === 'end')?.text ?? ''
+  const cause = complaints.find(({ text }) => text.startsWith(JWT_ERROR))
+  return fatal !== '' && cause ? `${cause.text} / ${fatal}` : fatal
 }
 
 /**

@@ -71,7 +71,7 @@ const whyServiceIsDown = async (site: Site): Promise<DownMember | undefined> => 
   }
   if (isStopped(state)) return { member, site, kind: 'stopped', why: `${unit} is stopped${since}` }
   const journal = await lastStartJournal(site)
-  const { ended, said } = exitReasonInJournal(journal)
+  const { ended, said, lastWarning: logged = said } = exitReasonInJournal(journal)
   const because = said === '' ? '' : ` (${said})`
   if (ended !== '') {
     return { member, site, kind: 'other', why: `etcd on ${member} ${ended}${because}${since}`, journal }
@@ -81,7 +81,7 @@ const whyServiceIsDown = async (site: Site): Promise<DownMember | undefined> => 
     site,
     kind: 'other',
     journal,
-    why: said === '' ? '' : `${unit} is ${state.activeState}, and etcd logged: ${said}`,
+    why: logged === '' ? '' : `${unit} is ${state.activeState}, and etcd logged: ${logged}`,
   }
 }
 

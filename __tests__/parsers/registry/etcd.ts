@@ -144,7 +144,8 @@ export const ETCD: readonly Parser[] = [
       ['2026-', 'x ', ''],
     ],
     law: (text) =>
-      isClause(exitReasonInJournal(text).said) ?? isClause(exitReasonInJournal(text).ended.slice(0, 300)),
+      isClause(exitReasonInJournal(text).lastWarning ?? exitReasonInJournal(text).said) ??
+      isClause(exitReasonInJournal(text).ended.slice(0, 300)),
   },
   {
     name: 'showsDamagedData',
