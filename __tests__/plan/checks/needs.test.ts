@@ -71,6 +71,22 @@ const CASES: readonly (readonly [string, Case, string, readonly Work[]])[] = [
     'program-missing',
     ['restore', 'rework'],
   ],
+  [
+    'no way to measure the disk as the service user',
+    { offers: { lacks: ['runuser', 'setpriv'] }, desired: { ...w.desired, maxFsyncMs: 10 } },
+    'program-missing',
+    ['bootstrap', 'restore', 'rework'],
+  ],
+  [
+    'no way to prepare an inherited directory as the service user',
+    {
+      offers: { lacks: ['runuser', 'setpriv'] },
+      desired: withLayout({ inheritsDirectories: true }),
+      host: { exposed: [{ of: 'data', path: '/var/lib', how: 'drwxr-xr-x, owner etcd', isEtcds: false }] },
+    },
+    'program-missing',
+    ['bootstrap', 'restart', 'correct', 'restore', 'rework'],
+  ],
   ['only one of two programs', { offers: { lacks: ['adduser', 'setpriv'] } }, '', []],
   ['no way to add a user', { offers: { lacks: ['adduser', 'useradd'] } }, 'program-missing', ['bootstrap']],
   [

@@ -29,6 +29,25 @@ const CHANGES: readonly Work[] = ['bootstrap', 'restart', 'start', 'install', 'r
 
 const hasServiceUser = ({ desired }: WorkOnHost): boolean => desired.layout.serviceUser !== 'root'
 
+/** Mirrors the host scripts that fail if `as_user` does (sh/lib/as-user.sh). */
+const runsAsServiceUser = ({
+  desired: { layout, maxFsyncMs },
+  observed,
+  host,
+  works,
+}: WorkOnHost): boolean => {
+  if (works.has('restore') || works.has('rework')) return true
+  // sh/sync-times.sh. Without a limit, the measurement is optional.
+  if (works.has('bootstrap') && maxFsyncMs !== undefined) return true
+  if (layout.adopted) return false
+  // sh/lib/hand-over.sh, which would fail after it has stopped the member.
+  const current = observed.hosts.find(({ member }) => member === host.member)
+  if (current?.destination && current.adopted?.layout.serviceUser === layout.serviceUser) return true
+  // sh/directories.sh, below a directory that root does not control.
+  const { exposed = [] } = host
+  return layout.inheritsDirectories === true && exposed.some(({ of }) => of === 'data' || of === 'wal')
+}
+
 export const PROGRAM_NEEDS: readonly ProgramNeed[] = [
   {
     programs: ['stat'],
@@ -59,8 +78,8 @@ export const PROGRAM_NEEDS: readonly ProgramNeed[] = [
     programs: ['setpriv', 'runuser'],
     inPackage: 'util-linux',
     purpose: 'work as the service user',
-    works: ['restore', 'rework'],
-    only: hasServiceUser,
+    works: ['bootstrap', 'restart', 'correct', 'restore', 'rework'],
+    only: (planned) => hasServiceUser(planned) && runsAsServiceUser(planned),
   },
   { programs: ['setsid'], inPackage: 'util-linux', purpose: 'try the restored data', works: ['restore'] },
   { programs: ['mountpoint'], inPackage: 'util-linux', purpose: 'set old data aside', works: ['restore'] },
