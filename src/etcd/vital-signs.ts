@@ -1,6 +1,7 @@
 /** Reads what a member's metrics and its host's sockets say about its size and its speed. */
 import type { Latency, MemberExamined, MemberSpeed, Watched } from '../cluster/diagnosis.js'
 import { bareHost, canonicalAddress, isIpAddress } from '../cluster/member.js'
+import { type Sample, samplesOf } from './metrics.js'
 
 /** The metrics that are read, by what they mean. All but `lastCompaction` exist from etcd 3.4 to 3.7. */
 const METRICS = {
@@ -26,23 +27,7 @@ const METRICS = {
 /** Matches their lines, for `grep -E`. */
 export const METRICS_PATTERN = `^(${Object.values(METRICS).join('|')})[ {]`
 
-interface Sample {
-  readonly name: string
-  readonly labels: Readonly<Record<string, string | undefined>>
-  readonly value: number
-}
-
-/** No member prints more of these, even with many peers. */
-const MAX_SAMPLES = 2000
-
-/** Parses lines in Prometheus' text format. Leaves out those that have no number. */
-const samplesIn = (text: string): readonly Sample[] =>
-  text.split('\n', MAX_SAMPLES).flatMap((line) => {
-    const [, name, labels = '', value] = /^(\w{1,99})(?:\{([^}]{0,200})\})? (\S{1,40})$/.exec(line) ?? []
-    if (name === undefined || !Number.isFinite(Number(value))) return []
-    const pairs = labels.split(',').map((pair) => pair.replaceAll('"', '').split('='))
-    return { name, labels: Object.fromEntries(pairs) as Sample['labels'], value: Number(value) }
-  })
+const samplesIn = (text: string): readonly Sample[] => samplesOf(text, ...Object.values(METRICS))
 
 const gaugeIn = (samples: readonly Sample[], metric: keyof typeof METRICS): number | undefined =>
   samples.find(({ name }) => name === METRICS[metric])?.value

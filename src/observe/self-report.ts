@@ -8,20 +8,15 @@ import {
   type SelfReport,
 } from '../cluster/metrics-verdict.js'
 import { compareMinors, parseVersion } from '../cluster/version.js'
+import { activeLabel, metricValue } from '../etcd/metrics.js'
 import { jsonFields, visibleLine } from '../text.js'
 import { type AskLoopback, type LoopbackReply, parseActivePeers, parseClusterVersion } from './loopback.js'
 
-const SERVER_ID = /^etcd_server_id\{server_id="([0-9a-f]{1,16})"\} 1$/m
-const SERVER_VERSION = /^etcd_server_version\{server_version="([\w.+-]{1,40})"\} 1$/m
-
 /** Parses a member's metrics (etcd server/etcdserver/metrics.go). Undefined if they are not etcd's. */
 export const parseSelfReport = (metrics: string): SelfReport | undefined => {
-  const lines = metrics.split('\n')
-  const gauge = (name: string): number | undefined => {
-    const value = Number(lines.find((line) => line.startsWith(`${name} `))?.slice(name.length))
-    return Number.isFinite(value) ? value : undefined
-  }
-  const [memberId, version] = [SERVER_ID, SERVER_VERSION].map((pattern) => pattern.exec(metrics)?.[1])
+  const gauge = (name: string): number | undefined => metricValue(metrics, name)
+  const memberId = /^[0-9a-f]{1,16}$/.exec(activeLabel(metrics, 'etcd_server_id', 'server_id'))?.[0]
+  const version = /^[\w.+-]{1,40}$/.exec(activeLabel(metrics, 'etcd_server_version', 'server_version'))?.[0]
   const hasLeader = gauge('etcd_server_has_leader')
   if (memberId === undefined || version === undefined || hasLeader === undefined) return undefined
   return {

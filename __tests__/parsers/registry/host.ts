@@ -133,7 +133,7 @@ export const HOST: readonly Parser[] = [
   },
   {
     name: 'parseActivePeers, parseClusterVersion',
-    files: ['observe/loopback.ts'],
+    files: ['observe/loopback.ts', 'etcd/metrics.ts'],
     read: (text) => [parseActivePeers(text), parseClusterVersion(text)],
     samples: [METRICS],
     attacks: [
