@@ -43,9 +43,9 @@ describe('what a page names in backticks', () => {
   const matches = (text: string, pattern: RegExp): readonly string[] =>
     [...text.matchAll(pattern)].map(([, found = '']) => found)
 
-  /** Returns the tests in a table's last column, "shown by", which names them without folder and ending. */
+  /** Returns the tests in a table's last column, "Tests", which names them without folder and ending. */
   const testsShownIn = (text: string): readonly string[] =>
-    matches(text, /\| shown by \|\n((?:\|.*\n)+)/g)
+    matches(text, /\| Tests \|\n((?:\|.*\n)+)/g)
       .flatMap((rows) => matches(rows, /\|([^|\n]*)\|$/gm))
       .flatMap((cell) => matches(cell, /`([^`]+)`/g))
       .map((name) => (name.startsWith('script/') ? name.split(' ')[0]! : `__tests__/${name}.test.ts`))
@@ -61,11 +61,13 @@ describe('what a page names in backticks', () => {
 describe('messages that name a page', () => {
   const pages = projectPages()
   const sources = projectFiles().filter((path) => path.startsWith('src/') && path.endsWith('.ts'))
-  /** Each page that a source names, and the section beside it: `see "SECTION" in PAGE`, or `PAGE, "SECTION", shows`. */
+  /** Each page that a source names, and the section beside it: `PAGE#ANCHOR`, `see "SECTION" in PAGE`, or `PAGE, "SECTION", shows`. */
   const named = sources.flatMap((path) =>
-    [...textOf(path).matchAll(/(?:"([^"\n]+)" in )?(?<![\w./])(docs\/[\w-]+\.md)(?:, "([^"\n]+)")?/g)].map(
-      ([, before, page = '', after]) => [path, page, before ?? after ?? ''] as const,
-    ),
+    [
+      ...textOf(path).matchAll(
+        /(?:"([^"\n]+)" in )?(?<![\w./])(docs\/[\w/-]+\.md)(?:#([\w-]+))?(?:, "([^"\n]+)")?/g,
+      ),
+    ].map(([, before, page = '', anchor, after]) => [path, page, anchor ?? before ?? after ?? ''] as const),
   )
 
   it('are there', () => {

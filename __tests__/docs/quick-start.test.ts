@@ -75,7 +75,7 @@ describe.each(cases)(
       expect(readdirSync(there).sort()).toEqual(names.toSorted())
       const context: Context = {
         ...Object.fromEntries(names.map((name) => [name, readFileSync(join(there, name), 'utf8')])),
-        'needs.plan.outputs.digest': '',
+        'needs.plan.outputs.digest': 'a'.repeat(64),
       }
       const described = describedInputs(addFiles(folder, firstFile(path)))
       const [step] = ourSteps(job)

@@ -5,7 +5,7 @@ import { delimiter, join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
-import { run } from '../../../lab/runner.js'
+import { run, type RunResult } from '../../../lab/runner.js'
 import { textOf } from '../../docs/pages.js'
 import { addFiles, commandsOf, firstFile, setupCommandsOf, workflowsOn } from '../../docs/quick-start.js'
 import { type Context, example, inputsOf, type Job, ourSteps } from '../../workflows/workflow.js'
@@ -67,18 +67,15 @@ const paste = async (commands: string): Promise<{ here: string; github: string }
 
 test('docs/secrets.md: the manual setup ends in a healthy cluster', async () => {
   const { here, github } = await paste(commandsOf('docs/secrets.md'))
-  const job = example('deploy').jobs['deploy']!
-  const context = secretsOf(job, github)
-  const [step] = ourSteps(job)
-  const asked = inputsOf(step!, { ...context, 'needs.plan.outputs.digest': '' })
   const { 'download-base-url': mirror = '', 'archive-sha256': digest = '' } = await lab.inputs(HOSTS, VERSION)
-  const result = await run({
-    version: VERSION,
-    'download-base-url': mirror,
-    'archive-sha256': digest,
-    ...asked,
-    config: addFiles(here, own(firstFile('docs/secrets.md'))),
-  })
+  const config = addFiles(here, own(firstFile('docs/secrets.md')))
+  const runStep = (id: string, context: Context = {}): Promise<RunResult> => {
+    const job = example('deploy').jobs[id]!
+    const asked = inputsOf(ourSteps(job)[0]!, { ...secretsOf(job, github), ...context })
+    return run({ version: VERSION, 'download-base-url': mirror, 'archive-sha256': digest, ...asked, config })
+  }
+  const plan = await runStep('plan')
+  const result = await runStep('deploy', { 'needs.plan.outputs.digest': plan.outputs['plan-digest']! })
   passed(result)
   for (const host of HOSTS) {
     const endpoint = `https://${lab.hosts[host - 1]!.address}:2379`
@@ -124,10 +121,11 @@ test('README.md: the setup and the three workflows deploy, check and upgrade a c
   expect(plan.action!.outputs).toMatchObject({ failure: '', changed: 'false', 'plan-kind': 'change' })
   const approve = (digest: string): Promise<JobResult> =>
     start('upgrade', { 'needs.plan.outputs.digest': digest })
-  expect(await approve('')).toMatchObject({ failed: true, action: undefined })
-  const stale = await approve('0'.repeat(64))
-  expect(stale).toMatchObject({ failed: true, action: { outputs: { changed: 'false' } } })
-  expect(stale.action!.outputs['failure']).toContain('expect-plan')
+  for (const unapproved of ['', '0'.repeat(64)]) {
+    const refused = await approve(unapproved)
+    expect(refused).toMatchObject({ failed: true, action: { outputs: { changed: 'false' } } })
+    expect(refused.action!.outputs['failure']).toContain('expect-plan')
+  }
   const upgrade = await approve(plan.outputs['digest']!)
   passed(upgrade.action!)
   expect(upgrade.action!.outputs['version']).toBe(newer)
