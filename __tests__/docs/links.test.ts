@@ -65,7 +65,7 @@ describe('messages that name a page', () => {
   const named = sources.flatMap((path) =>
     [
       ...textOf(path).matchAll(
-        /(?:"([^"\n]+)" in )?(?<![\w./])(docs\/[\w/-]+\.md)(?:#([\w-]+))?(?:, "([^"\n]+)")?/g,
+        /(?:"([^"\n]+)" in )?(?<![\w./])(docs\/(?:develop\/)?[\w-]+\.md)(?:#([\w-]+))?(?:, "([^"\n]+)")?/g,
       ),
     ].map(([, before, page = '', anchor, after]) => [path, page, anchor ?? before ?? after ?? ''] as const),
   )
