@@ -1,3 +1,4 @@
+import type { X509Certificate } from 'node:crypto'
 import { isIP } from 'node:net'
 import { connect, type SecureContextOptions } from 'node:tls'
 import { bareHost, portOf } from '../cluster/member.js'
@@ -5,7 +6,7 @@ import { bareHost, portOf } from '../cluster/member.js'
 const HANDSHAKE_MS = 2000
 
 /**
- * Returns the certificate that an endpoint presents to this client, as PEM. Returns an empty string for plain
+ * Returns the certificate chain that an endpoint presents, as PEM. Returns an empty string for plain
  * HTTP, and if there is no trusted handshake in time. Never rejects.
  */
 export const certificateAtEndpoint = (endpoint: string, client: SecureContextOptions): Promise<string> =>
@@ -21,8 +22,11 @@ export const certificateAtEndpoint = (endpoint: string, client: SecureContextOpt
     })
     socket.setTimeout(HANDSHAKE_MS, () => socket.destroy())
     socket.once('secureConnect', () => {
-      resolve(socket.getPeerX509Certificate()?.toString() ?? '')
+      resolve(chainAsPem(socket.getPeerX509Certificate()))
       socket.end().resume()
     })
     socket.on('error', () => resolve('')).once('close', () => resolve(''))
   }).catch(() => '')
+
+const chainAsPem = (certificate: X509Certificate | undefined): string =>
+  certificate ? certificate.toString() + chainAsPem(certificate.issuerCertificate) : ''

@@ -2,6 +2,7 @@ import { request } from 'node:https'
 import { isIP } from 'node:net'
 import { checkServerIdentity, connect, createSecureContext, type SecureContext } from 'node:tls'
 import type { HostSession } from './port.js'
+import { withTrustAnchors } from './trust-anchors.js'
 
 /** The time limit for opening a connection, and again for the exchange on it. */
 const TIMEOUT_MS = 5000
@@ -34,7 +35,10 @@ export const httpsStatus = async (
     ...(isIP(address) === 0 ? { servername: address } : {}),
     ...(ca === undefined
       ? { rejectUnauthorized: false }
-      : { ca, checkServerIdentity: (_host, certificate) => checkServerIdentity(address, certificate) }),
+      : {
+          ca: withTrustAnchors(ca),
+          checkServerIdentity: (_host, certificate) => checkServerIdentity(address, certificate),
+        }),
   })
   try {
     return await new Promise<number>((resolve, reject) => {
@@ -63,7 +67,7 @@ export const httpsStatus = async (
 
 /** The PEM texts for a TLS context. */
 interface TlsMaterial {
-  readonly ca: string | string[]
+  readonly ca: string | never[]
   readonly cert?: string
   readonly key?: string
 }
@@ -78,7 +82,7 @@ export const cachedTlsContext = (material: TlsMaterial): SecureContext => {
   const known = contexts.get(material)
   if (known) return known
   const { ca, cert, key } = material
-  const context = createSecureContext({ ca, cert, key })
+  const context = createSecureContext({ ca: typeof ca === 'string' ? withTrustAnchors(ca) : ca, cert, key })
   contexts.set(material, context)
   return context
 }
@@ -146,7 +150,7 @@ export const verifyServer = async (
     )
     const options = {
       socket: stream,
-      ca,
+      ca: withTrustAnchors(ca),
       ALPNProtocols: ['http/1.1'],
       // An IP address is not allowed in SNI (RFC 6066); it is checked against the certificate all the same.
       ...(isIP(address) === 0 ? { servername: address } : {}),
