@@ -87,3 +87,11 @@ it('a health check sees a switch to authentication that is not proven', async ()
   writeFileSync(join(folder, 'no-such-etcd/authentication/cluster'), 'abc\n')
   expect((await readRunningFacts(site)).switchTimer).toBe('gone')
 })
+
+it('a health check reads when the process started', async () => {
+  const { startedAt } = await readRunningFacts(
+    siteOf(localSession(), { serviceName: `pid:${process.pid}`, caDir }),
+  )
+  const expected = Date.now() - process.uptime() * 1000
+  expect(Math.abs(startedAt!.getTime() - expected)).toBeLessThan(60_000)
+})

@@ -56,6 +56,12 @@ describe('checkAuthority warns of', () => {
     ['a weak RSA key', weak.certPem, weak.keyPem, /only 1024 bits/],
     ['a CA near its end', ending.certPem, ending.keyPem, /expires in 10 days/],
     [
+      'another CA near its end, by name',
+      ec.certPem + ending.certPem,
+      ec.keyPem,
+      /^in ca-cert, .* is valid only until/,
+    ],
+    [
       'a chain without its root',
       intermediate.certPem,
       intermediate.keyPem,
@@ -72,6 +78,14 @@ describe('checkAuthority warns of', () => {
     expect(authority).toBeDefined()
     expect(warnings).toEqual([expect.stringMatching(warning)])
   })
+})
+
+it('signs with a reissued CA and ignores its old copy, in either order', () => {
+  const old = makeCa({ keyPem: ec.keyPem, subject: '/CN=ec-root', days: 3 }).certPem
+  for (const bundle of [old + ec.certPem, ec.certPem + old]) {
+    const { authority, warnings } = checkAuthority(bundle, ec.keyPem, now)
+    expect([authority?.issuer.pem, warnings]).toEqual([ec.certPem, []])
+  }
 })
 
 describe('an authority', () => {

@@ -177,18 +177,23 @@ export interface Discovery {
   readonly config?: readonly EtcdFlag[]
   /** Absent if it serves no metrics that its host can read over plain HTTP. */
   readonly metricsUrl?: string
-  /** The certificate that it serves and the CA that it trusts, as PEM; each empty if unknown. */
-  readonly pems: {
-    readonly certificate: string
-    readonly ca: string
-    readonly isInContainer?: true
-    /** The folder in which etcd keeps the certificate, if it has made that itself. */
-    readonly selfMadeIn?: string
-  }
+  readonly pems: MemberPems
   /** The toolkit, or a clause that says why the host has none. */
   readonly toolkit: Toolkit | string
   /** The layout that an adopted member has now. Only operations that configure members find it. */
   readonly layout?: Layout
+}
+
+/** A member's server certificate and the CAs that it trusts for clients, as PEM; each empty if unknown. */
+export interface MemberPems {
+  readonly certificate: string
+  readonly ca: string
+  /** The same for the peer port, if that serves TLS with other files. */
+  readonly peer?: { readonly certificate: string; readonly ca: string }
+  /** No deploy renews the certificate of a member in a container. */
+  readonly isInContainer?: boolean
+  /** The directory of a certificate that etcd generated itself. */
+  readonly selfMadeIn?: string
 }
 
 /**

@@ -128,6 +128,8 @@ export const reachFromHost = async (session: HostSession, address: string, port:
 export type RunningFacts = Pick<HostObserved, 'member' | 'environment'> & {
   /** Absent if the member does not run. */
   readonly process?: Pick<ProcessFact, 'argv'>
+  /** When its process started, by the host's clock; absent if unknown. */
+  readonly startedAt?: Date
   /** The TCP sockets at which it listens; absent if none is known, as for a script that starts etcd. */
   readonly sockets?: readonly Socket[]
   /** True if it is seen to have no sandbox. */
@@ -176,7 +178,7 @@ export const readRunningFacts = async (site: Site): Promise<RunningFacts> => {
   })
   const rows = stdout.split('\n').map((line) => line.split('\t'))
   const first = (key: string): string | undefined => rows.find(([word]) => word === key)?.[1]
-  const [argv, timer] = [first('process'), first('switched')]
+  const [argv, timer, born] = [first('process'), first('switched'), Number(first('born'))]
   const sockets = rows.flatMap(
     ([word, hex = '']) => (word === 'socket' && decodeSocket(hex, first('machine'))) || [],
   )
@@ -184,6 +186,7 @@ export const readRunningFacts = async (site: Site): Promise<RunningFacts> => {
     member: site.member,
     ...(argv ? { process: { argv: decodeArgv(argv) } } : {}),
     environment: parseEnvironment(rows.filter(([word]) => word === 'env').map((row) => row.slice(1))),
+    ...(born > 0 && { startedAt: new Date(born * 1000) }),
     ...(sockets.length > 0 && { sockets }),
     isUnconfined: rows.some(([word]) => word === 'unconfined'),
     isRestoring: rows.some(([word]) => word === 'restoring'),

@@ -1,6 +1,6 @@
 import { type KeyObject, sign } from 'node:crypto'
 import { readCaBundle, readCaKey, type PkiProblem, caKeyProblem } from './ca-bundle.js'
-import { keyTypeName, type CertificateFacts } from './certificate.js'
+import { keyTypeName, type CertificateFacts, latestReissue } from './certificate.js'
 import { type Der, nullValue, oid, sequence, SIGNATURE, formatName } from './der.js'
 import { type Issuer, createIssuer, problemsOfIssuer, warningsOfIssuer } from './issuer.js'
 
@@ -42,13 +42,13 @@ export interface AuthorityCheck {
 
 /**
  * Returns the signing CA, built from `ca-cert` and `ca-key`, or all their problems, and any warnings. The
- * issuer is the first certificate that matches the key. Quotes neither input, and never throws.
+ * issuer is the latest issue of the first CA that matches the key. Quotes neither input, and never throws.
  */
 export const checkAuthority = (certPem: string, keyPem: string, now: Date): AuthorityCheck => {
   const bundle = readCaBundle(certPem)
   const { key, problems: keyProblems, warnings } = readCaKey(keyPem)
   const matching = key && bundle.certificates.find(({ x509 }) => x509.checkPrivateKey(key))
-  const issuer = matching ?? bundle.certificates[0]
+  const issuer = matching ? latestReissue(matching, bundle.certificates, now) : bundle.certificates[0]
   const problems = [...bundle.problems, ...keyProblems]
   if (issuer !== undefined) {
     problems.push(...problemsOfIssuer(issuer, now))

@@ -5,6 +5,7 @@ import {
   certificatesIn,
   isCertificateLabel,
   keyTypeName,
+  latestReissue,
   type PemBlock,
   readPem,
   type CertificateFacts,
@@ -153,7 +154,9 @@ export const checkCaBundle = (certPem: string, now: Date): CaBundleCheck => {
   return {
     caPem: found.length > 0 ? '' : writeBundle(certificates),
     problems: found,
-    warnings: someUsable ? certificates.flatMap((certificate) => trustedCaWarnings(certificate, now)) : [],
+    warnings: someUsable
+      ? certificates.flatMap((certificate) => trustedCaWarnings(certificate, certificates, now))
+      : [],
   }
 }
 
@@ -255,13 +258,22 @@ export const expiryWarnings = ({ notAfter }: CertificateFacts, now: Date): reado
 
 /**
  * Returns the problems and the near expiry of a CA in `ca-cert` as warnings. For a CA that is only trusted,
- * and signs nothing in this run.
+ * and signs nothing in this run. A certificate whose reissue is in `bundle` too has no effect.
  */
-export const trustedCaWarnings = (certificate: CertificateFacts, now: Date): readonly string[] => {
+export const trustedCaWarnings = (
+  certificate: CertificateFacts,
+  bundle: readonly CertificateFacts[],
+  now: Date,
+): readonly string[] => {
+  if (latestReissue(certificate, bundle, now) !== certificate) return []
   const name = formatName(certificate.subject)
   return [
     ...problemsOfCa(certificate, now).map((problem) => `in ca-cert, ${name} ${problem}`),
-    ...expiryWarnings(certificate, now),
+    ...expiryWarnings(certificate, now).map((warning) =>
+      bundle.length === 1
+        ? warning
+        : `in ca-cert, ${name} is valid only until ${formatTimestamp(certificate.notAfter)}: replace it if members or clients still depend on it, or else remove it (docs/ca-rotation.md)`,
+    ),
   ]
 }
 

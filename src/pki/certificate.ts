@@ -136,6 +136,16 @@ export const certificatesIn = (pem: string): readonly CertificateFacts[] =>
 export const isSameCa = (a: CertificateFacts, b: CertificateFacts): boolean =>
   a.subjectDer.equals(b.subjectDer) && a.x509.publicKey.equals(b.x509.publicKey)
 
+/** Returns the certificate of the same CA in `bundle` that is already valid and expires last, or `ca`. */
+export const latestReissue = (
+  ca: CertificateFacts,
+  bundle: readonly CertificateFacts[],
+  now: Date,
+): CertificateFacts =>
+  bundle
+    .filter((other) => isSameCa(other, ca) && other.notBefore <= now)
+    .reduce((latest, other) => (other.notAfter > latest.notAfter ? other : latest), ca)
+
 /**
  * Checks whether a certificate allows an extended key usage. Without that extension, it allows every usage.
  */

@@ -7,7 +7,7 @@ import {
   type PkiProblem,
   caCertProblem,
 } from './ca-bundle.js'
-import type { CertificateFacts } from './certificate.js'
+import { type CertificateFacts, latestReissue } from './certificate.js'
 import { formatName } from './der.js'
 
 /** The public side of the CA that signs members' certificates. */
@@ -35,7 +35,7 @@ export interface IssuerCheck {
  */
 export const checkIssuer = (certPem: string, now: Date): IssuerCheck => {
   const { certificates, problems: unreadable } = readCaBundle(certPem)
-  const [issuer] = certificates
+  const issuer = certificates[0] && latestReissue(certificates[0], certificates, now)
   if (issuer === undefined) return { problems: unreadable, warnings: [] }
   const problems = [...unreadable, ...problemsOfIssuer(issuer, now)]
   if (problems.length > 0) return { problems, warnings: [] }
@@ -68,7 +68,9 @@ export const warningsOfIssuer = (
   now: Date,
 ): readonly string[] => [
   ...expiryWarnings(issuer, now),
-  ...bundle.flatMap((certificate) => (certificate === issuer ? [] : trustedCaWarnings(certificate, now))),
+  ...bundle.flatMap((certificate) =>
+    certificate === issuer ? [] : trustedCaWarnings(certificate, bundle, now),
+  ),
   ...missingRootWarnings(issuer, bundle),
 ]
 
@@ -99,6 +101,6 @@ const missingRootWarnings = (
   if (top === undefined || top.selfSigned) return []
   return [
     `ca-cert ends at ${formatName(top.subject)}, which ${formatName(top.issuer)} signed: etcd trusts it as it is, ` +
-      'but clients built on OpenSSL need the root CA too; append it to ca-cert',
+      'but clients built on OpenSSL need the root CA in their own CA file; if you append it to ca-cert, etcd accepts clients of every CA below that root',
   ]
 }

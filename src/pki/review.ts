@@ -4,7 +4,6 @@ import { formatTimestamp } from '../time/format.js'
 import {
   allowsUsage,
   type CertificateFacts,
-  certificatesIn,
   isCertificateLabel,
   parseCertificate,
   readCertificate,
@@ -13,7 +12,7 @@ import {
 import { formatName, sameName, type ExtendedUsage, type SubjectAltNames, splitSansByKind } from './der.js'
 import { type CertificateRequest, MEMBER_USAGES, DAY_MS, saysShared } from './issue.js'
 import type { Issuer } from './issuer.js'
-import { hasIssued } from './trust.js'
+import { issuerIn } from './trust.js'
 import { type ChainToVerify, verifyChain, whyGoCannotParse } from './verify.js'
 
 export interface ReviewOptions {
@@ -43,7 +42,7 @@ export const reviewCertificate = ({
 }: ReviewOptions): readonly string[] => {
   const found = readCertificate(pem)
   if (found === undefined) return ['cannot be read']
-  const issuer = findIssuer(found, caPem)
+  const issuer = issuerIn(pem, caPem)
   const { usages = MEMBER_USAGES } = wanted
   return [
     ...(issuer === undefined ? [`was issued by another CA (${formatName(found.issuer)})`] : []),
@@ -83,10 +82,6 @@ const encodingOrConstraintProblems = (leaf: CertificateFacts, chain: ChainToVeri
       : [unreadable]
   return rules.map((rule) => `would be rejected by etcd: it ${rule}`)
 }
-
-/** Returns the first CA in `caPem` that signed the certificate. */
-const findIssuer = (certificate: CertificateFacts, caPem: string): CertificateFacts | undefined =>
-  certificatesIn(caPem).find((ca) => hasIssued(ca, certificate))
 
 /**
  * Returns a clause if a certificate is not valid now, or expires within `renewBeforeMs`. Near expiry does not

@@ -8,7 +8,7 @@ import {
   readCertificate,
 } from './certificate.js'
 import { formatName } from './der.js'
-import { DAY_MS } from './issue.js'
+import { daysUntil } from './expiry.js'
 
 /**
  * Checks whether a CA in `caPem` signed the leaf, directly or through the intermediates in `leafPem`. Ignores
@@ -76,6 +76,17 @@ export const casMissingFrom = (before: string, after: string): readonly Certific
 }
 
 /**
+ * Returns the CAs in `trustedPem` above `ca`, directly or through the intermediates in `knownPem`. While one
+ * of them is trusted, etcd accepts every client of `ca` that sends its chain.
+ */
+export const trustedCasAbove = (
+  ca: CertificateFacts,
+  knownPem: string,
+  trustedPem: string,
+): readonly CertificateFacts[] =>
+  certificatesIn(trustedPem).filter(({ pem }) => isTrustedBy(ca.pem + knownPem + trustedPem, pem))
+
+/**
  * Returns the CA certificates that all `bundles` contain and that `pem` lacks, compared with `pem` by name
  * and key. Ignores empty bundles.
  */
@@ -85,7 +96,7 @@ export const otherCasInAll = (bundles: readonly string[], pem: string): readonly
 }
 
 /** Checks by name and signature whether `ca` issued the certificate. */
-export const hasIssued = (ca: CertificateFacts, { x509 }: CertificateFacts): boolean =>
+const hasIssued = (ca: CertificateFacts, { x509 }: CertificateFacts): boolean =>
   x509.checkIssued(ca.x509) && x509.verify(ca.x509.publicKey)
 
 /**
@@ -95,7 +106,7 @@ export const hasIssued = (ca: CertificateFacts, { x509 }: CertificateFacts): boo
 export const daysLeft = (pem: string, now: Date): number | undefined => {
   const certificate = readCertificate(pem)
   if (certificate === undefined) return undefined
-  return Math.floor((certificate.notAfter.getTime() - now.getTime()) / DAY_MS)
+  return daysUntil(certificate.notAfter, now)
 }
 
 /**

@@ -97,7 +97,7 @@ const untrustedIssuerProblem = (issuer: CertificateFacts['issuer']): ChainProble
 const MAX_CHAIN_STEPS = 100
 
 /** Returns every chain from a leaf to a trusted CA. A leaf that is itself trusted has one empty chain. */
-const buildChains = (
+export const buildChains = (
   leaf: CertificateFacts,
   intermediates: readonly CertificateFacts[],
   trusted: readonly CertificateFacts[],

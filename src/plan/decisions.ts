@@ -15,6 +15,7 @@ import {
   nextNameStep,
   peerNameFindings,
 } from './change/common-name.js'
+import { refusalOfExpiredCa } from './change/outdated-ca.js'
 import { snapshotsMustWait } from './change/raft-snapshots.js'
 import { refusalOfLockedOut } from './checks/authentication.js'
 import { planBackup } from './data/backup.js'
@@ -147,6 +148,7 @@ const firstDecisionThatApplies = (asked: Desired, observed: Observed, options: O
     answer(blockedIfAny('the members cannot have these addresses', networkFindings(desired, observed))) ??
     // 2. Members run in containers, or cannot start for a reason that only a person can fix: leave them.
     stepForContainers(question) ??
+    answer(refusalOfExpiredCa(desired, observed, now)) ??
     //    tls asks for what the members cannot get: refuse. If our layout needs it, they get it first (13).
     answer(refusalOfTls(desired, observed, now)) ??
     planTlsBeforeLayout(question) ??

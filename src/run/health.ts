@@ -1,6 +1,6 @@
 import type { HealthVerdict } from '../cluster/health.js'
 import type { Site } from '../host/site.js'
-import { daysLeft } from '../pki/trust.js'
+import { certificateDaysLeft, noteCertificateDays, withExpiryAdvice } from './certificate-expiry.js'
 import { healthWithoutRoot } from './health-without-root.js'
 import { warnOfLeaderChanges } from './leader-changes.js'
 import { issueClientCertificates } from './materials.js'
@@ -17,13 +17,7 @@ import {
   checkLinks,
   readPeerLinks,
 } from './verdict-end.js'
-import {
-  gateOnHealth,
-  noteCertificateDays,
-  withLostQuorumAdvice,
-  probeFromHosts,
-  inspectRunningMembers,
-} from './verdict.js'
+import { gateOnHealth, withLostQuorumAdvice, probeFromHosts, inspectRunningMembers } from './verdict.js'
 
 /**
  * Checks the health of `endpoints` with etcdctl on the runner, and logs in to no host. Measures writes if
@@ -33,9 +27,9 @@ export const healthFromRunner = (run: Run): Promise<void> =>
   withRunnerTools(run, async ({ etcdctl, served }) => {
     const endpoints = run.inputs.desired.endpoints.map((endpoint) => ({ endpoint, name: '' }))
     await gateOnHealth(run, { endpoints, from: [etcdctl], mayLackRights: true }).finally(async () => {
-      const members = (await served).map((pem, index) => ({
+      const members = (await served).map((pems, index) => ({
         of: endpoints[index]!.endpoint,
-        certificateDaysLeft: daysLeft(pem, run.startedAt),
+        certificateDaysLeft: certificateDaysLeft([pems], run.startedAt),
       }))
       run.progress.readings = { from: 'endpoints', members }
     })
@@ -79,7 +73,9 @@ const healthFromHosts = async (run: Run, sites: readonly Site[]): Promise<void> 
       noteCertificateDays(run, certificates)
       run.progress.readings = { from: 'hosts', members, snapshots: await findNewestSnapshot(run, lists) }
     }),
-  )
+  ).catch(async (error: unknown) => {
+    throw withExpiryAdvice(run, (await running).certificates, error)
+  })
   const warning = await unfinished
   if (warning !== undefined) run.ci.warning(warning)
   await checkLinks(run, sites, { strict: false, first })

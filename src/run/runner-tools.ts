@@ -1,6 +1,7 @@
 /** etcd's own programs on the runner, for the operations that are given `endpoints` and log in to no host. */
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import type { MemberPems } from '../cluster/places.js'
 import { snapshotTool } from '../etcd/data.js'
 import type { RunEtcdctl } from '../etcd/etcdctl.js'
 import { RECOMMENDED, archOfMachine } from '../etcd/release.js'
@@ -18,9 +19,10 @@ import {
 } from '../runner/etcdctl.js'
 import { withSecretFile } from '../runner/files.js'
 import { certificateAtEndpoint } from '../runner/served-certificate.js'
+import { withTrustAnchors } from '../ssh/trust-anchors.js'
+import { noteCertificateDays, warnOfClientCertificate } from './certificate-expiry.js'
 import { PUBLIC_FOLDER } from './clean-up.js'
 import type { Run } from './run.js'
-import { noteCertificateDays, warnOfClientCertificate } from './verdict.js'
 
 export interface RunnerTools {
   /** Runs etcdctl with the client certificate and the login of the inputs. */
@@ -29,8 +31,8 @@ export interface RunnerTools {
   readonly attach: (words: readonly string[]) => Promise<number>
   /** A private temporary folder, which is removed after the work. */
   readonly folder: string
-  /** The certificate that each endpoint serves, as PEM; empty if it showed none. Never rejects. */
-  readonly served: Promise<readonly string[]>
+  /** The chain that each endpoint serves, with `ca-cert` in place of its unknown CA file. Never rejects. */
+  readonly served: Promise<readonly MemberPems[]>
 }
 
 /**
@@ -48,21 +50,22 @@ export const withRunnerTools = async <T>(run: Run, work: (tools: RunnerTools) =>
     await writeFile(caFile, desired.certificates.caPem)
     await writeFile(certFile, secrets.clientCert)
     warnOfClientCertificate(run)
-    const client = { ca: desired.certificates.caPem, cert: secrets.clientCert, key: secrets.clientKey }
-    const served = Promise.all(desired.endpoints.map((endpoint) => certificateAtEndpoint(endpoint, client)))
-    const result = await withSecretFile(secrets.clientKey, run.place.tempDir, (keyFile) => {
+    const ca = desired.certificates.caPem
+    const client = { ca: withTrustAnchors(ca), cert: secrets.clientCert, key: secrets.clientKey }
+    const served = Promise.all(
+      desired.endpoints.map(async (endpoint) => ({
+        certificate: await certificateAtEndpoint(endpoint, client),
+        ca,
+      })),
+    )
+    return await withSecretFile(secrets.clientKey, run.place.tempDir, (keyFile) => {
       const files = { ca: caFile, certificate: secrets.clientCert && certFile, key: keyFile }
       const etcdctl: RunEtcdctl = ([, ...words], timeoutMs) =>
         runEtcdctlHere(withClientFiles([program, ...words], files), timeoutMs, etcdLoginOf(run.inputs))
       const attach: RunnerTools['attach'] = (words) =>
         attachEtcdctlHere(withClientFiles([program, ...words], files), etcdLoginOf(run.inputs), run.signal)
       return work({ etcdctl, attach, folder, served })
-    })
-    noteCertificateDays(
-      run,
-      (await served).map((certificate) => ({ certificate, ca: client.ca })),
-    )
-    return result
+    }).finally(async () => noteCertificateDays(run, await served))
   } finally {
     await rm(folder, { recursive: true, force: true })
   }

@@ -24,18 +24,14 @@ import { type ReadyPlan } from '../plan/plan.js'
 import { membersIn } from '../plan/stage.js'
 import { certifiedIn } from '../plan/stages/planners.js'
 import { commitLatencyLines } from '../report/lines.js'
+import { withTrustAnchors } from '../ssh/trust-anchors.js'
 import { formatDuration } from '../time/format.js'
 import { pollUntil } from '../time/poll.js'
+import { noteCertificateDays, observedPems, readMemberPems } from './certificate-expiry.js'
 import { clientTls, readMemberCas } from './client-tls.js'
 import type { Run } from './run.js'
 import { checkSettingsInForce, requireSettingsInForce } from './verdict-effects.js'
-import {
-  noteCertificateDays,
-  withQueryTimeout,
-  readMemberPems,
-  gateOnHealth,
-  probeFromHosts,
-} from './verdict.js'
+import { withQueryTimeout, gateOnHealth, probeFromHosts } from './verdict.js'
 
 /**
  * Returns a check that finds the members whose raft disagrees with the member list. It never rejects: a
@@ -80,7 +76,11 @@ export const probeCommits = async (run: Run, sites: readonly Site[], requestMs: 
 export const probeCommitsFromRunner = async (run: Run, etcdctl: RunEtcdctl): Promise<void> => {
   const { desired, secrets } = run.inputs
   if (desired.health.commitProbe === 0) return
-  const tls = { ca: desired.certificates.caPem, cert: secrets.clientCert, key: secrets.clientKey }
+  const tls = {
+    ca: withTrustAnchors(desired.certificates.caPem),
+    cert: secrets.clientCert,
+    key: secrets.clientKey,
+  }
   const nameOf = (endpoint: string): string =>
     run.progress.verdict?.endpoints.find((seen) => seen.endpoint === endpoint)?.name ?? ''
   const targets = desired.endpoints.map((endpoint) => ({
@@ -229,6 +229,10 @@ export const readWhilePlanning = async (
   return probe
 }
 
+const changesTlsFiles = ({ stages }: ReadyPlan): boolean =>
+  certifiedIn(stages).length > 0 ||
+  stages.some((stage) => stage.kind === 'roll' && stage.items.some(({ parts }) => parts.includes('ca')))
+
 export interface FinishedPlan {
   /** The result of `readWhilePlanning`. Only an empty plan uses it. */
   readonly earlyProbe?: HealthProbe | undefined
@@ -265,7 +269,7 @@ export const finalChecks = (run: Run, { plan, observed, sites: all, earlyProbe }
           effects = checkSettingsInForce(run, { plan, observed, sites: connected }, endpoints)
         if (plan.stages.length === 0) return
         replies = readPeerLinks(endpoints, connected)
-        if (certifiedIn(plan.stages).length === 0) return
+        if (!changesTlsFiles(plan)) return
         certificates = readMemberPems(sites)
         // `close` gets the error. If the verdict fails, nothing awaits this promise.
         certificates.catch(() => undefined)
@@ -280,13 +284,9 @@ export const finalChecks = (run: Run, { plan, observed, sites: all, earlyProbe }
     noteCertificateDays(
       run,
       (await certificates) ??
-        observed.hosts.filter(isMember).map(({ member, files, runBy }) => {
-          const found = sites.find((site) => site.member === member)?.discovery?.pems
-          // No setting names a certificate that etcd has made itself, so only the search has read it.
-          if (found?.selfMadeIn) return found
-          const [certificate = '', ca = ''] = [files.serverCertificate?.text, files.ca?.text]
-          return { isInContainer: runBy !== undefined, certificate, ca }
-        }),
+        observed.hosts
+          .filter(isMember)
+          .map((host) => observedPems(host, sites.find(({ member }) => member === host.member)?.discovery)),
     )
     await probeCommits(run, sites, requestTimeoutMs(run.inputs.desired, observed.hosts))
   }

@@ -1,6 +1,6 @@
 import { allAddressesOf } from '../cluster/addresses.js'
 import { CANNOT_BE_JUDGED, type ClusterAnswers } from '../cluster/answers.js'
-import { type Desired, type DesiredCertificates, stayingAndLeavingMembers } from '../cluster/desired.js'
+import { type Desired, stayingAndLeavingMembers } from '../cluster/desired.js'
 import {
   cannotBeJudged,
   distinctProblems,
@@ -12,7 +12,7 @@ import {
 import { type HealthVerdict, problemTexts } from '../cluster/health.js'
 import { type Member, portOf } from '../cluster/member.js'
 import { OPERATIONS } from '../cluster/operations.js'
-import { type Discovery, tlsFilePaths } from '../cluster/places.js'
+import type { Discovery, MemberPems } from '../cluster/places.js'
 import type { AtOdds } from '../cluster/raft-members.js'
 import type { MemberReading } from '../cluster/status.js'
 import {
@@ -30,8 +30,6 @@ import { isOurUnit } from '../etcd/unit.js'
 import { errorClause, Failure, type FailureFacts, kindsOf } from '../failure.js'
 import { canQuery } from '../host/as-member.js'
 import { prefetchingEtcdctl, etcdctlOn } from '../host/etcdctl.js'
-import { readPublicFile } from '../host/files.js'
-import { checkMemberFiles } from '../host/find-etcds.js'
 import {
   type ClientsSeen,
   readConnectedClients,
@@ -50,8 +48,8 @@ import {
   waitHealthy,
 } from '../observe/health.js'
 import { observe } from '../observe/observe.js'
-import { daysLeft, expiresSoon, issuerIn } from '../pki/trust.js'
 import { describeFinding } from '../plan/blocked.js'
+import { CA_NOT_LOADED } from '../plan/change/outdated-ca.js'
 import { recoveryOptions } from '../plan/recovery/lost-quorum.js'
 import { startedByDeploy } from '../plan/recovery/stopped.js'
 import { riskWarnings } from '../plan/warnings/risks.js'
@@ -60,102 +58,8 @@ import { verdictLines } from '../report/lines.js'
 import { mergeSentences } from '../report/steps.js'
 import { untilAborted } from '../time/abort.js'
 import { formatDuration } from '../time/format.js'
+import { certificateDaysLeft, hasUnloadedCa } from './certificate-expiry.js'
 import type { Run } from './run.js'
-
-/** A member's certificate and CA file as PEM; each empty if it is missing. */
-export interface MemberPems {
-  readonly certificate: string
-  readonly ca: string
-  /** No deploy renews the certificate of a member in a container. */
-  readonly isInContainer?: boolean
-  /** The folder in which etcd keeps the certificate, if it has made that itself. */
-  readonly selfMadeIn?: string
-}
-
-/** Reads each member's certificate and CA file. After a search, reuses the CA that the search read. */
-export const readMemberPems = (sites: readonly Site[]): Promise<readonly MemberPems[]> =>
-  Promise.all(
-    sites.map(async (site) => {
-      if (site.discovery) return currentPems(site, site.discovery)
-      const paths = tlsFilePaths(site.layout)
-      const [certificate, ca] = await Promise.all(
-        [paths.serverCertificate, paths.ca].map((path) => readPublicFile(site, path)),
-      )
-      return { certificate: certificate ?? '', ca: ca ?? '' }
-    }),
-  )
-
-/**
- * Returns the certificate and CA file of a member that a search has found, as PEM. It reads the certificate
- * again where it can, because a deploy may have renewed it since the look.
- */
-const currentPems = async (site: Site, { pems, layout, toolkit }: Discovery): Promise<MemberPems> => {
-  const path = layout && tlsFilePaths(layout).serverCertificate
-  if (!path || typeof toolkit === 'string') return pems
-  const [file] = await checkMemberFiles(site, toolkit.process, [{ kind: 'certificate', path }])
-  return { ...pems, certificate: file?.pem ?? '' }
-}
-
-/** Records the days until the first member certificate expires, and warns if a renewal is due. */
-export const noteCertificateDays = (run: Run, pems: readonly MemberPems[]): void => {
-  const days = pems.flatMap(({ certificate }) => daysLeft(certificate, run.startedAt) ?? [])
-  if (days.length === 0) return
-  run.progress.certificateDaysLeft = Math.min(...days)
-  const warning = expiryWarning(pems, run.inputs.desired.certificates, run.startedAt)
-  if (warning !== undefined) run.ci.warning(warning)
-}
-
-/**
- * Returns the warning for the member certificate or CA that expires first; undefined if none is due. A
- * certificate cannot outlive its CA, so one that expires with it needs a new CA.
- */
-export const expiryWarning = (
-  pems: readonly MemberPems[],
-  {
-    caPem,
-    issuerPem = caPem,
-    renewBeforeMs,
-    caChange,
-  }: Pick<DesiredCertificates, 'caPem' | 'issuerPem' | 'renewBeforeMs' | 'caChange'>,
-  now: Date,
-): string | undefined => {
-  const ends = pems.flatMap(({ certificate, ca }) => {
-    const own = daysLeft(certificate, now)
-    const ofCa = daysLeft(issuerIn(certificate, issuerPem || ca)?.pem ?? '', now)
-    if (own === undefined) return []
-    return ofCa !== undefined && ofCa <= own ? { days: ofCa, withCa: true } : { days: own, withCa: false }
-  })
-  const [first] = ends.sort((a, b) => a.days - b.days)
-  if (first === undefined || first.days * DAY_MS >= renewBeforeMs) return undefined
-  const { days, withCa } = first
-  const folder = pems.find(({ selfMadeIn }) => selfMadeIn)?.selfMadeIn
-  if (folder !== undefined)
-    return `A certificate that etcd has made itself expires in ${days} days, and etcd does not renew it: on one member at a time, delete ${folder} and restart etcd.`
-  if (pems.some(({ isInContainer }) => isInContainer))
-    return `${withCa ? 'The CA of the members' : 'A certificate'} expires in ${days} days: renew it with the tool that set up the containers.`
-  if (withCa && caChange === undefined) {
-    return (
-      `The CA of the members expires in ${days} days, and their certificates with it: no deploy can renew them, ` +
-      'so replace the CA before that (docs/ca-rotation.md).'
-    )
-  }
-  const next =
-    caChange?.step === 'trust'
-      ? 'finish the change of the CA before that (ca-rotation: finish), or the members will reject each other'
-      : 'deploy with ca-cert and ca-key renews it'
-  return `A certificate expires in ${days} days: ${next}.`
-}
-
-/** Warns if `client-cert` expires soon, relative to its total validity. */
-export const warnOfClientCertificate = (run: Run): void => {
-  const { clientCert } = run.inputs.secrets
-  if (!expiresSoon(clientCert, run.startedAt, run.inputs.desired.certificates.renewBeforeMs)) return
-  run.ci.warning(
-    `client-cert expires in ${daysLeft(clientCert, run.startedAt)} days: replace it and client-key.`,
-  )
-}
-
-const DAY_MS = 86_400_000
 
 /**
  * Logs the clients that are connected now, to help find all of them before a change that may lock some out.
@@ -379,8 +283,8 @@ export interface Running {
 }
 
 /**
- * Returns the warnings about a running member: weak or risky settings, a service without a sandbox, and
- * listening sockets that do not match its settings.
+ * Returns the warnings about a running member: weak or risky settings, a service without a sandbox, a CA that
+ * it has not loaded, and listening sockets that do not match its settings.
  */
 const runningWarnings = (
   desired: Desired,
@@ -394,6 +298,7 @@ const runningWarnings = (
   const weaknesses = [
     ...settingWarnings(settings ?? [], isInContainer),
     ...(host.isUnconfined ? [sandboxWarning(isOurs, settings)] : []),
+    ...(host.startedAt && hasUnloadedCa(discovery?.pems ?? host.pems, host.startedAt) ? [CA_NOT_LOADED] : []),
     ...faults.map(({ problem }) => problem),
     ...(host.switchTimer && desired.operation !== 'deploy' ? [unprovenSwitchWarning(host.switchTimer)] : []),
   ]
@@ -441,7 +346,7 @@ export const inspectRunningMembers = async (
     mayBeRestoring: replies.some(({ isRestoring }) => isRestoring),
     readings: replies.map(({ pems, settings }, index) => ({
       of: sites[index]!.member,
-      certificateDaysLeft: daysLeft(pems.certificate, startedAt),
+      certificateDaysLeft: certificateDaysLeft([pems], startedAt),
       quota: quotaInSettings(settings),
       servesTls: servesClientsWithTls(settings ?? []),
     })),

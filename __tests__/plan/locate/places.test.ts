@@ -190,4 +190,22 @@ describe('the toolkit of a host', () => {
       typeof toolkit === 'string' ? toolkit : `${toolkit.programs.etcdctl} ${toolkit.tls?.key}`,
     ).toContain(expected)
   })
+
+  it.each([
+    ['https', { certificate: '/p', ca: '/peer-ca' }],
+    ['http', undefined],
+  ])('reads the files that a member with %s peers uses, whatever ca-dir is', (scheme, peer) => {
+    const more = [`--listen-peer-urls=${scheme}://10.0.0.1:2380`, '--peer-trusted-ca-file=/peer-ca']
+    const [found, given] = [running('main', 2380, ...flags.split(' '), ...more), { caDir: '/c' }]
+    const files = wantedFiles(found, given).map((file): CheckedFile => ({
+      ...file,
+      state: 'ok',
+      pem: file.path,
+    }))
+    expect(decideDiscovery(member, found, given, files).pems).toEqual({
+      certificate: '/s',
+      ca: '/ca.pem',
+      peer,
+    })
+  })
 })

@@ -7,6 +7,7 @@ import { compareWithShown } from '../../../src/plan/steps/compare.js'
 import { planDigest } from '../../../src/plan/steps/digest.js'
 import { planJson } from '../../../src/report/json.js'
 import { IS_LONG_RUN } from '../../long.js'
+import { makeCa } from '../../pki/openssl.js'
 import { actsOf, findingsOf, readyOf, shortly } from '../acts.js'
 import { mentioning } from '../findings.js'
 import * as w from '../world.js'
@@ -235,5 +236,30 @@ describe('whatever happens on the way', () => {
       ),
       { numRuns: IS_LONG_RUN ? 8 : 3 },
     )
+  })
+})
+
+describe('removing an intermediate CA', () => {
+  const root = makeCa({ subject: '/CN=root' })
+  const one = makeCa({ keyPem: w.testCa.keyPem, subject: '/CN=plan', issuer: root }).certPem
+  const said = (rotation: 'pause' | 'finish', caPem: string, state: Partial<r.State>): string => {
+    const { notes = [], warnings = [] } = readyOf(planned(asking(rotation, { caPem }), at(state)).plan)
+    return [...notes, ...warnings].join('\n')
+  }
+
+  it.each<['pause' | 'finish', Partial<r.State>]>([
+    ['pause', { ca: one + root.certPem }],
+    ['finish', { ca: one + root.certPem }],
+    ['finish', { ca: young + one + root.certPem, leaf: 'young' }],
+  ])('promises a lock-out only if its root is removed too (%s, %#)', (rotation, state) => {
+    const promise = /CN=plan.* (are rejected|locks out all)/
+    const withRoot = said(rotation, young + root.certPem, state)
+    expect(withRoot).not.toMatch(promise)
+    expect(withRoot).toContain(
+      'removing CN=plan does not lock out its clients, because members accept every CA below CN=root; to lock them out, set ca-cert to a new intermediate CA alone, without CN=root, and deploy with ca-rotation: finish',
+    )
+    const withoutRoot = said(rotation, young, state)
+    expect(withoutRoot).toMatch(promise)
+    expect(withoutRoot).not.toContain('does not lock out')
   })
 })

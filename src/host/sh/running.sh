@@ -1,5 +1,5 @@
-# Prints a member's certificate, CA, command line, environment and sockets. Starts few processes, because
-# every health check runs it.
+# Prints a member's certificate, CA, command line, environment, sockets and start time. Starts few processes,
+# because every health check runs it.
 # Arguments: service, certificate, CA, unit, the action's state folder.
 
 pid=''
@@ -27,4 +27,5 @@ fi
 . lib/sockets-of-process.sh
 . lib/environment-rows.sh
 . lib/environment-of-process.sh
+. lib/born.sh
 } 2>/dev/null

@@ -10,6 +10,7 @@ import type { CertificateRequest } from '../../pki/issue.js'
 import { requestLike, whyNotReissuable } from '../../pki/reissue.js'
 import { differencesFromRequest, reviewValidity } from '../../pki/review.js'
 import { isFromSameAuthority, issuerIn, isTrustedBy } from '../../pki/trust.js'
+import { reviewReissuedCas } from '../change/outdated-ca.js'
 import { type HostFinding, when } from '../findings.js'
 import { orOwnLayout } from './start.js'
 
@@ -229,14 +230,16 @@ export const adoptedRenewal = (
   const decided = keyPairsOf(host).map((pair) => decidePairRenewal(desired, pair, { host, others, now }))
   const pairs = decided.flatMap((one) => one.pairs)
   const findings = new Map(decided.flatMap((one) => one.findings).map((one) => [one.problem, one]))
+  const renewed = pairs.map(({ certificate }) => certificate.path)
+  const reissued = reviewReissuedCas(desired, host, renewed, now)
   return {
     pairs,
     renew: [...new Set(decided.flatMap((one) => one.renew))],
-    findings: [...unrelatedCaFindings(desired, host), ...findings.values()],
+    findings: [...unrelatedCaFindings(desired, host), ...reissued.findings, ...findings.values()],
     notes: when(
       pairs.length > 0 && host.foreignEtcd.length > 0,
       'another etcd on its host that reads the same files gets the new certificate too, without a restart',
     ),
-    warnings: [...new Set(decided.flatMap((one) => one.warnings))],
+    warnings: [...new Set(decided.flatMap((one) => one.warnings)), ...reissued.warnings],
   }
 }

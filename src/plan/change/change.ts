@@ -341,7 +341,7 @@ const notesAndWarnings = (
   const notes = [
     ...(release?.ok === true ? release.notes : []),
     ...snapshotCountNotes(desired, change.releases),
-    ...caNotes(desired, waypoints),
+    ...caNotes(desired, waypoints, change.trust),
     ...change.trust.notes,
     ...changes.flatMap((member) => member.notes),
     ...raftSnapshots.notes,
@@ -356,7 +356,8 @@ const notesAndWarnings = (
           `version asks for etcd ${desired.release.version}, which is older than what the members run: unless that is intended, ${staleAdvice}`,
         ]),
     ...(goesBack(change) ? revivedSettingWarnings(desired, changes) : []),
-    ...caWarnings(desired, waypoints, observed.hosts),
+    ...caWarnings(desired, waypoints, observed.hosts, change.trust),
+    ...change.trust.stillAccepted,
     ...environment.warnings,
     ...observed.hosts.flatMap((host) => riskWarnings(desired, host, host.adopted && !desired.ownLayout)),
     ...changes.flatMap((member) => member.warnings),

@@ -6,6 +6,7 @@ import { count } from '../../text.js'
 import { when } from '../findings.js'
 import type { UpgradePlan } from '../plan.js'
 import type { MemberChange } from './member.js'
+import type { Trust } from './trust.js'
 
 export interface SummaryFacts {
   readonly clusterId: string | undefined
@@ -73,7 +74,11 @@ export const caSummary = (desired: Desired): string | undefined => {
 }
 
 /** Returns notes on which clients a change of the CA will lock out. */
-export const caNotes = (desired: Desired, later: readonly Desired[]): readonly string[] => {
+export const caNotes = (
+  desired: Desired,
+  later: readonly Desired[],
+  { stillAccepted }: Trust,
+): readonly string[] => {
   const has = (step: string): boolean =>
     [desired, ...later].some(({ certificates }) => certificates.caChange?.step === step)
   if (!has('renew') && !has('drop')) return []
@@ -84,7 +89,7 @@ export const caNotes = (desired: Desired, later: readonly Desired[]): readonly s
     ),
     // The step that drops the CA has its own note.
     ...when(
-      later.length > 0 && has('drop'),
+      later.length > 0 && has('drop') && stillAccepted.length === 0,
       `clients with a certificate from ${describeOldCa(desired)} are rejected in the last step`,
     ),
   ]
@@ -98,6 +103,7 @@ export const caWarnings = (
   desired: Desired,
   later: readonly Desired[],
   hosts: readonly HostObserved[],
+  { stillAccepted }: Trust,
 ): readonly string[] => {
   const { caChange } = desired.certificates
   if (caChange?.step !== 'trust' || later.some(({ certificates }) => certificates.caChange?.step === 'renew'))
@@ -105,7 +111,7 @@ export const caWarnings = (
   return [
     `the change of the CA pauses once every member trusts both ${describeOldCa(desired)} and ${describeNewCa(desired)}; ` +
       `members' certificates are from ${describeIssuers(hosts, caChange.oldPem)}. Have every client trust the new CA too, and give it a certificate ` +
-      'from it: then set ca-rotation to finish, which locks out all other clients',
+      `from it: then set ca-rotation to finish${stillAccepted.length === 0 ? ', which locks out all other clients' : ''}`,
   ]
 }
 

@@ -1,8 +1,20 @@
 import { type Desired, layoutOf } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { tlsFilePaths } from '../../cluster/places.js'
-import { sameCaBundle, bundleHolds, droppedCaNames, issuerIn, isTrustedBy } from '../../pki/trust.js'
+import { writeBundle } from '../../pki/ca-bundle.js'
+import { type CertificateFacts, isSameCa } from '../../pki/certificate.js'
+import { formatName } from '../../pki/der.js'
+import { chainExpiry } from '../../pki/expiry.js'
+import {
+  sameCaBundle,
+  bundleHolds,
+  caNames,
+  casMissingFrom,
+  isTrustedBy,
+  trustedCasAbove,
+} from '../../pki/trust.js'
 import { aboutMembers, type Finding } from '../plan.js'
+import { expiredCaAdvice } from './outdated-ca.js'
 
 /** The verdict on changing CAs and certificates while members run with old and new files side by side. */
 export interface Trust {
@@ -12,6 +24,8 @@ export interface Trust {
   readonly remedy: string
   readonly findings: readonly Finding[]
   readonly notes: readonly string[]
+  /** One warning for each removed CA whose clients keep their access. */
+  readonly stillAccepted: readonly string[]
 }
 
 /**
@@ -36,12 +50,14 @@ export const judgeTrust = (desired: Desired, all: readonly HostObserved[], now: 
     // A certificate that no member trusts now is no worse off afterwards.
     return changes && present.some((ca) => isTrustedBy(leaf, ca)) && !isTrustedBy(leaf, wanted)
   })
-  const dropped = changes ? [...new Set(present.flatMap((ca) => droppedCaNames(ca, wanted)))] : []
+  const accepted = removedButAccepted(desired, ours, now)
+  const dropped = changes ? present.flatMap((ca) => casMissingFrom(ca, wanted)) : []
+  const lockedOut = dropped.filter((one) => !accepted.some(({ ca }) => isSameCa(ca, one)))
   return {
     mayRenew,
     // Members that reject each other cannot be restarted one at a time with another CA file.
     remedy: haveAllIssuersExpired(hosts, now)
-      ? `the members' CA has expired: stop ${layout.serviceName} on all hosts, replace ${tlsFilePaths(layout).ca} on each with ca-cert, and run again`
+      ? `the members' CA has expired: ${expiredCaAdvice(layout.serviceName, tlsFilePaths(layout).ca)}`
       : 'set ca-cert and ca-key to a CA that all members trust',
     findings: refused.map(({ member }) => ({
       kind: 'ca-still-in-use',
@@ -53,16 +69,45 @@ export const judgeTrust = (desired: Desired, all: readonly HostObserved[], now: 
     notes:
       refused.length > 0
         ? []
-        : dropped.map(
+        : caNames(writeBundle(lockedOut)).map(
             (name) => `clients with a certificate from ${name} are rejected once their member is restarted`,
           ),
+    stillAccepted: [...new Set(accepted.map(describeStillAccepted))],
   }
+}
+
+/** A CA that is removed from the members' CA file, and the CAs above it that stay. */
+interface AcceptedCa {
+  readonly ca: CertificateFacts
+  readonly above: readonly CertificateFacts[]
+}
+
+const removedButAccepted = (
+  { certificates: { caPem, caChange } }: Desired,
+  hosts: readonly HostObserved[],
+  now: Date,
+): readonly AcceptedCa[] => {
+  // Until the last step of a rotation, `caPem` includes the old CAs.
+  const kept = writeBundle(casMissingFrom(caPem, caChange?.oldPem ?? ''))
+  return hosts.flatMap(({ files: { ca: file } }) =>
+    casMissingFrom(file?.text ?? '', kept)
+      .map((ca) => ({ ca, above: trustedCasAbove(ca, file?.text ?? '', kept) }))
+      .filter(({ ca, above }) => above.length > 0 && ca.notAfter > now),
+  )
+}
+
+const describeStillAccepted = ({ ca, above }: AcceptedCa): string => {
+  const parents = caNames(writeBundle(above)).join(' and ')
+  return (
+    `removing ${formatName(ca.subject)} does not lock out its clients, because members accept every CA below ${parents}; ` +
+    `to lock them out, set ca-cert to a new intermediate CA alone, without ${parents}, and deploy with ca-rotation: finish`
+  )
 }
 
 /** Checks whether the members' certificates come from CAs that, by their own CA files, have all expired. */
 const haveAllIssuersExpired = (hosts: readonly HostObserved[], now: Date): boolean => {
   const issuers = hosts.flatMap(
-    ({ files }) => issuerIn(files.peerCertificate?.text ?? '', files.ca?.text ?? '') ?? [],
+    ({ files }) => chainExpiry(files.peerCertificate?.text ?? '', files.ca?.text ?? '')?.ca ?? [],
   )
   return issuers.length > 0 && issuers.every(({ notAfter }) => notAfter < now)
 }

@@ -14,6 +14,7 @@ import {
 import { usesAutoTls } from '../../etcd/in-force.js'
 import { startSettings } from '../../etcd/found-start.js'
 import { settingsInConfig } from '../../etcd/settings.js'
+import { listensOnlyPlain } from '../../etcd/tls-settings.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { metricsUrlOf, quotaOf } from './places.js'
 
@@ -59,15 +60,31 @@ const tlsFiles = (etcd: EtcdCandidate, { caDir }: GivenPlaces) => {
   return { served, trusted, ca: trusted || path('peer-trusted-ca-file') || served, pairs }
 }
 
+/** Returns the paths of the peer certificate and CA, if peers use TLS with other files than clients. */
+const separatePeerFiles = (etcd: EtcdCandidate): Record<'certificate' | 'ca', string> | undefined => {
+  const settings = startSettings(etcd)
+  if (!settings || listensOnlyPlain(settings.known, 'peer')) return undefined
+  const { path } = settings
+  const [certificate, ca] = [path('peer-cert-file'), path('peer-trusted-ca-file')]
+  const isShared = certificate === path('cert-file') && ca === path('trusted-ca-file')
+  return certificate === '' || isShared ? undefined : { certificate, ca }
+}
+
 /** Returns the files that must be checked on the host before `decideDiscovery`. */
 export const wantedFiles = (etcd: EtcdCandidate, given: GivenPlaces): readonly WantedFile[] => {
-  const { served, ca, pairs } = tlsFiles(etcd, given)
+  const { served, trusted, ca, pairs } = tlsFiles(etcd, given)
   const wanted = (kind: WantedFile['kind'], paths: readonly string[]) =>
     [...new Set(paths)].filter((path) => path.startsWith('/')).map((path) => ({ kind, path }))
   const programs = (['etcd', 'etcdctl', 'etcdutl'] as const).flatMap((tool) =>
     programPaths(etcd, given, tool),
   )
-  const certificates = [served, ca, ...pairs.map(({ certificate }) => certificate)]
+  const certificates = [
+    served,
+    ca,
+    trusted,
+    ...pairs.map(({ certificate }) => certificate),
+    ...Object.values(separatePeerFiles(etcd) ?? {}),
+  ]
   const keys = pairs.map(({ key }) => key)
   return [...wanted('program', programs), ...wanted('certificate', certificates), ...wanted('key', keys)]
 }
@@ -95,7 +112,8 @@ export const decideDiscovery = (
     return { ...names, dataDir: '', pems: { certificate: '', ca: '' }, toolkit }
   }
   const { process, dataDir } = etcd.running
-  const { served, ca } = tlsFiles(etcd, given)
+  const { served, trusted, ca } = tlsFiles(etcd, given)
+  const peer = separatePeerFiles(etcd)
   const metricsUrl = metricsUrlOf(member, etcd)
   const selfMadeIn = selfMadeFolder(etcd)
   const programs = choosePrograms(etcd, given, files)
@@ -111,7 +129,8 @@ export const decideDiscovery = (
     ...(metricsUrl !== undefined && { metricsUrl }),
     pems: {
       certificate: pemAt(files, served),
-      ca: pemAt(files, ca),
+      ca: pemAt(files, trusted) || pemAt(files, ca),
+      ...(peer && { peer: { certificate: pemAt(files, peer.certificate), ca: pemAt(files, peer.ca) } }),
       ...(process.container !== '' && { isInContainer: true }),
       ...(selfMadeIn && { selfMadeIn }),
     },
