@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import {
   childEnvironment,
   etcdctlFromArchive,
@@ -45,6 +45,22 @@ describe('runEtcdctlHere', () => {
       } finally {
         for (const name of Object.keys(secret)) delete process.env[name]
       }
+    }))
+
+  it('prints nothing about directories on PATH that cannot be searched', () =>
+    withFolder(async (folder) => {
+      // Unlike missing permissions, a symlink loop also stops root.
+      symlinkSync('loop', join(folder, 'loop'))
+      const unusual = join(folder, 'a "b"')
+      symlinkSync('/usr/bin', unusual)
+      vi.stubEnv('PATH', `${folder}/loop:${unusual}`)
+      const log = vi.spyOn(console, 'log')
+      onTestFinished(() => {
+        vi.unstubAllEnvs()
+        log.mockRestore()
+      })
+      expect(await runEtcdctlHere(['/bin/true'], 20_000)).toMatchObject({ code: 0 })
+      expect(log).not.toHaveBeenCalled()
     }))
 
   it('ends one that hangs, and says so', () =>

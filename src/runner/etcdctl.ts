@@ -13,8 +13,13 @@ import { withPartialFile } from './archive.js'
 /**
  * Runs a program with @actions/exec, which is loaded at its first use, and returns its exit code and output.
  */
-const getExecOutput: typeof Exec.getExecOutput = async (...args) =>
-  (await import(/* webpackMode: "eager" */ '@actions/exec')).getExecOutput(...args)
+const getExecOutput: typeof Exec.getExecOutput = async (name, ...rest) => {
+  // Given a bare name, @actions/exec prints a line to stdout for each directory on PATH that it cannot
+  // search. It parses its first argument as a command line, so the path is quoted.
+  const path = (await programOnPath(name, process.env['PATH'])) ?? name
+  const exec = await import(/* webpackMode: "eager" */ '@actions/exec')
+  return exec.getExecOutput(`"${path.replaceAll('"', '\\"')}"`, ...rest)
+}
 
 /**
  * The variables that child processes inherit: no inputs, no tokens, and no ETCDCTL_* (fatal next to flags).
