@@ -3,6 +3,7 @@ import { brokenLaws, brokenSafety } from '../../laws/outside.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
+import { memberGateway } from '../support/member-gateway.js'
 import { failed } from '../support/refusal.js'
 import { etcdctl as etcdctlOn } from '../support/roll-faults.js'
 import { watch } from '../support/roll-watch.js'
@@ -135,5 +136,15 @@ describe('databases with unused room', () => {
     expect(watched.free.acknowledged.length).toBeGreaterThan(0)
     for (const size of await sizes()) expect(size).toBeLessThan(QUOTA / 2)
     await cluster.expectClean()
+  })
+
+  test('accept writes again after the NOSPACE alarm of a member that no longer exists', async () => {
+    const { ask, close } = memberGateway(cluster.addresses[0]!, cluster.client)
+    await ask('/v3/maintenance/alarm', { action: 'ACTIVATE', memberID: '57005', alarm: 'NOSPACE' }).finally(
+      close,
+    )
+    await expect(cluster.lab.on(1, `${etcdctl(1)} put key value`)).rejects.toThrow('space exceeded')
+    expect((await done({ 'recover-space': 'true' })).log).toContain('dead, which no longer exists')
+    expect(await cluster.lab.on(1, `${etcdctl(1)} put key value`)).toContain('OK')
   })
 })

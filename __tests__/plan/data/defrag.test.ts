@@ -229,3 +229,16 @@ it('is refused while a member works with old members', () => {
   const raftMembers = { now: { voters: ['abc'], learners: [] } }
   expect(findingsOf(planOf(withHost(1, () => ({ raftMembers }))))).toEqual([finding('old-members', two)])
 })
+
+it('disarms the NOSPACE alarm of a member that no longer exists', () => {
+  const world = holding([AIRY, AIRY, AIRY])
+  const orphaned = {
+    ...world,
+    cluster: { ...world.cluster!, alarms: [{ memberId: 'dead', alarm: 'NOSPACE' }] },
+  }
+  expect(findingsOf(planOf(orphaned))).toEqual([finding('database-full', 'dead', 'no longer a member')])
+  expect(stagesOf(planOf(orphaned, defragOf({ recoverSpace: true })))).toContainEqual({
+    kind: 'disarm',
+    items: [{ member: one, reason: mentioning('dead', 'no longer exists') }],
+  })
+})

@@ -103,13 +103,17 @@ const fullDatabaseFindings = ({ defrag }: Desired, observed: Observed): readonly
   if (defrag.recoverSpace || !isFull(observed)) return []
   const raised = (cluster?.alarms ?? []).filter(({ alarm }) => alarm === 'NOSPACE')
   return raised.map(({ memberId }) => {
-    const name = cluster?.members.find(({ id }) => id === memberId)?.name || memberId
+    const listed = cluster?.members.find(({ id }) => id === memberId)
+    const name = listed?.name || memberId
     const { dbSize = 0 } = cluster?.statuses?.find(({ member }) => member === name) ?? {}
     const quota = quotaOfMember(observed, name)
+    const cause = listed
+      ? `its database is full: ${inMebibytes(dbSize)}${quota === Infinity ? '' : ` of a quota of ${inMebibytes(quota)}`}`
+      : 'is no longer a member, but its alarm is still raised'
     return {
       kind: 'database-full',
       about: aboutMembers(name),
-      problem: `its database is full: ${inMebibytes(dbSize)}${quota === Infinity ? '' : ` of a quota of ${inMebibytes(quota)}`}, and the cluster accepts no writes (the alarm NOSPACE)`,
+      problem: `${cause}, and the cluster accepts no writes (the alarm NOSPACE)`,
       next: 'run defrag with recover-space: true, which compacts the history, defragments every member and disarms the alarm; plan-defrag with the same input shows the steps first',
     }
   })

@@ -101,16 +101,19 @@ export const defragment: StageRecord<'defragment'> = {
 export const disarm: StageRecord<'disarm'> = {
   kind: 'disarm',
   description: 'Disarms the alarm NOSPACE, and writes a key as proof.',
-  words: { mark: '~', action: 'disarm the alarm of', noun: 'member' },
+  words: { mark: '~', action: 'disarm the alarm on', noun: 'member' },
   writes: true,
   plan: ({ desired, observed }) => {
     const { cluster } = observed
     if (!recoversFromNoSpace(desired, observed)) return []
-    return (cluster?.alarms ?? []).flatMap(({ memberId }) => {
-      const member = cluster?.members.find(({ id }) => id === memberId)?.name
-      return member
-        ? [{ member, reason: 'the alarm NOSPACE; then a key is written to check that writes work' }]
-        : []
-    })
+    const raisers = (cluster?.alarms ?? []).map(({ memberId }) => ({
+      memberId,
+      name: cluster?.members.find(({ id }) => id === memberId)?.name,
+    }))
+    // etcd keeps the alarm of a removed member (etcd issue 14379). Any member can disarm it.
+    return raisers.map(({ memberId, name }) => ({
+      member: name || desired.members[0]!.name,
+      reason: `the alarm NOSPACE${name ? '' : ` of member ${memberId || 0}, which no longer exists`}; then a key is written to check that writes work`,
+    }))
   },
 }
