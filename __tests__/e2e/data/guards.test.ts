@@ -1,0 +1,67 @@
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { type Operation, OPERATIONS } from '../../../src/cluster/operations.js'
+import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { kindsOf } from '../support/findings.js'
+import { VERSION } from '../support/lab.js'
+import { failed, tracesOf } from '../support/refusal.js'
+import { passed } from '../support/shape.js'
+
+let cluster: AtWork
+let clusterId: string
+
+beforeAll(async () => {
+  cluster = await clusterAtWork(1, VERSION, { 'allow-downtime': 'true' })
+  passed(await cluster.go(VERSION, { operation: 'backup' }))
+  clusterId = (await cluster.go(VERSION, { operation: 'status' })).outputs['cluster-id']!
+})
+afterAll(() => cluster.leave())
+
+/** Runs an operation with inputs that give it work to do, and returns why it was refused. */
+const refusalOf = async (operation: Operation, more = {}) => {
+  const inputs: Partial<Record<Operation, Record<string, string>>> = {
+    deploy: { 'etcd-args': '--max-txn-ops=256' },
+    health: { 'health-timeout': '1s' },
+    reboot: { 'reboot-when': 'always' },
+    restore: { 'restore-from': 'latest', confirm: clusterId },
+    'restore-keys': { 'restore-from': 'latest', 'restore-keys': '/a/' },
+    destroy: { confirm: clusterId },
+  }
+  const before = await tracesOf(cluster.lab, [1])
+  const result = failed(await cluster.go(VERSION, { operation, ...inputs[operation], ...more }))
+  expect(await tracesOf(cluster.lab, [1])).toEqual(before)
+  return kindsOf(result)
+}
+
+const OTHER = { 'expect-cluster-id': 'abc' }
+
+test.each((Object.keys(OPERATIONS) as Operation[]).filter((one) => one !== 'snapshots'))(
+  '%s refuses an unexpected cluster',
+  async (operation) =>
+    expect(await refusalOf(operation, OTHER)).toEqual([
+      ['health', 'status'].includes(operation) ? 'cluster' : 'unexpected-cluster',
+    ]),
+)
+
+test('snapshots lists the files of any cluster, and diagnose accepts the expected one', async () => {
+  const listed = await cluster.go(VERSION, { operation: 'snapshots', ...OTHER })
+  expect([listed.exitCode, listed.log]).toEqual([0, expect.stringContaining(clusterId)])
+  const diagnosed = await cluster.go(VERSION, { operation: 'diagnose', 'expect-cluster-id': clusterId })
+  expect(diagnosed.exitCode, diagnosed.log).toBe(0)
+})
+
+test('a data move blocks the operations that take a member out of service', async ({ onTestFinished }) => {
+  const marker = '/var/lib/etcd-deploy/etcd/previous'
+  await cluster.lab.on(1, `mkdir ${marker} && touch ${marker}/moves`)
+  onTestFinished(async () => void (await cluster.lab.on(1, `rm -r ${marker}`)))
+  for (const operation of ['defrag', 'restart', 'reboot'] as const)
+    expect(await refusalOf(operation)).toEqual(['unconfirmed-change'])
+  for (const operation of ['restore', 'destroy'] as const)
+    expect(await refusalOf(operation)).toEqual(['change-unconfirmed'])
+})
+
+test('a stopped cluster is identified by its data', async ({ onTestFinished }) => {
+  await cluster.lab.on(1, 'systemctl stop etcd')
+  onTestFinished(async () => void (await cluster.lab.on(1, 'systemctl start etcd')))
+  for (const operation of ['deploy', 'diagnose', 'defrag', 'restore', 'destroy'] as const)
+    expect(await refusalOf(operation, OTHER), operation).toEqual(['unexpected-cluster'])
+})
