@@ -1,3 +1,4 @@
+import type { ArchiveDigest } from '../cluster/desired.js'
 import { minorOf } from '../cluster/version.js'
 import { Failure } from '../failure.js'
 import digests from './release-digests.json'
@@ -52,6 +53,14 @@ export const releaseArchive = (baseUrl: string, version: string, arch: Arch): Re
     sumsUrl: `${baseUrl}/v${version}/SHA256SUMS`,
   }
 }
+
+/** Returns the first SHA-256 in `archive-sha256` that applies to an archive. */
+export const givenDigest = (
+  given: readonly ArchiveDigest[],
+  version: string,
+  arch: Arch,
+): string | undefined =>
+  given.find((digest) => ['', version].includes(digest.version) && ['', arch].includes(digest.arch))?.sha256
 
 /** Returns the SHA-256 (lower-case hex) of an official archive, or undefined if this action has none. */
 export const pinnedDigest = (version: string, arch: Arch): string | undefined =>

@@ -100,7 +100,7 @@ export const decideNextStep = (run: Run, observed: Observed, done?: Decision): D
   if (done === undefined) {
     const digest = publishPlan(run, observed, planned)
     const isApproved = () =>
-      isApprovedBy(asked.expectPlan, plan, { ...target, etcd: asked.etcd }, observed) ||
+      isApprovedBy(asked.expectPlan, plan, target, observed, asked) ||
       isApprovedWithoutPasswords(run, observed)
     if (asked.mode === 'do' && asked.expectPlan !== '' && !isApproved()) requireExpectedDigest(digest, asked)
     return { ...decision, isPublished: true }
@@ -124,9 +124,7 @@ const isApprovedWithoutPasswords = ({ inputs: { desired }, startedAt }: Run, obs
   const blind = withoutComparedPasswords(observed)
   if (blind === undefined) return false
   const { plan, target } = planRun(desired, blind, { now: startedAt })
-  return (
-    plan.kind === 'ready' && isApprovedBy(desired.expectPlan, plan, { ...target, etcd: desired.etcd }, blind)
-  )
+  return plan.kind === 'ready' && isApprovedBy(desired.expectPlan, plan, target, blind, desired)
 }
 
 const printNextStep = ({ ci }: Run, step: RunStep): void => {
@@ -162,8 +160,7 @@ export const publishPlan = (
   // A deploy gives the warnings of a later step when it gets there.
   const steps = asked.mode === 'plan' ? [plan, ...stepsIn(plan)] : [plan]
   for (const warning of mergeSentences(steps.flatMap(({ warnings = [] }) => warnings))) ci.warning(warning)
-  // A generated token differs in each run, so the digest leaves it out.
-  const digest = planDigest(plan, { ...target, etcd: asked.etcd })
+  const digest = planDigest(plan, target, { asked, hosts: observed.hosts })
   progress.planDigest = digest
   print(`plan digest: ${digest}`)
   return digest

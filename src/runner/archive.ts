@@ -4,7 +4,14 @@ import { open, mkdir, readdir, rename, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import type { DesiredRelease } from '../cluster/desired.js'
-import { digestInSums, newestPinned, pinnedDigest, releaseArchive, type Arch } from '../etcd/release.js'
+import {
+  digestInSums,
+  newestPinned,
+  givenDigest,
+  pinnedDigest,
+  releaseArchive,
+  type Arch,
+} from '../etcd/release.js'
 import { Failure, errorClause } from '../failure.js'
 import { makeDownloadLogger } from '../time/live.js'
 import { downloadFile, downloadText, type DownloadLimits, publicUrl } from './download.js'
@@ -214,11 +221,8 @@ const obtainFromMirror = async (options: ObtainOptions): Promise<ObtainedArchive
 
 /** Returns the expected digest from `archive-sha256`, else the pinned one, else undefined. */
 const knownDigest = ({ version, archiveSha256 }: DesiredRelease, arch: Arch): ExpectedDigest | undefined => {
-  const given = archiveSha256.find(
-    (digest) =>
-      (digest.version === '' || digest.version === version) && (digest.arch === '' || digest.arch === arch),
-  )
-  if (given !== undefined) return { sha256: given.sha256, source: 'archive-sha256' }
+  const given = givenDigest(archiveSha256, version, arch)
+  if (given !== undefined) return { sha256: given, source: 'archive-sha256' }
   const pinned = pinnedDigest(version, arch)
   return pinned === undefined
     ? undefined

@@ -3,6 +3,7 @@ import type { MemberHome, MemberToDestroy } from '../../../src/cluster/destroy.j
 import type { DestroyAsked } from '../../../src/cluster/snapshots.js'
 import { serviceAndDirectoriesOf, planDestroy, etcdsSharingDataDir } from '../../../src/plan/data/destroy.js'
 import type { Finding, Plan } from '../../../src/plan/plan.js'
+import { planDigest } from '../../../src/plan/steps/digest.js'
 import { planLines } from '../../../src/report/lines.js'
 import { expectWording } from '../findings.js'
 import * as w from '../world.js'
@@ -159,3 +160,6 @@ describe('the plan of destroy', () => {
       ]
     `))
 })
+
+it('needs another approval to delete the data than to set it aside', () =>
+  expect(planDigest(plan({}, {}, { removeData: true }), w.desired)).not.toBe(planDigest(plan(), w.desired)))

@@ -111,3 +111,48 @@ describe('the digest of a plan', () => {
     expect(digestOf(running('3.5.16'))).toBe('')
   })
 })
+
+describe('the inputs for certificates', () => {
+  const CHANGES: readonly Partial<Desired['certificates']>[] = [
+    { sans: ['a.example'] },
+    { sans: ['b.example'] },
+    { key: 'rsa-2048' },
+    { subject: [['CN', 'root']] },
+    { sans: ['a.example'], days: 400 },
+  ]
+  const asking = (change: (typeof CHANGES)[number]): Desired => ({
+    ...w.desired,
+    certificates: { ...w.desired.certificates, ...change },
+  })
+
+  it('change the digest of a renewal', () =>
+    expect(new Set(CHANGES.map((change) => digestOf(changed({}), asking(change)))).size).toBe(CHANGES.length))
+
+  it('do not change the digest of a plan that issues none', () =>
+    expect(digestOf(running('3.6.13'), asking({ days: 400 }))).toBe(digestOf(running('3.6.13'))))
+})
+
+it('keeps the digests that 2ecca42e gave to an empty plan, an upgrade and a new unit', () => {
+  const desired: Desired = { ...w.desired, snapshot: { ...w.desired.snapshot, isKeepOmitted: true } }
+  // The test CA is new in each run.
+  const withoutCa = { ...desired, certificates: { ...desired.certificates, caPem: '' } }
+  const worlds = [
+    changed({}),
+    running('3.6.13', '3.6.13', '3.6.13'),
+    changed({ 0: unit('RestartSec=15', 'RestartSec=1') }),
+  ]
+  expect(
+    worlds.map((world) =>
+      planDigest(makePlan(desired, world, { now: w.now }), withoutCa, {
+        asked: withoutCa,
+        hosts: world.hosts,
+      }),
+    ),
+  ).toMatchInlineSnapshot(`
+    [
+      "4321aaf54e38b17d9d78cb0a6b0dd8fc8cc72d4da333505e9a2c89b6298bd27c",
+      "268ef58db7e2a98e83fcc3f5ec3c39bdb4c28b7ed91ca28072dc080ece3fa976",
+      "d9e664ee93a70b2d2a5e8184d25125a38fbea6fe9082254d3cb8882e00ad422c",
+    ]
+  `)
+})

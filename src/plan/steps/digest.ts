@@ -7,15 +7,23 @@ import type { Plan, ReadyPlan } from '../plan.js'
 import { asReported, membersIn, type Stage } from '../stage.js'
 import { STAGES } from '../stages/planners.js'
 import { actionsIn } from './compare.js'
+import { digestedContents, type PlannedFrom } from './digest-contents.js'
+
+/** The target of a plan's first step. A plan with one step needs no waypoints. */
+type FirstTarget = Desired & Partial<Target>
 
 /**
- * Returns the SHA-256 by which a whole run is approved; empty for a blocked plan. It covers the stages, the
- * cluster, and versions and units before and after. It leaves out what does not last: reasons, the time, the
- * leader, and the host of the snapshot. It also leaves out an unconfirmed change of an earlier run. The hosts
- * revert that by themselves, so a plan that was approved before that run died stays approved.
+ * Returns the SHA-256 by which a whole run is approved; empty for a blocked plan. It covers the cluster, the
+ * stages, and what they write. It omits what changes by itself: reasons, the time, the leader, and the host
+ * of the snapshot. It also omits an unconfirmed change of an earlier run. The hosts roll that back, so a plan
+ * that was approved before that run died stays approved.
  */
-export const planDigest = (plan: Plan, desired: Desired & Partial<Target>): string =>
-  plan.kind === 'blocked' ? '' : digestOf(digestedFacts(plan, desired), countSnapshotDeletions(plan))
+export const planDigest = (
+  plan: Plan,
+  target: FirstTarget,
+  from: PlannedFrom = { asked: target, hosts: [] },
+): string =>
+  plan.kind === 'blocked' ? '' : digestOf(digestedFacts(plan, target, from), countSnapshotDeletions(plan))
 
 /**
  * Returns the SHA-256 of a plan's facts and the number of snapshots that it deletes. Their names are left
@@ -39,10 +47,13 @@ const MAX_DELETIONS = 1000
 export const isApprovedBy = (
   digest: string,
   plan: ReadyPlan,
-  desired: Desired & Partial<Target>,
+  target: FirstTarget,
   observed: Observed,
+  asked: Desired = target,
 ): boolean => {
-  const variants = [plan, ...plansIfBusy(plan, observed)].map((variant) => digestedFacts(variant, desired))
+  const variants = [plan, ...plansIfBusy(plan, observed)].map((variant) =>
+    digestedFacts(variant, target, { asked, hosts: observed.hosts }),
+  )
   const least = countSnapshotDeletions(plan)
   const most = least + (membersIn(plan.stages, 'snapshot').length > 0 ? MAX_DELETIONS : 0)
   for (let deletions = least; deletions <= most; deletions++)
@@ -73,26 +84,28 @@ const plansIfBusy = (plan: ReadyPlan, { upgrade, cluster }: Observed): readonly 
   })
 }
 
-/** Goes up when the same plan gets another digest. */
+/** Raising this voids every approval. */
 const DIGEST_SCHEMA = 2
 
-/**
- * Returns what the digest of a plan covers, except the snapshots that it deletes: cluster, token, versions,
- * CAs, units, files, stages and later steps.
- */
-const digestedFacts = (plan: ReadyPlan, desired: Desired & Partial<Target>): object => ({
+/** Returns what the digest covers, except the number of deleted snapshots. */
+const digestedFacts = (plan: ReadyPlan, target: FirstTarget, { asked, hosts }: PlannedFrom): object => ({
   schema: DIGEST_SCHEMA,
   clusterId: plan.clusterId ?? '',
-  clusterToken: desired.etcd.clusterToken,
-  version: desired.release.version,
+  // The target may have a generated token, which differs in each run.
+  clusterToken: asked.etcd.clusterToken,
+  version: target.release.version,
   versions: (plan.upgrade?.from ?? []).map(({ member, version }) => `${member} ${version}`).sort(),
-  caCertificates: sha256(desired.certificates.caPem),
-  units: desired.members.map((member) => [member.name, sha256(wantedUnit(desired, member))]),
+  caCertificates: sha256(target.certificates.caPem),
+  units: target.members.map((member) => [
+    member.name,
+    sha256(wantedUnit({ ...target, etcd: asked.etcd }, member)),
+  ]),
   // A move of data is approved by its directories and by `units`.
   files: (membersIn(plan.stages, 'relocate').length > 0 ? [] : (plan.files ?? []))
     .map(({ member, path, before, after }) => [member, path, before, after])
     .sort(),
-  ...digestedLaterSteps(plan, desired.waypoints ?? []),
+  ...digestedLaterSteps(plan, target.waypoints ?? []),
+  ...digestedContents(plan, { asked, hosts }),
   stages: workFingerprint(plan.stages.filter(({ kind }) => STAGES[kind].digest !== 'nothing')),
 })
 

@@ -1,0 +1,89 @@
+/*
+ * What the digest covers beyond stages and units: the contents that executors take from the inputs. Each part
+ * is present only if the plan writes such contents, so that an unused input cannot void an approval.
+ *
+ * Fields are excluded by name, which means that a new field is covered by default. docs/plan-digest.md lists
+ * the inputs that are excluded on purpose.
+ */
+import { type Desired, type DesiredRelease, isGiven, KEPT_INPUTS } from '../../cluster/desired.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import { archOfMachine, givenDigest, pinnedDigest } from '../../etcd/release.js'
+import { sha256 } from '../differences/text-diff.js'
+import { allStages, type ReadyPlan } from '../plan.js'
+import { membersIn, type Stage } from '../stage.js'
+import { certifiedIn } from '../stages/planners.js'
+
+/** The inputs of a run and its hosts. */
+export interface PlannedFrom extends Pick<Observed, 'hosts'> {
+  readonly asked: Desired
+}
+
+/**
+ * Returns those contents for a whole run. They come from `asked`, because the target of the first step may
+ * still have the old CA, subject or members.
+ */
+export const digestedContents = (plan: ReadyPlan, { asked, hosts }: PlannedFrom): object => {
+  const stages = allStages(plan)
+  const archives = hosts.flatMap((host) => unofficialArchives(asked.release, stages, host)).sort()
+  const laterStages = (plan.steps ?? []).slice(1).flatMap((step) => step.stages)
+  const changesCaLater = laterStages.some(
+    (stage) => stage.kind === 'roll' && stage.items.some(({ parts }) => parts.includes('ca')),
+  )
+  const addsUnit = stages.some(({ items }) =>
+    items.some((item) => 'act' in item && item.act === 'write-unit'),
+  )
+  return {
+    // The name of a unit is not in its text.
+    ...(addsUnit && { serviceName: asked.layout.serviceName }),
+    ...(certifiedIn(stages).length > 0 && { certificates: certificateContents(asked) }),
+    ...(changesCaLater && { finalCa: sha256(asked.certificates.caPem) }),
+    ...(archives.length > 0 && { archives }),
+    ...(membersIn(stages, 'snapshot').length > 0 &&
+      snapshotSettings(asked, membersIn(laterStages, 'snapshot').length > 0)),
+  }
+}
+
+const certificateContents = (asked: Desired): object => {
+  // The first three only select the stages. The issuer is known only with `ca-key`, which a plan may lack.
+  const { rotation, caChange, renewBeforeMs, issuerPem, clients, ...contents } = asked.certificates
+  return {
+    ...contents,
+    sans: contents.sans.toSorted(),
+    members: asked.members.map(({ ssh, detours, ...addresses }) => addresses),
+    // An adopted member's certificate is copied, except for the inputs that are set.
+    ...(asked.layouts && {
+      given: KEPT_INPUTS.filter((input) => input.startsWith('certificate-') && isGiven(asked, input)),
+    }),
+  }
+}
+
+/** The version identifies an archive only if its checksum is built in. Without any, the mirror decides. */
+const unofficialArchives = (
+  release: DesiredRelease,
+  stages: readonly Stage[],
+  { member, machine }: HostObserved,
+): readonly string[] =>
+  stages
+    .flatMap((stage) => (stage.kind === 'fetch' ? stage.items.filter((item) => item.member === member) : []))
+    .flatMap(({ version }) => {
+      const arch = archOfMachine(machine)
+      const pinned = pinnedDigest(version, arch)
+      const source = givenDigest(release.archiveSha256, version, arch) ?? pinned ?? release.downloadBaseUrl
+      return source === pinned ? [] : `${member} ${version} ${source}`
+    })
+
+/** Digests without a directory stand for this one, even if the input's default should change. */
+const IMPLIED_SNAPSHOT_DIR = '/var/backups/etcd'
+
+const snapshotSettings = ({ snapshot }: Desired, isTakenLater: boolean): object => {
+  const { when, dir, keep, isKeepOmitted, download, encryptTo, verify, ...others } = snapshot
+  return {
+    ...others,
+    ...(dir !== IMPLIED_SNAPSHOT_DIR && { snapshotDir: dir }),
+    // The host records this number, and later backups delete by it.
+    ...(!isKeepOmitted && { snapshotKeep: keep }),
+    // The digest lists no stages for the later steps of an upgrade or a CA rotation.
+    ...(isTakenLater && when === 'always' && { snapshotWhen: when }),
+  }
+}
