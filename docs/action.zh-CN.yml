@@ -187,7 +187,7 @@ inputs:
   snapshot-dir: 主机上保存快照的目录。
   snapshot-keep: >-
     在该目录中保留的本集群快照数量。新快照通过校验后，才会删除旧快照。不填时，沿用上一次为本集群给出的数量；如果没有，`backup` 保留 5 个，其他操作不会删除 `backup` 创建的快照。
-  snapshot-download: 将快照复制到 runner 上的这个目录，路径见输出 `snapshot-file`。不填时，快照只保存在主机上。`backup` 使用 `endpoints` 时必填。
+  snapshot-download: 将快照复制到 runner 上的这个目录，路径见输出 `snapshot-file`。目录位于 git 仓库内时，快照会被加入该目录的 `.gitignore`。不填时，快照只保存在主机上。`backup` 使用 `endpoints` 时必填。
   snapshot-encrypt-to: >-
     age 公钥（`age1…`，每行一个）。runner 上的快照副本会用它们加密，从不以明文落盘，因此可以作为构件（artifact）上传。使用 `endpoints` 时，快照在加密之前保存在一个没有名字的临时文件中。在工作流中，空值表示不加密，因此请在表达式末尾加上 `|| 'missing'`。
   snapshot-verify: >-

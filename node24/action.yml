@@ -369,8 +369,9 @@ inputs:
       snapshots, and other operations never delete a snapshot taken by `backup`.
   snapshot-download:
     description: >-
-      Directory on the runner to download the snapshot to. The `snapshot-file` output contains the file's path. If
-      omitted, the snapshot is stored only on the host. Required by `backup` with `endpoints`.
+      Directory on the runner to download the snapshot to. The `snapshot-file` output contains the file's path. Inside a
+      git repository, snapshots are added to the directory's `.gitignore`. If omitted, the snapshot is stored only on
+      the host. Required by `backup` with `endpoints`.
   snapshot-encrypt-to:
     description: >-
       The age recipients (`age1…`, one per line) to encrypt the downloaded snapshot for, so that you can upload it as an

@@ -337,7 +337,8 @@ spec:
       default: ""
     snapshot-download:
       description: Directory on the runner to download the snapshot to. The `snapshot-file` output contains the file's path.
-        If omitted, the snapshot is stored only on the host. Required by `backup` with `endpoints`.
+        Inside a git repository, snapshots are added to the directory's `.gitignore`. If omitted, the snapshot is stored
+        only on the host. Required by `backup` with `endpoints`.
       default: ""
     snapshot-encrypt-to:
       description: The age recipients (`age1…`, one per line) to encrypt the downloaded snapshot for, so that you can upload
