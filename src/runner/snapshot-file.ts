@@ -4,7 +4,6 @@ import { readdir, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import type { SnapshotFileFacts } from '../cluster/snapshots.js'
 import {
-  ANOTHER_COPY,
   describePacking,
   type FileProblem,
   HEAD_BYTES,
@@ -15,6 +14,7 @@ import {
 } from '../etcd/snapshot-file.js'
 import { errorClause, Failure } from '../failure.js'
 import { count } from '../text.js'
+import { explainUnpackError } from './unpack-errors.js'
 import {
   asWebStream,
   CHUNK_BYTES,
@@ -110,19 +110,17 @@ const decryptWithAge = (content: Content, identities: readonly string[]): Conten
  */
 const decryptOrUnpackOnce = async (
   content: Content,
-  head: Buffer,
   packing: Packing,
   file: RunnerFile,
 ): Promise<Content> => {
   const explain = (error: unknown): unknown => {
     if (error instanceof Failure || file.signal.aborted) return error
     if (error instanceof Unsupported) return unusableSnapshotFailure(file.path, error.problem)
-    const why = `it cannot be ${packing === 'age' ? 'decrypted' : `unpacked as ${packing}`}, because it is cut off or altered`
-    return unusableSnapshotFailure(file.path, { why, next: ANOTHER_COPY })
+    return unusableSnapshotFailure(file.path, explainUnpackError(packing, error))
   }
   try {
     const inner =
-      packing === 'age' ? decryptWithAge(content, file.identities) : await UNPACKERS[packing](content, head)
+      packing === 'age' ? decryptWithAge(content, file.identities) : await UNPACKERS[packing](content)
     return decodedContent(inner, async function* (source) {
       try {
         yield* source
@@ -157,7 +155,7 @@ export const openSnapshotFile = async (file: RunnerFile): Promise<OpenedSnapshot
       const why = `it is still ${describePacking(packing)} after ${layers.join(', ')} were taken off`
       throw unusableSnapshotFailure(file.path, { why, next: UNPACK })
     }
-    content = await decryptOrUnpackOnce(content, head, packing, file)
+    content = await decryptOrUnpackOnce(content, packing, file)
     layers.push(packing)
   }
 }

@@ -8,6 +8,7 @@ import { ReadableStream } from 'node:stream/web'
 import { createGunzip, createInflate } from 'node:zlib'
 import { type FileProblem, hasDigestBySize, type Packing, UNPACK } from '../etcd/snapshot-file.js'
 import { count } from '../text.js'
+import { type ZstdFrame, zstdFrameScanner } from './zstd-frames.js'
 
 export type Chunks = AsyncGenerator<Uint8Array>
 
@@ -18,7 +19,7 @@ export interface Content {
   readonly read: () => Chunks
 }
 
-/** The error for content that is whole, but not supported. Any other error of a library means damage. */
+/** The error for content that is whole, but not supported. */
 export class Unsupported extends Error {
   constructor(readonly problem: FileProblem) {
     super(problem.why)
@@ -68,9 +69,31 @@ const zlibDecompressor = (create: typeof createGunzip | typeof createInflate) =>
     yield* pipeline(source, transform, () => undefined)
   }
 
+/** The footer of an xz stream, followed by the header of another. */
+const XZ_BOUNDARY = Buffer.from('YZ\xfd7zXZ\0', 'latin1')
+
+/** The library stops after the first stream, which would make the snapshot look truncated. */
+async function* singleXzStream(source: Chunks): Chunks {
+  let previous: Uint8Array = new Uint8Array()
+  for await (const chunk of source) {
+    if (Buffer.concat([previous.subarray(-XZ_BOUNDARY.length), chunk]).includes(XZ_BOUNDARY))
+      throw new Unsupported({ why: 'it consists of several xz streams', next: UNPACK })
+    // One chunk is held back, because a boundary may start at its end.
+    if (previous.length > 0) yield previous
+    previous = chunk
+  }
+  yield previous
+}
+
 async function* decompressXz(source: Chunks): Chunks {
-  const { default: xz } = await import(/* webpackMode: "eager" */ 'xz-decompress')
-  yield* new xz.XzReadableStream(asWebStream(source))
+  const { XzReadableStream } = await import(/* webpackMode: "eager" */ 'xz-decompress')
+  const stream = new XzReadableStream(asWebStream(singleXzStream(source)))
+  try {
+    yield* stream.values({ preventCancel: true })
+  } finally {
+    // The library throws if it is cancelled after it has decoded its last chunk.
+    await stream.cancel().catch(() => undefined)
+  }
 }
 
 /** Enough for zstd's levels up to 20. The decoder copies its window for every block that it writes. */
@@ -78,21 +101,19 @@ const MAX_ZSTD_WINDOW = 32 * MIB
 /** A byte of zstd can stand for 32 KiB, and the decoder returns at once all that a piece holds. */
 const ZSTD_PIECE_BYTES = 1024
 
-/**
- * Returns how many bytes a decoder must keep in memory for a zstd frame, read from its header (the window,
- * RFC 8878, 3.1.1.1). For a frame of a single segment, that is the size of its content.
- */
-const zstdWindow = (head: Buffer): number => {
-  const flags = head.readUInt8(4)
-  if ((flags & 0x20) === 0) return 2 ** (10 + (head.readUInt8(5) >> 3))
-  return head.readUIntLE(5 + [0, 1, 2, 4][flags & 3]!, Math.min(6, 2 ** (flags >> 6)))
+const requireSupportedFrame = ({ windowBytes, needsDictionary }: ZstdFrame): void => {
+  if (windowBytes > MAX_ZSTD_WINDOW)
+    throw new Unsupported({ why: 'it is compressed with zstd and a window above 32 MiB', next: UNPACK })
+  if (needsDictionary) throw new Unsupported({ why: 'it is compressed with a zstd dictionary', next: UNPACK })
 }
 
 async function* decompressZstd(source: Chunks): Chunks {
   const { Decompress } = await import(/* webpackMode: "eager" */ 'fzstd')
   const blocks: Uint8Array[] = []
   const decoder = new Decompress((block) => void blocks.push(block))
+  const scanFrames = zstdFrameScanner(requireSupportedFrame)
   for await (const chunk of source) {
+    scanFrames(chunk)
     for (let at = 0; at < chunk.length; at += ZSTD_PIECE_BYTES) {
       decoder.push(chunk.subarray(at, at + ZSTD_PIECE_BYTES))
       if (blocks.length > 0) yield* blocks.splice(0)
@@ -225,17 +246,14 @@ const snapshotInZip = async (archive: Content): Promise<Content> => {
   }
 }
 
-/** Returns what content holds that begins with `head`. Throws Unsupported, or the error of a library. */
-type Unpack = (content: Content, head: Buffer) => Content | Promise<Content>
+/** Returns the content inside one layer. Throws Unsupported, or the error of a library. */
+type Unpack = (content: Content) => Content | Promise<Content>
 
 export const UNPACKERS: Readonly<Record<Exclude<Packing, 'age'>, Unpack>> = {
   gzip: (content) => decodedContent(content, zlibDecompressor(createGunzip)),
   zlib: (content) => decodedContent(content, zlibDecompressor(createInflate)),
   xz: (content) => decodedContent(content, decompressXz),
-  zstd: (content, head) => {
-    if (zstdWindow(head) <= MAX_ZSTD_WINDOW) return decodedContent(content, decompressZstd)
-    throw new Unsupported({ why: 'it is compressed with zstd and a window above 32 MiB', next: UNPACK })
-  },
+  zstd: (content) => decodedContent(content, decompressZstd),
   tar: snapshotInTar,
   zip: snapshotInZip,
 }

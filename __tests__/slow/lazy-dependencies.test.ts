@@ -1,0 +1,136 @@
+/** The bundler can change a package's exports, and a lazily loaded package only fails when it is used. */
+import { Encrypter, generateIdentity, identityToRecipient } from 'age-encryption'
+import { execFile, execFileSync } from 'node:child_process'
+import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
+import { SNAPSHOT } from '../etcd/snapshot.fixture.js'
+import { anyHost, defaults, sshKey, type Texts } from '../inputs/setting.js'
+import { makeArchive, withFolder, withServer } from '../runner/mirror.fixture.js'
+import { startServer } from '../ssh/server.js'
+import { pathOf, textOf } from '../workflows/workflow.js'
+
+const BUNDLE = pathOf('dist/index.js')
+
+const outputOf = (
+  cwd: string,
+  [program = '', ...args]: readonly string[],
+  variables: Texts = {},
+): Promise<string> =>
+  new Promise((resolve) => {
+    const options = { cwd, env: { PATH: process.env['PATH'], HOME: cwd, ...variables }, timeout: 50_000 }
+    execFile(program, args, options, (_, stdout, stderr) => resolve(stdout + stderr))
+  })
+
+const runAction = (cwd: string, inputs: Texts, env: Texts = {}): Promise<string> => {
+  const variables = Object.entries({ ...defaults, ...inputs }).map(
+    ([name, text]) => [`INPUT_${name.toUpperCase()}`, text] as const,
+  )
+  return outputOf(cwd, [process.execPath, BUNDLE], {
+    ...Object.fromEntries(variables),
+    GITHUB_ACTIONS: 'true',
+    RUNNER_TEMP: cwd,
+    ...env,
+  })
+}
+
+type Scenario = (directory: string) => Promise<void>
+
+/** A restore verifies its file before it connects. The proxy command then ends the run. */
+const expectSnapshotIsRead = async (directory: string, more: Texts = {}): Promise<void> => {
+  const log = await runAction(directory, {
+    operation: 'plan-restore',
+    'restore-from': './packed',
+    hosts: '192.0.2.1',
+    'ssh-proxy-command': 'false',
+    'ssh-private-key': sshKey,
+    'ssh-known-hosts': anyHost,
+    ...more,
+  })
+  expect(log).not.toContain('cannot restore from')
+  expect(log).toContain('etcd 3.5')
+}
+
+const unpacks =
+  (command: string): Scenario =>
+  (directory) => {
+    writeFileSync(join(directory, 'a.db'), SNAPSHOT)
+    execFileSync('sh', ['-c', `${command} a.db >packed`], { cwd: directory })
+    return expectSnapshotIsRead(directory)
+  }
+
+const decrypts: Scenario = async (directory) => {
+  const [identity, encrypter] = [await generateIdentity(), new Encrypter()]
+  encrypter.addRecipient(await identityToRecipient(identity))
+  writeFileSync(join(directory, 'packed'), await encrypter.encrypt(SNAPSHOT))
+  await expectSnapshotIsRead(directory, { 'snapshot-identity': identity })
+}
+
+const readsClusterFile: Scenario = async (directory) => {
+  writeFileSync(join(directory, 'etcd-clusters.yml'), 'clusters: { blue: { versoin: 3.6.15 } }')
+  expect(await runAction(directory, { operation: 'clusters' })).toMatch(/^::error.*did you mean version/m)
+}
+
+/** Unlike `ssh-private-key`, a key in ~/.ssh is used through ssh2's agent and packet helpers. */
+const logsIn: Scenario = async (directory) => {
+  const server = await startServer({ loginShell: ['false'] })
+  onTestFinished(() => server.close())
+  mkdirSync(join(directory, '.ssh'))
+  writeFileSync(join(directory, '.ssh/id_ed25519'), server.userKey, { mode: 0o600 })
+  writeFileSync(join(directory, '.ssh/known_hosts'), server.knownHosts)
+  // The CLI searches ~/.ssh only at a terminal, which `script` provides.
+  const command = `"$NODE" "$BUNDLE" snapshots --hosts='192.0.2.1 ssh=root@127.0.0.1:${server.port}'`
+  const log = await outputOf(directory, ['script', '-qec', command, '/dev/null'], {
+    NODE: process.execPath,
+    BUNDLE,
+  })
+  expect(server.commands, log).not.toEqual([])
+}
+
+const downloadsAndRunsEtcdctl: Scenario = (directory) => {
+  const archive = makeArchive(directory, '3.6.99', '#!/bin/sh\necho "Error: from the archive" >&2\nexit 1\n')
+  // An etcdctl on PATH would prevent the download.
+  const bin = join(directory, 'bin')
+  mkdirSync(bin)
+  for (const tool of ['tar', 'gzip', 'timeout', 'sh'])
+    symlinkSync(
+      execFileSync('sh', ['-c', `command -v ${tool}`], { encoding: 'utf8' }).trim(),
+      join(bin, tool),
+    )
+  return withServer(
+    (_, response) => response.end(archive.bytes),
+    async ({ url }) => {
+      const release = { version: '3.6.99', 'download-base-url': url, 'archive-sha256': archive.sha256 }
+      const log = await runAction(
+        directory,
+        { operation: 'status', endpoints: url, ...release },
+        { PATH: bin },
+      )
+      expect(log).toContain('from the archive')
+    },
+  )
+}
+
+const SCENARIOS: readonly (readonly [modules: readonly string[], Scenario])[] = [
+  [['xz-decompress'], unpacks('xz -c')],
+  [['fzstd'], unpacks('zstd -c')],
+  [['tar-stream'], unpacks('tar -cz')],
+  [['yauzl'], unpacks('zip -q -')],
+  [['age-encryption'], decrypts],
+  [['yaml', './commands.js', './github.js'], readsClusterFile],
+  [['@actions/exec', '@actions/http-client'], downloadsAndRunsEtcdctl],
+  [
+    ['node-ssh', 'ssh2', ...['crypto', 'keyParser', 'utils'].map((name) => `ssh2/lib/protocol/${name}.js`)],
+    logsIn,
+  ],
+]
+
+it.each(SCENARIOS)('dist/index.js can use %j', (_, scenario) => withFolder(scenario))
+
+it('every lazily loaded module has a scenario', () => {
+  const loaded = readdirSync(pathOf('src'), { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.ts'))
+    .flatMap((file) => [...textOf(`src/${file}`).matchAll(/\b(?:import|require)\(([^)]+)\)/g)])
+    .map(([, argument = '']) => /'(.+)'/.exec(argument)?.[1] ?? argument)
+  expect(new Set(loaded)).toEqual(new Set(SCENARIOS.flatMap(([modules]) => modules)))
+})
