@@ -13,6 +13,7 @@ import { memberCertificateRequest } from '../pki/issue.js'
 import { checkIssuer, type Issuer } from '../pki/issuer.js'
 import { type ChainProblem, verifyBeforeSigning } from '../pki/verify.js'
 import { checkClientPair, type ClientPair } from './client-pair.js'
+import { rejectShellVariable, type WorkspaceEnvironment, workspacesOf } from './destinations.js'
 import { type Form, ifComplete } from './form.js'
 import { withoutPaddingAndQuotes } from './list.js'
 import { saysNone } from './layout.js'
@@ -20,14 +21,6 @@ import { oneOf, integerParser, durationUpTo, parseSan, parseSubject } from './pa
 import { whyNoPem, cleanPem } from './secret-text.js'
 import { expandTilde } from './tilde.js'
 import { bad, good, type Parsed, emptySecretFault } from './table.js'
-
-/** The variables that name a job's workspace, from which CI systems show, keep or upload files. */
-export interface WorkspaceEnvironment {
-  readonly GITHUB_WORKSPACE?: string | undefined
-  readonly CI_PROJECT_DIR?: string | undefined
-  readonly CI_WORKSPACE?: string | undefined
-  readonly WORKSPACE?: string | undefined
-}
 
 const EXAMPLE = 'backup=/run/etcd-backup'
 
@@ -51,12 +44,12 @@ export const readClientCertificateRequests = (
   if (asked?.mode === 'do' && form.text('ca-key').trim() === '' && form.text('ca-sign-command').trim() === '')
     fault('', 'needs ca-key or ca-sign-command to sign with')
   if (form.text('ca-cert').trim() === '') fault('', 'needs ca-cert, the CA that signs')
-  const workspaces = [env.GITHUB_WORKSPACE, env.CI_PROJECT_DIR, env.CI_WORKSPACE, env.WORKSPACE]
   const places = [
-    ...workspaces.map((folder) => ({ folder: folder ?? '', is: "the CI system's workspace" })),
+    ...workspacesOf(env).map((folder) => ({ folder, is: "the CI system's workspace" })),
     { folder: form.text('snapshot-download'), is: 'snapshot-download' },
   ].filter(({ folder }) => folder !== '')
   clients.forEach(({ name, folder }, index) => {
+    rejectShellVariable(form, 'client-certificates', folder)
     const open = places.find((place) => isWithin(folder, resolve(place.folder)))
     if (open !== undefined) {
       const rule = `is inside ${open.is}, from which CI systems upload files and show them to others`

@@ -20,7 +20,8 @@ import { withoutEndingSlashes, type GivenPlaces } from '../cluster/places.js'
 import type { Authority } from '../pki/authority.js'
 import type { Issuer } from '../pki/issuer.js'
 import type { Keyring } from '../ssh/keyring.js'
-import { checkCaNames, readCertificateInputs, type WorkspaceEnvironment } from './certificates.js'
+import { checkCaNames, readCertificateInputs } from './certificates.js'
+import { checkSnapshotDownload, type WorkspaceEnvironment } from './destinations.js'
 import { readEtcdUser } from './etcd-login.js'
 import { readEtcdInputs, readPorts, readRelease } from './etcd.js'
 import { ifComplete, type Form, openForm, rejectInvalidUtf8, rejectMisplacedSecrets } from './form.js'
@@ -371,6 +372,7 @@ export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKe
   })
   // This only validates it. `wantsSummary` reads the value, which is needed even if other inputs are invalid.
   form.ask('summary', parseBoolean)
+  checkSnapshotDownload(form, asked, env)
   rejectMisplacedSecrets(form)
   rejectInvalidUtf8(form)
   return { desired, sshProxy, ...credentials }

@@ -1,0 +1,42 @@
+/** Checks the directories on the runner that keys and snapshots are written to. */
+import { resolve } from 'node:path'
+import type { Asked } from '../cluster/operations.js'
+import { isWithin } from '../cluster/places.js'
+import type { Form } from './form.js'
+import type { InputName } from './table.js'
+
+/** The variables that name a job's workspace, from which CI systems show, keep or upload files. */
+export interface WorkspaceEnvironment {
+  readonly GITHUB_WORKSPACE?: string | undefined
+  readonly CI_PROJECT_DIR?: string | undefined
+  readonly CI_WORKSPACE?: string | undefined
+  readonly WORKSPACE?: string | undefined
+}
+
+/** Returns the workspace directories of the CI job, or none outside CI. */
+export const workspacesOf = (env: WorkspaceEnvironment): readonly string[] =>
+  [env.GITHUB_WORKSPACE, env.CI_PROJECT_DIR, env.CI_WORKSPACE, env.WORKSPACE].flatMap((path) => path || [])
+
+/** Reports a path such as `$HOME/backups`, which would create a directory named `$HOME`. */
+export const rejectShellVariable = (form: Form, input: InputName, path: string): void => {
+  if (!/(?:^|\/)\$[a-z_]|\$[{(]/i.test(path)) return
+  const rule =
+    'contains a shell variable, which is not expanded; write the full path, or start it with ~/ for your home directory'
+  form.fault(input, { value: path, rule, example: '' })
+}
+
+/** Checks `snapshot-download` if the operation can take a snapshot. */
+export const checkSnapshotDownload = (
+  form: Form,
+  asked: Asked | undefined,
+  env: WorkspaceEnvironment,
+): void => {
+  const path = form.text('snapshot-download')
+  if (path === '' || (asked && !['backup', 'deploy', 'restore'].includes(asked.operation))) return
+  rejectShellVariable(form, 'snapshot-download', path)
+  const isInWorkspace = workspacesOf(env).some((workspace) => isWithin(resolve(path), resolve(workspace)))
+  if (isInWorkspace && !form.isSet('snapshot-encrypt-to'))
+    form.warn(
+      'snapshot-encrypt-to is empty, so snapshots are stored unencrypted in the CI workspace, where later steps may upload them; set snapshot-encrypt-to, or set snapshot-download to a directory outside the workspace',
+    )
+}
