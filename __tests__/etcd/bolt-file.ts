@@ -62,7 +62,7 @@ const inGroups = <T>(all: readonly T[], size: number): T[][] =>
 /** Returns a database with these revisions, from `first` on, and the leases 1 to `leases`. */
 export const boltFile = (
   revisions: readonly Revision[],
-  { first = 2, fanOut = 3, leases = 0 } = {},
+  { first = 2, fanOut = 3, leases = 0, bumpedTo = 0 } = {},
 ): Buffer => {
   const pages: Buffer[] = [Buffer.alloc(PAGE), Buffer.alloc(PAGE)]
   let next = 2
@@ -99,11 +99,9 @@ export const boltFile = (
     words([8, at + 1]).reverse(),
     Buffer.of(8, ...varint(at + 1), 16, ...varint(600 + at)),
   ])
+  const bump: Row[] = bumpedTo === 0 ? [] : [[revisionBytes(bumpedTo), Buffer.alloc(0)]]
   const root = store([
-    bucket(
-      'key',
-      revisions.map((one, at) => keyRow(one, first + at)),
-    ),
+    bucket('key', [...revisions.map((one, at) => keyRow(one, first + at)), ...bump]),
     bucket('lease', leaseRows),
     bucket(
       'meta',

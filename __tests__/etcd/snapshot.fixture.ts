@@ -18,6 +18,26 @@ lg/LM9KJdECtNkPJ4C8uGaRRMgAAAAAAgBEWPtObtanamY13y0fsU5u5Ny8mPp6WN4KFV80lVz7+5TtR
   ),
 )
 
+/** A snapshot of etcd 3.4.23 for s390x, run under QEMU: the member `big`, 12 values of 1500 bytes, a lease. */
+export const BIG_ENDIAN_SNAPSHOT = gunzipSync(
+  Buffer.from(
+    `
+H4sIAAAAAAACA+3dS2sTURTA8Zs0k3f1VlTGhVgGBNHSZlLbpHEjPsCFC61W8EVJm1sNJqkmafGBa1cuFFFwpYIoLsSNC7+ACH6BIi4EceVjY90IopPm
+hmZSfIQiNuP/F4aZk9yZPAYO98ydyQihBeqzj/FXH52ZXwgpmoQaC981Ha7S83Vj2758mtr14JIAAAAAAAArlW+Z9f/asW3zTv1//wU/JQAAAAAAK5Z/
+4bGo15l6hDDe18Ng3B2L8HijZTQwcGYgJcNmuNe39XVsFgDgOTrjR9y5Py0jZoTcDwDezv0AvKerzfrf7+4D2tJv+ukDAoC3+4Bd7tyflF1mF7kfAKj/
+AXSWQJv1f8DdBxyUATNAHxAAvN0HNNy5f7s0TIPcDwDU/wA6i9Fm/R909wGHZNAM0gcEAG/3AUPu3D8sQ2aI3A8A1P8AOktQ+IShlw/Ua319XYAQB5vi
+2r8EjjbFtXUONcW1YwiHm+L4kusFlpxAsOSIghZufSI6zn4CAAAAAGA5Qk7lHtXLPme6o2v7Xh0/1bX/Hh3X7hEQWXzdF2yJN4n6PQN26/ioPpYgdXxC
+b3+vjm/q9o/rsX+HM1+9uD3/Mf3++7KFbLn406+hT2HIzlRP/6KNrymS+iBFuLbOqJrNV/LTpcYPsfDcdEFV/uQNxyqq/NuGk4WZSlWV2/hwtTssGHq1
+I847OB9vsH97f+KMuqBbBRvNCypbUW1sOuxM3ebcveehzW97wtee33r2Zu7hB1POBYqqOPHrb9O6rdpUyqZUzh5Ww9mJ9JSdzqUvWfmclbGTdiIxOJQc
+GRpMjSRGhu10OtFnnVWqPDa6v2Jljlszpfz5zMCAnUz1J5yHnUlaJ/usUraorIw1kT9l9VmThbwqVX+6gm2dvKw/9HhZFadnVe53u6Koqtk2v2B4crpU
+yTt7olQdz5dy6nzT6wAAAACwwnFmEzgbDAAAAAD+G5F/NP7faH9OuMf/1wv3+P+QYPx/2eP/CxjaZ2gfAAAAwP8s+peu/w81nuf6fwAAAAAA/rkY4/8d
+O/7f2G+M//+F8f/V5AYAAAAA3hJ3yqKAru1rdgr3/f/6dPxBN9/gjtcE3XHTWP3CPaJGZNSMco8oAPD2v4LEFnO/4eR+OyFjZozkDwDeTv7xluRvy7gZ
+J/kDgLeTf3dL8k/KbrOb5A8A3k7+AACgUzyZf3f/8+27X29dv/ntys5Nu86lLj4qXp033rzceGeL3HDjBybAUX4g4AAA
+`,
+    'base64',
+  ),
+)
+
 /** Returns a copy in which one bit differs. */
 export const altered = (bytes: Uint8Array, at: number): Buffer => {
   const copy = Buffer.from(bytes)

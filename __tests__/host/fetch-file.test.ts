@@ -37,6 +37,18 @@ describe.each(SHELLS)('fetchFile under $name', ({ argv }) => {
     expect(readdirSync(folder).sort()).toEqual(['from', 'to'])
   })
 
+  it('keeps every copy of snapshots with the same name, whether they arrive together or later', async () => {
+    const to = join(folder, 'etcd-c1-20260101T000000Z-rev7.db')
+    const copy = (text: string): Promise<string> => {
+      const path = join(folder, text)
+      writeFileSync(path, text)
+      return fetchFile(session, { path, to, sha256: digest(Buffer.from(text)), size: 1 })
+    }
+    const copies = [...(await Promise.all(['a', 'b', 'c'].map(copy))), await copy('d')]
+    expect(readdirSync(folder).filter((name) => name.startsWith('etcd-'))).toHaveLength(4)
+    expect(copies.map((path) => readFileSync(path, 'utf8'))).toEqual(['a', 'b', 'c', 'd'])
+  })
+
   it('leaves nothing where the connection breaks in the middle, and says so', async () => {
     const bytes = randomBytes(10 * MIB)
     const path = join(folder, 'from')

@@ -4,6 +4,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { keySizesReader } from '../../src/etcd/key-sizes.js'
 import { streamKeySizes } from '../../src/host/diagnosis.js'
 import { boltFile, type Revision, VALUE_BYTE } from '../etcd/bolt-file.js'
+import { BIG_ENDIAN_SNAPSHOT } from '../etcd/snapshot.fixture.js'
 import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './own-folder.js'
 import { siteOf } from './site.js'
@@ -74,6 +75,21 @@ describe.each(SHELLS)('the sizes of keys under $name', ({ argv }) => {
       { numRuns: 20 },
     ))
 
+  it('are exact after a restore that bumped the revision', async () => {
+    const file = boltFile([{ key: 'a', valueBytes: 500, lease: 0 }], { bumpedTo: 5e9 })
+    expect((await read(file)).contents).toMatchObject({ revision: 5e9, keys: 1, revisions: 1, estimates: [] })
+  })
+
+  it('are exact for a big-endian database', async () => {
+    expect((await read(BIG_ENDIAN_SNAPSHOT)).contents).toMatchObject({
+      revision: 13,
+      keys: 12,
+      liveBytes: 18_051,
+      leases: { count: 1, longestTtlSeconds: 600 },
+      estimates: [],
+    })
+  })
+
   const SAMPLE = boltFile(
     Array.from({ length: 20 }, (_, n) => ({ key: `/k/${n}`, valueBytes: 500, lease: 0 })),
   )
@@ -123,9 +139,13 @@ describe.each(SHELLS)('the sizes of keys under $name', ({ argv }) => {
       const awk = '#!/bin/sh\ncut -d" " -f2- /proc/self/autogroup /proc/$PPID/autogroup\n'
       writeFileSync(`${dataDir}/awk`, awk, { mode: 0o755 })
       const session = localSession(argv, { PATH: `${dataDir}:${process.env['PATH']}` })
-      const lines: string[] = []
-      await streamKeySizes(siteOf(session, { dataDir }), 0, (line) => lines.push(line))
-      expect(lines).toEqual(['nice 10', 'nice 0'])
+      const priorities = async (): Promise<readonly string[]> => {
+        const lines: string[] = []
+        await streamKeySizes(siteOf(session, { dataDir }), 0, (line) => lines.push(line))
+        return lines
+      }
+      // Without CAP_SYS_ADMIN, the kernel accepts one such change per 100 ms on the whole machine.
+      await expect.poll(priorities, { interval: 150, timeout: 10_000 }).toEqual(['nice 10', 'nice 0'])
     },
   )
 

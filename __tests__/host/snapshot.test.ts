@@ -41,8 +41,8 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('snapshots under $name', 
     const checked = await checkSnapshot(session, saved)
     const record = { ...checked, release: '3.6.15', proven: true }
     const deletes = older.map((old) => join(dir, old))
-    const deleted = await keepSnapshot(session, { dir, saved, name, deletes, record })
-    return { path: join(dir, name), ...checked, deleted }
+    const kept = await keepSnapshot(session, { dir, saved, name, deletes, record })
+    return { ...checked, ...kept }
   }
 
   it('makes a closed directory and gives the snapshot its name, closed too, with its digest', async () => {
@@ -60,6 +60,17 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('snapshots under $name', 
     expect(await listSnapshots(session, dir)).toEqual([
       { name, size: 544, recordedSize: 544, sha256: kept.sha256, release: '3.6.15', proven: true },
     ])
+  })
+
+  it('keeps every snapshot of the same revision and second, each with its own record', async () => {
+    const names = ['20261231T235959Z', '20270101T000000Z', '20270101T000001Z'].map(
+      (time) => `etcd-c1-${time}-rev7.db`,
+    )
+    for (const name of names)
+      expect((await keep(folder, names[0]!, [], asSent(name))).path).toBe(join(folder, name))
+    expect(await listSnapshots(session, folder)).toMatchObject(
+      names.map((name) => ({ name, sha256: digest(asSent(name)) })),
+    )
   })
 
   it('deletes neither the snapshot of an unfinished restore nor its record, until the restore has ended', async () => {
@@ -168,7 +179,9 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('snapshots under $name', 
 
   it('never replaces a file of the same name', async () => {
     writeFileSync(join(folder, 'etcd-c1-20260101T000000Z-rev7.db'), 'there')
-    await expect(keep(folder, 'etcd-c1-20260101T000000Z-rev7.db')).rejects.toThrow(/already exists/)
+    await keep(folder, 'etcd-c1-20260101T000000Z-rev7.db')
+    await keep(folder, 'a.db')
+    await expect(keep(folder, 'a.db')).rejects.toThrow('already exists')
     expect(readFileSync(join(folder, 'etcd-c1-20260101T000000Z-rev7.db'), 'utf8')).toBe('there')
   })
 })

@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { Ci } from '../../src/ci/port.js'
 import { newRun, type NewRun, type Run } from '../../src/run/run.js'
 import { prepareSource, type SourceContext } from '../../src/run/snapshot-source.js'
-import { altered, SNAPSHOT } from '../etcd/snapshot.fixture.js'
+import { altered, BIG_ENDIAN_SNAPSHOT, SNAPSHOT } from '../etcd/snapshot.fixture.js'
 import { localSession, SHELLS } from '../host/local-session.js'
 import { ownFolder } from '../host/own-folder.js'
 import { deploy, now, readWith, type Texts } from '../inputs/setting.js'
@@ -109,6 +109,16 @@ describe('a file on the runner', async () => {
     const preparing = prepare(store('a.db', bytes), { ...keys, 'allow-unhashed-snapshot': 'true' })
     await expect(preparing).rejects.toThrow(why)
     await expect(preparing).rejects.toThrow('no host was contacted')
+  })
+
+  it.each([
+    ['s390x', 'x86_64', BIG_ENDIAN_SNAPSHOT, '3.4'],
+    ['aarch64', 's390x', SNAPSHOT, '3.5'],
+  ])('is accepted on %s, and refused on %s for its byte order', async (own, other, bytes, minor) => {
+    const choose = await prepare(store('a.db', bytes))
+    const on = async (machine: string) => choose([], { clusterId: '', machines: [machine] })
+    expect((await on(own)).snapshot).toMatchObject({ minor, hasHash: true })
+    await expect(on(other)).rejects.toThrow(`-endian host, and etcd on ${other} cannot read that byte order`)
   })
 
   it('names the input that is missing', async () => {

@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path'
 import { deflateSync, gzipSync } from 'node:zlib'
 import { afterAll, expect, it } from 'vitest'
 import { openSnapshotFile } from '../../src/runner/snapshot-file.js'
-import { SNAPSHOT } from '../etcd/snapshot.fixture.js'
+import { altered, SNAPSHOT } from '../etcd/snapshot.fixture.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'etcd-deploy-packed-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -36,7 +36,9 @@ const tar = (files: Files) => packed('tar -c .', files)
 const zip = (files: Files, flags = '') =>
   packed(`zip -qr ${flags} ../a.zip . && cat ../a.zip && rm ../a.zip`, files)
 const zstd = (bytes: Uint8Array, flags = '') => packed(`zstd -c ${flags} <a`, { a: bytes })
-const xz = (bytes: Uint8Array) => packed('xz -0c a', { a: bytes })
+const xz = (bytes: Uint8Array, flags = '') => packed(`xz -0c ${flags} a`, { a: bytes })
+/** The sixth byte of a streamed frame holds the exponent and the mantissa of its window size. */
+const zstdWithWindow = (bytes: Uint8Array, descriptor: number) => zstd(bytes).fill(descriptor, 5, 6)
 
 const open = (bytes: Uint8Array) => {
   const path = join(folder, 'given')
@@ -65,6 +67,9 @@ it.each<[string, () => Uint8Array | Promise<Uint8Array>, string]>([
   ['zstd inside age, as Talos writes it', () => age(zstd(WHOLE)), 'given'],
   ['zstd of a file whose size it knew', () => packed('zstd -c a', { a: WHOLE }), 'given'],
   ['zstd in two frames', () => Buffer.concat([zstd(DATABASE), zstd(digest(DATABASE))]), 'given'],
+  ['pzstd, which starts with a skippable frame', () => packed('pzstd -qc a', { a: WHOLE }), 'given'],
+  ['zstd with a window of exactly 32 MiB', () => zstdWithWindow(WHOLE, 0x78), 'given'],
+  ['xz with a dictionary of 64 MiB', () => xz(WHOLE, '--lzma2=preset=0,dict=64MiB'), 'given'],
   ['zlib, as Gardener writes it', () => deflateSync(WHOLE), 'given'],
 ])('reads the snapshot in %s, as often as it is asked', async (_, make, name) => {
   const opened = await open(await make())
@@ -93,11 +98,19 @@ const MANY = Object.fromEntries(Array.from({ length: 1001 }, (_, index) => [`f${
 
 it.each<[string, () => Uint8Array | Promise<Uint8Array>, string]>([
   ['half a zip', () => cut(zip({ a: WHOLE })), 'cannot be unpacked as zip, because it is cut off'],
-  ['half a tar', () => cut(tar({ a: WHOLE })), 'cannot be unpacked as tar'],
-  ['half a zstd', () => cut(zstd(WHOLE)), 'cannot be unpacked as zstd'],
-  ['half an xz', () => cut(xz(WHOLE)), 'cannot be unpacked as xz'],
-  ['half a tar.gz, by its outer layer', () => cut(gzipSync(tar({ a: WHOLE }))), 'cannot be unpacked as gzip'],
-  ['half an encrypted zip', async () => cut(await age(zip({ a: WHOLE }))), 'cannot be decrypted'],
+  ['half a tar', () => cut(tar({ a: WHOLE })), 'cannot be unpacked as tar, because it is cut off'],
+  ['half a zstd', () => cut(zstd(WHOLE)), 'cannot be unpacked as zstd, because it is cut off'],
+  ['half an xz', () => cut(xz(WHOLE)), 'cannot be unpacked as xz, because it is cut off'],
+  [
+    'half a tar.gz, by its outer layer',
+    () => cut(gzipSync(tar({ a: WHOLE }))),
+    'cannot be unpacked as gzip, because it is cut off',
+  ],
+  [
+    'half an encrypted zip',
+    async () => cut(await age(zip({ a: WHOLE }))),
+    'cannot be decrypted, because it is cut off',
+  ],
   [
     'two snapshots',
     () => zip({ 'a.db': SNAPSHOT, b: SNAPSHOT, c: '' }),
@@ -108,9 +121,29 @@ it.each<[string, () => Uint8Array | Promise<Uint8Array>, string]>([
   ['a zip of too many files', () => zip(MANY), 'more than 1000 entries'],
   ['a tar of too many files', () => tar(MANY), 'more than 1000 entries'],
   ['zstd with a large window', () => zstd(SNAPSHOT, '--long=27'), 'a window above 32 MiB'],
+  ['zstd with a window of 36 MiB', () => zstdWithWindow(SNAPSHOT, 0x79), 'a window above 32 MiB'],
+  [
+    'a large window in a later frame',
+    () => Buffer.concat([zstd(DATABASE), zstd(digest(DATABASE), '--long=27')]),
+    'a window above 32 MiB',
+  ],
+  ['an altered xz', () => altered(xz(SNAPSHOT), 200), 'cut off or altered'],
   ['xz twice', () => xz(xz(SNAPSHOT)), 'it is still compressed with xz'],
   ['five layers', () => [1, 2, 3, 4, 5].reduce<Buffer>((bytes) => gzipSync(bytes), SNAPSHOT), 'it is still'],
 ])('refuses %s', async (_, make, why) => expect(open(await make())).rejects.toThrow(why))
+
+it.each<[string, () => Uint8Array, string]>([
+  ['xz with a SHA-256 check', () => xz(SNAPSHOT, '--check=sha256'), 'integrity check is not supported'],
+  ['xz with a large dictionary', () => xz(SNAPSHOT, '--lzma2=preset=0,dict=128MiB'), 'larger than 64 MiB'],
+  ['concatenated xz', () => Buffer.concat([xz(DATABASE), xz(digest(DATABASE))]), 'several xz streams'],
+  [
+    'a zip of ../a',
+    () => packed('mkdir b && cd b && zip -q - ../a', { a: SNAPSHOT }),
+    'invalid relative path',
+  ],
+])('advises unpacking %s by hand, and does not call it damaged', async (_, make, why) => {
+  await expect(open(make())).rejects.toThrow(new RegExp(`${why}.*unpack it first`))
+})
 
 it('unpacks no more than the start of what is no snapshot', async () => {
   const frame = zstd(Buffer.alloc(1 << 24))

@@ -361,10 +361,10 @@ export const takeSnapshot = async (
       proven: proven !== undefined,
       compared: isCompared,
     }
-    const deleted = await keepSnapshot(site, { dir, saved, name, deletes, record })
+    const { path, deleted } = await keepSnapshot(site, { dir, saved, name, deletes, record })
     return {
       member: site.member,
-      path: `${dir}/${name}`,
+      path,
       ...checked,
       revision,
       hash,

@@ -129,6 +129,8 @@ export interface ChosenSnapshot {
   readonly time: string
   /** Set if it is the database of data that was set aside. The three fields above then describe that data. */
   readonly isOldData?: true
+  /** Set if it comes from a big-endian host (s390x). */
+  readonly isBigEndian?: true
 }
 
 /** The counts of keys below one prefix that differ between a snapshot and the cluster. */

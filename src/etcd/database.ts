@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import type { Access, Accounts } from '../cluster/access.js'
 import type { MemberListed } from '../cluster/answers.js'
 import { hasPeerUrl, quorumOf } from '../cluster/member.js'
+import { type ByteOrder, byteOrderOf } from './byte-order.js'
 import { asFields, asHexId, parseExactJson, asString, asStrings } from './replies.js'
 import type { PeerUrlsSet } from './wal.js'
 
@@ -15,16 +16,18 @@ type Bucket = ReadonlyMap<string, Buffer>
  */
 export const readDatabase = (lines: readonly string[]): ((bucket: string) => Bucket | undefined) => {
   const [header, ...pages] = lines.map(decodePageLine)
-  const root = header && rootPageNumber(header.octets)
+  const order = header && byteOrderOf(header.octets)
+  if (header === undefined || order === undefined) return () => undefined
+  const root = rootPageNumber(header.octets, order)
   const pagesByNumber = new Map(pages.map(({ number, octets }) => [number, octets]))
   return (bucket) => {
     try {
-      const value = root === undefined ? undefined : treeRows(root, pagesByNumber).get(bucket)
+      const value = root === undefined ? undefined : treeRows(root, pagesByNumber, order).get(bucket)
       if (value === undefined) return undefined
-      const number = Number(value.readBigUInt64LE(0))
+      const number = Number(order.u64(value, 0))
       // A small bucket is stored inline, in a page without a number after its entry.
       const page = number === 0 ? value.subarray(BUCKET_HEADER) : pagesByNumber.get(number)
-      return page && leafRows(page)
+      return page && leafRows(page, order)
     } catch (error) {
       if (error instanceof RangeError) return undefined
       throw error
@@ -44,18 +47,15 @@ const decodePageLine = (line: string): { readonly number: number; readonly octet
   return { number: Number(number), octets: Buffer.from(text, 'base64') }
 }
 
-const MAGIC = 0xed0cdaed
 const CHECKSUM_OFFSET = 56
 
 /**
- * Returns the page at which the list of buckets begins, from a bbolt meta header. Undefined if the header is
- * too short, or its magic number or checksum is wrong.
+ * Returns the page at which the list of buckets begins, from a bbolt meta header. Undefined if its checksum
+ * is wrong.
  */
-const rootPageNumber = (header: Buffer): number | undefined =>
-  header.length >= CHECKSUM_OFFSET + 8 &&
-  header.readUInt32LE(0) === MAGIC &&
-  fnv64(header.subarray(0, CHECKSUM_OFFSET)) === header.readBigUInt64LE(CHECKSUM_OFFSET)
-    ? Number(header.readBigUInt64LE(16))
+const rootPageNumber = (header: Buffer, order: ByteOrder): number | undefined =>
+  fnv64(header.subarray(0, CHECKSUM_OFFSET)) === order.u64(header, CHECKSUM_OFFSET)
+    ? Number(order.u64(header, 16))
     : undefined
 
 /** Computes the 64-bit FNV-1a hash, which is bbolt's checksum. */
@@ -72,7 +72,7 @@ const BRANCH = 1
 const LEAF = 2
 
 /** Collects all rows of the tree below a page. Each page is visited once: a damaged tree may have cycles. */
-const treeRows = (root: number, pagesByNumber: ReadonlyMap<number, Buffer>): Bucket => {
+const treeRows = (root: number, pagesByNumber: ReadonlyMap<number, Buffer>, order: ByteOrder): Bucket => {
   const rows = new Map<string, Buffer>()
   const open = [root]
   const entered = new Set<number>()
@@ -80,28 +80,28 @@ const treeRows = (root: number, pagesByNumber: ReadonlyMap<number, Buffer>): Buc
     const page = pagesByNumber.get(number)
     if (page === undefined || entered.has(number)) continue
     entered.add(number)
-    if (page.readUInt16LE(8) === BRANCH) open.push(...childPageNumbers(page))
-    else for (const [key, value] of leafRows(page) ?? []) rows.set(key, value)
+    if (order.u16(page, 8) === BRANCH) open.push(...childPageNumbers(page, order))
+    else for (const [key, value] of leafRows(page, order) ?? []) rows.set(key, value)
   }
   return rows
 }
 
 /** Returns the byte offset of each element header in a bbolt page. */
-const elementOffsets = (page: Buffer): readonly number[] =>
-  Array.from({ length: page.readUInt16LE(10) }, (_, index) => PAGE_HEADER + index * ELEMENT)
+const elementOffsets = (page: Buffer, order: ByteOrder): readonly number[] =>
+  Array.from({ length: order.u16(page, 10) }, (_, index) => PAGE_HEADER + index * ELEMENT)
 
 /** Returns the numbers of the pages that a branch page points to. */
-const childPageNumbers = (page: Buffer): readonly number[] =>
-  elementOffsets(page).map((at) => Number(page.readBigUInt64LE(at + 8)))
+const childPageNumbers = (page: Buffer, order: ByteOrder): readonly number[] =>
+  elementOffsets(page, order).map((at) => Number(order.u64(page, at + 8)))
 
 /** Returns the rows of a leaf page, or undefined for another page. Throws RangeError if it is cut off. */
-const leafRows = (page: Buffer): Bucket | undefined => {
-  if (page.readUInt16LE(8) !== LEAF) return undefined
+const leafRows = (page: Buffer, order: ByteOrder): Bucket | undefined => {
+  if (order.u16(page, 8) !== LEAF) return undefined
   return new Map(
-    elementOffsets(page).map((at) => {
-      const key = at + page.readUInt32LE(at + 4)
-      const value = key + page.readUInt32LE(at + 8)
-      const end = value + page.readUInt32LE(at + 12)
+    elementOffsets(page, order).map((at) => {
+      const key = at + order.u32(page, at + 4)
+      const value = key + order.u32(page, at + 8)
+      const end = value + order.u32(page, at + 12)
       if (end > page.length) throw new RangeError('a row ends behind its page')
       return [page.toString('latin1', key, value), page.subarray(value, end)]
     }),

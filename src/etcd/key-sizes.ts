@@ -155,10 +155,11 @@ export const keySizesReader = (dbSize: number, roomForKeys = 1000 + dbSize / MIN
     const words = line.split(' ', 7)
     const [word, first = ''] = words
     if (word === 'start') return void ([reading, end] = [undefined, undefined])
-    if (!['row', 'lease', 'alarm', 'compacted', 'end'].includes(word!)) return
+    if (!['row', 'revision', 'lease', 'alarm', 'compacted', 'end'].includes(word!)) return
     reading ??= emptyReading(dbSize, roomForKeys)
     const { counts } = reading
     if (word === 'row') countRevision(reading, words)
+    else if (word === 'revision') counts.revision = Math.max(counts.revision, wholeNumber(first))
     else if (word === 'compacted') counts.compacted = wholeNumber(first)
     else if (word === 'end') end = first
     else if (word === 'alarm' && Object.hasOwn(ALARMS, first)) reading.alarms.add(ALARMS[first]!)

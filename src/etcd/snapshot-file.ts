@@ -4,6 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import type { SnapshotFileFacts } from '../cluster/snapshots.js'
+import { type ByteOrder, byteOrderOf } from './byte-order.js'
 import { readDatabase } from './database.js'
 
 /** The number of bytes at the start of a file that show its kind. */
@@ -12,14 +13,23 @@ const DIGEST_BYTES = 32
 
 /** Offsets in the two header pages of a database (bbolt, internal/common/meta.go). */
 const HEADER = { start: 16, pageSize: 24, root: 32, pages: 56, transaction: 64, end: 80 } as const
-const MAGIC = 0xed0cdaed
 const PAGE_SIZES = [4096, 8192, 16384, 32768, 65536]
 
-/** Returns the page size of the database that begins with `head`, or undefined for any other file. */
-export const pageSizeOf = (head: Buffer): number | undefined =>
-  head.length >= HEADER.end && head.readUInt32LE(HEADER.start) === MAGIC
-    ? PAGE_SIZES.find((size) => size === head.readUInt32LE(HEADER.pageSize))
-    : undefined
+interface DatabaseFormat {
+  readonly order: ByteOrder
+  readonly pageSize: number
+}
+
+/** Returns the format of the database that begins with `head`, or undefined for any other file. */
+const databaseFormatOf = (head: Buffer): DatabaseFormat | undefined => {
+  const order = byteOrderOf(head.subarray(HEADER.start))
+  const pageSize = PAGE_SIZES.find((size) => size === order?.u32(head, HEADER.pageSize))
+  return order && pageSize ? { order, pageSize } : undefined
+}
+
+/** Checks whether a snapshot was written by a big-endian host. */
+export const isBigEndianSnapshot = ({ head }: SnapshotFileFacts): boolean =>
+  databaseFormatOf(head)?.order.isBigEndian === true
 
 /** The reason why a file cannot be restored, and the advice. */
 export interface FileProblem {
@@ -38,8 +48,9 @@ const PACKINGS = {
   zip: [/^PK\x03\x04/, 'a zip archive'],
   gzip: [/^\x1f\x8b/, 'compressed with gzip'],
   zlib: [/^\x78[\x01\x5e\x9c\xda]/, 'compressed with zlib'],
+  // pzstd starts with a skippable frame (RFC 8878, 3.1.2).
+  zstd: [/^(?:\x28\xb5\x2f\xfd|[\x50-\x5f]\x2a\x4d\x18)/, 'compressed with zstd'],
   /* eslint-enable no-control-regex */
-  zstd: [/^\x28\xb5\x2f\xfd/, 'compressed with zstd'],
   xz: [/^\xfd7zXZ/, 'compressed with xz'],
 } as const
 
@@ -95,10 +106,11 @@ export const snapshotFileProblem = (
   { head, size, digestMatches, pages }: SnapshotFileFacts,
   allowUnhashed: boolean,
 ): FileProblem | undefined => {
-  const pageSize = pageSizeOf(head)
-  if (pageSize === undefined) return explainOtherFile(head)
+  const format = databaseFormatOf(head)
+  if (format === undefined) return explainOtherFile(head)
+  const { order, pageSize } = format
   const damaged = (why: string): FileProblem => ({ why, next: ANOTHER_COPY })
-  const expected = Number(head.readBigUInt64LE(HEADER.pages)) * pageSize + DIGEST_BYTES
+  const expected = Number(order.u64(head, HEADER.pages)) * pageSize + DIGEST_BYTES
   if (size < expected && size !== expected - DIGEST_BYTES)
     return damaged(`it is cut off after ${size} of ${expected} bytes`)
   if (size % pageSize !== 0 && !digestMatches)
@@ -123,21 +135,22 @@ const LEAF = 2
 const MAX_KEPT_PAGES = 2000
 
 /** Checks whether a page is a leaf whose first row is a bucket. */
-const listsBuckets = (page: Buffer): boolean => page.readUInt16LE(8) === LEAF && page.readUInt32LE(16) === 1
+const listsBuckets = (page: Buffer, order: ByteOrder): boolean =>
+  order.u16(page, 8) === LEAF && order.u32(page, 16) === 1
 
 /**
  * Returns a collector that picks from a database the newest header and the pages that list buckets. Call
  * `add` with every page in order. `lines` then holds the result, in the form that `readDatabase` reads.
  */
-const bucketPageCollector = () => {
+const bucketPageCollector = (order: ByteOrder) => {
   const lines: string[] = []
   let [number, root, transaction] = [0, -1, -1n]
   const add = (page: Buffer): void => {
-    if (number < 2 && page.readBigUInt64LE(HEADER.transaction) > transaction) {
-      transaction = page.readBigUInt64LE(HEADER.transaction)
-      root = Number(page.readBigUInt64LE(HEADER.root))
+    if (number < 2 && order.u64(page, HEADER.transaction) > transaction) {
+      transaction = order.u64(page, HEADER.transaction)
+      root = Number(order.u64(page, HEADER.root))
       lines[0] = `${page.length}\t${page.toString('base64', HEADER.start, HEADER.end)}`
-    } else if (number === root || (listsBuckets(page) && lines.length < MAX_KEPT_PAGES))
+    } else if (number === root || (listsBuckets(page, order) && lines.length < MAX_KEPT_PAGES))
       lines.push(`${number}\t${page.toString('base64')}`)
     number++
   }
@@ -153,10 +166,11 @@ export const scanSnapshot = async (
   head: Buffer,
   chunks: AsyncIterable<Uint8Array>,
 ): Promise<SnapshotFileFacts> => {
-  const pageSize = pageSizeOf(head)
-  if (pageSize === undefined) return { head, size: 0, sha256: '', digestMatches: false, pages: [] }
+  const format = databaseFormatOf(head)
+  if (format === undefined) return { head, size: 0, sha256: '', digestMatches: false, pages: [] }
+  const { order, pageSize } = format
   const hash = createHash('sha256')
-  const { lines, add } = bucketPageCollector()
+  const { lines, add } = bucketPageCollector(order)
   let rest = Buffer.alloc(0)
   let size = 0
   for await (const chunk of chunks) {

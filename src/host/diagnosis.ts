@@ -41,7 +41,7 @@ export const streamKeySizes = async (
   })
   if (result.code === 0) return
   throw commandFailure(site, 'could not read the database', result, {
-    22: { why: 'the file is damaged, or comes from a big-endian processor' },
+    22: { why: 'the file is damaged' },
   })
 }
 

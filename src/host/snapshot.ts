@@ -1,12 +1,15 @@
 import { createHash } from 'node:crypto'
-import { open, rename, rm, statfs } from 'node:fs/promises'
-import { dirname } from 'node:path'
+import { existsSync } from 'node:fs'
+import { type FileHandle, open, rename, rm, statfs } from 'node:fs/promises'
+import { basename, dirname, join } from 'node:path'
 import { Readable, Transform } from 'node:stream'
 import type { ReadableStream } from 'node:stream/web'
 import { folderOf } from '../cluster/places.js'
 import { inMebibytes } from '../cluster/sizes.js'
+import { candidateSnapshotNames, SNAPSHOT_PATTERNS } from '../cluster/snapshot-names.js'
 import type { StoredSnapshot } from '../cluster/snapshots.js'
 import { errorClause, Failure } from '../failure.js'
+import { ignoreInGit } from '../git.js'
 import type { HostSession } from '../ssh/port.js'
 import { formatByteProgress } from '../time/format.js'
 import { linesIn } from './etcdctl.js'
@@ -74,7 +77,7 @@ export interface SnapshotToKeep {
   readonly dir: string
   /** The path that `prepareSnapshot` returned. */
   readonly saved: string
-  /** The final file name. */
+  /** The file name, unless another snapshot already has it. */
   readonly name: string
   /** The paths of the older snapshots in `dir` that the plan deletes. */
   readonly deletes: readonly string[]
@@ -113,26 +116,27 @@ const recordLine = ({
 
 /**
  * Gives a verified snapshot its final name, mode 0600 and owner root, and stores `record` beside it. After a
- * sync, deletes the snapshots in `deletes`, and no others. Returns their paths. Throws Failure.
+ * sync, deletes the snapshots in `deletes`, and no others. Throws Failure.
  */
 export const keepSnapshot = async (
   session: HostSession,
   { dir, saved, name, deletes, record }: SnapshotToKeep,
-): Promise<readonly string[]> => {
+): Promise<{ readonly path: string; readonly deleted: readonly string[] }> => {
   const { stdout } = await runScript(session, {
     label: 'keep the snapshot',
     script: sh['keep-snapshot'],
     args: [
       dir,
       folderOf(saved),
-      name,
+      candidateSnapshotNames(name).join(' '),
       recordLine(record),
       ...deletes.map((path) => path.slice(path.lastIndexOf('/') + 1)),
     ],
     timeoutMs: LONG_MS,
     state: 'no member was touched',
   })
-  return linesIn(stdout)
+  const [kept = name, ...deleted] = linesIn(stdout)
+  return { path: `${dir}/${kept}`, deleted }
 }
 
 /**
@@ -165,7 +169,7 @@ export type Seal = (plain: ReadableStream<Uint8Array>) => Promise<ReadableStream
 export interface FileToFetch {
   /** The source, on the host. */
   readonly path: string
-  /** The target on the runner, in an existing folder. */
+  /** The target on the runner, in an existing folder. If it is taken, the next free name is used. */
   readonly to: string
   /** The digest of the whole file, in lower-case hex. */
   readonly sha256: string
@@ -175,39 +179,43 @@ export interface FileToFetch {
   readonly seal?: Seal | undefined
   /** Called with the number of bytes received so far. */
   readonly onProgress?: (bytes: number) => void
+  readonly warn?: (message: string) => void
 }
 
 /**
  * Writes a file to `to` on the runner, encrypted if `seal` is given, and readable only by its owner. `fill`
  * pipes the content into a stream and ends it, or destroys it. The copy gets its name only when it is synced
- * and the digest is right. Rejects with the cause; no partial copy is left then.
+ * and the digest is right. Returns its path. Rejects with the cause; no partial copy is left then.
  */
 export const storeOnRunner = async (
-  { to, sha256, size, seal, onProgress }: Omit<FileToFetch, 'path'>,
+  { to, sha256, size, seal, onProgress, warn }: Omit<FileToFetch, 'path'>,
   fill: (content: Transform) => Promise<void>,
-): Promise<void> => {
-  const partial = `${to}.part`
+): Promise<string> => {
+  await requireRunnerSpace(dirname(to), size)
+  await ignoreInGit(dirname(to), SNAPSHOT_PATTERNS, warn)
+  const { path, partial, file } = await reserveSnapshotPath(to)
   const hash = createHash('sha256')
   const content = tapStream((chunk) => hash.update(chunk), onProgress)
   try {
-    await requireRunnerSpace(dirname(to), size)
     void fill(content)
-    await writePrivateFile(partial, seal ? Readable.fromWeb(await seal(Readable.toWeb(content))) : content)
+    await writeAndClose(file, seal ? Readable.fromWeb(await seal(Readable.toWeb(content))) : content)
     const found = hash.digest('hex')
     if (found !== sha256) throw new Error(`SHA-256 of what arrived is ${found}, expected ${sha256}`)
-    await rename(partial, to)
+    await rename(partial, path)
+    return path
   } catch (error) {
     content.destroy()
+    await file.close().catch(() => undefined)
     await rm(partial, { force: true }).catch(() => undefined)
     throw error
   }
 }
 
-/** Streams a file from a host to the runner, as `storeOnRunner` stores it. Throws Failure. */
-export const fetchFile = async (session: HostSession, file: FileToFetch): Promise<void> => {
+/** Streams a file from a host into `storeOnRunner`, and returns the path of the copy. Throws Failure. */
+export const fetchFile = async (session: HostSession, file: FileToFetch): Promise<string> => {
   const { path, to } = file
   try {
-    await storeOnRunner(file, (content) => streamFromHost(session, file, content))
+    return await storeOnRunner(file, (content) => streamFromHost(session, file, content))
   } catch (error) {
     const why = errorClause(error)
     throw new Failure({
@@ -223,7 +231,7 @@ export const fetchFile = async (session: HostSession, file: FileToFetch): Promis
   }
 }
 
-const RUNNER_ERROR = /^(?:E[A-Z]{1,20}: |this machine has )/
+const RUNNER_ERROR = /^(?:E[A-Z]{1,20}: |this machine has |cannot update )/
 
 /** Throws unless a folder on the runner has space for `size` bytes, plus a margin for encryption. */
 export const requireRunnerSpace = async (folder: string, size: number): Promise<void> => {
@@ -235,17 +243,36 @@ export const requireRunnerSpace = async (folder: string, size: number): Promise<
   )
 }
 
-/** Writes a stream to a file with mode 0600, and syncs it. Deletes an existing file first. */
-const writePrivateFile = async (path: string, source: Readable): Promise<void> => {
-  await rm(path, { force: true })
-  const file = await open(path, 'wx', 0o600)
-  try {
-    // appendFile writes the whole chunk. A single write may be short on a nearly full disk.
-    for await (const chunk of source) await file.appendFile(chunk as Buffer)
-    await file.sync()
-  } finally {
+interface ReservedPath {
+  readonly path: string
+  readonly partial: string
+  readonly file: FileHandle
+}
+
+/**
+ * Creates PATH.part with mode 0600 for the first free name. Only its creator may rename it to PATH, so runs
+ * that share a directory never overwrite each other's snapshots.
+ */
+const reserveSnapshotPath = async (preferred: string): Promise<ReservedPath> => {
+  for (const name of candidateSnapshotNames(basename(preferred))) {
+    const path = join(dirname(preferred), name)
+    const partial = `${path}.part`
+    const file = await open(partial, 'wx', 0o600).catch((error: unknown) => {
+      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
+    })
+    if (!file) continue
+    if (!existsSync(path)) return { path, partial, file }
     await file.close()
+    await rm(partial)
   }
+  throw new Error(`${preferred} already exists`)
+}
+
+const writeAndClose = async (file: FileHandle, source: Readable): Promise<void> => {
+  // appendFile writes the whole chunk. A single write may be short on a nearly full disk.
+  for await (const chunk of source) await file.appendFile(chunk as Buffer)
+  await file.sync()
+  await file.close()
 }
 
 /**

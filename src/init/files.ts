@@ -3,14 +3,14 @@ import {
   lstatSync,
   mkdirSync,
   readFileSync,
-  realpathSync,
   renameSync,
   rmSync,
   statSync,
   writeFileSync,
 } from 'node:fs'
-import { basename, dirname, join } from 'node:path'
+import { dirname } from 'node:path'
 import { Failure, errorSentence } from '../failure.js'
+import { realPath } from '../git.js'
 
 export interface NewFile {
   readonly path: string
@@ -33,18 +33,6 @@ export const isTaken = (path: string): boolean => {
     return true
   } catch {
     return false
-  }
-}
-
-/** Resolves the symbolic links in an absolute path whose last parts may not exist yet. */
-export const realPath = (path: string): string =>
-  existsSync(path) ? realpathSync(path) : join(realPath(dirname(path)), basename(path))
-
-/** Returns the root of the Git work tree that an absolute path is in, or undefined if it is in none. */
-export const repositoryRoot = (path: string): string | undefined => {
-  for (let folder = realPath(path); ; folder = dirname(folder)) {
-    if (existsSync(join(folder, '.git'))) return folder
-    if (folder === dirname(folder)) return undefined
   }
 }
 

@@ -4,6 +4,7 @@ import type { SshTarget } from '../cluster/member.js'
 import { isWithin } from '../cluster/places.js'
 import { type CommandLine, INIT_FLAGS } from '../command-line/words.js'
 import { Failure, errorSentence } from '../failure.js'
+import { realPath, repositoryRoot } from '../git.js'
 import { looksSecret } from '../inputs/looks-secret.js'
 import { isFileKey } from '../inputs/clusters-file.js'
 import { parseList } from '../inputs/list.js'
@@ -34,7 +35,7 @@ import { expandTilde } from '../inputs/tilde.js'
 import { checkPrivateKey } from '../ssh/private-key.js'
 import type { InitRequest, InputTexts } from './decisions.js'
 import { askQuestion, type Dialog } from './dialog.js'
-import { firstUnused, isTaken, realPath, repositoryRoot } from './files.js'
+import { firstUnused, isTaken } from './files.js'
 import {
   checkNewName,
   clusterNamesIn,

@@ -1,6 +1,7 @@
 /** `backup` with `endpoints`: a member streams its snapshot to the runner, which checks and encrypts it. */
 import { createReadStream } from 'node:fs'
 import { mkdir, open, symlink, unlink } from 'node:fs/promises'
+import { machine } from 'node:os'
 import { join } from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import { DAMAGED, DAMAGED_NEXT, judgeSnapshotRevision, MIN_SAVE_RATE } from '../apply/snapshot.js'
@@ -9,10 +10,11 @@ import type { EndpointHealth } from '../cluster/health.js'
 import { timeForBytes, timeForDatabase } from '../cluster/sizes.js'
 import { isDamagedSnapshotError, withoutQuotedRecord } from '../cluster/snapshots.js'
 import { compareMinors } from '../cluster/version.js'
+import { byteOrderMismatch } from '../etcd/byte-order.js'
 import { parseSnapshotStatus, snapshotName, snapshotStatus } from '../etcd/data.js'
 import { endpointHashKv, type RunEtcdctl, snapshotSave } from '../etcd/etcdctl.js'
 import { hashKvAnswer, toAnswer } from '../etcd/replies.js'
-import { snapshotFileProblem } from '../etcd/snapshot-file.js'
+import { isBigEndianSnapshot, snapshotFileProblem } from '../etcd/snapshot-file.js'
 import { errorClause, Failure } from '../failure.js'
 import { requireRunnerSpace, storeOnRunner } from '../host/snapshot.js'
 import { askEndpoint, NEWEST, probeRootAccess, runAndParse, STATUS } from '../observe/ask.js'
@@ -175,6 +177,9 @@ const streamSnapshot = async (
   const { facts } = await openSnapshotFile({ path, identities: [], signal: run.signal })
   const problem = snapshotFileProblem(facts, false)
   if (problem !== undefined) throw fail('the snapshot did not arrive whole', problem.why)
+  const mismatch = byteOrderMismatch(isBigEndianSnapshot(facts), machine())
+  if (mismatch)
+    throw fail('cannot verify the snapshot on this machine', mismatch, 'set hosts instead of endpoints')
   const { revision } = await valueOf(
     'the snapshot cannot be read back',
     runAndParse(readSnapshot, snapshotStatus(version, path), (result) =>
@@ -223,7 +228,7 @@ const NO_TEST_RESTORE = 'no test restore showed that etcd can read it (that need
 
 /** Copies a checked snapshot into `snapshot-download`, encrypted if that is asked for. Returns its path. */
 const storeSnapshot = async (
-  { inputs: { desired }, live, signal }: Run,
+  { inputs: { desired }, ci, live, signal }: Run,
   path: string,
   { name, sha256, size }: { readonly name: string; readonly sha256: string; readonly size: number },
 ): Promise<string> => {
@@ -232,18 +237,18 @@ const storeSnapshot = async (
   const to = join(download, `${name}${isSealed ? '.age' : ''}`)
   try {
     await mkdir(download, { recursive: true })
-    await storeOnRunner(
+    return await storeOnRunner(
       {
         to,
         sha256,
         size,
         seal: isSealed ? (plain) => encryptStream(encryptTo, plain) : undefined,
+        warn: (message) => ci.warning(message),
         onProgress: (bytes) => live.set(`writing ${to}: ${formatByteProgress(bytes, size)}`),
       },
       // An error destroys the stream, which fails the copy.
       (content) => pipeline(createReadStream(path), content, { signal }).catch(() => undefined),
     )
-    return to
   } catch (cause) {
     signal.throwIfAborted()
     const next = 'free some space on this machine, or set snapshot-download to another folder'

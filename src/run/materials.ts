@@ -234,10 +234,7 @@ const issueClientFiles = async (
       next: 'deploy with that ca-cert first',
     })
   }
-  await writePrivately(folder, {
-    'ca.crt': trusted,
-    'client.crt': certificatePem,
-    'client.key': privateKeyPem(),
-  })
+  const files = { 'ca.crt': trusted, 'client.crt': certificatePem, 'client.key': privateKeyPem() }
+  await writePrivately(folder, files, (message) => run.ci.warning(message))
   run.ci.info(`${name}: ca.crt, client.crt and client.key are in ${folder}`)
 }

@@ -40,7 +40,11 @@ export const restoreKeys = async (asked: Run): Promise<void> => {
     const observed = await lookAtHosts(runFor(run, { ...desired, members }), sites)
     const refusal = refusalOfWrites(desired, observed)
     if (refusal) await showPlan(run, observed, refusal)
-    const source = await choose(sites, { placed: run, clusterId: observed.cluster?.clusterId ?? '' })
+    const source = await choose(sites, {
+      placed: run,
+      clusterId: observed.cluster?.clusterId ?? '',
+      machines: observed.hosts.map(({ machine }) => machine),
+    })
     const look = { run, sites, cleanupSites, observed }
     const place = chooseHostForKeyRestore(look, source.snapshot)
     await withOpenSnapshot(look, place, source, (scratch) =>

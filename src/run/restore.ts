@@ -244,6 +244,7 @@ const factsForSnapshotChoice = (situation: LookForRestore): SourceContext => {
   return {
     placed: runFor(situation.run, situation.desired),
     clusterId: oldClusterId(situation),
+    machines: hosts.map(({ machine }) => machine),
     destroyedId: firstDestroyedMember(hosts)?.clusterId,
     own: { peerUrls: members.map(({ peerUrl }) => peerUrl), addresses, inUnits },
   }

@@ -10,8 +10,14 @@ import {
   type SnapshotFileFacts,
   type StoredSnapshot,
 } from '../cluster/snapshots.js'
+import { byteOrderMismatch } from '../etcd/byte-order.js'
 import { knownMembers } from '../etcd/database.js'
-import { ANOTHER_COPY, snapshotFileProblem, minorOfDatabase } from '../etcd/snapshot-file.js'
+import {
+  ANOTHER_COPY,
+  isBigEndianSnapshot,
+  snapshotFileProblem,
+  minorOfDatabase,
+} from '../etcd/snapshot-file.js'
 import { inspectSnapshot, readStoredSnapshot, type SnapshotSource } from '../host/stored-snapshots.js'
 import {
   chooseSnapshot,
@@ -40,6 +46,8 @@ export interface SourceContext {
   readonly clusterId: string
   /** The cluster that was destroyed on the hosts; absent if none was. */
   readonly destroyedId?: string | undefined
+  /** `uname -m` of each host. */
+  readonly machines?: readonly string[]
   /** Only for a whole restore. */
   readonly own?: OwnPeers
   /** The snapshot that an earlier run of the same restore chose. */
@@ -71,7 +79,27 @@ const requireIntactSnapshot = (
     (isReplaced && { why: 'it is not the file that was saved under this name', next: ANOTHER_COPY })
   if (problem) throw unusableSnapshotFailure(path, problem).withFacts({ where: member || undefined })
   const minor = minorOfDatabase(facts.pages)
-  return { name, member, path, sha256, size, hasHash, minor, release, ...factsInName(name) }
+  return {
+    name,
+    member,
+    path,
+    sha256,
+    size,
+    hasHash,
+    minor,
+    release,
+    ...factsInName(name),
+    ...(isBigEndianSnapshot(facts) && { isBigEndian: true }),
+  }
+}
+
+/** etcd reports a database with the other byte order as invalid, which would look like damage. */
+const requireSameByteOrder = (snapshot: ChosenSnapshot, { machines = [] }: SourceContext): void => {
+  const why = machines
+    .map((machine) => byteOrderMismatch(snapshot.isBigEndian === true, machine))
+    .find(Boolean)
+  const next = 'restore it on hosts with the architecture that it was taken on'
+  if (why) throw unusableSnapshotFailure(snapshot.path, { why, next })
 }
 
 /**
@@ -215,6 +243,7 @@ export const prepareSource = async (run: Run): Promise<ChooseSource> => {
     const state = 'no host was contacted and nothing was changed'
     const source = await openAndLogSnapshotSource(run, state, () => sourceOnRunner(run, asked, from.path))
     return (_, context) => {
+      requireSameByteOrder(source.snapshot, context)
       warnAboutChosenSnapshot(run, asked, source.snapshot, clusterMeant(context))
       return Promise.resolve(source)
     }
@@ -242,6 +271,7 @@ export const prepareSource = async (run: Run): Promise<ChooseSource> => {
         const why = 'it has changed since an earlier run of this restore used it'
         throw unusableSnapshotFailure(source.snapshot.path, { why, next: ANOTHER_COPY })
       }
+      requireSameByteOrder(source.snapshot, context)
       warnAboutChosenSnapshot(run, asked, source.snapshot, pinned ? '' : clusterId)
       return source
     })

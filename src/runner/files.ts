@@ -4,15 +4,18 @@ import { type FileHandle, lstat, mkdir, open, rename, rm, unlink } from 'node:fs
 import { dirname, join } from 'node:path'
 import type { ReadableStream } from 'node:stream/web'
 import { errorClause, Failure } from '../failure.js'
+import { ignoreInGit } from '../git.js'
 
 /**
  * Writes files that only their owner can ever read, and renames them into place once all are complete. The
  * folder is created if necessary, and must belong to this user. Files are reached through its open descriptor
- * (`/proc/self/fd`), so no planted link is followed. Linux only. Throws Failure.
+ * (`/proc/self/fd`), so no planted link is followed. git ignores the `.key` files. Linux only.
+ * Throws Failure.
  */
 export const writePrivately = async (
   folder: string,
   files: Readonly<Record<string, string>>,
+  warn?: (message: string) => void,
 ): Promise<void> => {
   const made: string[] = []
   let handle: FileHandle | undefined
@@ -20,6 +23,12 @@ export const writePrivately = async (
     await mkdir(folder, { recursive: true, mode: 0o700 })
     handle = await open(folder, constants.O_RDONLY | constants.O_DIRECTORY | constants.O_NOFOLLOW)
     await requirePrivateFolder(folder, handle)
+    const keys = Object.keys(files).filter((name) => name.endsWith('.key'))
+    await ignoreInGit(
+      folder,
+      keys.flatMap((name) => [name, `.${name}.*`]),
+      warn,
+    )
     const inside = `/proc/self/fd/${handle.fd}`
     const placed: (readonly [from: string, to: string])[] = []
     for (const [name, text] of Object.entries(files)) {

@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { RunResult } from '../../../lab/runner.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
@@ -13,12 +12,8 @@ const DIR = '/var/backups/etcd'
 const [FOUNDED, NEWER] = ['3.5.30', '3.5.33']
 
 let at: AtWork
-const go = async (operation: string, more: Readonly<Record<string, string>> = {}): Promise<RunResult> => {
-  const result = await at.go('', { operation, ...more })
-  // A second snapshot of the same revision in the same second would have the same name, and is refused.
-  if (operation === 'backup') await sleep(1000)
-  return result
-}
+const go = (operation: string, more: Readonly<Record<string, string>> = {}): Promise<RunResult> =>
+  at.go('', { operation, ...more })
 
 const passed = (result: RunResult): void =>
   expect([result.exitCode, result.outputs['failure']], shownLog(result)).toEqual([0, ''])

@@ -130,7 +130,7 @@ const PROGRESS_KEY = 'snapshot'
  * undefined if no copy is requested.
  */
 const downloadSnapshot = async (
-  { desired: { snapshot: policy }, say, live, seal }: ApplyContext,
+  { desired: { snapshot: policy }, say, warn, live, seal }: ApplyContext,
   { site }: HostContext,
   { path, sha256, size }: Snapshot,
 ): Promise<string | undefined> => {
@@ -143,8 +143,16 @@ const downloadSnapshot = async (
     live.set(`copying ${basename(to)}: ${formatByteProgress(bytes, size)}`, PROGRESS_KEY)
     line(bytes, size)
   }
-  await fetchFile(site, { path, to, sha256, size, onProgress, seal: sealed ? seal : undefined })
+  const copy = await fetchFile(site, {
+    path,
+    to,
+    sha256,
+    size,
+    onProgress,
+    warn,
+    seal: sealed ? seal : undefined,
+  })
   live.clear(PROGRESS_KEY)
-  say(`copied to ${to}${sealed ? ', encrypted' : ''}`)
-  return to
+  say(`copied to ${copy}${sealed ? ', encrypted' : ''}`)
+  return copy
 }

@@ -1,17 +1,19 @@
-# Gives a verified snapshot its name, deletes the older ones that are named, and prints their paths.
-# Arguments: directory, folder with the snapshot, its name, the record to store beside it, then the names to
-# delete. The record is hidden, so that people's scripts see only snapshots.
+# Gives a verified snapshot the first free name and prints it, then deletes older snapshots and prints their paths.
+# Arguments: directory, folder with the snapshot, its possible names separated by spaces, the record to store
+# beside it, then the names to delete. The record is hidden, so that people's scripts see only snapshots.
 
 . lib/private-way.sh
 
-dir=$1 folder=$2 name=$3 record=$4
+dir=$1 folder=$2 names=$3 record=$4
 shift 4
 guard "$dir"
+for name in $names; do [ -e "$dir/$name" ] || break; done
 [ ! -e "$dir/$name" ] || { echo "$dir/$name already exists" >&2; exit 23; }
 chown root:root -- "$folder/snapshot.db" && chmod 0600 -- "$folder/snapshot.db" && sync -- "$folder/snapshot.db" || exit 23
 (umask 077 && printf '%s\n' "$record" >"$folder/info") && mv -T -- "$folder/info" "$dir/.$name.info" || exit 23
 mv -T -- "$folder/snapshot.db" "$dir/$name" && sync -- "$dir" || exit 23
 rm -rf -- "$folder"
+printf '%s\n' "$name"
 # A snapshot that an unfinished restore uses always stays.
 in_use=$(cat -- "$dir/.in-use" 2>/dev/null)
 for old; do

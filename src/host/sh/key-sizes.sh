@@ -4,6 +4,7 @@
 #
 #   start                                          forget all lines so far: the reading begins again
 #   row REVISION VALUE-BYTES LEASE KEY-BYTES SKIP KEY    KEY is base64, and begins after SKIP bytes
+#   revision REVISION                              a revision without a key
 #   lease TTL, alarm TYPE, compacted REVISION
 #   end STEADY                                     1 if nothing changed under the reading
 #
@@ -45,7 +46,9 @@ function byte(at,  rest, bits) {
   bits = PAIR[substr(line, (at - rest) / 3 * 4 + rest + 1, 2)]
   return rest == 0 ? int(bits / 16) : rest == 1 ? int(bits / 4) % 256 : bits % 256
 }
-function little(at, count,  sum, unit) {
+# Reads the `count` low bytes of a bbolt field of `size` bytes, in the byte order of the database.
+function field(at, size, count,  sum, unit) {
+  if (is_big_endian) return big(at + size - count, count)
   for (unit = 1; count--; unit *= 256) sum += unit * byte(at++)
   return sum
 }
@@ -80,7 +83,10 @@ function coded(at, end,  text, stop) {
 # Prints a row only if all of it has the form of one, so that no part of a value can pass for a key.
 function key_row(at, size, end,  revision, named, skip, name, tag, value, lease) {
   revision = big(at + 1, 7)
-  if (byte(at + 8) != 95 || byte(at + size) != 10) return ++lost
+  if (byte(at + 8) != 95) return ++lost
+  # A restore with --bump-revision writes an empty row (etcdutl/snapshot/v3_snapshot.go).
+  if (at + size == end) { printf "revision %.0f\n", revision; return }
+  if (byte(at + size) != 10) return ++lost
   cursor = at + size + 1; named = varint()
   if (named < 1 || cursor + named > end) return ++lost
   skip = cursor % 3; name = coded(cursor, cursor + (named < 4096 ? named : 4096)); cursor += named
@@ -102,7 +108,7 @@ function row(bucket, at, size, end,  name, root) {
   } else if (bucket == "alarm") print "alarm " byte(at + size - 1)
   else if (bucket == "meta") { name = word(at, size); if (name ~ /CompactRev$/) META[name] = big(at + size + 1, 7) }
   else {
-    name = word(at, size); root = little(at + size, 6)
+    name = word(at, size); root = field(at + size, 8, 6)
     # A small bucket has no page of its own, but stands behind its name.
     ROOT[name] = root; INLINE[name] = at + size + 16; INLINE_END[name] = end
   }
@@ -113,16 +119,16 @@ function revision_at(at) { return sprintf("%.0f.%.0f", big(at + 1, 7), big(at + 
 # Reads a node of a tree. The children of the two large buckets are only marked, for `sweep`. A page of the
 # edge may have got another use since its parent was read, and then does not begin with the revision `first`.
 function node(bucket, at, end, depth, is_edge, first,  type, count, i, place, starts, sizes, ends, children) {
-  type = little(at + 8, 2); count = little(at + 10, 2); place = at + 16 + 16 * count
+  type = field(at + 8, 2, 2); count = field(at + 10, 2, 2); place = at + 16 + 16 * count
   if ((type != 1 && type != 2) || place > end || depth > 12) return ++lost
   for (i = 0; i < count; i++) {
     at += 16
     if (type == 1) {
-      if (is_edge) starts[i] = at + little(at, 2)
-      sizes[i] = little(at + 4, 2); children[i] = little(at + 8, 6)
+      if (is_edge) starts[i] = at + field(at, 4, 2)
+      sizes[i] = field(at + 4, 4, 2); children[i] = field(at + 8, 8, 6)
     } else {
-      starts[i] = i ? place : at + little(at + 4, 4); sizes[i] = little(at + 8, 2)
-      place = ends[i] = starts[i] + sizes[i] + little(at + 12, 4)
+      starts[i] = i ? place : at + field(at + 4, 4, 4); sizes[i] = field(at + 8, 4, 2)
+      place = ends[i] = starts[i] + sizes[i] + field(at + 12, 4, 4)
     }
     if (place > end || !fits(bucket, sizes[i])) return ++lost
   }
@@ -137,8 +143,8 @@ function node(bucket, at, end, depth, is_edge, first,  type, count, i, place, st
 }
 function page(bucket, number, depth, is_edge, first,  at, more) {
   at = number * page_size
-  if (number < 2 || number >= pages || little(at, 6) != number) return ++lost
-  more = little(at + 12, 4)
+  if (number < 2 || number >= pages || field(at, 8, 6) != number) return ++lost
+  more = field(at + 12, 4, 4)
   if (number + more >= pages) return ++lost
   node(bucket, at, at + (more + 1) * page_size, depth, is_edge, first)
 }
@@ -167,12 +173,12 @@ function enter(bucket) {
 # Returns the newest commit, and sets `header` to its place.
 function newest(  first, second) {
   forget()
-  first = little(64, 6); second = little(page_size + 64, 6); header = first > second ? 0 : page_size
+  first = field(64, 8, 6); second = field(page_size + 64, 8, 6); header = first > second ? 0 : page_size
   return first > second ? first : second
 }
 function buckets(  root) {
   split("", ROOT); split("", META); small = 0
-  root = little(header + 32, 6); pages = little(header + 56, 6)
+  root = field(header + 32, 8, 6); pages = field(header + 56, 8, 6)
   if (pages > most_pages()) pages = 0
   page("", root, 0)
   enter("meta")
@@ -198,7 +204,8 @@ function compaction() { return sprintf("%.0f %.0f", META["scheduledCompactRev"],
 BEGIN {
   digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"
   for (n = 0; n < 4096; n++) PAIR[substr(digits, int(n / 64) + 1, 1) substr(digits, n % 64 + 1, 1)] = n
-  magic = little(16, 4); page_size = little(24, 4)
+  is_big_endian = big(16, 4) == 3977042669
+  magic = field(16, 4, 4); page_size = field(24, 4, 4)
   if (magic != 3977042669 || page_size < 4096 || page_size > 65536) exit 22
   for (round = 1; round <= 2; round++) {
     steady = edge()

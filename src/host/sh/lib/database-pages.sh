@@ -16,7 +16,7 @@ db_page() {
   # The pages of a damaged database may form a cycle.
   [ "$db_count" -le 100 ] || return 1
   # Rows that are too long for one page overflow into the next ones.
-  db_more=$(db_numbers 2 $(($1 * db_size + 12)) 2)
+  db_more=$(db_numbers 4 $(($1 * db_size + 12)) 4)
   [ "$((db_more))" -le 3 ] || db_more=3
   printf '%s\t' "$1"
   dd if="$db_file" bs="$db_size" skip="$1" count=$((db_more + 1)) 2>/dev/null | base64 -w0
