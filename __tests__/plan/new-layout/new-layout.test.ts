@@ -100,13 +100,6 @@ it('fills the new places, restarts each member once, and leaves nothing to do', 
   `)
 })
 
-it('needs setpriv or runuser only if the member keeps its service user', () => {
-  const destination = { offers: { lacks: ['runuser', 'setpriv'], closed: [] } }
-  const adopted = { layout: { ...w.desired.layout, binDir: '/usr/bin', caDir: '/tls' } }
-  expect(findingsOf(planFor({ destination, adopted })).map(({ kind }) => kind)).toContain('program-missing')
-  expect(planFor({ destination }).kind).toBe('ready')
-})
-
 it('keeps flags, listeners and priority, adds no tuning, and reads all that back from the unit', () => {
   const { units } = readyOf(
     planFor({ flags: '--heartbeat-interval 250 --proxy=off --experimental-initial-corrupt-check' }),

@@ -29,20 +29,15 @@ const CHANGES: readonly Work[] = ['bootstrap', 'restart', 'start', 'install', 'r
 
 const hasServiceUser = ({ desired }: WorkOnHost): boolean => desired.layout.serviceUser !== 'root'
 
-/** Mirrors the host scripts that fail if `as_user` does (sh/lib/as-user.sh). */
-const runsAsServiceUser = ({
-  desired: { layout, maxFsyncMs },
-  observed,
-  host,
-  works,
-}: WorkOnHost): boolean => {
+/**
+ * Mirrors the host scripts that fail if `as_user` does (sh/lib/as-user.sh). A layout change needs no check
+ * here, because sh/member-files.sh requires setpriv before anything is planned.
+ */
+const runsAsServiceUser = ({ desired: { layout, maxFsyncMs }, host, works }: WorkOnHost): boolean => {
   if (works.has('restore') || works.has('rework')) return true
   // sh/sync-times.sh. Without a limit, the measurement is optional.
   if (works.has('bootstrap') && maxFsyncMs !== undefined) return true
   if (layout.adopted) return false
-  // sh/lib/hand-over.sh, which would fail after it has stopped the member.
-  const current = observed.hosts.find(({ member }) => member === host.member)
-  if (current?.destination && current.adopted?.layout.serviceUser === layout.serviceUser) return true
   // sh/directories.sh, below a directory that root does not control.
   const { exposed = [] } = host
   return layout.inheritsDirectories === true && exposed.some(({ of }) => of === 'data' || of === 'wal')
