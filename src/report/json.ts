@@ -267,7 +267,7 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
   const [asked, observed] = [recordedInputs(recorded), fromRecordedWorld(recorded.observed)]
   const made = planRun(asked, observed, { now: new Date(now) })
   const shown = shownPlan(withDependentEffects(made.plan, observed.hosts))
-  const again = planDigest(made.plan, { ...made.target, etcd: asked.etcd })
+  const again = planDigest(made.plan, made.target, { asked, hosts: observed.hosts })
   const { differences, unreported } = comparePlans(plan, planJson(shown))
   const same = differences.length === 0
   return {
