@@ -4,11 +4,18 @@
 # Variables that affect etcd or its Go runtime, in addition to ETCD_*.
 env_words='HTTP_PROXY|HTTPS_PROXY|ALL_PROXY|NO_PROXY|http_proxy|https_proxy|all_proxy|no_proxy|GODEBUG|GOGC|GOMAXPROCS|GOMEMLIMIT'
 env_row() { printf 'env\t%s\t%s\t%s\t%s\t%s\n' "$1" "$2" "$3" "$4" "$5"; }
+# The options of --auth-token are paths and parameters (etcd server/auth/options.go). Any other text may be a secret.
+env_token_option='(pub|priv)-key=/[A-Za-z0-9_./@-]+|sign-method=([EHPR]S[0-9]{3}|EdDSA)|ttl=[0-9.hms]+'
+env_is_token_setting() { # WORD
+  printf '%s\n' "$1" | tr -d "\"'" |
+    LC_ALL=C grep -qxE "ETCD_AUTH_TOKEN(=(simple|jwt)(,($env_token_option))*|_TTL=[0-9]{1,9})[[:space:]]*"
+}
 env_redacted_row() { # KIND FILE LINE NAMED-BY WORD
   env_kind=$1 env_word=$5 env_name=${5#[\"\']}
   env_name=${env_name%%=*} env_value=${5#*=}
   case $env_name in
     *PASS* | *SECRET* | *CREDENTIAL*) return 0 ;;
+    ETCD_AUTH_TOKEN | ETCD_AUTH_TOKEN_TTL) env_is_token_setting "$5" || env_kind=$1-hidden env_word=$env_name= ;;
     *TOKEN* | *PW* | *ACCESS* | *PRIVATE* | *DISCOVERY* | *_KEY | *_KEY_ID) env_kind=$1-hidden env_word=$env_name= ;;
     *_PROXY | *_proxy)
       case $env_value in
