@@ -104,9 +104,12 @@ const postJson = (
 
 /**
  * Extracts the message from an error answer of etcd's JSON gateway: `error` in 3.4 and 3.5, only `message`
- * from 3.6 on. Empty if it has none.
+ * from 3.6 on. Empty if it has none. A certificate with a CN is rejected in plain text
+ * (server/embed/serve.go, accessController).
  */
 const gatewayErrorMessage = (text: string): string => {
+  if (text.startsWith('CommonName of client sending a request against gateway'))
+    return 'authentication is enabled, so the JSON gateway rejects client certificates that have a common name (CN)'
   const { error, message } = jsonFields(text)
   if (typeof error === 'string') return error
   return typeof message === 'string' ? message : ''
