@@ -69,10 +69,10 @@ const mayKnowCertificate = ({ desired, observed }: RestoreSituation, users: Acco
   desired.members.some((member) => {
     const host = hostOf(observed, member)
     if (isPlainUrl(member.clientUrl) || (host.adopted && ignoresCertificateNames(host))) return false
+    // In the action's own layout, the restore replaces a certificate that has another subject.
+    const kept = host.adopted ? [host.files.serverCertificate, host.files.peerCertificate] : []
     const names = [
-      ...[host.files.serverCertificate, host.files.peerCertificate].map((file) =>
-        commonNameOf(file?.text ?? ''),
-      ),
+      ...kept.map((file) => commonNameOf(file?.text ?? '')),
       ...desired.certificates.subject.flatMap(([type, value]) => when(type === 'CN', value)),
     ]
     return names.some((name) => users?.has(Buffer.from(name).toString('latin1')) ?? true)

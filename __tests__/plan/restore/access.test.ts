@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest'
+import { lockedOutFindings } from '../../../src/plan/restore/access.js'
+import type { RestoreSituation } from '../../../src/plan/restore/old-cluster.js'
+import * as w from '../world.js'
+
+it.each([
+  ['etcd', []],
+  ['root', []],
+  ['other', ['authentication']],
+])("checks the CN that the members will have against the snapshot's users: %s", (name, kinds) => {
+  const desired: RestoreSituation['desired'] = {
+    ...w.desired,
+    certificates: { ...w.desired.certificates, subject: [['CN', name]] },
+  }
+  const situation = { desired, observed: w.convergedWorld } as RestoreSituation
+  const access = {
+    isOn: true,
+    users: new Map([
+      ['root', ''],
+      ['etcd', ''],
+    ]),
+    roles: undefined,
+  }
+  expect(lockedOutFindings(situation, access, undefined).map(({ kind }) => kind)).toEqual(kinds)
+})
