@@ -270,7 +270,7 @@ describe('readMetricsPort', () => {
   })
 
   it.each([
-    [1, undefined],
+    [1, false],
     [5, true],
   ])('is told by the same request whether there are users (revision %i)', async (revision, hasUsers) => {
     const page = `etcd_debugging_auth_revision ${revision}\n${metrics()}`

@@ -147,7 +147,7 @@ export interface Observed {
   readonly hasUsers?: true
   /** The hosts' routes; read only if a member has `listen=` or `peer=`. */
   readonly networks?: readonly HostNetwork[]
-  /** Read only for `users`, `authentication` and some joins. Else `usersUnread` may say why not. */
+  /** Read by a deploy that manages users, or whose cluster may have some. `usersUnread` has the error. */
   readonly users?: UsersSeen
   readonly usersUnread?: string
   /** Facts for a minor upgrade; absent unless one that needs them is requested. */

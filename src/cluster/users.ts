@@ -43,9 +43,9 @@ export interface UsersSeen {
   readonly isOn: boolean
   /** The names of all users. */
   readonly names: readonly string[]
-  /** Those of them that the inputs declare, or that the action may log in as. */
+  /** Those of them that the inputs name, or that the action may log in as. */
   readonly users: readonly UserSeen[]
-  /** The roles of these users, and the action's roles for them. The role root is left out. */
+  /** The roles of these users, and the action's roles for them. Empty without `users`; never has root. */
   readonly roles: readonly { readonly name: string; readonly permissions: readonly Permission[] }[]
   /** Members that are queried with a certificate that is not among the facts of their hosts. */
   readonly withOtherPair: readonly string[]
@@ -70,6 +70,11 @@ export const managesUsers = (desired: {
   readonly users?: unknown
   readonly authentication?: boolean
 }): boolean => desired.users !== undefined || desired.authentication !== undefined
+
+/** Checks whether the run issues a client certificate without a common name (CN). */
+export const hasNamelessClients = (desired: {
+  readonly certificates: { readonly clients?: readonly { readonly usesPassword?: boolean }[] }
+}): boolean => desired.certificates.clients?.some(({ usesPassword }) => usesPassword) === true
 
 export const permissionOf = ({ right, prefix }: Grant): Permission => ({ right, ...prefixRange(prefix) })
 

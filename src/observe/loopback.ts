@@ -256,8 +256,8 @@ export const readMemberMetrics = (site: MetricsRoute, timeoutMs: number): Promis
 export interface MemberMetrics {
   readonly peers: readonly string[] | undefined
   readonly clusterVersion: string | undefined
-  /** Users or roles were set up at some time. */
-  readonly hasUsers?: true
+  /** Users or roles were set up at some time; absent if the metrics do not tell. */
+  readonly hasUsers?: boolean
 }
 
 /** Each change of users or roles raises this revision, which begins at 1 (etcd server/auth/store.go). */
@@ -268,11 +268,11 @@ export const readMetricsPort = async (ask: AskLoopback, timeoutMs: number): Prom
   // Metrics are sorted by name, so the others have arrived before those of the network.
   const reply = await ask({ path: '/metrics', timeoutMs, enough: AFTER_ACTIVE_PEERS })
   const body = reply.kind === 'answered' && reply.status === 200 ? reply.body : ''
-  const hasUsers = Number(AUTH_REVISION.exec(body)?.[1]) > 1
+  const authRevision = AUTH_REVISION.exec(body)?.[1]
   return {
     peers: parseActivePeers(body),
     clusterVersion: parseClusterVersion(body),
-    ...(hasUsers && { hasUsers }),
+    ...(authRevision !== undefined && { hasUsers: Number(authRevision) > 1 }),
   }
 }
 

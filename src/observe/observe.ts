@@ -44,6 +44,7 @@ import {
 import { movesToUntriedAddress, observeNetworks } from './networks.js'
 import { observeOfflineData } from './offline-data.js'
 import { memberRowsOn, observeRejected, observeRaftMembers } from './raft-members.js'
+import { observeUnmanagedUsers } from './users.js'
 import { type HostWithRaftSnapshot, observeV2Keys } from './v2-keys.js'
 
 /**
@@ -235,6 +236,7 @@ const completeLook = async (
   const comparing = observeData(serving)
   const listing = observeV2Keys(desired, hosts, reported)
   const metrics = Promise.all(hosts.map((seen) => (isActive(seen) ? seen.metrics : undefined)))
+  const users = metrics.then((read) => observeUnmanagedUsers(desired, { hosts, serving, metrics: read }))
   const [
     networks,
     { data },
@@ -299,6 +301,7 @@ const completeLook = async (
     ...(silent.length > 0 ? { silent } : {}),
     ...(refused.length > 0 ? { refused } : {}),
     ...((await metrics).some((one) => one?.hasUsers) && { hasUsers: true as const }),
+    ...(await users),
     ...(networks && { networks }),
     ...(upgrade === undefined ? {} : { upgrade }),
     ...(offlineData === undefined ? {} : { offlineData }),

@@ -1,10 +1,12 @@
-/** Reads the users of a running cluster, for a deploy that has `users` or `authentication`. */
+/** Reads the users of a running cluster, and whether authentication is enabled. */
 import { commonNameOf } from '../cluster/access.js'
 import { authenticationRefusal } from '../cluster/answers.js'
 import type { Desired } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
 import { managesUsers, roleOfUser, ROOT, type UserSeen, type UsersSeen } from '../cluster/users.js'
 import { minorOf } from '../cluster/version.js'
+import type { EtcdctlResult } from '../etcd/etcdctl.js'
+import { commonNameIn } from '../etcd/peer-names.js'
 import { etcdctlError, parseAuthenticationStatus } from '../etcd/replies.js'
 import { atCurrentAddress } from '../etcd/settings.js'
 import { parseAuthStatus, parsePermissions, parseRoleNames, parseUserNames } from '../etcd/users.js'
@@ -12,15 +14,67 @@ import { errorClause } from '../failure.js'
 import { toolkitOf } from '../host/as-member.js'
 import type { Site } from '../host/site.js'
 import { type Call, runEtcdctlCalls } from '../host/users.js'
-import type { CommandResult } from '../ssh/port.js'
-import { memberSites } from './gateway.js'
+import type { Serving } from './cluster.js'
+import { type MemberSite, memberSites } from './gateway.js'
+import type { SeenHost } from './links.js'
+import type { MemberMetrics } from './loopback.js'
 
-type AskCalls = (calls: readonly Call[]) => Promise<readonly CommandResult[]>
+/** Runs calls of etcdctl. The results may end at the first call that fails. */
+export type AskCalls = (calls: readonly Call[]) => Promise<readonly EtcdctlResult[]>
+
+/** Returns a function that runs calls on a member's own host, in one round trip. */
+export const askOnHost =
+  ({ member, site }: MemberSite): AskCalls =>
+  (calls) =>
+    runEtcdctlCalls(site, { label: 'read the users', endpoint: member.clientUrl }, calls)
+
+interface FirstFacts {
+  readonly hosts: readonly SeenHost[]
+  readonly serving: readonly Serving[]
+  readonly metrics: readonly (MemberMetrics | undefined)[]
+}
+
+/**
+ * Reads the users for a deploy without `users` and `authentication`, in one round trip that overlaps the rest
+ * of the observation. Asks nothing if the metrics show that the cluster never had users. Without metrics, it
+ * asks only if a check could refuse the run. Never rejects.
+ */
+export const observeUnmanagedUsers = async (
+  desired: Desired,
+  { hosts: seenHosts, serving, metrics }: FirstFacts,
+): Promise<Pick<Observed, 'users' | 'usersUnread'>> => {
+  const hosts = seenHosts.map(({ host }) => host)
+  if (desired.operation !== 'deploy' || managesUsers(desired) || !hosts.some(({ process }) => process))
+    return {}
+  const reports = metrics.flatMap((one) => one?.hasUsers ?? [])
+  if (!(reports.length > 0 ? reports.includes(true) : mayIssueNewName(desired, hosts))) return {}
+  const voter = serving.find(({ status }) => !status.isLearner)
+  if (!voter) return { usersUnread: 'no member answers' }
+  try {
+    const { roleNames, ...seen } = await queryUsers(askOnHost(voter.seen), {
+      names: namesOfInterest(desired, hosts),
+      isOn34: minorOf(voter.status.version) === '3.4',
+    })
+    const withOtherPair = membersWithOtherPair(seenHosts.map(({ site }) => site))
+    return { users: { ...seen, roles: [], withOtherPair } }
+  } catch (error) {
+    return { usersUnread: errorClause(error) }
+  }
+}
+
+/** Checks whether a run may issue a certificate whose common name (CN) is not known to work. */
+const mayIssueNewName = ({ certificates, ownLayout }: Desired, hosts: Observed['hosts']): boolean =>
+  (certificates.clients ?? []).length > 0 ||
+  hosts.some(({ adopted, runBy, hasMemberData, files }) => {
+    const keepsSubject = runBy !== undefined || (adopted !== undefined && !ownLayout)
+    const isRenamed = commonNameOf(files.serverCertificate?.text ?? '') !== commonNameIn(certificates.subject)
+    return !keepsSubject && (!hasMemberData || isRenamed)
+  })
 
 /**
  * Returns `observed` with the cluster's users, or with the reason why they cannot be read. `passwords` are
  * compared by logging in, which works only while authentication is on. Asks nothing if the inputs leave users
- * alone and no new member may need one, or no cluster answers. Changes nothing.
+ * alone, or no cluster answers. Changes nothing.
  */
 export const withUsersSeen = async (
   desired: Desired,
@@ -28,8 +82,7 @@ export const withUsersSeen = async (
   passwords: ReadonlyMap<string, string>,
 ): Promise<Observed> => {
   const { cluster, hosts, silent = [] } = observed
-  if (!(managesUsers(desired) || mayJoinUnderNewName(desired, observed)) || cluster === undefined)
-    return observed
+  if (!managesUsers(desired) || cluster === undefined) return observed
   const isLearner = (name: string): boolean =>
     cluster.members.some((row) => row.name === name && row.isLearner)
   const [serving] = memberSites({ members: [...desired.members, ...(desired.leaving ?? [])] }, sites).flatMap(
@@ -43,39 +96,35 @@ export const withUsersSeen = async (
     },
   )
   if (!serving) return { ...observed, usersUnread: silent[0]?.reason ?? 'no member answers' }
-  const { member, site } = serving
-  const ask: AskCalls = (calls) =>
-    runEtcdctlCalls(site, { label: 'read the users', endpoint: member.clientUrl }, calls)
+  const ask = askOnHost(serving)
   const isOn34 = cluster.statuses?.some(({ version }) => minorOf(version) === '3.4') === true
   try {
-    const seen = await queryUsers(ask, { names: namesOfInterest(desired, observed), isOn34 })
+    const names = namesOfInterest(desired, hosts)
+    const { roleNames, ...seen } = await queryUsers(ask, { names, isOn34 })
+    const wanted = new Set([...seen.users.flatMap(({ roles }) => roles), ...names.map(roleOfUser)])
+    const roles = await queryRoles(
+      ask,
+      roleNames.filter((role) => role !== ROOT && wanted.has(role)),
+    )
     const asked = (desired.users ?? []).filter(({ name }) => seen.isOn && name !== desired.etcdUser)
     const compared = new Map(
       asked.flatMap(({ name }) => (passwords.has(name) ? [[name, passwords.get(name)!]] : [])),
     )
     const users = await comparePasswords(ask, seen.users, compared)
-    return { ...observed, users: { ...seen, users, withOtherPair: membersWithOtherPair(sites) } }
+    return { ...observed, users: { ...seen, users, roles, withOtherPair: membersWithOtherPair(sites) } }
   } catch (error) {
     return { ...observed, usersUnread: errorClause(error) }
   }
 }
 
-/** Checks whether a blank host joins another tool's members, and only its certificate would log it in. */
-const mayJoinUnderNewName = ({ operation, etcdUser, members }: Desired, { hosts }: Observed): boolean =>
-  operation === 'deploy' &&
-  hosts.some(({ adopted }) => adopted?.layout.adopted?.clientPair !== undefined) &&
-  etcdUser === undefined &&
-  hosts.some(
-    (host) => !host.hasMemberData && !host.adopted && members.some(({ name }) => name === host.member),
-  )
-
-/** Returns the declared users, and all that the action may log in as, now or after the run. */
+/** Returns the declared users and clients, and all that the action may log in as, now or after the run. */
 const namesOfInterest = (
   { users = [], etcdUser, certificates }: Desired,
-  { hosts }: Observed,
+  hosts: Observed['hosts'],
 ): readonly string[] => {
   const names = [
     ...users.map(({ name }) => name),
+    ...(certificates.clients ?? []).flatMap(({ name, usesPassword }) => (usesPassword ? name : [])),
     ROOT,
     etcdUser ?? '',
     ...certificates.subject.flatMap(([type, value]) => (type === 'CN' ? value : [])),
@@ -95,7 +144,7 @@ const membersWithOtherPair = (sites: readonly Site[]): readonly string[] =>
   })
 
 /** Returns the output of a call. Throws Error with etcdctl's words if it failed or did not run. */
-const outputOfCall = (result: CommandResult | undefined): string => {
+const outputOfCall = (result: EtcdctlResult | undefined): string => {
   if (result?.code === 0) return result.stdout
   throw new Error(result ? etcdctlError(result) : 'etcdctl did not run')
 }
@@ -107,31 +156,57 @@ const AS_STRANGER: Call = {
   harmless: 'authentication failed',
 }
 
-/** Reads whether authentication is on, all names, and the roles and permissions of the users in `names`. */
+const AUTH_STATUS: Call = { words: ['auth', 'status'] }
+
+/** Reads whether authentication is enabled, on any release. Throws Error if that cannot be told. */
+export const queryIsEnabled = async (ask: AskCalls): Promise<boolean> => {
+  const [status] = await ask([AUTH_STATUS])
+  // etcdctl 3.4 prints its help for an unknown subcommand.
+  if (status?.code === 0 && status.stdout.startsWith('{')) return parseAuthStatus(status.stdout)
+  const [login] = await ask([AS_STRANGER])
+  return (login && parseAuthenticationStatus(login)) ?? parseAuthStatus(outputOfCall(login))
+}
+
+type Accounts = Pick<UsersSeen, 'names' | 'users'>
+
+const accountCalls = (names: readonly string[]): readonly Call[] => [
+  { words: ['user', 'list'] },
+  ...names.map((name) => ({ words: ['user', 'get', '--', name], harmless: 'user name not found' })),
+]
+
+const parseAccountResults = (
+  names: readonly string[],
+  [list, ...each]: readonly EtcdctlResult[],
+): Accounts => {
+  const all = parseUserNames(outputOfCall(list))
+  const users = names.flatMap((name, at) =>
+    all.includes(name) ? { name, roles: parseRoleNames(outputOfCall(each[at])) } : [],
+  )
+  return { names: all, users }
+}
+
+/** Reads the names of all users, and the roles of those in `names`. Throws Error without the role root. */
+export const queryAccounts = async (ask: AskCalls, names: readonly string[]): Promise<Accounts> =>
+  parseAccountResults(names, await ask(accountCalls(names)))
+
+/** Like `queryAccounts`, with the authentication status and the names of all roles in the same round trip. */
 const queryUsers = async (
   ask: AskCalls,
   { names, isOn34 }: { readonly names: readonly string[]; readonly isOn34: boolean },
-): Promise<Omit<UsersSeen, 'withOtherPair'>> => {
-  const [status, userList, roleList, ...gotten] = await ask([
-    isOn34 ? AS_STRANGER : { words: ['auth', 'status'] },
-    { words: ['user', 'list'] },
+): Promise<Accounts & { readonly isOn: boolean; readonly roleNames: readonly string[] }> => {
+  const [status, roleList, ...accounts] = await ask([
+    isOn34 ? AS_STRANGER : AUTH_STATUS,
     { words: ['role', 'list'] },
-    ...names.map((name) => ({ words: ['user', 'get', '--', name], harmless: 'user name not found' })),
+    ...accountCalls(names),
   ])
   const isOn =
     (isOn34 && status && parseAuthenticationStatus(status)) || parseAuthStatus(outputOfCall(status))
-  const all = parseUserNames(outputOfCall(userList))
-  const users = names.flatMap((name, at) =>
-    all.includes(name) ? { name, roles: parseRoleNames(outputOfCall(gotten[at])) } : [],
-  )
-  const wanted = new Set([...users.flatMap(({ roles }) => roles), ...names.map(roleOfUser)])
-  const roleNames = parseRoleNames(outputOfCall(roleList)).filter((role) => role !== ROOT && wanted.has(role))
-  const answers = await ask(roleNames.map((role) => ({ words: ['role', 'get', '--', role] })))
-  const roles = roleNames.map((name, at) => ({
-    name,
-    permissions: parsePermissions(outputOfCall(answers[at])),
-  }))
-  return { isOn, names: all, users, roles }
+  return { isOn, roleNames: parseRoleNames(outputOfCall(roleList)), ...parseAccountResults(names, accounts) }
+}
+
+const queryRoles = async (ask: AskCalls, names: readonly string[]): Promise<UsersSeen['roles']> => {
+  const answers = await ask(names.map((role) => ({ words: ['role', 'get', '--', role] })))
+  return names.map((name, at) => ({ name, permissions: parsePermissions(outputOfCall(answers[at])) }))
 }
 
 /** Logs in as each user that is in `passwords`, and notes how its password compares. */

@@ -2,70 +2,34 @@ import { describe, expect, it } from 'vitest'
 import { callsOfChange } from '../../../src/apply/stages/users.js'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import {
-  type DeclaredUser,
-  type Permission,
-  permissionOf,
-  type UserSeen,
-  type UsersSeen,
-} from '../../../src/cluster/users.js'
-import { parseUsers } from '../../../src/inputs/users.js'
+import { type UserSeen, type UsersSeen } from '../../../src/cluster/users.js'
 import { trialsOf } from '../../../src/observe/logins.js'
-import { makePlan } from '../../../src/plan/make-plan.js'
 import { allStages, type Plan, stepsIn } from '../../../src/plan/plan.js'
 import { planLines } from '../../../src/report/lines.js'
 import { decideNextStep } from '../../../src/run/deploy.js'
 import type { Run } from '../../../src/run/run.js'
 import { findingsOf, readyOf } from '../acts.js'
-import { type Change, changed, running } from '../change/worlds.js'
+import { changed, running } from '../change/worlds.js'
 import { expectWording } from '../findings.js'
 import * as w from '../world.js'
-
-const planOf = (observed: Observed, desired = w.desired): Plan => makePlan(desired, observed, { now: w.now })
-
-const declared = (text: string): readonly DeclaredUser[] => {
-  const parsed = parseUsers(text)
-  if (!parsed.ok) throw new Error(parsed.faults[0]?.rule)
-  return parsed.value
-}
-const asking = (users: string, more: Partial<Desired> = {}): Desired => ({
-  ...w.desired,
-  ...(users !== '' && { users: declared(users) }),
-  ...more,
-})
-
-const APP = 'app: { readwrite: /app/ }'
-const WITH_PASSWORD = 'app: { readwrite: /app/, login: password }'
-const ON = { authentication: true }
-const LOGIN = { etcdUser: 'root' }
-const RESTART = { etcd: { ...w.desired.etcd, args: [{ name: 'max-txn-ops', value: '256' }] } }
-
-const OWN = ['root', 'etcd'].map((name) => ({ name, roles: ['root'] }))
-const onApp = permissionOf({ right: 'readwrite', prefix: '/app/' })
-
-/** A cluster with the action's own users, these others, and these roles. */
-const seen = (
-  isOn: boolean,
-  others: readonly UserSeen[] = [],
-  roles: Readonly<Record<string, readonly Permission[]>> = {},
-): UsersSeen => ({
-  isOn,
-  names: [...OWN, ...others].map(({ name }) => name),
-  users: [...OWN, ...others],
-  roles: Object.entries(roles).map(([name, permissions]) => ({ name, permissions })),
-  withOtherPair: [],
-})
-const NOBODY = { ...seen(false), names: [], users: [] }
-const withApp = (isOn: boolean, more: Partial<UserSeen> = {}, permissions = [onApp]): UsersSeen =>
-  seen(isOn, [{ name: 'app', roles: ['etcd-deploy:app'], ...more }], { 'etcd-deploy:app': permissions })
-
-const withoutMembersUser = (all: UsersSeen): UsersSeen => ({
-  ...all,
-  names: all.names.filter((name) => name !== 'etcd'),
-  users: all.users.filter(({ name }) => name !== 'etcd'),
-})
-
-const world = (users: UsersSeen, change: Change = () => ({})): Observed => changed({ 0: change }, { users })
+import {
+  APP,
+  asking,
+  declared,
+  LOGIN,
+  NAMELESS,
+  NOBODY,
+  ON,
+  onApp,
+  OWN,
+  planOf,
+  RESTART,
+  seen,
+  WITH_PASSWORD,
+  withApp,
+  withoutMembersUser,
+  world,
+} from './worlds.js'
 
 /** The stages of each step, and in place of the stage `users` its calls of etcdctl. */
 const workOf = (plan: Plan): readonly string[] =>
@@ -360,6 +324,7 @@ describe('a refusal', () => {
       { ...running('3.5.5', '3.5.5', '3.5.5'), users: NOBODY },
     ],
     ['members-name-lent', asking(WITH_PASSWORD, ON), world(NOBODY)],
+    ['members-name-lent', asking('', NAMELESS), world(seen(true))],
     ['users-unread', asking(APP), changed({}, { usersUnread: 'no answer within 20 s' })],
   ]
 

@@ -1,5 +1,5 @@
 /** How a user differs from what it must be, and what removes the difference. */
-import { showKey } from '../../cluster/keys.js'
+import { ALL_KEYS, type KeyRange, showKey } from '../../cluster/keys.js'
 import {
   type DeclaredUser,
   describeRights,
@@ -46,14 +46,14 @@ const SAME_RIGHTS: RightsChange = { grants: [], revokes: [], gains: [], loses: [
 const rightsChange = (
   user: WantedUser,
   has: readonly string[],
-  { roles }: UsersSeen,
+  seen: UsersSeen,
 ): RightsChange | undefined => {
   if (user.isRoot) return has.includes(ROOT) ? undefined : { ...SAME_RIGHTS, gains: [ROOT] }
   const wanted = user.grants.map(permissionOf)
-  const present = roles.filter(({ name }) => has.includes(name)).flatMap(({ permissions }) => permissions)
+  const present = permissionsOfRoles(has, seen)
   if (!has.includes(ROOT) && essenceOf(present) === essenceOf(wanted)) return undefined
   const own = roleOfUser(user.name)
-  const stored = roles.find(({ name }) => name === own)?.permissions
+  const stored = seen.roles.find(({ name }) => name === own)?.permissions
   const isStored = (one: Permission): boolean =>
     stored?.some((other) => rangeKey(other) === rangeKey(one) && other.right === one.right) === true
   const ranges = new Set(wanted.map(rangeKey))
@@ -87,10 +87,46 @@ const passwordChange = (
 /** Makes the name of a user or a role of the cluster safe to show. */
 export const showName = (name: string): string => showKey(Buffer.from(name).toString('latin1'))
 
+const containsRange = (outer: KeyRange, { from, to }: KeyRange): boolean =>
+  outer.from <= from &&
+  (outer.to === ALL_KEYS.to || (to !== ALL_KEYS.to && from < outer.to && to <= outer.to))
+
+/** Returns the reads and writes in `permissions` that a user's declared prefixes no longer cover. */
+const uncoveredBy = (
+  { isRoot, grants }: DeclaredUser,
+  permissions: readonly Permission[],
+): readonly Permission[] =>
+  permissions.flatMap((held) =>
+    (['read', 'write'] as const).flatMap((right) => {
+      const isKept =
+        isRoot ||
+        grants.some((grant) => includesRight(grant, right) && containsRange(permissionOf(grant), held))
+      return when(includesRight(held, right) && !isKept, { ...held, right })
+    }),
+  )
+
+const permissionsOfRoles = (names: readonly string[], { roles }: UsersSeen): readonly Permission[] =>
+  roles.filter(({ name }) => names.includes(name)).flatMap(({ permissions }) => permissions)
+
+/** Checks whether a user can now read keys, through any of its roles, that it will not be able to read. */
+export const losesReadAccess = (user: DeclaredUser, seen: UsersSeen): boolean => {
+  const has = seen.users.find(({ name }) => name === user.name)?.roles ?? []
+  const held = has.includes(ROOT) ? [{ ...ALL_KEYS, right: 'read' } as const] : permissionsOfRoles(has, seen)
+  return uncoveredBy(user, held).some(({ right }) => right === 'read')
+}
+
 /** Describes a change of rights, with all that the user loses. */
-const describeRightsChange = (user: WantedUser, { revokes, loses }: RightsChange): string => {
+const describeRightsChange = (
+  user: WantedUser,
+  { revokes, loses }: RightsChange,
+  seen: UsersSeen,
+): string => {
+  // A grant replaces the permission on the same range, so that one is narrowed without being revoked.
+  const staying = permissionsOfRoles([roleOfUser(user.name)], seen).filter((one) => !revokes.includes(one))
   const lost = [
-    ...revokes.map(({ right, from }) => `${right} on ${from === '\0' ? 'all keys' : showKey(from)}`),
+    ...[...revokes, ...uncoveredBy(user, staying)].map(
+      ({ right, from }) => `${right} on ${from === '\0' ? 'all keys' : showKey(from)}`,
+    ),
     ...loses.map((role) => `the role ${showName(role)}`),
   ]
   return `it gets ${describeRights(user)}${lost.length > 0 ? `, and loses ${lost.join(', ')}` : ''}`
@@ -119,6 +155,8 @@ export const userChange = (
     ...(account && { account }),
     ...ofRole,
     ...(account === 'replace' ? { gains: [...kept, ...gains], loses: [] } : { gains, loses }),
-    reason: [...reasons, rights && describeRightsChange(user, rights)].filter(Boolean).join('; '),
+    reason: [...reasons, rights && describeRightsChange(user, rights, question.seen)]
+      .filter(Boolean)
+      .join('; '),
   }
 }

@@ -42,7 +42,8 @@ const remedyForLentNames = (
 
 /**
  * Judges a cluster in which the members' name is a user, and others can borrow it. A run that would open that
- * to the network gets a finding. One that finds it so, or opens it only on loopback, gets a warning.
+ * to the network, or issue a certificate that can use it, gets a finding. One that finds it so, or opens it
+ * only on loopback, gets a warning.
  */
 export const judgeLentNames = (
   desired: Desired,
@@ -58,11 +59,13 @@ export const judgeLentNames = (
   const plainAt = lending.flatMap((door) => door.plainAt)
   // A user with the role root gains nothing, and is the way to `etcd-user` while authentication is on.
   const limited = users.filter(({ usesPassword, isRoot }) => usesPassword && !isRoot).map(({ name }) => name)
-  const hasNameless =
-    limited.length > 0 ||
-    (certificates.clients ?? []).some(
-      ({ name, usesPassword }) => usesPassword && !users.some((user) => user.name === name),
-    )
+  const hasRoot = (name: string): boolean =>
+    users.find((user) => user.name === name)?.isRoot ??
+    seen.users.some((user) => user.name === name && user.roles.includes(ROOT))
+  const issued = (certificates.clients ?? []).filter(
+    ({ name, usesPassword }) => usesPassword && !hasRoot(name),
+  )
+  const hasNameless = limited.length > 0 || issued.length > 0
   const isPlainOnNetwork = !plainAt.every(isLoopbackAddress)
   const who = [
     ...when(hasNameless, 'has a certificate without a name (CN), as clients with a password do'),
@@ -72,6 +75,16 @@ export const judgeLentNames = (
   const lent = [...new Set(lending.map(({ servedName }) => servedName))]
   const problem = `whoever ${who.join(', or ')}, can act as the members' user ${lent.map(showName).join(', ')} without any password, because etcd's JSON gateway lends it that name`
   const next = remedyForLentNames(desired, entrance, lent)
+  if (seen.isOn && issued.length > 0) {
+    const names = issued.map(({ name }) => name).join(', ')
+    const finding = {
+      kind: 'members-name-lent',
+      about: aboutInput('client-certificates'),
+      problem: `the certificate for ${names} would have no common name (CN), so etcd's JSON gateway would let it act as the members' user ${lent.map(showName).join(', ')} without a password`,
+      next: `remove ${names} from client-certificates until you have done this: ${next}`,
+    }
+    return { findings: [finding], warnings: [] }
+  }
   const opens = seen.isOn
     ? changes.some(
         ({ user, account }) =>

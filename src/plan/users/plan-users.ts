@@ -3,7 +3,7 @@ import { authenticationRefusal } from '../../cluster/answers.js'
 import type { Desired, Target } from '../../cluster/desired.js'
 import { listSample, NO_KEYS, prefixRange, sampleWithKey } from '../../cluster/keys.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
-import { managesUsers, ROOT, type UsersSeen } from '../../cluster/users.js'
+import { hasNamelessClients, managesUsers, ROOT, type UsersSeen } from '../../cluster/users.js'
 import { isDowngrade } from '../../cluster/version.js'
 import { count } from '../../text.js'
 import { containerFindings } from '../adopted/not-ours.js'
@@ -25,8 +25,9 @@ import { NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
 import type { UsersWork } from '../stages/users.js'
 import { observedAfter } from '../steps/forecast.js'
+import { checkClientAccess } from './client-access.js'
+import { jwtEffects, openWatchWarnings } from './connected-clients.js'
 import { userChange } from './difference.js'
-import { judgeLentNames } from './lent-name.js'
 import { type Door, doorsOf, lockOutFindings, neededUsers, ownNames } from './way-in.js'
 
 /**
@@ -56,6 +57,15 @@ export const planUnprovenSwitch = (observed: Observed): Plan | undefined => {
 const NO_USERS: UsersSeen = { isOn: false, names: [], users: [], roles: [], withOtherPair: [] }
 
 /**
+ * The checks apply whenever authentication is enabled, whichever inputs are set. If that is unknown, only a
+ * certificate without a CN has to wait for them, because issuing it cannot be rolled back.
+ */
+const needsUserChecks = (desired: Desired, { cluster, users, usersUnread }: Observed): boolean =>
+  managesUsers(desired) ||
+  users?.isOn === true ||
+  (hasNamelessClients(desired) && (cluster === undefined || usersUnread !== undefined))
+
+/**
  * Adds the work on users to the step that would end a run. It becomes a part of a bootstrap, and of a step
  * that changes no member. After any other step it is one of its own, so that it rests on a new look.
  */
@@ -64,7 +74,7 @@ export const withUsersLast = <S extends { readonly plan: Plan; readonly target: 
   observed: Observed,
 ): S => {
   const { plan, target } = step
-  if (!managesUsers(target) || plan.kind === 'blocked' || !target.isFinal) return step
+  if (!needsUserChecks(target, observed) || plan.kind === 'blocked' || !target.isFinal) return step
   const isBootstrap = planKind(plan) === 'bootstrap'
   if (isBootstrap || onlyFinishesEarlierWork(plan.stages)) {
     const isNew = isBootstrap && observed.cluster === undefined
@@ -111,7 +121,8 @@ const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPla
   const { changes, switches } = work
   const { version } = desired.release
   const hasWork = changes.length + switches.length > 0
-  const lent = judgeLentNames(desired, { doors, seen, endsOn, changes })
+  const entrance = { doors, seen, endsOn, changes }
+  const access = checkClientAccess(desired, entrance)
   const findings = [
     ...(hasWork ? containerFindings(observed) : []),
     ...when(hasWork && (endsOn || changes.length > 0) && isDowngrade([FIRST_SOUND_RELEASE], version), {
@@ -121,11 +132,15 @@ const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPla
       next: `set version to ${FIRST_SOUND_RELEASE} or later; the same run then sets up the users`,
     }),
     ...missingProgramFindings(observed, work),
-    ...lockOutFindings(desired, { doors, seen, endsOn, changes }),
-    ...lent.findings,
+    ...lockOutFindings(desired, entrance),
+    ...access.findings,
   ]
-  if (findings.length > 0)
-    return blocked('users and authentication cannot be set as the inputs say', { findings })
+  if (findings.length > 0) {
+    const summary = managesUsers(desired)
+      ? 'users and authentication cannot be set as the inputs say'
+      : "the requested certificates conflict with the cluster's authentication"
+    return blocked(summary, { findings })
+  }
   // With these facts, no other stage than `verify` has work.
   const stages = stagesFor({ ...NO_WORK, desired, observed, usersWork: work, skipsVerdict: false }).filter(
     ({ kind }) => ['verify', 'users', 'authentication', 'logins'].includes(kind),
@@ -135,7 +150,12 @@ const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPla
     stages: hasWork || work.logins.length > 0 ? stages : [],
     summary: summariseUsersWork(work),
     ...remarks,
-    warnings: [...lent.warnings, ...remarks.warnings],
+    warnings: [
+      ...access.warnings,
+      ...remarks.warnings,
+      ...(observed.cluster ? openWatchWarnings(desired, entrance) : []),
+    ],
+    clientEffects: [...remarks.clientEffects, ...jwtEffects(entrance)],
   }
 }
 
@@ -191,7 +211,7 @@ const usersWorkOf = (
     const change = userChange(user, { seen, switchesOn, etcdUser })
     return change ? { member, ...change } : []
   })
-  const isOwed = hosts.some(({ unprovenUsers }) => unprovenUsers)
+  const isOwed = managesUsers(desired) && hosts.some(({ unprovenUsers }) => unprovenUsers)
   const who = [...users.map(({ name }) => name), 'this action'].join(', ')
   const reason = `${who}: each can do what it may, and no more`
   return {
@@ -226,17 +246,19 @@ const remarksOnUsers = (
   desired: Desired,
   { seen, doors }: UsersNow,
 ): Pick<UsersPlan, 'notes' | 'warnings' | 'clientEffects'> => {
-  const { users = [], authentication: endsOn = seen.isOn, certificates } = desired
+  const { users = [], authentication: endsOn = seen.isOn } = desired
   const switchesOn = endsOn && !seen.isOn
   const known = [ROOT, ...ownNames(desired, doors), ...users.map(({ name }) => name)]
   const others = seen.names.filter((name) => !known.includes(name))
   const withPassword = users.filter(({ usesPassword }) => usesPassword).map(({ name }) => name)
   const uncompared = withPassword.filter((name) => seen.names.includes(name))
-  const strangers = (certificates.clients ?? []).filter(({ name }) => ![...known, ...others].includes(name))
   const listed = listSample(others.map((name) => prefixRange(name).from).reduce(sampleWithKey, NO_KEYS))
   return {
     notes: [
-      ...when(others.length > 0, `users that are not in the input users are left as they are: ${listed}`),
+      ...when(
+        managesUsers(desired) && others.length > 0,
+        `users that are not in the input users are left as they are: ${listed}`,
+      ),
       ...when(
         !endsOn && !seen.isOn && users.length > 0,
         'authentication is off, so users restrict nobody until authentication is set to true',
@@ -253,7 +275,7 @@ const remarksOnUsers = (
       ),
       ...when(
         switchesOn && doors.some(({ readsNames }) => readsNames),
-        'the JSON gateway, which Patroni and APISIX use, will reject every client whose certificate has a name (CN); give those a password, and a certificate from client-certificates, first',
+        'the JSON gateway, which Patroni and APISIX use, will reject every client whose certificate has a name (CN); first give those a user with login: password, and a certificate from client-certificates; some clients fail if they send a password before authentication is enabled, so try one instance first',
       ),
       // etcd takes a certificate without a CN for an unknown user, and its Go client logs in again only if it
       // is told that it has no user (client/v3/retry_interceptor.go, shouldRefreshToken; seen with 3.6.15).
@@ -264,10 +286,6 @@ const remarksOnUsers = (
       ...when(
         switchesOn && withPassword.length > 0,
         'Patroni from before April 2026 (4.1.1) does not log in for every call, so etcd from 3.5.28 and 3.6.9 on locks it out; if it is a client, update it first',
-      ),
-      ...when(
-        endsOn && strangers.length > 0,
-        `client-certificates has ${strangers.map(({ name }) => name).join(', ')}, but there is no such user, so etcd denies it everything; add it to users`,
       ),
       ...when(
         seen.isOn && !endsOn,

@@ -1,13 +1,14 @@
 /** How etcd knows the action once authentication is on, and what would lock it or a declared user out. */
 import { commonNameOf } from '../../cluster/access.js'
-import { type Desired, desiredFor, lastFlag } from '../../cluster/desired.js'
+import { type Desired, desiredFor, type EtcdFlag, lastFlag } from '../../cluster/desired.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { ROOT, type UsersSeen } from '../../cluster/users.js'
 import { isOnValue } from '../../etcd/flag-catalogue.js'
 import { memberFlags } from '../../etcd/flags.js'
 import { socketsOf } from '../../etcd/in-force.js'
 import { commonNameIn } from '../../etcd/peer-names.js'
-import { serviceSettings } from '../../etcd/settings.js'
+import { runningSettings, serviceSettings, unitSettings } from '../../etcd/settings.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { when } from '../findings.js'
 import { aboutInput, aboutMembers, type Finding } from '../plan.js'
@@ -27,7 +28,31 @@ export interface Door {
   readonly plainAt: readonly string[]
   /** These names are in a certificate which this run has yet to issue. */
   readonly isNew: boolean
+  /** It issues JWT tokens to clients with a password. */
+  readonly usesJwt?: boolean
 }
+
+const hasCertificateLogin = (flags: readonly EtcdFlag[]): boolean =>
+  isOnValue(lastFlag(flags, 'client-cert-auth') || 'false')
+
+const servesGateway = (flags: readonly EtcdFlag[]): boolean =>
+  isOnValue(lastFlag(flags, 'enable-grpc-gateway') || 'true')
+
+/**
+ * Describes a running member as far as client certificates depend on it. `name` is the CN that it serves.
+ * If its `flags` are unknown, the gateway and certificate logins are assumed to be enabled.
+ */
+export const doorOfRunningMember = (member: string, name: string, flags?: readonly EtcdFlag[]): Door => {
+  const readsNames = flags === undefined || hasCertificateLogin(flags)
+  const servedName = readsNames && servesGateway(flags ?? []) ? name : ''
+  return { member, readsNames, ownName: '', servedName, plainAt: [], isNew: false }
+}
+
+/** The forecast of a restarted process has no variables, so those of its unit fill in. */
+const effectiveFlags = (host: HostObserved): readonly EtcdFlag[] =>
+  host.environment?.process
+    ? (serviceSettings(host)?.known ?? [])
+    : [unitSettings(host), runningSettings(host)].flatMap((settings) => settings?.known ?? [])
 
 /** Returns how each member tells who a client is, in a world that may be a forecast. */
 export const doorsOf = (desired: Desired, observed: Observed): readonly Door[] =>
@@ -35,30 +60,28 @@ export const doorsOf = (desired: Desired, observed: Observed): readonly Door[] =
     const host = hostOf(observed, member)
     const { adopted, files } = host
     const isTheirs = adopted !== undefined || host.runBy !== undefined
-    const flags = isTheirs
-      ? (serviceSettings(host)?.known ?? [])
-      : memberFlags(desiredFor(desired, member), member)
-    const countsNames = !adopted || isOnValue(lastFlag(flags, 'client-cert-auth') || 'false')
+    const flags = isTheirs ? effectiveFlags(host) : memberFlags(desiredFor(desired, member), member)
+    const countsNames = !adopted || hasCertificateLogin(flags)
     const readsNames = member.clientUrl.startsWith('https:') && countsNames
     const file = files[`${adopted?.layout.adopted?.clientPair ?? 'server'}Certificate`]
     // A forecast marks the certificates that it foresees. Those of other tools keep their subject, and
     // their first ones have `subject`.
-    const isNew = !adopted && (file === undefined || 'names' in file || !host.hasMemberData)
-    const isKnown = readsNames && !observed.users?.withOtherPair.includes(member.name)
+    const isNew = !isTheirs && (file === undefined || 'names' in file || !host.hasMemberData)
+    const isKnown = readsNames && (isNew || !observed.users?.withOtherPair.includes(member.name))
     const nameIn = (one: typeof file): string =>
       isNew || (one && 'subject' in one)
         ? commonNameIn(desired.certificates.subject)
         : commonNameOf(one?.text ?? '')
-    const hasGateway = isOnValue(lastFlag(flags, 'enable-grpc-gateway') || 'true')
     return {
       member: member.name,
       readsNames,
       ownName: isKnown ? nameIn(file) : '',
-      servedName: countsNames && hasGateway ? nameIn(files.serverCertificate) : '',
+      servedName: countsNames && servesGateway(flags) ? nameIn(files.serverCertificate) : '',
       plainAt: socketsOf(flags, 'listen-client-urls').flatMap(({ isPlain, address }) =>
         when(isPlain, address),
       ),
       isNew,
+      usesJwt: /^jwt\b/.test(lastFlag(effectiveFlags(host), 'auth-token') ?? ''),
     }
   })
 
@@ -138,13 +161,17 @@ export const lockOutFindings = (desired: Desired, entrance: Entrance): readonly 
 /** Reports a new name in the members' certificates that lacks the role root. Users are set up only later. */
 const newNameFindings = (doors: readonly Door[], { users }: UsersSeen): readonly Finding[] =>
   doors.flatMap(({ member, ownName, isNew }) =>
-    when(
-      isNew && ownName !== '' && !users.some(({ name, roles }) => name === ownName && roles.includes(ROOT)),
-      {
-        kind: 'new-name-without-root',
-        about: aboutMembers(member),
-        problem: `would get a certificate for ${showName(ownName)}, which is no user with the role root, so this action would be locked out`,
-        next: `first deploy with the earlier certificate-subject, and with ${showName(ownName)}: { root: true } in users`,
-      },
-    ),
+    when(isNew && !users.some(({ name, roles }) => name === ownName && roles.includes(ROOT)), {
+      kind: 'new-name-without-root',
+      about: aboutMembers(member),
+      ...(ownName === ''
+        ? {
+            problem: 'would get a certificate without a common name (CN), so this action would be locked out',
+            next: 'keep the CN in certificate-subject, or set etcd-user and etcd-password',
+          }
+        : {
+            problem: `would get a certificate for ${showName(ownName)}, which is no user with the role root, so this action would be locked out`,
+            next: `first deploy with the earlier certificate-subject, and with ${showName(ownName)}: { root: true } in users`,
+          }),
+    }),
   )

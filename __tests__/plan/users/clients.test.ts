@@ -1,0 +1,137 @@
+import { describe, expect, it } from 'vitest'
+import type { Desired } from '../../../src/cluster/desired.js'
+import { type UsersSeen } from '../../../src/cluster/users.js'
+import { type Plan, stepsIn } from '../../../src/plan/plan.js'
+import { planLines } from '../../../src/report/lines.js'
+import { readyOf } from '../acts.js'
+import { changed } from '../change/worlds.js'
+import * as w from '../world.js'
+import {
+  APP,
+  asking,
+  LOGIN,
+  NAMELESS,
+  NOBODY,
+  ON,
+  onApp,
+  planOf,
+  RESTART,
+  seen,
+  withApp,
+  withCertificates,
+  withoutMembersUser,
+  world,
+} from './worlds.js'
+
+const refusalsOf = (plan: Plan) =>
+  plan.kind === 'blocked' ? [...new Set(plan.findings.map(({ kind }) => kind))] : []
+const warningsOf = (plan: Plan): string =>
+  stepsIn(readyOf(plan))
+    .flatMap(({ warnings = [] }) => warnings)
+    .join('\n')
+
+describe.each([
+  ['with', ON],
+  ['without', {}],
+])('certificates, %s the input authentication', (_, input) => {
+  const renamed = withCertificates({ subject: [['CN', 'other']] })
+
+  it.each<[string, Partial<Desired>, UsersSeen, string[]]>([
+    ['a client has no CN and no user', NAMELESS, seen(true), ['members-name-lent']],
+    ['a client has no CN and a limited user', NAMELESS, withApp(true), ['members-name-lent']],
+    ['members restart first', { ...NAMELESS, ...RESTART }, seen(true), ['members-name-lent']],
+    ["the members' user is left over", { ...NAMELESS, ...LOGIN }, seen(true), ['members-name-lent']],
+    ["the members' user is deleted", { ...NAMELESS, ...LOGIN }, withoutMembersUser(seen(true)), []],
+    ['the client has the role root', NAMELESS, withApp(true, { roles: ['root'] }), []],
+    ["the members' new CN has no user", renamed, seen(true), ['new-name-without-root']],
+    [
+      'the members lose their CN',
+      withCertificates({ subject: [['O', 'a']] }),
+      seen(true),
+      ['new-name-without-root'],
+    ],
+    ['the new CN has the role root', renamed, seen(true, [{ name: 'other', roles: ['root'] }]), []],
+    ['the action has a password', { ...renamed, ...LOGIN }, seen(true), []],
+  ])('%s', (_, more, users, kinds) =>
+    expect(refusalsOf(planOf(world(users), asking('', { ...input, ...more })))).toEqual(kinds),
+  )
+
+  it('warns of a missing user, and says that access is denied only if the CN is the login', () => {
+    const warnings = (more: Partial<Desired>) =>
+      warningsOf(planOf(world(withoutMembersUser(seen(true))), asking('', { ...input, ...LOGIN, ...more })))
+    expect(warnings(withCertificates({ clients: [{ name: 'app', folder: '/run/app' }] }))).toContain(
+      'no such user, so the certificate gives access to no keys',
+    )
+    expect(warnings(NAMELESS)).toContain('no such user; add the user to users with login: password')
+  })
+})
+
+describe('a deploy that does not manage users', () => {
+  const unread = changed({}, { usersUnread: 'no answer within 20 s' })
+
+  it.each([{}, RESTART])('has the same plan with and without authentication (%#)', (more) => {
+    const expected = planOf(changed({}), asking('', more))
+    expect(
+      planOf(
+        world(withApp(true), () => ({ unprovenUsers: true })),
+        asking('', more),
+      ),
+    ).toEqual(expected)
+    expect(planOf(unread, asking('', more))).toEqual(expected)
+  })
+
+  it('issues a certificate without a CN only if the authentication status is known', () => {
+    const plans = [unread, world(seen(false)), changed({}), w.freshWorld].map((one) =>
+      planOf(one, asking('', NAMELESS)),
+    )
+    expect(plans.map(refusalsOf)).toEqual([['users-unread'], [], [], []])
+  })
+})
+
+describe('connected clients', () => {
+  it.each<[string, UsersSeen, boolean]>([
+    ['readwrite: /b/', withApp(true), true],
+    ['readwrite: /app/a/', withApp(true), true],
+    ['write: /app/', withApp(true), true],
+    ['read: /app/', withApp(true, { roles: ['root'] }), true],
+    ['read: /b/', seen(true, [{ name: 'app', roles: ['shared'] }], { shared: [onApp] }), true],
+    ['read: /app/', withApp(true, {}, [{ ...onApp, to: '\0' }]), true],
+    ['read: /app/', withApp(true, {}, [{ ...onApp, from: '/b', to: '' }]), true],
+    ['read: /app/', withApp(true, {}, [{ ...onApp, to: '' }]), false],
+    ['read: /app/', withApp(true), false],
+    ['read: /', withApp(true), false],
+    ["read: '*'", withApp(true, { roles: ['root'] }), false],
+    ['root: true', withApp(true), false],
+    ['read: /b/', withApp(false), false],
+  ])('open watches get a warning only if read access is lost (%#: %s)', (rights, users, warns) =>
+    expect(
+      /from app, but watches.*restart/.test(warningsOf(planOf(world(users), asking(`app: { ${rights} }`)))),
+    ).toBe(warns),
+  )
+
+  it('open watches get a warning when authentication is enabled, unless the cluster is new', () => {
+    expect(warningsOf(planOf(world(NOBODY), asking(APP, ON)))).toContain('watches that were opened')
+    expect(warningsOf(planOf(w.freshWorld, asking(APP, ON)))).not.toContain('watches that were opened')
+  })
+
+  it.each([
+    ['read: /app/', 'read on /app/, and loses write on /app/'],
+    ['write: /app/', 'write on /app/, and loses read on /app/'],
+    ['read: /app/, write: /', 'write on /, read on /app/'],
+  ])('the plan lists what is lost when readwrite becomes %s', (rights, text) =>
+    expect(planLines(planOf(world(withApp(true)), asking(`app: { ${rights} }`)))).toContain(
+      `  ~ change the user app: it gets ${text}`,
+    ),
+  )
+
+  it.each<[string, UsersSeen, boolean]>([
+    ['jwt,priv-key=/a', seen(true), true],
+    ['jwt,priv-key=/a', withApp(true), false],
+    ['jwt,priv-key=/a', seen(false), false],
+    ['simple', seen(true), false],
+  ])('only JWT tokens are invalidated by a new user (%#)', (value, users, isInvalidated) => {
+    const etcd = { ...w.desired.etcd, args: [{ name: 'auth-token', value }] }
+    const text = planLines(planOf(world(users), asking(APP, { etcd }))).join('\n')
+    expect(/clients will notice: .*tokens of all users/.test(text)).toBe(isInvalidated)
+  })
+})

@@ -1,0 +1,34 @@
+/** How a change of users affects the clients that are already connected. */
+import type { Desired } from '../../cluster/desired.js'
+import { when } from '../findings.js'
+import { losesReadAccess } from './difference.js'
+import type { Entrance } from './way-in.js'
+
+const CLOSE_WATCHES = 'to close them, run the operation restart after this deploy'
+
+/**
+ * Warns of watches that outlive their permission. etcd checks it only when a watch is created
+ * (server/etcdserver/api/v3rpc/watch.go, isWatchPermitted).
+ */
+export const openWatchWarnings = ({ users = [] }: Desired, { seen, endsOn }: Entrance): readonly string[] => {
+  if (!endsOn) return []
+  if (!seen.isOn)
+    return [
+      `watches that were opened before authentication is enabled keep receiving new values; ${CLOSE_WATCHES}`,
+    ]
+  const names = users.filter((user) => losesReadAccess(user, seen)).map(({ name }) => name)
+  return when(
+    names.length > 0,
+    `read access is revoked from ${names.join(', ')}, but watches that are already open keep receiving new values; ${CLOSE_WATCHES}`,
+  )
+}
+
+/**
+ * Describes the effect on JWT tokens. Each holds the revision of the auth store, which every change raises
+ * (server/auth/store.go, isOpPermitted).
+ */
+export const jwtEffects = ({ doors, seen, endsOn, changes }: Entrance): readonly string[] =>
+  when(
+    seen.isOn && endsOn && changes.length > 0 && doors.some(({ usesJwt }) => usesJwt),
+    'the members issue JWT tokens, so changing any user invalidates the tokens of all users; restart clients that do not log in again after "revision of auth store is old"',
+  )
