@@ -1,15 +1,19 @@
-# Every night: uploads an encrypted snapshot to Azure Blob Storage (container `etcd`). By hand: downloads one, and plans or does a restore (docs/backup.md).
-# The login needs no stored key: give each environment its own managed identity that trusts GitHub's OIDC token for that environment.
-# The one for etcd-production-read must be able to upload, and the one for etcd-production to download. Delete old copies with a lifecycle rule.
+# Uploads an encrypted snapshot to the `etcd` container in Azure Blob Storage every night. Run the workflow
+# manually to download a snapshot and plan or perform a restore. See docs/backup.md.
 #
-# It needs etcd-clusters.yml and the environments of docs/secrets.md, and in them:
+# Authentication uses OIDC, so no cloud credentials are stored. Give each environment its own managed identity
+# that trusts GitHub's OIDC token for that environment. etcd-production-read needs permission to upload, and
+# etcd-production needs permission to download. Use a lifecycle rule to delete old snapshots.
+#
+# Requires etcd-clusters.yml and the environments described in docs/secrets.md. Add to them:
 #   both                  variables AZURE_CLIENT_ID, AZURE_TENANT_ID, AZURE_SUBSCRIPTION_ID, STORAGE_ACCOUNT
 #   etcd-production-read  variable SNAPSHOT_ENCRYPT_TO (the public key from `age-keygen`)
 #   etcd-production       secret SNAPSHOT_IDENTITY (the file from `age-keygen`)
 #
-# Private repositories have required reviewers only with GitHub Enterprise. Without them, a restore starts at once: run plan-restore first.
+# Without required reviewers, a restore starts immediately, so run plan-restore first. Private repositories
+# need GitHub Enterprise for required reviewers.
 #
-# @v1 follows new releases. To pin one, write its commit in place of v1.
+# @v1 tracks the latest v1 release. To pin a release, replace v1 with its commit SHA.
 name: etcd snapshots in Azure Blob Storage
 
 on:
@@ -18,15 +22,15 @@ on:
   workflow_dispatch:
     inputs:
       operation:
-        description: plan-restore only shows what would be lost
+        description: plan-restore only shows which data would be lost
         type: choice
         options: [plan-restore, restore]
       name:
-        description: File in the store, such as etcd-cdf818194e3a8c32-20261224T014700Z-rev42.db.age
+        description: Snapshot file name, such as etcd-cdf818194e3a8c32-20261224T014700Z-rev42.db.age
         required: true
         type: string
       confirm:
-        description: ID of the cluster that is replaced; empty for hosts without data
+        description: ID of the cluster to replace; leave empty if the hosts have no data
         type: string
 
 permissions: {}
@@ -35,7 +39,7 @@ jobs:
   backup:
     name: Backup
     if: github.event_name == 'schedule'
-    # A runner that reaches the hosts, with the Azure CLI. GitHub's own (ubuntu-latest) reach public addresses only.
+    # Needs the Azure CLI and access to the hosts. GitHub-hosted runners can only reach public addresses.
     runs-on: self-hosted
     timeout-minutes: 60
     environment: etcd-production-read
@@ -44,7 +48,7 @@ jobs:
       cancel-in-progress: false
     permissions:
       contents: read # to check out etcd-clusters.yml
-      id-token: write # to log in without a stored key
+      id-token: write # to log in with OIDC
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -74,13 +78,13 @@ jobs:
           tenant-id: ${{ vars.AZURE_TENANT_ID }}
           subscription-id: ${{ vars.AZURE_SUBSCRIPTION_ID }}
 
-      - name: Upload it
+      - name: Upload the snapshot
         env:
           ACCOUNT: ${{ vars.STORAGE_ACCOUNT }}
           FILE: ${{ steps.etcd.outputs.snapshot-file }}
         run: az storage blob upload --auth-mode login --account-name "$ACCOUNT" --container-name etcd --name "${FILE##*/}" --file "$FILE"
 
-      - name: Leave no copy on the runner
+      - name: Delete the local copy
         if: always()
         run: rm -rf etcd-backup
 
@@ -90,13 +94,13 @@ jobs:
     runs-on: self-hosted
     timeout-minutes: 60
     environment: etcd-production
-    # A job that waits for approval holds its group, so no other workflow has this one.
+    # A job that is waiting for approval blocks its group, so do not share the group with other workflows.
     concurrency:
       group: etcd-production/azure
       cancel-in-progress: false
     permissions:
       contents: read # to check out etcd-clusters.yml
-      id-token: write # to log in without a stored key
+      id-token: write # to log in with OIDC
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -127,6 +131,6 @@ jobs:
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
           ca-key: ${{ secrets.CA_KEY }}
 
-      - name: Leave no copy on the runner
+      - name: Delete the local copy
         if: always()
         run: rm -rf etcd-backup

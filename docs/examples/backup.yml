@@ -1,15 +1,17 @@
-# Every night: streams a snapshot of the cluster to the runner, checks and encrypts it there, and uploads it as an artifact.
-# restore.yml gets the data back, and drill.yml proves every week that it can.
+# Nightly backup: streams a snapshot to the runner, verifies and encrypts it, and uploads it as an artifact.
+# Use restore.yml to restore it, and drill.yml to test the restore every week.
 #
-# It logs in to no host, and needs only a client certificate; with etcd's authentication on, its user needs the role root.
-# docs/least-privilege.md says what a backup over SSH adds.
+# This workflow uses a client certificate instead of SSH. If etcd authentication is enabled, the certificate's
+# user needs the root role. See docs/least-privilege.md for a comparison with backups over SSH.
 #
-# Create the key pair with `age-keygen -o backup-key.txt`, and keep that file away from GitHub: it decrypts the artifacts.
-# It needs etcd-clusters.yml and the environments of docs/secrets.md, and in etcd-production-read:
-#   variables  ETCD_ENDPOINTS (each member's client URL), SNAPSHOT_ENCRYPT_TO (the public key, age1...)
-#   secrets    CLIENT_CERT, CLIENT_KEY (client-certificates issues both)
+# Create the key pair with `age-keygen -o backup-key.txt`. Store that file safely outside GitHub: you need it
+# to decrypt the artifacts.
 #
-# @v1 follows new releases. To pin one, write its commit in place of v1.
+# Requires etcd-clusters.yml and the environments described in docs/secrets.md. Add to etcd-production-read:
+#   variables  ETCD_ENDPOINTS (the client URL of each member), SNAPSHOT_ENCRYPT_TO (the public key, age1...)
+#   secrets    CLIENT_CERT, CLIENT_KEY (issue them with the client-certificates input)
+#
+# @v1 tracks the latest v1 release. To pin a release, replace v1 with its commit SHA.
 name: etcd backup
 
 on:
@@ -19,7 +21,7 @@ on:
 
 permissions: {}
 
-# Its own group, because GitHub keeps only one waiting run, and a backup must not replace a waiting deploy.
+# GitHub keeps one pending run per group. A separate group prevents a backup from cancelling a pending deploy.
 concurrency:
   group: etcd-production/backup
   cancel-in-progress: false
@@ -27,7 +29,7 @@ concurrency:
 jobs:
   backup:
     name: Backup
-    # A runner that reaches the client port. GitHub's own (ubuntu-latest) reach public addresses only.
+    # Needs access to the client port. GitHub-hosted runners can only reach public addresses.
     runs-on: self-hosted
     timeout-minutes: 60
     environment: etcd-production-read
@@ -56,7 +58,7 @@ jobs:
           echo '::error::The snapshot is not encrypted and was not uploaded. Set SNAPSHOT_ENCRYPT_TO to an age public key.'
           exit 1
 
-      - name: Keep it away from the hosts
+      - name: Upload the snapshot
         uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
           name: etcd-backup
@@ -64,6 +66,6 @@ jobs:
           if-no-files-found: error
           retention-days: 30
 
-      - name: Leave no copy on the runner
+      - name: Delete the local copy
         if: always()
         run: rm -rf etcd-backup

@@ -1,9 +1,11 @@
-# Every Sunday: reclaims unused space in the databases, one member at a time, the leader last. If little is unused, nothing is changed.
-# A full database is not recovered here, because that deletes history: see docs/defragmentation.md
+# Defragments the members every Sunday, one at a time and the leader last. Nothing changes if there is little
+# space to reclaim. This workflow does not recover a full database, because that deletes history. See
+# docs/defragmentation.md.
 #
-# It needs etcd-clusters.yml and the environments of docs/secrets.md. It runs in the one without reviewers, because nobody watches on Sunday.
+# Requires etcd-clusters.yml and the environments described in docs/secrets.md. The job runs unattended, so it
+# uses the environment without reviewers.
 #
-# @v1 follows new releases. To pin one, write its commit in place of v1.
+# @v1 tracks the latest v1 release. To pin a release, replace v1 with its commit SHA.
 name: etcd defragmentation
 
 on:
@@ -20,7 +22,7 @@ concurrency:
 jobs:
   defrag:
     name: Defragment
-    # A runner that reaches the hosts. GitHub's own (ubuntu-latest) reach public addresses only.
+    # Needs access to the hosts. GitHub-hosted runners can only reach public addresses.
     runs-on: self-hosted
     timeout-minutes: 120
     environment: etcd-production-read

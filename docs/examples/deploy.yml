@@ -1,6 +1,6 @@
-# Plans after a merge. If something differs, a second job does exactly that, or refuses.
-# It waits for the environment's required reviewers, if there are any. Only later runs of this workflow wait with it.
-# @v1 follows new releases. To pin one, write its commit in place of v1.
+# Creates a plan after each merge. If there are changes, a second job applies them, or fails if the plan is stale.
+# That job waits for the environment's required reviewers, if any. A pending approval blocks only this workflow.
+# @v1 tracks the latest v1 release. To pin a release, replace v1 with its commit SHA.
 name: etcd production deploy
 on:
   push:
@@ -8,7 +8,7 @@ on:
     paths: [etcd-clusters.yml, production/**]
   workflow_dispatch:
 permissions:
-  contents: read # to check out the file that describes the cluster
+  contents: read # to check out the cluster file
 concurrency:
   group: etcd-production/deploy
   cancel-in-progress: false

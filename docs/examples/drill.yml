@@ -1,13 +1,18 @@
-# Every week: restores the newest artifact of backup.yml to spare hosts, checks the new cluster, destroys it, and reports the time.
-# The restore has no `confirm`, so it refuses hosts that have a cluster, and then nothing is destroyed.
+# Weekly restore drill: restores the latest artifact of backup.yml to spare hosts, checks the new cluster,
+# destroys it, and reports the restore time. Because `confirm` is not set, the restore fails on hosts that
+# already have a cluster, and nothing is destroyed.
 #
-# The spare hosts hold all production data for a while: protect them as well as production. Give them their own SSH key and CA, and add a
-# second key from `age-keygen` to SNAPSHOT_ENCRYPT_TO in backup.yml.
-# Describe them as the cluster drill, with the version of production, in etcd-drill.yml. That file has the form of etcd-clusters.yml, and is
-# apart so that runs over all clusters leave the spare hosts alone.
-# Settings -> Environments -> etcd-drill, limited to the default branch: secrets SSH_PRIVATE_KEY, CA_KEY, SNAPSHOT_IDENTITY (that second key).
+# The spare hosts temporarily hold all production data, so protect them like production.
 #
-# @v1 follows new releases. To pin one, write its commit in place of v1.
+# Setup:
+#   1. Give the spare hosts their own SSH key and CA.
+#   2. Create a second key with `age-keygen`, and add its public key to SNAPSHOT_ENCRYPT_TO for backup.yml.
+#   3. Define the cluster `drill`, with the production version, in etcd-drill.yml. The format is the same as
+#      for etcd-clusters.yml. A separate file excludes the spare hosts from fleet-wide runs.
+#   4. Create the environment etcd-drill, restricted to the default branch, with the secrets SSH_PRIVATE_KEY,
+#      CA_KEY and SNAPSHOT_IDENTITY (the second private key).
+#
+# @v1 tracks the latest v1 release. To pin a release, replace v1 with its commit SHA.
 name: etcd restore drill
 
 on:
@@ -20,7 +25,7 @@ permissions: {}
 jobs:
   drill:
     name: Drill
-    # A runner that reaches the hosts, with gh. GitHub's own (ubuntu-latest) reach public addresses only.
+    # Needs gh and access to the hosts. GitHub-hosted runners can only reach public addresses.
     runs-on: self-hosted
     timeout-minutes: 60
     environment: etcd-drill
@@ -28,7 +33,7 @@ jobs:
       group: etcd-drill
       cancel-in-progress: false
     permissions:
-      contents: read # to check out etcd-clusters.yml
+      contents: read # to check out etcd-drill.yml
       actions: read # to download the artifact
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -42,7 +47,7 @@ jobs:
           run=$(gh run list --workflow backup.yml --event schedule --status success --limit 1 --json databaseId --jq '.[].databaseId')
           gh run download "${run:?no scheduled backup has succeeded yet}" --name etcd-backup --dir etcd-backup
 
-      - name: Restore it to the spare hosts
+      - name: Restore the backup to the spare hosts
         id: restore
         uses: your-org/etcd-deploy@v1
         with:
@@ -55,7 +60,7 @@ jobs:
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
           ca-key: ${{ secrets.CA_KEY }}
 
-      # Add your own checks of the data after this step.
+      # Add your own data checks after this step.
       - name: Check that every member accepts writes
         uses: your-org/etcd-deploy@v1
         with:
@@ -76,7 +81,7 @@ jobs:
           cluster: drill
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
 
-      - name: Report the time, and fail if the backup is older than two days
+      - name: Report the restore time, and fail if the backup is older than two days
         env:
           REVISION: ${{ steps.restore.outputs.restored-revision }}
           TIME_S: ${{ steps.restore.outputs.restore-time-s }}
@@ -85,6 +90,6 @@ jobs:
           echo "Revision $REVISION was restored in $TIME_S s. The data was $((AGE_S / 60)) min old." | tee -a "$GITHUB_STEP_SUMMARY"
           [ "$AGE_S" -le 172800 ]
 
-      - name: Leave no copy on the runner
+      - name: Delete the local copy
         if: always()
         run: rm -rf etcd-backup

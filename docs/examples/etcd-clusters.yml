@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=https://raw.githubusercontent.com/your-org/etcd-deploy/v1/docs/clusters.schema.json
-# The file that the workflows in this folder read. It belongs in the root of your repository, and `etcd-deploy init` writes it.
+# The cluster file for the example workflows. Put it in your repository root, or generate it with `etcd-deploy init`.
 defaults:
   bin-dir: /usr/local/bin
   ca-dir: /etc/etcd/pki
@@ -13,7 +13,7 @@ clusters:
     ca-cert: '@staging/ca.pem'
 
   production:
-    wave: 2 # a run over all clusters comes here only if staging has passed
+    wave: 2 # fleet-wide runs deploy this cluster only after staging succeeds
     hosts: [192.168.1.1, 192.168.1.2, 192.168.1.3]
     version: 3.6.15
     ssh-known-hosts: '@production/known_hosts'

@@ -1,12 +1,12 @@
-# All clusters of etcd-clusters.yml: a merge deploys them wave by wave after one approval, and each morning there is an overview.
-# docs/fleets.md explains it.
+# Manages every cluster in etcd-clusters.yml. A merge deploys the clusters in waves after a single approval,
+# and a daily health check produces an overview. See docs/fleets.md.
 #
-# Settings -> Environments, all limited to the default branch:
-#   etcd-NAME-read  for each cluster: the secret SSH_PRIVATE_KEY
-#   etcd-NAME       for each cluster: the secrets SSH_PRIVATE_KEY and CA_KEY
-#   approve-etcd    the required reviewers, and no secret. Without reviewers, a change starts at once.
+# Create these environments (Settings -> Environments), restricted to the default branch:
+#   etcd-NAME-read  one per cluster, with the secret SSH_PRIVATE_KEY
+#   etcd-NAME       one per cluster, with the secrets SSH_PRIVATE_KEY and CA_KEY
+#   approve-etcd    with required reviewers and no secrets. Without reviewers, changes start immediately.
 #
-# @v1 follows new releases. To pin one, write its commit in place of v1.
+# @v1 tracks the latest v1 release. To pin a release, replace v1 with its commit SHA.
 name: etcd fleet
 
 on:
@@ -18,19 +18,19 @@ on:
   workflow_dispatch:
     inputs:
       operation:
-        description: What to do
+        description: Operation to run
         type: choice
         options: [health, plan, deploy, backup, defrag]
       cluster:
-        description: One cluster; empty for all
+        description: Cluster name; leave empty for all clusters
         type: string
       allow-downgrade:
-        description: Let a deploy go back one minor version
+        description: Allow a downgrade by one minor version
         type: boolean
 
 permissions: {}
 
-# A run that waits for approval holds its group, so each operation has its own.
+# A run that is waiting for approval blocks its group, so each operation has a separate group.
 concurrency:
   group: etcd-fleet-${{ inputs.operation || (github.event_name == 'push' && 'deploy' || 'health') }}
   cancel-in-progress: false
@@ -40,14 +40,14 @@ jobs:
     name: Fleet
     uses: your-org/etcd-deploy/.github/workflows/fleet.yml@v1
     permissions:
-      contents: read # to check out the file
+      contents: read # to check out etcd-clusters.yml
     with:
       operation: ${{ inputs.operation || (github.event_name == 'push' && 'deploy' || 'health') }}
       cluster: ${{ inputs.cluster }}
       allow-downgrade: ${{ inputs.allow-downgrade || false }}
-      # A runner that reaches the hosts. GitHub's own (ubuntu-latest) reach public addresses only.
+      # Needs access to the hosts. GitHub-hosted runners can only reach public addresses.
       runs-on: self-hosted
-    # These lines only name the secrets. Their values come from each cluster's environment.
+    # The secrets must be listed here, but their values come from each cluster's environment.
     secrets:
       SSH_PRIVATE_KEY: ${{ secrets.SSH_PRIVATE_KEY }}
       CA_KEY: ${{ secrets.CA_KEY }}

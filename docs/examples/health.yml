@@ -1,14 +1,16 @@
-# Checks every member every 15 minutes and changes nothing. While the cluster is unhealthy, one issue is open: the first failed
-# check opens it, later ones add a comment if the reason has changed, and the next good check closes it.
+# Runs a read-only health check every 15 minutes. The first failure opens an issue, later failures add a
+# comment if the reason has changed, and the next successful check closes the issue. GitHub may delay or skip
+# scheduled runs. See docs/health.md.
 #
-# Its key needs no root and opens no data: it may only forward to etcd's metrics port. docs/least-privilege.md creates the user
-# etcd-health, and lists what such a check cannot see, such as certificates that are about to expire. It cannot see the cluster's ID
-# either, so it fails if the file has expect-cluster-id or max-snapshot-age.
+# The SSH user etcd-health has no root or data access: it can only forward connections to etcd's metrics port.
+# See docs/least-privilege.md for how to create it and what the check cannot detect, such as expiring
+# certificates. The check cannot read the cluster ID, so it fails if etcd-clusters.yml sets expect-cluster-id
+# or max-snapshot-age.
 #
-# It needs etcd-clusters.yml and the environments of docs/secrets.md, and in etcd-production-read:
-#   secrets  HEALTH_SSH_PRIVATE_KEY (the key of etcd-health, not the one that deploys)
+# Requires etcd-clusters.yml and the environments described in docs/secrets.md. Add to etcd-production-read:
+#   secrets  HEALTH_SSH_PRIVATE_KEY (the key of etcd-health, not the deployment key)
 #
-# @v1 follows new releases. To pin one, write its commit in place of v1.
+# @v1 tracks the latest v1 release. To pin a release, replace v1 with its commit SHA.
 name: etcd health
 
 on:
@@ -18,8 +20,8 @@ on:
 
 permissions: {}
 
-# Its own group, because GitHub keeps only one waiting run, and a check must not replace a waiting deploy. A check during a rolling
-# restart is fine, because health-timeout is longer than a member takes to restart.
+# GitHub keeps one pending run per group. A separate group prevents a check from cancelling a pending deploy.
+# A check can overlap a rolling restart, because health-timeout is longer than a member takes to restart.
 concurrency:
   group: etcd-production/health
   cancel-in-progress: false
@@ -27,13 +29,13 @@ concurrency:
 jobs:
   health:
     name: Health
-    # A runner that reaches the hosts, with gh. GitHub's own (ubuntu-latest) reach public addresses only.
+    # Needs gh and access to the hosts. GitHub-hosted runners can only reach public addresses.
     runs-on: self-hosted
     timeout-minutes: 10
     environment: etcd-production-read
     permissions:
       contents: read # to check out etcd-clusters.yml
-      issues: write # to open, comment and close the one issue
+      issues: write # to open, update and close the issue
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:

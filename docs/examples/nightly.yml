@@ -1,10 +1,12 @@
-# Every night: reverts what was changed on the hosts by hand, and renews certificates that are about to expire. If nothing differs,
-# nothing is written and nothing restarts.
+# Corrects configuration drift and renews expiring certificates every night. If the hosts are up to date,
+# nothing is written or restarted.
 #
-# It needs etcd-clusters.yml and the environments of docs/secrets.md. It deploys all of the file, also a version that is merged and not yet
-# deployed. If etcd-production has required reviewers, each run waits for them.
+# Requires etcd-clusters.yml and the environments described in docs/secrets.md.
 #
-# @v1 follows new releases. To pin one, write its commit in place of v1.
+# Each run applies the cluster's whole configuration, including a version that was merged but not yet
+# deployed. If etcd-production has required reviewers, each run waits for their approval.
+#
+# @v1 tracks the latest v1 release. To pin a release, replace v1 with its commit SHA.
 name: etcd nightly
 
 on:
@@ -21,7 +23,7 @@ concurrency:
 jobs:
   deploy:
     name: Correct drift, renew certificates
-    # A runner that reaches the hosts. GitHub's own (ubuntu-latest) reach public addresses only.
+    # Needs access to the hosts. GitHub-hosted runners can only reach public addresses.
     runs-on: self-hosted
     timeout-minutes: 60
     environment: etcd-production
@@ -31,18 +33,18 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - name: Make the hosts match the settings
+      - name: Apply the configuration
         id: etcd
         uses: your-org/etcd-deploy@v1
         with:
-          # A nightly run corrects a cluster. Creating one again needs a person.
+          # Never bootstrap a new cluster in an unattended run.
           cluster-state: existing
           renew-before: 60d
           cluster: production
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
           ca-key: ${{ secrets.CA_KEY }}
 
-      - name: Point out what was corrected
+      - name: Report the changes
         if: steps.etcd.outputs.changed == 'true'
         env:
           PLAN: ${{ steps.etcd.outputs.plan-summary }}

@@ -1,13 +1,13 @@
-# Shows on its summary page what a pull request would change. Forks start no job.
-# GitHub takes this workflow from the default branch. The pull request is only read: never run anything in proposed/.
-# @v1 follows new releases. To pin one, write its commit in place of v1.
+# Shows the plan for a pull request in the job summary. Pull requests from forks are skipped.
+# GitHub runs this workflow from the default branch, with access to secrets, so never execute files in proposed/.
+# @v1 tracks the latest v1 release. To pin a release, replace v1 with its commit SHA.
 name: etcd production plan
 on:
-  pull_request_target: # zizmor: ignore[dangerous-triggers] nothing of it is run
+  pull_request_target: # zizmor: ignore[dangerous-triggers] runs no pull request code
     branches: [main]
     paths: [etcd-clusters.yml, production/**]
 permissions:
-  contents: read # to check out the file that describes the cluster
+  contents: read # to check out the cluster file
 concurrency:
   group: etcd-production/plan/${{ github.event.pull_request.number }}
   cancel-in-progress: false

@@ -1,17 +1,19 @@
-# A pull request that changes the cluster, such as Renovate's for a new release, shows the plan in one comment. Merging it approves
-# that plan: the merge deploys exactly that, or refuses if the cluster has changed since. After a refusal, use two-runs.yml.
-# It replaces plan.yml and deploy.yml, and needs no required reviewers.
+# Posts the plan as a comment on each pull request that changes the cluster, such as a Renovate version
+# update. Merging approves and applies that plan. If the plan has changed in the meantime, the deploy fails;
+# use two-runs.yml to continue. This workflow replaces plan.yml and deploy.yml, and works without required
+# reviewers.
 #
-# It needs etcd-clusters.yml and the environments of docs/secrets.md, and for Renovate the customManagers of renovate.json.
+# Requires etcd-clusters.yml and the environments described in docs/secrets.md. For Renovate, copy
+# customManagers from renovate.json.
 #
-# A pull request from a fork starts no job. For the others, this file comes from the default branch, and the pull request is only read:
-# never run anything in proposed/.
+# Pull requests from forks are skipped. GitHub runs this workflow from the default branch, with access to
+# secrets, so never execute the pull request's files in proposed/.
 #
-# @v1 follows new releases. To pin one, write its commit in place of v1.
+# @v1 tracks the latest v1 release. To pin a release, replace v1 with its commit SHA.
 name: etcd version
 
 on:
-  pull_request_target: # zizmor: ignore[dangerous-triggers] nothing of the pull request is run
+  pull_request_target: # zizmor: ignore[dangerous-triggers] runs no pull request code
     branches: [main]
     paths: [etcd-clusters.yml, production/**]
   push:
@@ -24,7 +26,7 @@ jobs:
   plan:
     name: Plan
     if: github.event_name == 'pull_request_target' && github.event.pull_request.head.repo.full_name == github.repository
-    # A runner that reaches the hosts, with gh. GitHub's own (ubuntu-latest) reach public addresses only.
+    # Needs gh and access to the hosts. GitHub-hosted runners can only reach public addresses.
     runs-on: self-hosted
     timeout-minutes: 10
     environment: etcd-production-read
@@ -49,8 +51,8 @@ jobs:
           cluster: production
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
 
-      # The digest is at the end, where the merge looks for it. A refused plan has none.
-      - name: Write the plan to the pull request, or update it there
+      # The deploy job reads the digest from the end of the comment. A blocked plan has no digest.
+      - name: Post or update the plan comment
         if: ${{ !cancelled() && steps.etcd.outputs.plan-markdown != '' }}
         shell: bash
         env:
@@ -78,7 +80,7 @@ jobs:
     permissions:
       contents: read # to check out etcd-clusters.yml
       pull-requests: read # to read the comment
-    # A job that waits for approval holds its group, so no other workflow has this one.
+    # A job that is waiting for approval blocks its group, so do not share the group with other workflows.
     concurrency:
       group: etcd-production/renovate
       cancel-in-progress: false
@@ -86,7 +88,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - name: Find the plan that was approved
+      - name: Find the approved plan
         id: approved
         shell: bash
         env:
@@ -102,7 +104,7 @@ jobs:
           fi
           echo "digest=$digest" >>"$GITHUB_OUTPUT"
 
-      - name: Do what was approved
+      - name: Apply the approved plan
         id: etcd
         uses: your-org/etcd-deploy@v1
         with:

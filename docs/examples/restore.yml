@@ -1,11 +1,14 @@
-# A restore with approval: the first job tests the snapshot and shows what would be lost, a person reads it and approves the second job,
-# which restores exactly that snapshot or refuses. Read docs/backup.md first.
+# Restores a snapshot after approval. The first job tests the snapshot and shows which data would be lost.
+# After a reviewer approves, the second job restores that snapshot, or fails if the plan has changed. Read
+# docs/backup.md first.
 #
-# It needs etcd-clusters.yml and the environments of docs/secrets.md, and in both the secret SNAPSHOT_IDENTITY (the key of the backups).
+# Requires etcd-clusters.yml and the environments described in docs/secrets.md. Add the secret
+# SNAPSHOT_IDENTITY (the private key that decrypts the backups) to both environments.
 #
-# Without required reviewers, the second job starts at once. Private repositories have them only with GitHub Enterprise: see two-runs.yml.
+# Without required reviewers, the second job starts immediately. Private repositories need GitHub Enterprise
+# for required reviewers; see two-runs.yml for an alternative.
 #
-# @v1 follows new releases. To pin one, write its commit in place of v1.
+# @v1 tracks the latest v1 release. To pin a release, replace v1 with its commit SHA.
 name: etcd restore
 
 on:
@@ -16,10 +19,10 @@ on:
         default: etcd-backup
         type: string
       backup-run:
-        description: ID of the run of backup.yml that has the artifact; empty for the newest scheduled one
+        description: Run ID of backup.yml; leave empty for the latest scheduled backup
         type: string
       confirm:
-        description: ID of the cluster that is replaced; empty for hosts without data
+        description: ID of the cluster to replace; leave empty if the hosts have no data
         type: string
 
 permissions: {}
@@ -27,7 +30,7 @@ permissions: {}
 jobs:
   plan:
     name: Plan
-    # A runner that reaches the hosts, with gh. GitHub's own (ubuntu-latest) reach public addresses only.
+    # Needs gh and access to the hosts. GitHub-hosted runners can only reach public addresses.
     runs-on: self-hosted
     timeout-minutes: 60
     environment: etcd-production-read
@@ -54,7 +57,7 @@ jobs:
           run=${RUN:-$(gh run list --workflow backup.yml --event schedule --status success --limit 1 --json databaseId --jq '.[].databaseId')}
           gh run download "${run:?no scheduled backup has succeeded yet}" --name etcd-backup --dir etcd-backup
 
-      - name: Show what would be lost
+      - name: Plan the restore
         id: etcd
         uses: your-org/etcd-deploy@v1
         with:
@@ -71,7 +74,7 @@ jobs:
     runs-on: self-hosted
     timeout-minutes: 60
     environment: etcd-production
-    # A job that waits for approval holds its group, so no other workflow has this one.
+    # A job that is waiting for approval blocks its group, so do not share the group with other workflows.
     concurrency:
       group: etcd-production/restore
       cancel-in-progress: false
@@ -93,7 +96,7 @@ jobs:
           run=${RUN:-$(gh run list --workflow backup.yml --event schedule --status success --limit 1 --json databaseId --jq '.[].databaseId')}
           gh run download "${run:?no scheduled backup has succeeded yet}" --name etcd-backup --dir etcd-backup
 
-      - name: Do what was approved
+      - name: Apply the approved plan
         id: etcd
         uses: your-org/etcd-deploy@v1
         with:

@@ -1,17 +1,20 @@
-# A deploy or a restore with approval, for repositories without required reviewers: GitHub offers those to private repositories only with
-# Enterprise. Run `plan` or `plan-restore`, and read its summary page. Then run `deploy` or `restore` with the same inputs and the digest
-# from that page. It does exactly what the plan showed, or refuses. Whoever may start the first run may start the second one too.
+# Deploys or restores with manual approval. Use this workflow instead of deploy.yml if you cannot use required
+# reviewers, for which private repositories need GitHub Enterprise.
+#   1. Run `plan` or `plan-restore`, and review the job summary.
+#   2. Run `deploy` or `restore` with the same inputs and the digest from the summary.
 #
-# It needs etcd-clusters.yml and the environments of docs/secrets.md. It replaces deploy.yml.
+# The second run fails if the plan has changed. Anyone who can start the first run can also start the second.
 #
-# @v1 follows new releases. To pin one, write its commit in place of v1.
+# Requires etcd-clusters.yml and the environments described in docs/secrets.md.
+#
+# @v1 tracks the latest v1 release. To pin a release, replace v1 with its commit SHA.
 name: etcd in two runs
 
 on:
   workflow_dispatch:
     inputs:
       operation:
-        description: First a plan, then the operation with its digest
+        description: Run a plan first, then the operation with the plan's digest
         type: choice
         options: [plan, deploy, plan-restore, restore]
       digest:
@@ -21,15 +24,15 @@ on:
         description: For a restore, latest, a time such as 2026-12-24T03:00Z, or the name of a snapshot on the hosts
         type: string
       confirm:
-        description: For a restore, the ID of the cluster that is replaced; empty for hosts without data
+        description: For a restore, the ID of the cluster to replace; leave empty if the hosts have no data
         type: string
 
 permissions: {}
 
 jobs:
   run:
-    name: Plan, or do what was approved
-    # A runner that reaches the hosts. GitHub's own (ubuntu-latest) reach public addresses only.
+    name: Plan or apply
+    # Needs access to the hosts. GitHub-hosted runners can only reach public addresses.
     runs-on: self-hosted
     timeout-minutes: 60
     environment: etcd-production
@@ -42,7 +45,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - name: Insist on an approved plan
+      - name: Require a plan digest
         env:
           OPERATION: ${{ inputs.operation }}
           DIGEST: ${{ inputs.digest }}
@@ -52,7 +55,7 @@ jobs:
             exit 1
           fi
 
-      - name: Plan, or do what was approved
+      - name: Plan or apply
         uses: your-org/etcd-deploy@v1
         with:
           operation: ${{ inputs.operation }}

@@ -1,4 +1,4 @@
-/** The four workflows that `init` writes for a cluster. docs/secrets.md says why they are as they are. */
+/** The four workflows that `init` writes for a cluster. docs/secrets.md explains their design. */
 import { format, join, parse, posix, relative } from 'node:path'
 import { yaml } from '../etcd/yaml.js'
 import { CLUSTERS_FILE, RUN_BESIDE_SECRETS } from '../inputs/clusters-file.js'
@@ -13,7 +13,7 @@ const FALLBACK_COMMENT = '# An empty digest would allow any plan. The fallback m
 /** The folder that a pull request's files are checked out to. */
 const PROPOSED = 'proposed'
 
-/** Returns the name of the environment whose jobs only look, and so wait for no reviewer. */
+/** Returns the name of the environment for read-only jobs, which has no required reviewers. */
 export const environmentForLooking = (environment: string): string => `${environment}-read`
 
 /** Returns the paths of a cluster's workflows. They are beside the one that deploys, and named after it. */
@@ -24,8 +24,8 @@ export const workflowPaths = (deploy: string) => {
 }
 
 /**
- * Returns the inputs that jobs read from GitHub's secrets: those of a job that changes the cluster, or of one
- * that only looks. `ssh-private-key` is a separate key: the user's own only lets `init` log in.
+ * Returns the inputs that jobs read from GitHub's secrets: a read-only job does not get the CA key.
+ * `ssh-private-key` is a dedicated key, because the user's personal key is only used by `init`.
  */
 export const secretInputs = (inputs: InputTexts, job: 'changes' | 'looks'): readonly InputName[] => [
   'ssh-private-key',
@@ -40,10 +40,10 @@ const toYaml = (value: unknown, collectionStyle: 'flow' | 'block' = 'flow'): str
 /** Writes a word or a list of words as YAML on one line. */
 const inline = (value: string | readonly string[]): string => toYaml(value).trimEnd()
 
-interface JobWish {
+interface JobSpec {
   readonly id: 'plan' | 'deploy' | 'health' | 'backup'
   readonly minutes: number
-  /** Further lines of the job. */
+  /** Additional YAML lines for the job. */
   readonly lines?: readonly string[]
   readonly inputs?: InputTexts
   /** The job reads the files of a pull request, and not those of the commit that it runs for. */
@@ -51,17 +51,17 @@ interface JobWish {
 }
 
 /** Returns a job that checks the repository out and runs the operation that it is named after. */
-const renderJob = (request: InitRequest, all: InputTexts, wish: JobWish): string => {
+const renderJob = (request: InitRequest, all: InputTexts, spec: JobSpec): string => {
   const { cluster, environment, runsOn, uses } = request
-  const { id, minutes, lines = [], isForProposal = false } = wish
+  const { id, minutes, lines = [], isForProposal = false } = spec
   const config = posix.join(isForProposal ? PROPOSED : '', fromRoot(request, request.configPath))
   const secrets = secretInputs(all, id === 'deploy' ? 'changes' : 'looks')
   const inputs = {
     operation: id,
     cluster,
     ...(config !== CLUSTERS_FILE && { config }),
-    ...wish.inputs,
-    // The file may have no command, because no pull request could be planned then.
+    ...spec.inputs,
+    // Commands go into the workflow: a pull request cannot be planned if the cluster file contains one.
     ...Object.fromEntries(RUN_BESIDE_SECRETS.flatMap((name) => (all[name] ? [[name, all[name]]] : []))),
     ...Object.fromEntries(secrets.map((name) => [name, BY_WORKFLOW.example(name)])),
   }
@@ -98,14 +98,16 @@ const fromRoot = ({ root }: InitRequest, path: string): string => relative(root,
 /** Returns a line that says how to pin the action, if `uses` has a tag that moves with each release. */
 const howToPin = (uses: string): readonly string[] => {
   const tag = /@(v\d+)$/.exec(uses)?.[1]
-  return tag ? [`@${tag} follows new releases. To pin one, write its commit in place of ${tag}.`] : []
+  return tag
+    ? [`@${tag} tracks the latest ${tag} release. To pin a release, replace ${tag} with its commit SHA.`]
+    : []
 }
 
 /** Returns the workflows for a cluster with these inputs. They name the cluster and its secrets. */
 export const workflowFiles = (request: InitRequest, inputs: InputTexts): readonly NewFile[] => {
   const { cluster, configPath, branches } = request
   const paths = workflowPaths(request.workflowPath)
-  const job = (wish: JobWish): string => renderJob(request, inputs, wish)
+  const job = (spec: JobSpec): string => renderJob(request, inputs, spec)
   const filters = [
     `    branches: ${inline(branches)}`,
     `    paths: ${inline([configPath, join(configPath, '..', cluster, '**')].map((path) => fromRoot(request, path)))}`,
@@ -123,7 +125,7 @@ export const workflowFiles = (request: InitRequest, inputs: InputTexts): readonl
       'on:',
       ...parts.on,
       'permissions:',
-      '  contents: read # to check out the file that describes the cluster',
+      '  contents: read # to check out the cluster file',
       'concurrency:',
       `  group: etcd-${cluster}/${purpose}${purpose === 'plan' ? '/${{ github.event.pull_request.number }}' : ''}`,
       '  cancel-in-progress: false',
@@ -135,8 +137,8 @@ export const workflowFiles = (request: InitRequest, inputs: InputTexts): readonl
   return [
     workflow('deploy', {
       about: [
-        'Plans after a merge. If something differs, a second job does exactly that, or refuses.',
-        "It waits for the environment's required reviewers, if there are any. Only later runs of this workflow wait with it.",
+        'Creates a plan after each merge. If there are changes, a second job applies them, or fails if the plan is stale.',
+        "That job waits for the environment's required reviewers, if any. A pending approval blocks only this workflow.",
       ],
       on: ['  push:', ...filters, '  workflow_dispatch:'],
       jobs: [
@@ -159,10 +161,13 @@ export const workflowFiles = (request: InitRequest, inputs: InputTexts): readonl
     }),
     workflow('plan', {
       about: [
-        'Shows on its summary page what a pull request would change. Forks start no job.',
-        `GitHub takes this workflow from the default branch. The pull request is only read: never run anything in ${PROPOSED}/.`,
+        'Shows the plan for a pull request in the job summary. Pull requests from forks are skipped.',
+        `GitHub runs this workflow from the default branch, with access to secrets, so never execute files in ${PROPOSED}/.`,
       ],
-      on: ['  pull_request_target: # zizmor: ignore[dangerous-triggers] nothing of it is run', ...filters],
+      on: [
+        '  pull_request_target: # zizmor: ignore[dangerous-triggers] runs no pull request code',
+        ...filters,
+      ],
       jobs: [
         job({
           id: 'plan',
@@ -173,14 +178,14 @@ export const workflowFiles = (request: InitRequest, inputs: InputTexts): readonl
       ],
     }),
     workflow('health', {
-      about: ['Checks every member every 15 minutes, and changes nothing.'],
+      about: ['Runs a read-only health check every 15 minutes. GitHub may delay or skip scheduled runs.'],
       on: scheduled('*/15 * * * *'),
       jobs: [job({ id: 'health', minutes: 10 })],
     }),
     workflow('backup', {
       about: [
-        'Takes and verifies a snapshot every night. It stays on a host of the cluster.',
-        "For a copy that outlives the hosts, see docs/backup.md in the action's repository.",
+        'Takes and verifies a snapshot every night. The snapshot is stored on one of the cluster hosts.',
+        "To keep an off-site copy, see docs/backup.md in the action's repository.",
       ],
       on: scheduled('47 1 * * *'),
       jobs: [job({ id: 'backup', minutes: 60 })],

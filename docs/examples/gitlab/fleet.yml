@@ -1,7 +1,7 @@
-# .gitlab-ci.yml for the clusters of etcd-clusters.yml: plans all, asks once, deploys wave by wave, and ends with one overview.
-# A scheduled pipeline only looks. docs/fleets.md explains it.
+# A .gitlab-ci.yml that plans every cluster in etcd-clusters.yml, waits for a single approval, deploys in
+# waves, and produces an overview. Scheduled pipelines are read-only. See docs/fleets.md.
 #
-# Settings -> CI/CD -> Variables, protected and of type File, each with the environment as its scope:
+# Add these protected File variables (Settings -> CI/CD -> Variables), scoped to each environment:
 #   etcd-NAME-read  ETCD_DEPLOY_SSH_PRIVATE_KEY
 #   etcd-NAME       ETCD_DEPLOY_SSH_PRIVATE_KEY, ETCD_DEPLOY_CA_KEY
 workflow:
@@ -15,12 +15,12 @@ default:
     name: registry.example.com/infra/etcd-deploy:v1
     entrypoint: ['']
 
-# A matrix of GitLab cannot come from a job, so the names stand here too. One that is missing is red in the overview.
+# GitLab cannot build a matrix from a job's output, so list the clusters here. The overview flags missing ones.
 .wave-1: &wave-1 { CLUSTER: [canary, staging] }
 .wave-2: &wave-2 { CLUSTER: [production] }
 
 .cluster:
-  # The overview judges what this finds.
+  # The overview job evaluates this report, so a failure is ignored here.
   after_script:
     - etcd-deploy status "$CLUSTER" --results-dir "reports/$CLUSTER/$CI_JOB_STAGE-status" || true
   artifacts:
@@ -54,7 +54,7 @@ approve:
   allow_failure: false
   environment: { name: approve-etcd, action: verify }
   script:
-    - echo 'Each cluster gets exactly its plan, or is refused.'
+    - echo 'Approved. A deploy fails if its plan has changed.'
 
 wave-1:
   extends: .deploy
