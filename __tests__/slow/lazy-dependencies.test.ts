@@ -12,21 +12,17 @@ import { pathOf, textOf } from '../workflows/workflow.js'
 
 const BUNDLE = pathOf('dist/index.js')
 
-const outputOf = (
-  cwd: string,
-  [program = '', ...args]: readonly string[],
-  variables: Texts = {},
-): Promise<string> =>
+const runBundle = (cwd: string, args: readonly string[], variables: Texts = {}): Promise<string> =>
   new Promise((resolve) => {
     const options = { cwd, env: { PATH: process.env['PATH'], HOME: cwd, ...variables }, timeout: 50_000 }
-    execFile(program, args, options, (_, stdout, stderr) => resolve(stdout + stderr))
+    execFile(process.execPath, [BUNDLE, ...args], options, (_, stdout, stderr) => resolve(stdout + stderr))
   })
 
 const runAction = (cwd: string, inputs: Texts, env: Texts = {}): Promise<string> => {
   const variables = Object.entries({ ...defaults, ...inputs }).map(
     ([name, text]) => [`INPUT_${name.toUpperCase()}`, text] as const,
   )
-  return outputOf(cwd, [process.execPath, BUNDLE], {
+  return runBundle(cwd, [], {
     ...Object.fromEntries(variables),
     GITHUB_ACTIONS: 'true',
     RUNNER_TEMP: cwd,
@@ -78,12 +74,9 @@ const logsIn: Scenario = async (directory) => {
   mkdirSync(join(directory, '.ssh'))
   writeFileSync(join(directory, '.ssh/id_ed25519'), server.userKey, { mode: 0o600 })
   writeFileSync(join(directory, '.ssh/known_hosts'), server.knownHosts)
-  // The CLI searches ~/.ssh only at a terminal, which `script` provides.
-  const command = `"$NODE" "$BUNDLE" snapshots --hosts='192.0.2.1 ssh=root@127.0.0.1:${server.port}'`
-  const log = await outputOf(directory, ['script', '-qec', command, '/dev/null'], {
-    NODE: process.execPath,
-    BUNDLE,
-  })
+  const clusters = { blue: { hosts: `192.0.2.1 ssh=root@127.0.0.1:${server.port}` } }
+  writeFileSync(join(directory, 'etcd-clusters.yml'), JSON.stringify({ clusters }))
+  const log = await runBundle(directory, ['snapshots', 'blue'])
   expect(server.commands, log).not.toEqual([])
 }
 
