@@ -122,6 +122,8 @@ export interface OfflineData {
   readonly of: DataIdentity
   /** The last entry of its log, decimal text; absent if it could not be found. */
   readonly last?: { readonly term: string; readonly index: string }
+  /** The last index that its database has applied, as decimal text; present only if its log ends earlier. */
+  readonly appliedBeyondLog?: string
   /** The newest revision of its keys, as decimal text; absent if it could not be read. */
   readonly revision?: string
   /** The member list that it last knew; empty if that could not be read. */

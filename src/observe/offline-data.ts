@@ -3,6 +3,7 @@ import type { MemberListed } from '../cluster/answers.js'
 import { bareHost, hasPeerUrl, portOf, urlHostname } from '../cluster/member.js'
 import type { ClusterObserved, OfflineData } from '../cluster/observed.js'
 import { minorOf } from '../cluster/version.js'
+import { appliedIndex } from '../etcd/commit-mark.js'
 import { parseSnapshotStatus, snapshotStatus } from '../etcd/data.js'
 import { knownMembers } from '../etcd/database.js'
 import {
@@ -53,7 +54,12 @@ const readOfflineData = async (
   ])
   const identity = excerpts && walIdentity(excerpts.head)
   if (identity === undefined) return []
-  const last = lastWalEntry(excerpts!.end) ?? host.raftSnapshot
+  const lastEntry = lastWalEntry(excerpts!.end)
+  const last = lastEntry ?? host.raftSnapshot
+  const applied = appliedIndex(excerpts!.database)
+  // A snapshot from the leader advances the log without adding an entry.
+  const isAhead =
+    lastEntry && applied > BigInt(lastEntry.index) && applied > BigInt(host.raftSnapshot?.index ?? 0)
   const { members, perhaps } = knownMembers(excerpts!.database, identity.memberId, movesOf(seen, excerpts!))
   // The ID identifies a member on one of our hosts even if its address or port is about to change.
   const elsewhere = [...members, ...perhaps].filter(
@@ -71,6 +77,7 @@ const readOfflineData = async (
       ...(excerpts!.published.length === 0 ? {} : { published: excerpts!.published }),
       ...(perhaps.length === 0 ? {} : { perhaps }),
       ...(last === undefined ? {} : { last }),
+      ...(isAhead && { appliedBeyondLog: String(applied) }),
       ...(revision === undefined ? {} : { revision }),
       ...(answering.length === 0 ? {} : { answering }),
     },

@@ -48,6 +48,39 @@ it('force-new-cluster stops no other member if the chosen host cannot work as th
   expect(findingsOf(forced(seen))).toEqual([finding('program-missing', one)])
 })
 
+describe('a database that is ahead of its log', () => {
+  const ahead = offlineData(0, '3', '120', { appliedBeyondLog: '125' })
+  const alone = left(w.hostsOf(stopped, lost, lost), ahead)
+
+  it('blocks force-new-cluster, with the steps for a restore', () => {
+    const copy = `/root/etcd-${clusterId}.db`
+    expect(findingsOf(forced(alone))).toMatchObject([
+      {
+        kind: 'database-ahead-of-log',
+        next: mentioning(`cp /var/lib/etcd/member/snap/db ${copy}`, `restore-from: ${one}:${copy}`),
+      },
+    ])
+  })
+
+  it('is offered for a restore instead of force-new-cluster', () => {
+    const kinds = findingsOf(makePlan(w.desired, alone, { now: w.now })).map(({ kind }) => kind)
+    expect(kinds).toContain('option-restore-database')
+    expect(kinds).not.toContain('option-force-new-cluster')
+  })
+
+  it.each([
+    ['122', true],
+    ['125', false],
+  ])('blocks a rebuild from another member whose log ends at %s: %s', (index, blocks) => {
+    const five = [...members, ...['a', 'b'].map((id) => ({ ...members[2]!, id, name: id, peerUrls: [] }))]
+    const data = [ahead, offlineData(1, '3', index)].map((entry) => ({ ...entry, members: five }))
+    const asked = { ...w.desired, force: { ...force, member: two, gone: ['a', 'b'] } }
+    const plan = makePlan(asked, left(w.hostsOf(stopped, stopped, lost), ...data), { now: w.now })
+    const findings = [{ kind: 'database-ahead-of-log', next: mentioning(`${one}:`, 'gone-members: a,b') }]
+    expect(plan).toMatchObject(blocks ? { findings } : { kind: 'ready' })
+  })
+})
+
 describe('force-new-cluster, where data contradict each other,', () => {
   it('is refused where others are a quorum of what was before one was made the only member by hand', () => {
     const alone = offlineData(0, '4', '200', { members: members.slice(0, 1) })

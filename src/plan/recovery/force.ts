@@ -8,6 +8,7 @@ import { when } from '../findings.js'
 import { aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
+import { databaseAheadFinding } from './database-ahead.js'
 import {
   hasNewerLog,
   hasDataForQuorum,
@@ -38,7 +39,8 @@ export const refusalOfUnknownSurvivor = ({ force, members }: Desired): Plan | un
  * still return, the member cannot be used, or another has newer data.
  */
 export const survivorFindings = (
-  { member, clusterId }: ForceNewCluster,
+  desired: Desired,
+  { member, clusterId, gone }: ForceNewCluster,
   standing: Survivors,
   { hosts }: Observed,
 ): readonly Finding[] => {
@@ -104,6 +106,8 @@ export const survivorFindings = (
       },
     ]
   }
+  const ahead = databaseAheadFinding(desired, { survivor: best, holders, gone })
+  if (ahead) return [ahead]
   return when(hasNewerLog(best, survivor), {
     kind: 'survivor-not-newest',
     about: aboutMembers(member),
@@ -191,7 +195,7 @@ export const planForceNewCluster = (
   const standing = force && findSurvivors(asked, observed)
   if (force === undefined || standing === undefined) return undefined
   const findings = [
-    ...survivorFindings(force, standing, observed),
+    ...survivorFindings(asked, force, standing, observed),
     ...asked.members.flatMap((member) =>
       member.name === force.member ? reworkFindings(asked, observed, member) : [],
     ),

@@ -9,6 +9,7 @@ import { count } from '../../text.js'
 import { blocked } from '../blocked.js'
 import { when } from '../findings.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding, type Plan, bringsMembersBack } from '../plan.js'
+import { databaseAheadFinding } from './database-ahead.js'
 
 /** What is left of a cluster that has lost its quorum. */
 export interface Survivors {
@@ -184,23 +185,28 @@ const DOCS = 'docs/lost-quorum.md'
  * a quorum, or if it may still return.
  */
 export const recoveryOptions = (
-  desired: Pick<Desired, 'members' | 'leaving'>,
+  desired: Pick<Desired, 'members' | 'leaving' | 'layout' | 'layouts'>,
   observed: Observed,
 ): readonly Finding[] => {
   const standing = findSurvivors(desired, observed)
   if (standing === undefined || mayRegainQuorum(standing)) return []
   const { holders, missing, unstarted } = standing
   const [best, ...others] = holders
+  const ahead =
+    best &&
+    databaseAheadFinding(desired, { survivor: best, holders, gone: unlistedMembers(standing, observed) })
+  const second = `second option, if ${missing.length === 0 ? `${unstarted.join(' and ')} cannot be started` : 'the missing members are permanently lost'}`
   return [
     losslessOption(standing),
-    ...(best === undefined
+    ...(ahead ? [{ ...ahead, kind: 'option-restore-database', next: `${second}: ${ahead.next}` }] : []),
+    ...(best === undefined || ahead
       ? []
       : [
           {
             kind: 'option-force-new-cluster',
             about: aboutMembers(best.member),
             problem: `holds the most recent data (${describeExtent(best)})${others.map((entry) => describeComparison(entry, best)).join('')}; a cluster rebuilt from it keeps all of that, and ${describeLostWrites(missing)}`,
-            next: `second option, if ${missing.length === 0 ? `${unstarted.join(' and ')} cannot be started` : 'the missing members are permanently lost'}: ${howToRebuild(best.member, standing, observed)}`,
+            next: `${second}: ${howToRebuild(best.member, standing, observed)}`,
           },
         ]),
     {
@@ -211,6 +217,9 @@ export const recoveryOptions = (
     },
   ]
 }
+
+const unlistedMembers = ({ missing }: Survivors, { hosts }: Observed): readonly string[] =>
+  missing.filter((name) => !hosts.some((host) => host.member === name))
 
 /** Returns the option that loses nothing: starting the members that are missing. */
 const losslessOption = ({ holders, missing, unstarted, quorum }: Survivors): Finding => {
@@ -264,13 +273,14 @@ const describeComparison = (entry: OfflineData, best: OfflineData): string =>
  * Words how to rebuild the cluster from a member: with `force-new-cluster`, `confirm` and any `gone-members`,
  * or by hand if that input would be refused.
  */
-const howToRebuild = (member: string, { clusterId, missing }: Survivors, { hosts }: Observed): string => {
-  const survivor = hosts.find((host) => host.member === member)
+const howToRebuild = (member: string, standing: Survivors, observed: Observed): string => {
+  const { clusterId } = standing
+  const survivor = observed.hosts.find((host) => host.member === member)
   const config = survivor && unitSettings(survivor)?.configFile
   const why = config ? `etcd reads only ${config.path}` : survivor && whyNotForceable(survivor)
   if (why !== undefined)
-    return `rebuild it by hand, because ${why}; see docs/members.md#clusters-of-other-tools`
-  const gone = missing.filter((name) => !hosts.some((host) => host.member === name))
+    return `rebuild it by hand, because ${why}; see docs/existing-clusters.md#rebuild-from-one-member`
+  const gone = unlistedMembers(standing, observed)
   const inputs =
     gone.length === 0
       ? `force-new-cluster: ${member} and confirm: ${clusterId}`

@@ -1,0 +1,50 @@
+/**
+ * Handles a surviving member whose database has applied entries that its log lacks. `--force-new-cluster`
+ * then panics and leaves the log unreadable, or is refused by newer releases (etcd pull request 22686). The
+ * database itself is intact, so a restore from it keeps every key.
+ */
+import { type Desired, layoutOf } from '../../cluster/desired.js'
+import type { OfflineData } from '../../cluster/observed.js'
+import { aboutMembers, type Finding } from '../plan.js'
+
+interface Rebuild {
+  /** The member with the most recent log. */
+  readonly survivor: OfflineData
+  readonly holders: readonly OfflineData[]
+  /** Members that are not listed in `hosts`. */
+  readonly gone: readonly string[]
+}
+
+const appliedBy = ({ appliedBeyondLog = '0' }: OfflineData): bigint => BigInt(appliedBeyondLog)
+
+/**
+ * Reports the database that is furthest ahead of the survivor's log, with the steps to restore from it. It
+ * may be another member's, whose newer writes a rebuild would discard.
+ */
+export const databaseAheadFinding = (
+  desired: Pick<Desired, 'layout' | 'layouts'>,
+  { survivor, holders, gone }: Rebuild,
+): Finding | undefined => {
+  const logEnd = BigInt(survivor.last?.index ?? 0)
+  const [ahead] = holders
+    .filter((holder) => appliedBy(holder) > logEnd)
+    .sort((a, b) => Number(appliedBy(b) - appliedBy(a)))
+  if (ahead === undefined) return undefined
+  const { member, of } = ahead
+  const { serviceName, dataDir } = layoutOf(desired, { name: member })
+  // A restore sets the data directory aside, and needs its source again if it is interrupted.
+  const copy = `/root/etcd-${of.clusterId}.db`
+  const inputs = [
+    'operation: restore',
+    `restore-from: ${member}:${copy}`,
+    'allow-unhashed-snapshot: true',
+    `confirm: ${of.clusterId}`,
+    ...(gone.length > 0 ? [`gone-members: ${gone.join(',')}`] : []),
+  ]
+  return {
+    kind: 'database-ahead-of-log',
+    about: aboutMembers(member),
+    problem: `its database has applied index ${appliedBy(ahead)}, but the most recent log ends at ${logEnd}, so force-new-cluster cannot recover its data`,
+    next: `restore from that database, without force-new-cluster: as root, run systemctl stop ${serviceName} && cp ${dataDir}/member/snap/db ${copy} there, then run ${inputs.join(', ')}`,
+  }
+}
