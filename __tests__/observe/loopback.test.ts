@@ -13,6 +13,7 @@ import {
   parseActivePeers,
   parseClusterVersion,
   readMetricsPort,
+  revisionFromMetrics,
 } from '../../src/observe/loopback.js'
 import { OpenFailure } from '../../src/ssh/port.js'
 import { siteOf } from '../host/site.js'
@@ -32,6 +33,14 @@ const paths =
     response.end()
   }
 const pathOf = ({ url = '' }: { url?: string | undefined }): string => new URL(url, 'http://etcd').pathname
+
+it('reads a revision above a million, also if it arrives in pieces', async () => {
+  const member = await host((_, response) => {
+    response.write('etcd_debugging_mvcc_current_revision 1')
+    setTimeout(() => response.end('.000061e+06\n'), 20)
+  })
+  expect(await revisionFromMetrics(member, 20_000)).toBe('1000061')
+})
 
 describe('isReady', () => {
   it.each([

@@ -1,6 +1,7 @@
 import { type Agent, request } from 'node:http'
 import { bareHost, portOf } from '../cluster/member.js'
 import { METRICS_URL } from '../etcd/flags.js'
+import { activeLabel, completeLineOf, metricValue, samplesOf } from '../etcd/metrics.js'
 import type { Site } from '../host/site.js'
 import { forwardedAgent } from '../ssh/forward.js'
 import { OpenFailure } from '../ssh/port.js'
@@ -177,14 +178,13 @@ export const isReady = async (ask: AskLoopback, timeoutMs: number): Promise<bool
   return unavailable ? undefined : reply.kind === 'answered' && reply.status === 200
 }
 
-const CLUSTER_VERSION = /^etcd_cluster_version\{cluster_version="(\d+\.\d+)(?:\.\d+)?"\} 1$/m
-
 /**
  * Parses the cluster version, as X.Y.0, from a member's metrics (etcd
  * server/etcdserver/api/membership/metrics.go). Returns undefined if they do not have it.
  */
 export const parseClusterVersion = (metrics: string): string | undefined => {
-  const minor = CLUSTER_VERSION.exec(metrics)?.[1]
+  const version = activeLabel(metrics, 'etcd_cluster_version', 'cluster_version')
+  const minor = /^(\d+\.\d+)(?:\.\d+)?$/.exec(version)?.[1]
   return minor === undefined ? undefined : `${minor}.0`
 }
 
@@ -232,7 +232,6 @@ const requireAnswer = async (asked: Promise<LoopbackReply>): Promise<LoopbackRep
   return reply
 }
 
-const ACTIVE_PEER = /^etcd_network_active_peers\{Local="[0-9a-f]+",Remote="([0-9a-f]+)"\} (\d+)$/gm
 /**
  * The header of the metric after the active peers; metrics are sorted by name. The pattern needs the whole
  * name, because an answer arrives in pieces.
@@ -261,18 +260,17 @@ export interface MemberMetrics {
 }
 
 /** Each change of users or roles raises this revision, which begins at 1 (etcd server/auth/store.go). */
-const AUTH_REVISION = /^etcd_debugging_auth_revision ([\d.e+]{1,30})\n/m
+const AUTH_REVISION = 'etcd_debugging_auth_revision'
 
 /** Reads active peers and cluster version in one request. Each is undefined if unavailable. Never throws. */
 export const readMetricsPort = async (ask: AskLoopback, timeoutMs: number): Promise<MemberMetrics> => {
   // Metrics are sorted by name, so the others have arrived before those of the network.
-  const reply = await ask({ path: '/metrics', timeoutMs, enough: AFTER_ACTIVE_PEERS })
-  const body = reply.kind === 'answered' && reply.status === 200 ? reply.body : ''
-  const authRevision = AUTH_REVISION.exec(body)?.[1]
+  const body = await fetchMetrics(ask, timeoutMs, AFTER_ACTIVE_PEERS)
+  const authRevision = metricValue(body, AUTH_REVISION)
   return {
     peers: parseActivePeers(body),
     clusterVersion: parseClusterVersion(body),
-    ...(authRevision !== undefined && { hasUsers: Number(authRevision) > 1 }),
+    ...(authRevision !== undefined && { hasUsers: authRevision > 1 }),
   }
 }
 
@@ -282,36 +280,53 @@ export const readMetricsPort = async (ask: AskLoopback, timeoutMs: number): Prom
  */
 export const parseActivePeers = (metrics: string): readonly string[] | undefined =>
   AFTER_ACTIVE_PEERS.test(metrics)
-    ? [...metrics.matchAll(ACTIVE_PEER)].flatMap(([, id = '', count]) =>
-        count === '0' ? [] : [id.replace(/^0+(?=.)/, '')],
+    ? samplesOf(metrics, 'etcd_network_active_peers').flatMap(({ labels: { Remote: id = '' }, value }) =>
+        value > 0 && /^[0-9a-f]+$/.test(id) ? [id.replace(/^0+(?=.)/, '')] : [],
       )
     : undefined
 
-const QUOTA = /^etcd_server_quota_backend_bytes ([\d.e+]{1,30})\n/m
+const fetchMetrics = async (ask: AskLoopback, timeoutMs: number, enough: RegExp): Promise<string> => {
+  const reply = await ask({ path: '/metrics', timeoutMs, enough })
+  return reply.kind === 'answered' && reply.status === 200 ? reply.body : ''
+}
+
+const fetchMetric = async (
+  site: MetricsRoute,
+  timeoutMs: number,
+  name: string,
+): Promise<number | undefined> =>
+  metricValue(await fetchMetrics(askLoopback(site), timeoutMs, completeLineOf(name)), name)
 
 /** Reads the quota that a member reports, in bytes. Returns undefined without metrics. Never rejects. */
 export const readQuota = async (site: MetricsRoute, timeoutMs: number): Promise<number | undefined> => {
-  const reply = await askLoopback(site)({ path: '/metrics', timeoutMs, enough: QUOTA })
-  return (reply.kind === 'answered' && Number(QUOTA.exec(reply.body)?.[1])) || undefined
+  const quota = (await fetchMetric(site, timeoutMs, 'etcd_server_quota_backend_bytes')) ?? 0
+  // A negative value disables the quota.
+  return quota > 0 ? quota : undefined
 }
 
-const LEADERS_SEEN = /^etcd_server_leader_changes_seen_total (\d{1,9})\n/m
+/** Reads a member's revision as decimal text. Returns undefined without metrics. Never rejects. */
+export const revisionFromMetrics = async (
+  site: MetricsRoute,
+  timeoutMs: number,
+): Promise<string | undefined> => {
+  const revision = (await fetchMetric(site, timeoutMs, 'etcd_debugging_mvcc_current_revision')) ?? -1
+  return Number.isSafeInteger(revision) && revision >= 0 ? String(revision) : undefined
+}
+
+const LEADERS_SEEN = 'etcd_server_leader_changes_seen_total'
 
 /**
  * Reads a member's active peers, and how often its leader has changed since the first one. Each is undefined
  * if unavailable. Never rejects.
  */
 export const readPeersAndLeaderChanges = async (site: MetricsRoute, timeoutMs: number) => {
-  const reply = await askLoopback(site)({ path: '/metrics', timeoutMs, enough: LEADERS_SEEN })
-  const body = reply.kind === 'answered' && reply.status === 200 ? reply.body : ''
-  const seen = Number(LEADERS_SEEN.exec(body)?.[1])
+  const body = await fetchMetrics(askLoopback(site), timeoutMs, completeLineOf(LEADERS_SEEN))
+  const seen = metricValue(body, LEADERS_SEEN) ?? 0
   return { peers: parseActivePeers(body), ...(seen > 0 && { leaderChanges: seen - 1 }) }
 }
 
-const START_TIME = /^process_start_time_seconds ([\d.e+]{1,30})\n/m
-
 /** Reads when a member started, in milliseconds since 1970; undefined without metrics. Never rejects. */
 export const readStartTime = async (site: MetricsRoute, timeoutMs: number): Promise<number | undefined> => {
-  const reply = await askLoopback(site)({ path: '/metrics', timeoutMs, enough: START_TIME })
-  return (reply.kind === 'answered' && 1000 * Number(START_TIME.exec(reply.body)?.[1])) || undefined
+  const seconds = await fetchMetric(site, timeoutMs, 'process_start_time_seconds')
+  return seconds ? 1000 * seconds : undefined
 }

@@ -18,7 +18,7 @@ import { etcdctlAtRest } from '../host/etcdctl.js'
 import type { HostSession } from '../ssh/port.js'
 import { hasLayout } from './discovered.js'
 import { type SeenHost, tryConnection } from './links.js'
-import { askLoopback } from './loopback.js'
+import { revisionFromMetrics } from './loopback.js'
 import type { HostWithRaftSnapshot } from './v2-keys.js'
 
 /**
@@ -112,13 +112,15 @@ export const idIfReachable = async (
   return found.some(({ outcome }) => outcome === 'reached') ? [id] : []
 }
 
+const METRICS_MS = 3000
+
 /**
- * Reads a member's revision from its database if it is stopped, or else from the metrics. These also cover a
- * stopped member whose database the etcd of another service has open.
+ * A running member without a quorum answers no client and locks its database, so only its metrics have the
+ * revision. They also cover a stopped member whose database the etcd of another service has open.
  */
 const readRevision = async (seen: SeenHost): Promise<string | undefined> =>
   (seen.host.process === undefined ? await revisionFromDatabase(seen) : undefined) ??
-  revisionFromMetrics(seen)
+  revisionFromMetrics(seen.site, METRICS_MS)
 
 /** Reads the revision in a stopped member's database, which may lack the last commits of the WAL. */
 const revisionFromDatabase = async ({ site, host }: SeenHost): Promise<string | undefined> => {
@@ -126,15 +128,4 @@ const revisionFromDatabase = async ({ site, host }: SeenHost): Promise<string | 
   const database = databasePath(site.layout)
   const { code, stdout } = await etcdctlAtRest(site, database, snapshotStatus(version, database))
   return code === 0 ? parseSnapshotStatus(stdout).revision : undefined
-}
-
-const METRICS_MS = 3000
-const REVISION = /^etcd_debugging_mvcc_current_revision (\d{1,19})$/m
-
-/**
- * Reads the revision from the metrics. A member without a quorum answers no client, and locks its database.
- */
-const revisionFromMetrics = async ({ site }: SeenHost): Promise<string | undefined> => {
-  const reply = await askLoopback(site)({ path: '/metrics', timeoutMs: METRICS_MS, enough: REVISION })
-  return reply.kind === 'answered' ? REVISION.exec(reply.body)?.[1] : undefined
 }
