@@ -4004,6 +4004,8 @@ const release_releaseArchive = (baseUrl, version, arch) => {
         sumsUrl: `${baseUrl}/v${version}/SHA256SUMS`,
     };
 };
+/** Returns the first SHA-256 in `archive-sha256` that applies to an archive. */
+const release_givenDigest = (given, version, arch) => given.find((digest) => ['', version].includes(digest.version) && ['', arch].includes(digest.arch))?.sha256;
 /** Returns the SHA-256 (lower-case hex) of an official archive, or undefined if this action has none. */
 const release_pinnedDigest = (version, arch) => Object.hasOwn(PINNED, version) ? PINNED[version]?.[arch] : undefined;
 /** The known digests by release, newest first, and by architecture. */
@@ -4545,9 +4547,9 @@ const obtainFromMirror = async (options) => {
 };
 /** Returns the expected digest from `archive-sha256`, else the pinned one, else undefined. */
 const knownDigest = ({ version, archiveSha256 }, arch) => {
-    const given = archiveSha256.find((digest) => (digest.version === '' || digest.version === version) && (digest.arch === '' || digest.arch === arch));
+    const given = givenDigest(archiveSha256, version, arch);
     if (given !== undefined)
-        return { sha256: given.sha256, source: 'archive-sha256' };
+        return { sha256: given, source: 'archive-sha256' };
     const pinned = pinnedDigest(version, arch);
     return pinned === undefined
         ? undefined

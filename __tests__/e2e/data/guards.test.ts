@@ -3,15 +3,14 @@ import { type Operation, OPERATIONS } from '../../../src/cluster/operations.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { kindsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
-import { failed, tracesOf } from '../support/refusal.js'
-import { passed } from '../support/shape.js'
+import { tracesOf } from '../support/refusal.js'
 
 let cluster: AtWork
 let clusterId: string
 
 beforeAll(async () => {
   cluster = await clusterAtWork(1, VERSION, { 'allow-downtime': 'true' })
-  passed(await cluster.go(VERSION, { operation: 'backup' }))
+  expect((await cluster.go(VERSION, { operation: 'backup' })).exitCode).toBe(0)
   clusterId = (await cluster.go(VERSION, { operation: 'status' })).outputs['cluster-id']!
 })
 afterAll(() => cluster.leave())
@@ -27,7 +26,8 @@ const refusalOf = async (operation: Operation, more = {}) => {
     destroy: { confirm: clusterId },
   }
   const before = await tracesOf(cluster.lab, [1])
-  const result = failed(await cluster.go(VERSION, { operation, ...inputs[operation], ...more }))
+  const result = await cluster.go(VERSION, { operation, ...inputs[operation], ...more })
+  expect(result.exitCode, result.log).toBe(1)
   expect(await tracesOf(cluster.lab, [1])).toEqual(before)
   return kindsOf(result)
 }
