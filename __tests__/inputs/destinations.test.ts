@@ -27,3 +27,11 @@ it.each([
   const { warnings } = readWith(inputs, { GITHUB_WORKSPACE: '/job' })
   expect(warnings.join().includes('unencrypted')).toBe(warns)
 })
+
+it('only warns about an unexpanded variable in CI, so that existing backups continue', () => {
+  const { warnings } = readWith(
+    { ...backup, 'snapshot-download': '$RUNNER_TEMP/etcd' },
+    { GITHUB_WORKSPACE: '/job' },
+  )
+  expect(warnings).toContainEqual(expect.stringContaining('contains a shell variable'))
+})

@@ -17,12 +17,13 @@ export interface WorkspaceEnvironment {
 export const workspacesOf = (env: WorkspaceEnvironment): readonly string[] =>
   [env.GITHUB_WORKSPACE, env.CI_PROJECT_DIR, env.CI_WORKSPACE, env.WORKSPACE].flatMap((path) => path || [])
 
+const SHELL_VARIABLE = /(?:^|\/)\$[a-z_]|\$[{(]/i
+const NOT_EXPANDED =
+  'contains a shell variable, which is not expanded; write the full path, or start it with ~/ for your home directory'
+
 /** Reports a path such as `$HOME/backups`, which would create a directory named `$HOME`. */
 export const rejectShellVariable = (form: Form, input: InputName, path: string): void => {
-  if (!/(?:^|\/)\$[a-z_]|\$[{(]/i.test(path)) return
-  const rule =
-    'contains a shell variable, which is not expanded; write the full path, or start it with ~/ for your home directory'
-  form.fault(input, { value: path, rule, example: '' })
+  if (SHELL_VARIABLE.test(path)) form.fault(input, { value: path, rule: NOT_EXPANDED, example: '' })
 }
 
 /** Checks `snapshot-download` if the operation can take a snapshot. */
@@ -33,7 +34,9 @@ export const checkSnapshotDownload = (
 ): void => {
   const path = form.text('snapshot-download')
   if (path === '' || (asked && !['backup', 'deploy', 'restore'].includes(asked.operation))) return
-  rejectShellVariable(form, 'snapshot-download', path)
+  // A pipeline that uploads the `snapshot-file` output works with such a path, and must not lose its backups.
+  if (workspacesOf(env).length === 0) rejectShellVariable(form, 'snapshot-download', path)
+  else if (SHELL_VARIABLE.test(path)) form.warn(`snapshot-download ${NOT_EXPANDED}`)
   const isInWorkspace = workspacesOf(env).some((workspace) => isWithin(resolve(path), resolve(workspace)))
   if (isInWorkspace && !form.isSet('snapshot-encrypt-to'))
     form.warn(
