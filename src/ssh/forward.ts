@@ -158,5 +158,15 @@ const channelStream = (channel: ClientChannel, connection: Connection): Duplex =
   channel.on('error', (error: Error) => stream.destroy(error))
   // The stream may break before its new owner listens.
   stream.on('error', () => {})
+  if (/^20\.[0-7]\./.test(process.versions.node)) stream.once('close', () => ignoreLateWrites(stream))
   return stream
+}
+
+/**
+ * node:tls may still write to or end a stream that has closed. Early Node 20 then crashes in the callback, on
+ * a handle that it has released. Later releases skip these calls (js_stream_socket.js, kPendingClose).
+ */
+const ignoreLateWrites = (stream: Duplex): void => {
+  stream.write = () => false
+  stream.end = () => stream
 }
