@@ -10,8 +10,9 @@ import { brokenSafety } from '../../laws/outside.js'
 import { describedInputs } from '../../workflows/described.js'
 import { outsideClient } from '../support/cluster-at-work.js'
 import { reportOf } from '../support/findings.js'
-import { memberGateway } from '../support/member-gateway.js'
+import { type ClientTls, memberGateway } from '../support/member-gateway.js'
 import { attend } from '../support/roll-watch.js'
+import { shownLog } from '../support/shape.js'
 import { type Acknowledged, readBack } from '../support/writers.js'
 import { expectReadableLog } from '../support/readable-log.js'
 import { changingNothing, HOSTS, publishedBy, succeeded, type Texts } from './runs.js'
@@ -60,16 +61,25 @@ export const initCluster = async (blank: Lab, folder: string, given: Texts) => {
   const made = await init(blank, folder, { ...given, hosts: addresses.join(',') })
   const ca = { ...blank.ca, certFile: join(folder, 'keys/ca.pem'), keyFile: join(folder, 'keys/ca-key.pem') }
   const lab = { ...blank, ca }
-  const client = await outsideClient(lab)
+  const cluster = describedCluster(lab, folder, made.inputs, await outsideClient(lab))
+  cluster.published.push(made.log)
+  cluster.operations.add('init')
+  return cluster
+}
+
+/** Runs the action with `inputs` on three hosts, and checks the cluster from outside as `client`. */
+export const describedCluster = (lab: Lab, folder: string, inputs: Texts, client: ClientTls) => {
+  const addresses = HOSTS.map((host) => lab.hosts[host - 1]!.address)
   const options = { env: { RUNNER_TOOL_CACHE: join(folder, 'tool-cache') } }
-  const published = [made.log]
-  const operations = new Set(['init'])
-  let workflow: Texts = { ...made.inputs, soak: '0s' }
+  const published: string[] = []
+  const operations = new Set<string>()
+  let workflow: Texts = { ...inputs, soak: '0s' }
   let acknowledged: readonly Acknowledged[] = []
 
   const go = async (operation: OperationWord, more: Texts = {}): Promise<RunResult> => {
     const result = await run({ ...workflow, operation, ...more }, options)
     published.push(publishedBy(result))
+    expect(result.report, `ended with ${result.signal ?? result.exitCode}\n${shownLog(result)}`).toBeDefined()
     expectReadableLog(result)
     if (result.exitCode === 0) operations.add(reportOf(result).operation)
     return result
@@ -85,7 +95,7 @@ export const initCluster = async (blank: Lab, folder: string, given: Texts) => {
   }
 
   return {
-    /** With the CA that `init` has made. */
+    /** With the cluster's CA. */
     lab,
     addresses,
     client,
