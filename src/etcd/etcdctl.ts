@@ -71,6 +71,10 @@ export const memberRemove = (access: EtcdctlAccess, id: string): EtcdctlCommand 
 export const statusAsStranger = (access: EtcdctlAccess): EtcdctlCommand =>
   buildCommand(access, '--user=etcd-deploy-nobody:nothing', 'endpoint', 'status')
 
+/** Builds a call from its subcommand and arguments. */
+export const etcdctlCall = (access: EtcdctlAccess, words: readonly string[]): EtcdctlCommand =>
+  buildCommand(access, ...words)
+
 /** Builds `lease grant`. `parseLeaseGrant` reads the ID of the new lease. */
 export const leaseGrant = (access: EtcdctlAccess, seconds: number): EtcdctlCommand =>
   buildCommand(access, 'lease', 'grant', String(seconds))

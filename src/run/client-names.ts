@@ -52,7 +52,7 @@ export const judgeClientNames = async (
       (name) =>
         `${name} is the common name of the members' certificates, so etcd cannot tell that client from a member; give it another name in client-certificates`,
     ),
-    // With `etcd-user`, the members' name need not be a user. Only a plan with `users` sees whether it is.
+    // Without `etcd-user`, enabling authentication later makes the members' name a user.
     ...when(
       nameless.length > 0 && desired.etcdUser === undefined && !gatewayIsOff(desired),
       `a certificate without a name (CN), like that of ${nameless.join(', ')}, can act under the members' name at etcd's JSON gateway without any password; with authentication on, give this action etcd-user and etcd-password, so that this name need not be a user (docs/authentication.md)`,

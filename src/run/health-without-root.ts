@@ -20,8 +20,8 @@ import { USUAL_PEER_PORT } from '../plan/locate/places.js'
 import { verdictLines } from '../report/lines.js'
 import type { HostSession } from '../ssh/port.js'
 import { formatDuration } from '../time/format.js'
+import { issueCheckedCertificates } from './client-access.js'
 import { makeSite } from './locate/sites.js'
-import { issueClientCertificates } from './materials.js'
 import type { Run } from './run.js'
 import { checkLinks } from './verdict-end.js'
 import { commandTimeoutMs, logWarnings, unhealthyFailure } from './verdict.js'
@@ -68,7 +68,7 @@ export const healthWithoutRoot = async (run: Run, sessions: readonly HostSession
     if (!verdict.healthy) throw failureByMetrics(run, verdict, { metricsUrl, refusals })
   })
   await checkLinks(run, sites, { strict: false })
-  await issueClientCertificates(run, [])
+  await issueCheckedCertificates(run, [], { unread: 'the SSH user cannot become root' })
 }
 
 const UNREACHED = { report: { ok: false, reason: NO_SESSION }, check: undefined } as const

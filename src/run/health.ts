@@ -1,9 +1,9 @@
 import type { HealthVerdict } from '../cluster/health.js'
 import type { Site } from '../host/site.js'
 import { certificateDaysLeft, noteCertificateDays, withExpiryAdvice } from './certificate-expiry.js'
+import { clientAccessFromRunner, issueCheckedCertificates, startClientAccess } from './client-access.js'
 import { healthWithoutRoot } from './health-without-root.js'
 import { warnOfLeaderChanges } from './leader-changes.js'
-import { issueClientCertificates } from './materials.js'
 import { type Run, runFor } from './run.js'
 import { withRunnerTools } from './runner-tools.js'
 import { withLocatedMembers } from './sessions.js'
@@ -21,10 +21,11 @@ import { gateOnHealth, withLostQuorumAdvice, probeFromHosts, inspectRunningMembe
 
 /**
  * Checks the health of `endpoints` with etcdctl on the runner, and logs in to no host. Measures writes if
- * `commit-probe` is set. Throws Failure if the cluster is not healthy.
+ * `commit-probe` is set, and issues `client-certificates`. Throws Failure if the cluster is not healthy.
  */
 export const healthFromRunner = (run: Run): Promise<void> =>
-  withRunnerTools(run, async ({ etcdctl, served }) => {
+  withRunnerTools(run, async (tools) => {
+    const { etcdctl, served } = tools
     const endpoints = run.inputs.desired.endpoints.map((endpoint) => ({ endpoint, name: '' }))
     await gateOnHealth(run, { endpoints, from: [etcdctl], mayLackRights: true }).finally(async () => {
       const members = (await served).map((pems, index) => ({
@@ -34,6 +35,7 @@ export const healthFromRunner = (run: Run): Promise<void> =>
       run.progress.readings = { from: 'endpoints', members }
     })
     await probeCommitsFromRunner(run, etcdctl)
+    await issueCheckedCertificates(run, [], await clientAccessFromRunner(run, tools))
   })
 
 /**
@@ -43,7 +45,7 @@ export const healthFromRunner = (run: Run): Promise<void> =>
  */
 export const health = (asked: Run): Promise<void> =>
   asked.inputs.desired.endpoints.length > 0
-    ? healthFromRunner(asked).then(() => issueClientCertificates(asked, []))
+    ? healthFromRunner(asked)
     : withLocatedMembers(asked, healthFromHosts, (sessions) => healthWithoutRoot(asked, sessions))
 
 /** Runs the operation `status`: `health` with one look, whatever `health-timeout` says. */
@@ -59,6 +61,7 @@ const healthFromHosts = async (run: Run, sites: readonly Site[]): Promise<void> 
     mayBeRestoring ? unfinishedRestoreWarning(sites) : undefined,
   )
   const lists = startSnapshotLists(run, sites)
+  const clientAccess = startClientAccess(run, sites)
   let first: ReturnType<typeof readPeerLinks> | undefined
   const whileComparing = ({ endpoints }: HealthVerdict): void => {
     first = readPeerLinks(endpoints, sites)
@@ -82,5 +85,5 @@ const healthFromHosts = async (run: Run, sites: readonly Site[]): Promise<void> 
   await warnOfLeaderChanges(run, sites, (await first) ?? [])
   await probeCommits(run, sites, (await running).requestMs)
   await checkSnapshotAge(run, lists)
-  await issueClientCertificates(run, sites)
+  await issueCheckedCertificates(run, sites, await clientAccess())
 }

@@ -1,6 +1,7 @@
 /** etcd's own programs on the runner, for the operations that are given `endpoints` and log in to no host. */
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import type { EtcdLogin } from '../cluster/access.js'
 import type { MemberPems } from '../cluster/places.js'
 import { snapshotTool } from '../etcd/data.js'
 import type { RunEtcdctl } from '../etcd/etcdctl.js'
@@ -27,6 +28,8 @@ import type { Run } from './run.js'
 export interface RunnerTools {
   /** Runs etcdctl with the client certificate and the login of the inputs. */
   readonly etcdctl: RunEtcdctl
+  /** Likewise, with another login. */
+  readonly etcdctlAs: (login: EtcdLogin) => RunEtcdctl
   /** Likewise, with a user's words and the streams of this process. Returns the exit status. */
   readonly attach: (words: readonly string[]) => Promise<number>
   /** A private temporary folder, which is removed after the work. */
@@ -60,11 +63,13 @@ export const withRunnerTools = async <T>(run: Run, work: (tools: RunnerTools) =>
     )
     return await withSecretFile(secrets.clientKey, run.place.tempDir, (keyFile) => {
       const files = { ca: caFile, certificate: secrets.clientCert && certFile, key: keyFile }
-      const etcdctl: RunEtcdctl = ([, ...words], timeoutMs) =>
-        runEtcdctlHere(withClientFiles([program, ...words], files), timeoutMs, etcdLoginOf(run.inputs))
+      const etcdctlAs =
+        (login: EtcdLogin | undefined): RunEtcdctl =>
+        ([, ...words], timeoutMs) =>
+          runEtcdctlHere(withClientFiles([program, ...words], files), timeoutMs, login)
       const attach: RunnerTools['attach'] = (words) =>
         attachEtcdctlHere(withClientFiles([program, ...words], files), etcdLoginOf(run.inputs), run.signal)
-      return work({ etcdctl, attach, folder, served })
+      return work({ etcdctl: etcdctlAs(etcdLoginOf(run.inputs)), etcdctlAs, attach, folder, served })
     }).finally(async () => noteCertificateDays(run, await served))
   } finally {
     await rm(folder, { recursive: true, force: true })
