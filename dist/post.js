@@ -4292,16 +4292,21 @@ const tryDownload = async (url, path, limits, { onProgress, signal, ifMissing })
         // This only ends requests after an abort. The timer below detects stalls, with a better message.
         socketTimeout: 2 * limits.stallMs,
     });
-    const stall = new AbortController();
-    const timer = setTimeout(() => stall.abort(new Error(`no data for ${limits.stallMs} ms`)), limits.stallMs);
+    const stopper = new AbortController();
+    const timer = setTimeout(() => stopper.abort(new Error(`no data for ${limits.stallMs} ms`)), limits.stallMs);
     let bytes = 0;
     let before = 0;
     const speedCheck = setInterval(() => {
         if (bytes - before < limits.minBytes)
-            stall.abort(slowDownloadError(bytes - before, limits));
+            stopper.abort(slowDownloadError(bytes - before, limits));
         before = bytes;
     }, limits.windowMs);
-    const stop = signal ? AbortSignal.any([signal, stall.signal]) : stall.signal;
+    // AbortSignal.any is missing before Node 20.3.
+    const cancel = () => stopper.abort(signal?.reason);
+    if (signal?.aborted)
+        cancel();
+    signal?.addEventListener('abort', cancel);
+    const stop = stopper.signal;
     try {
         const response = await httpGet(client, url, stop);
         timer.refresh();
@@ -4335,11 +4340,12 @@ const tryDownload = async (url, path, limits, { onProgress, signal, ifMissing })
         return { bytes, sha256: hash.digest('hex') };
     }
     catch (error) {
-        throw stall.signal.aborted ? stall.signal.reason : error;
+        throw stop.aborted ? stop.reason : error;
     }
     finally {
         clearTimeout(timer);
         clearInterval(speedCheck);
+        signal?.removeEventListener('abort', cancel);
         client.dispose();
     }
 };

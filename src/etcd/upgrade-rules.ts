@@ -183,7 +183,7 @@ export const BAD_RELEASES: readonly BadReleases[] = [
   {
     first: '3.5.3',
     last: '3.5.5',
-    why: 'has faults in authentication and in defragmentation that are repaired in 3.5.6',
+    why: 'has authentication and defragmentation bugs that are fixed in 3.5.6',
     refused: false,
     source: 'etcd CHANGELOG-3.5, 3.5.4 and 3.5.6; README: 3.5.6 or later in production',
   },

@@ -100,7 +100,7 @@ export const defragment: StageRecord<'defragment'> = {
 /** Every database must be below its quota first, or the next write would raise the alarm again. */
 export const disarm: StageRecord<'disarm'> = {
   kind: 'disarm',
-  description: 'Disarms the alarm NOSPACE, and writes a key as proof.',
+  description: 'Disarms the NOSPACE alarm, and verifies that writes succeed.',
   words: { mark: '~', action: 'disarm the alarm on', noun: 'member' },
   writes: true,
   plan: ({ desired, observed }) => {
