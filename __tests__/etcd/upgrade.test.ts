@@ -41,7 +41,7 @@ describe('an upgrade that etcd allows', () => {
     // Interrupted: taken back while one never left.
     [['3.6.14', '3.5.33'], '3.5.33', false, [/^m1 goes back from 3\.6\.14, .* still runs 3\.5/]],
     [['3.6.14'], '3.6.13', false, [/^m1 goes back from 3\.6\.14 to 3\.6\.13: fixes/]],
-    [['3.5.16'], '3.5.5', false, [/goes back/, /3\.5\.5 has faults/]],
+    [['3.5.16'], '3.5.5', false, [/goes back/, /3\.5\.5 has .* bugs/]],
     // One whose version is not known does not hide the others.
     [['', '3.5.33'], '3.6.14', true, [/none can go back/, /v2 API/]],
   ])('%j to %s', (from, to, minor, notes) => {

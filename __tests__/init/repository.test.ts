@@ -42,7 +42,7 @@ it.each([
   ['./tools/etcd', false],
 ])('says how to pin %s: %s', async (uses, isSaid) => {
   const workflows = await newRepository().init([`--uses=${uses}`])
-  const saying = workflows.filter(({ text }) => String(text).includes('write its commit in place of v1'))
+  const saying = workflows.filter(({ text }) => String(text).includes('replace v1 with its commit SHA'))
   expect(saying).toHaveLength(isSaid ? 4 : 0)
 })
 

@@ -29,4 +29,4 @@ export const rejectingFallback =
     text === 'missing' ? bad(text, FALLBACK_RULE, '') : parse(text)
 
 const FALLBACK_RULE =
-  "is the workflow's fallback for an empty value; check that the variable or job output it reads is set and available to this job"
+  'is the fallback for an empty value; check that the variable or output it reads is set and available to this step'

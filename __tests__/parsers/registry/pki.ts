@@ -9,6 +9,7 @@ import { parseCertificate, readCertificate, readPem, writePem } from '../../../s
 import { checkSubject, ipOctets, splitSansByKind } from '../../../src/pki/der.js'
 import { forbiddenNames } from '../../../src/pki/name-constraints.js'
 import { unknownCriticalExtensions, verifyChain, whyGoCannotParse } from '../../../src/pki/verify.js'
+import { withTrustAnchors } from '../../../src/ssh/trust-anchors.js'
 import { craft, EXT, ext, hex, NAME, octets, oid, seq, utc } from '../../pki/craft.js'
 import { differs, type Parser } from '../parser.js'
 
@@ -59,6 +60,15 @@ export const PKI: readonly Parser[] = [
     samples: PEM,
     attacks: AGAINST_PEM,
     // What the facts take of a file.
+    most: 256 * 1024,
+    share: 0.04,
+  },
+  {
+    name: 'withTrustAnchors',
+    files: ['ssh/trust-anchors.ts'],
+    read: (text) => [withTrustAnchors(text)],
+    samples: PEM,
+    attacks: AGAINST_PEM,
     most: 256 * 1024,
     share: 0.04,
   },

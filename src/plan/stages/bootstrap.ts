@@ -19,7 +19,7 @@ declare module '../stage.js' {
 /** The releases of later steps are fetched too, so that a bad archive fails before any host is changed. */
 export const fetch: StageRecord<'fetch'> = {
   kind: 'fetch',
-  description: 'Downloads the release to the runner and verifies its checksum.',
+  description: 'Downloads the release and verifies its checksum.',
   words: { mark: ' ', action: ({ version }) => `fetch etcd ${version}` },
   writes: false,
   incidental: true,
