@@ -28,6 +28,10 @@ export interface RestoreRecord {
   readonly snapshot: ChosenSnapshot
   /** The digest of the plan, so that its approval also covers the run that continues it. */
   readonly digest: string
+  /** The digest of the settings that were approved with it; absent in the records of earlier releases. */
+  readonly settings?: string
+  /** The input `expect-cluster-id`; absent in the records of earlier releases. */
+  readonly expectClusterId?: string
   /** X.Y.Z of the restored members. */
   readonly version: string
   /** The peer URL of each restored member, by name. */

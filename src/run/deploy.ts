@@ -46,13 +46,16 @@ import { requireTlsAsAsked } from './verdict-tls.js'
 import { logConnectedClients } from './verdict.js'
 import { withFailureExplained } from './why-it-failed.js'
 
+/** Stages that finish work which blocks `defrag`, and which no timer may be left to roll back. */
+const UNBLOCKS_DEFRAG = ['restore-cancel', 'revert-authentication'] as const
+
 /**
  * Throws Failure if an alarm is raised that the plan does not disarm. A deploy without restarts would go
- * ahead and end with an unhealthy cluster, so `plan` must fail too. A start of stopped members passes with a
- * warning, because the alarm cannot be cleared without them.
+ * ahead and end with an unhealthy cluster, so `plan` must fail too. A plan that starts stopped members or
+ * unblocks `defrag` passes with a warning, because the alarm cannot be cleared before that.
  */
 export const mustBeWithoutAlarms = ({ cluster }: Observed, { stages }: Pick<ReadyPlan, 'stages'>): void => {
-  if (stages.some(({ kind }) => kind === 'disarm' || kind === 'start')) return
+  if (membersIn(stages, 'disarm', 'start', ...UNBLOCKS_DEFRAG).length > 0) return
   const findings = alarmFindings(cluster)
   if (findings.length === 0) return
   throw new Failure({
@@ -277,6 +280,9 @@ const showPlanOfLook = async ({ run, sites, observed }: Look): Promise<Decision>
   const decided = await run.part('Plan', () => decideAndLogClients(run, sites, observed))
   requireCaInputs(run, observed, allStages(decided.plan))
   mustBeWithoutAlarms(observed, decided.plan)
+  if (membersIn(decided.plan.stages, ...UNBLOCKS_DEFRAG).length > 0)
+    for (const alarm of alarmFindings(observed.cluster))
+      run.ci.warning(`the deploy will fail its health check after the repair: ${describeFinding(alarm)}`)
   await checkReleases(run, decided.plan, { observed, next: [], state: describeStateBeforeStep() })
   return decided
 }

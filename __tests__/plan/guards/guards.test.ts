@@ -8,6 +8,7 @@ import { makePlan } from '../../../src/plan/make-plan.js'
 import type { Plan } from '../../../src/plan/plan.js'
 import { refusalOfWrites } from '../../../src/plan/restore/keys.js'
 import { planRestOfRestore } from '../../../src/plan/restore/restore.js'
+import { mustBeWithoutAlarms } from '../../../src/run/deploy.js'
 import { stagesOf } from '../acts.js'
 import { type Change, changed, cluster, service } from '../change/worlds.js'
 import { expectWording } from '../findings.js'
@@ -53,6 +54,8 @@ const decide = (desired: Desired, observed: Observed): Plan | undefined =>
 
 const kindsOf = (plan: Plan | undefined) => (plan ? findingsIn(plan).map(({ kind }) => kind) : [])
 
+const full = { ...serving().cluster!, alarms: [{ memberId: cluster.members[0]!.id, alarm: 'NOSPACE' }] }
+
 const DISRUPTIVE = ['defrag', 'restart', 'reboot'] as const
 
 /** Each kind of work: its marker, the stage that finishes it, and the operations that must refuse it. */
@@ -94,6 +97,14 @@ describe.each(Object.keys(WORK) as UnfinishedWork[])('unfinished work: %s', (kin
     ])
   })
 
+  if (kind === 'restore' || kind === 'authentication-switch')
+    it('can be finished by a deploy while the database is full', () => {
+      const alarmed = { ...observed, cluster: full }
+      const stages = stagesOf(decide(asking('deploy', '', inputs), alarmed)!)
+      expect(stages[0]?.kind).toBe(stage)
+      expect(() => mustBeWithoutAlarms(alarmed, { stages })).not.toThrow()
+    })
+
   it.each(ALL.filter((one) => !refusedBy.includes(one)))('does not block %s', (operation) => {
     const plan = decide(asking(operation, clusterId, inputs), observed)
     expect(kindsOf(plan)).toEqual([])
@@ -122,7 +133,6 @@ it('words each refusal, with the finding kinds that were released', () =>
 
 describe('expect-cluster-id', () => {
   const dataOf = { clusterId, memberId: 'a1' }
-  const full = { ...serving().cluster!, alarms: [{ memberId: cluster.members[0]!.id, alarm: 'NOSPACE' }] }
 
   it.each<[string, Operation, Partial<Desired>, Observed]>([
     [
@@ -171,6 +181,26 @@ describe('expect-cluster-id', () => {
       ['unexpected-cluster'],
     ])
   })
+
+  it('must fit a committed restore to blank hosts', () => {
+    const kindsFor = (id: string) => {
+      const hosts = interrupted(['committed', 'committed', 'committed'], {
+        confirm: '',
+        desired: asking('restore', id),
+      })
+      const committed = { ...record('committed'), oldClusterId: '', expectClusterId: 'def' }
+      return kindsOf(planRestOfRestore(hosts, committed, w.now))
+    }
+    expect([clusterId, 'def', 'abc'].map(kindsFor)).toEqual([[], [], ['unexpected-cluster']])
+  })
+
+  it.each([{ unprovenSwitch: 'def' }, { moving: true, unconfirmed: true }] as const)(
+    'protects the unfinished work of one wrongly listed host: %o',
+    (marker) => {
+      const observed = serving(() => ({ ...marker, dataOf: { ...dataOf, clusterId: 'def' } }))
+      expect(kindsOf(decide(asking('deploy', clusterId), observed))).toEqual(['unexpected-cluster'])
+    },
+  )
 
   it('is not blamed while a restore is changing the ID', () => {
     const unfinishedRestore = record('committed')

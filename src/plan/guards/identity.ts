@@ -10,8 +10,12 @@ import { refusalOfUnfinishedRestore } from './unfinished-restore.js'
 /** Refuses hosts that belong to another cluster than the expected one. Hosts without a cluster pass. */
 export const refusalOfOtherCluster = (desired: Desired, state: GuardedState): BlockedPlan | undefined => {
   const expected = desired.health.expectClusterId
-  const found = clusterIdToActOn(desired, state)
-  if (expected === '' || found === undefined || found === expected) return undefined
+  const ids = [
+    clusterIdToActOn(desired, state),
+    ...(desired.operation === 'deploy' ? clusterIdsToRepair(state) : []),
+  ]
+  const found = ids.find((id) => id !== undefined && id !== expected)
+  if (expected === '' || found === undefined) return undefined
   // The ID changes in the middle of a restore, so the input may well be correct.
   const isBeingRestored = state.hosts.some(({ unfinishedRestore: record }) =>
     [record?.oldClusterId, record?.clusterId].includes(expected),
@@ -42,3 +46,9 @@ const clusterIdToActOn = (
   })
   return cluster?.clusterId ?? mostCommon(onDisks, undefined)
 }
+
+/** A deploy finishes interrupted work first, before it notices that a single host is of another cluster. */
+const clusterIdsToRepair = ({ hosts }: GuardedState): readonly string[] =>
+  hosts.flatMap(({ dataOf, unconfirmed, unprovenSwitch }) =>
+    dataOf && (unconfirmed === true || unprovenSwitch === dataOf.clusterId) ? dataOf.clusterId : [],
+  )

@@ -172,14 +172,15 @@ export const identityFindings = (situation: RestoreSituation): readonly Finding[
 /** Reports an `expect-cluster-id` that is neither the old nor the new ID of a restore that is continued. */
 export const continuedIdentityFindings = (
   { desired }: RestoreSituation,
-  { clusterId, oldClusterId: oldId }: RestoreRecord,
+  { clusterId, oldClusterId: oldId, snapshot, expectClusterId }: RestoreRecord,
 ): readonly Finding[] => {
   const expected = desired.health.expectClusterId
-  // On blank hosts, the input only selects the snapshot.
-  return when(oldId !== '' && !['', oldId, clusterId].includes(expected), {
+  // On blank hosts the input only selected the snapshot, and earlier releases did not record it.
+  const oldIds = oldId === '' ? [snapshot.clusterId, expectClusterId ?? expected] : [oldId]
+  return when(!['', clusterId, ...oldIds].includes(expected), {
     kind: 'unexpected-cluster',
     about: aboutInput('expect-cluster-id'),
-    problem: `names cluster ${expected}, but the restore on these hosts replaces cluster ${oldId}`,
+    problem: `names cluster ${expected}, but the restore on these hosts creates cluster ${clusterId}${oldId && ` in place of ${oldId}`}`,
     next: 'check hosts and expect-cluster-id',
   })
 }

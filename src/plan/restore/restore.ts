@@ -344,6 +344,7 @@ export const newRestoreRecord = (
     clusterId: computeClusterId(members.map(({ peerUrl }) => bootstrapMemberId([peerUrl], token))),
     oldClusterId: oldClusterId(situation),
     confirm: situation.asked.confirm,
+    expectClusterId: situation.desired.health.expectClusterId,
     from: situation.from,
     snapshot,
     digest: '',
