@@ -22,7 +22,11 @@ import type { Run } from './run.js'
 import { type ScratchMember, withScratchMember } from './scratch.js'
 import type { SnapshotSource } from './snapshot-source.js'
 
-export type LookForRestore = Look & RestoreSituation
+export type LookForRestore = Look &
+  RestoreSituation & {
+    /** The `settingsDigest` of the inputs, before any of them is filled in from the hosts. */
+    readonly settings: string
+  }
 
 /** A temporary copy of the snapshot on a host. */
 interface Copy {

@@ -48,6 +48,7 @@ import {
 } from '../plan/restore/restore.js'
 import { membersIn } from '../plan/stage.js'
 import { REVERSIBLE_STAGES } from '../plan/stages/restore.js'
+import { settingsDigest } from '../plan/steps/digest.js'
 import type { HostSession } from '../ssh/port.js'
 import { createApplyContext } from './context.js'
 import { publishPlan } from './deploy.js'
@@ -62,7 +63,7 @@ import { finalChecks } from './verdict-end.js'
 export const restore = async (asked: Run): Promise<void> => {
   const choose = await prepareSource(asked)
   await withCluster(asked, async (look) => {
-    const situation = await readRestoreSituation(await look())
+    const situation = await readRestoreSituation(await look(), settingsDigest(asked.inputs.desired))
     const earlier = committedRestore(situation) ?? repeatedRestore(situation)
     return earlier
       ? continueRestore(withRestoreTarget(situation, earlier), earlier)
@@ -74,7 +75,7 @@ export const restore = async (asked: Run): Promise<void> => {
  * Adds to a look the inputs of the restore, and what each host has of earlier restores and old data. If the
  * members cannot be changed, prints a blocked plan and throws Failure.
  */
-const readRestoreSituation = async (look: Look): Promise<LookForRestore> => {
+const readRestoreSituation = async (look: Look, settings: string): Promise<LookForRestore> => {
   const {
     inputs: { desired },
     progress,
@@ -82,7 +83,7 @@ const readRestoreSituation = async (look: Look): Promise<LookForRestore> => {
   const asked = desired.restore!
   // A file on the runner may have another path in the next run, or other content at the same path.
   const from = progress.restored?.snapshot.sha256 ?? JSON.stringify(asked.from)
-  const situation = { ...look, desired, asked, from, traces: [] }
+  const situation = { ...look, desired, asked, from, settings, traces: [] }
   const refusal = refusalByGuards(desired, look.observed)
   if (refusal) publishRestorePlan(situation, refusal)
   refuseRestoreOnFindings(situation, unchangeableFindings(situation))
@@ -155,14 +156,15 @@ const refuseRestoreOnFindings = (situation: LookForRestore, findings: readonly F
 /**
  * Prints the plan of a restore, and returns it with the digest to record on the hosts. Throws Failure if the
  * plan is blocked. Unless this is only a plan, also throws if `expect-plan` is set and is the digest of
- * neither this plan nor the restore in `continued`.
+ * neither this plan nor the restore in `continued` with the same settings.
  */
 const publishAndCheckApproval = (situation: LookForRestore, plan: Plan, continued?: SharedRecord) =>
   situation.run.part('Plan', () => {
     const { mode, expectPlan } = situation.desired
     const published = publishRestorePlan(situation, plan)
-    if (mode === 'do' && expectPlan !== continued?.digest)
-      requireExpectedDigest(published.digest, situation.desired)
+    const isStillApproved =
+      expectPlan === continued?.digest && [undefined, situation.settings].includes(continued.settings)
+    if (mode === 'do' && !isStillApproved) requireExpectedDigest(published.digest, situation.desired)
     return Promise.resolve({ ...published, digest: expectPlan || published.digest })
   })
 
@@ -220,7 +222,7 @@ const beginRestore = async (seen: LookForRestore, choose: ChooseSource): Promise
     )
     if (mode === 'plan') return
     await carryOutRestore(situation, plan, {
-      record: { ...record, digest },
+      record: { ...record, digest, settings: situation.settings },
       source: await makeRestoreSource(situation, { ...source, ...proven }, copies),
     })
   })

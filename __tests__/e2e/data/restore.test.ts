@@ -152,6 +152,10 @@ describe('a restore over a running cluster', () => {
     await cluster.expectNothingLeft()
     const before = await processes(cluster)
     expect((await succeed(asked)).outputs).toMatchObject({ changed: 'false', 'restored-revision': '21' })
+    // The recorded approval does not extend to other settings.
+    expect(failed(await cluster.go('', { ...asked, 'certificate-days': '400' })).failure).toContain(
+      'expect-plan is',
+    )
     expect((await succeed({})).outputs['changed']).toBe('false')
     expect(await processes(cluster)).toEqual(before)
   })

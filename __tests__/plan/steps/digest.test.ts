@@ -1,11 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { Desired } from '../../../src/cluster/desired.js'
+import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { planChange } from '../../../src/plan/change/change.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planDigest } from '../../../src/plan/steps/digest.js'
 import { actsOf, readyOf, shortly } from '../acts.js'
+import { situation } from '../adopted/plain-world.js'
 import { changed, cluster, down, running, service, statuses, unit } from '../change/worlds.js'
 import * as w from '../world.js'
 
@@ -127,6 +128,18 @@ describe('the inputs for certificates', () => {
 
   it('change the digest of a renewal', () =>
     expect(new Set(CHANGES.map((change) => digestOf(changed({}), asking(change)))).size).toBe(CHANGES.length))
+
+  it('include renew-before for adopted members, whose two certificates may be due separately', () => {
+    const [soon, later] = [30, 90].map((days) => {
+      const { certificates } = asking({ sans: ['a.example'], renewBeforeMs: days * 86_400_000 })
+      const [asked, observed] = situation(
+        { mode: 'plan', certificates, leftOut: KEPT_INPUTS.filter((input) => input !== 'certificate-sans') },
+        { clients: 'https', peers: 'https' },
+      )
+      return planDigest(readyOf(makePlan(asked, observed, { now: w.now })), asked)
+    })
+    expect(soon).not.toBe(later)
+  })
 
   it('do not change the digest of a plan that issues none', () =>
     expect(digestOf(running('3.6.13'), asking({ days: 400 }))).toBe(digestOf(running('3.6.13'))))

@@ -44,6 +44,17 @@ export const digestedContents = (plan: ReadyPlan, { asked, hosts }: PlannedFrom)
   }
 }
 
+/** Returns the inputs that decide what members and snapshots contain, whichever stages a plan has. */
+export const digestedSettings = (asked: Desired): object => ({
+  etcd: asked.etcd,
+  layout: asked.layout,
+  leftOut: asked.leftOut,
+  // A restore may be finished without a lost host, and compares its members by itself.
+  certificates: certificateContents({ ...asked, members: [] }),
+  archives: [asked.release.archiveSha256, asked.release.downloadBaseUrl],
+  ...snapshotSettings(asked, false),
+})
+
 const certificateContents = (asked: Desired): object => {
   // The first three only select the stages. The issuer is known only with `ca-key`, which a plan may lack.
   const { rotation, caChange, renewBeforeMs, issuerPem, clients, ...contents } = asked.certificates
@@ -54,6 +65,8 @@ const certificateContents = (asked: Desired): object => {
     // An adopted member's certificate is copied, except for the inputs that are set.
     ...(asked.layouts && {
       given: KEPT_INPUTS.filter((input) => input.startsWith('certificate-') && isGiven(asked, input)),
+      // Its client and peer certificates may be due at different times, which the stages do not show.
+      renewBeforeMs,
     }),
   }
 }

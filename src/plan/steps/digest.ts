@@ -7,7 +7,7 @@ import type { Plan, ReadyPlan } from '../plan.js'
 import { asReported, membersIn, type Stage } from '../stage.js'
 import { STAGES } from '../stages/planners.js'
 import { actionsIn } from './compare.js'
-import { digestedContents, type PlannedFrom } from './digest-contents.js'
+import { digestedContents, digestedSettings, type PlannedFrom } from './digest-contents.js'
 
 /** The target of a plan's first step. A plan with one step needs no waypoints. */
 type FirstTarget = Desired & Partial<Target>
@@ -36,6 +36,12 @@ const countSnapshotDeletions = ({ stages }: ReadyPlan): number =>
   stages.flatMap((stage) =>
     stage.kind === 'snapshot' ? stage.items.flatMap(({ deletes = [] }) => deletes) : [],
   ).length
+
+/**
+ * Returns the SHA-256 of the settings in the inputs. The plan of an interrupted restore changes as it makes
+ * progress, so its approval is tied to this digest instead.
+ */
+export const settingsDigest = (asked: Desired): string => sha256(canonicalJson(digestedSettings(asked)))
 
 /** The most snapshots that a host can have to lose, by the limit of `snapshot-keep`. */
 const MAX_DELETIONS = 1000
