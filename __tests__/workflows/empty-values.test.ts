@@ -127,6 +127,6 @@ it('no workflow uploads an unencrypted snapshot or skips an approval because a v
 
 it.each(SAFEGUARDS)('explains the fallback value of %s', (input) => {
   expect(problemsIn({ ...deploy, 'snapshot-download': 'out', [input]: 'missing' })).toEqual([
-    expect.stringContaining("is the fallback for an empty value"),
+    expect.stringContaining('is the fallback for an empty value'),
   ])
 })

@@ -38,7 +38,6 @@ import {
 } from '../plan/restore/old-cluster.js'
 import {
   newRestoreRecord,
-  planRestOfRestore,
   planRestore,
   preflightFindings,
   refusalOfRestore,
@@ -46,6 +45,7 @@ import {
   stateBeforeRestore,
   withRestoreTarget,
 } from '../plan/restore/restore.js'
+import { planRestOfRestore } from '../plan/restore/resume.js'
 import { membersIn } from '../plan/stage.js'
 import { REVERSIBLE_STAGES } from '../plan/stages/restore.js'
 import { settingsDigest } from '../plan/steps/digest.js'

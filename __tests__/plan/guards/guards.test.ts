@@ -7,7 +7,7 @@ import type { UnfinishedWork } from '../../../src/plan/guards/unfinished-work.js
 import { makePlan } from '../../../src/plan/make-plan.js'
 import type { Plan } from '../../../src/plan/plan.js'
 import { refusalOfWrites } from '../../../src/plan/restore/keys.js'
-import { planRestOfRestore } from '../../../src/plan/restore/restore.js'
+import { planRestOfRestore } from '../../../src/plan/restore/resume.js'
 import { mustBeWithoutAlarms } from '../../../src/run/deploy.js'
 import { stagesOf } from '../acts.js'
 import { type Change, changed, cluster, service } from '../change/worlds.js'

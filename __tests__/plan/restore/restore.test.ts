@@ -14,11 +14,11 @@ import {
 } from '../../../src/plan/restore/old-cluster.js'
 import {
   stateBeforeRestore,
-  planRestOfRestore,
   planRestore,
   preflightFindings,
   withRestoreTarget,
 } from '../../../src/plan/restore/restore.js'
+import { planRestOfRestore } from '../../../src/plan/restore/resume.js'
 import { planDigest } from '../../../src/plan/steps/digest.js'
 import { expectWording } from '../findings.js'
 import * as w from '../world.js'

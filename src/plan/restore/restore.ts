@@ -1,4 +1,4 @@
-/** Plans a restore, or the rest of one that is committed. */
+/** Plans a restore from its start. */
 import type { AuthenticationRefusal } from '../../cluster/answers.js'
 import type { Clients } from '../../cluster/clients.js'
 import { describeCluster, stayingAndLeavingMembers, layoutOf } from '../../cluster/desired.js'
@@ -16,7 +16,7 @@ import { blocked, blockedIfAny } from '../blocked.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { nameListFindings, peerNameFindings } from '../change/common-name.js'
 import { directoryDifferences } from '../differences/differences.js'
-import { when, withSubject } from '../findings.js'
+import { when } from '../findings.js'
 import { networkFindings, withSourcesKept } from '../members/networks.js'
 import {
   aboutInput,
@@ -39,16 +39,13 @@ import { accessWarnings, lockedOutFindings } from './access.js'
 import { clientEffects, leaseWarnings } from './clients.js'
 import {
   certificateFindings,
-  keptUnitFindings,
   releaseFindings,
   type RestoredHost,
   planRestoredHost,
   restoreHostFindings,
 } from './hosts.js'
 import {
-  asksForSameRestore,
   begunRestore,
-  continuedIdentityFindings,
   hostsWithMember,
   oldClusterId,
   oldRevision,
@@ -166,7 +163,7 @@ export const planRestore = (situation: RestoreSituation, proven: ProvenSnapshot,
  * Returns the stages and units of a restore as a ready plan without a summary. If members are missing
  * (`isWhole` is false), the restored cluster gets no health check and no backup.
  */
-const readyRestorePlan = (
+export const readyRestorePlan = (
   { desired, observed }: RestoreSituation,
   firstStarts: readonly RestoredHost[],
   restore: RestoreFacts,
@@ -373,79 +370,4 @@ export const stateBeforeRestore = (
     suffix: `removed-${dataOf?.memberId ?? 'unknown'}-${fileTimestamp(now)}`,
     wasRunning: ['active', 'activating'].includes(service.activeState),
   }
-}
-
-/** Plans the rest of a committed restore: empty if it is done, blocked if inputs or hosts do not fit. */
-export const planRestOfRestore = (situation: RestoreSituation, record: RestoreRecord, now: Date): Plan => {
-  const refusal = refusalOfRestore(continuedIdentityFindings(situation, record))
-  if (refusal) return refusal
-  const { desired } = situation
-  const { clusterId, snapshot } = record
-  const own = situation.traces.filter((trace) => trace.record?.token === record.token)
-  const closed = own.filter((trace) => isRestoreUnfinished(trace.record)).map(({ member }) => member)
-  const isDone = closed.length === 0 && own.some((trace) => trace.record?.phase === 'done')
-  const hosts = planRestoredHosts(situation, now).filter(({ member }) => closed.includes(member.name))
-  const findings = isDone
-    ? []
-    : [
-        ...otherInputFindings(situation, record, closed),
-        ...certificateFindings(desired, hosts),
-        ...hosts.flatMap((one) =>
-          withSubject(aboutMembers(one.member.name), keptUnitFindings(situation, one)),
-        ),
-      ]
-  if (findings.length > 0) return blocked('an earlier restore must be finished first', { findings })
-  const opening = isDone ? [] : own.map(({ member }) => member)
-  const missing = isDone ? [] : Object.keys(record.members).filter((name) => !opening.includes(name))
-  const restore = { sha256: snapshot.sha256, unprepared: [], building: [], stopping: [], closed, opening }
-  return {
-    ...readyRestorePlan(situation, hosts, restore, missing.length === 0),
-    clusterId,
-    summary: isDone
-      ? `cluster ${clusterId} was already restored from ${snapshot.name}`
-      : `finish the restore of ${snapshot.name} as cluster ${clusterId}`,
-    ...(!isDone && record.oldClusterId !== '' && { needsConfirm: record.oldClusterId }),
-    warnings: [
-      ...when(
-        isDone,
-        `nothing is restored, because a restore with these inputs has just ended: to restore again, which loses all writes since then, set confirm: ${clusterId}`,
-      ),
-      ...missing.map(
-        (name) =>
-          `${name} is not started, because its host is not listed or has lost its disk: replace it with deploy`,
-      ),
-    ],
-  }
-}
-
-/** Reports inputs that differ from those of the committed restore, and hosts that have gone on without it. */
-const otherInputFindings = (
-  situation: RestoreSituation,
-  record: RestoreRecord,
-  closed: readonly string[],
-): readonly Finding[] => {
-  const otherInput = (input: string, problem: string): Finding => ({
-    kind: 'restore-has-other-inputs',
-    about: aboutInput(input),
-    problem,
-    next: 'run it again with its own inputs; another restore can follow',
-  })
-  const urlOf = (name: string) => situation.desired.members.find((member) => member.name === name)?.peerUrl
-  const recorded = Object.entries(record.members).map(([name, url]) => `${name} at ${url}`)
-  const hasOtherHosts =
-    closed.some((name) => urlOf(name) !== record.members[name]) ||
-    hostsWithMember(situation).some(({ member, id }) => !closed.includes(member) && id !== record.clusterId)
-  const leases = record.revokesLeases ? 'revoke' : 'keep'
-  const confirm = record.oldClusterId && ` with confirm: ${record.oldClusterId}`
-  return [
-    ...when(
-      !asksForSameRestore(situation, record),
-      otherInput('restore-from', `the earlier restore is of ${record.snapshot.name}${confirm}`),
-    ),
-    ...when(
-      (situation.asked.leases ?? leases) !== leases,
-      otherInput('restore-leases', `the earlier restore has built its data with ${leases}`),
-    ),
-    ...when(hasOtherHosts, otherInput('hosts', `the earlier restore has the members ${recorded.join(', ')}`)),
-  ]
 }

@@ -1,0 +1,88 @@
+/** Resumes a restore that was interrupted after its commit. */
+import { isRestoreUnfinished, type RestoreRecord } from '../../cluster/restore-record.js'
+import { blocked } from '../blocked.js'
+import { when, withSubject } from '../findings.js'
+import { aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
+import { certificateFindings, keptUnitFindings } from './hosts.js'
+import {
+  asksForSameRestore,
+  continuedIdentityFindings,
+  hostsWithMember,
+  type RestoreSituation,
+} from './old-cluster.js'
+import { planRestoredHosts, readyRestorePlan, refusalOfRestore } from './restore.js'
+
+/** Plans the rest of a committed restore: empty if it is done, blocked if inputs or hosts do not fit. */
+export const planRestOfRestore = (situation: RestoreSituation, record: RestoreRecord, now: Date): Plan => {
+  const refusal = refusalOfRestore(continuedIdentityFindings(situation, record))
+  if (refusal) return refusal
+  const { desired } = situation
+  const { clusterId, snapshot } = record
+  const own = situation.traces.filter((trace) => trace.record?.token === record.token)
+  const closed = own.filter((trace) => isRestoreUnfinished(trace.record)).map(({ member }) => member)
+  const isDone = closed.length === 0 && own.some((trace) => trace.record?.phase === 'done')
+  const hosts = planRestoredHosts(situation, now).filter(({ member }) => closed.includes(member.name))
+  const findings = isDone
+    ? []
+    : [
+        ...otherInputFindings(situation, record, closed),
+        ...certificateFindings(desired, hosts),
+        ...hosts.flatMap((one) =>
+          withSubject(aboutMembers(one.member.name), keptUnitFindings(situation, one)),
+        ),
+      ]
+  if (findings.length > 0) return blocked('an earlier restore must be finished first', { findings })
+  const opening = isDone ? [] : own.map(({ member }) => member)
+  const missing = isDone ? [] : Object.keys(record.members).filter((name) => !opening.includes(name))
+  const restore = { sha256: snapshot.sha256, unprepared: [], building: [], stopping: [], closed, opening }
+  return {
+    ...readyRestorePlan(situation, hosts, restore, missing.length === 0),
+    clusterId,
+    summary: isDone
+      ? `cluster ${clusterId} was already restored from ${snapshot.name}`
+      : `finish the restore of ${snapshot.name} as cluster ${clusterId}`,
+    ...(!isDone && record.oldClusterId !== '' && { needsConfirm: record.oldClusterId }),
+    warnings: [
+      ...when(
+        isDone,
+        `nothing is restored, because a restore with these inputs has just ended: to restore again, which loses all writes since then, set confirm: ${clusterId}`,
+      ),
+      ...missing.map(
+        (name) =>
+          `${name} is not started, because its host is not listed or has lost its disk: replace it with deploy`,
+      ),
+    ],
+  }
+}
+
+/** Reports inputs that differ from those of the committed restore, and hosts that have gone on without it. */
+const otherInputFindings = (
+  situation: RestoreSituation,
+  record: RestoreRecord,
+  closed: readonly string[],
+): readonly Finding[] => {
+  const otherInput = (input: string, problem: string): Finding => ({
+    kind: 'restore-has-other-inputs',
+    about: aboutInput(input),
+    problem,
+    next: 'run it again with its own inputs; another restore can follow',
+  })
+  const urlOf = (name: string) => situation.desired.members.find((member) => member.name === name)?.peerUrl
+  const recorded = Object.entries(record.members).map(([name, url]) => `${name} at ${url}`)
+  const hasOtherHosts =
+    closed.some((name) => urlOf(name) !== record.members[name]) ||
+    hostsWithMember(situation).some(({ member, id }) => !closed.includes(member) && id !== record.clusterId)
+  const leases = record.revokesLeases ? 'revoke' : 'keep'
+  const confirm = record.oldClusterId && ` with confirm: ${record.oldClusterId}`
+  return [
+    ...when(
+      !asksForSameRestore(situation, record),
+      otherInput('restore-from', `the earlier restore is of ${record.snapshot.name}${confirm}`),
+    ),
+    ...when(
+      (situation.asked.leases ?? leases) !== leases,
+      otherInput('restore-leases', `the earlier restore has built its data with ${leases}`),
+    ),
+    ...when(hasOtherHosts, otherInput('hosts', `the earlier restore has the members ${recorded.join(', ')}`)),
+  ]
+}
