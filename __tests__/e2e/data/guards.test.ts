@@ -4,6 +4,7 @@ import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { kindsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { tracesOf } from '../support/refusal.js'
+import { shownLog } from '../support/shape.js'
 
 let cluster: AtWork
 let clusterId: string
@@ -27,7 +28,7 @@ const refusalOf = async (operation: Operation, more = {}) => {
   }
   const before = await tracesOf(cluster.lab, [1])
   const result = await cluster.go(VERSION, { operation, ...inputs[operation], ...more })
-  expect(result.exitCode, result.log).toBe(1)
+  expect(result.exitCode, shownLog(result)).toBe(1)
   expect(await tracesOf(cluster.lab, [1])).toEqual(before)
   return kindsOf(result)
 }
@@ -44,9 +45,9 @@ test.each((Object.keys(OPERATIONS) as Operation[]).filter((one) => one !== 'snap
 
 test('snapshots lists the files of any cluster, and diagnose accepts the expected one', async () => {
   const listed = await cluster.go(VERSION, { operation: 'snapshots', ...OTHER })
-  expect([listed.exitCode, listed.log]).toEqual([0, expect.stringContaining(clusterId)])
+  expect([listed.exitCode, shownLog(listed)]).toEqual([0, expect.stringContaining(clusterId)])
   const diagnosed = await cluster.go(VERSION, { operation: 'diagnose', 'expect-cluster-id': clusterId })
-  expect(diagnosed.exitCode, diagnosed.log).toBe(0)
+  expect(diagnosed.exitCode, shownLog(diagnosed)).toBe(0)
 })
 
 test('a data move blocks the operations that take a member out of service', async ({ onTestFinished }) => {
