@@ -11,59 +11,20 @@ const ROOMS = {
   etcd: ['cluster'],
   pki: ['cluster'],
   ssh: ['cluster'],
+  health: ['cluster', 'etcd', 'pki'],
   inputs: ['cluster', 'etcd', 'pki', 'ssh'],
   'command-line': ['cluster', 'inputs'],
   host: ['cluster', 'ssh'],
   runner: ['cluster', 'etcd'],
-  plan: ['cluster', 'etcd', 'pki'],
-  engine: ['cluster', 'etcd'],
-  observe: ['cluster', 'etcd', 'host', 'ssh'],
-  report: ['cluster', 'plan'],
-  apply: ['cluster', 'engine', 'etcd', 'host', 'observe', 'plan', 'ssh'],
-  init: [
-    'cluster',
-    'command-line',
-    'etcd',
-    'host',
-    'inputs',
-    'pki',
-    'plan',
-    'report',
-    'run',
-    'runner',
-    'ssh',
-  ],
-  terminal: [
-    'ci',
-    'cluster',
-    'command-line',
-    'etcd',
-    'host',
-    'init',
-    'inputs',
-    'pki',
-    'plan',
-    'report',
-    'run',
-    'runner',
-    'ssh',
-  ],
-  fleet: ['ci', 'cluster', 'command-line', 'inputs', 'plan', 'report', 'ssh'],
-  run: [
-    'apply',
-    'ci',
-    'cluster',
-    'engine',
-    'etcd',
-    'host',
-    'inputs',
-    'observe',
-    'pki',
-    'plan',
-    'report',
-    'runner',
-    'ssh',
-  ],
+  plan: ['cluster', 'etcd', 'health', 'pki'],
+  engine: ['cluster', 'etcd', 'health'],
+  observe: ['cluster', 'etcd', 'health', 'host', 'ssh'],
+  report: ['cluster', 'health', 'plan'],
+  apply: ['cluster', 'engine', 'etcd', 'health', 'host', 'observe', 'plan', 'ssh'],
+  init: ['cluster', 'command-line', 'etcd', 'health', 'host', 'inputs', 'pki', 'plan', 'report', 'run', 'runner', 'ssh'],
+  terminal: ['ci', 'cluster', 'command-line', 'etcd', 'health', 'host', 'init', 'inputs', 'pki', 'plan', 'report', 'run', 'runner', 'ssh'],
+  fleet: ['ci', 'cluster', 'command-line', 'health', 'inputs', 'plan', 'report', 'ssh'],
+  run: ['apply', 'ci', 'cluster', 'engine', 'etcd', 'health', 'host', 'inputs', 'observe', 'pki', 'plan', 'report', 'runner', 'ssh'],
 }
 
 /** Packages that live in some rooms alone. */
@@ -84,7 +45,7 @@ const PACKAGES = {
 }
 
 /** Rooms whose code is pure: no clock of their own, no files, no processes, no network. */
-const PURE = ['cluster', 'engine', 'etcd', 'plan', 'report']
+const PURE = ['cluster', 'engine', 'etcd', 'health', 'plan', 'report']
 const EFFECTS = ['fs', 'fs/promises', 'child_process', 'net', 'tls', 'http', 'https', 'os', 'dns']
 /** What of node:net calculates with addresses, and opens nothing. */
 const ADDRESSES = ['BlockList', 'isIP', 'isIPv4', 'isIPv6']

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { describePrefix } from '../../src/cluster/causes.js'
 import { keySizesReader, printableKey } from '../../src/etcd/key-sizes.js'
+import { describePrefix } from '../../src/health/causes.js'
 
 type Put = readonly [key: string, valueBytes: number]
 

@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
-import type { HealthVerdict } from '../../src/cluster/health.js'
 import type { Member } from '../../src/cluster/member.js'
 import type { EtcdctlResult, RunEtcdctl } from '../../src/etcd/etcdctl.js'
+import type { HealthVerdict } from '../../src/health/verdict.js'
 import { keepRecentReads } from '../../src/observe/cluster.js'
-import { probeHealth, waitHealthy, withReadsAhead } from '../../src/observe/health.js'
+import { probeHealth, waitHealthy, withReadsAhead } from '../../src/observe/health/probe.js'
 
 const URLS = ['https://10.0.0.1:2379', 'https://10.0.0.2:2379', 'https://10.0.0.3:2379']
 const endpoints = URLS.map((endpoint, index) => ({ endpoint, name: `etcd-${index + 1}` }))

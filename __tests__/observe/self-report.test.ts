@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { judgeByMetrics } from '../../src/cluster/metrics-verdict.js'
+import { judgeByMetrics } from '../../src/health/metrics-port.js'
+import { askMemberItself } from '../../src/observe/health/self-report.js'
 import type { LoopbackReply } from '../../src/observe/loopback.js'
-import { askMemberItself } from '../../src/observe/self-report.js'
 
 /** What a member's metrics port answers. Without `check`, its own check passes. */
 interface Port {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { findCauses } from '../../src/cluster/causes.js'
+import { findCauses } from '../../src/health/causes.js'
 import { diagnosisLines } from '../../src/report/diagnosis.js'
 import { reportDocument } from '../../src/report/json.js'
 import { headline } from '../../src/report/lines.js'

@@ -1,6 +1,6 @@
 import { marked, type Token, type Tokens } from 'marked'
 import { expect } from 'vitest'
-import { problemsOfKind } from '../../src/cluster/health.js'
+import { problemsOfKind } from '../../src/health/verdict.js'
 import { renderSummary } from '../../src/report/summary.js'
 import { diagramsIn } from './mermaid-parser.js'
 import { reverted, rolled } from './outcomes.js'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { problemsOfKind } from '../../src/cluster/health.js'
+import { problemsOfKind } from '../../src/health/verdict.js'
 import { renderReportJson } from '../../src/report/json.js'
 import { finalSentence, planLines, verdictLines } from '../../src/report/lines.js'
 import { blockedPlan, bootstrapPlan, endpoint, outcome, sick, verdict } from './samples.js'

@@ -1,4 +1,4 @@
-import type { EndpointHealth, HealthVerdict } from '../../src/cluster/health.js'
+import type { EndpointHealth, HealthVerdict } from '../../src/health/verdict.js'
 import { aboutMembers, type BlockedPlan, type ReadyPlan } from '../../src/plan/plan.js'
 import type { Outcome } from '../../src/report/outcome.js'
 

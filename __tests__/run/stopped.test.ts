@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { parseServiceState } from '../../src/host/service.js'
-import { staysStopped } from '../../src/run/stopped.js'
+import { staysStopped } from '../../src/run/health/stopped.js'
 
 it.each([
   ['has failed', true, 'ActiveState=failed UnitFileState=enabled'],

@@ -42,7 +42,7 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
     ['roll', 'upgrade', 'tls-health'],
   ],
   [/^src\/(.*(raft|save-snapshots)|etcd\/upgrade)/, ['upgrade']],
-  [/^src\/(pki\/|observe\/|cluster\/(health|verdict)|run\/verdict)/, ['tls-health']],
+  [/^src\/(pki\/|observe\/|health\/|run\/(health\/|verdict|final-checks))/, ['tls-health']],
   [
     /^(src\/(inputs|command-line|ci|init|report)\/|action\.yml|node24\/|templates\/)/,
     ['bootstrap', 'compat', 'fleet'],

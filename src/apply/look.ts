@@ -1,5 +1,5 @@
+import { parseAlarms } from '../cluster/alarms.js'
 import type { Answer, StatusEntry, AlarmEntry, MemberListed } from '../cluster/answers.js'
-import { parseAlarms } from '../cluster/health.js'
 import type { Member } from '../cluster/member.js'
 import { compareVersions, formatVersion, parseVersion } from '../cluster/version.js'
 import type { ClusterView, MemberView } from '../engine/port.js'

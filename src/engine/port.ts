@@ -5,9 +5,9 @@
 
 import type { AlarmEntry, StatusEntry, MemberListed } from '../cluster/answers.js'
 import type { HashPace, KeysHash } from '../cluster/divergence.js'
+import type { MendsLinks } from '../cluster/peer-links.js'
 import type { ClusterCondition, MemberCondition, PhaseSpan, RollPhase } from '../cluster/roll-phase.js'
 import type { Defragmented } from '../cluster/sizes.js'
-import type { MendsLinks } from '../cluster/verdict.js'
 import type { LastWords } from '../etcd/last-words.js'
 
 /** The current state of one member. */

@@ -1,8 +1,8 @@
 /** One verdict, one page and one table from what the reports tell about many clusters. Has no effects. */
 import { isPlanOnly, operationAndMode, OPERATIONS } from '../cluster/operations.js'
 import { inMebibytes, isNearQuota } from '../cluster/sizes.js'
-import { RENEWAL_DUE_DAYS } from '../cluster/status.js'
 import { Failure } from '../failure.js'
+import { RENEWAL_DUE_DAYS } from '../health/status.js'
 import { when } from '../plan/findings.js'
 import { block, escapeMarkdown, layOut, list, type Piece, table } from '../report/markdown.js'
 import { count, visibleLine } from '../text.js'

@@ -1,6 +1,6 @@
 import { commonNameOf } from '../cluster/access.js'
-import { type Answer, type MemberListed, type StatusEntry } from '../cluster/answers.js'
-import { parseAlarms } from '../cluster/health.js'
+import { parseAlarms } from '../cluster/alarms.js'
+import type { Answer, MemberListed, StatusEntry } from '../cluster/answers.js'
 import type { Member } from '../cluster/member.js'
 import type { ClusterObserved, MemberStatus, SilentMember, AccessRefused } from '../cluster/observed.js'
 import { mostCompleteList } from '../cluster/raft-members.js'

@@ -1,5 +1,4 @@
 /** Draws the result of `diagnose`, for the log and for the summary page. Both show the same tables. */
-import { describeCompaction, describePrefix, shortMs, withCommas } from '../cluster/causes.js'
 import {
   type Diagnosis,
   type Latency,
@@ -9,6 +8,7 @@ import {
   roundTripLimitMs,
 } from '../cluster/diagnosis.js'
 import { shortSize } from '../cluster/sizes.js'
+import { describeCompaction, describePrefix, shortMs, withCommas } from '../health/causes.js'
 import { count, type Toned } from '../text.js'
 import { formatAge } from '../time/format.js'
 import { block, escapeMarkdown, list, type Piece, table } from './markdown.js'

@@ -1,5 +1,5 @@
-import { problemTexts } from '../cluster/health.js'
 import { failureLines } from '../failure.js'
+import { problemTexts } from '../health/verdict.js'
 import type { Outcome } from './outcome.js'
 
 const SUITES = ['endpoints', 'cluster', 'run'] as const

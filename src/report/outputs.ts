@@ -1,7 +1,7 @@
-import type { HealthVerdict } from '../cluster/health.js'
 import { isPlanOnly, judgesHealth } from '../cluster/operations.js'
 import { ageAt } from '../cluster/snapshots.js'
 import { failureText } from '../failure.js'
+import type { HealthVerdict } from '../health/verdict.js'
 import { planKind } from '../plan/plan-kind.js'
 import { planJson } from './json.js'
 import type { Outcome } from './outcome.js'

@@ -5,7 +5,7 @@ import {
   clusterStatus,
   type MemberAtAGlance,
   RENEWAL_DUE_DAYS,
-} from '../cluster/status.js'
+} from '../health/status.js'
 import { count, type Toned } from '../text.js'
 import { formatAge } from '../time/format.js'
 import type { Outcome } from './outcome.js'

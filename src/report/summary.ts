@@ -1,6 +1,6 @@
-import { problemTexts } from '../cluster/health.js'
 import { isPlanOnly } from '../cluster/operations.js'
 import { failureHead, failureItems, type ReportedFailure } from '../failure.js'
+import { problemTexts } from '../health/verdict.js'
 import { formatDuration } from '../time/format.js'
 import { diagnosisSection } from './diagnosis.js'
 import { snapshotPlace } from './lines.js'

@@ -11,12 +11,12 @@ import { otherEtcdUnits } from '../plan/restart/neighbours.js'
 import { membersIn } from '../plan/stage.js'
 import { createApplyContext } from './context.js'
 import { decideNextStep } from './deploy.js'
+import { finalChecks } from './final-checks.js'
 import { newMemberFinder } from './locate/for-changes.js'
 import type { ServiceLock } from './locate/sites.js'
 import { type Look, withCluster } from './look.js'
 import { type Run, runFor } from './run.js'
 import { withLocks } from './sessions.js'
-import { finalChecks } from './verdict-end.js'
 
 /** Returns the boot ID of this machine, which its containers share; empty if it is not Linux. */
 const ownBootId = (): Promise<string> =>

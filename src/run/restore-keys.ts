@@ -14,13 +14,13 @@ import { describeStateBeforeStep } from '../plan/blocked.js'
 import { doAllMembersServe, planRestoreKeys, refusalOfWrites, writableMembers } from '../plan/restore/keys.js'
 import { programsToOpen } from '../plan/restore/programs.js'
 import { createApplyContext } from './context.js'
+import { finalChecks } from './final-checks.js'
 import { type Look, lookAtHosts } from './look.js'
 import { type Run, runFor } from './run.js'
 import { type ScratchMember, withScratchMember } from './scratch.js'
 import { withLocatedMembers } from './sessions.js'
 import { showPlan } from './show-plan.js'
 import { prepareSource, type SnapshotSource } from './snapshot-source.js'
-import { finalChecks } from './verdict-end.js'
 
 /** The host that opens the snapshot, and whose member gets the writes. */
 interface Workplace {

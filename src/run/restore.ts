@@ -52,12 +52,12 @@ import { settingsDigest } from '../plan/steps/digest.js'
 import type { HostSession } from '../ssh/port.js'
 import { createApplyContext } from './context.js'
 import { publishPlan } from './deploy.js'
+import { finalChecks } from './final-checks.js'
 import { type Look, withCluster } from './look.js'
 import { issueClientCertificates, signAhead } from './materials.js'
 import { type LookForRestore, makeRestoreSource, testSnapshotBeforeRestore } from './restore-snapshot.js'
 import { type Run, runFor } from './run.js'
 import { type ChooseSource, prepareSource, type SourceContext } from './snapshot-source.js'
-import { finalChecks } from './verdict-end.js'
 
 /** Makes `hosts` a cluster with the data of a snapshot, or only shows the plan. Throws Failure. */
 export const restore = async (asked: Run): Promise<void> => {

@@ -1,8 +1,8 @@
 /** The operation `snapshots`, and the check of `max-snapshot-age`. Neither needs a running etcd. */
 import { stayingAndLeavingMembers } from '../cluster/desired.js'
 import { ageAt, type SnapshotListing, type StoredSnapshot } from '../cluster/snapshots.js'
-import type { SnapshotSearch } from '../cluster/status.js'
 import { errorSentence } from '../failure.js'
+import type { SnapshotSearch } from '../health/status.js'
 import { listSnapshots } from '../host/stored-snapshots.js'
 import {
   newestCompleteSnapshot,

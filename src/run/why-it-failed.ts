@@ -2,14 +2,13 @@
 // systemd's invocation ID and parsed by etcd/last-words.ts.
 
 import { groupBy } from '../cluster/group-by.js'
-import { raisedAlarms } from '../cluster/health-advice.js'
-import type { HealthVerdict } from '../cluster/health.js'
 import { hasPeerUrl, quorumOf } from '../cluster/member.js'
-import { logDirectory } from '../cluster/places.js'
-import { unitName } from '../cluster/places.js'
+import { logDirectory, unitName } from '../cluster/places.js'
 import { redactWords } from '../etcd/hidden.js'
 import { exitReasonInJournal, type LastWords } from '../etcd/last-words.js'
 import { Failure, type FailureFacts } from '../failure.js'
+import { raisedAlarms } from '../health/advice.js'
+import type { HealthVerdict } from '../health/verdict.js'
 import {
   walDirectoryExists,
   lastStartJournal,

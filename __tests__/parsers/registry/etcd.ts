@@ -1,5 +1,5 @@
+import { parseAlarms } from '../../../src/cluster/alarms.js'
 import { adviceOnAuthenticationError } from '../../../src/cluster/answers.js'
-import { parseAlarms } from '../../../src/cluster/health.js'
 import { lowestVersion, minorOf, parseVersion } from '../../../src/cluster/version.js'
 import { showsDamagedData, parseSnapshotStatus, parseV2Check } from '../../../src/etcd/data.js'
 import { whyVariableIgnored } from '../../../src/etcd/judge-flag.js'
@@ -186,7 +186,7 @@ export const ETCD: readonly Parser[] = [
   },
   {
     name: 'parseAlarms, adviceOnAuthenticationError',
-    files: ['cluster/health.ts', 'cluster/answers.ts'],
+    files: ['cluster/alarms.ts', 'health/verdict.ts', 'cluster/answers.ts'],
     read: (text) => [parseAlarms([text]), adviceOnAuthenticationError(text)],
     samples: ['memberID:11417610130673999598 alarm:NOSPACE ', 'etcdserver: permission denied', X509],
     attacks: [

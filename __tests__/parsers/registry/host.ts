@@ -13,8 +13,8 @@ import { parseEnvironment, parseStorage } from '../../../src/host/parse-facts.js
 import { commandFailure } from '../../../src/host/refusal.js'
 import { parseRestoreTraces } from '../../../src/host/restore.js'
 import { parseServiceState } from '../../../src/host/service.js'
+import { parseSelfReport } from '../../../src/observe/health/self-report.js'
 import { parseActivePeers, parseClusterVersion } from '../../../src/observe/loopback.js'
-import { parseSelfReport } from '../../../src/observe/self-report.js'
 import {
   begunToken,
   versionInMarker,
@@ -144,7 +144,7 @@ export const HOST: readonly Parser[] = [
   },
   {
     name: 'parseSelfReport',
-    files: ['observe/self-report.ts'],
+    files: ['observe/health/self-report.ts'],
     read: parseSelfReport,
     samples: [
       'etcd_server_has_leader 1\netcd_server_id{server_id="8e9e05c52164694d"} 1\netcd_server_version{server_version="3.6.14"} 1\n',

@@ -3,8 +3,8 @@
  * `deploy` would. Each check names the work that it blocks: a member is never stopped if it could not start
  * again.
  */
+import { alarmAdvice, describeAlarm } from '../../cluster/alarms.js'
 import { type Desired, desiredFor } from '../../cluster/desired.js'
-import { alarmAdvice, describeAlarm } from '../../cluster/health.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved, ExposedFact } from '../../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../../cluster/observed.js'

@@ -1,14 +1,10 @@
 /** Plans a backup from `endpoints`, which knows the members only by their answers and has no host. */
+import { describeAlarm } from '../../cluster/alarms.js'
 import { adviceOnAuthenticationError, type ClusterAnswers, type Expectations } from '../../cluster/answers.js'
-import { healthAdvice } from '../../cluster/health-advice.js'
-import {
-  describeAlarm,
-  describeEndpoint,
-  type EndpointHealth,
-  type HealthVerdict,
-} from '../../cluster/health.js'
 import { clusterNamed, type ClusterObserved, type Observed } from '../../cluster/observed.js'
-import { judgeClusterHealth } from '../../cluster/verdict.js'
+import { healthAdvice } from '../../health/advice.js'
+import { judgeClusterHealth } from '../../health/evaluate.js'
+import { describeEndpoint, type EndpointHealth, type HealthVerdict } from '../../health/verdict.js'
 import { blocked, refusalOfDivergence } from '../blocked.js'
 import { alarmFindings } from '../checks/checks.js'
 import { ABOUT_CLUSTER, type Finding, type Plan } from '../plan.js'

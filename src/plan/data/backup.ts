@@ -1,6 +1,6 @@
+import { describeAlarm } from '../../cluster/alarms.js'
 import type { Desired } from '../../cluster/desired.js'
 import { describeDivergence, DIVERGED, highestRevision } from '../../cluster/divergence.js'
-import { describeAlarm } from '../../cluster/health.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import {

@@ -1,11 +1,11 @@
-import { raisedAlarms } from '../../cluster/health-advice.js'
-import type { HealthVerdict, Unchecked } from '../../cluster/health.js'
 import {
   CLUSTER_CONDITIONS,
   MEMBER_CONDITIONS,
   type PhaseSpan,
   type RollPhase,
 } from '../../cluster/roll-phase.js'
+import { raisedAlarms } from '../../health/advice.js'
+import type { HealthVerdict, Unchecked } from '../../health/verdict.js'
 import { formatDuration } from '../../time/format.js'
 import { block, list, type Piece, table } from '../markdown.js'
 import type { Outcome } from '../outcome.js'

@@ -1,7 +1,7 @@
-import type { EndpointHealth } from '../../cluster/health.js'
 import { isRestartOperation, operationAndMode, type RestartOperation } from '../../cluster/operations.js'
 import type { MemberSeen } from '../../cluster/roll-phase.js'
 import { inMebibytes } from '../../cluster/sizes.js'
+import type { EndpointHealth } from '../../health/verdict.js'
 import { planKind } from '../../plan/plan-kind.js'
 import { allStages } from '../../plan/plan.js'
 import { membersIn } from '../../plan/stage.js'

@@ -1,23 +1,21 @@
-import type { HealthVerdict } from '../cluster/health.js'
-import type { Site } from '../host/site.js'
-import { certificateDaysLeft, noteCertificateDays, withExpiryAdvice } from './certificate-expiry.js'
-import { clientAccessFromRunner, issueCheckedCertificates, startClientAccess } from './client-access.js'
-import { healthWithoutRoot } from './health-without-root.js'
+import type { HealthVerdict } from '../../health/verdict.js'
+import type { Site } from '../../host/site.js'
+import { certificateDaysLeft, noteCertificateDays, withExpiryAdvice } from '../certificate-expiry.js'
+import { clientAccessFromRunner, issueCheckedCertificates, startClientAccess } from '../client-access.js'
+import { raftMembershipCheck } from '../final-checks.js'
+import { type Run, runFor } from '../run.js'
+import { withRunnerTools } from '../runner-tools.js'
+import { withLocatedMembers } from '../sessions.js'
+import { checkSnapshotAge, findNewestSnapshot, startSnapshotLists } from '../snapshots.js'
+import { unfinishedRestoreWarning } from '../unfinished-restore.js'
+import { gateOnHealth, probeFromHosts } from './check.js'
+import { probeCommitsFromRunner, probeCommits } from './commit-latency.js'
 import { warnOfLeaderChanges } from './leader-changes.js'
-import { type Run, runFor } from './run.js'
-import { withRunnerTools } from './runner-tools.js'
-import { withLocatedMembers } from './sessions.js'
-import { checkSnapshotAge, findNewestSnapshot, startSnapshotLists } from './snapshots.js'
+import { withLostQuorumAdvice } from './lost-quorum.js'
+import { checkLinks, readPeerLinks } from './peer-links.js'
+import { inspectRunningMembers } from './running-members.js'
 import { isClusterStopped } from './stopped.js'
-import { unfinishedRestoreWarning } from './unfinished-restore.js'
-import {
-  probeCommitsFromRunner,
-  raftMembershipCheck,
-  probeCommits,
-  checkLinks,
-  readPeerLinks,
-} from './verdict-end.js'
-import { gateOnHealth, withLostQuorumAdvice, probeFromHosts, inspectRunningMembers } from './verdict.js'
+import { healthWithoutRoot } from './without-root.js'
 
 /**
  * Checks the health of `endpoints` with etcdctl on the runner, and logs in to no host. Measures writes if

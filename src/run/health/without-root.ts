@@ -1,7 +1,8 @@
 /** `health` for logins that cannot run commands as root. It asks each member's metrics port through sshd. */
-import type { Desired } from '../cluster/desired.js'
-import type { HealthVerdict } from '../cluster/health.js'
-import { healthAdvice } from '../cluster/health-advice.js'
+import type { Desired } from '../../cluster/desired.js'
+import { coversLoopback, METRICS_URL, metricsPorts, metricsUrlAt } from '../../etcd/flags.js'
+import { errorSentence, Failure } from '../../failure.js'
+import { healthAdvice } from '../../health/advice.js'
 import {
   isUnasked,
   judgeByMetrics,
@@ -9,22 +10,21 @@ import {
   NO_FORWARDING,
   NO_LISTENER,
   NO_SESSION,
-} from '../cluster/metrics-verdict.js'
-import { coversLoopback, METRICS_URL, metricsPorts, metricsUrlAt } from '../etcd/flags.js'
-import { errorSentence, Failure } from '../failure.js'
-import type { Site } from '../host/site.js'
-import { waitHealthy } from '../observe/health.js'
-import { keptLoopback } from '../observe/loopback.js'
-import { askMemberItself } from '../observe/self-report.js'
-import { USUAL_PEER_PORT } from '../plan/locate/places.js'
-import { verdictLines } from '../report/lines.js'
-import type { HostSession } from '../ssh/port.js'
-import { formatDuration } from '../time/format.js'
-import { issueCheckedCertificates } from './client-access.js'
-import { makeSite } from './locate/sites.js'
-import type { Run } from './run.js'
-import { checkLinks } from './verdict-end.js'
-import { commandTimeoutMs, logWarnings, unhealthyFailure } from './verdict.js'
+} from '../../health/metrics-port.js'
+import type { HealthVerdict } from '../../health/verdict.js'
+import type { Site } from '../../host/site.js'
+import { waitHealthy } from '../../observe/health/probe.js'
+import { askMemberItself } from '../../observe/health/self-report.js'
+import { keptLoopback } from '../../observe/loopback.js'
+import { USUAL_PEER_PORT } from '../../plan/locate/places.js'
+import { verdictLines } from '../../report/lines.js'
+import type { HostSession } from '../../ssh/port.js'
+import { formatDuration } from '../../time/format.js'
+import { issueCheckedCertificates } from '../client-access.js'
+import { makeSite } from '../locate/sites.js'
+import type { Run } from '../run.js'
+import { commandTimeoutMs, logWarnings, unhealthyFailure } from './check.js'
+import { checkLinks } from './peer-links.js'
 
 /** Each look reads all metrics of every member, some hundred kilobytes. */
 const LOOK_EVERY_MS = 1000

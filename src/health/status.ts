@@ -1,9 +1,9 @@
 /** A cluster at a glance: what the table of `status` and `health` shows, and their reports hold. */
-import { isLockedOut, type MemberListed } from './answers.js'
-import type { EndpointHealth, HealthVerdict } from './health.js'
-import { isPlainUrl } from './member.js'
-import { isUnasked } from './metrics-verdict.js'
-import type { StoredSnapshot } from './snapshots.js'
+import { isLockedOut, type MemberListed } from '../cluster/answers.js'
+import { isPlainUrl } from '../cluster/member.js'
+import type { StoredSnapshot } from '../cluster/snapshots.js'
+import { isUnasked } from './metrics-port.js'
+import type { EndpointHealth, HealthVerdict } from './verdict.js'
 
 /** The default of `renew-before`: with fewer days left on a certificate, a deploy is due. */
 export const RENEWAL_DUE_DAYS = 30

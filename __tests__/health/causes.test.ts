@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { findCauses } from '../../src/cluster/causes.js'
 import type { Latency } from '../../src/cluster/diagnosis.js'
-import { examined, holding, type Illness, MIB, QUICK } from './examination.fixture.js'
+import { findCauses } from '../../src/health/causes.js'
+import { examined, holding, type Illness, MIB, QUICK } from '../cluster/examination.fixture.js'
 
 const syncs = (window: Partial<Latency>, sinceStart: Partial<Latency> = {}) => ({
   logSyncs: { window: { ...QUICK, ...window }, sinceStart: { ...QUICK, ...sinceStart } },

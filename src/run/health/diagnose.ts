@@ -1,22 +1,22 @@
 /** The operation `diagnose`: why a cluster is full or slow. For why a run failed, see why-it-failed.ts. */
-import { findCauses, withCommas } from '../cluster/causes.js'
-import type { Examination, MemberExamined } from '../cluster/diagnosis.js'
-import { errorClause, Failure } from '../failure.js'
-import { dataDirAt, type Site } from '../host/site.js'
-import { readClusterId } from '../observe/cluster-id.js'
+import type { Examination, MemberExamined } from '../../cluster/diagnosis.js'
+import { errorClause, Failure } from '../../failure.js'
+import { findCauses, withCommas } from '../../health/causes.js'
+import { dataDirAt, type Site } from '../../host/site.js'
+import { readClusterId } from '../../observe/cluster-id.js'
 import {
   measureDatabase,
   type MemberWatched,
   unwatchedMember,
   watchMember,
   withNamedRoundTrips,
-} from '../observe/examine.js'
-import { blockedFailure } from '../plan/blocked.js'
-import { refusalByGuards } from '../plan/guards/guards.js'
-import { formatAge } from '../time/format.js'
-import type { Run } from './run.js'
-import { withLocatedMembers } from './sessions.js'
-import { downMembers } from './why-it-failed.js'
+} from '../../observe/health/examine.js'
+import { blockedFailure } from '../../plan/blocked.js'
+import { refusalByGuards } from '../../plan/guards/guards.js'
+import { formatAge } from '../../time/format.js'
+import type { Run } from '../run.js'
+import { withLocatedMembers } from '../sessions.js'
+import { downMembers } from '../why-it-failed.js'
 
 const WINDOW_MS = 5000
 

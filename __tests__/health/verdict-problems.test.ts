@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterAnswers, Expectations } from '../../src/cluster/answers.js'
-import { judgeClusterHealth } from '../../src/cluster/verdict.js'
+import { judgeClusterHealth } from '../../src/health/evaluate.js'
 import {
   CLUSTER,
   IDS,
@@ -13,7 +13,7 @@ import {
   withEndpoint,
   withMembers,
   withStatus,
-} from './answers.fixture.js'
+} from '../cluster/answers.fixture.js'
 
 interface Case {
   readonly title: string

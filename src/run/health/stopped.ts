@@ -1,6 +1,6 @@
-import { serviceState, type ServiceState } from '../host/service.js'
-import type { Site } from '../host/site.js'
-import type { Run } from './run.js'
+import { serviceState, type ServiceState } from '../../host/service.js'
+import type { Site } from '../../host/site.js'
+import type { Run } from '../run.js'
 
 /** Checks whether systemd will leave a service stopped. An enabled one may still be queued after a boot. */
 export const staysStopped = ({

@@ -1,7 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import type { Agent } from 'node:http'
-import type { EtcdLogin } from '../cluster/access.js'
-import { describeEndpoint } from '../cluster/health.js'
+import type { EtcdLogin } from '../../cluster/access.js'
 import {
   leaseGrant,
   leaseRevoke,
@@ -9,10 +8,11 @@ import {
   type EtcdctlAccess,
   type EtcdctlCommand,
   type RunEtcdctl,
-} from '../etcd/etcdctl.js'
-import { toAnswer, parseLeaseGrant } from '../etcd/replies.js'
-import { Failure, errorSentence, withoutStop } from '../failure.js'
-import { gatewayWriter, type LeasedWriter } from './gateway.js'
+} from '../../etcd/etcdctl.js'
+import { toAnswer, parseLeaseGrant } from '../../etcd/replies.js'
+import { Failure, errorSentence, withoutStop } from '../../failure.js'
+import { describeEndpoint } from '../../health/verdict.js'
+import { gatewayWriter, type LeasedWriter } from '../gateway.js'
 
 /** Latencies in milliseconds. Each is a measured sample (nearest rank, no interpolation). */
 export interface Percentiles {

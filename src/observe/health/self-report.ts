@@ -1,16 +1,16 @@
 /** Asks a member's metrics port about the member itself, which needs only a forwarded connection. */
-import type { Answer } from '../cluster/answers.js'
+import type { Answer } from '../../cluster/answers.js'
+import { compareMinors, parseVersion } from '../../cluster/version.js'
+import { activeLabel, metricValue } from '../../etcd/metrics.js'
 import {
   type MetricsAnswers,
   NO_FORWARDING,
   NOBODY_LISTENS,
   type SelfCheck,
   type SelfReport,
-} from '../cluster/metrics-verdict.js'
-import { compareMinors, parseVersion } from '../cluster/version.js'
-import { activeLabel, metricValue } from '../etcd/metrics.js'
-import { jsonFields, visibleLine } from '../text.js'
-import { type AskLoopback, type LoopbackReply, parseActivePeers, parseClusterVersion } from './loopback.js'
+} from '../../health/metrics-port.js'
+import { jsonFields, visibleLine } from '../../text.js'
+import { type AskLoopback, type LoopbackReply, parseActivePeers, parseClusterVersion } from '../loopback.js'
 
 /** Parses a member's metrics (etcd server/etcdserver/metrics.go). Undefined if they are not etcd's. */
 export const parseSelfReport = (metrics: string): SelfReport | undefined => {

@@ -1,9 +1,9 @@
-import { changesLeaderOften } from '../cluster/diagnosis.js'
-import type { PeerReport } from '../cluster/verdict.js'
-import type { Site } from '../host/site.js'
-import { readStartTime } from '../observe/loopback.js'
-import { formatAge } from '../time/format.js'
-import type { Run } from './run.js'
+import { changesLeaderOften } from '../../cluster/diagnosis.js'
+import type { PeerReport } from '../../cluster/peer-links.js'
+import type { Site } from '../../host/site.js'
+import { readStartTime } from '../../observe/loopback.js'
+import { formatAge } from '../../time/format.js'
+import type { Run } from '../run.js'
 
 const METRICS_MS = 3000
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterAnswers, Expectations } from '../../src/cluster/answers.js'
-import { healthLines, judgeClusterHealth } from '../../src/cluster/verdict.js'
+import { healthLines, judgeClusterHealth } from '../../src/health/evaluate.js'
 import {
   CLUSTER,
   expected,
@@ -14,7 +14,7 @@ import {
   withEndpoint,
   withMembers,
   withStatus,
-} from './answers.fixture.js'
+} from '../cluster/answers.fixture.js'
 
 describe('a cluster with nothing wrong', () => {
   const verdict = judgeClusterHealth(good, { ...expected, clusterId: CLUSTER, maxLatencyMs: 3 })

@@ -10,8 +10,12 @@ import {
   type MemberListReply,
   authenticationRefusal,
   isLockedOut,
-} from './answers.js'
-import { describeDivergence, DIVERGED, type Divergence } from './divergence.js'
+} from '../cluster/answers.js'
+import { describeDivergence, DIVERGED, type Divergence } from '../cluster/divergence.js'
+import { hasPeerUrl } from '../cluster/member.js'
+import type { AtOdds } from '../cluster/raft-members.js'
+import { lowestVersion, minorIfBelow } from '../cluster/version.js'
+import { isUnasked } from './metrics-port.js'
 import {
   describeEndpoint,
   checkAgreement,
@@ -24,11 +28,7 @@ import {
   problemsOfKind,
   type Unchecked,
   whoAnswered,
-} from './health.js'
-import { hasPeerUrl } from './member.js'
-import { isUnasked } from './metrics-verdict.js'
-import type { AtOdds } from './raft-members.js'
-import { lowestVersion, minorIfBelow } from './version.js'
+} from './verdict.js'
 
 type ExpectedMembers = NonNullable<Expectations['members']>
 
@@ -343,36 +343,3 @@ const unreadProblems = ({ endpoints, members, alarms }: ClusterAnswers): readonl
     ...(alarms.ok ? [] : [unread('the alarms', alarms.reason)]),
   ]
 }
-
-/**
- * The missing links that a member's restart will repair: those it opens itself (`own`), or also those to it
- * (`all`), because it listens at another address until then.
- */
-export type MendsLinks = 'own' | 'all'
-
-/** A member's report of its connections to other members. */
-export interface PeerReport {
-  readonly name: string
-  /** Lower-case hex; empty if it is not known. */
-  readonly memberId: string
-  /** IDs of the members that it has a live connection to; undefined if it does not report them. */
-  readonly peers: readonly string[] | undefined
-  /** How often its leader has changed since its start; absent if it does not report that. */
-  readonly leaderChanges?: number
-}
-
-/**
- * Lists each member that has no live connection to some of its peers, with the names of those peers. Skips
- * members whose connections are unknown.
- */
-export const deadLinks = (
-  reports: readonly PeerReport[],
-): readonly { readonly from: string; readonly to: readonly string[] }[] =>
-  reports.flatMap(({ name, peers }) => {
-    const to = reports
-      .filter(
-        (other) => other.name !== name && other.memberId !== '' && peers?.includes(other.memberId) === false,
-      )
-      .map((other) => other.name)
-    return to.length === 0 ? [] : [{ from: name, to }]
-  })

@@ -1,7 +1,8 @@
 /** The health of a cluster as far as its members' metrics ports show it, which takes no rights at all. */
-import type { AlarmEntry, Answer } from './answers.js'
+import { describeAlarm } from '../cluster/alarms.js'
+import type { AlarmEntry, Answer } from '../cluster/answers.js'
+import { lowestVersion, minorIfBelow } from '../cluster/version.js'
 import {
-  describeAlarm,
   describeEndpoint,
   type EndpointHealth,
   type HealthProblem,
@@ -9,8 +10,7 @@ import {
   latencyProblems,
   problemsOfKind,
   type Unchecked,
-} from './health.js'
-import { lowestVersion, minorIfBelow } from './version.js'
+} from './verdict.js'
 
 /** What a member says about itself at its metrics port. IDs are lower-case hex without leading zeros. */
 export interface SelfReport {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { type WarningContext, healthWarnings } from '../../src/cluster/health-advice.js'
-import { alarmAdvice } from '../../src/cluster/health.js'
-import type { EndpointHealth } from '../../src/cluster/health.js'
+import { alarmAdvice } from '../../src/cluster/alarms.js'
+import { type WarningContext, healthWarnings } from '../../src/health/advice.js'
+import type { EndpointHealth } from '../../src/health/verdict.js'
 import { endpoint, verdict } from '../report/samples.js'
 
 const MIB = 2 ** 20

@@ -1,26 +1,26 @@
 /** Measures members for `diagnose`. It needs neither a leader nor a login to etcd, and makes no proposal. */
+import { parseAlarms } from '../../cluster/alarms.js'
 import {
   adviceOnAuthenticationError,
   type Answer,
   authenticationRefusal,
   type StatusEntry,
-} from '../cluster/answers.js'
-import { lastFlag } from '../cluster/desired.js'
-import type { DatabaseContents, MemberExamined } from '../cluster/diagnosis.js'
-import { parseAlarms } from '../cluster/health.js'
-import { bareHost, canonicalAddress, type Member, urlHostname } from '../cluster/member.js'
-import { DEFAULT_ELECTION_MS, ELECTION_FLAG } from '../etcd/etcdctl.js'
-import { keySizesReader } from '../etcd/key-sizes.js'
-import { quotaInSettings } from '../etcd/quota.js'
-import { knownSettings } from '../etcd/settings.js'
-import { METRICS_PATTERN, parseSocketRoundTrips, parseVitalMetrics } from '../etcd/vital-signs.js'
-import { errorClause, Failure } from '../failure.js'
-import { streamKeySizes, watchVitalSigns } from '../host/diagnosis.js'
-import { etcdctlOn } from '../host/etcdctl.js'
-import { readRunningFacts } from '../host/network.js'
-import type { Site } from '../host/site.js'
-import { visibleLine } from '../text.js'
-import { askEndpoint, STATUS } from './ask.js'
+} from '../../cluster/answers.js'
+import { lastFlag } from '../../cluster/desired.js'
+import type { DatabaseContents, MemberExamined } from '../../cluster/diagnosis.js'
+import { bareHost, canonicalAddress, type Member, urlHostname } from '../../cluster/member.js'
+import { DEFAULT_ELECTION_MS, ELECTION_FLAG } from '../../etcd/etcdctl.js'
+import { keySizesReader } from '../../etcd/key-sizes.js'
+import { quotaInSettings } from '../../etcd/quota.js'
+import { knownSettings } from '../../etcd/settings.js'
+import { METRICS_PATTERN, parseSocketRoundTrips, parseVitalMetrics } from '../../etcd/vital-signs.js'
+import { errorClause, Failure } from '../../failure.js'
+import { streamKeySizes, watchVitalSigns } from '../../host/diagnosis.js'
+import { etcdctlOn } from '../../host/etcdctl.js'
+import { readRunningFacts } from '../../host/network.js'
+import type { Site } from '../../host/site.js'
+import { visibleLine } from '../../text.js'
+import { askEndpoint, STATUS } from '../ask.js'
 
 /** etcd's default (server/embed/config.go). */
 const DEFAULT_HEARTBEAT_MS = 100

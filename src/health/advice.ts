@@ -1,22 +1,21 @@
+import { alarmAdvice, describeAlarm } from '../cluster/alarms.js'
 import {
   adviceOnAuthenticationError,
   type AlarmEntry,
   authenticationRefusal,
   isLockedOut,
-} from './answers.js'
-import { DIVERGED_NEXT } from './divergence.js'
+} from '../cluster/answers.js'
+import { DIVERGED_NEXT } from '../cluster/divergence.js'
+import { OLD_MEMBERS_ADVICE } from '../cluster/raft-members.js'
+import { isNearQuota } from '../cluster/sizes.js'
+import { minorOf } from '../cluster/version.js'
 import {
   type HealthProblem,
   type HealthVerdict,
-  alarmAdvice,
   type EndpointHealth,
   type ProblemKind,
-  describeAlarm,
   problemTexts,
-} from './health.js'
-import { OLD_MEMBERS_ADVICE } from './raft-members.js'
-import { isNearQuota } from './sizes.js'
-import { minorOf } from './version.js'
+} from './verdict.js'
 
 /** An alarm with the name of the member that raised it. */
 export interface RaisedAlarm extends AlarmEntry {

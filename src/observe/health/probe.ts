@@ -1,3 +1,4 @@
+import { parseAlarms } from '../../cluster/alarms.js'
 import {
   type AlarmEntry,
   type Answer,
@@ -6,12 +7,12 @@ import {
   type EndpointAnswers,
   type HealthEntry,
   type MemberListReply,
-} from '../cluster/answers.js'
-import { HOST_MAY_BE_OFF } from '../cluster/health-advice.js'
-import { parseAlarms, type HealthVerdict, problemTexts } from '../cluster/health.js'
-import type { EtcdctlCommand, RunEtcdctl } from '../etcd/etcdctl.js'
-import { undefinedIfLate, untilAborted } from '../time/abort.js'
-import { pollUntil } from '../time/poll.js'
+} from '../../cluster/answers.js'
+import type { EtcdctlCommand, RunEtcdctl } from '../../etcd/etcdctl.js'
+import { HOST_MAY_BE_OFF } from '../../health/advice.js'
+import { type HealthVerdict, problemTexts } from '../../health/verdict.js'
+import { undefinedIfLate, untilAborted } from '../../time/abort.js'
+import { pollUntil } from '../../time/poll.js'
 import {
   ALARMS,
   askEndpoint,
@@ -23,9 +24,9 @@ import {
   MEMBERS,
   type Question,
   STATUS,
-} from './ask.js'
-import type { RecentReads } from './cluster.js'
-import type { DataQueries, DataMember } from './data.js'
+} from '../ask.js'
+import type { RecentReads } from '../cluster.js'
+import type { DataQueries, DataMember } from '../data.js'
 
 /** A client URL, with the name of the expected member (empty: any). */
 interface ProbedEndpoint {

@@ -2,8 +2,7 @@
  * Turns measurements into causes. A figure over etcd's recommendation is only a note. It becomes a finding
  * where it threatens this cluster's quota or timeouts, so that a healthy cluster on a busy host has none.
  */
-import { count } from '../text.js'
-import { formatAge } from '../time/format.js'
+import { alarmAdvice } from '../cluster/alarms.js'
 import {
   type Cause,
   changesLeaderOften,
@@ -17,9 +16,10 @@ import {
   RECOMMENDED_MS,
   roundTripLimitMs,
   SAMPLES_FOR_P99,
-} from './diagnosis.js'
-import { alarmAdvice } from './health.js'
-import { ANY_GAIN, isNearQuota, shortSize } from './sizes.js'
+} from '../cluster/diagnosis.js'
+import { ANY_GAIN, isNearQuota, shortSize } from '../cluster/sizes.js'
+import { count } from '../text.js'
+import { formatAge } from '../time/format.js'
 
 const MIB = 1024 * 1024
 const HOUR_MS = 3_600_000

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterAnswers, EndpointAnswers } from '../../src/cluster/answers.js'
-import { judgeClusterHealth } from '../../src/cluster/verdict.js'
+import { judgeClusterHealth } from '../../src/health/evaluate.js'
 import { headline, verdictLines } from '../../src/report/lines.js'
 import { renderSummary } from '../../src/report/summary.js'
 import { outcome } from '../report/samples.js'
-import { CLUSTER, endpoint, expected, failed, good, IDS, nameOf, ok } from './answers.fixture.js'
+import { CLUSTER, endpoint, expected, failed, good, IDS, nameOf, ok } from '../cluster/answers.fixture.js'
 
 const ANY = { ...expected, members: undefined }
 const DENIED = failed('Failed to get the status of endpoint (etcdserver: permission denied)')

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Divergence } from '../../src/cluster/divergence.js'
-import { healthAdvice } from '../../src/cluster/health-advice.js'
-import { judgeClusterHealth, withDataComparison } from '../../src/cluster/verdict.js'
-import { expected, good, IDS, nameOf, withAlarms } from './answers.fixture.js'
+import { healthAdvice } from '../../src/health/advice.js'
+import { judgeClusterHealth, withDataComparison } from '../../src/health/evaluate.js'
+import { expected, good, IDS, nameOf, withAlarms } from '../cluster/answers.fixture.js'
 
 const divergence: Divergence = {
   shownBy: 'revisions',

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { healthAdvice, memberToBlame } from '../../src/cluster/health-advice.js'
 import { findRaftMismatch } from '../../src/cluster/raft-members.js'
-import { judgeClusterHealth, withRaftMismatches } from '../../src/cluster/verdict.js'
-import { expected, failed, good, IDS, member, nameOf, withEndpoint, withStatus } from './answers.fixture.js'
+import { healthAdvice, memberToBlame } from '../../src/health/advice.js'
+import { judgeClusterHealth, withRaftMismatches } from '../../src/health/evaluate.js'
+import { expected, failed, good, IDS, member, nameOf, withEndpoint, withStatus } from '../cluster/answers.fixture.js'
 
 const [A, B, C] = IDS as [string, string, string]
 const LISTED = [0, 1, 2].map(member)

@@ -5,13 +5,13 @@ import {
   healthAdvice,
   HOST_MAY_BE_OFF,
   firstDownEndpoint,
-} from '../../src/cluster/health-advice.js'
+} from '../../src/health/advice.js'
 import {
   type EndpointHealth,
   type HealthVerdict,
   problemKindOfError,
   type ProblemKind,
-} from '../../src/cluster/health.js'
+} from '../../src/health/verdict.js'
 
 const well: EndpointHealth = {
   endpoint: 'https://10.0.0.1:2379',

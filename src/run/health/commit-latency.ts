@@ -1,0 +1,80 @@
+import { Agent as HttpAgent } from 'node:http'
+import { Agent as HttpsAgent } from 'node:https'
+import { type RunEtcdctl, consensusTimeoutMs } from '../../etcd/etcdctl.js'
+import { etcdctlOn } from '../../host/etcdctl.js'
+import type { Site } from '../../host/site.js'
+import { etcdLoginOf } from '../../inputs/etcd-login.js'
+import { memberAgent, memberSites } from '../../observe/gateway.js'
+import { measureCommitLatency, type CommitProbe } from '../../observe/health/commit-probe.js'
+import { commitLatencyLines } from '../../report/lines.js'
+import { withTrustAnchors } from '../../ssh/trust-anchors.js'
+import { clientTls, readMemberCas } from '../client-tls.js'
+import type { Run } from '../run.js'
+
+/**
+ * Measures real writes through every reachable member, if `commit-probe` is set. `requestMs` is etcd's own
+ * request timeout.
+ */
+export const probeCommits = async (run: Run, sites: readonly Site[], requestMs: number): Promise<void> => {
+  const { desired } = run.inputs
+  if (desired.health.commitProbe === 0) return
+  const tls = await clientTls(run, await readMemberCas(sites), sites)
+  const targets = memberSites(desired, sites).map(({ member, site }): ProbeTarget => {
+    const { name, clientUrl } = member
+    const agent = tls && memberAgent(site, member, tls)
+    const fallback = {
+      run: etcdctlOn(site),
+      access: { endpoint: clientUrl, commandTimeoutMs: consensusTimeoutMs(requestMs) },
+    }
+    return { name, endpoint: clientUrl, agent, fallback, requestMs }
+  })
+  await measureCommits(run, targets)
+}
+
+/** Measures real writes from the runner through each of `endpoints`, if `commit-probe` is set. */
+export const probeCommitsFromRunner = async (run: Run, etcdctl: RunEtcdctl): Promise<void> => {
+  const { desired, secrets } = run.inputs
+  if (desired.health.commitProbe === 0) return
+  const tls = {
+    ca: withTrustAnchors(desired.certificates.caPem),
+    cert: secrets.clientCert,
+    key: secrets.clientKey,
+  }
+  const nameOf = (endpoint: string): string =>
+    run.progress.verdict?.endpoints.find((seen) => seen.endpoint === endpoint)?.name ?? ''
+  const targets = desired.endpoints.map((endpoint) => ({
+    name: nameOf(endpoint),
+    endpoint,
+    agent: endpoint.startsWith('https:')
+      ? new HttpsAgent({ keepAlive: true, ...tls })
+      : new HttpAgent({ keepAlive: true }),
+    fallback: { run: etcdctl, access: { endpoint } },
+  }))
+  await measureCommits(run, targets)
+}
+
+type ProbeTarget = Omit<CommitProbe, 'count'>
+
+/** Measures the commit latency of each target, logs it and records it for the report. */
+const measureCommits = (run: Run, targets: readonly ProbeTarget[]): Promise<void> =>
+  run.part('Commit latency of every endpoint', async () => {
+    const count = run.inputs.desired.health.commitProbe
+    const latencies = []
+    // Members are measured in turn, because parallel probes would slow each other down.
+    for (const target of targets) {
+      const latency = await measureCommitLatency({
+        ...target,
+        login: etcdLoginOf(run.inputs),
+        count,
+        signal: run.signal,
+      })
+      if (latency.method === 'etcdctl') {
+        run.ci.info(
+          `${target.name || target.endpoint}: measured with etcdctl, including its startup time: ${latency.reason}`,
+        )
+      }
+      latencies.push(latency)
+    }
+    run.progress.commitLatencies = latencies
+    for (const line of commitLatencyLines(latencies)) run.ci.info(line)
+  })
