@@ -159,6 +159,7 @@ inputs:
   # 健康检查
   health-timeout: 等待成员恢复健康的最长时间，例如 `60s`。
   max-latency: 任一 endpoint 的响应时间超过此值时，健康检查失败，例如 `500ms`。该限制针对输出 `latencies`，它只是一次采样，且可能包含 TLS 握手，因此请留足余量。默认不限制。
+  fail-on: 使 `health` 和 `status` 失败的问题级别：`error` 或 `warning`。有关 etcd 新版本的提示不算问题。
   commit-probe: '`health` 通过每个 endpoint 写入的 key 数量，用来测量写入耗时（见输出 `commit-latencies`）。这些 key 由租约自动删除。要得到准确的数值，请同时设置 `ca-key`，或 `client-cert` 和 `client-key`；否则每次采样都包含 etcdctl 的启动时间。0 表示不写入。'
   max-fsync: >-
     新成员所在磁盘同步一次 etcd 日志写入的耗时（p99）超过此值时，拒绝在该磁盘上创建成员，例如 `20ms`。每个新成员的磁盘都会在发送二进制包的同时测量，超过
@@ -234,6 +235,7 @@ outputs:
   # 检查结论
   healthy: 所有 endpoint 都健康且彼此一致时为 `true`，否则为 `false`。`backup`、`snapshots`、`destroy` 和各种计划不做检查，此时为空。
   failure: 用一句话说明的失败原因；成功时为空。
+  findings: 健康规则发现的问题，JSON 列表，每项包含 `kind`、`severity`（`error` 或 `warning`）、`member` 和 `message`。问题持续期间 `kind` 和 `member` 保持不变，可用于告警去重。问题涉及整个集群时 `member` 为空；使用 `endpoints` 时为 URL。如果运行在健康检查之前失败，列表为空。
   diagnosis: >-
     `diagnose` 的结果，JSON：`findings`（kind、members、cause、evidence、next）、`prefixes`（prefix、keys、liveBytes、historyBytes，最大的在前）以及其余所有数据。包含 key 的名称，但不含 value。
   changed: 对任何主机做过修改时为 `true`，否则为 `false`。

@@ -298,6 +298,10 @@ inputs:
       Fails the health check if an endpoint takes longer than this, for example `500ms`. The limit applies to the
       `latencies` output, which is a single sample that can include a TLS handshake, so leave a wide margin. There is no
       limit by default.
+  fail-on:
+    description: >-
+      The severity of a finding that fails `health` and `status`: `error` or `warning`. The advisory about a newer etcd
+      release is not a finding. Default: `error`.
   commit-probe:
     description: >-
       Number of test writes that `health` times through each endpoint for the `commit-latencies` output. The keys have a
@@ -476,6 +480,12 @@ outputs:
       `backup`, `snapshots`, `destroy` and plans, which run no health check.
   failure:
     description: The error message of a failed run. Empty on success.
+  findings:
+    description: >-
+      JSON list of what the health rules found, each with `kind`, `severity` (`error` or `warning`), `member` and
+      `message`. `kind` and `member` do not change while a problem lasts, so use them to deduplicate alerts. `member` is
+      empty for the whole cluster, and a URL with `endpoints`. The list is empty if the run failed before its health
+      check.
   diagnosis:
     description: >-
       JSON result of `diagnose`, with `findings` (kind, members, cause, evidence, next), `prefixes` (prefix, keys,

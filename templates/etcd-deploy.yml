@@ -269,6 +269,10 @@ spec:
         `latencies` output, which is a single sample that can include a TLS handshake, so leave a wide margin. There is
         no limit by default.
       default: ""
+    fail-on:
+      description: "The severity of a finding that fails `health` and `status`: `error` or `warning`. The advisory about a
+        newer etcd release is not a finding. Default: `error`."
+      default: ""
     commit-probe:
       description: "Number of test writes that `health` times through each endpoint for the `commit-latencies` output. The
         keys have a lease and are removed afterwards. For accurate figures, also set `ca-key`, or `client-cert` and
@@ -483,6 +487,7 @@ spec:
     ETCD_DEPLOY_ETCD_ARGS: '$[[ inputs.etcd-args ]]'
     ETCD_DEPLOY_HEALTH_TIMEOUT: '$[[ inputs.health-timeout ]]'
     ETCD_DEPLOY_MAX_LATENCY: '$[[ inputs.max-latency ]]'
+    ETCD_DEPLOY_FAIL_ON: '$[[ inputs.fail-on ]]'
     ETCD_DEPLOY_COMMIT_PROBE: '$[[ inputs.commit-probe ]]'
     ETCD_DEPLOY_MAX_FSYNC: '$[[ inputs.max-fsync ]]'
     ETCD_DEPLOY_ALLOW_DOWNTIME: '$[[ inputs.allow-downtime ]]'

@@ -6,12 +6,8 @@ import {
   HOST_MAY_BE_OFF,
   firstDownEndpoint,
 } from '../../src/health/advice.js'
-import {
-  type EndpointHealth,
-  type HealthVerdict,
-  problemKindOfError,
-  type ProblemKind,
-} from '../../src/health/verdict.js'
+import { problemKindOfError } from '../../src/health/rules/serving.js'
+import type { EndpointHealth, HealthVerdict } from '../../src/health/verdict.js'
 
 const well: EndpointHealth = {
   endpoint: 'https://10.0.0.1:2379',
@@ -38,7 +34,7 @@ const ill = (error: string, alarms: readonly string[] = []): EndpointHealth => (
   alarms,
   down: alarms.length === 0,
 })
-const verdict = (kinds: readonly ProblemKind[], ...endpoints: readonly EndpointHealth[]): HealthVerdict => ({
+const verdict = (kinds: readonly string[], ...endpoints: readonly EndpointHealth[]): HealthVerdict => ({
   healthy: false,
   endpoints,
   problems: kinds.map((kind) => ({ kind, text: 'x' })),
@@ -46,6 +42,8 @@ const verdict = (kinds: readonly ProblemKind[], ...endpoints: readonly EndpointH
   leader: 'a1',
   version: '3.6.14',
   members: [],
+  findings: [],
+  rules: [],
 })
 
 const DOWN = 'context deadline exceeded'

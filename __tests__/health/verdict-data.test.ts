@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { Divergence } from '../../src/cluster/divergence.js'
 import { healthAdvice } from '../../src/health/advice.js'
-import { judgeClusterHealth, withDataComparison } from '../../src/health/evaluate.js'
+import { judgeClusterHealth } from '../../src/health/evaluate.js'
 import { expected, good, IDS, nameOf, withAlarms } from '../cluster/answers.fixture.js'
+import { verdictOn } from './signals.fixture.js'
 
 const divergence: Divergence = {
   shownBy: 'revisions',
@@ -19,14 +20,15 @@ describe('a verdict with the comparison of the data', () => {
   const verdict = judgeClusterHealth(good, expected)
 
   it('is unhealthy where they differ, however well every endpoint answers', () => {
-    const diverged = withDataComparison(verdict, { divergence })
+    const diverged = verdictOn({ data: { divergence }, atOdds: [] })
     expect(diverged).toMatchObject({ healthy: false, problems: [{ kind: 'data', text: SAYS }], divergence })
     expect(diverged.endpoints).toEqual(verdict.endpoints)
   })
 
   it('tells that first, and keeps what else is wrong', () => {
-    const alarmed = judgeClusterHealth(withAlarms({ memberId: IDS[1]!, alarm: 'CORRUPT' }), expected)
-    expect(withDataComparison(alarmed, { divergence }).problems).toEqual([
+    const answers = withAlarms({ memberId: IDS[1]!, alarm: 'CORRUPT' })
+    const alarmed = judgeClusterHealth(answers, expected)
+    expect(verdictOn({ data: { divergence } }, answers).problems).toEqual([
       { kind: 'data', text: SAYS },
       ...alarmed.problems,
     ])
@@ -35,13 +37,13 @@ describe('a verdict with the comparison of the data', () => {
   it.each(['runner', 'hosts'] as const)(
     'gives no advice that ends a copy, asked from the %s',
     (askedFrom) => {
-      const advice = healthAdvice(withDataComparison(verdict, { divergence }), { askedFrom })
+      const advice = healthAdvice(verdictOn({ data: { divergence }, atOdds: [] }), { askedFrom })
       expect(advice).toMatch(/^do not restart, remove or replace any member: take a snapshot of each/)
     },
   )
 
   it('stays healthy, with a note, where nobody can tell', () => {
-    const told = withDataComparison(verdict, { unknown: 'etcd-1: context deadline exceeded' })
+    const told = verdictOn({ data: { unknown: 'etcd-1: context deadline exceeded' }, atOdds: [] })
     expect(told.healthy).toBe(true)
     expect(told.notes).toEqual([
       'it is not known whether all members hold the same data (etcd-1: context deadline exceeded)',
@@ -49,9 +51,9 @@ describe('a verdict with the comparison of the data', () => {
   })
 
   it('lists the data as not checked where etcd denies the hashes', () => {
-    const told = withDataComparison(verdict, { unknown: 'etcd-1: etcdserver: permission denied' })
+    const told = verdictOn({ data: { unknown: 'etcd-1: etcdserver: permission denied' }, atOdds: [] })
     expect(told).toMatchObject({ healthy: true, unchecked: [{ kind: 'data' }] })
   })
 
-  it('stays what it is where they agree', () => expect(withDataComparison(verdict, {})).toBe(verdict))
+  it('stays what it is where they agree', () => expect(verdictOn({ data: {}, atOdds: [] })).toEqual(verdict))
 })

@@ -3,8 +3,8 @@ import type { ClusterAnswers, EndpointAnswers } from '../../src/cluster/answers.
 import { judgeClusterHealth } from '../../src/health/evaluate.js'
 import { headline, verdictLines } from '../../src/report/lines.js'
 import { renderSummary } from '../../src/report/summary.js'
-import { outcome } from '../report/samples.js'
 import { CLUSTER, endpoint, expected, failed, good, IDS, nameOf, ok } from '../cluster/answers.fixture.js'
+import { outcome } from '../report/samples.js'
 
 const ANY = { ...expected, members: undefined }
 const DENIED = failed('Failed to get the status of endpoint (etcdserver: permission denied)')
@@ -28,9 +28,9 @@ describe('a verdict without the statuses, which etcd denies', () => {
     expect(verdict).toMatchObject({ healthy: true, clusterId: CLUSTER, leader: '', version: '' })
     expect(verdict.endpoints.map(({ name }) => name)).toEqual([0, 1, 2].map(nameOf))
     expect(verdictLines(verdict).slice(3)).toEqual([
+      'not checked: whether the members hold the same data',
       'not checked: the version and the database size of the members: etcd denies their status to a user without the role root',
       'not checked: whether the members agree on the leader and the raft term',
-      'not checked: whether the members hold the same data',
     ])
   })
 

@@ -1,8 +1,18 @@
 import { describe, expect, it } from 'vitest'
 import { findRaftMismatch } from '../../src/cluster/raft-members.js'
 import { healthAdvice, memberToBlame } from '../../src/health/advice.js'
-import { judgeClusterHealth, withRaftMismatches } from '../../src/health/evaluate.js'
-import { expected, failed, good, IDS, member, nameOf, withEndpoint, withStatus } from '../cluster/answers.fixture.js'
+import { judgeClusterHealth } from '../../src/health/evaluate.js'
+import {
+  expected,
+  failed,
+  good,
+  IDS,
+  member,
+  nameOf,
+  withEndpoint,
+  withStatus,
+} from '../cluster/answers.fixture.js'
+import { verdictOn } from './signals.fixture.js'
 
 const [A, B, C] = IDS as [string, string, string]
 const LISTED = [0, 1, 2].map(member)
@@ -39,7 +49,7 @@ describe('how the members that a member works with differ from the list', () => 
 
 describe('a verdict with the members that each member works with', () => {
   it('is unhealthy if one works with old ones, however well every endpoint answers', () => {
-    const verdict = withRaftMismatches(judgeClusterHealth(good, expected), [asOld(nameOf(1))])
+    const verdict = verdictOn({ atOdds: [asOld(nameOf(1))] }, good)
     expect(verdict.healthy).toBe(false)
     expect(verdict.problems).toEqual([
       {
@@ -54,14 +64,14 @@ describe('a verdict with the members that each member works with', () => {
 
   it('names that member before the one that suffers from it', () => {
     const down = withEndpoint(2, (answers) => ({ ...answers, health: failed('x'), status: failed('x') }))
-    const verdict = withRaftMismatches(judgeClusterHealth(down, expected), [asOld(nameOf(1))])
+    const verdict = verdictOn({ atOdds: [asOld(nameOf(1))] }, down)
     expect(verdict.problems.map(({ kind }) => kind)).toEqual(['raft', 'down'])
     expect(memberToBlame(verdict)).toBe(nameOf(1))
   })
 
   it('stays healthy if one is right until its next restart', () => {
     const atOdds = [{ member: nameOf(1), works: 'until-restart', says: 'x' }] as const
-    expect(withRaftMismatches(judgeClusterHealth(good, expected), atOdds)).toMatchObject({
+    expect(verdictOn({ atOdds }, good)).toMatchObject({
       healthy: true,
       problems: [],
       atOdds,

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterAnswers, Expectations } from '../../src/cluster/answers.js'
-import { healthLines, judgeClusterHealth } from '../../src/health/evaluate.js'
+import { judgeClusterHealth } from '../../src/health/evaluate.js'
+import { healthLines } from '../../src/report/lines.js'
 import {
   CLUSTER,
   expected,

@@ -176,6 +176,8 @@ const verdict = (...problems: readonly string[]): HealthVerdict => ({
   leader: '',
   version: '',
   members: [],
+  findings: [],
+  rules: [],
 })
 
 const wait = async (looks: readonly HealthVerdict[], timeoutMs: number, signal?: AbortSignal) => {

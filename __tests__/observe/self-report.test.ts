@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { judgeByMetrics } from '../../src/health/metrics-port.js'
+import { evaluateHealth } from '../../src/health/evaluate.js'
 import { askMemberItself } from '../../src/observe/health/self-report.js'
 import type { LoopbackReply } from '../../src/observe/loopback.js'
+import { expected } from '../cluster/answers.fixture.js'
 
 /** What a member's metrics port answers. Without `check`, its own check passes. */
 interface Port {
@@ -52,7 +53,7 @@ const judged = async (changes: readonly Port[], all: Port = {}) => {
       return { name, endpoint: `port of ${name}`, ...answers }
     }),
   )
-  return { ...judgeByMetrics(members, undefined), paths: [...paths] }
+  return { ...evaluateHealth({ from: 'metrics', ports: members, expected }), paths: [...paths] }
 }
 
 describe('a cluster that is judged by its metrics ports', () => {
@@ -97,9 +98,7 @@ describe('a cluster that is judged by its metrics ports', () => {
   ])('is never asked for /health on %s, and lists what that leaves out', async (version, port, kinds) => {
     const verdict = await judged([], { version, ...port })
     expect(verdict).toMatchObject({ healthy: true, paths: ['/metrics', '/readyz'] })
-    expect(verdict.unchecked?.map(({ kind }) => kind).slice(0, kinds.length + 1)).toEqual([
-      ...kinds,
-      'client-port',
-    ])
+    const always = ['data', 'raft', 'client-port', 'writes', 'cluster', 'members']
+    expect(verdict.unchecked?.map(({ kind }) => kind).sort()).toEqual([...kinds, ...always].sort())
   })
 })

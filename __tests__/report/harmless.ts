@@ -1,9 +1,9 @@
 import { marked, type Token, type Tokens } from 'marked'
 import { expect } from 'vitest'
-import { problemsOfKind } from '../../src/health/verdict.js'
 import { renderSummary } from '../../src/report/summary.js'
 import { diagramsIn } from './mermaid-parser.js'
 import { reverted, rolled } from './outcomes.js'
+import { problemsOfKind } from './samples.js'
 
 const walk = (tokens: readonly Token[]): readonly Token[] =>
   tokens.flatMap((token): readonly Token[] => {

@@ -1,10 +1,9 @@
 import fc from 'fast-check'
 import { SaxesParser } from 'saxes'
 import { describe, expect, it } from 'vitest'
-import { problemsOfKind } from '../../src/health/verdict.js'
 import { renderJunit } from '../../src/report/junit.js'
 import type { Outcome } from '../../src/report/outcome.js'
-import { outcome, sick, verdict } from './samples.js'
+import { problemsOfKind, outcome, sick, verdict } from './samples.js'
 
 interface Element {
   readonly name: string

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { problemsOfKind } from '../../src/health/verdict.js'
 import { renderReportJson } from '../../src/report/json.js'
 import { finalSentence, planLines, verdictLines } from '../../src/report/lines.js'
-import { blockedPlan, bootstrapPlan, endpoint, outcome, sick, verdict } from './samples.js'
+import { problemsOfKind, blockedPlan, bootstrapPlan, endpoint, outcome, sick, verdict } from './samples.js'
 
 describe('verdictLines', () => {
   it("speaks the document's words, in order", () => {

@@ -1,8 +1,16 @@
 import type { PhaseSpan, RollPhase } from '../../src/cluster/roll-phase.js'
-import { problemsOfKind } from '../../src/health/verdict.js'
 import type { ReadyPlan } from '../../src/plan/plan.js'
 import type { Outcome } from '../../src/report/outcome.js'
-import { blockedPlan, bootstrapPlan, endpoint, outcome, rollPlan, sick, verdict } from './samples.js'
+import {
+  problemsOfKind,
+  blockedPlan,
+  bootstrapPlan,
+  endpoint,
+  outcome,
+  rollPlan,
+  sick,
+  verdict,
+} from './samples.js'
 
 /** Members 1 to `count`, by name. */
 const namesOf = (count: number): readonly string[] =>

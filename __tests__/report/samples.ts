@@ -36,6 +36,8 @@ export const verdict = (more: Partial<HealthVerdict> = {}): HealthVerdict => ({
   healthy: true,
   endpoints: [endpoint(1), endpoint(2), endpoint(3)],
   problems: [],
+  findings: [],
+  rules: [],
   clusterId: 'cdf818194e3a8c32',
   leader: '8e9e05c521646941',
   version: '3.6.14',
@@ -127,3 +129,6 @@ export const outcome = (more: Partial<Outcome> = {}): Outcome => ({
   startedAt: '2026-08-20T10:00:00.000Z',
   ...more,
 })
+
+export const problemsOfKind = (kind: string, texts: readonly string[]) =>
+  texts.map((text) => ({ kind, text }))

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { certificateDaysLeft, expiryWarning, hasUnloadedCa } from '../../src/run/certificate-expiry.js'
+import { certificateDaysLeft, hasUnloadedCa } from '../../src/health/certificate-expiry.js'
+import { expiryWarning } from '../../src/run/certificate-expiry.js'
 import { now } from '../pki/now.js'
 import { makeCa, makeKey } from '../pki/openssl.js'
 

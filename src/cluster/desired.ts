@@ -203,6 +203,8 @@ export interface HealthPolicy {
   readonly timeoutMs: number
   /** Leased keys written through each endpoint; 0: none. */
   readonly commitProbe: number
+  /** Absent: only errors fail `health` and `status`. */
+  readonly failsOnWarning?: true
   /** Lower-case hex without leading zeros; empty: any. */
   readonly expectClusterId: string
 }

@@ -30,3 +30,9 @@ export const deadLinks = (
       .map((other) => other.name)
     return to.length === 0 ? [] : [{ from: name, to }]
   })
+
+export const describeDeadLink = ({ from, to }: ReturnType<typeof deadLinks>[number]): string =>
+  `${from} has no live connection of its own to ${to.join(', ')}`
+
+export const DEAD_LINK_ADVICE =
+  'search its journal for "dial", then check firewalls and routes to the peer port, and proxy variables in its environment'

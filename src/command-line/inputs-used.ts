@@ -104,11 +104,18 @@ const USED: Readonly<Record<Operation, InputsUsed>> = {
     access: [...ON_HOSTS, ...LOGIN, ...CLIENT],
   },
   health: {
-    own: [...VERDICT, 'expect-cluster-id', 'commit-probe', 'max-snapshot-age', 'client-certificates'],
+    own: [
+      ...VERDICT,
+      'fail-on',
+      'expect-cluster-id',
+      'commit-probe',
+      'max-snapshot-age',
+      'client-certificates',
+    ],
     access: [...ON_HOSTS, ...LOGIN, ...CLIENT, ...SIGNER, ...RELEASE, 'renew-before', 'snapshot-dir'],
   },
   status: {
-    own: ['max-latency', 'expect-cluster-id', 'commit-probe', 'max-snapshot-age'],
+    own: ['max-latency', 'fail-on', 'expect-cluster-id', 'commit-probe', 'max-snapshot-age'],
     access: [...ON_HOSTS, ...LOGIN, ...CLIENT, ...RELEASE, 'renew-before', 'snapshot-dir'],
   },
   diagnose: { own: ['expect-cluster-id'], access: [...ON_HOSTS, ...LOGIN] },

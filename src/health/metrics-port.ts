@@ -1,16 +1,7 @@
-/** The health of a cluster as far as its members' metrics ports show it, which takes no rights at all. */
-import { describeAlarm } from '../cluster/alarms.js'
+/** The state of a cluster as far as its members' metrics ports show it, which takes no rights at all. */
 import type { AlarmEntry, Answer } from '../cluster/answers.js'
 import { lowestVersion, minorIfBelow } from '../cluster/version.js'
-import {
-  describeEndpoint,
-  type EndpointHealth,
-  type HealthProblem,
-  type HealthVerdict,
-  latencyProblems,
-  problemsOfKind,
-  type Unchecked,
-} from './verdict.js'
+import type { EndpointHealth, ClusterState } from './verdict.js'
 
 /** What a member says about itself at its metrics port. IDs are lower-case hex without leading zeros. */
 export interface SelfReport {
@@ -60,24 +51,7 @@ export const isUnasked = (error: string): boolean => [NO_FORWARDING, NO_SESSION,
 /** The reason for a member whose metrics port is closed. */
 export const NOBODY_LISTENS = 'nothing listens there'
 
-/** What no metrics port shows. */
-const NEVER_SHOWN: readonly Unchecked[] = [
-  { kind: 'client-port', text: 'whether clients can connect: the client port and its TLS' },
-  { kind: 'certificates', text: 'when the certificates expire' },
-  { kind: 'cluster', text: 'the ID of the cluster' },
-  { kind: 'members', text: 'the member list, and so a member that is down and is not in hosts' },
-  { kind: 'data', text: 'whether the members hold the same data' },
-  { kind: 'settings', text: 'insecure or risky settings of the members' },
-]
-
-/**
- * Judges a cluster by its members' metrics ports. Each must answer as a voter of its own, see a leader and
- * serve a read. Exactly one must lead, none may be connected to a stranger, and there must be no alarm.
- */
-export const judgeByMetrics = (
-  members: readonly MetricsAnswers[],
-  maxLatencyMs: number | undefined,
-): HealthVerdict => {
+export const stateFromMetricsPorts = (members: readonly MetricsAnswers[]): ClusterState => {
   // Most other tools set up no metrics port, and that looks the same as a cluster that is stopped.
   const isMute = members.every(({ report }) => !report.ok && report.reason === NOBODY_LISTENS)
   const endpoints = members.map((member) =>
@@ -88,31 +62,11 @@ export const judgeByMetrics = (
   const alarms = [...new Set(members.flatMap(({ check }) => check?.alarm || []))].map(
     (alarm): AlarmEntry => ({ memberId: '', alarm }),
   )
-  const problems = [
-    ...problemsOfKind(
-      'down',
-      endpoints.flatMap((one) =>
-        one.down
-          ? `${describeEndpoint(one)} ${isUnasked(one.error) ? 'cannot be judged' : 'is unhealthy'}: ${one.error}`
-          : [],
-      ),
-    ),
-    ...leadershipProblems(endpoints),
-    ...problemsOfKind('members', reportedMemberProblems(members)),
-    ...problemsOfKind(
-      'alarm',
-      alarms.map((entry) => `the cluster has raised ${describeAlarm(entry)}`),
-    ),
-    ...problemsOfKind('latency', latencyProblems(endpoints, maxLatencyMs)),
-  ]
   const [heldAt] = members.flatMap(({ report }) =>
     report.ok ? (minorIfBelow(report.value.clusterVersion ?? '', report.value.version) ?? []) : [],
   )
   return {
-    healthy: problems.length === 0,
     endpoints,
-    problems,
-    unchecked: [...uncheckedInOldReleases(members), ...NEVER_SHOWN],
     clusterId: '',
     leader: leaders.length === 1 ? leaders[0]!.memberId : '',
     version: lowestVersion(endpoints.map(({ version }) => version)),
@@ -149,45 +103,4 @@ const endpointFromMetrics = ({ name, endpoint, report, check }: MetricsAnswers):
     error,
     down: fault !== '',
   }
-}
-
-/** Returns a problem if several members lead, or if none does although all serve. */
-const leadershipProblems = (endpoints: readonly EndpointHealth[]): readonly HealthProblem[] => {
-  const leaders = endpoints.filter(({ isLeader }) => isLeader).map(({ name }) => name)
-  if (leaders.length > 1)
-    return problemsOfKind('leader', [
-      `${leaders.join(' and ')} each lead, so they may be of different clusters`,
-    ])
-  const isElsewhere = leaders.length === 0 && !endpoints.some(({ down }) => down)
-  return problemsOfKind('leader', isElsewhere ? ['the leader is none of the members in hosts'] : [])
-}
-
-/** Returns a sentence for each learner, each member that answers twice, and each that `hosts` lacks. */
-const reportedMemberProblems = (members: readonly MetricsAnswers[]): readonly string[] => {
-  const seen = members.flatMap(({ name, report }) => (report.ok ? { name, ...report.value } : []))
-  const nameOf = (id: string): string | undefined => seen.find(({ memberId }) => memberId === id)?.name
-  // The ID of a member that does not answer is unknown, so it would pass for a stranger.
-  const peers = seen.length === members.length ? seen.flatMap((one) => one.peers) : []
-  return [
-    ...seen.flatMap(({ name, isLearner }) => (isLearner ? `member ${name} is a learner, not a voter` : [])),
-    ...seen.flatMap(({ name, memberId }) =>
-      nameOf(memberId) === name ? [] : `${nameOf(memberId)} and ${name} are the same member, ${memberId}`,
-    ),
-    ...[...new Set(peers)].flatMap((id) =>
-      nameOf(id) === undefined ? `the member ${id} is connected to the others, but is not in hosts` : [],
-    ),
-  ]
-}
-
-/** Lists what the members that answered cannot show because their release is too old. */
-const uncheckedInOldReleases = (members: readonly MetricsAnswers[]): readonly Unchecked[] => {
-  const answering = members.filter(({ report }) => report.ok)
-  const unread = answering.filter(({ check }) => check === undefined).map(({ name }) => name)
-  const quorum: Unchecked = {
-    kind: 'quorum',
-    text: `a read through ${unread.join(', ')}: before etcd 3.4.29 the metrics port only shows that there is a leader`,
-  }
-  const alarm: Unchecked = { kind: 'alarm', text: 'alarms, which the metrics port shows since etcd 3.5' }
-  const knowsNoAlarms = answering.every(({ check }) => check?.alarm === undefined)
-  return [...(unread.length > 0 ? [quorum] : []), ...(answering.length > 0 && knowsNoAlarms ? [alarm] : [])]
 }

@@ -3,6 +3,7 @@ import { isLockedOut, type MemberListed } from '../cluster/answers.js'
 import { isPlainUrl } from '../cluster/member.js'
 import type { StoredSnapshot } from '../cluster/snapshots.js'
 import { isUnasked } from './metrics-port.js'
+import type { SignalSource } from './signals.js'
 import type { EndpointHealth, HealthVerdict } from './verdict.js'
 
 /** The default of `renew-before`: with fewer days left on a certificate, a deploy is due. */
@@ -32,8 +33,7 @@ export interface SnapshotSearch {
 
 /** What a health check has read besides etcd's answers. */
 export interface Readings {
-  /** Where it has read: on the hosts as root, at their metrics ports only, or at `endpoints`. */
-  readonly from: 'hosts' | 'metrics' | 'endpoints'
+  readonly from: SignalSource
   readonly members: readonly MemberReading[]
   readonly snapshots?: SnapshotSearch | undefined
 }

@@ -104,19 +104,21 @@ export const deepFreeze = <T>(value: T): T => {
 
 const HOUR_MS = 3_600_000
 
-/**
- * Reads the inputs of the health check: `health-timeout`, `max-latency`, `commit-probe` and
- * `expect-cluster-id`. Returns undefined if one is invalid.
- */
+/** Returns undefined if an input is invalid. */
 export const readHealthPolicy = (form: Form): HealthPolicy | undefined => {
   const maxLatency = form.askOr('max-latency', durationUpTo(HOUR_MS, '100ms'), 'none' as const)
-  const policy = ifComplete<Omit<HealthPolicy, 'maxLatencyMs'>>({
+  const failOn = form.ask('fail-on', oneOf(['error', 'warning']))
+  const policy = ifComplete<Omit<HealthPolicy, 'maxLatencyMs' | 'failsOnWarning'>>({
     timeoutMs: form.ask('health-timeout', durationUpTo(24 * HOUR_MS, '60s')),
     commitProbe: form.ask('commit-probe', integerParser(0, 10_000, '100')),
     expectClusterId: form.askOr('expect-cluster-id', parseClusterId, ''),
   })
-  if (policy === undefined || maxLatency === undefined) return undefined
-  return { ...policy, maxLatencyMs: maxLatency === 'none' ? undefined : maxLatency }
+  if (policy === undefined || maxLatency === undefined || failOn === undefined) return undefined
+  return {
+    ...policy,
+    maxLatencyMs: maxLatency === 'none' ? undefined : maxLatency,
+    ...(failOn === 'warning' && { failsOnWarning: true }),
+  }
 }
 
 /**

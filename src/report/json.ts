@@ -194,7 +194,13 @@ export interface ReportDocument {
   readonly recorded: RunResults['recorded'] | null
 }
 
-type VerdictDocument = Omit<HealthVerdict, 'problems'> & { readonly problems: readonly string[] }
+interface VerdictDocument extends Omit<HealthVerdict, 'problems' | 'findings' | 'rules'> {
+  readonly problems: readonly string[]
+  /** Absent in reports of earlier releases. */
+  readonly findings?: HealthVerdict['findings']
+  /** Absent in reports of earlier releases. */
+  readonly rules?: HealthVerdict['rules']
+}
 
 /** Converts the outcome of a run to the object that is written as the JSON report. */
 export const reportDocument = (outcome: Outcome): ReportDocument => ({

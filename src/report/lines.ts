@@ -1,8 +1,10 @@
+import { isLockedOut } from '../cluster/answers.js'
 import { groupBy } from '../cluster/group-by.js'
 import { operationAndMode, isPlanOnly, OPERATIONS } from '../cluster/operations.js'
 import { failureText } from '../failure.js'
-import { healthLines } from '../health/evaluate.js'
-import type { HealthVerdict } from '../health/verdict.js'
+import { isUnasked } from '../health/metrics-port.js'
+import type { SignalSource } from '../health/signals.js'
+import { type HealthVerdict, uncheckedItems } from '../health/verdict.js'
 import { allStages, type BlockedPlan, type ShownPlan, stepsIn } from '../plan/plan.js'
 import { membersIn } from '../plan/stage.js'
 import { count } from '../text.js'
@@ -89,12 +91,25 @@ const stepLines = (plan: ReadyShown): readonly string[] => [
 ]
 
 /** Renders the verdict as `etcdctl endpoint health` does, followed by its problems, notes and gaps. */
-export const verdictLines = (verdict: HealthVerdict): readonly string[] => [
-  ...healthLines(verdict),
+export const verdictLines = (verdict: HealthVerdict, from?: SignalSource): readonly string[] => [
+  ...healthLines(verdict, from),
   ...verdict.problems.map(({ text }) => `problem: ${text}`),
   ...(verdict.notes ?? []).map((note) => `note: ${note}`),
-  ...(verdict.unchecked ?? []).map(({ text }) => `not checked: ${text}`),
+  ...uncheckedItems(verdict).map((text) => `not checked: ${text}`),
 ]
+
+/** Returns a line for each endpoint, in etcdctl's words unless only the metrics port was asked. */
+export const healthLines = ({ endpoints }: HealthVerdict, from?: SignalSource): string[] => {
+  const [success, failure] =
+    from === 'metrics'
+      ? ['served a read', 'failed to serve a read']
+      : ['successfully committed proposal', 'failed to commit proposal']
+  return endpoints.map(({ endpoint, healthy, took, error }) =>
+    healthy
+      ? `${endpoint} is healthy: ${took === '' ? 'it sees a leader' : `${success}: took = ${took}`}`
+      : `${endpoint} ${isLockedOut(error) || isUnasked(error) ? 'cannot be judged' : `is unhealthy: ${failure}`}: ${error}`,
+  )
+}
 
 /** Returns the last line of the log: the failure, or the result. */
 export const finalSentence = (outcome: Outcome): string => {

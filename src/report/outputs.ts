@@ -1,6 +1,7 @@
 import { isPlanOnly, judgesHealth } from '../cluster/operations.js'
 import { ageAt } from '../cluster/snapshots.js'
 import { failureText } from '../failure.js'
+import { findingMessage, type HealthFinding } from '../health/finding.js'
 import type { HealthVerdict } from '../health/verdict.js'
 import { planKind } from '../plan/plan-kind.js'
 import { planJson } from './json.js'
@@ -44,6 +45,7 @@ export const OUTPUT_NAMES = [
   'clusters',
   'waves',
   'diagnosis',
+  'findings',
   'report',
   'failure',
 ] as const
@@ -89,6 +91,7 @@ export const renderOutputs = (outcome: Outcome): Readonly<Record<OutputName, str
   waves: '',
   // New outputs go here: GitLab's limit on variables drops empty ones from the end.
   diagnosis: outcome.operation === 'diagnose' ? JSON.stringify(outcome.diagnosis ?? null) : '',
+  findings: JSON.stringify((outcome.verdict?.findings ?? []).flatMap(findingEntries)),
   report: outcome.reportPath ?? '',
   failure: outcome.failure ? failureText(outcome.failure) : '',
 })
@@ -107,6 +110,17 @@ const restoreOutputs = (outcome: Outcome) => {
     'restore-time-s': restored && changed && !failure ? seconds(totalMs(outcome)) : '',
     'downtime-ms': numberText(outcome.downtimeMs),
   }
+}
+
+/** Each member gets its own entry, so that its alert does not change when another member recovers. */
+const findingEntries = (finding: HealthFinding) => {
+  const { kind, severity, members } = finding
+  return (members.length > 0 ? members : ['']).map((member) => ({
+    kind,
+    severity,
+    member,
+    message: findingMessage(finding),
+  }))
 }
 
 /** Returns the cluster ID in a plan; empty if the plan is missing, is blocked or has none. */

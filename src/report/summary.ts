@@ -1,6 +1,6 @@
 import { isPlanOnly } from '../cluster/operations.js'
 import { failureHead, failureItems, type ReportedFailure } from '../failure.js'
-import { problemTexts } from '../health/verdict.js'
+import { problemTexts, uncheckedItems } from '../health/verdict.js'
 import { formatDuration } from '../time/format.js'
 import { diagnosisSection } from './diagnosis.js'
 import { snapshotPlace } from './lines.js'
@@ -30,10 +30,7 @@ export const renderSummary = (outcome: Outcome, maxBytes = MAX_BYTES): string =>
       ...(isPlanOnly(outcome.operation) ? planSection(outcome) : membersTable(outcome)),
       ...listSection('Problems', furtherProblems(outcome)),
       ...listSection('Warnings', mergeSentences(outcome.warnings)),
-      ...listSection(
-        'Not checked',
-        outcome.verdict?.unchecked?.map(({ text }) => text),
-      ),
+      ...listSection('Not checked', uncheckedItems(outcome.verdict ?? {})),
       ...listSection('Notes', outcome.verdict?.notes),
       ...snapshotListingSection(outcome),
       ...oldDataSection(outcome),

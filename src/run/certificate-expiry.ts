@@ -1,17 +1,11 @@
 /** Reports when the members' certificates expire, from the files on their hosts. */
-import type { DesiredCertificates } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { type Discovery, type MemberPems, tlsFilePaths } from '../cluster/places.js'
-import { Failure } from '../failure.js'
+import { certificateDaysLeft, expiryProblem } from '../health/certificate-expiry.js'
 import { readPublicFile } from '../host/files.js'
 import { checkMemberFiles } from '../host/find-etcds.js'
 import type { Site } from '../host/site.js'
-import { certificatesIn, latestReissue } from '../pki/certificate.js'
-import { byExpiry, type ChainExpiry, chainExpiry, daysUntil } from '../pki/expiry.js'
-import { DAY_MS } from '../pki/issue.js'
-import { bundleHolds, daysLeft, expiresSoon, issuerIn } from '../pki/trust.js'
-import { count } from '../text.js'
-import { formatTimestamp } from '../time/format.js'
+import { daysLeft, expiresSoon } from '../pki/trust.js'
 import type { Run } from './run.js'
 
 /** Reads each member's certificates and CA files. After a search, reuses the CAs that the search read. */
@@ -62,93 +56,20 @@ export const observedPems = (
   }
 }
 
-const portsOf = (member: MemberPems): readonly MemberPems[] =>
-  member.peer ? [member, member.peer] : [member]
-
-const firstExpiry = (
-  members: readonly MemberPems[],
-): (ChainExpiry & { readonly certificate: string }) | undefined =>
-  byExpiry(
-    members.flatMap(portsOf).flatMap(({ certificate, ca }) => {
-      const expiry = chainExpiry(certificate, ca)
-      return expiry ? { ...expiry, certificate } : []
-    }),
-  )[0]
-
-/** Returns the whole days until a certificate or CA that these members use expires; undefined if unknown. */
-export const certificateDaysLeft = (members: readonly MemberPems[], now: Date): number | undefined => {
-  const first = firstExpiry(members)
-  return first && daysUntil(first.notAfter, now)
-}
-
-/** Records the days until the first expiry, and warns if a renewal is due. */
+/** Records the days until the first expiry, and warns of a due renewal unless the health rule did. */
 export const noteCertificateDays = (run: Run, pems: readonly MemberPems[]): void => {
   const days = certificateDaysLeft(pems, run.startedAt)
   if (days === undefined) return
   run.progress.certificateDaysLeft = days
+  if (run.progress.verdict?.rules.some(({ kind }) => kind === 'certificates')) return
   const warning = expiryWarning(pems, run.inputs.desired.certificates, run.startedAt)
   if (warning !== undefined) run.ci.warning(warning)
 }
 
-/**
- * Returns the warning for the member certificate or CA that expires first; undefined if none is due. The
- * inputs affect only the advice, never the date.
- */
-export const expiryWarning = (
-  pems: readonly MemberPems[],
-  {
-    caPem,
-    issuerPem = caPem,
-    renewBeforeMs,
-    caChange,
-  }: Pick<DesiredCertificates, 'caPem' | 'issuerPem' | 'renewBeforeMs' | 'caChange'>,
-  now: Date,
-): string | undefined => {
-  const first = firstExpiry(pems)
-  if (first === undefined) return undefined
-  const days = daysUntil(first.notAfter, now)
-  if (days * DAY_MS >= renewBeforeMs) return undefined
-  const expires =
-    days < 0 ? `expired at ${formatTimestamp(first.notAfter)}` : `expires in ${count(days, 'day')}`
-  const folder = pems.find(({ selfMadeIn }) => selfMadeIn)?.selfMadeIn
-  if (folder !== undefined)
-    return `A certificate that etcd has made itself ${expires}, and etcd does not renew it: on one member at a time, delete ${folder} and restart etcd.`
-  const ca = first.ca && daysUntil(first.ca.notAfter, now) <= days ? first.ca : undefined
-  const what = `${ca ? 'The CA of the members' : 'A certificate'} ${expires}`
-  if (pems.some(({ isInContainer }) => isInContainer))
-    return `${what}: renew it with the tool that set up the containers.`
-  if (caChange?.step === 'trust')
-    return `${what}: finish the change of the CA before that (ca-rotation: finish), or the members will reject each other.`
-  if (ca === undefined || caChange) return `${what}: deploy with ca-cert and ca-key renews it.`
-  const hasSuccessor =
-    latestReissue(ca, certificatesIn(caPem), now) !== ca ||
-    (issuerPem !== '' && issuerIn(first.certificate, issuerPem) === undefined && !bundleHolds(caPem, ca.pem))
-  if (days < 0)
-    return `${what}: run plan with a valid CA in ca-cert to get the recovery steps (docs/ca-rotation.md).`
-  return hasSuccessor
-    ? `${what}, and they do not use the CA certificate in ca-cert yet: run deploy, which installs it or lists the manual steps (docs/ca-rotation.md).`
-    : `${what}, and their certificates with it: no deploy can renew them, so replace the CA before that (docs/ca-rotation.md).`
+export const expiryWarning = (...facts: Parameters<typeof expiryProblem>): string | undefined => {
+  const problem = expiryProblem(...facts)
+  return problem && `${problem.cause.charAt(0).toUpperCase()}${problem.cause.slice(1)}: ${problem.next}.`
 }
-
-/** Replaces the advice of a failed health check if an expired certificate or CA explains its TLS errors. */
-export const withExpiryAdvice = (run: Run, pems: readonly MemberPems[], error: unknown): unknown => {
-  const hasExpired = (certificateDaysLeft(pems, run.startedAt) ?? 0) < 0
-  if (!hasExpired || !(error instanceof Failure) || !error.facts.kinds?.includes('tls')) return error
-  const sentence = expiryWarning(pems, run.inputs.desired.certificates, run.startedAt) ?? ''
-  return error.withFacts({ next: sentence.charAt(0).toLowerCase() + sentence.slice(1, -1) })
-}
-
-/** Allows for a difference between the clocks of the CA and the host. */
-const CLOCK_SKEW_MS = 60_000
-
-/** Checks whether a member's chain ends at a CA that was issued after etcd started, and so is not loaded. */
-export const hasUnloadedCa = (member: MemberPems, etcdStartedAt: Date): boolean =>
-  portsOf(member).some(({ certificate, ca: caPem }) => {
-    const ca = chainExpiry(certificate, caPem)?.ca
-    return (
-      ca && bundleHolds(caPem, ca.pem) && ca.notBefore.getTime() > etcdStartedAt.getTime() + CLOCK_SKEW_MS
-    )
-  })
 
 /** Warns if `client-cert` expires soon, relative to its total validity. */
 export const warnOfClientCertificate = (run: Run): void => {

@@ -1,7 +1,7 @@
 /** Runs a user's own etcdctl command against the cluster. */
 import type { EtcdctlCall } from '../etcd/etcdctl-call.js'
 import { Failure } from '../failure.js'
-import { problemKindOfError } from '../health/verdict.js'
+import { problemKindOfError } from '../health/rules/serving.js'
 import { canQuery } from '../host/as-member.js'
 import { attachEtcdctl, etcdctlOn, type Streams } from '../host/etcdctl.js'
 import type { Site } from '../host/site.js'

@@ -1,6 +1,5 @@
 import { setImmediate } from 'node:timers/promises'
 import type { Observed } from '../cluster/observed.js'
-import { type AtOdds, findRaftMismatch } from '../cluster/raft-members.js'
 import { requestTimeoutMs } from '../etcd/etcdctl.js'
 import type { HealthVerdict } from '../health/verdict.js'
 import type { Site } from '../host/site.js'
@@ -8,36 +7,18 @@ import type { RecentReads } from '../observe/cluster.js'
 import { type DataCompared, observedComparison } from '../observe/data.js'
 import { type HealthProbe, withReadsAhead } from '../observe/health/probe.js'
 import { connectedAhead } from '../observe/loopback.js'
-import { askRaftMembers } from '../observe/raft-members.js'
 import { touchesMembers } from '../plan/plan-kind.js'
 import type { ReadyPlan } from '../plan/plan.js'
 import { membersIn } from '../plan/stage.js'
 import { certifiedIn } from '../plan/stages/planners.js'
 import { noteCertificateDays, observedPems, readMemberPems } from './certificate-expiry.js'
-import { withQueryTimeout, gateOnHealth, probeFromHosts } from './health/check.js'
+import { gateOnHealth } from './health/check.js'
+import { withQueryTimeout, probeFromHosts, clientCollector } from './health/client-collector.js'
 import { probeCommits } from './health/commit-latency.js'
-import { checkLinks, readPeerLinks } from './health/peer-links.js'
+import { readPeerLinks, requirePeerLinks } from './health/peer-links.js'
+import { findRaftMismatches } from './health/raft-members.js'
 import type { Run } from './run.js'
 import { checkSettingsInForce, requireSettingsInForce } from './verdict-effects.js'
-
-/**
- * Returns a check that finds the members whose raft disagrees with the member list. It never rejects: a
- * member that does not respond is reported elsewhere.
- */
-export const raftMembershipCheck =
-  (sites: readonly Site[]) =>
-  async ({ endpoints, members }: HealthVerdict): Promise<readonly AtOdds[]> => {
-    // Without a quorum there is no member list.
-    if (members.length === 0) return []
-    const replies = await Promise.all(
-      endpoints.map(async ({ name, version }) => {
-        const site = sites.find(({ member }) => member === name)
-        const seen = site && (await askRaftMembers(site, version).catch(() => undefined))
-        return findRaftMismatch(name, seen, members)
-      }),
-    )
-    return replies.filter((mismatch) => mismatch !== undefined)
-  }
 
 /**
  * Returns the result "no differences" if this step's rolling restart ended with a successful comparison of
@@ -101,25 +82,29 @@ export const finalChecks = (run: Run, { plan, observed, sites: all, earlyProbe }
   const verify = async (): Promise<void> => {
     // Each member's metrics are asked for its peers and, before 3.6, for its quota.
     const connected = touchesMembers(plan) ? sites.map((site) => connectedAhead(site, 2)) : sites
-    await gateOnHealth(run, probeFromHosts(run, sites), {
-      checkRaft: raftMembershipCheck(sites),
+    const startOtherReads = ({ endpoints }: HealthVerdict): void => {
+      // A plan with nothing before its verdict may end a run whose earlier steps have started members.
+      if (touchesMembers(plan) || ((plan.stages[0]?.kind ?? 'verify') === 'verify' && run.progress.changed))
+        effects = checkSettingsInForce(run, { plan, observed, sites: connected }, endpoints)
+      if (plan.stages.length === 0) return
+      replies = readPeerLinks(endpoints, connected)
+      if (!changesTlsFiles(plan)) return
+      certificates = readMemberPems(sites)
+      // `close` gets the error. If the verdict fails, nothing awaits this promise.
+      certificates.catch(() => undefined)
+    }
+    const collector = clientCollector(run, probeFromHosts(run, sites), {
       ...(plan.stages.length === 0
         ? { first: earlyProbe, compared: observedComparison(observed) }
         : { compared: rollComparison(run, plan) }),
-      whileComparing: ({ endpoints }) => {
-        // A plan with nothing before its verdict may end a run whose earlier steps have started members.
-        if (touchesMembers(plan) || ((plan.stages[0]?.kind ?? 'verify') === 'verify' && run.progress.changed))
-          effects = checkSettingsInForce(run, { plan, observed, sites: connected }, endpoints)
-        if (plan.stages.length === 0) return
-        replies = readPeerLinks(endpoints, connected)
-        if (!changesTlsFiles(plan)) return
-        certificates = readMemberPems(sites)
-        // `close` gets the error. If the verdict fails, nothing awaits this promise.
-        certificates.catch(() => undefined)
+      details: async ({ verdict }) => {
+        startOtherReads(verdict)
+        return { atOdds: await findRaftMismatches(verdict, sites) }
       },
     })
+    await gateOnHealth(run, collector)
     // If no member was started or got a new certificate, the plan has already warned about missing links.
-    if (touchesMembers(plan)) await checkLinks(run, sites, { strict: true, first: replies })
+    if (touchesMembers(plan)) await requirePeerLinks(run, sites, replies)
     requireSettingsInForce(run, (await effects) ?? [])
   }
   const close = async (): Promise<void> => {

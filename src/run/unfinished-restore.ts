@@ -49,12 +49,10 @@ export const explainUnfinishedRestore = async (
     : error.withFacts({ each: [...each, `${why} (${next})`] })
 }
 
-/** Returns a warning if the hosts have an unfinished restore, whose members may serve until they stop. */
-export const unfinishedRestoreWarning = async (
+/** Describes the hosts' unfinished restore, if any. */
+export const findUnfinishedRestore = async (
   sessions: readonly HostSession[],
-): Promise<string | undefined> => {
+): Promise<{ readonly why: string; readonly next: string } | undefined> => {
   const records = await readUnfinishedRecordsOfHosts(sessions)
-  if (records.length === 0) return undefined
-  const { why, next } = unfinishedRestoreAdvice(records)
-  return `${why}: ${next}`
+  return records.length === 0 ? undefined : unfinishedRestoreAdvice(records)
 }

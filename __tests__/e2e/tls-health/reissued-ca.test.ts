@@ -36,7 +36,7 @@ test('a CA that expires soon is reported, and replaced without downtime', async 
   const status = await cluster.succeed('status')
   expect(status.outputs['certificate-days-left']).toBe('4')
   expect(status.log.match(/ 4 d$/gm)).toHaveLength(3)
-  expect(status.log).toContain('The CA of the members expires in 4 days')
+  expect(status.log).toContain('the CA of the members expires in 4 days')
 
   const notDue = await cluster.succeed('plan', { 'renew-before': '1d' })
   expect(notDue.outputs['plan-kind']).toBe('none')

@@ -186,7 +186,7 @@ export const ETCD: readonly Parser[] = [
   },
   {
     name: 'parseAlarms, adviceOnAuthenticationError',
-    files: ['cluster/alarms.ts', 'health/verdict.ts', 'cluster/answers.ts'],
+    files: ['cluster/alarms.ts', 'health/rules/serving.ts', 'cluster/answers.ts'],
     read: (text) => [parseAlarms([text]), adviceOnAuthenticationError(text)],
     samples: ['memberID:11417610130673999598 alarm:NOSPACE ', 'etcdserver: permission denied', X509],
     attacks: [

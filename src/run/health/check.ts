@@ -1,173 +1,139 @@
-import { CANNOT_BE_JUDGED, type ClusterAnswers } from '../../cluster/answers.js'
-import { OPERATIONS } from '../../cluster/operations.js'
-import type { AtOdds } from '../../cluster/raft-members.js'
+/** The steps of every health check: wait for the cluster, collect the details, evaluate and report. */
+import { OPERATIONS, type Operation } from '../../cluster/operations.js'
 import { databaseQuota } from '../../etcd/flags.js'
-import { Failure, kindsOf } from '../../failure.js'
-import {
-  cannotBeJudged,
-  distinctProblems,
-  healthAdvice,
-  memberToBlame,
-  worksWithOldMembers,
-  healthWarnings,
-} from '../../health/advice.js'
-import {
-  judgeClusterHealth,
-  withChecksLeftOut,
-  withDataComparison,
-  withRaftMismatches,
-} from '../../health/evaluate.js'
-import { type HealthVerdict, problemTexts } from '../../health/verdict.js'
-import { canQuery } from '../../host/as-member.js'
-import { prefetchingEtcdctl, etcdctlOn } from '../../host/etcdctl.js'
-import type { Site } from '../../host/site.js'
+import { cannotBeJudged, healthAdvice, alarmWarnings } from '../../health/advice.js'
+import { withChecksLeftOut, evaluateHealth } from '../../health/evaluate.js'
+import { findingMessage } from '../../health/finding.js'
+import { isUnasked } from '../../health/metrics-port.js'
+import type {
+  DetailSignals,
+  HealthSignals,
+  ProbeSignals,
+  RuleContext,
+  SignalSource,
+} from '../../health/signals.js'
+import type { HealthVerdict } from '../../health/verdict.js'
 import { releaseWarning } from '../../inputs/etcd.js'
-import { compareData, type DataCompared } from '../../observe/data.js'
-import {
-  dataQueries,
-  comparableMembers,
-  type HealthProbe,
-  probeHealth,
-  waitHealthy,
-} from '../../observe/health/probe.js'
+import { waitHealthy } from '../../observe/health/probe.js'
 import { verdictLines } from '../../report/lines.js'
 import { untilAborted } from '../../time/abort.js'
 import { formatDuration } from '../../time/format.js'
 import type { Run } from '../run.js'
+import { unhealthyFailure } from './failure.js'
 
-const LOOK_EVERY_MS = 250
+/** The result of the wait for a healthy cluster. */
+export interface Waited {
+  /** The verdict on the last probe alone. */
+  readonly verdict: HealthVerdict
+  /** The first probe passed, so signals that were read beside it are still current. */
+  readonly passedAtOnce: boolean
+}
 
-/**
- * Returns the timeout of one query: etcdctl's 5 s or a shorter `health-timeout`, but at least 2 s for a busy
- * host.
- */
-export const commandTimeoutMs = (timeoutMs: number): number => Math.min(5000, Math.max(2000, timeoutMs))
-
-/** Returns a health probe with the time limit for each query, which follows from `health-timeout`. */
-export const withQueryTimeout = ({ inputs: { desired } }: Run, probe: HealthProbe): HealthProbe => ({
-  ...probe,
-  commandTimeoutMs: commandTimeoutMs(desired.health.timeoutMs),
-})
-
-export interface GateOptions {
-  /** The probe for the first check, if its reads began a moment ago and nothing has changed since. */
-  readonly first?: HealthProbe | undefined
-  /** The result of a data comparison earlier in this run, if nothing has changed since. */
-  readonly compared?: DataCompared | undefined
-  /** Called after the wait, to start other queries while the data is compared. Must not throw. */
-  readonly whileComparing?: (verdict: HealthVerdict) => void
-  /**
-   * Finds the members whose raft disagrees with the member list; absent if that cannot be checked. Must not
-   * throw.
-   */
-  readonly checkRaft?: (verdict: HealthVerdict) => Promise<readonly AtOdds[]>
+/** Reads signals. Health checks differ only in their collector. */
+export interface Collector {
+  readonly from: SignalSource
+  readonly probe: () => Promise<ProbeSignals>
+  /** The pause between two probes. */
+  readonly everyMs: number
+  /** Reads the other signals, once. One that cannot be read is a failed answer, not an exception. */
+  readonly details: (waited: Waited) => Promise<DetailSignals>
   /** Checks whether the cluster is stopped, which ends the wait. Must not throw. */
   readonly isStopped?: () => Promise<boolean>
 }
 
-/**
- * Waits up to `health-timeout` for a healthy cluster, unless it is stopped. Compares the members' data,
- * unless `compared` is given. Logs and records the verdict. Throws Failure with every problem.
- */
-export const gateOnHealth = (
-  run: Run,
-  probe: HealthProbe,
-  { first, compared: known, whileComparing, checkRaft, isStopped }: GateOptions = {},
-): Promise<void> =>
-  run.part('Health of every endpoint', async () => {
-    const { health, members } = run.inputs.desired
-    const limited = withQueryTimeout(run, probe)
-    const expectations = {
+export interface HealthResult {
+  readonly signals: HealthSignals
+  readonly verdict: HealthVerdict
+  readonly isStopped: boolean
+}
+
+/** Waits up to `health-timeout` for the probe to pass, and then evaluates all rules. */
+export const assessHealth = async (run: Run, collector: Collector): Promise<HealthResult> => {
+  const { desired } = run.inputs
+  const { timeoutMs } = desired.health
+  const context = ruleContext(run, collector.from)
+  let probed!: ProbeSignals
+  let probes = 0
+  let isStopped = false
+  const waited = await waitHealthy({
+    look: async () => {
+      probed = await collector.probe()
+      probes++
+      return evaluateHealth({ ...context, ...probed })
+    },
+    isHopeless: async (verdict) => {
+      if (isWaitingPointless(verdict, context)) return true
+      isStopped =
+        !verdict.endpoints.some(({ healthy }) => healthy) && (await collector.isStopped?.()) === true
+      return isStopped
+    },
+    timeoutMs,
+    everyMs: collector.everyMs,
+    signal: run.signal,
+    onWaiting: (text) => {
+      run.live.set(`waiting up to ${formatDuration(timeoutMs)} for every endpoint: ${text}`)
+      run.ci.info(`waiting up to ${formatDuration(timeoutMs)}: ${text}`)
+    },
+  })
+  const passedAtOnce = waited.healthy && probes === 1
+  const details = await untilAborted(collector.details({ verdict: waited, passedAtOnce }), run.signal)
+  const members = waited.endpoints.map(({ name }, index) => {
+    const read = details.members?.[index]
+    // The flags of a cluster that is checked through `endpoints` are unknown.
+    return {
+      ...read,
+      quota: read?.quota ?? (desired.members.length > 0 ? databaseQuota(desired, name) : undefined),
+    }
+  })
+  const signals = { ...context, ...probed, ...details, members }
+  return { signals, verdict: withChecksLeftOut(evaluateHealth(signals), run.progress.leftOut), isStopped }
+}
+
+/** Waiting brings neither a login, nor permissions, nor another cluster. */
+const isWaitingPointless = (verdict: HealthVerdict, { expected }: RuleContext): boolean =>
+  cannotBeJudged(verdict) ||
+  verdict.endpoints.some(({ error }) => isUnasked(error)) ||
+  (expected.clusterId !== '' && verdict.clusterId !== '' && verdict.clusterId !== expected.clusterId)
+
+const ruleContext = ({ inputs: { desired }, startedAt }: Run, from: SignalSource): RuleContext => {
+  const { health, members, operation, certificates } = desired
+  return {
+    from,
+    expected: {
       members: members.length > 0 ? members : undefined,
       maxLatencyMs: health.maxLatencyMs,
       clusterId: health.expectClusterId,
-    }
-    let answers: ClusterAnswers | undefined
-    let stopped = false
-    const waited = await waitHealthy({
-      isHopeless: async (verdict) => {
-        if (cannotBeJudged(verdict)) return true
-        stopped = !verdict.endpoints.some(({ healthy }) => healthy) && (await isStopped?.()) === true
-        return stopped
-      },
-      look: async () => {
-        answers = await probeHealth(first && !answers ? first : limited)
-        return judgeClusterHealth(answers, expectations)
-      },
-      timeoutMs: health.timeoutMs,
-      everyMs: LOOK_EVERY_MS,
-      signal: run.signal,
-      onWaiting: (text) => {
-        run.live.set(`waiting up to ${formatDuration(health.timeoutMs)} for every endpoint: ${text}`)
-        run.ci.info(`waiting up to ${formatDuration(health.timeoutMs)}: ${text}`)
-      },
-    })
-    whileComparing?.(waited)
-    const raft = checkRaft?.(waited) ?? []
-    // Data is compared only once: waiting does not heal a difference, and hashing all keys is expensive.
-    const compared =
-      known ??
-      (answers &&
-        (await untilAborted(compareData(comparableMembers(answers), dataQueries(limited)), run.signal)))
-    const judged = withDataComparison(withRaftMismatches(waited, await raft), compared ?? {})
-    const verdict = withChecksLeftOut(judged, run.progress.leftOut)
-    run.progress.verdict = verdict
-    for (const line of verdictLines(verdict)) run.ci.info(line)
-    logWarnings(run, verdict)
-    const what = 'the cluster is not healthy, because it is stopped'
-    if (!verdict.healthy) throw unhealthyFailure(run, verdict).withFacts(stopped ? { what } : {})
-  })
-
-/** Logs the warnings that follow from a verdict, such as a nearly full database or an outdated release. */
-export const logWarnings = ({ ci, inputs: { desired } }: Run, verdict: HealthVerdict): void => {
-  const warnings = healthWarnings(verdict, {
-    // The flags of a cluster that is checked only through `endpoints` are unknown.
-    quotaOf: (member) => (desired.members.length > 0 ? databaseQuota(desired, member) : undefined),
-    knowsListeners: desired.members.length > 0 && ['deploy', 'health', 'status'].includes(desired.operation),
-    lastAdvice: verdict.healthy ? undefined : healthAdvice(verdict, { askedFrom: 'hosts' }),
-    changesRelease: OPERATIONS[desired.operation].configuresMembers,
-    // A deploy gives this advice for the requested release instead.
-    releaseWarning: !OPERATIONS[desired.operation].configuresMembers ? releaseWarning : () => undefined,
-  })
-  for (const warning of warnings) ci.warning(warning)
-}
-
-/** Builds the failure for an unhealthy verdict, with its problems, the advice and the member to diagnose. */
-export const unhealthyFailure = ({ inputs: { desired } }: Run, verdict: HealthVerdict): Failure => {
-  const { endpoints, problems, divergence } = verdict
-  const healthyCount = `${endpoints.filter(({ healthy }) => healthy).length} of ${endpoints.length} endpoints are healthy`
-  const isOld = worksWithOldMembers(verdict)
-  const failure = new Failure({
-    // Waiting heals neither different data nor an outdated membership.
-    what:
-      divergence === undefined && !isOld && desired.health.timeoutMs > 0
-        ? `the cluster is not healthy after ${formatDuration(desired.health.timeoutMs)}`
-        : 'the cluster is not healthy',
-    why: problemTexts(distinctProblems(problems)).join('; '),
-    state:
-      divergence !== undefined
-        ? `${healthyCount}, each with its own copy: what a client reads depends on the member it asks`
-        : isOld
-          ? `${healthyCount}; while members disagree on who votes, acknowledged writes can be lost`
-          : healthyCount,
-    next: healthAdvice(verdict, { askedFrom: desired.endpoints.length > 0 ? 'runner' : 'hosts' }),
-    kinds: kindsOf(problems),
-    member: memberToBlame(verdict),
-  })
-  return cannotBeJudged(verdict)
-    ? failure.withFacts({ what: CANNOT_BE_JUDGED, state: 'it may well serve its own clients' })
-    : failure
-}
-
-/** Returns a probe that queries each endpoint from its own host, with the etcdctl and certificate there. */
-export const probeFromHosts = ({ inputs: { desired } }: Run, sites: readonly Site[]): HealthProbe => {
-  const able = sites.filter(canQuery)
-  return {
-    endpoints: desired.members.map(({ name, clientUrl }) => {
-      const own = able.findIndex(({ member }) => member === name)
-      return { name, endpoint: clientUrl, ...(own >= 0 && { own }) }
-    }),
-    from: able.map(etcdctlOn),
-    prefetch: (runner, commands) => prefetchingEtcdctl(able[runner]!, commands),
+    },
+    renewal: { now: startedAt, inputs: certificates },
+    knowsListeners: members.length > 0 && ['deploy', 'health', 'status', 'diagnose'].includes(operation),
+    changesRelease: OPERATIONS[operation].configuresMembers,
   }
+}
+
+/** Checks the health, and logs and records the verdict. Throws Failure with every error. */
+export const gateOnHealth = (run: Run, collector: Collector): Promise<void> =>
+  run.part(
+    collector.from === 'metrics' ? 'Health of every member, by its metrics port' : 'Health of every endpoint',
+    async () => {
+      const began = performance.now()
+      const { verdict, isStopped } = await assessHealth(run, collector)
+      run.progress.verdict = verdict
+      for (const line of verdictLines(verdict, collector.from)) run.ci.info(line)
+      for (const warning of verdictWarnings(verdict, run.inputs.desired.operation)) run.ci.warning(warning)
+      if (verdict.healthy) return
+      const failure = unhealthyFailure(run, verdict, performance.now() - began)
+      throw failure.withFacts(isStopped ? { what: 'the cluster is not healthy, because it is stopped' } : {})
+    },
+  )
+
+export const verdictWarnings = (verdict: HealthVerdict, operation: Operation): readonly string[] => {
+  const versions = new Set(verdict.endpoints.map(({ version }) => version).filter(Boolean))
+  return [
+    ...alarmWarnings(verdict, healthAdvice(verdict, { askedFrom: 'hosts' })),
+    ...verdict.findings.filter(({ severity }) => severity === 'warning').map(findingMessage),
+    // A deploy gives this advisory for the requested release instead.
+    ...(OPERATIONS[operation].configuresMembers
+      ? []
+      : [...versions].flatMap((version) => releaseWarning(version) ?? [])),
+  ]
 }

@@ -1,20 +1,17 @@
-import type { HealthVerdict } from '../../health/verdict.js'
+import { certificateDaysLeft } from '../../health/certificate-expiry.js'
 import type { Site } from '../../host/site.js'
-import { certificateDaysLeft, noteCertificateDays, withExpiryAdvice } from '../certificate-expiry.js'
+import { noteCertificateDays } from '../certificate-expiry.js'
 import { clientAccessFromRunner, issueCheckedCertificates, startClientAccess } from '../client-access.js'
-import { raftMembershipCheck } from '../final-checks.js'
 import { type Run, runFor } from '../run.js'
 import { withRunnerTools } from '../runner-tools.js'
 import { withLocatedMembers } from '../sessions.js'
 import { checkSnapshotAge, findNewestSnapshot, startSnapshotLists } from '../snapshots.js'
-import { unfinishedRestoreWarning } from '../unfinished-restore.js'
-import { gateOnHealth, probeFromHosts } from './check.js'
+import { gateOnHealth } from './check.js'
 import { probeCommitsFromRunner, probeCommits } from './commit-latency.js'
-import { warnOfLeaderChanges } from './leader-changes.js'
+import { endpointCollector } from './endpoint-collector.js'
+import { enforceFailOn } from './failure.js'
+import { hostCollector } from './host-collector.js'
 import { withLostQuorumAdvice } from './lost-quorum.js'
-import { checkLinks, readPeerLinks } from './peer-links.js'
-import { inspectRunningMembers } from './running-members.js'
-import { isClusterStopped } from './stopped.js'
 import { healthWithoutRoot } from './without-root.js'
 
 /**
@@ -24,10 +21,9 @@ import { healthWithoutRoot } from './without-root.js'
 export const healthFromRunner = (run: Run): Promise<void> =>
   withRunnerTools(run, async (tools) => {
     const { etcdctl, served } = tools
-    const endpoints = run.inputs.desired.endpoints.map((endpoint) => ({ endpoint, name: '' }))
-    await gateOnHealth(run, { endpoints, from: [etcdctl], mayLackRights: true }).finally(async () => {
+    await gateOnHealth(run, endpointCollector(run, tools)).finally(async () => {
       const members = (await served).map((pems, index) => ({
-        of: endpoints[index]!.endpoint,
+        of: run.inputs.desired.endpoints[index]!,
         certificateDaysLeft: certificateDaysLeft([pems], run.startedAt),
       }))
       run.progress.readings = { from: 'endpoints', members }
@@ -41,10 +37,11 @@ export const healthFromRunner = (run: Run): Promise<void> =>
  * It changes no host, but if the inputs ask for that, it measures writes, checks the age of snapshots and
  * issues client certificates.
  */
-export const health = (asked: Run): Promise<void> =>
-  asked.inputs.desired.endpoints.length > 0
-    ? healthFromRunner(asked)
-    : withLocatedMembers(asked, healthFromHosts, (sessions) => healthWithoutRoot(asked, sessions))
+export const health = async (run: Run): Promise<void> => {
+  if (run.inputs.desired.endpoints.length > 0) await healthFromRunner(run)
+  else await withLocatedMembers(run, healthFromHosts, (sessions) => healthWithoutRoot(run, sessions))
+  enforceFailOn(run)
+}
 
 /** Runs the operation `status`: `health` with one look, whatever `health-timeout` says. */
 export const healthWithoutWaiting = (run: Run): Promise<void> => {
@@ -54,34 +51,17 @@ export const healthWithoutWaiting = (run: Run): Promise<void> => {
 
 /** Checks the health with etcdctl on the hosts, as root. Throws Failure if the cluster is not healthy. */
 const healthFromHosts = async (run: Run, sites: readonly Site[]): Promise<void> => {
-  const running = inspectRunningMembers(run, sites)
-  const unfinished = running.then(({ mayBeRestoring }) =>
-    mayBeRestoring ? unfinishedRestoreWarning(sites) : undefined,
-  )
+  const collector = hostCollector(run, sites)
   const lists = startSnapshotLists(run, sites)
   const clientAccess = startClientAccess(run, sites)
-  let first: ReturnType<typeof readPeerLinks> | undefined
-  const whileComparing = ({ endpoints }: HealthVerdict): void => {
-    first = readPeerLinks(endpoints, sites)
-  }
   await withLostQuorumAdvice(run, sites, () =>
-    gateOnHealth(run, probeFromHosts(run, sites), {
-      whileComparing,
-      isStopped: () => isClusterStopped(run, sites),
-      checkRaft: raftMembershipCheck(sites),
-    }).finally(async () => {
-      const { certificates, readings: members } = await running
+    gateOnHealth(run, collector).finally(async () => {
+      const { certificates, readings: members } = await collector.running()
       noteCertificateDays(run, certificates)
       run.progress.readings = { from: 'hosts', members, snapshots: await findNewestSnapshot(run, lists) }
     }),
-  ).catch(async (error: unknown) => {
-    throw withExpiryAdvice(run, (await running).certificates, error)
-  })
-  const warning = await unfinished
-  if (warning !== undefined) run.ci.warning(warning)
-  await checkLinks(run, sites, { strict: false, first })
-  await warnOfLeaderChanges(run, sites, (await first) ?? [])
-  await probeCommits(run, sites, (await running).requestMs)
+  )
+  await probeCommits(run, sites, (await collector.running()).requestMs)
   await checkSnapshotAge(run, lists)
   await issueCheckedCertificates(run, sites, await clientAccess())
 }

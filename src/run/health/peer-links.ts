@@ -1,7 +1,7 @@
-import { deadLinks, type PeerReport } from '../../cluster/peer-links.js'
+import { deadLinks, type PeerReport, describeDeadLink, DEAD_LINK_ADVICE } from '../../cluster/peer-links.js'
 import { metricsPorts } from '../../etcd/flags.js'
 import { Failure } from '../../failure.js'
-import type { EndpointHealth } from '../../health/verdict.js'
+import type { EndpointHealth, HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
 import { withOpenStreams, areAllLinked } from '../../observe/links.js'
 import { readPeersAndLeaderChanges } from '../../observe/loopback.js'
@@ -15,34 +15,6 @@ const LOOK_EVERY_MS = 250
 
 /** A member that just started needs time to connect, and a silently dropped connection takes time to show. */
 const LINK_WAIT_MS = 5000
-
-/**
- * Waits until every member of a healthy cluster has an outgoing connection to all others. Two members that
- * reach each other only through a third lose their quorum with it. With `strict`, used after a change, throws
- * Failure after `health-timeout`; otherwise warns after at most 5 s. Members without metrics are only logged.
- * `first` is an earlier result of `readPeerLinks`.
- */
-export const checkLinks = async (
-  run: Run,
-  sites: readonly Site[],
-  {
-    strict,
-    first,
-  }: { readonly strict: boolean; readonly first?: Promise<readonly PeerReport[]> | undefined },
-): Promise<void> => {
-  const endpoints = run.progress.verdict?.endpoints ?? []
-  if (endpoints.length < 2) return
-  const { timeoutMs } = run.inputs.desired.health
-  const siteOf = (name: string) => sites.find(({ member }) => member === name)
-  const unused = [first]
-  const look = async () => withOpenStreams(await (unused.pop() ?? readPeerLinks(endpoints, sites)), siteOf)
-  const patience = {
-    timeoutMs: strict ? timeoutMs : Math.min(timeoutMs, LINK_WAIT_MS),
-    everyMs: LOOK_EVERY_MS,
-    signal: run.signal,
-  }
-  reportLinks(run, await pollUntil(look, areAllLinked, patience), strict)
-}
 
 /** Reads each member's active peer connections from its metrics. Never rejects. */
 export const readPeerLinks = (
@@ -61,28 +33,62 @@ export const readPeerLinks = (
     }),
   )
 
-/** Throws Failure on missing peer connections if `strict`, else warns. Logs members without metrics. */
-const reportLinks = (run: Run, replies: readonly PeerReport[], strict: boolean): void => {
+interface LinkWait {
+  readonly endpoints: readonly EndpointHealth[]
+  readonly timeoutMs: number
+  /** An earlier result of `readPeerLinks`. */
+  readonly first?: Promise<readonly PeerReport[]> | undefined
+}
+
+const pollPeerLinks = async (
+  run: Run,
+  sites: readonly Site[],
+  { endpoints, timeoutMs, first }: LinkWait,
+): Promise<readonly PeerReport[]> => {
+  if (endpoints.length < 2) return []
+  const siteOf = (name: string) => sites.find(({ member }) => member === name)
+  const unused = [first]
+  const look = async () => withOpenStreams(await (unused.pop() ?? readPeerLinks(endpoints, sites)), siteOf)
+  const replies = await pollUntil(look, areAllLinked, {
+    timeoutMs,
+    everyMs: LOOK_EVERY_MS,
+    signal: run.signal,
+  })
   const withoutMetrics = replies.filter(({ peers }) => peers === undefined).map(({ name }) => name)
   if (withoutMetrics.length > 0) {
     run.ci.info(
       `cannot check whether ${withoutMetrics.join(', ')} can open connections to the other members: no metrics at port ${metricsPorts(run.inputs.desired.etcd)[0]}`,
     )
   }
-  const dead = deadLinks(replies)
+  return replies
+}
+
+/** Reads the peer connections for the health rule. An unhealthy cluster has been waited for already. */
+export const settledPeerLinks = (
+  run: Run,
+  sites: readonly Site[],
+  { endpoints, healthy }: HealthVerdict,
+): Promise<readonly PeerReport[]> =>
+  pollPeerLinks(run, sites, {
+    endpoints,
+    timeoutMs: healthy ? Math.min(run.inputs.desired.health.timeoutMs, LINK_WAIT_MS) : 0,
+  })
+
+/** After a change, throws Failure unless every member reaches all others within `health-timeout`. */
+export const requirePeerLinks = async (
+  run: Run,
+  sites: readonly Site[],
+  first: LinkWait['first'],
+): Promise<void> => {
+  const { timeoutMs } = run.inputs.desired.health
+  const endpoints = run.progress.verdict?.endpoints ?? []
+  const dead = deadLinks(await pollPeerLinks(run, sites, { endpoints, timeoutMs, first }))
   if (dead.length === 0) return
-  const clauses = dead.map(({ from, to }) => `${from} has no live connection of its own to ${to.join(', ')}`)
-  const next =
-    'search its journal for "dial", then check firewalls and routes to the peer port, and proxy variables in its environment'
-  if (!strict) {
-    for (const clause of clauses) run.ci.warning(`${clause}: ${next}`)
-    return
-  }
   throw new Failure({
-    what: `not every member can reach every other one after ${formatDuration(run.inputs.desired.health.timeoutMs)}`,
-    why: clauses.join('; '),
+    what: `not every member can reach every other one after ${formatDuration(timeoutMs)}`,
+    why: dead.map(describeDeadLink).join('; '),
     state: 'every endpoint is healthy, but some will not be if another member goes down',
-    next,
+    next: DEAD_LINK_ADVICE,
     member: dead[0]?.from,
   })
 }

@@ -6,18 +6,20 @@ import { quotaInSettings } from '../../etcd/quota.js'
 import { knownSettings } from '../../etcd/settings.js'
 import { isOurUnit } from '../../etcd/unit.js'
 import { errorClause } from '../../failure.js'
+import { certificateDaysLeft, hasUnloadedCa } from '../../health/certificate-expiry.js'
+import type { MemberSignals } from '../../health/signals.js'
 import type { MemberReading } from '../../health/status.js'
 import { readRunningFacts, type RunningFacts } from '../../host/network.js'
 import type { Site } from '../../host/site.js'
 import { CA_NOT_LOADED } from '../../plan/change/outdated-ca.js'
 import { riskWarnings } from '../../plan/warnings/risks.js'
 import { sandboxWarning, settingWarnings, unprovenSwitchWarning } from '../../plan/warnings/weaknesses.js'
-import { mergeSentences } from '../../report/steps.js'
-import { certificateDaysLeft, hasUnloadedCa } from '../certificate-expiry.js'
 import type { Run } from '../run.js'
 
 /** Facts about the running members. */
 export interface Running {
+  /** In the order of `hosts`. */
+  readonly members: readonly MemberSignals[]
   readonly certificates: readonly MemberPems[]
   /** etcd's own request timeout, in milliseconds. */
   readonly requestMs: number
@@ -46,20 +48,22 @@ const runningWarnings = (
     ...faults.map(({ problem }) => problem),
     ...(host.switchTimer && desired.operation !== 'deploy' ? [unprovenSwitchWarning(host.switchTimer)] : []),
   ]
-  return [
-    ...riskWarnings(desired, { ...host, config }, !isOurs),
-    ...weaknesses.map((text) => `${host.member}: ${text}`),
-  ]
+  const risks = riskWarnings(desired, { ...host, config }, !isOurs)
+  return [...risks.map((text) => text.replace(`${host.member}: `, '')), ...weaknesses]
 }
 
-/**
- * Warns about settings that expose running members or risk their data, and returns their certificates and
- * request timeout. A host that does not respond is only logged. Never rejects.
- */
+/** The signals of a member whose host cannot be read. */
+export const withoutHostSignals = (reason: string): MemberSignals => {
+  const unread = { ok: false, reason } as const
+  return { certificates: unread, settingRisks: unread }
+}
+
+/** Reads the signals that need root on a member's host. Never rejects. */
 export const inspectRunningMembers = async (
-  { ci, inputs: { desired }, startedAt }: Run,
+  { inputs: { desired }, startedAt }: Run,
   sites: readonly Site[],
 ): Promise<Running> => {
+  const reasons = new Map<string, string>()
   const replies = await Promise.all(
     sites.map((site) =>
       readRunningFacts(site).then(
@@ -68,28 +72,27 @@ export const inspectRunningMembers = async (
           pems: site.discovery?.pems ?? host.pems,
           warnings: runningWarnings(desired, host, site.discovery),
           settings: knownSettings(host, site.discovery?.config),
-          silent: '',
         }),
-        (error: unknown) => ({
-          pems: { certificate: '', ca: '' },
-          process: undefined,
-          isRestoring: true,
-          settings: undefined,
-          warnings: [],
-          silent: `${site.member}: ${errorClause(error)}`,
-        }),
+        (error: unknown) => void reasons.set(site.member, errorClause(error)),
       ),
     ),
   )
-  for (const { silent } of replies)
-    if (silent !== '') ci.info(`could not check for insecure settings: ${silent}`)
-  for (const warning of mergeSentences(replies.flatMap(({ warnings }) => warnings))) ci.warning(warning)
+  const hosts = replies.filter((host) => host !== undefined)
   return {
-    certificates: replies.map(({ pems }) => pems),
-    requestMs: requestTimeoutMs(desired, replies),
-    mayBeRestoring: replies.some(({ isRestoring }) => isRestoring),
-    readings: replies.map(({ pems, settings }, index) => ({
-      of: sites[index]!.member,
+    members: desired.members.map(({ name }): MemberSignals => {
+      const host = hosts.find(({ member }) => member === name)
+      if (host === undefined) return withoutHostSignals(reasons.get(name) ?? 'the host could not be read')
+      return {
+        certificates: { ok: true, value: host.pems },
+        settingRisks: { ok: true, value: host.warnings },
+        quota: quotaInSettings(host.settings),
+      }
+    }),
+    certificates: hosts.map(({ pems }) => pems),
+    requestMs: requestTimeoutMs(desired, hosts),
+    mayBeRestoring: reasons.size > 0 || hosts.some(({ isRestoring }) => isRestoring),
+    readings: hosts.map(({ member, pems, settings }) => ({
+      of: member,
       certificateDaysLeft: certificateDaysLeft([pems], startedAt),
       quota: quotaInSettings(settings),
       servesTls: servesClientsWithTls(settings ?? []),

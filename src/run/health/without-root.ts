@@ -3,31 +3,16 @@ import type { Desired } from '../../cluster/desired.js'
 import { coversLoopback, METRICS_URL, metricsPorts, metricsUrlAt } from '../../etcd/flags.js'
 import { errorSentence, Failure } from '../../failure.js'
 import { healthAdvice } from '../../health/advice.js'
-import {
-  isUnasked,
-  judgeByMetrics,
-  type MetricsAnswers,
-  NO_FORWARDING,
-  NO_LISTENER,
-  NO_SESSION,
-} from '../../health/metrics-port.js'
+import { isUnasked, NO_FORWARDING, NO_LISTENER } from '../../health/metrics-port.js'
 import type { HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
-import { waitHealthy } from '../../observe/health/probe.js'
-import { askMemberItself } from '../../observe/health/self-report.js'
-import { keptLoopback } from '../../observe/loopback.js'
 import { USUAL_PEER_PORT } from '../../plan/locate/places.js'
-import { verdictLines } from '../../report/lines.js'
 import type { HostSession } from '../../ssh/port.js'
-import { formatDuration } from '../../time/format.js'
 import { issueCheckedCertificates } from '../client-access.js'
 import { makeSite } from '../locate/sites.js'
 import type { Run } from '../run.js'
-import { commandTimeoutMs, logWarnings, unhealthyFailure } from './check.js'
-import { checkLinks } from './peer-links.js'
-
-/** Each look reads all metrics of every member, some hundred kilobytes. */
-const LOOK_EVERY_MS = 1000
+import { gateOnHealth } from './check.js'
+import { metricsPortCollector } from './metrics-port-collector.js'
 
 /**
  * Judges the cluster by its members' metrics ports, and records what that leaves unchecked. Throws Failure if
@@ -39,39 +24,22 @@ export const healthWithoutRoot = async (run: Run, sessions: readonly HostSession
   const sites = sessions.map((session) => ({ ...makeSite(session, desired), metricsUrl }))
   const refusals = sessions.map(({ whyNotRoot }) => errorSentence(whyNotRoot))
   requireNoNeedOfRoot(run, sites, refusals)
-  await run.part('Health of every member, by its metrics port', async () => {
-    for (const { member, whyNotRoot } of sessions)
-      run.ci.info(`${member}: ${whyNotRoot?.facts.what}, so only its metrics port is asked`)
-    const ports = new Map(sites.map((site) => [site.member, keptLoopback(site)]))
-    const timeoutMs = commandTimeoutMs(desired.health.timeoutMs)
-    const askAll = (): Promise<readonly MetricsAnswers[]> =>
-      Promise.all(
-        desired.members.map(async ({ name, address }) => {
-          const port = ports.get(name)
-          const answers = port ? await askMemberItself(port.ask, timeoutMs) : UNREACHED
-          return { name, endpoint: `${metricsUrl} on ${address}`, ...answers }
-        }),
-      )
-    const verdict = await waitHealthy({
-      look: async () => judgeByMetrics(await askAll(), desired.health.maxLatencyMs),
-      // Neither a login nor its rights come with time.
-      isHopeless: async (seen) => notAsked(seen).length > 0,
-      timeoutMs: desired.health.timeoutMs,
-      everyMs: LOOK_EVERY_MS,
-      signal: run.signal,
-      onWaiting: (text) => run.ci.info(`waiting up to ${formatDuration(desired.health.timeoutMs)}: ${text}`),
-    }).finally(() => ports.forEach((port) => port.close()))
-    run.progress.verdict = verdict
-    run.progress.readings = { from: 'metrics', members: [] }
-    for (const line of verdictLines(verdict)) run.ci.info(line)
-    logWarnings(run, verdict)
-    if (!verdict.healthy) throw failureByMetrics(run, verdict, { metricsUrl, refusals })
-  })
-  await checkLinks(run, sites, { strict: false })
+  for (const { member, whyNotRoot } of sessions)
+    run.ci.info(`${member}: ${whyNotRoot?.facts.what}, so only its metrics port is asked`)
+  const collector = metricsPortCollector(run, sites, metricsUrl)
+  run.progress.readings = { from: 'metrics', members: [] }
+  try {
+    await gateOnHealth(run, collector)
+  } catch (error) {
+    const { verdict } = run.progress
+    throw verdict && error instanceof Failure
+      ? failureByMetrics(error, verdict, { metricsUrl, refusals })
+      : error
+  } finally {
+    collector.close()
+  }
   await issueCheckedCertificates(run, [], { unread: 'the SSH user cannot become root' })
 }
-
-const UNREACHED = { report: { ok: false, reason: NO_SESSION }, check: undefined } as const
 
 /** Returns the endpoints of a verdict whose metrics port could not even be tried. */
 const notAsked = ({ endpoints }: HealthVerdict): HealthVerdict['endpoints'] =>
@@ -127,11 +95,10 @@ const requireNoNeedOfRoot = (
 
 /** Returns the failure for a verdict that is not healthy. It blames no member that could not be asked. */
 const failureByMetrics = (
-  run: Run,
+  failure: Failure,
   verdict: HealthVerdict,
   { metricsUrl, refusals }: { readonly metricsUrl: string; readonly refusals: readonly string[] },
 ): Failure => {
-  const failure = unhealthyFailure(run, verdict)
   const unasked = notAsked(verdict)
   const { host } = new URL(metricsUrl)
   if (unasked.some(({ error }) => error !== NO_LISTENER)) {

@@ -1,0 +1,96 @@
+/** When the certificates that the members use expire, and what renews them. */
+import type { DesiredCertificates } from '../cluster/desired.js'
+import type { MemberPems } from '../cluster/places.js'
+import { certificatesIn, latestReissue } from '../pki/certificate.js'
+import { byExpiry, type ChainExpiry, chainExpiry, daysUntil } from '../pki/expiry.js'
+import { DAY_MS } from '../pki/issue.js'
+import { bundleHolds, issuerIn } from '../pki/trust.js'
+import { count } from '../text.js'
+import { formatTimestamp } from '../time/format.js'
+import type { HealthFinding } from './finding.js'
+
+const portsOf = (member: MemberPems): readonly MemberPems[] =>
+  member.peer ? [member, member.peer] : [member]
+
+const firstExpiry = (
+  members: readonly MemberPems[],
+): (ChainExpiry & { readonly certificate: string }) | undefined =>
+  byExpiry(
+    members.flatMap(portsOf).flatMap(({ certificate, ca }) => {
+      const expiry = chainExpiry(certificate, ca)
+      return expiry ? { ...expiry, certificate } : []
+    }),
+  )[0]
+
+/** Returns the whole days until a certificate or CA that these members use expires; undefined if unknown. */
+export const certificateDaysLeft = (members: readonly MemberPems[], now: Date): number | undefined => {
+  const first = firstExpiry(members)
+  return first && daysUntil(first.notAfter, now)
+}
+
+/**
+ * Describes the member certificate or CA that expires first; undefined if none is due. The
+ * inputs affect only the advice, never the date.
+ */
+export const expiryProblem = (
+  pems: readonly MemberPems[],
+  {
+    caPem,
+    issuerPem = caPem,
+    renewBeforeMs,
+    caChange,
+  }: Pick<DesiredCertificates, 'caPem' | 'issuerPem' | 'renewBeforeMs' | 'caChange'>,
+  now: Date,
+): Pick<HealthFinding, 'cause' | 'next'> | undefined => {
+  const first = firstExpiry(pems)
+  if (first === undefined) return undefined
+  const days = daysUntil(first.notAfter, now)
+  if (days * DAY_MS >= renewBeforeMs) return undefined
+  const expires =
+    days < 0 ? `expired at ${formatTimestamp(first.notAfter)}` : `expires in ${count(days, 'day')}`
+  const folder = pems.find(({ selfMadeIn }) => selfMadeIn)?.selfMadeIn
+  if (folder !== undefined)
+    return {
+      cause: `a certificate that etcd has made itself ${expires}, and etcd does not renew it`,
+      next: `on one member at a time, delete ${folder} and restart etcd`,
+    }
+  const ca = first.ca && daysUntil(first.ca.notAfter, now) <= days ? first.ca : undefined
+  const what = `${ca ? 'the CA of the members' : 'a certificate'} ${expires}`
+  if (pems.some(({ isInContainer }) => isInContainer))
+    return { cause: what, next: 'renew it with the tool that set up the containers' }
+  if (caChange?.step === 'trust')
+    return {
+      cause: what,
+      next: 'finish the change of the CA before that (ca-rotation: finish), or the members will reject each other',
+    }
+  if (ca === undefined || caChange) return { cause: what, next: 'deploy with ca-cert and ca-key renews it' }
+  const hasSuccessor =
+    latestReissue(ca, certificatesIn(caPem), now) !== ca ||
+    (issuerPem !== '' && issuerIn(first.certificate, issuerPem) === undefined && !bundleHolds(caPem, ca.pem))
+  if (days < 0)
+    return {
+      cause: what,
+      next: 'run plan with a valid CA in ca-cert to get the recovery steps (docs/ca-rotation.md)',
+    }
+  return hasSuccessor
+    ? {
+        cause: `${what}, and they do not use the Ca certificate in ca-cert yet`,
+        next: 'run deploy, which installs it or lists the manual steps (docs/ca-rotation.md)',
+      }
+    : {
+        cause: `${what}, and their certificates with it`,
+        next: 'no deploy can renew them, so replace the CA before that (docs/ca-rotation.md)',
+      }
+}
+
+/** Allows for a difference between the clocks of the CA and the host. */
+const CLOCK_SKEW_MS = 60_000
+
+/** Checks whether a member's chain ends at a CA that was issued after etcd started, and so is not loaded. */
+export const hasUnloadedCa = (member: MemberPems, etcdStartedAt: Date): boolean =>
+  portsOf(member).some(({ certificate, ca: caPem }) => {
+    const ca = chainExpiry(certificate, caPem)?.ca
+    return (
+      ca && bundleHolds(caPem, ca.pem) && ca.notBefore.getTime() > etcdStartedAt.getTime() + CLOCK_SKEW_MS
+    )
+  })

@@ -1,0 +1,79 @@
+import type { Answer } from '../cluster/answers.js'
+import { groupBy } from '../cluster/group-by.js'
+import type { HealthFinding } from './finding.js'
+import type { HealthSignals, MemberSignals } from './signals.js'
+import type { ClusterState, EndpointHealth, Unchecked } from './verdict.js'
+
+export interface CheckedMember extends MemberSignals {
+  /** Its name, or its URL at `endpoints`, where a member that is down has no name. */
+  readonly name: string
+  readonly health: EndpointHealth
+}
+
+/** The signals, with the facts that several rules derive from them. */
+export interface RuleInput extends Omit<HealthSignals, 'members'> {
+  readonly state: ClusterState
+  readonly members: readonly CheckedMember[]
+}
+
+/** One row of the table in rules.ts. Its functions are pure. */
+export interface HealthRule {
+  /** The `kind` of its findings, or of the most common ones. */
+  readonly kind: string
+  /** The condition that it checks, for the summary page. */
+  readonly title: string
+  /** False if the run has not requested its signals. Absent: it always applies. */
+  readonly applies?: (input: RuleInput) => boolean
+  readonly evaluate: (input: RuleInput) => readonly HealthFinding[]
+  /** What it could not evaluate with these signals. */
+  readonly unchecked?: (input: RuleInput) => readonly Unchecked[]
+}
+
+export interface MemberRule<Signal> extends Pick<HealthRule, 'kind' | 'title'> {
+  /** The words after "not checked:" if the signal is unavailable. */
+  readonly subject: string
+  readonly signal: (member: CheckedMember) => Answer<Signal> | undefined
+  /** Gets only the members whose signal was read. */
+  readonly evaluate: (
+    members: readonly (CheckedMember & { readonly signal: Signal })[],
+    input: RuleInput,
+  ) => readonly Omit<HealthFinding, 'kind'>[]
+}
+
+/** Builds a rule on one signal of each member. It reports the members without that signal as not checked. */
+export const memberRule = <Signal>({
+  kind,
+  title,
+  subject,
+  signal,
+  evaluate,
+}: MemberRule<Signal>): HealthRule => ({
+  kind,
+  title,
+  applies: ({ members }) => members.some((member) => signal(member) !== undefined),
+  evaluate: (input) => {
+    const read = input.members.flatMap((member) => {
+      const answer = signal(member)
+      return answer?.ok ? { ...member, signal: answer.value } : []
+    })
+    return evaluate(read, input).map((finding) => ({ kind, ...finding }))
+  },
+  unchecked: ({ members }) => {
+    const unread = members.flatMap((member) => {
+      const answer = signal(member)
+      return answer?.ok === false ? { name: member.name, reason: answer.reason } : []
+    })
+    return groupBy(unread, ({ reason }) => reason).map((group) => {
+      const where = group.length < members.length ? `on ${group.map(({ name }) => name).join(', ')}, ` : ''
+      const reason = `${where}${group[0].reason}`
+      return { kind, text: `${subject} (${reason})`, subject, reason }
+    })
+  },
+})
+
+/** Returns an error for each cause, about the whole cluster. */
+export const clusterErrors = (
+  kind: string,
+  causes: readonly string[],
+  next: string,
+): readonly HealthFinding[] => causes.map((cause) => ({ kind, severity: 'error', members: [], cause, next }))

@@ -1,0 +1,32 @@
+import type { HealthRule } from './rule.js'
+import { ONE_LEADER, ONE_CLUSTER } from './rules/agreement.js'
+import { NO_ALARM } from './rules/alarms.js'
+import { VALID_CERTIFICATES } from './rules/certificates.js'
+import { ROOM_IN_DATABASE } from './rules/database.js'
+import { WITHIN_MAX_LATENCY } from './rules/latency.js'
+import { RAFT_MEMBERS, MEMBERSHIP } from './rules/membership.js'
+import { PEER_LINKS } from './rules/peer-links.js'
+import { SAME_DATA } from './rules/same-data.js'
+import { SERVING, READABLE } from './rules/serving.js'
+import { SAFE_SETTINGS, ADVERTISES_TLS } from './rules/settings.js'
+import { CLUSTER_VERSION, NO_UNFINISHED_RESTORE } from './rules/unfinished.js'
+
+/** Every health rule, the most serious first. Findings are reported in this order. */
+export const HEALTH_RULES: readonly HealthRule[] = [
+  SAME_DATA,
+  RAFT_MEMBERS,
+  SERVING,
+  ONE_LEADER,
+  ONE_CLUSTER,
+  MEMBERSHIP,
+  NO_ALARM,
+  READABLE,
+  WITHIN_MAX_LATENCY,
+  VALID_CERTIFICATES,
+  ROOM_IN_DATABASE,
+  PEER_LINKS,
+  CLUSTER_VERSION,
+  NO_UNFINISHED_RESTORE,
+  SAFE_SETTINGS,
+  ADVERTISES_TLS,
+]

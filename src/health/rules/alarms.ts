@@ -1,0 +1,29 @@
+import { alarmAdvice, describeAlarm } from '../../cluster/alarms.js'
+import type { MemberListed, AlarmEntry } from '../../cluster/answers.js'
+import type { HealthRule } from '../rule.js'
+
+/** `endpoint health` checks alarms only since 3.5.0 (etcdctl/ctlv3/command/ep_command.go). */
+export const NO_ALARM: HealthRule = {
+  kind: 'alarm',
+  title: 'No alarm is raised',
+  evaluate: ({ state, members }) =>
+    (state.alarms ?? []).map((entry) => ({
+      kind: 'alarm',
+      severity: 'error',
+      members: members.flatMap(({ name, health }) =>
+        entry.memberId !== '' && health.memberId === entry.memberId ? name : [],
+      ),
+      cause: `${describeAlarmRaiser(entry, state.members)} has raised ${describeAlarm(entry)}`,
+      next: alarmAdvice(entry.alarm),
+    })),
+  unchecked: ({ ports = [] }) => {
+    const answering = ports.filter(({ report }) => report.ok)
+    return answering.length > 0 && answering.every(({ check }) => check?.alarm === undefined)
+      ? [{ kind: 'alarm', text: 'alarms, which the metrics port shows since etcd 3.5' }]
+      : []
+  },
+}
+
+/** Names the member that raised an alarm, or "the cluster" if the alarm has none. */
+const describeAlarmRaiser = ({ memberId }: AlarmEntry, listed: readonly MemberListed[]): string =>
+  memberId === '' ? 'the cluster' : `member ${listed.find(({ id }) => id === memberId)?.name || memberId}`

@@ -1,0 +1,152 @@
+import type { ClusterAnswers, Expectations, MemberListed } from '../../cluster/answers.js'
+import { hasPeerUrl } from '../../cluster/member.js'
+import { OLD_MEMBERS_ADVICE } from '../../cluster/raft-members.js'
+import type { HealthFinding } from '../finding.js'
+import type { MetricsAnswers } from '../metrics-port.js'
+import { clusterErrors, type HealthRule } from '../rule.js'
+import { endpointStatuses } from '../state.js'
+import { describeEndpoint, whoAnswered } from '../verdict.js'
+
+export const MEMBERSHIP: HealthRule = {
+  kind: 'members',
+  title: 'The members are the expected voters',
+  evaluate: ({ answers, ports = [], expected }) =>
+    clusterErrors(
+      'members',
+      answers ? membershipProblems(answers, expected.members) : reportedMemberProblems(ports),
+      'make hosts list the members that the cluster should have; operation: plan then shows how to get there',
+    ),
+  unchecked: ({ ports }) =>
+    ports
+      ? [{ kind: 'members', text: 'the member list, and so a member that is down and is not in hosts' }]
+      : [],
+}
+
+/** Only a mismatch that exists now is an error. It may be why another member is down. */
+export const RAFT_MEMBERS: HealthRule = {
+  kind: 'raft',
+  title: 'Raft uses the listed members',
+  applies: ({ atOdds, from }) => atOdds !== undefined || from !== 'hosts',
+  evaluate: ({ atOdds = [] }) =>
+    atOdds.flatMap(({ member, works, says }): HealthFinding | [] => {
+      const finding = { kind: 'raft', members: [member], cause: `${member} ${says}` }
+      if (works === 'no') return { ...finding, severity: 'error', next: OLD_MEMBERS_ADVICE }
+      const next = 'to prevent that, run deploy before you restart it'
+      return works === 'until-restart' ? { ...finding, severity: 'warning', next } : []
+    }),
+  unchecked: ({ atOdds }) => (atOdds ? [] : [{ kind: 'raft', text: 'whether raft uses the listed members' }]),
+}
+
+type ExpectedMembers = NonNullable<Expectations['members']>
+
+/**
+ * Returns a sentence for each problem of the member list; none if the list is unread. All must be started
+ * voters. With `expected`, names and peer URLs must match it exactly, and each must answer at its own
+ * endpoint.
+ */
+const membershipProblems = (answers: ClusterAnswers, expected: ExpectedMembers | undefined): string[] => {
+  if (!answers.members.ok) return []
+  const listed = answers.members.value.members
+  return [
+    ...(expected ? expectedMemberProblems(listed, expected) : []),
+    ...listed.flatMap((member) => memberStateProblems(member, answers)),
+    ...(expected ? misplacedProblems(answers, listed, expected) : []),
+  ]
+}
+
+/**
+ * Returns a note for each voter that answered at none of the endpoints. That is not a failure: the user
+ * chooses the endpoints, and may check a cluster through a load balancer.
+ */
+export const membershipNotes = (answers: ClusterAnswers): string[] => {
+  if (!answers.members.ok) return []
+  const checked = new Set(answers.endpoints.map((endpoint) => whoAnswered(endpoint)?.memberId))
+  return answers.members.value.members
+    .filter((member) => isStarted(member) && !member.isLearner && !checked.has(member.id))
+    .map((member) => `${describeListedMember(member)} is not covered by any of the checked endpoints`)
+}
+
+/** Returns a sentence for each member that is missing, unexpected, or has another name or peer URL. */
+const expectedMemberProblems = (listed: readonly MemberListed[], expected: ExpectedMembers): string[] => {
+  const found = expected.map((wanted) => ({ wanted, member: findExpected(listed, wanted) }))
+  const known = new Set(found.map(({ member }) => member?.id))
+  const others = listed.filter(({ id }) => !known.has(id))
+  return [
+    ...found.flatMap(({ wanted: { name, peerUrl }, member }) => {
+      if (!member) return [`member ${name} (${peerUrl}) is not in the member list`]
+      if (!hasPeerUrl(member, peerUrl)) {
+        return [`member ${name} has the peer URL ${member.peerUrls.join(', ')}, expected ${peerUrl}`]
+      }
+      const renamed = isStarted(member) && member.name !== name
+      return renamed ? [`the member at ${peerUrl} is named ${member.name}, expected ${name}`] : []
+    }),
+    ...others.map((member) => `${describeListedMember(member)} is in the member list but not expected`),
+  ]
+}
+
+/**
+ * Finds an expected member in the list, by peer URL and then by name. An unstarted member has no name, and a
+ * restart can change a name.
+ */
+const findExpected = (
+  listed: readonly MemberListed[],
+  { name, peerUrl }: ExpectedMembers[number],
+): MemberListed | undefined =>
+  listed.find((member) => hasPeerUrl(member, peerUrl)) ?? listed.find((member) => member.name === name)
+
+/** Returns a sentence if a listed member has no name, is a learner, or advertises no client URL. */
+const memberStateProblems = (member: MemberListed, answers: ClusterAnswers): string[] => {
+  if (!isStarted(member)) {
+    const serves = endpointStatuses(answers).some(({ status }) => status.memberId === member.id)
+    return [
+      serves
+        ? `${describeListedMember(member)} serves, but etcd 3.6 does not know its name, because 3.5 left the member list in its database incomplete: run operation deploy, which completes it`
+        : `${describeListedMember(member)} was added but has never started`,
+    ]
+  }
+  if (member.isLearner) return [`${describeListedMember(member)} is a learner, not a voter`]
+  return member.clientUrls.length === 0 ? [`${describeListedMember(member)} advertises no client URL`] : []
+}
+
+/**
+ * Returns a sentence for each endpoint at which the wrong member answers, as after an address was reassigned.
+ */
+const misplacedProblems = (
+  answers: ClusterAnswers,
+  listed: readonly MemberListed[],
+  expected: ExpectedMembers,
+): string[] =>
+  endpointStatuses(answers).flatMap(({ from, status }) => {
+    const wanted = expected.find(({ name }) => name === from.name)
+    const right = wanted && findExpected(listed, wanted)
+    if (!right || right.id === status.memberId) return []
+    const actual = listed.find(({ id }) => id === status.memberId)
+    const who = actual
+      ? describeListedMember(actual)
+      : `member ${status.memberId}, which is not in the member list`
+    return [`${describeEndpoint(from)} is answered by ${who}`]
+  })
+
+/** Checks whether a member has ever started. Until then it has no name in the list. */
+const isStarted = ({ name }: MemberListed): boolean => name !== ''
+
+/** Names a listed member for messages, by its peer URLs if it has no name. */
+const describeListedMember = ({ name, id, peerUrls }: MemberListed): string =>
+  name === '' ? `the member ${id} at ${peerUrls.join(', ')}` : `member ${name} (${id})`
+
+/** Returns a sentence for each learner, each member that answers twice, and each that `hosts` lacks. */
+const reportedMemberProblems = (members: readonly MetricsAnswers[]): readonly string[] => {
+  const seen = members.flatMap(({ name, report }) => (report.ok ? { name, ...report.value } : []))
+  const nameOf = (id: string): string | undefined => seen.find(({ memberId }) => memberId === id)?.name
+  // The ID of a member that does not answer is unknown, so it would pass for a stranger.
+  const peers = seen.length === members.length ? seen.flatMap((one) => one.peers) : []
+  return [
+    ...seen.flatMap(({ name, isLearner }) => (isLearner ? `member ${name} is a learner, not a voter` : [])),
+    ...seen.flatMap(({ name, memberId }) =>
+      nameOf(memberId) === name ? [] : `${nameOf(memberId)} and ${name} are the same member, ${memberId}`,
+    ),
+    ...[...new Set(peers)].flatMap((id) =>
+      nameOf(id) === undefined ? `the member ${id} is connected to the others, but is not in hosts` : [],
+    ),
+  ]
+}

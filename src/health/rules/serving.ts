@@ -1,0 +1,126 @@
+import {
+  type EndpointAnswers,
+  type AlarmEntry,
+  adviceOnAuthenticationError,
+  authenticationRefusal,
+  isLockedOut,
+} from '../../cluster/answers.js'
+import { adviceOnDownMembers, adviceOnTls } from '../advice.js'
+import type { HealthFinding } from '../finding.js'
+import { isUnasked, type MetricsAnswers } from '../metrics-port.js'
+import { clusterErrors, type HealthRule, type RuleInput } from '../rule.js'
+import { ALARM_PREFIX, healthError, withoutStatus } from '../state.js'
+import { describeEndpoint, type EndpointHealth, type HealthProblem, type Unchecked } from '../verdict.js'
+
+export const SERVING: HealthRule = {
+  kind: 'down',
+  title: 'Every endpoint is healthy',
+  evaluate: (input) => {
+    const { answers, members, state } = input
+    if (members.length === 0)
+      return clusterErrors('endpoints', ['there is no endpoint to check'], 'set hosts or endpoints')
+    return members.flatMap(({ name, health }, index) =>
+      (answers
+        ? answerProblems(answers.endpoints[index]!, state.alarms ?? [])
+        : selfCheckProblems(health)
+      ).map((problem) => withAdvice(problem, [name], input)),
+    )
+  },
+  unchecked: ({ answers, ports }) => [
+    ...(ports ? uncheckedAtMetricsPorts(ports) : []),
+    ...withoutStatus(answers).map((whose) => ({
+      kind: 'status',
+      text: `the version and the database size of ${whose}: etcd denies their status to a user without the role root`,
+    })),
+  ],
+}
+
+export const READABLE: HealthRule = {
+  kind: 'unread',
+  title: 'The member list and the alarms are readable',
+  applies: ({ answers }) =>
+    answers?.endpoints.some(({ health }) => health.ok && health.value.healthy) === true,
+  evaluate: (input) =>
+    Object.entries({
+      'the member list': input.answers?.members,
+      'the alarms': input.answers?.alarms,
+    }).flatMap(([what, answer]) => {
+      if (answer?.ok !== false) return []
+      const kind = problemKindOfError(answer.reason, 'unread')
+      return withAdvice({ kind, text: `${what} could not be read: ${answer.reason}` }, [], input)
+    }),
+}
+
+const withAdvice = (
+  { kind, text }: HealthProblem,
+  members: readonly string[],
+  { from }: RuleInput,
+): HealthFinding => ({
+  kind,
+  severity: 'error',
+  members,
+  cause: text,
+  next:
+    adviceOnAuthenticationError(text) ??
+    (kind === 'tls'
+      ? adviceOnTls(from === 'endpoints' ? 'runner' : 'hosts')
+      : adviceOnDownMembers([{ kind, text }])),
+})
+
+const selfCheckProblems = (health: EndpointHealth): readonly HealthProblem[] => {
+  const state = isUnasked(health.error) ? 'cannot be judged' : 'is unhealthy'
+  return health.down ? [{ kind: 'down', text: `${describeEndpoint(health)} ${state}: ${health.error}` }] : []
+}
+
+const uncheckedAtMetricsPorts = (ports: readonly MetricsAnswers[]): readonly Unchecked[] => {
+  const unread = ports.filter(({ report, check }) => report.ok && check === undefined).map(({ name }) => name)
+  const quorum = `a read through ${unread.join(', ')}: before etcd 3.4.29 the metrics port only shows that there is a leader`
+  return [
+    ...(unread.length > 0 ? [{ kind: 'quorum', text: quorum }] : []),
+    { kind: 'client-port', text: 'whether clients can connect: the client port and its TLS' },
+    { kind: 'writes', text: 'whether a write succeeds: the metrics port only serves a read' },
+  ]
+}
+
+/**
+ * Returns at most one problem for an endpoint: it is unhealthy, or else its status is missing and nothing
+ * stands in for it. Alarms are reported separately.
+ */
+const answerProblems = (
+  answers: EndpointAnswers,
+  alarms: readonly AlarmEntry[],
+): readonly HealthProblem[] => {
+  const { health } = answers
+  const status = answers.identity ?? answers.status
+  const name = describeEndpoint(answers)
+  const ownError = healthError(health, [])
+  if (ownError !== '') {
+    const cause = health.ok && health.value.cause !== '' ? ` (${health.value.cause})` : ''
+    const message = `${ownError}${cause}`
+    return alarms.length > 0 && ownError.startsWith(ALARM_PREFIX)
+      ? []
+      : [
+          {
+            kind: problemKindOfError(message, 'down'),
+            text: `${name} ${isLockedOut(message) ? 'refuses the login' : 'is unhealthy'}: ${message}`,
+          },
+        ]
+  }
+  return status.ok
+    ? []
+    : [
+        {
+          kind: problemKindOfError(status.reason, 'status'),
+          text: `${name} did not return its status: ${status.reason}`,
+        },
+      ]
+}
+
+/** TLS errors of Go (crypto/tls, crypto/x509), and the kernel's error when etcd aborts a handshake. */
+const TLS_ERROR = /(?:tls|x509): |connection reset by peer/
+
+/** Classifies an error of etcd or etcdctl as `authentication` or `tls`, or else returns `otherwise`. */
+export const problemKindOfError = (message: string, otherwise: string): string => {
+  if (authenticationRefusal(message) !== undefined) return 'authentication'
+  return TLS_ERROR.test(message) ? 'tls' : otherwise
+}

@@ -1,0 +1,37 @@
+import { groupBy } from '../../cluster/group-by.js'
+import type { HealthFinding } from '../finding.js'
+import { type HealthRule, memberRule } from '../rule.js'
+
+export const SAFE_SETTINGS: HealthRule = memberRule({
+  kind: 'settings',
+  title: 'No setting is insecure or risky',
+  subject: 'insecure or risky settings of the members',
+  signal: ({ settingRisks }) => settingRisks,
+  evaluate: (members) =>
+    groupBy(
+      members.flatMap(({ name, signal }) => signal.map((risk) => ({ name, risk }))),
+      ({ risk }) => risk,
+    ).map((group) => {
+      const names = group.map(({ name }) => name)
+      return { severity: 'warning', members: names, cause: `${names.join(', ')}: ${group[0].risk}`, next: '' }
+    }),
+})
+
+/** Listeners that are not advertised go unnoticed. */
+export const ADVERTISES_TLS: HealthRule = {
+  kind: 'no-tls',
+  title: 'Every client URL uses TLS',
+  applies: ({ knowsListeners, state }) => !knowsListeners && state.members.length > 0,
+  evaluate: ({ state }) =>
+    state.members.flatMap(({ name, clientUrls }): HealthFinding | [] => {
+      const urls = clientUrls.filter((url) => url.startsWith('http://'))
+      if (urls.length === 0) return []
+      return {
+        kind: 'no-tls',
+        severity: 'warning',
+        members: [name],
+        cause: `${name} serves clients without TLS at ${urls.join(', ')}: anyone who can reach that address can read and write all data, unless authentication is on`,
+        next: 'move the cluster to TLS (docs/existing-clusters.md)',
+      }
+    }),
+}

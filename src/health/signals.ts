@@ -1,0 +1,52 @@
+/**
+ * The input of the health rules. A signal that this check tried to read and could not is a failed `Answer`,
+ * and is reported as not checked. A signal that is absent was not requested.
+ */
+import type { Answer, ClusterAnswers, Expectations } from '../cluster/answers.js'
+import type { DesiredCertificates } from '../cluster/desired.js'
+import type { Divergence } from '../cluster/divergence.js'
+import type { PeerReport } from '../cluster/peer-links.js'
+import type { MemberPems } from '../cluster/places.js'
+import type { AtOdds } from '../cluster/raft-members.js'
+import type { MetricsAnswers } from './metrics-port.js'
+
+/** Where the signals were read: on the hosts as root, only at their metrics ports, or at `endpoints`. */
+export type SignalSource = 'hosts' | 'metrics' | 'endpoints'
+
+/** The signals that are read again and again while a check waits for the cluster. */
+export type ProbeSignals =
+  | { readonly answers: ClusterAnswers; readonly ports?: undefined }
+  | { readonly ports: readonly MetricsAnswers[]; readonly answers?: undefined }
+
+/** The signals of one member, other than its answers to the probe. */
+export interface MemberSignals {
+  readonly certificates?: Answer<MemberPems> | undefined
+  /** Insecure or risky settings of its process. Each sentence includes the advice. */
+  readonly settingRisks?: Answer<readonly string[]> | undefined
+  /** The quota in its settings, in bytes. etcd reports it in a status only since 3.6. */
+  readonly quota?: number | undefined
+}
+
+/** The signals that are read once, after the wait. */
+export interface DetailSignals {
+  /** In the order of the probed endpoints. */
+  readonly members?: readonly MemberSignals[] | undefined
+  readonly data?: { readonly divergence?: Divergence; readonly unknown?: string } | undefined
+  readonly atOdds?: readonly AtOdds[] | undefined
+  readonly links?: readonly PeerReport[] | undefined
+  readonly unfinishedRestore?: { readonly why: string; readonly next: string } | undefined
+}
+
+/** What the rules need to know about the run. */
+export interface RuleContext {
+  readonly from: SignalSource
+  readonly expected: Expectations
+  /** Absent if no certificates are read. */
+  readonly renewal?: { readonly now: Date; readonly inputs: DesiredCertificates }
+  /** The members' listeners are known from their settings, which say more than the member list. */
+  readonly knowsListeners?: boolean
+  /** The run may just have changed the release, which the cluster version follows within seconds. */
+  readonly changesRelease?: boolean
+}
+
+export type HealthSignals = ProbeSignals & DetailSignals & RuleContext

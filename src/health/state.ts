@@ -1,0 +1,97 @@
+/** Sums up what etcd answered at its client URLs, without judging it. */
+import {
+  type ClusterAnswers,
+  type EndpointAnswers,
+  type StatusEntry,
+  type AlarmEntry,
+  type Answer,
+  type HealthEntry,
+  type MemberListReply,
+  isLockedOut,
+} from '../cluster/answers.js'
+import { lowestVersion, minorIfBelow } from '../cluster/version.js'
+import { type ClusterState, describeEndpoint, type EndpointHealth, whoAnswered } from './verdict.js'
+
+export const stateFromAnswers = (answers: ClusterAnswers): ClusterState => {
+  const list = answers.members.ok ? answers.members.value : undefined
+  const alarms = answers.alarms.ok ? answers.alarms.value : []
+  const endpoints = answers.endpoints.map((endpoint) =>
+    endpointVerdict(endpoint, list?.members ?? [], alarms),
+  )
+  const statuses = endpointStatuses(answers).map(({ status }) => status)
+  const clusterIds = answers.endpoints.flatMap((endpoint) => whoAnswered(endpoint)?.clusterId ?? [])
+  const [downgradeTo] = statuses.flatMap((status) => status.downgradeTo ?? [])
+  const [heldAt] = statuses.flatMap((status) => minorIfBelow(status.storageVersion, status.version) ?? [])
+  return {
+    endpoints,
+    clusterId: clusterIds.length > 0 ? agreedValue(clusterIds) : (list?.clusterId ?? ''),
+    leader: agreedValue(statuses.map(({ leader }) => leader)),
+    version: lowestVersion(endpoints.map(({ version }) => version).filter((version) => version !== '')),
+    members: list?.members ?? [],
+    ...(alarms.length > 0 && { alarms }),
+    ...(downgradeTo !== undefined && { downgradeTo }),
+    ...(heldAt && { heldAt }),
+  }
+}
+
+const agreedValue = (values: readonly string[]): string => (new Set(values).size === 1 ? values[0]! : '')
+
+/** Returns one phrase for the endpoints whose status etcd denied, or none. */
+export const withoutStatus = (answers: ClusterAnswers | undefined): readonly string[] => {
+  const denied = answers?.endpoints.filter(({ identity }) => identity !== undefined) ?? []
+  if (denied.length === 0) return []
+  return [
+    denied.length === answers?.endpoints.length ? 'the members' : denied.map(describeEndpoint).join(', '),
+  ]
+}
+
+/** Combines the health, status and alarms of one endpoint into its row of the verdict. */
+const endpointVerdict = (
+  answers: EndpointAnswers,
+  listed: MemberListReply['members'],
+  alarms: readonly AlarmEntry[],
+): EndpointHealth => {
+  const { endpoint, name, health, status } = answers
+  const entry = health.ok ? health.value : undefined
+  const facts = status.ok ? status.value : undefined
+  const memberId = whoAnswered(answers)?.memberId ?? ''
+  const error = healthError(health, alarms)
+  return {
+    endpoint,
+    name: name || (listed.find(({ id }) => id === memberId)?.name ?? ''),
+    memberId,
+    healthy: error === '',
+    took: entry?.took ?? '',
+    tookMs: entry?.tookMs,
+    isLeader: memberId !== '' && facts?.leader === memberId,
+    isLearner: facts?.isLearner ?? false,
+    version: facts?.version ?? '',
+    dbSize: facts?.dbSize ?? 0,
+    dbSizeQuota: facts?.dbSizeQuota,
+    raftTerm: facts?.raftTerm ?? '',
+    raftIndex: facts?.raftIndex ?? '',
+    alarms: alarms
+      .filter((alarm) => memberId !== '' && alarm.memberId === memberId)
+      .map(({ alarm }) => alarm),
+    error,
+    down: error !== '' && !error.startsWith(ALARM_PREFIX) && !isLockedOut(error),
+  }
+}
+
+/** Returns the endpoints that returned a status, each with that status. */
+export const endpointStatuses = (answers: ClusterAnswers): { from: EndpointAnswers; status: StatusEntry }[] =>
+  answers.endpoints.flatMap((from) => (from.status.ok ? [{ from, status: from.status.value }] : []))
+
+/**
+ * Returns why an endpoint is unhealthy, or an empty string. Any alarm makes every endpoint unhealthy, as in
+ * etcdctl since 3.5.0.
+ */
+export const healthError = (health: Answer<HealthEntry>, alarms: readonly AlarmEntry[]): string => {
+  if (!health.ok) return health.reason || 'it did not answer'
+  if (!health.value.healthy) return health.value.error || 'etcdctl gave no reason'
+  if (alarms.length === 0) return ''
+  return `${ALARM_PREFIX}(s): ${[...new Set(alarms.map(({ alarm }) => alarm))].join(' ')}`
+}
+
+/** The start of etcdctl's error for an alarm (etcdctl/ctlv3/command/ep_command.go), which ours shares. */
+export const ALARM_PREFIX = 'Active Alarm'

@@ -1,0 +1,69 @@
+import type { ClusterAnswers } from '../../cluster/answers.js'
+import { canQuery } from '../../host/as-member.js'
+import { prefetchingEtcdctl, etcdctlOn } from '../../host/etcdctl.js'
+import type { Site } from '../../host/site.js'
+import { compareData, type DataCompared } from '../../observe/data.js'
+import { dataQueries, comparableMembers, type HealthProbe, probeHealth } from '../../observe/health/probe.js'
+import type { Run } from '../run.js'
+import type { Collector } from './check.js'
+
+const LOOK_EVERY_MS = 250
+
+/**
+ * Returns the timeout of one query: etcdctl's 5 s or a shorter `health-timeout`, but at least 2 s for a busy
+ * host.
+ */
+export const commandTimeoutMs = (timeoutMs: number): number => Math.min(5000, Math.max(2000, timeoutMs))
+
+/** Returns a health probe with the time limit for each query, which follows from `health-timeout`. */
+export const withQueryTimeout = ({ inputs: { desired } }: Run, probe: HealthProbe): HealthProbe => ({
+  ...probe,
+  commandTimeoutMs: commandTimeoutMs(desired.health.timeoutMs),
+})
+
+/** Returns a probe that queries each endpoint from its own host, with the etcdctl and certificate there. */
+export const probeFromHosts = ({ inputs: { desired } }: Run, sites: readonly Site[]): HealthProbe => {
+  const able = sites.filter(canQuery)
+  return {
+    endpoints: desired.members.map(({ name, clientUrl }) => {
+      const own = able.findIndex(({ member }) => member === name)
+      return { name, endpoint: clientUrl, ...(own >= 0 && { own }) }
+    }),
+    from: able.map(etcdctlOn),
+    prefetch: (runner, commands) => prefetchingEtcdctl(able[runner]!, commands),
+  }
+}
+
+export interface ClientCollectorOptions extends Partial<Pick<Collector, 'details' | 'isStopped'>> {
+  /** The probe for the first check, if its reads began a moment ago and nothing has changed since. */
+  readonly first?: HealthProbe | undefined
+  /** The result of a data comparison earlier in this run, if nothing has changed since. */
+  readonly compared?: DataCompared | undefined
+}
+
+/** Returns a collector that queries the client URLs. It compares the members' data while `details` runs. */
+export const clientCollector = (
+  run: Run,
+  probe: HealthProbe,
+  { first, compared, details, isStopped }: ClientCollectorOptions,
+): Collector => {
+  const limited = withQueryTimeout(run, probe)
+  let answers: ClusterAnswers | undefined
+  return {
+    from: run.inputs.desired.endpoints.length > 0 ? 'endpoints' : 'hosts',
+    everyMs: LOOK_EVERY_MS,
+    probe: async () => {
+      answers = await probeHealth(first && !answers ? first : limited)
+      return { answers }
+    },
+    details: async (waited) => {
+      const [others, data] = await Promise.all([
+        details?.(waited),
+        // Data is compared only once: waiting does not heal a difference, and hashing all keys is expensive.
+        compared ?? (answers && compareData(comparableMembers(answers), dataQueries(limited))),
+      ])
+      return { ...others, data }
+    },
+    ...(isStopped && { isStopped }),
+  }
+}

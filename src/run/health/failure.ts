@@ -1,0 +1,59 @@
+import { CANNOT_BE_JUDGED } from '../../cluster/answers.js'
+import { Failure, kindsOf } from '../../failure.js'
+import {
+  cannotBeJudged,
+  distinctProblems,
+  healthAdvice,
+  memberToBlame,
+  worksWithOldMembers,
+} from '../../health/advice.js'
+import { findingMessage } from '../../health/finding.js'
+import { type HealthVerdict, problemTexts } from '../../health/verdict.js'
+import { count } from '../../text.js'
+import { formatDuration } from '../../time/format.js'
+import type { Run } from '../run.js'
+
+/** Builds the failure for an unhealthy verdict, with its problems, the advice and the member to diagnose. */
+export const unhealthyFailure = (
+  { inputs: { desired } }: Run,
+  verdict: HealthVerdict,
+  elapsedMs: number,
+): Failure => {
+  const { endpoints, problems, divergence } = verdict
+  const healthyCount = `${endpoints.filter(({ healthy }) => healthy).length} of ${endpoints.length} endpoints are healthy`
+  const isOld = worksWithOldMembers(verdict)
+  const hasWaited = desired.health.timeoutMs > 0 && elapsedMs >= desired.health.timeoutMs
+  const failure = new Failure({
+    // Waiting heals neither different data nor an outdated membership.
+    what:
+      divergence === undefined && !isOld && hasWaited
+        ? `the cluster is not healthy after ${formatDuration(desired.health.timeoutMs)}`
+        : 'the cluster is not healthy',
+    why: problemTexts(distinctProblems(problems)).join('; '),
+    state:
+      divergence !== undefined
+        ? `${healthyCount}, each with its own copy: what a client reads depends on the member it asks`
+        : isOld
+          ? `${healthyCount}; while members disagree on who votes, acknowledged writes can be lost`
+          : healthyCount,
+    next: healthAdvice(verdict, { askedFrom: desired.endpoints.length > 0 ? 'runner' : 'hosts' }),
+    kinds: kindsOf(problems),
+    member: memberToBlame(verdict),
+  })
+  return cannotBeJudged(verdict)
+    ? failure.withFacts({ what: CANNOT_BE_JUDGED, state: 'it may well serve its own clients' })
+    : failure
+}
+
+/** Throws Failure if `fail-on` is `warning` and a health rule has warned. */
+export const enforceFailOn = ({ inputs: { desired }, progress }: Run): void => {
+  const findings = progress.verdict?.findings ?? []
+  if (!desired.health.failsOnWarning || findings.length === 0) return
+  throw new Failure({
+    what: `the health check has ${count(findings.length, 'warning')}`,
+    why: 'fail-on is set to warning',
+    state: 'every endpoint is healthy',
+    each: findings.map(findingMessage),
+    kinds: kindsOf(findings),
+  })
+}

@@ -1,0 +1,35 @@
+import type { Site } from '../../host/site.js'
+import type { Run } from '../run.js'
+import { findUnfinishedRestore } from '../unfinished-restore.js'
+import type { Collector } from './check.js'
+import { clientCollector, probeFromHosts } from './client-collector.js'
+import { warnOfLeaderChanges } from './leader-changes.js'
+import { settledPeerLinks } from './peer-links.js'
+import { findRaftMismatches } from './raft-members.js'
+import { inspectRunningMembers, type Running } from './running-members.js'
+import { isClusterStopped } from './stopped.js'
+
+export interface HostCollector extends Collector {
+  /** The latest reading of the hosts. */
+  readonly running: () => Promise<Running>
+}
+
+/** Returns the collector for a login that becomes root, which gets every signal. It starts to read at once. */
+export const hostCollector = (run: Run, sites: readonly Site[]): HostCollector => {
+  let running = inspectRunningMembers(run, sites)
+  const collector = clientCollector(run, probeFromHosts(run, sites), {
+    isStopped: () => isClusterStopped(run, sites),
+    details: async ({ verdict, passedAtOnce }) => {
+      if (!passedAtOnce) running = inspectRunningMembers(run, sites)
+      const [{ members }, atOdds, links, unfinishedRestore] = await Promise.all([
+        running,
+        findRaftMismatches(verdict, sites),
+        settledPeerLinks(run, sites, verdict),
+        running.then(({ mayBeRestoring }) => (mayBeRestoring ? findUnfinishedRestore(sites) : undefined)),
+      ])
+      await warnOfLeaderChanges(run, sites, links)
+      return { members, atOdds, links, unfinishedRestore }
+    },
+  })
+  return { ...collector, running: () => running }
+}

@@ -1,0 +1,43 @@
+import { NO_SESSION } from '../../health/metrics-port.js'
+import type { Site } from '../../host/site.js'
+import { askMemberItself } from '../../observe/health/self-report.js'
+import { keptLoopback } from '../../observe/loopback.js'
+import type { Run } from '../run.js'
+import type { Collector } from './check.js'
+import { commandTimeoutMs } from './client-collector.js'
+import { settledPeerLinks } from './peer-links.js'
+import { withoutHostSignals } from './running-members.js'
+
+/** Each look reads all metrics of every member, some hundred kilobytes. */
+const LOOK_EVERY_MS = 1000
+
+const UNREACHED = { report: { ok: false, reason: NO_SESSION }, check: undefined } as const
+
+/** Returns the collector for a login that can only forward to `metricsUrl`. Call `close` after the check. */
+export const metricsPortCollector = (
+  run: Run,
+  sites: readonly Site[],
+  metricsUrl: string,
+): Collector & { close(): void } => {
+  const { members, health } = run.inputs.desired
+  const ports = new Map(sites.map((site) => [site.member, keptLoopback(site)]))
+  const timeoutMs = commandTimeoutMs(health.timeoutMs)
+  return {
+    from: 'metrics',
+    everyMs: LOOK_EVERY_MS,
+    probe: async () => ({
+      ports: await Promise.all(
+        members.map(async ({ name, address }) => {
+          const port = ports.get(name)
+          const answers = port ? await askMemberItself(port.ask, timeoutMs) : UNREACHED
+          return { name, endpoint: `${metricsUrl} on ${address}`, ...answers }
+        }),
+      ),
+    }),
+    details: async ({ verdict }) => ({
+      members: members.map(() => withoutHostSignals('this needs root')),
+      links: await settledPeerLinks(run, sites, verdict),
+    }),
+    close: () => ports.forEach((port) => port.close()),
+  }
+}
