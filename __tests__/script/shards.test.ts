@@ -39,6 +39,7 @@ describe('the shards', () => {
       ['src/pki/issue.ts', 'src/runner/download.ts'],
       ['access', 'slow', 'tls-health'],
     ],
+    [['src/health/rules.ts'], ['health', 'slow', 'tls-health']],
     [['action.yml'], ['bootstrap', 'compat', 'fleet']],
     [['docs/existing-clusters.md'], ['adopted']],
     [['docs/hosts.md', '__tests__/plan/checks/checks.test.ts'], []],

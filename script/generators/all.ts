@@ -5,6 +5,7 @@ import { actionJson } from './action-json.js'
 import { readTranslation, withTables } from './action-tables.js'
 import { clustersSchema } from './clusters-schema.js'
 import { withContents } from './contents-table.js'
+import { withFaultTable } from './fault-table.js'
 import { gitlabTemplate } from './gitlab-template.js'
 import { node24Action } from './node24.js'
 import { delayChart, membersChart, withHeadline, withPerformance } from './performance-page.js'
@@ -24,6 +25,7 @@ const MADE: Readonly<Record<string, (present: string) => string>> = {
   'docs/clusters.schema.json': () => clustersSchema(yaml),
   'docs/develop/architecture.md': withContents,
   'docs/develop/upgrade-rules.md': withUpgradeRules,
+  'docs/health.md': withFaultTable,
   'docs/inputs.md': (page) => withTables(page, yaml),
   'docs/inputs.zh-CN.md': (page) => withTables(page, yaml, chinese),
   'docs/performance.md': (page) => withPerformance(page, found),

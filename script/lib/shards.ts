@@ -8,6 +8,7 @@ export const SHARDS = [
   'compat',
   'data',
   'fleet',
+  'health',
   'hosts',
   'kinds',
   'lab',
@@ -43,6 +44,7 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
   ],
   [/^src\/(.*(raft|save-snapshots)|etcd\/upgrade)/, ['upgrade']],
   [/^src\/(pki\/|observe\/|health\/|run\/(health\/|verdict|final-checks))/, ['tls-health']],
+  [/^src\/(observe|health|run\/health)\//, ['health']],
   [
     /^(src\/(inputs|command-line|ci|init|report)\/|action\.yml|node24\/|templates\/)/,
     ['bootstrap', 'compat', 'fleet'],
@@ -58,7 +60,7 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
   [/^(README\.md|docs\/secrets\.md|docs\/examples\/|__tests__\/(docs|workflows)\/)/, ['bootstrap']],
   [/^docs\/secrets\.md/, ['tls-health']],
   [/^docs\/examples\//, ['data']],
-  [/^docs\/least-privilege\.md/, ['bootstrap', 'tls-health']],
+  [/^docs\/least-privilege\.md/, ['bootstrap', 'health', 'tls-health']],
   [/^docs\/authentication\.md/, ['tls-health']],
   [/^docs\/existing-clusters\.md/, ['adopted']],
 

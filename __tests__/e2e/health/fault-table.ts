@@ -1,0 +1,149 @@
+/**
+ * The faults that this shard injects, and what each check must report. script/generate writes the table into
+ * docs/health.md, so this file imports nothing from the lab.
+ */
+
+/** The kinds of the findings that a check must report, and of the rules that it must list as not checked. */
+export interface Expected {
+  readonly errors?: readonly string[]
+  readonly warnings?: readonly string[]
+  readonly unchecked?: readonly string[]
+}
+
+export interface Fault {
+  readonly title: string
+  /** Also applies to `status` and `diagnose`. */
+  readonly root: Expected
+  readonly withoutRoot: Expected
+  readonly endpoints: Expected
+  /** Kinds that are true side effects of the fault on any member, and that may or may not be reported. */
+  readonly sideEffects?: readonly string[]
+}
+
+type Modes = Pick<Fault, 'root' | 'withoutRoot' | 'endpoints'>
+
+const everywhere = (expected: Expected): Modes => ({
+  root: expected,
+  withoutRoot: expected,
+  endpoints: expected,
+})
+
+const onlyRoot = (severity: 'errors' | 'warnings', kind: string): Modes => ({
+  ...everywhere({ unchecked: [kind] }),
+  root: { [severity]: [kind] },
+})
+
+/** Every check sees that the member is down, and only root sees why. */
+const downBecause = (kind: string): Modes => ({
+  ...everywhere({ errors: ['down'], unchecked: [kind] }),
+  root: { errors: ['down', kind] },
+})
+
+const FAILING_REQUESTS = ['failed-proposals', 'failed-requests', 'slow-requests']
+
+export const SERVICE_FAULTS = {
+  stopped: { title: 'A member is stopped', ...downBecause('stopped') },
+  lostQuorum: {
+    title: 'Two of three members are stopped',
+    ...downBecause('stopped'),
+    sideEffects: ['down', 'leader', ...FAILING_REQUESTS],
+  },
+  hostOff: { title: 'A host is powered off', ...everywhere({ errors: ['down'] }) },
+  frozen: { title: 'A process is frozen', ...downBecause('frozen') },
+  crashes: { title: 'A member keeps crashing, but is up now', ...onlyRoot('warnings', 'restarts') },
+  cannotStart: { title: 'A member exits at every start', ...downBecause('restarts') },
+  disabled: { title: 'A unit would not start at boot', ...onlyRoot('warnings', 'boot') },
+  fewDescriptors: {
+    title: 'File descriptors are running out',
+    ...everywhere({ warnings: ['file-descriptors'] }),
+  },
+  noDescriptors: {
+    title: 'Clients have used up the file descriptors',
+    root: { errors: ['down', 'file-descriptors'] },
+    withoutRoot: { warnings: ['file-descriptors'], unchecked: ['client-port'] },
+    endpoints: { errors: ['down'], unchecked: ['file-descriptors'] },
+  },
+} satisfies Record<string, Fault>
+
+export const DISK_FAULTS = {
+  slowDisk: {
+    title: 'Disk syncs take 300 ms on one member',
+    ...everywhere({ warnings: ['slow-disk'] }),
+  },
+  stalledDisks: {
+    title: 'Disk syncs take 8 s on all members',
+    ...everywhere({ errors: ['slow-disk'] }),
+    sideEffects: ['down', 'status', 'unread', 'leader', 'term', 'leader-changes', ...FAILING_REQUESTS],
+  },
+  hungDisk: {
+    title: 'A disk hangs',
+    ...everywhere({ errors: ['down', 'slow-disk'] }),
+    sideEffects: FAILING_REQUESTS,
+  },
+  noSpace: { title: 'A disk is almost full', ...onlyRoot('warnings', 'disk-full') },
+  noInodes: { title: 'A disk has no free inodes', ...onlyRoot('warnings', 'disk-full') },
+  readOnly: { title: 'A disk is read-only', ...downBecause('disk-full'), sideEffects: ['restarts'] },
+  databaseDeleted: { title: 'The database file was deleted', ...onlyRoot('errors', 'data-missing') },
+  walDeleted: { title: 'The WAL files were deleted', ...onlyRoot('errors', 'data-missing') },
+} satisfies Record<string, Fault>
+
+export const DATABASE_FAULTS = {
+  diverged: {
+    title: 'A member holds different data',
+    ...everywhere({ errors: ['data'] }),
+    withoutRoot: { unchecked: ['data'] },
+  },
+  nearQuota: { title: 'The database is near its quota', ...everywhere({ warnings: ['database-full'] }) },
+  overQuota: {
+    title: 'The database has exceeded its quota',
+    ...everywhere({ errors: ['alarm'] }),
+    sideEffects: FAILING_REQUESTS,
+  },
+  orphanedAlarm: { title: 'A removed member has left an alarm', ...everywhere({ errors: ['alarm'] }) },
+  fragmented: { title: 'The database is mostly free pages', ...everywhere({ warnings: ['free-pages'] }) },
+  unstartedLearner: {
+    title: 'A learner was added and never started',
+    ...everywhere({ errors: ['members'] }),
+    withoutRoot: { unchecked: ['members'] },
+  },
+} satisfies Record<string, Fault>
+
+export const NETWORK_FAULTS = {
+  clientPortClosed: {
+    title: 'A firewall blocks a client port',
+    ...everywhere({ unchecked: ['client-port'] }),
+    endpoints: { errors: ['down'] },
+  },
+  peerPortClosed: {
+    title: 'A firewall blocks a peer port',
+    ...everywhere({ warnings: ['peer-link'] }),
+    endpoints: { unchecked: ['peer-link'] },
+  },
+  partitioned: {
+    title: 'A member is cut off from its peers',
+    ...everywhere({ errors: ['down'] }),
+    sideEffects: ['leader', 'peer-link', ...FAILING_REQUESTS],
+  },
+  slowLink: {
+    title: 'The link to a member is congested',
+    ...everywhere({ warnings: ['slow-link'] }),
+  },
+  leaderChanges: { title: 'The leader keeps changing', ...everywhere({ warnings: ['leader-changes'] }) },
+  certificateDue: {
+    title: 'A certificate expires soon',
+    ...everywhere({ warnings: ['certificates'] }),
+    withoutRoot: { unchecked: ['certificates'] },
+  },
+  certificatesExpired: {
+    title: 'All certificates have expired',
+    ...everywhere({ errors: ['tls', 'certificates'] }),
+    withoutRoot: { unchecked: ['certificates'] },
+  },
+} satisfies Record<string, Fault>
+
+export const ALL_FAULTS: readonly Fault[] = [
+  SERVICE_FAULTS,
+  DISK_FAULTS,
+  DATABASE_FAULTS,
+  NETWORK_FAULTS,
+].flatMap((group) => Object.values<Fault>(group))
