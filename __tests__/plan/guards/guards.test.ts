@@ -5,7 +5,7 @@ import { type Operation, OPERATIONS } from '../../../src/cluster/operations.js'
 import { GUARDS, refusalByGuards } from '../../../src/plan/guards/guards.js'
 import type { UnfinishedWork } from '../../../src/plan/guards/unfinished-work.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
-import type { Plan } from '../../../src/plan/plan.js'
+import { type Plan, aboutMembers } from '../../../src/plan/plan.js'
 import { refusalOfWrites } from '../../../src/plan/restore/keys.js'
 import { planRestOfRestore } from '../../../src/plan/restore/resume.js'
 import { mustBeWithoutAlarms } from '../../../src/run/deploy.js'
@@ -198,7 +198,12 @@ describe('expect-cluster-id', () => {
     'protects the unfinished work of one wrongly listed host: %o',
     (marker) => {
       const observed = serving(() => ({ ...marker, dataOf: { ...dataOf, clusterId: 'def' } }))
-      expect(kindsOf(decide(asking('deploy', clusterId), observed))).toEqual(['unexpected-cluster'])
+      const { member } = observed.hosts.find((host) => host.dataOf?.clusterId === 'def')!
+      for (const expected of [clusterId, '']) {
+        expect(decide(asking('deploy', expected), observed)).toMatchObject({
+          findings: [{ kind: 'unexpected-cluster', about: aboutMembers(member) }],
+        })
+      }
     },
   )
 

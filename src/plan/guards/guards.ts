@@ -2,7 +2,7 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { Operation } from '../../cluster/operations.js'
 import type { BlockedPlan } from '../plan.js'
-import { refusalOfOtherCluster } from './identity.js'
+import { refusalOfOtherCluster, refusalOfForeignWork } from './identity.js'
 import type { GuardedState } from './state.js'
 import { type BlockingWork, refusalOfUnfinishedWork, type UnfinishedWork } from './unfinished-work.js'
 
@@ -96,6 +96,7 @@ export const refusalByGuards = (desired: Desired, state: GuardedState): BlockedP
   const { identity, work } = GUARDS[desired.operation]
   return (
     (identity === 'guard' ? refusalOfOtherCluster(desired, state) : undefined) ??
+    refusalOfForeignWork(desired, state, (kind) => work[kind] === 'finish') ??
     refusalOfUnfinishedWork(desired.operation, state, (kind) => work[kind] === 'refuse')
   )
 }

@@ -1,21 +1,19 @@
 /** Enforces `expect-cluster-id`, whether or not the cluster is running. */
 import type { Desired } from '../../cluster/desired.js'
 import { isRestoredFrom } from '../../cluster/history.js'
-import { blocked } from '../blocked.js'
-import type { BlockedPlan } from '../plan.js'
+import { clusterNamed } from '../../cluster/observed.js'
+import { blocked, blockedIfAny } from '../blocked.js'
+import { type BlockedPlan, aboutMembers } from '../plan.js'
 import { mostCommon } from '../unset-inputs/present.js'
 import type { GuardedState } from './state.js'
 import { refusalOfUnfinishedRestore } from './unfinished-restore.js'
+import type { UnfinishedWork } from './unfinished-work.js'
 
 /** Refuses hosts that belong to another cluster than the expected one. Hosts without a cluster pass. */
 export const refusalOfOtherCluster = (desired: Desired, state: GuardedState): BlockedPlan | undefined => {
   const expected = desired.health.expectClusterId
-  const ids = [
-    clusterIdToActOn(desired, state),
-    ...(desired.operation === 'deploy' ? clusterIdsToRepair(state) : []),
-  ]
-  const found = ids.find((id) => id !== undefined && id !== expected)
-  if (expected === '' || found === undefined) return undefined
+  const found = clusterIdToActOn(desired, state)
+  if (expected === '' || found === undefined || found === expected) return undefined
   // The ID changes in the middle of a restore, so the input may well be correct.
   const isBeingRestored = state.hosts.some(({ unfinishedRestore: record }) =>
     [record?.oldClusterId, record?.clusterId].includes(expected),
@@ -47,8 +45,32 @@ const clusterIdToActOn = (
   return cluster?.clusterId ?? mostCommon(onDisks, undefined)
 }
 
-/** A deploy finishes interrupted work first, before it notices that a single host is of another cluster. */
-const clusterIdsToRepair = ({ hosts }: GuardedState): readonly string[] =>
-  hosts.flatMap(({ dataOf, unconfirmed, unprovenSwitch }) =>
-    dataOf && (unconfirmed === true || unprovenSwitch === dataOf.clusterId) ? dataOf.clusterId : [],
-  )
+/**
+ * Refuses to finish the work on a host that belongs to another cluster. Unfinished work is planned before the
+ * hosts are compared with the member list, so one wrongly listed host would otherwise be changed.
+ */
+export const refusalOfForeignWork = (
+  { health: { expectClusterId } }: Desired,
+  { cluster, hosts }: GuardedState,
+  finishes: (work: UnfinishedWork) => boolean,
+): BlockedPlan | undefined => {
+  const own = expectClusterId || cluster?.clusterId
+  // During and after a restore, hosts of one cluster have different IDs.
+  if (!own || hosts.some(({ unfinishedRestore }) => unfinishedRestore)) return undefined
+  const findings = hosts.flatMap(({ member, dataOf, moving, unconfirmed, unprovenSwitch }) => {
+    const other = dataOf?.clusterId
+    if (!other || other === own || isRestoredFrom(hosts, own, other)) return []
+    const wouldChange =
+      (moving && finishes('data-move')) ||
+      (unconfirmed && finishes('member-change')) ||
+      (unprovenSwitch === other && finishes('authentication-switch'))
+    if (!wouldChange) return []
+    return {
+      kind: 'unexpected-cluster',
+      about: aboutMembers(member),
+      problem: `has the data and an unfinished change of ${clusterNamed(other)}, not of ${clusterNamed(own)}`,
+      next: 'remove it from hosts, and finish that change with a deploy of its own cluster',
+    }
+  })
+  return blockedIfAny('a host belongs to another cluster', findings)
+}
