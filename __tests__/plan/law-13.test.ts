@@ -4,9 +4,9 @@ import type { Observed } from '../../src/cluster/observed.js'
 import { planRun } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { PLAN_KINDS } from '../../src/plan/plan.js'
-import { planDigest } from '../../src/plan/steps/digest.js'
 import { IS_LONG_RUN } from '../long.js'
 import { changed, cluster, down, running, service, unit } from './change/worlds.js'
+import { digestFor } from './digest.fixture.js'
 import * as w from './world.js'
 
 const [one, two, three] = w.names as [string, string, string]
@@ -109,7 +109,7 @@ describe('law 13: the same plan and the same digest, in any order of answers', (
   it.each(WORLDS)('%s', (_, world) => {
     const decided = (observed: Observed) => {
       const { plan, target: desired } = planRun(w.desired, observed, { now: w.now })
-      return { plan, digest: planDigest(plan, desired) }
+      return { plan, digest: digestFor(plan, desired) }
     }
     const first = decided(world)
     fc.assert(

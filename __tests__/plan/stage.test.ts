@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import type { Observed } from '../../src/cluster/observed.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { stageKindsOf } from '../../src/plan/stages/planners.js'
-import { planDigest } from '../../src/plan/steps/digest.js'
 import { findingsOf, stagesOf } from './acts.js'
 import { changed, down, running, service } from './change/worlds.js'
+import { digestFor } from './digest.fixture.js'
 import * as w from './world.js'
 
 const [one, two, three] = w.names as [string, string, string]
@@ -99,7 +99,7 @@ describe('the stages of a plan', () => {
   })
 
   it('keep their digest where nothing but what is left unconfirmed is added: the host reverts that on its own', () => {
-    const digest = (world: Observed) => planDigest(planOf(world), w.desired)
+    const digest = (world: Observed) => digestFor(planOf(world), w.desired)
     const before = changed({ 0: service({ unitFileState: 'disabled' }) })
     expect(digest(left(1, before))).toBe(digest(before))
     expect(digest(before)).not.toBe(digest(changed({})))

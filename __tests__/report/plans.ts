@@ -5,11 +5,11 @@ import { failureFacts } from '../../src/failure.js'
 import { blockedFailure } from '../../src/plan/blocked.js'
 import { planRun } from '../../src/plan/make-plan.js'
 import { shownPlan } from '../../src/plan/plan.js'
-import { planDigest } from '../../src/plan/steps/digest.js'
 import type { Outcome } from '../../src/report/outcome.js'
 import { changed, cluster, down, running, statuses, unit } from '../plan/change/worlds.js'
-import * as w from '../plan/world.js'
+import { digestFor } from '../plan/digest.fixture.js'
 import { outcome } from './samples.js'
+import * as w from '../plan/world.js'
 
 /** What a run in mode `plan` comes to in this world. */
 const planned = (observed: Observed, change: Partial<Desired> = {}): Outcome => {
@@ -20,7 +20,7 @@ const planned = (observed: Observed, change: Partial<Desired> = {}): Outcome => 
     healthy: false,
     verdict: undefined,
     plan: shownPlan(plan),
-    planDigest: planDigest(plan, { ...desired, etcd: asked.etcd }) || undefined,
+    planDigest: digestFor(plan, { ...desired, etcd: asked.etcd }) || undefined,
     failure: plan.kind === 'blocked' ? failureFacts(blockedFailure(plan)) : undefined,
   })
 }

@@ -87,3 +87,6 @@ export const membersInNewLayout = (stages: readonly Stage[]): readonly string[] 
  */
 export const stagesBeforeNextLook = (stages: readonly Stage[]): readonly Stage[] =>
   stages[0]?.kind === 'revert-leftovers' || stages[0]?.kind === 'resume' ? stages.slice(0, 1) : stages
+
+export const replacesCa = (stages: readonly Stage[]): boolean =>
+  stages.some((stage) => stage.kind === 'roll' && stage.items.some(({ parts }) => parts.includes('ca')))

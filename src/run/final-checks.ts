@@ -9,7 +9,7 @@ import { type HealthProbe, withReadsAhead } from '../observe/health/probe.js'
 import { connectedAhead } from '../observe/loopback.js'
 import { touchesMembers } from '../plan/plan-kind.js'
 import type { ReadyPlan } from '../plan/plan.js'
-import { membersIn } from '../plan/stage.js'
+import { membersIn, replacesCa } from '../plan/stage.js'
 import { certifiedIn } from '../plan/stages/planners.js'
 import { noteCertificateDays, observedPems, readMemberPems } from './certificate-expiry.js'
 import { gateOnHealth } from './health/check.js'
@@ -54,8 +54,7 @@ export const readWhilePlanning = async (
 }
 
 const changesTlsFiles = ({ stages }: ReadyPlan): boolean =>
-  certifiedIn(stages).length > 0 ||
-  stages.some((stage) => stage.kind === 'roll' && stage.items.some(({ parts }) => parts.includes('ca')))
+  certifiedIn(stages).length > 0 || replacesCa(stages)
 
 export interface FinishedPlan {
   /** The result of `readWhilePlanning`. Only an empty plan uses it. */

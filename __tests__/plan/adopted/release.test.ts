@@ -18,9 +18,10 @@ import { placesToSearchFor } from '../../../src/plan/locate/search.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { shownPlan } from '../../../src/plan/plan.js'
 import { recordFacts } from '../../../src/plan/record.js'
-import { isApprovedBy, planDigest } from '../../../src/plan/steps/digest.js'
+import { isApprovedBy } from '../../../src/plan/steps/digest.js'
 import { adoptedFilesAfterStep } from '../../../src/run/verdict-effects.js'
 import { findingsOf, readyOf } from '../acts.js'
+import { digestFor } from '../digest.fixture.js'
 import { expectWording, mentioning } from '../findings.js'
 import {
   bareHost,
@@ -296,8 +297,8 @@ describe('an adopted cluster', () => {
       const observed = { ...seen, upgrade: { rows: [{ member: members[0]!.name, rows }] } }
       const plan = readyOf(makePlan(asked, observed, { now }))
       return {
-        digest: planDigest(plan, asked),
-        accepts: (digest: string) => isApprovedBy(digest, plan, asked, observed),
+        digest: digestFor(plan, asked),
+        accepts: (digest: string) => isApprovedBy(digest, plan, asked, observed, asked),
       }
     }
     const [whole, busy] = [planWith(cluster.members), planWith([])]

@@ -4,12 +4,12 @@ import type { MemberStatus, Observed } from '../../../src/cluster/observed.js'
 import { raftMembersOf } from '../../../src/cluster/raft-members.js'
 import { planRun } from '../../../src/plan/make-plan.js'
 import type { Finding, Plan } from '../../../src/plan/plan.js'
-import { planDigest } from '../../../src/plan/steps/digest.js'
 import { readyOf } from '../acts.js'
+import { digestFor } from '../digest.fixture.js'
 import { expectWording } from '../findings.js'
 import { planOf, rows, stopped } from '../members/worlds.js'
-import * as w from '../world.js'
 import { running } from './worlds.js'
+import * as w from '../world.js'
 
 const [V35, V36, V37] = ['3.5.33', '3.6.14', '3.7.1']
 const ENABLED = { storageVersion: '3.5.0', downgradeTo: '3.5.0' }
@@ -201,7 +201,7 @@ describe('law 22: after a downgrade was interrupted', () => {
     expect(outline(noted(all(V36, ENABLED)), to(V35))).toBe('refused: release-unreachable'))
 
   it('the plan that was approved stays approved until a member has gone back', () => {
-    const digestOf = (world: Observed) => planDigest(planOf(world, back()), { ...w.desired, ...back() })
+    const digestOf = (world: Observed) => digestFor(planOf(world, back()), { ...w.desired, ...back() })
     expect(digestOf(noted(all(V36, ENABLED)))).toBe(digestOf(all(V36)))
   })
 

@@ -3,12 +3,12 @@ import type { Desired } from '../../../src/cluster/desired.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { isCutOff } from '../../../src/plan/change/links.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
-import { planDigest } from '../../../src/plan/steps/digest.js'
 import { planJson } from '../../../src/report/json.js'
 import { actsOf, findingsOf, readyOf, shortly } from '../acts.js'
+import { digestFor } from '../digest.fixture.js'
 import { finding } from '../findings.js'
-import * as w from '../world.js'
 import { type Change, changed, cluster, down, planOf, runs, service, statuses } from './worlds.js'
+import * as w from '../world.js'
 
 const [one, two, three] = w.names as [string, string, string]
 const HOUR = 3_600_000
@@ -49,7 +49,7 @@ describe('members that are cut off by their certificates', () => {
     expect(actsOf(plan).map(shortly)).toEqual(renewals(one, two, three))
     expect(actsOf(plan).every((step) => step.kind === 'certificates' && step.cutOff === true)).toBe(true)
     expect(planJson(plan)).toMatchObject({ first: true, notes: [expect.stringContaining('no quorum')] })
-    expect(planDigest(plan, w.desired)).toMatch(/^[0-9a-f]{64}$/)
+    expect(digestFor(plan, w.desired)).toMatch(/^[0-9a-f]{64}$/)
   })
 
   it('get them where they connect from addresses that none of them takes, also once they were moved', () => {

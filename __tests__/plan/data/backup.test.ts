@@ -3,9 +3,9 @@ import { DIVERGED } from '../../../src/cluster/divergence.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { ClusterObserved, MemberStatus, Observed } from '../../../src/cluster/observed.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
-import { planDigest } from '../../../src/plan/steps/digest.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { running } from '../change/worlds.js'
+import { digestFor } from '../digest.fixture.js'
 import { expectWording, finding, mentioning } from '../findings.js'
 import * as w from '../world.js'
 
@@ -78,7 +78,7 @@ describe('planBackup', () => {
 
   it('restarts nothing, writes no unit, and names the cluster', () => {
     expect(plan(world({}))).toMatchObject({ units: [], clusterId: cluster.clusterId })
-    expect(planDigest(plan(world({})), desired)).toMatch(/^[0-9a-f]{64}$/)
+    expect(digestFor(plan(world({})), desired)).toMatch(/^[0-9a-f]{64}$/)
   })
 
   it('goes on beside a member that is down and under the alarm NOSPACE, and warns of both', () => {

@@ -6,9 +6,9 @@ import type { MemberStatus, Observed } from '../../../src/cluster/observed.js'
 import { defragFindings } from '../../../src/plan/data/defrag.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import type { Plan } from '../../../src/plan/plan.js'
-import { planDigest } from '../../../src/plan/steps/digest.js'
 import { findingsOf, readyOf, stagesOf } from '../acts.js'
 import { changed, cluster, down, statuses } from '../change/worlds.js'
+import { digestFor } from '../digest.fixture.js'
 import { expectWording, finding, mentioning } from '../findings.js'
 import * as w from '../world.js'
 
@@ -218,7 +218,7 @@ describe('whatever the sizes are', () => {
           cluster: { ...seen.cluster!, statuses: seen.cluster!.statuses!.toReversed() },
         }
         const desired = defragOf({ recoverSpace })
-        expect(planDigest(planOf(turned, desired), desired)).toBe(planDigest(plan, desired))
+        expect(digestFor(planOf(turned, desired), desired)).toBe(digestFor(plan, desired))
       }),
       { numRuns: 500 },
     )

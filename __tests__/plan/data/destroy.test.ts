@@ -3,8 +3,8 @@ import type { MemberHome, MemberToDestroy } from '../../../src/cluster/destroy.j
 import type { DestroyAsked } from '../../../src/cluster/snapshots.js'
 import { serviceAndDirectoriesOf, planDestroy, etcdsSharingDataDir } from '../../../src/plan/data/destroy.js'
 import type { Finding, Plan } from '../../../src/plan/plan.js'
-import { planDigest } from '../../../src/plan/steps/digest.js'
 import { planLines } from '../../../src/report/lines.js'
+import { digestFor } from '../digest.fixture.js'
 import { expectWording } from '../findings.js'
 import * as w from '../world.js'
 
@@ -162,4 +162,4 @@ describe('the plan of destroy', () => {
 })
 
 it('needs another approval to delete the data than to set it aside', () =>
-  expect(planDigest(plan({}, {}, { removeData: true }), w.desired)).not.toBe(planDigest(plan(), w.desired)))
+  expect(digestFor(plan({}, {}, { removeData: true }), w.desired)).not.toBe(digestFor(plan(), w.desired)))

@@ -5,10 +5,11 @@ import type { StoredSnapshot } from '../../../src/cluster/snapshots.js'
 import { otherClustersNotes, planRetention } from '../../../src/plan/data/retention.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { ownSnapshotsNewestFirst } from '../../../src/plan/restore/choose-snapshot.js'
-import { isApprovedBy, planDigest } from '../../../src/plan/steps/digest.js'
+import { isApprovedBy } from '../../../src/plan/steps/digest.js'
 import { planLines } from '../../../src/report/lines.js'
 import { readyOf } from '../acts.js'
 import { running } from '../change/worlds.js'
+import { digestFor } from '../digest.fixture.js'
 import { mentioning } from '../findings.js'
 import * as w from '../world.js'
 
@@ -115,7 +116,7 @@ describe('the plan of an upgrade', () => {
   const onEachHost = (from: number, to: number): Observed =>
     holding(w.names.flatMap((member) => days(from, to, { member, ...given(7) })))
   const planOf = (observed: Observed) => readyOf(makePlan(upgrade, observed, { now: w.now }))
-  const digestOf = (observed: Observed): string => planDigest(planOf(observed), upgrade)
+  const digestOf = (observed: Observed): string => digestFor(planOf(observed), upgrade)
 
   it('lists each snapshot that it deletes', () => {
     expect(planLines(planOf(onEachHost(1, 8))).filter((line) => /- delete \d/.test(line))).toEqual([
@@ -134,6 +135,6 @@ describe('the plan of an upgrade', () => {
     ['more', onEachHost(1, 7), onEachHost(1, 8), false],
     ['one instead of none', onEachHost(1, 6), onEachHost(1, 7), false],
   ])('decides on its approval if it deletes %s', (_, shown, now, isApproved) => {
-    expect(isApprovedBy(digestOf(shown), planOf(now), upgrade, now)).toBe(isApproved)
+    expect(isApprovedBy(digestOf(shown), planOf(now), upgrade, now, upgrade)).toBe(isApproved)
   })
 })

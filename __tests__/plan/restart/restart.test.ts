@@ -5,10 +5,10 @@ import type { BootFacts, FleetingPath, TurnNote } from '../../../src/cluster/res
 import { makePlan } from '../../../src/plan/make-plan.js'
 import type { Plan } from '../../../src/plan/plan.js'
 import { membersIn } from '../../../src/plan/stage.js'
-import { planDigest } from '../../../src/plan/steps/digest.js'
 import { planLines } from '../../../src/report/lines.js'
 import { findingsOf, readyOf, stagesOf } from '../acts.js'
 import { type Change, changed, cluster, down, runs, service, statuses, unit } from '../change/worlds.js'
+import { digestFor } from '../digest.fixture.js'
 import { expectWording, finding, mentioning } from '../findings.js'
 import * as w from '../world.js'
 
@@ -88,7 +88,7 @@ describe('who has a turn, when the first member leads', () => {
 
   it('an approval is for these hosts and this operation, whoever leads', () => {
     const digest = (desired: Desired, boots: Boots, leader = 0) =>
-      planDigest(
+      digestFor(
         planFor(desired, boots, changed({}, { cluster: { ...cluster, statuses: statuses(leader) } })),
         desired,
       )
@@ -211,7 +211,7 @@ describe('settings that were edited by hand', () => {
     expect(turnsOf(plan)).toEqual([two, three, one])
     expect(readyOf(plan).notes).toEqual([mentioning(two, words)])
     expect(readyOf(planFor(ALWAYS, {}, edited(change))).warnings).toEqual([mentioning(two, words)])
-    expect(planDigest(plan, RESTART)).not.toBe(planDigest(planFor(RESTART), RESTART))
+    expect(digestFor(plan, RESTART)).not.toBe(digestFor(planFor(RESTART), RESTART))
   })
 
   it('a quota is applied unless the database would fill it', () => {

@@ -5,9 +5,9 @@ import type { ReadyPlan } from '../../../src/plan/plan.js'
 import type { RestoreSituation } from '../../../src/plan/restore/old-cluster.js'
 import { newRestoreRecord, planRestore } from '../../../src/plan/restore/restore.js'
 import { planRestOfRestore } from '../../../src/plan/restore/resume.js'
-import { planDigest } from '../../../src/plan/steps/digest.js'
-import * as w from '../world.js'
+import { digestFor } from '../digest.fixture.js'
 import { findingsIn, interrupted, proven, record, situation } from './scenes.js'
+import * as w from '../world.js'
 
 type Leases = RestoreAsked['leases']
 
@@ -73,7 +73,7 @@ describe('the plan of a restore', () => {
 
   it('has another digest only if leases are revoked', () => {
     const digest = (leases: Leases, ...keys: string[]) =>
-      planDigest(planOf(clientsOf(...keys), asking(leases)), w.desired)
+      digestFor(planOf(clientsOf(...keys), asking(leases)), w.desired)
     expect(digest('keep', ...PATRONI)).toBe(digest(undefined))
     expect(digest('revoke')).not.toBe(digest(undefined))
   })

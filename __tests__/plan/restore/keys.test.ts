@@ -6,10 +6,10 @@ import { planBackup } from '../../../src/plan/data/backup.js'
 import { planDefrag } from '../../../src/plan/data/defrag.js'
 import type { Plan } from '../../../src/plan/plan.js'
 import { type KeysSurveyed, planRestoreKeys, refusalOfWrites } from '../../../src/plan/restore/keys.js'
-import { planDigest } from '../../../src/plan/steps/digest.js'
 import { planLines } from '../../../src/report/lines.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { running } from '../change/worlds.js'
+import { digestFor } from '../digest.fixture.js'
 import { expectWording, finding, mentioning } from '../findings.js'
 import * as w from '../world.js'
 
@@ -173,12 +173,12 @@ describe('the plan of restore-keys', () => {
     expect(made).toMatchObject({ warnings: [mentioning('/0/', 'and 480 more')] })
     expect(made).toMatchObject({ stages: [{ items: { length: 500 } }, {}] })
     const other = planFor({ surveys: surveys.with(999, { ...surveys[999]!, sha256: 'cc' }) })
-    expect(planDigest(other, asked())).not.toBe(planDigest(made, asked()))
+    expect(digestFor(other, asked())).not.toBe(digestFor(made, asked()))
   })
 
   it('has a digest that follows only the keys to write', () => {
     const [usual, busier, other] = [{}, { added: 7, different: SURVEY.missing }, { sha256: 'cc' }].map(
-      (survey) => planDigest(plan(survey), asked()),
+      (survey) => digestFor(plan(survey), asked()),
     )
     expect(busier).toBe(usual)
     expect(other).not.toBe(usual)

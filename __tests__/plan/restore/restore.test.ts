@@ -19,9 +19,8 @@ import {
   withRestoreTarget,
 } from '../../../src/plan/restore/restore.js'
 import { planRestOfRestore } from '../../../src/plan/restore/resume.js'
-import { planDigest } from '../../../src/plan/steps/digest.js'
+import { digestFor } from '../digest.fixture.js'
 import { expectWording } from '../findings.js'
-import * as w from '../world.js'
 import {
   type Changes,
   contents,
@@ -36,6 +35,7 @@ import {
   shared,
   snapshot,
 } from './scenes.js'
+import * as w from '../world.js'
 
 describe('the revision of a restore', () => {
   it.each([
@@ -88,7 +88,7 @@ describe('the plan of a restore', () => {
   it('has a digest that depends on the file and the cluster, but not on the loss or the token', () => {
     const digest = (changes: Changes, more = {}, token = 'a'): string => {
       const target = withRestoreTarget(situation(changes), { version: '3.6.14', token })
-      return planDigest(planRestore(target, { ...proven, ...more }, w.now), w.desired)
+      return digestFor(planRestore(target, { ...proven, ...more }, w.now), w.desired)
     }
     expect(digest({ confirm: '' }, { loss: ['/a: 1 gone'] }, 'b')).toBe(digest({}))
     expect(digest({}, { snapshot: { ...snapshot, sha256: 'cd' } })).not.toBe(digest({}))

@@ -2,17 +2,17 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { firstStep } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
-import { type ReadyPlan, type RunStep } from '../../../src/plan/plan.js'
+import type { ReadyPlan, RunStep } from '../../../src/plan/plan.js'
 import { compareWithShown } from '../../../src/plan/steps/compare.js'
-import { planDigest } from '../../../src/plan/steps/digest.js'
 import { planJson } from '../../../src/report/json.js'
 import { IS_LONG_RUN } from '../../long.js'
 import { makeCa } from '../../pki/openssl.js'
 import { actsOf, findingsOf, readyOf, shortly } from '../acts.js'
+import { digestFor } from '../digest.fixture.js'
 import { mentioning } from '../findings.js'
+import { asking, begun, old, planned, young } from './rotation.js'
 import * as w from '../world.js'
 import * as r from './rotation.js'
-import { asking, begun, old, planned, young } from './rotation.js'
 
 const both = young + old
 const at = (change: Partial<r.State>): readonly r.State[] =>
@@ -108,7 +108,7 @@ describe('a new CA', () => {
   it('is approved as a whole: who approved the pause has not approved the end', () => {
     const digest = (rotation: 'pause' | 'finish', caPem = young) => {
       const { plan, target: desired } = planned(asking(rotation, { caPem }), begun)
-      return planDigest(plan, desired)
+      return digestFor(plan, desired)
     }
     expect(digest('finish')).not.toBe(digest('pause'))
     // As by hand: it is the same work.

@@ -4,14 +4,15 @@ import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { planChange } from '../../../src/plan/change/change.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
-import { planDigest } from '../../../src/plan/steps/digest.js'
+import { planDigest, settingsDigest } from '../../../src/plan/steps/digest.js'
 import { actsOf, readyOf, shortly } from '../acts.js'
 import { situation } from '../adopted/plain-world.js'
 import { changed, cluster, down, running, service, statuses, unit } from '../change/worlds.js'
+import { digestFor } from '../digest.fixture.js'
 import * as w from '../world.js'
 
 const digestOf = (observed: Observed, desired: Desired = w.desired, now = w.now): string =>
-  planDigest(planChange(desired, observed, { now }), desired)
+  digestFor(planChange(desired, observed, { now }), desired)
 
 const WORLDS: readonly [name: string, world: Observed][] = [
   ['nothing', changed({})],
@@ -108,7 +109,7 @@ describe('the digest of a plan', () => {
 
   it('is there for a bootstrap, and empty for what may not be done', () => {
     const plan = makePlan(w.desired, w.freshWorld, { now: w.now })
-    expect(planDigest(plan, w.desired)).toMatch(/^[0-9a-f]{64}$/)
+    expect(digestFor(plan, w.desired)).toMatch(/^[0-9a-f]{64}$/)
     expect(digestOf(running('3.5.16'))).toBe('')
   })
 })
@@ -136,7 +137,7 @@ describe('the inputs for certificates', () => {
         { mode: 'plan', certificates, leftOut: KEPT_INPUTS.filter((input) => input !== 'certificate-sans') },
         { clients: 'https', peers: 'https' },
       )
-      return planDigest(readyOf(makePlan(asked, observed, { now: w.now })), asked)
+      return digestFor(readyOf(makePlan(asked, observed, { now: w.now })), asked)
     })
     expect(soon).not.toBe(later)
   })
@@ -168,4 +169,13 @@ it('keeps the digests that 2ecca42e gave to an empty plan, an upgrade and a new 
       "d9e664ee93a70b2d2a5e8184d25125a38fbea6fe9082254d3cb8882e00ad422c",
     ]
   `)
+})
+
+it('the approval of a resumed restore covers listen= and snapshot, but not a lost host', () => {
+  const members = w.desired.members.map((member) => ({ ...member, listen: ['0.0.0.0'] }))
+  const approved = settingsDigest({ ...w.desired, members })
+  const snapshot = { ...w.desired.snapshot, when: 'always' } as const
+  expect(settingsDigest(w.desired)).not.toBe(approved)
+  expect(settingsDigest({ ...w.desired, members, snapshot })).not.toBe(approved)
+  expect(settingsDigest({ ...w.desired, members: members.slice(1) })).toBe(approved)
 })

@@ -8,11 +8,11 @@ import { judgeUpgrade } from '../../../src/etcd/upgrade.js'
 import { describeWaypoint } from '../../../src/plan/change/upgrade.js'
 import { planRun } from '../../../src/plan/make-plan.js'
 import type { ReadyPlan } from '../../../src/plan/plan.js'
-import { planDigest } from '../../../src/plan/steps/digest.js'
 import { waypointsTo } from '../../../src/plan/steps/waypoints.js'
 import { planJson } from '../../../src/report/json.js'
 import { findingsOf } from '../acts.js'
 import { running } from '../change/worlds.js'
+import { digestFor } from '../digest.fixture.js'
 import { expectWording, finding, mentioning } from '../findings.js'
 import * as w from '../world.js'
 
@@ -130,7 +130,7 @@ describe('the plan of a way', () => {
   })
 
   it('has a digest that stands for the whole way', () => {
-    const digestOf = ({ plan: of, target: desired }: ReturnType<typeof planned>) => planDigest(of, desired)
+    const digestOf = ({ plan: of, target: desired }: ReturnType<typeof planned>) => digestFor(of, desired)
     const digests = ['3.6.14', '3.6.13', '3.5.33'].map((version) =>
       digestOf(planned(to(version), all('3.4.23'))),
     )

@@ -4,10 +4,10 @@ import type { Observed } from '../../../src/cluster/observed.js'
 import { parseExecStart } from '../../../src/etcd/parse-unit.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
-import { planDigest } from '../../../src/plan/steps/digest.js'
 import { withOrigins } from '../../../src/plan/unset-inputs/origins.js'
 import { readyOf } from '../acts.js'
 import { changed, running } from '../change/worlds.js'
+import { digestFor } from '../digest.fixture.js'
 import * as w from '../world.js'
 
 const ALL = Object.fromEntries(
@@ -67,7 +67,7 @@ describe('the plan says where a value came from', () => {
   it('and keeps its digest, so that a moved line voids no approval', () => {
     const asked = withEtcd({ args: [QUOTA] })
     const [one, other] = [ALL, undefined].map((origins) => planned(asked, changed({}), origins))
-    expect(planDigest(one!, asked)).toBe(planDigest(other!, asked))
+    expect(digestFor(one!, asked)).toBe(digestFor(other!, asked))
   })
 })
 

@@ -8,10 +8,10 @@ import { parseExecStart } from '../../../src/etcd/parse-unit.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { makePlan, planRun } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
-import { planDigest } from '../../../src/plan/steps/digest.js'
 import { IS_LONG_RUN } from '../../long.js'
 import { actsOf, findingsOf, readyOf } from '../acts.js'
 import { statuses } from '../change/worlds.js'
+import { digestFor } from '../digest.fixture.js'
 import { expectWording, advice, finding } from '../findings.js'
 import * as w from '../world.js'
 
@@ -122,7 +122,7 @@ describe('with version and cluster-token left out', () => {
           planned(observed),
           planned({ ...observed, hosts: [...observed.hosts].reverse() }),
         ]
-        const digest = (of: typeof one) => planDigest(of.plan, { ...of.target, etcd: leftOut.etcd })
+        const digest = (of: typeof one) => digestFor(of.plan, { ...of.target, etcd: leftOut.etcd })
         expect(digest(other)).toBe(digest(one))
         expect(planned(observed)).toEqual(one)
       }),

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { type Stage, stagesBeforeNextLook } from '../../../src/plan/stage.js'
-import { planDigest } from '../../../src/plan/steps/digest.js'
 import {
   dependentEffects,
   idleDependentWarnings,
@@ -11,6 +10,7 @@ import {
 import { planLines } from '../../../src/report/lines.js'
 import { readyOf } from '../acts.js'
 import { changed, running, service } from '../change/worlds.js'
+import { digestFor } from '../digest.fixture.js'
 import * as w from '../world.js'
 
 const shown = (observed: Observed) =>
@@ -56,7 +56,7 @@ describe('units that depend on etcd', () => {
     expect(planLines(shown(used))).toContain(
       `  clients will notice: ${w.names.join(', ')}: haproxy.service, patroni.service will be restarted with etcd`,
     )
-    expect(planDigest(shown(used), w.desired)).toBe(planDigest(shown(plain), w.desired))
+    expect(digestFor(shown(used), w.desired)).toBe(digestFor(shown(plain), w.desired))
   })
 
   it.each([

@@ -2,8 +2,8 @@
  * What the digest covers beyond stages and units: the contents that executors take from the inputs. Each part
  * is present only if the plan writes such contents, so that an unused input cannot void an approval.
  *
- * Fields are excluded by name, which means that a new field is covered by default. docs/plan-digest.md lists
- * the inputs that are excluded on purpose.
+ * Certificate and snapshot fields are excluded by name, so a new one is covered by default.
+ * docs/plan-digest.md lists the inputs that are excluded on purpose.
  */
 import { type Desired, type DesiredRelease, isGiven, KEPT_INPUTS } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -11,7 +11,7 @@ import type { Observed } from '../../cluster/observed.js'
 import { archOfMachine, givenDigest, pinnedDigest } from '../../etcd/release.js'
 import { sha256 } from '../differences/text-diff.js'
 import { allStages, type ReadyPlan } from '../plan.js'
-import { membersIn, type Stage } from '../stage.js'
+import { membersIn, type Stage, replacesCa } from '../stage.js'
 import { certifiedIn } from '../stages/planners.js'
 
 /** The inputs of a run and its hosts. */
@@ -27,9 +27,6 @@ export const digestedContents = (plan: ReadyPlan, { asked, hosts }: PlannedFrom)
   const stages = allStages(plan)
   const archives = hosts.flatMap((host) => unofficialArchives(asked.release, stages, host)).sort()
   const laterStages = (plan.steps ?? []).slice(1).flatMap((step) => step.stages)
-  const changesCaLater = laterStages.some(
-    (stage) => stage.kind === 'roll' && stage.items.some(({ parts }) => parts.includes('ca')),
-  )
   const addsUnit = stages.some(({ items }) =>
     items.some((item) => 'act' in item && item.act === 'write-unit'),
   )
@@ -37,7 +34,7 @@ export const digestedContents = (plan: ReadyPlan, { asked, hosts }: PlannedFrom)
     // The name of a unit is not in its text.
     ...(addsUnit && { serviceName: asked.layout.serviceName }),
     ...(certifiedIn(stages).length > 0 && { certificates: certificateContents(asked) }),
-    ...(changesCaLater && { finalCa: sha256(asked.certificates.caPem) }),
+    ...(replacesCa(laterStages) && { finalCa: sha256(asked.certificates.caPem) }),
     ...(archives.length > 0 && { archives }),
     ...(membersIn(stages, 'snapshot').length > 0 &&
       snapshotSettings(asked, membersIn(laterStages, 'snapshot').length > 0)),
@@ -51,6 +48,8 @@ export const digestedSettings = (asked: Desired): object => ({
   leftOut: asked.leftOut,
   // A restore may be finished without a lost host, and compares its members by itself.
   certificates: certificateContents({ ...asked, members: [] }),
+  listen: [...new Set(asked.members.flatMap(({ listen = [] }) => listen))].sort(),
+  snapshot: asked.snapshot.when,
   archives: [asked.release.archiveSha256, asked.release.downloadBaseUrl],
   ...snapshotSettings(asked, false),
 })

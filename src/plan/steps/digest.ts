@@ -18,11 +18,7 @@ type FirstTarget = Desired & Partial<Target>
  * of the snapshot. It also omits an unconfirmed change of an earlier run. The hosts roll that back, so a plan
  * that was approved before that run died stays approved.
  */
-export const planDigest = (
-  plan: Plan,
-  target: FirstTarget,
-  from: PlannedFrom = { asked: target, hosts: [] },
-): string =>
+export const planDigest = (plan: Plan, target: FirstTarget, from: PlannedFrom): string =>
   plan.kind === 'blocked' ? '' : digestOf(digestedFacts(plan, target, from), countSnapshotDeletions(plan))
 
 /**
@@ -55,7 +51,7 @@ export const isApprovedBy = (
   plan: ReadyPlan,
   target: FirstTarget,
   observed: Observed,
-  asked: Desired = target,
+  asked: Desired,
 ): boolean => {
   const variants = [plan, ...plansIfBusy(plan, observed)].map((variant) =>
     digestedFacts(variant, target, { asked, hosts: observed.hosts }),
