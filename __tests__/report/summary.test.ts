@@ -84,13 +84,10 @@ describe('a failure', () => {
     )
   })
 
-  it('names every problem of a verdict, and which conditions did not hold', () => {
+  it('names every problem of a verdict', () => {
     const page = pageOf(OUTCOMES['health that failed']!)
     expect(page).toContain('| etcd-192.168.1.2 | ❌ unhealthy: context deadline exceeded |')
     expect(page).toContain('### Problems\n\n- etcd-192.168.1.2 is unhealthy: context deadline exceeded\n')
-    expect(page).toContain('| Every endpoint is healthy | ❌ | 2 of 3 |')
-    expect(page).toContain('| All agree on one leader | ❌ | no |')
-    expect(page).toContain('| No alarm is raised | ❌ | NOSPACE of etcd-192.168.1.3 |')
   })
 })
 

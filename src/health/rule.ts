@@ -77,3 +77,14 @@ export const clusterErrors = (
   causes: readonly string[],
   next: string,
 ): readonly HealthFinding[] => causes.map((cause) => ({ kind, severity: 'error', members: [], cause, next }))
+
+/** A rule about the cluster as a whole must not pass merely because nobody answers. */
+export const uncheckedIfSilent = (
+  { state }: RuleInput,
+  kind: string,
+  subject: string,
+): readonly Unchecked[] => {
+  const reason = 'no member reports its status'
+  const isSilent = state.endpoints.every(({ memberId }) => memberId === '')
+  return isSilent ? [{ kind, text: `${subject} (${reason})`, subject, reason }] : []
+}

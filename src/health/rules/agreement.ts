@@ -2,7 +2,7 @@ import type { EndpointAnswers } from '../../cluster/answers.js'
 import { groupBy } from '../../cluster/group-by.js'
 import { DIAGNOSE_SLOWNESS } from '../advice.js'
 import type { HealthFinding } from '../finding.js'
-import { clusterErrors, type HealthRule, type RuleInput } from '../rule.js'
+import { clusterErrors, type HealthRule, type RuleInput, uncheckedIfSilent } from '../rule.js'
 import { withoutStatus } from '../state.js'
 import { type ClusterState, describeEndpoint, whoAnswered } from '../verdict.js'
 
@@ -23,7 +23,10 @@ export const ONE_CLUSTER: HealthRule = {
       'list the members of one cluster, and check expect-cluster-id',
     )
   },
-  unchecked: ({ ports }) => (ports ? [{ kind: 'cluster', text: 'the ID of the cluster' }] : []),
+  unchecked: (input) =>
+    input.ports
+      ? [{ kind: 'cluster', text: 'the ID of the cluster' }]
+      : uncheckedIfSilent(input, 'cluster', 'the ID of the cluster'),
 }
 
 export const ONE_LEADER: HealthRule = {
@@ -61,11 +64,13 @@ export const ONE_LEADER: HealthRule = {
       ...clusterErrors('term', differ('disagree on the raft term', 'raftTerm'), DIAGNOSE_SLOWNESS),
     ]
   },
-  unchecked: ({ answers }) =>
-    withoutStatus(answers).map((whose) => ({
+  unchecked: (input) => [
+    ...uncheckedIfSilent(input, 'leader', 'the leader'),
+    ...withoutStatus(input.answers).map((whose) => ({
       kind: 'leader',
       text: `whether ${whose} agree on the leader and the raft term`,
     })),
+  ],
 }
 
 const clusterSplit = (input: RuleInput): readonly string[] =>

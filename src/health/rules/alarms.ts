@@ -1,6 +1,6 @@
 import { alarmAdvice, describeAlarm } from '../../cluster/alarms.js'
 import type { MemberListed, AlarmEntry } from '../../cluster/answers.js'
-import type { HealthRule } from '../rule.js'
+import { type HealthRule, uncheckedIfSilent } from '../rule.js'
 
 /** `endpoint health` checks alarms only since 3.5.0 (etcdctl/ctlv3/command/ep_command.go). */
 export const NO_ALARM: HealthRule = {
@@ -16,11 +16,11 @@ export const NO_ALARM: HealthRule = {
       cause: `${describeAlarmRaiser(entry, state.members)} has raised ${describeAlarm(entry)}`,
       next: alarmAdvice(entry.alarm),
     })),
-  unchecked: ({ ports = [] }) => {
-    const answering = ports.filter(({ report }) => report.ok)
+  unchecked: (input) => {
+    const answering = (input.ports ?? []).filter(({ report }) => report.ok)
     return answering.length > 0 && answering.every(({ check }) => check?.alarm === undefined)
       ? [{ kind: 'alarm', text: 'alarms, which the metrics port shows since etcd 3.5' }]
-      : []
+      : uncheckedIfSilent(input, 'alarm', 'alarms')
   },
 }
 

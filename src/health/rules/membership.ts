@@ -3,7 +3,7 @@ import { hasPeerUrl } from '../../cluster/member.js'
 import { OLD_MEMBERS_ADVICE } from '../../cluster/raft-members.js'
 import type { HealthFinding } from '../finding.js'
 import type { MetricsAnswers } from '../metrics-port.js'
-import { clusterErrors, type HealthRule } from '../rule.js'
+import { clusterErrors, type HealthRule, uncheckedIfSilent } from '../rule.js'
 import { endpointStatuses } from '../state.js'
 import { describeEndpoint, whoAnswered } from '../verdict.js'
 
@@ -16,10 +16,10 @@ export const MEMBERSHIP: HealthRule = {
       answers ? membershipProblems(answers, expected.members) : reportedMemberProblems(ports),
       'make hosts list the members that the cluster should have; operation: plan then shows how to get there',
     ),
-  unchecked: ({ ports }) =>
-    ports
+  unchecked: (input) =>
+    input.ports
       ? [{ kind: 'members', text: 'the member list, and so a member that is down and is not in hosts' }]
-      : [],
+      : uncheckedIfSilent(input, 'members', 'the member list'),
 }
 
 /** Only a mismatch that exists now is an error. It may be why another member is down. */

@@ -13,9 +13,9 @@ export const SAME_DATA: HealthRule = {
       data?.divergence ? [`${DIVERGED}: ${describeDivergence(data.divergence)}`] : [],
       DIVERGED_NEXT,
     ),
-  unchecked: ({ answers, ports, data }) => {
+  unchecked: ({ answers, ports, data, members }) => {
     const text = 'whether the members hold the same data'
-    if (ports) return [{ kind: 'data', text }]
+    if (ports || members.every(({ health }) => !health.healthy)) return [{ kind: 'data', text }]
     if (authenticationRefusal(data?.unknown ?? '') !== undefined)
       return [{ kind: 'data', text: `${text}: etcd denies their hashes to a user without the role root` }]
     return withoutStatus(answers).map((whose) => ({

@@ -5,7 +5,7 @@ import {
   type RollPhase,
 } from '../../cluster/roll-phase.js'
 import { raisedAlarms } from '../../health/advice.js'
-import type { HealthVerdict, Unchecked } from '../../health/verdict.js'
+import type { HealthVerdict } from '../../health/verdict.js'
 import { formatDuration } from '../../time/format.js'
 import { block, list, type Piece, table } from '../markdown.js'
 import type { Outcome } from '../outcome.js'
@@ -94,35 +94,24 @@ const explainFailedCheck = ({ member, phase, verdict }: PhaseSpan): readonly str
   ]
 }
 
-/** A condition of the verdict. `passed` is undefined if it was not checked. */
-type Condition = readonly [condition: string, passed: boolean | undefined, observed: string]
+const RESULT_MARKS = { passed: '✅', warning: '⚠️', error: '❌', 'not checked': '–' } as const
 
-/** Renders four conditions of the verdict with what was observed, and its problems if none of them fails. */
+/** Renders a row for each health rule. The findings have their own sections. */
 const verdictChecksTable = (verdict: HealthVerdict): Piece => {
-  const { endpoints, clusterId, leader, problems } = verdict
-  const healthy = endpoints.filter((endpoint) => endpoint.healthy).length
+  const { endpoints, clusterId, leader, rules } = verdict
   const alarms = raisedAlarms(verdict).map(({ alarm, by }) => `${alarm} of ${by}`)
-  const leaderName =
-    leader === '' ? 'no' : endpoints.find(({ memberId }) => memberId === leader)?.name || leader
-  const ifChecked = (kind: Unchecked['kind'], condition: Condition): Condition =>
-    verdict.unchecked?.some((gap) => gap.kind === kind) && !problems.some((problem) => problem.kind === kind)
-      ? [condition[0], undefined, 'not checked']
-      : condition
-  const conditions: readonly Condition[] = [
-    ['Every endpoint is healthy', healthy === endpoints.length, `${healthy} of ${endpoints.length}`],
-    ifChecked('cluster', ['All agree on one cluster', clusterId !== '', clusterId || 'no']),
-    ifChecked('leader', ['All agree on one leader', leader !== '', leaderName]),
-    ifChecked('alarm', ['No alarm is raised', alarms.length === 0, alarms.join(', ') || 'none']),
-  ]
-  const others = conditions.every(([, passed]) => passed !== false) ? problems : []
+  const observed: Readonly<Record<string, string>> = {
+    down: `${endpoints.filter(({ healthy }) => healthy).length} of ${endpoints.length}`,
+    cluster: clusterId || 'no',
+    leader: leader === '' ? 'no' : endpoints.find(({ memberId }) => memberId === leader)?.name || leader,
+    alarm: alarms.join(', ') || 'none',
+  }
   return table(
     ['Condition', 'Passed', 'Observed'],
-    [...conditions, ...others.map(({ text }) => ['Nothing else is wrong', false, text] as const)].map(
-      ([condition, passed, observed]) => [
-        condition,
-        passed === undefined ? '–' : passed ? '✅' : '❌',
-        observed,
-      ],
-    ),
+    rules.map(({ kind, title, result }) => [
+      title,
+      RESULT_MARKS[result],
+      result === 'not checked' ? result : (observed[kind] ?? ''),
+    ]),
   )
 }

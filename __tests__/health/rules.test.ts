@@ -1,0 +1,65 @@
+import { expect, it } from 'vitest'
+import { type HealthVerdict, uncheckedItems } from '../../src/health/verdict.js'
+import { renderOutputs } from '../../src/report/outputs.js'
+import { renderSummary } from '../../src/report/summary.js'
+import {
+  failed,
+  good,
+  IDS,
+  nameOf,
+  ok,
+  unhealthy,
+  urlOf,
+  withAlarms,
+  withEndpoint,
+  withStatus,
+} from '../cluster/answers.fixture.js'
+import { outcome } from '../report/samples.js'
+import { verdictOn } from './signals.fixture.js'
+
+const findingsOutput = (verdict: HealthVerdict) => JSON.parse(renderOutputs(outcome({ verdict })).findings)
+const oneDown = withEndpoint(1, (answers) => unhealthy(answers, 'context deadline exceeded'))
+
+it('the summary has the result of each rule', () => {
+  const page = (answers: typeof good) => renderSummary(outcome({ verdict: verdictOn({}, answers) }))
+  expect(page(oneDown)).toContain('| Every endpoint is healthy | ❌ | 2 of 3 |')
+  expect(page(withStatus(0, { leader: '' }))).toContain('| All agree on one leader | ❌ | no |')
+  expect(page(withAlarms({ memberId: IDS[2]!, alarm: 'NOSPACE' }))).toContain(
+    `| No alarm is raised | ❌ | NOSPACE of ${nameOf(2)} |`,
+  )
+  expect(page(good)).toContain('| The members hold the same data | ✅ |')
+})
+
+it('rules about the cluster do not pass if nobody answers', () => {
+  const endpoints = good.endpoints.map((answers) => unhealthy(answers, 'context deadline exceeded'))
+  const { rules } = verdictOn({}, { endpoints, members: failed('timeout'), alarms: failed('timeout') })
+  for (const kind of ['data', 'leader', 'cluster', 'members', 'alarm'])
+    expect(rules.find((rule) => rule.kind === kind)?.result, kind).toBe('not checked')
+})
+
+it('rules without their signal share one item for each reason', () => {
+  const unread = { certificates: failed('no root'), settingRisks: failed('no root') }
+  expect(uncheckedItems(verdictOn({ members: [{}, unread] }))).toEqual([
+    `when the certificates expire; insecure or risky settings of the members (on ${nameOf(1)}, no root)`,
+  ])
+})
+
+it('the output has an entry for each member of a warning, and the cluster stays healthy', () => {
+  const risky = { settingRisks: ok(['a risk']) }
+  const verdict = verdictOn({ members: [risky, {}, risky] })
+  expect(verdict.healthy).toBe(true)
+  expect(findingsOutput(verdict)).toEqual(
+    [0, 2].map((at) => ({
+      kind: 'settings',
+      severity: 'warning',
+      member: nameOf(at),
+      message: expect.stringContaining('a risk'),
+    })),
+  )
+})
+
+it('the output names a member at `endpoints` by its URL, which is known while it is down', () => {
+  expect(findingsOutput(verdictOn({ from: 'endpoints' }, oneDown))).toMatchObject([
+    { kind: 'down', severity: 'error', member: urlOf(1) },
+  ])
+})
