@@ -7,6 +7,7 @@ import { adopt, type Adopted, CHANGEABLE, UNIFORM } from '../support/adopted.js'
 import { finding, findingsOf, kindsOf } from '../support/findings.js'
 import { disturbed, killing } from '../support/kill-at.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
+import { shownLog } from '../support/shape.js'
 
 const HOSTS = [1, 2, 3, 4]
 
@@ -53,7 +54,7 @@ const change = async (inputs: Record<string, string> = {}): Promise<string> => {
   expect(log).not.toContain('not in the plan that was shown')
   expect(outputs).toMatchObject({ healthy: 'true', changed: 'true', 'cluster-id': cluster.clusterId })
   const next = await cluster.succeed('plan', inputs)
-  expect(next.outputs['plan-kind'], next.log).toBe('none')
+  expect(next.outputs['plan-kind'], shownLog(next)).toBe('none')
   expect(next.log).not.toMatch(/were edited|hides later edits/)
   return log
 }

@@ -12,6 +12,7 @@ import { adopt, type Adopted, hostLines } from '../support/adopted.js'
 import { kindsOf } from '../support/findings.js'
 import { initFor } from '../support/init.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
+import { shownLog } from '../support/shape.js'
 
 type Texts = Readonly<Record<string, string>>
 
@@ -35,7 +36,7 @@ const change = async (inputs: Texts): Promise<void> => {
   expect(log).not.toContain('not in the plan that was shown')
   expect(outputs).toMatchObject({ healthy: 'true', changed: 'true' })
   const next = await cluster.succeed('plan', inputs)
-  expect(next.outputs['plan-kind'], next.log).toBe('none')
+  expect(next.outputs['plan-kind'], shownLog(next)).toBe('none')
   expect(next.log).not.toMatch(/were edited|hides later edits/)
   await cluster.expectFilesUnchanged()
 }

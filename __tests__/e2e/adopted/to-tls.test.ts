@@ -12,6 +12,7 @@ import { gatewayClient } from '../support/gateway-client.js'
 import { initFor } from '../support/init.js'
 import { disturbed, killing } from '../support/kill-at.js'
 import { blankHosts, e2eLab, newestIn, VERSION } from '../support/lab.js'
+import { shownLog } from '../support/shape.js'
 import { caInputs, fireRevertTimer, listedSchemes, overTls, plainAnswers } from '../support/to-tls.js'
 
 type Texts = Readonly<Record<string, string>>
@@ -37,7 +38,7 @@ const change = async (inputs: Texts) => {
   expect(result.log).not.toContain('not in the plan that was shown')
   expect(result.outputs).toMatchObject({ healthy: 'true', changed: 'true' })
   const next = await succeed('plan', inputs)
-  expect(next.outputs['plan-kind'], next.log).toBe('none')
+  expect(next.outputs['plan-kind'], shownLog(next)).toBe('none')
   expect(next.log).not.toMatch(/were edited|hides later edits/)
   return result
 }

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import type { RunResult } from '../../../lab/runner.js'
 import { brokenLaws, brokenSafety } from '../../laws/outside.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { finding, findingsOf, reportOf } from '../support/findings.js'
@@ -7,8 +8,7 @@ import { memberGateway } from '../support/member-gateway.js'
 import { failed } from '../support/refusal.js'
 import { etcdctl as etcdctlOn } from '../support/roll-faults.js'
 import { watch } from '../support/roll-watch.js'
-import { passed } from '../support/shape.js'
-import type { RunResult } from '../../../lab/runner.js'
+import { passed, shownLog } from '../support/shape.js'
 
 const HOSTS = [1, 2, 3]
 const MIB = 1024 * 1024
@@ -118,14 +118,14 @@ describe('databases with unused room', () => {
     await cluster.lab.on(follower, 'systemctl stop etcd')
     expect(failed(await defrag(recover)).failure).toContain('operation deploy starts it')
     const toStart = await cluster.go(VERSION, { operation: 'plan' })
-    expect(toStart.exitCode, toStart.log).toBe(0)
+    expect(toStart.exitCode, shownLog(toStart)).toBe(0)
     const started = failed(await cluster.go(VERSION, { 'health-timeout': '15s' }))
     expect(started.log).toContain(`${cluster.name(follower)} serves again`)
     expect(started.outputs['changed']).toBe('true')
     expect(started.failure).toMatch(/NOSPACE.*recover-space: true/s)
 
     const plan = await defrag({ ...recover, operation: 'plan-defrag' })
-    expect(plan.exitCode, plan.log).toBe(0)
+    expect(plan.exitCode, shownLog(plan)).toBe(0)
     expect(reportOf(plan).plan?.stages).toContainEqual(stageOfAll('compact'))
 
     const watched = await watch(cluster, () => defrag(recover), PATIENT)

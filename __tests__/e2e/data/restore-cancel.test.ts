@@ -10,7 +10,7 @@ import { keysOn, processes, putKeys } from '../support/lost-disks.js'
 import { hasCommit, olderAction } from '../support/older-action.js'
 import { failed } from '../support/refusal.js'
 import { type Restorable, restorable } from '../support/restoring.js'
-import { passed } from '../support/shape.js'
+import { passed, shownLog } from '../support/shape.js'
 import { worldOf } from '../support/world.js'
 
 type Texts = Readonly<Record<string, string>>
@@ -29,7 +29,7 @@ const killRun = async (
   const point = { command, turn, act: killing({ fate: 'drop' }) }
   const ended = await disturbed(gates, inputs, point, { ...options, post: false })
   await gates.close()
-  expect(ended.signal, ended.log).toBe('SIGKILL')
+  expect(ended.signal, shownLog(ended)).toBe('SIGKILL')
 }
 
 describe('an interrupted restore', () => {
@@ -71,7 +71,7 @@ describe('an interrupted restore', () => {
     const two = { ...CANCEL, hosts: addresses.slice(0, 2).join('\n'), 'allow-even-members': 'true' }
     expect(findingsOf(await cluster.go('', two))).toEqual([finding('restore-host-unseen', cluster.name(3))])
     const plan = await cluster.go('', { ...CANCEL, operation: 'plan' })
-    expect(plan.exitCode, plan.log).toBe(0)
+    expect(plan.exitCode, shownLog(plan)).toBe(0)
     expect(plan.log).toMatch(/cancel the restore on [^]*client\.service/)
     expect(await worldOf(lab, hosts)).toEqual(before)
 

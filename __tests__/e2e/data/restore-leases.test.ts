@@ -5,6 +5,7 @@ import { disturbed, killing } from '../support/kill-at.js'
 import { LATEST, missingIn } from '../support/lab.js'
 import { base64, memberGateway } from '../support/member-gateway.js'
 import { type Restorable, restorable } from '../support/restoring.js'
+import { shownLog } from '../support/shape.js'
 import { readBack } from '../support/writers.js'
 
 const REVOKE = { 'restore-leases': 'revoke' }
@@ -56,7 +57,7 @@ describe('a restore of keys with leases', () => {
       cluster.options,
     )
     await gates.close()
-    expect(killed.signal, killed.log).toBe('SIGKILL')
+    expect(killed.signal, shownLog(killed)).toBe('SIGKILL')
     expect((await cluster.succeed(cluster.asking(REVOKE))).log).toContain('revoked 20 leases')
     await expectRevoked('/locks/')
     await cluster.expectNothingLeft()

@@ -7,7 +7,7 @@ import { OLD } from '../support/lab.js'
 import { keysOn, processes, putKeys } from '../support/lost-disks.js'
 import { failed } from '../support/refusal.js'
 import { type Restorable, restorable } from '../support/restoring.js'
-import { passed } from '../support/shape.js'
+import { passed, shownLog } from '../support/shape.js'
 import { worldOf } from '../support/world.js'
 
 /** Tries the old member's certificate at the client port, then prints why both closed ports rejected it. */
@@ -129,7 +129,7 @@ describe('a restore over a running cluster', () => {
     }
     await cluster.underWrites(async () => {
       const plan = await cluster.go('', { ...asked, operation: 'plan-restore', confirm: '' })
-      expect(plan.exitCode, plan.log).toBe(0)
+      expect(plan.exitCode, shownLog(plan)).toBe(0)
       for (const line of [`needs confirm: ${state.id}`, 'deletes 3 newer keys', 'brings back 1 deleted key'])
         expect(plan.log).toContain(line)
       asked['expect-plan'] = plan.outputs['plan-digest']!
@@ -194,7 +194,7 @@ describe('a restore over a running cluster', () => {
         post: false,
       })
       await gates.close()
-      expect(ended.signal, ended.log).toBe('SIGKILL')
+      expect(ended.signal, shownLog(ended)).toBe('SIGKILL')
     }
     await cluster.underWrites(async () => {
       await killAt('set the old data aside')

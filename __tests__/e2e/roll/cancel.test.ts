@@ -8,6 +8,7 @@ import type { ReportedFailure } from '../../../src/failure.js'
 import { reportOf } from '../support/findings.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
+import { shownLog } from '../support/shape.js'
 
 const HOSTS = [1, 2, 3]
 
@@ -38,7 +39,7 @@ describe('cancelling a bootstrap with the timings of a runner', () => {
 
   /** The run was cancelled in its time during `part`, says so once, and has let go of everything. */
   const cancelled = (result: RunResult, at: number, part: string): ReportedFailure => {
-    expect(result.signal, result.log).toBe(null)
+    expect(result.signal, shownLog(result)).toBe(null)
     expect(result.endedAt - at).toBeLessThan(CANCEL.sigtermAfterMs)
     expect(result.log).toContain('SIGINT: cancelling.')
     expect(result.summary).toContain('**Failed:** the run was cancelled')
@@ -62,7 +63,7 @@ describe('cancelling a bootstrap with the timings of a runner', () => {
 
   const runsAgain = async (): Promise<void> => {
     const result = await run(inputs, { env: env() })
-    expect(result.errors, result.log).toEqual([])
+    expect(result.errors, shownLog(result)).toEqual([])
     expect(result.outputs['healthy']).toBe('true')
     expect(result.exitCode).toBe(0)
   }

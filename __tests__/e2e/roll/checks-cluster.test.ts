@@ -5,8 +5,8 @@ import { finding, findingsOf, kindsOf, reportOf } from '../support/findings.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { failed, refused } from '../support/refusal.js'
 import { etcdctl as etcdctlOf } from '../support/roll-faults.js'
+import { shownLog, passed } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
-import { passed } from '../support/shape.js'
 
 const OLD = '3.5.16'
 const HOSTS = [1, 2, 3]
@@ -63,7 +63,10 @@ describe('what etcd itself has to allow', () => {
     // A stopped cluster is started with its alarm, and that is the cause that the run names.
     await Promise.all(HOSTS.map((host) => lab.on(host, 'systemctl stop etcd')))
     const started = await go()
-    expect([started.exitCode, kindsOf(started)], started.log).toEqual([1, expect.arrayContaining(['alarm'])])
+    expect([started.exitCode, kindsOf(started)], shownLog(started)).toEqual([
+      1,
+      expect.arrayContaining(['alarm']),
+    ])
     expect(started.log).toContain('serve again')
 
     // The words, in their order.

@@ -8,6 +8,7 @@ import { renderReportJson } from '../../../src/report/json.js'
 import { OUTPUT_NAMES } from '../../../src/report/outputs.js'
 import { outcome } from '../../report/samples.js'
 import { reportOf } from '../support/findings.js'
+import { shownLog } from '../support/shape.js'
 
 test('clusters names the waves of a file, and overview is red until each cluster has a report', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-fleet-'))
@@ -16,7 +17,7 @@ test('clusters names the waves of a file, and overview is red until each cluster
   await writeFile(config, 'clusters:\n  b: { wave: 2, hosts: 127.0.0.2 }\n  a: { hosts: 127.0.0.1 }\n')
 
   const listed = await run({ operation: 'clusters', config })
-  expect(listed.outputs, listed.log).toMatchObject({ clusters: '["a","b"]', waves: '[["a"],["b"]]' })
+  expect(listed.outputs, shownLog(listed)).toMatchObject({ clusters: '["a","b"]', waves: '[["a"],["b"]]' })
   expect(Object.keys(listed.outputs).sort()).toEqual([...OUTPUT_NAMES].sort())
   expect((await run({ operation: 'clusters', config, cluster: 'b' })).outputs['waves']).toBe('[["b"]]')
   const unknown = await run({ operation: 'clusters', config, cluster: 'c' })
@@ -34,7 +35,7 @@ test('clusters names the waves of a file, and overview is red until each cluster
   ])
   expect(silent.summary).toContain('| 🔴 red | b | 2 |')
   const one = await run({ operation: 'overview', config, reports, cluster: 'a' })
-  expect([one.exitCode, one.outputs['healthy']], one.log).toEqual([0, 'true'])
+  expect([one.exitCode, one.outputs['healthy']], shownLog(one)).toEqual([0, 'true'])
 
   // Without a key, this run fails before any connection.
   const refused = await run({ operation: 'health', config, cluster: 'b' })
