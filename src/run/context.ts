@@ -24,9 +24,9 @@ import { waitAtMost } from '../time/abort.js'
 import { formatDuration, formatTimeOfDay } from '../time/format.js'
 import { beginCanary } from './canary.js'
 import { clientTls } from './client-tls.js'
-import { showLastStart } from './why-it-failed.js'
 import { makeMaterials } from './materials.js'
 import { type Run, runFor } from './run.js'
+import { showLastStart } from './why-it-failed.js'
 
 /** The progress text of each phase, shown after the member's name. */
 const PHASE_DESCRIPTIONS: Readonly<Record<RollPhase, string>> = {
@@ -269,7 +269,9 @@ const stopCanary = async (
     limitMs,
     turns: [...(before?.turns ?? []), ...turns()],
   }
-  run.ci.info(`in all: longest write gap ${formatDuration(longestMs)}, ${count(failed, 'failed write')}`)
+  run.ci.info(
+    `in all: longest write gap ${formatDuration(Math.ceil(longestMs))}, ${count(failed, 'failed write')}`,
+  )
 }
 
 /** Returns the engine's timeouts and limits from the inputs. */

@@ -27,6 +27,7 @@ import { planDigest, workFingerprint, isApprovedBy } from '../plan/steps/digest.
 import { openTlsSteps } from '../plan/tls/steps.js'
 import { withOrigins } from '../plan/unset-inputs/origins.js'
 import { withoutComparedPasswords } from '../plan/users/plan-users.js'
+import { alarmsAfterRepair } from '../plan/warnings/alarms.js'
 import { withDependentEffects } from '../plan/warnings/dependents.js'
 import { planLines } from '../report/lines.js'
 import { mergeSentences, stageLines } from '../report/steps.js'
@@ -280,8 +281,7 @@ const showPlanOfLook = async ({ run, sites, observed }: Look): Promise<Decision>
   requireCaInputs(run, observed, allStages(decided.plan))
   mustBeWithoutAlarms(observed, decided.plan)
   if (membersIn(decided.plan.stages, ...UNBLOCKS_DEFRAG).length > 0)
-    for (const alarm of alarmFindings(observed.cluster))
-      run.ci.warning(`the deploy will fail its health check after the repair: ${describeFinding(alarm)}`)
+    for (const warning of alarmsAfterRepair(observed.cluster)) run.ci.warning(warning)
   await checkReleases(run, decided.plan, { observed, next: [], state: describeStateBeforeStep() })
   return decided
 }

@@ -119,6 +119,7 @@ describe('databases with unused room', () => {
     expect(failed(await defrag(recover)).failure).toContain('operation deploy starts it')
     const toStart = await cluster.go(VERSION, { operation: 'plan' })
     expect(toStart.exitCode, shownLog(toStart)).toBe(0)
+    expect(shownLog(toStart)).toContain('the run will stop after the repair')
     const started = failed(await cluster.go(VERSION, { 'health-timeout': '15s' }))
     expect(started.log).toContain(`${cluster.name(follower)} serves again`)
     expect(started.outputs['changed']).toBe('true')

@@ -9,16 +9,17 @@ import { hostOf } from '../bootstrap/evidence.js'
 import { memberIdentityFindings, foreignDataFindings } from '../change/identity.js'
 import { isCutOff } from '../change/links.js'
 import { authenticationFindings } from '../checks/authentication.js'
-import { alarmFindings, checkHost, restartFindings } from '../checks/checks.js'
+import { checkHost, restartFindings } from '../checks/checks.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { unprovenMemberFindings } from '../members/adopted.js'
 import { listedAt, membershipDifferences } from '../members/member-list.js'
 import { membershipChange, surplusFinding } from '../members/who-joins-and-leaves.js'
 import { conflictsWithMember, runningOtherEtcds } from '../other-etcds/other-etcds.js'
 import { otherServiceFindings } from '../other-etcds/other-services.js'
-import { aboutMembers, type Finding, type Plan, subjectName } from '../plan.js'
+import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
+import { alarmsAfterRepair } from '../warnings/alarms.js'
 import { type Survivors, hasDataForQuorum, findSurvivors } from './lost-quorum.js'
 
 /**
@@ -202,9 +203,7 @@ export const planStart = (desired: Desired, observed: Observed, now: Date): Plan
   if (judged?.kind !== 'start') return judged?.plan
   const { clusterId, members, reason } = judged
   const stopped = members.map(({ name }) => ({ member: name, reason }))
-  const warnings = alarmFindings(observed.cluster).map(
-    ({ about, problem }) => `the run will stop after the repair: ${subjectName(about)} ${problem}`,
-  )
+  const warnings = alarmsAfterRepair(observed.cluster)
   return {
     kind: 'ready',
     clusterId,

@@ -29,7 +29,7 @@ const writeGapLine = (outcome: Outcome): readonly Piece[] => {
   const limit = limitMs === undefined ? '' : ` (limit ${formatDuration(limitMs)})`
   const figures = [
     `Took ${formatDuration(totalMs(outcome))}`,
-    `**longest write gap ${formatDuration(longestMs)}**${limit}`,
+    `**longest write gap ${formatDuration(Math.ceil(longestMs))}**${limit}`,
     failed === 0 ? 'no failed writes' : count(failed, 'failed write'),
   ]
   return [block(figures.join(' · '))]
