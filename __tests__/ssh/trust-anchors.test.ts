@@ -6,7 +6,6 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { certificateAtEndpoint } from '../../src/runner/served-certificate.js'
 import { forwardedAgent } from '../../src/ssh/forward.js'
 import { httpsStatus, verifyServer } from '../../src/ssh/tls.js'
-import { withTrustAnchors } from '../../src/ssh/trust-anchors.js'
 import { type CaOptions, makeCa, type TestCa } from '../pki/openssl.js'
 
 const address = '127.0.0.1'
@@ -83,5 +82,12 @@ it.each([
   ['root', root],
 ])('reads the whole chain of an endpoint with the %s CA', async (_, { certPem }) => {
   const endpoint = `https://${address}:${await serve(pair)}`
-  expect(await certificateAtEndpoint(endpoint, { ca: withTrustAnchors(certPem) })).toBe(pair.cert)
+  expect(await certificateAtEndpoint(endpoint, { ca: certPem })).toBe(pair.cert)
+})
+
+it('reads the expired chain of an endpoint, unless another CA has issued it', async () => {
+  const expired = pairFrom(ours, address, 0)
+  const endpoint = `https://${address}:${await serve(expired)}`
+  expect(await certificateAtEndpoint(endpoint, { ca: ours.certPem })).toBe(expired.cert)
+  expect(await certificateAtEndpoint(endpoint, { ca: intermediate().certPem })).toBe('')
 })

@@ -1,6 +1,7 @@
 import { isPlanOnly } from '../cluster/operations.js'
 import { failureHead, failureItems, type ReportedFailure } from '../failure.js'
 import { problemTexts, uncheckedItems } from '../health/verdict.js'
+import { count } from '../text.js'
 import { formatDuration } from '../time/format.js'
 import { diagnosisSection } from './diagnosis.js'
 import { snapshotPlace } from './lines.js'
@@ -121,6 +122,9 @@ const snapshotSection = ({ snapshot }: Outcome): readonly Piece[] =>
     ],
   )
 
+const expiryFact = (days: number): string =>
+  days < 0 ? 'a certificate has expired' : `certificates expire in ${count(days, 'day')}`
+
 /** Renders the last line: start, duration, cluster ID, certificate expiry and a link to the run. */
 const summaryFooter = (outcome: Outcome): Piece => {
   const { startedAt, verdict, certificateDaysLeft, runUrl, writeGap } = outcome
@@ -130,7 +134,7 @@ const summaryFooter = (outcome: Outcome): Piece => {
     // The heading shows the duration next to the write gap.
     ...(ms > 0 && writeGap === undefined ? [`took ${formatDuration(ms)}`] : []),
     ...(verdict?.clusterId ? [`cluster ${verdict.clusterId}`] : []),
-    ...(certificateDaysLeft === undefined ? [] : [`certificates expire in ${certificateDaysLeft} days`]),
+    ...(certificateDaysLeft === undefined ? [] : [expiryFact(certificateDaysLeft)]),
   ].map(escapeMarkdown)
   const link = runUrl !== undefined && /^https?:\/\/[\w.:/-]+$/.test(runUrl) ? [`[run](${runUrl})`] : []
   return block([...facts, ...link].join(' · '))
