@@ -229,6 +229,11 @@ describe('lookOverSsh', () => {
     expect(silent.members[1]).toMatchObject({ status: undefined, reason: 'not found' })
   })
 
+  it('starts no etcdctl while a gateway is slow', async () => {
+    const view = await throughGateways([host(FIRST)], () => sleep(800, statusBy('3.6.14')))
+    expect(view.members[0]?.status?.version).toBe('3.6.14')
+  })
+
   it('does not wait for a host that hangs', async () => {
     const hanging = host(SECOND, { run: never, openTcp: () => new Promise(() => undefined) })
     const view = await look([host(FIRST), hanging, host(THIRD)])

@@ -46,9 +46,9 @@ const UNREF = { ref: false } as const
 const COMMAND_MS = 2000
 const PROCESS_MS = 3000
 const LOOK_MS = 3500
-/** After this time without a status from its own host, a member is also asked from another host. */
+/** A member that has taken this long to answer is not asked again in the same look. */
 export const SLOW_MS = 1500
-/** After this time without an answer, a second method is tried alongside the first. */
+/** The time within which a member that serves usually answers. */
 export const QUICK_MS = 500
 
 /** Reads a member's systemd state, and whether its last change is confirmed. */
@@ -146,22 +146,19 @@ export const readStatus = (hosts: LookTargets, member: Member): Promise<Answer<S
   gatewayOrEtcdctl(hosts.gatewayOf?.(member.name)?.status(COMMAND_MS), () => statusByEtcdctl(hosts, member))
 
 /**
- * Returns `quick`, the answer of etcd's HTTP gateway. If that is missing, fails or is slow, also runs etcdctl
- * and returns the first good answer. If both fail, the reason is etcdctl's.
+ * Returns `quick`, the answer of etcd's HTTP gateway. If that is missing or has failed, runs etcdctl.
  */
 const gatewayOrEtcdctl = async <T>(
   quick: Promise<Answer<T>> | undefined,
   byEtcdctl: () => Promise<Answer<T>>,
 ): Promise<Answer<T>> => {
-  if (!quick) return byEtcdctl()
-  const early = await Promise.race([quick, sleep(QUICK_MS, undefined, UNREF)])
-  if (early?.ok) return early
-  return firstGood(byEtcdctl(), quick)
+  const answer = await answerInTime(quick)
+  return answer.ok ? answer : byEtcdctl()
 }
 
 /**
- * Reads a member's status with etcdctl on its host, and elsewhere if that host has no session, fails or is
- * slow. A closed port fails at once, because etcdctl would wait for its whole timeout.
+ * Reads a member's status with etcdctl on its host, and elsewhere if that host could not ask.
+ * A closed port fails at once, because etcdctl would wait for its whole timeout.
  */
 const statusByEtcdctl = async (hosts: LookTargets, member: Member): Promise<Answer<StatusEntry>> => {
   const site = hosts.siteOf(member.name)
@@ -177,26 +174,16 @@ const statusByEtcdctl = async (hosts: LookTargets, member: Member): Promise<Answ
     answerInTime(
       runEtcdctlFrom(hosts, from, member, endpointStatus, (result) => statusAnswer(result, member.clientUrl)),
     )
-  const own = ask(member)
+  const own = await ask(member)
+  // A timeout without a connection error means that the member is slow, whoever asks.
+  if (own.ok || /deadline exceeded\)?$/.test(own.reason)) return own
   const { members } = hosts
   const index = members.indexOf(member)
   const other = [...members.slice(index + 1), ...members.slice(0, index)].find(({ name }) =>
     hosts.siteOf(name),
   )
-  const early = await Promise.race([own, sleep(SLOW_MS, undefined, UNREF)])
-  if (early?.ok || !other) return own
-  return firstGood(own, ask(other))
-}
-
-/** Returns the first good answer of the two. If both fail, returns the preferred one's reason. */
-const firstGood = <T>(preferred: Promise<Answer<T>>, other: Promise<Answer<T>>): Promise<Answer<T>> =>
-  Promise.any([preferred, other].map(rejectFailedAnswer)).catch(() => preferred)
-
-/** Rejects if the answer is a failure, so that `Promise.any` skips it. */
-const rejectFailedAnswer = async <T>(asked: Promise<Answer<T>>): Promise<Answer<T>> => {
-  const answer = await asked
-  if (!answer.ok) throw new Error(answer.reason)
-  return answer
+  const second = other && (await ask(other))
+  return second?.ok ? second : own
 }
 
 /** Checks whether a member's client port refuses connections. False if unknown, as for a host name. */
