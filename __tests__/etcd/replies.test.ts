@@ -64,6 +64,7 @@ describe.each(VERSIONS)('etcdctl %s', (version) => {
     ).toEqual({
       ok: true,
       value: {
+        failedAt: 'connection',
         endpoint: DOWN,
         healthy: false,
         took: '1.000498114s',

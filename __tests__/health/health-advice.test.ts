@@ -8,6 +8,7 @@ import {
 } from '../../src/health/advice.js'
 import { problemKindOfError } from '../../src/health/rules/serving.js'
 import type { EndpointHealth, HealthVerdict } from '../../src/health/verdict.js'
+import { verdictOn } from './signals.fixture.js'
 
 const well: EndpointHealth = {
   endpoint: 'https://10.0.0.1:2379',
@@ -88,7 +89,12 @@ describe('advice on an unhealthy cluster', () => {
       hosts,
       'take a snapshot of each of them first',
     ],
-    ['a limit', verdict(['latency'], well), hosts, 'every endpoint answers'],
+    [
+      'a limit',
+      verdictOn({ expected: { members: undefined, clusterId: '', maxLatencyMs: 0 } }),
+      hosts,
+      'operation: diagnose',
+    ],
   ])('%s', (_, given, context, says) => expect(healthAdvice(given, context)).toContain(says))
 
   it('sends nobody to the journal of a host that may be off', () => {

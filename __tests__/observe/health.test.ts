@@ -4,48 +4,44 @@ import type { Member } from '../../src/cluster/member.js'
 import type { EtcdctlResult, RunEtcdctl } from '../../src/etcd/etcdctl.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
 import { keepRecentReads } from '../../src/observe/cluster.js'
-import { probeHealth, waitHealthy, withReadsAhead } from '../../src/observe/health/probe.js'
+import {
+  comparableMembers,
+  dataQueries,
+  probeHealth,
+  waitHealthy,
+  withReadsAhead,
+} from '../../src/observe/health/probe.js'
+import { unhealthy, withEndpoint, withStatus } from '../cluster/answers.fixture.js'
+import { verdictOn } from '../health/signals.fixture.js'
 
 const URLS = ['https://10.0.0.1:2379', 'https://10.0.0.2:2379', 'https://10.0.0.3:2379']
 const endpoints = URLS.map((endpoint, index) => ({ endpoint, name: `etcd-${index + 1}` }))
 
 const atHome = endpoints.map((endpoint, own) => ({ ...endpoint, own }))
 
-/**
- * The behaviour of an endpoint towards one runner: answers, fails at once, or fails once three questions hang
- * there at once, or after 10 s.
- */
-type Manner = 'healthy' | 'down' | 'hangs'
+/** An endpoint as one runner sees it. `down` refuses connections, and `overloaded` lets requests time out. */
+type Manner = 'healthy' | 'slow' | 'overloaded' | 'down'
 
-/**
- * etcdctl at a place from which the endpoints behave in these manners; remembers what was asked, and how many
- * questions hung at once.
- */
+/** etcdctl at a place from which the endpoints behave in these manners; remembers what was asked. */
 const place = (...manners: readonly Manner[]) => {
   const asked: string[] = []
-  const hanging = { now: 0, most: 0 }
   const run: RunEtcdctl = async (argv) => {
-    const urls = argv.find((word) => word.startsWith('--endpoints='))!.slice('--endpoints='.length)
-    const [noun = '', verb = ''] = argv.filter((word) => !word.startsWith('--')).slice(1)
-    const numbers = urls.split(',').map((url) => URLS.indexOf(url) + 1)
-    asked.push(`${noun} ${verb} ${numbers.join(' ')}`)
-    const replies: EtcdctlResult[] = []
-    for (const number of numbers) {
-      const manner = manners[number - 1] ?? 'down'
-      if (manner === 'hangs') {
-        hanging.most = Math.max(hanging.most, ++hanging.now)
-        for (let waited = 0; hanging.most < 3 && waited < 10_000; waited += 20) await sleep(20)
-        hanging.now--
-      }
-      replies.push(reply(`${noun} ${verb}`, URLS[number - 1]!, manner === 'healthy'))
-    }
-    if (replies.length === 1) return replies[0]!
-    const rows = replies.flatMap(({ stdout }) => (stdout === '' ? [] : (JSON.parse(stdout) as unknown[])))
-    const code = Math.max(...replies.map((one) => one.code))
-    return { code, stdout: JSON.stringify(rows), stderr: replies.map(({ stderr }) => stderr).join('') }
+    const url = argv[1]!.slice('--endpoints='.length)
+    const call = argv
+      .filter((word) => !word.startsWith('--'))
+      .slice(1)
+      .join(' ')
+    asked.push(`${call} ${URLS.indexOf(url) + 1}`)
+    const manner = manners[URLS.indexOf(url)] ?? 'down'
+    if (manner === 'slow') await sleep(1700)
+    const result = reply(call, url, manner === 'healthy' || manner === 'slow')
+    return manner === 'down' ? { ...result, stderr: REFUSED } : result
   }
-  return { run, asked, most: () => hanging.most }
+  return { run, asked }
 }
+
+const REFUSED = 'dial tcp 10.0.0.9:2379: connect: connection refused'
+const openHost = () => place('healthy', 'healthy', 'healthy')
 
 /** Three hosts, each of which reaches only its own endpoint. */
 const behindFirewalls = () =>
@@ -76,7 +72,7 @@ const healthOf = (answers: Awaited<ReturnType<typeof probeHealth>>): (boolean | 
   answers.endpoints.map(({ health }) => (health.ok ? health.value.healthy : health.reason))
 
 describe('probeHealth', () => {
-  it('asks all endpoints for their health together, then for their statuses and the list once, all from the first place', async () => {
+  it('asks each endpoint for its health and status, and one for the list, all from the first place', async () => {
     const [first, second] = [place('healthy', 'healthy', 'healthy'), place('healthy', 'healthy', 'healthy')]
     const answers = await probeHealth({ endpoints, from: [first.run, second.run] })
     expect(healthOf(answers)).toEqual([true, true, true])
@@ -85,12 +81,10 @@ describe('probeHealth', () => {
     )
     expect(answers.members.ok && answers.members.value.members).toHaveLength(1)
     expect(answers.alarms).toEqual({ ok: true, value: [] })
-    expect(first.asked.filter((call) => /^endpoint/.test(call)).sort()).toEqual([
-      'endpoint health 1 2 3',
-      'endpoint status 1 2 3',
+    expect(first.asked).toEqual([
+      ...['health', 'status'].flatMap((what) => [1, 2, 3].map((number) => `endpoint ${what} ${number}`)),
+      'member list 1',
     ])
-    expect(first.asked[0]).toBe('endpoint health 1 2 3')
-    expect(first.asked).toHaveLength(3)
     expect(second.asked).toEqual([])
   })
 
@@ -105,7 +99,6 @@ describe('probeHealth', () => {
   it.each([
     ['has no etcdctl', broken],
     ['is lost', lost],
-    ['is cut off from all of them', place('down', 'down', 'down').run],
   ])('asks from the other places where the first one %s', async (_name, first) => {
     const second = place('healthy', 'down', 'healthy')
     const answers = await probeHealth({ endpoints, from: [first, second.run] })
@@ -118,12 +111,20 @@ describe('probeHealth', () => {
     expect([answers.members.ok, answers.alarms.ok]).toEqual([false, false])
   })
 
-  it('waits for a hanging endpoint once, not for each question in turn', async () => {
-    const first = place('healthy', 'hangs', 'healthy')
-    const answers = await probeHealth({ endpoints, from: [first.run] })
-    expect(healthOf(answers)).toEqual([true, false, true])
-    // Three questions: the joint health check, the separate one, and the status.
-    expect(first.most()).toBe(3)
+  it('asks from one other host in each probe, and from the next one in the next', async () => {
+    const probe = { endpoints, from: [place().run, openHost().run] }
+    expect(healthOf(await probeHealth(probe))).toEqual([false, false, false])
+    expect(healthOf(await probeHealth(probe, 1))).toEqual([true, true, true])
+  })
+
+  it.each([
+    ['slow', ['endpoint health 2', 'endpoint status 2']],
+    ['overloaded', ['endpoint health 2', 'endpoint status 2']],
+    ['down', ['endpoint health 2', 'endpoint health 2']],
+  ] as const)('sends only two queries to a member that is %s', async (manner, expected) => {
+    const hosts = URLS.map(() => place('healthy', manner, 'healthy'))
+    await probeHealth({ endpoints: atHome, from: hosts.map(({ run }) => run) })
+    expect(hosts.flatMap(({ asked }) => asked).filter((call) => call.endsWith('2'))).toEqual(expected)
   })
 
   it('asks each endpoint from its own host alone, with just the commands that it fetches ahead', async () => {
@@ -150,11 +151,15 @@ describe('probeHealth', () => {
   it.each([
     ['has no etcdctl', broken],
     ['is lost', lost],
-    ['never answers', (() => new Promise(() => undefined)) as RunEtcdctl],
-  ])('asks from other hosts for a member whose own %s', async (_name, own) => {
-    const open = place('healthy', 'healthy', 'healthy').run
-    const answers = await probeHealth({ endpoints: atHome, from: [own, open, open] })
-    expect(answers).toEqual(await probeHealth({ endpoints, from: [open] }))
+    ['cannot connect to it', place().run],
+  ])('asks from another host for a member whose own %s', async (_name, own) => {
+    const [second, third] = [openHost(), openHost()]
+    const probe = { endpoints: atHome, from: [own, second.run, third.run] }
+    const answers = await probeHealth(probe)
+    expect([...healthOf(answers), answers.members.ok]).toEqual([true, true, true, true])
+    const statuses = await dataQueries(probe, answers).statuses(comparableMembers(answers))
+    expect(statuses.map(({ ok }) => ok)).toEqual([true, true, true])
+    expect(third.asked.filter((call) => call.endsWith('1'))).toEqual([])
   })
 
   it('names the firewall, and why its own host could not ask, only for a member that others had to ask', async () => {
@@ -162,8 +167,8 @@ describe('probeHealth', () => {
     const answers = await probeHealth({ endpoints: atHome, from: [first!.run, lost, place().run] })
     expect(answers.endpoints.map(({ health }) => health.ok && health.value.cause)).toEqual([
       '',
-      'its own host could not ask it: the connection is lost; a firewall may close its client port to the other hosts, or the host is off',
-      '',
+      `${REFUSED}; its own host could not ask it: the connection is lost; a firewall may close its client port to the other hosts, or the host is off`,
+      REFUSED,
     ])
   })
 })
@@ -216,6 +221,26 @@ describe('waitHealthy', () => {
     expect(await wait([verdict('no')], 0)).toEqual({ last: verdict('no'), said: [], count: 1 })
   })
 
+  it('checks again after an election, even without any time', async () => {
+    const [voting, elected] = [{ leader: '' }, { raftTerm: '99' }].map((status) =>
+      verdictOn({}, withStatus(0, status)),
+    )
+    expect(await wait([voting!, elected!, verdict()], 0)).toEqual({ last: verdict(), said: [], count: 3 })
+    expect(await wait([voting!], 0)).toEqual({ last: voting, said: [], count: 3 })
+  })
+
+  it('checks a member that is down only once without any time', async () => {
+    const down = verdictOn(
+      {},
+      withEndpoint(0, (answers) => unhealthy(answers, 'deadline')),
+    )
+    expect((await wait([down], 0)).count).toBe(1)
+  })
+
+  it('backs off', async () => {
+    expect((await wait([verdict('never')], 400)).count).toBeLessThan(70)
+  })
+
   it('stops when it is told to', async () => {
     await expect(wait([verdict('no')], 60_000, AbortSignal.abort(new Error('cancelled')))).rejects.toThrow(
       'cancelled',
@@ -226,11 +251,12 @@ describe('waitHealthy', () => {
 describe('withReadsAhead', () => {
   it('asks at once only what writes nothing, and none of that again', async () => {
     const { run, asked } = place('healthy', 'healthy', 'healthy')
-    const probe = withReadsAhead({ endpoints, from: [run] })
-    expect(asked).toEqual(['endpoint status 1 2 3', 'member list 1'])
+    const plain = { endpoints: atHome.slice(0, 1), from: [run] }
+    const probe = withReadsAhead(plain)
+    expect(asked).toEqual(['endpoint status 1', 'member list 1'])
     const answers = await probeHealth(probe)
-    expect(asked.slice(2)).toEqual(['endpoint health 1 2 3'])
-    expect(answers).toEqual(await probeHealth({ endpoints, from: [run] }))
+    expect(asked.slice(2)).toEqual(['endpoint health 1'])
+    expect(answers).toEqual(await probeHealth(plain))
   })
 
   it.each([
@@ -254,7 +280,7 @@ describe('withReadsAhead', () => {
     const { run } = place('healthy', 'healthy', 'healthy')
     let calls = 0
     const shaky: RunEtcdctl = (argv, timeoutMs) => (calls++ < 2 ? lost : run)(argv, timeoutMs)
-    const answers = await probeHealth(withReadsAhead({ endpoints, from: [shaky] }))
-    expect(answers).toEqual(await probeHealth({ endpoints, from: [run] }))
+    const answers = await probeHealth(withReadsAhead({ endpoints: atHome.slice(0, 1), from: [shaky] }))
+    expect(answers).toEqual(await probeHealth({ endpoints: atHome.slice(0, 1), from: [run] }))
   })
 })

@@ -17,7 +17,12 @@ export interface HealthEntry {
    * empty.
    */
   readonly cause: string
+  /** The step before the read that failed, if that is known. Older releases of etcdctl do not always log it. */
+  readonly failedAt?: 'connection' | 'login' | undefined
 }
+
+/** The error of etcd's client for any timeout. */
+export const DEADLINE_EXCEEDED = 'context deadline exceeded'
 
 /**
  * A row of `endpoint status`. IDs are lower-case hex without leading zeros, raft numbers decimal text (both
@@ -102,6 +107,8 @@ export interface EndpointAnswers {
    * denied to a user with few rights, and is absent otherwise.
    */
   readonly identity?: Answer<MemberListReply>
+  /** The index of the etcdctl runner that got these answers, if it is not the one on the member's host. */
+  readonly askedBy?: number
 }
 
 /** All answers that one verdict is based on. */

@@ -8,7 +8,7 @@
  */
 import { compareVersions, parseVersion } from '../cluster/version.js'
 import { readDatabase } from './database.js'
-import { lastWalEntry, protobufFieldsByNumber, recordsInWalTail } from './wal.js'
+import { lastWalEntry, protobufFieldsByNumber, recordsInWalTail, toVarint } from './wal.js'
 
 /** Checks whether a release (X.Y.Z) has that fault. etcd pull requests 20339 and 20071 mend it. */
 export const dropsAppliedEntries = (release: string): boolean => {
@@ -52,10 +52,6 @@ export const missingCommitMark = (end: Buffer, applied: bigint): CommitMark | un
   const length = Buffer.from([record.length, 0, 0, 0, 0, 0, 0, filled === 0 ? 0 : 0x80 | filled])
   return { offset: next, record: Buffer.concat([length, record, Buffer.alloc(filled)]) }
 }
-
-/** Encodes a number as in a protocol buffer. */
-const toVarint = (value: bigint): readonly number[] =>
-  value < 0x80n ? [Number(value)] : [Number(value & 0x7fn) | 0x80, ...toVarint(value >> 7n)]
 
 /** Continues a CRC-32C, the checksum of the WAL, over more data. */
 const crc32c = (before: number, data: Buffer): number => {

@@ -31,7 +31,7 @@ export interface EtcdctlAccess {
   readonly commandTimeoutMs?: number | undefined
 }
 
-const COMMAND_TIMEOUT_MS = 5000
+export const COMMAND_TIMEOUT_MS = 5000
 const DIAL_TIMEOUT_MS = 2000
 /** Extra time for the process to start on a busy host and to write its answer. */
 const SLACK_MS = 5000

@@ -163,7 +163,7 @@ export const parseGatewayStatus = (text: string, endpoint: string): StatusEntry 
 }
 
 /** Converts the fields of etcd's StatusResponse to a typed entry. */
-const toStatusEntry = (endpoint: string, status: Fields): StatusEntry => {
+export const toStatusEntry = (endpoint: string, status: Fields): StatusEntry => {
   const header = asFields(status['header'])
   const downgrade = asFields(status['downgradeInfo'])
   return {
@@ -191,6 +191,10 @@ export const parseMemberList = (stdout: string): MemberListReply => {
   const reply = parseReply(stdout, 'member list')
   // Every cluster has members, so an answer without them does not come from etcd.
   if (!Array.isArray(reply['members'])) throw unreadableReply('member list', stdout)
+  return toMemberList(reply)
+}
+
+export const toMemberList = (reply: Fields): MemberListReply => {
   const header = asFields(reply['header'])
   return {
     clusterId: asHexId(header['cluster_id']),
@@ -210,18 +214,21 @@ export const parseMemberList = (stdout: string): MemberListReply => {
  * Releases before 3.6 do not report the latter, so it is "0". Numbers are decimal strings.
  */
 export const parseEndpointHashKv = (stdout: string): HashKvEntry[] =>
-  parseRows(stdout, 'endpoint hashkv').map((row) => {
-    const reply = asFields(row['HashKV'])
-    const header = asFields(reply['header'])
-    return {
-      endpoint: asString(row['Endpoint']),
-      memberId: asHexId(header['member_id']),
-      revision: asDecimal(header['revision']),
-      hash: asDecimal(reply['hash']),
-      compactRevision: asDecimal(reply['compact_revision']),
-      hashRevision: asDecimal(reply['hash_revision']),
-    }
-  })
+  parseRows(stdout, 'endpoint hashkv').map((row) =>
+    toHashKvEntry(asString(row['Endpoint']), asFields(row['HashKV'])),
+  )
+
+export const toHashKvEntry = (endpoint: string, reply: Fields): HashKvEntry => {
+  const header = asFields(reply['header'])
+  return {
+    endpoint,
+    memberId: asHexId(header['member_id']),
+    revision: asDecimal(header['revision']),
+    hash: asDecimal(reply['hash']),
+    compactRevision: asDecimal(reply['compact_revision']),
+    hashRevision: asDecimal(reply['hash_revision']),
+  }
+}
 
 /** etcd's alarms by their numbers (api/etcdserverpb/rpc.proto, AlarmType). */
 const ALARM_NAMES: Readonly<Record<string, string>> = { 1: 'NOSPACE', 2: 'CORRUPT' }
@@ -231,13 +238,16 @@ export const parseAlarmList = (stdout: string): AlarmEntry[] => {
   const reply = parseReply(stdout, 'alarm list')
   // An empty list is omitted, so only the header shows that this is etcd's answer.
   if (!isFields(reply['header'])) throw unreadableReply('alarm list', stdout)
-  return asObjects(reply['alarms']).flatMap((row) => {
+  return alarmEntries(reply)
+}
+
+export const alarmEntries = (reply: Fields): AlarmEntry[] =>
+  asObjects(reply['alarms']).flatMap((row) => {
     const type = asDecimal(row['alarm'])
     return type === '0'
       ? []
       : { memberId: asHexId(row['memberID']), alarm: ALARM_NAMES[type] ?? `alarm ${type}` }
   })
-}
 
 /** Parses `lease grant`, and returns the lease's ID in hex, as etcdctl expects it. */
 export const parseLeaseGrant = (stdout: string): string => {
@@ -272,7 +282,16 @@ export const healthAnswer = (result: EtcdctlResult, endpoint: string): Answer<He
   if (!answer.ok) return answer
   const row = answer.value.find((entry) => entry.endpoint === endpoint)
   if (!row) return { ok: false, reason: etcdctlError(result) }
-  return { ok: true, value: row.healthy ? row : { ...row, cause: connectionCause(result.stderr) } }
+  if (row.healthy) return { ok: true, value: row }
+  const failed = { ...row, cause: connectionCause(result.stderr) }
+  return { ok: true, value: { ...failed, failedAt: failedHealthStep(failed, result.stderr) } }
+}
+
+/** etcdctl starts its clock after the login, and its log has a peer address only once it is connected. */
+const failedHealthStep = ({ took, cause }: HealthEntry, log: string): HealthEntry['failedAt'] => {
+  if (cause !== '' || /waiting for (?:connections to become ready|new LB policy)/.test(log))
+    return 'connection'
+  return took === '' && log.includes("Peer{Addr: '") ? 'login' : undefined
 }
 
 /** Returns one endpoint's row of `endpoint status`, or why it has none. */

@@ -58,6 +58,10 @@ const unpackVarints = (octets: Buffer): readonly bigint[] => {
   return numbers
 }
 
+/** Encodes a number as in a protocol buffer. */
+export const toVarint = (value: bigint): readonly number[] =>
+  value < 0x80n ? [Number(value)] : [Number(value & 0x7fn) | 0x80, ...toVarint(value >> 7n)]
+
 /** Decodes the varint at an offset. Returns its value and the next offset, or undefined if it is invalid. */
 const varintAt = (octets: Buffer, begin: number): { value: bigint; next: number } | undefined => {
   let value = 0n

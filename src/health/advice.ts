@@ -75,9 +75,17 @@ export const distinctProblems = (problems: readonly HealthProblem[]): readonly H
 /** Ends the problem of a member that only other hosts could ask. */
 export const HOST_MAY_BE_OFF = 'a firewall may close its client port to the other hosts, or the host is off'
 
+/** Follows the name of a member in the problem of a login that timed out. */
+export const SLOW_LOGIN = 'did not finish the login in time'
+
+export const SLOW_LOGIN_ADVICE =
+  'a login needs CPU time for the password hash, and a write by a quorum: check the load on that host and --bcrypt-cost, and run operation: diagnose; a client certificate instead of etcd-password needs no login'
+
 /** Returns advice on members that are down. Nobody can read the journal of a host that is off. */
 export const adviceOnDownMembers = (problems: readonly HealthProblem[]): string => {
-  const areOff = problems.flatMap(({ kind, text }) => (kind === 'down' ? text.includes(HOST_MAY_BE_OFF) : []))
+  const down = problemTexts(problems.filter(({ kind }) => kind === 'down'))
+  if (down.length > 0 && down.every((text) => text.includes(SLOW_LOGIN))) return SLOW_LOGIN_ADVICE
+  const areOff = down.map((text) => text.includes(HOST_MAY_BE_OFF))
   const onJournals = 'look at systemctl status and journalctl of the'
   if (!areOff.includes(true)) return `${onJournals} members named here`
   const onHosts = 'check that each host that could not ask is switched on, and can be reached'
@@ -105,8 +113,8 @@ export const healthAdvice = (verdict: HealthVerdict, { askedFrom }: AdviceContex
   if (firstDownEndpoint(verdict)) return adviceOnDownMembers(verdict.problems)
   const alarm = ['CORRUPT', 'NOSPACE'].find((name) => alarms.includes(name))
   if (alarm !== undefined) return alarmAdvice(alarm)
-  const isSlow = hasProblem('leader') || hasProblem('term') || hasProblem('latency')
-  return `every endpoint answers: fix the problems named here, or change the inputs to match the cluster${isSlow ? `; ${DIAGNOSE_SLOWNESS}` : ''}`
+  const steps = verdict.findings.flatMap(({ severity, next }) => (severity === 'error' && next) || [])
+  return [...new Set(steps)].join('; ') || 'fix the problems named here'
 }
 
 /** Warns of each alarm. The advice on how to clear it is long, so a run gives it once. */

@@ -135,10 +135,13 @@ export const toolCommand = (
  * Returns the start of a command line that gives etcdctl the site's login. Empty without one, and for a
  * command that connects to no member or names a user itself.
  */
-const loginPrefix = ({ login }: Site, argv: readonly string[]): readonly string[] => {
+const loginPrefix = ({ login }: Site, argv: readonly string[], isVerified: boolean): readonly string[] => {
   if (!login || !argv[1]?.startsWith('--endpoints=') || argv.some((word) => word.startsWith('--user=')))
     return []
-  return loggedIn(login, argv.slice(-2).join(' ') === 'endpoint status' ? 'if-refused' : 'always')
+  return loggedIn(
+    login,
+    isVerified || argv.slice(-2).join(' ') === 'endpoint status' ? 'if-refused' : 'always',
+  )
 }
 
 /** Returns the start of a command line that logs etcdctl in, with the password on stdin (sh/logged-in.sh). */
@@ -156,9 +159,14 @@ export const passwordLine = ({ login }: Pick<Site, 'login'>): string => (login ?
 
 /**
  * Rewrites a command line of `etcdctl` or `etcdutl` to use a host's own program, rights, TLS files and login.
- * Its stdin must begin with `passwordLine`.
+ * Its stdin must begin with `passwordLine`. If an earlier command has verified the password, this one logs
+ * in only if etcd requires it.
  */
-export const commandAt = (site: Site, argv: readonly string[]): readonly string[] => [
-  ...loginPrefix(site, argv),
+export const commandAt = (
+  site: Site,
+  argv: readonly string[],
+  isPasswordVerified = false,
+): readonly string[] => [
+  ...loginPrefix(site, argv, isPasswordVerified),
   ...toolCommand(site, withClientFiles(site.login ? withTimeToLogIn(argv) : argv, clientFiles(site))),
 ]

@@ -117,7 +117,7 @@ export const prefetchingEtcdctl = (site: Site, commands: readonly TimedCommand[]
     const { stdout } = await site.run({
       label: 'run etcdctl',
       script: sh['etcdctl-in-turn'],
-      args: batchArguments(site, commands),
+      args: commands.flatMap((command) => batchArguments(site, [command], command !== first)),
       stdin: passwordLine(site),
       timeoutMs: commands.reduce((sum, { timeoutMs }) => sum + timeoutMs, GRACE_MS),
     })
@@ -144,9 +144,13 @@ export interface TimedCommand {
 }
 
 /** Encodes a batch of commands as arguments for sh/lib/ask-etcdctl.sh. */
-export const batchArguments = (site: Site, commands: readonly TimedCommand[]): readonly string[] =>
+export const batchArguments = (
+  site: Site,
+  commands: readonly TimedCommand[],
+  isPasswordVerified = false,
+): readonly string[] =>
   commands.flatMap(({ argv, timeoutMs }) => {
-    const words = commandAt(site, argv)
+    const words = commandAt(site, argv, isPasswordVerified)
     return [formatSeconds(timeoutMs), String(words.length), ...words]
   })
 

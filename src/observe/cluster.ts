@@ -9,7 +9,7 @@ import { toAnswer, parseMemberList } from '../etcd/replies.js'
 import { etcdctlOn, runEtcdctl } from '../host/etcdctl.js'
 import type { CommandResult } from '../ssh/port.js'
 import { pollUntil } from '../time/poll.js'
-import { askTogether, type EndpointRoute, hashAt, probeRootAccess, type Question, STATUS } from './ask.js'
+import { askEndpoint, type EndpointRoute, hashAt, probeRootAccess, type Question, STATUS } from './ask.js'
 import { compareData, type DataMember } from './data.js'
 import { isHostOf, type SeenHost } from './links.js'
 
@@ -171,12 +171,7 @@ export const observeData = async (members: readonly Serving[]): Promise<DataSeen
   const hostsByName = new Map(members.map(({ seen }) => [seen.member.name, seen]))
   const granted = new Set<string>()
   const askAll = <T>(group: readonly DataMember[], question: Question<T>): Promise<readonly Answer<T>[]> =>
-    Promise.all(
-      askTogether(
-        group.map(({ name }) => routeFromOwnHost(hostsByName.get(name)!)),
-        question,
-      ),
-    )
+    Promise.all(group.map(({ name }) => askEndpoint(routeFromOwnHost(hostsByName.get(name)!), question)))
   const { divergence, unknown } = await compareData(
     members.map(({ seen, status }) => ({ name: seen.member.name, status })),
     {

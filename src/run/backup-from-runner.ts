@@ -70,7 +70,7 @@ const lookAtEndpoints = async ({ inputs: { desired } }: Run, run: RunEtcdctl): P
   const denial = await probeRootAccess(run, endpoint)
   if (denial !== undefined) return { ...first, denial }
 
-  const { divergence } = await compareData(comparableMembers(answers), dataQueries(probe))
+  const { divergence } = await compareData(comparableMembers(answers), dataQueries(probe, answers))
   const seen = { ...first, cluster: { ...first.cluster, ...(divergence && { divergence }) } }
   if (divergence !== undefined && agreeingMajority(seen.cluster) === undefined) return seen
   const source = sourceEndpoint(seen)

@@ -8,6 +8,7 @@ import type { RunEtcdctl } from '../etcd/etcdctl.js'
 import { RECOMMENDED, archOfMachine } from '../etcd/release.js'
 import { withClientFiles } from '../host/as-member.js'
 import { etcdLoginOf } from '../inputs/etcd-login.js'
+import { type TokenClient, tokenClient } from '../observe/token-client.js'
 import { obtainArchive } from '../runner/archive.js'
 import {
   attachEtcdctlHere,
@@ -32,6 +33,8 @@ export interface RunnerTools {
   readonly etcdctlAs: (login: EtcdLogin) => RunEtcdctl
   /** Likewise, with a user's words and the streams of this process. Returns the exit status. */
   readonly attach: (words: readonly string[]) => Promise<number>
+  /** A client for each endpoint that logs in only once. Empty without `etcd-password`. */
+  readonly clients: ReadonlyMap<string, TokenClient>
   /** A private temporary folder, which is removed after the work. */
   readonly folder: string
   /** The chain that each endpoint serves, with `ca-cert` in place of its unknown CA file. Never rejects. */
@@ -57,10 +60,12 @@ export const withRunnerTools = async <T>(run: Run, work: (tools: RunnerTools) =>
     const client = { ca: withTrustAnchors(ca), cert: secrets.clientCert, key: secrets.clientKey }
     const served = Promise.all(
       desired.endpoints.map(async (endpoint) => ({
-        certificate: await certificateAtEndpoint(endpoint, client),
+        certificate: await certificateAtEndpoint(endpoint, { ...client, ca }),
         ca,
       })),
     )
+    const user = etcdLoginOf(run.inputs)
+    const clients = new Map(user && desired.endpoints.map((url) => [url, tokenClient(url, client, user)]))
     return await withSecretFile(secrets.clientKey, run.place.tempDir, (keyFile) => {
       const files = { ca: caFile, certificate: secrets.clientCert && certFile, key: keyFile }
       const etcdctlAs =
@@ -68,8 +73,8 @@ export const withRunnerTools = async <T>(run: Run, work: (tools: RunnerTools) =>
         ([, ...words], timeoutMs) =>
           runEtcdctlHere(withClientFiles([program, ...words], files), timeoutMs, login)
       const attach: RunnerTools['attach'] = (words) =>
-        attachEtcdctlHere(withClientFiles([program, ...words], files), etcdLoginOf(run.inputs), run.signal)
-      return work({ etcdctl: etcdctlAs(etcdLoginOf(run.inputs)), etcdctlAs, attach, folder, served })
+        attachEtcdctlHere(withClientFiles([program, ...words], files), user, run.signal)
+      return work({ etcdctl: etcdctlAs(user), etcdctlAs, attach, clients, folder, served })
     }).finally(async () => noteCertificateDays(run, await served))
   } finally {
     await rm(folder, { recursive: true, force: true })

@@ -3,9 +3,16 @@ import {
   type AlarmEntry,
   adviceOnAuthenticationError,
   authenticationRefusal,
+  DEADLINE_EXCEEDED,
   isLockedOut,
 } from '../../cluster/answers.js'
-import { adviceOnDownMembers, adviceOnTls } from '../advice.js'
+import {
+  adviceOnDownMembers,
+  adviceOnTls,
+  DIAGNOSE_SLOWNESS,
+  SLOW_LOGIN,
+  SLOW_LOGIN_ADVICE,
+} from '../advice.js'
 import type { HealthFinding } from '../finding.js'
 import { isUnasked, type MetricsAnswers } from '../metrics-port.js'
 import { clusterErrors, type HealthRule, type RuleInput } from '../rule.js'
@@ -60,12 +67,16 @@ const withAdvice = (
   severity: 'error',
   members,
   cause: text,
-  next:
-    adviceOnAuthenticationError(text) ??
-    (kind === 'tls'
-      ? adviceOnTls(from === 'endpoints' ? 'runner' : 'hosts')
-      : adviceOnDownMembers([{ kind, text }])),
+  next: adviceOnAuthenticationError(text) ?? adviceOnFailedQuery({ kind, text }, from),
 })
+
+const adviceOnFailedQuery = ({ kind, text }: HealthProblem, from: RuleInput['from']): string => {
+  if (kind === 'tls') return adviceOnTls(from === 'endpoints' ? 'runner' : 'hosts')
+  if (text.includes(SLOW_LOGIN)) return SLOW_LOGIN_ADVICE
+  return kind === 'down'
+    ? adviceOnDownMembers([{ kind, text }])
+    : `check the load on the hosts, and run again; ${DIAGNOSE_SLOWNESS}`
+}
 
 const selfCheckProblems = (health: EndpointHealth): readonly HealthProblem[] => {
   const state = isUnasked(health.error) ? 'cannot be judged' : 'is unhealthy'
@@ -94,6 +105,7 @@ const answerProblems = (
   const status = answers.identity ?? answers.status
   const name = describeEndpoint(answers)
   const ownError = healthError(health, [])
+  if (isLoginSlow(answers)) return [{ kind: 'down', text: `${name} ${SLOW_LOGIN}: ${ownError}` }]
   if (ownError !== '') {
     const cause = health.ok && health.value.cause !== '' ? ` (${health.value.cause})` : ''
     const message = `${ownError}${cause}`
@@ -106,15 +118,30 @@ const answerProblems = (
           },
         ]
   }
-  return status.ok
-    ? []
-    : [
-        {
-          kind: problemKindOfError(status.reason, 'status'),
-          text: `${name} did not return its status: ${status.reason}`,
-        },
-      ]
+  if (status.ok) return []
+  const subject = isStatusLoginSlow(status.reason) ? `${name} ${SLOW_LOGIN}, so it` : name
+  return [
+    {
+      kind: problemKindOfError(status.reason, 'status'),
+      text: `${subject} did not return its status: ${status.reason}`,
+    },
+  ]
 }
+
+/** A login also times out without a leader, which is then the cause to report. */
+const isLoginSlow = ({ health, status }: EndpointAnswers): boolean => {
+  if (!health.ok || health.value.error !== DEADLINE_EXCEEDED) return false
+  const { failedAt, took } = health.value
+  return status.ok ? status.value.leader !== '' && took === '' : failedAt === 'login'
+}
+
+/**
+ * etcdctl prints the bare error if its first login times out, and names getToken for the second one before
+ * 3.6 (client/v3/maintenance.go). The error of the request itself begins with "Failed to get the status".
+ */
+const isStatusLoginSlow = (reason: string): boolean =>
+  reason === DEADLINE_EXCEEDED ||
+  (reason.includes('failed to getToken') && reason.includes(DEADLINE_EXCEEDED))
 
 /** TLS errors of Go (crypto/tls, crypto/x509), and the kernel's error when etcd aborts a handshake. */
 const TLS_ERROR = /(?:tls|x509): |connection reset by peer/

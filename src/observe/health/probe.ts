@@ -6,19 +6,15 @@ import {
   type ClusterAnswers,
   type EndpointAnswers,
   type HealthEntry,
-  type MemberListReply,
 } from '../../cluster/answers.js'
 import type { EtcdctlCommand, RunEtcdctl } from '../../etcd/etcdctl.js'
 import { HOST_MAY_BE_OFF } from '../../health/advice.js'
-import { type HealthVerdict, problemTexts } from '../../health/verdict.js'
-import { undefinedIfLate, untilAborted } from '../../time/abort.js'
-import { pollUntil } from '../../time/poll.js'
+import { type EndpointHealth, type HealthVerdict, problemTexts } from '../../health/verdict.js'
+import { pause, untilAborted } from '../../time/abort.js'
 import {
   ALARMS,
   askEndpoint,
-  askTogether,
   type EndpointRoute,
-  joinEndpoints,
   hashAt,
   HEALTH,
   MEMBERS,
@@ -27,13 +23,15 @@ import {
 } from '../ask.js'
 import type { RecentReads } from '../cluster.js'
 import type { DataQueries, DataMember } from '../data.js'
+import type { TokenClient } from '../token-client.js'
 
 /** A client URL, with the name of the expected member (empty: any). */
 interface ProbedEndpoint {
   readonly endpoint: string
   readonly name: string
-  /** The index in `from` of the runner on the member's own host. Absent: the first runner asks. */
+  /** The index in `from` of the runner on the member's own host. Absent: another runner asks. */
   readonly own?: number
+  readonly client?: TokenClient | undefined
 }
 
 export interface HealthProbe {
@@ -47,98 +45,120 @@ export interface HealthProbe {
    */
   readonly prefetch?: (runner: number, commands: readonly EtcdctlCommand[]) => RunEtcdctl
   /** The limit for each question, and so for the wait for a dead endpoint. Absent: etcdctl's own. */
-  readonly commandTimeoutMs?: number
+  readonly commandTimeoutMs?: number | undefined
   /** True if etcd may deny the status. The member list and the alarm list then tell what they can. */
   readonly mayLackRights?: boolean
 }
 
 /**
- * Collects health, status and alarms of every endpoint, and the member list. Each endpoint is asked from its
- * own host, and from the others only if that brings no good answer in time. Health is asked first and by
- * itself, so that the starts of other etcdctl processes do not inflate its latency. Failed queries are
- * answers, not thrown.
+ * Collects health, status and alarms of every endpoint, and the member list. A query that is slow is never
+ * repeated, because that would add load to a member that has too much. Failed queries are answers, not thrown.
+ * `attempt` counts the earlier probes, so that each one picks another host if a member's own cannot ask.
  */
-export const probeHealth = async (probe: HealthProbe): Promise<ClusterAnswers> => {
-  const { endpoints, from, prefetch, commandTimeoutMs } = probe
+export const probeHealth = async (probe: HealthProbe, attempt = 0): Promise<ClusterAnswers> => {
+  const { endpoints, from, prefetch } = probe
   if (from.length === 0) throw new Error('there is no place to ask from')
   const runners = from.map((run, index) => prefetch?.(index, commandsIfHealthy(probe, index)) ?? run)
-  const routes = endpoints.map(({ endpoint, own = 0 }) => ({
-    run: runners[own]!,
-    access: { endpoint, commandTimeoutMs },
-  }))
-  const orElsewhere = <T>(index: number, question: Question<T>, first: Promise<Answer<T>>) => {
-    const others = from.filter((_, runner) => runner !== (endpoints[index]!.own ?? 0))
-    const routesFromOthers = others.map((run) => ({ ...routes[index]!, run }))
-    return firstOrOthers(first, routesFromOthers, question)
-  }
-  const healths = askTogether(routes, HEALTH).map(async (asked, index) => {
-    const { name, own } = endpoints[index]!
-    const answer = await orElsewhere(index, HEALTH, asked)
-    // An endpoint without a name is asked from the runner.
-    if (!answer.ok || answer.value.healthy || name === '') return answer
-    const first = own === undefined ? undefined : await asked
-    return first?.ok ? answer : withFirewallNamed(answer.value, first?.reason)
-  })
-  const early = await Promise.all(healths.map((health) => undefinedIfLate(health, SLOW_MS)))
-  // Healthy endpoints can share a command, because none of them will hold up the others.
-  const serving = routes.filter((_, index) => isHealthy(early[index]))
-  const statuses = askTogether(serving, STATUS)
-  const row = async ({ endpoint, name }: ProbedEndpoint, index: number): Promise<EndpointAnswers> => {
-    const route = routes[index]!
-    const asked = statuses[serving.indexOf(route)] ?? askEndpoint(route, STATUS)
-    const status = await orElsewhere(index, STATUS, asked)
+  const checks = endpoints.map((target) => checkEndpoint({ ...probe, from: runners }, target, attempt))
+  const row = async ({ endpoint, name, own }: ProbedEndpoint, index: number): Promise<EndpointAnswers> => {
+    const check = await checks[index]!
+    const { health, runner } = check
+    const status = await askIfReached(check, STATUS)
     const isDenied = !status.ok && authenticationRefusal(status.reason)?.cause === 'no-role'
-    const identity = isDenied && probe.mayLackRights && (await askEndpoint(route, MEMBERS))
-    return { endpoint, name, health: await healths[index]!, status, ...(identity && { identity }) }
+    const identity = isDenied && probe.mayLackRights && (await askIfReached(check, MEMBERS))
+    return {
+      endpoint,
+      name,
+      health,
+      status,
+      ...(identity && { identity }),
+      ...(runner !== own && { askedBy: runner }),
+    }
   }
-  const listAt = (index: number) => orElsewhere(index, MEMBERS, askEndpoint(routes[index]!, MEMBERS))
-  const listMembers = async (): Promise<Answer<MemberListReply>> => {
-    const found = await listAt(Math.max(0, early.findIndex(isHealthy)))
-    if (found.ok || serving.length > 0) return found
-    const later = (await Promise.all(healths)).findIndex(isHealthy)
-    return later < 0 ? found : listAt(later)
-  }
-  const [members, ...rows] = await Promise.all([listMembers(), ...endpoints.map(row)])
+  const checked = Promise.all(checks)
+  const listed = checked.then((all) =>
+    askIfReached(
+      all.find(({ health }) => isHealthy(health)) ?? all.find(({ health }) => isReached(health)) ?? all[0]!,
+      MEMBERS,
+    ),
+  )
+  const [members, ...rows] = await Promise.all([listed, ...endpoints.map(row)])
   const inStatuses = alarmsFromStatuses(rows)
-  const denying = routes.find((_, index) => rows[index]!.identity?.ok)
-  const alarms = inStatuses.ok || !denying ? inStatuses : await askEndpoint(denying, ALARMS)
+  const denying = (await checked).find((_, index) => rows[index]!.identity?.ok)
+  const alarms = inStatuses.ok || !denying ? inStatuses : await askIfReached(denying, ALARMS)
   return { endpoints: rows, members, alarms }
 }
 
+/** An endpoint's health, and the route for further queries to it. */
+interface EndpointCheck {
+  readonly health: Answer<HealthEntry>
+  readonly route: EndpointRoute
+  readonly runner: number
+}
+
+const routeVia = (
+  { from, commandTimeoutMs }: HealthProbe,
+  { endpoint, client }: ProbedEndpoint,
+  runner: number,
+): EndpointRoute => ({ run: from[runner]!, access: { endpoint, commandTimeoutMs }, client })
+
+/** A member that its own host cannot connect to is almost always down, so a second host waits only briefly. */
+const SECOND_HOST_MS = 2000
+
 /**
- * The wait for an answer, before other questions and runners go ahead without it. A healthy endpoint has
- * answered by then, even if it shared a command with a dead one and was asked again.
+ * Asks for an endpoint's health from its own host. If that host cannot run etcdctl or cannot connect, the
+ * next host that can run etcdctl asks.
  */
-const SLOW_MS = 1600
+const checkEndpoint = async (
+  probe: HealthProbe,
+  target: ProbedEndpoint,
+  attempt: number,
+): Promise<EndpointCheck> => {
+  const checkFrom = async (
+    runner: number,
+    commandTimeoutMs = probe.commandTimeoutMs,
+  ): Promise<EndpointCheck> => {
+    const route = routeVia({ ...probe, commandTimeoutMs }, target, runner)
+    return { health: await askEndpoint(route, HEALTH), route, runner }
+  }
+  const own = target.own === undefined ? undefined : await checkFrom(target.own)
+  if (own && isReached(own.health)) return own
+  const others = [...probe.from.keys()].filter((runner) => runner !== target.own)
+  let failed = own
+  for (const turn of others.keys()) {
+    const runner = others[(attempt + turn) % others.length]!
+    const other = await checkFrom(runner, own?.health.ok ? SECOND_HOST_MS : undefined)
+    failed ??= other
+    if (!other.health.ok) continue
+    // An endpoint without a name is asked from the CI runner.
+    if (other.health.value.healthy || target.name === '') return other
+    const ownHealth = own?.health
+    if (ownHealth?.ok) break
+    return { ...other, health: withFirewallNamed(other.health.value, ownHealth?.reason) }
+  }
+  return failed!
+}
+
+const isReached = (health: Answer<HealthEntry>): boolean =>
+  health.ok && health.value.failedAt !== 'connection'
+
+/** Skips an endpoint that accepts no connection, because each query would wait for its whole timeout. */
+const askIfReached = async <T>(
+  { health, route }: EndpointCheck,
+  question: Question<T>,
+): Promise<Answer<T>> => {
+  if (!health.ok) return health
+  const { error, cause } = health.value
+  return isReached(health)
+    ? askEndpoint(route, question)
+    : { ok: false, reason: cause === '' ? error : `${error} (${cause})` }
+}
 
 /** Adds to what another host found of an unhealthy endpoint that a firewall may be all that it has met. */
 const withFirewallNamed = (entry: HealthEntry, ownReason: string | undefined): Answer<HealthEntry> => {
   const own = `its own host could not ask it${ownReason === undefined ? '' : `: ${ownReason}`}`
   const causes = [entry.cause, own, HOST_MAY_BE_OFF]
   return { ok: true, value: { ...entry, cause: causes.filter((cause) => cause !== '').join('; ') } }
-}
-
-/**
- * Returns the answer `first`. If that is bad or slow, asks on the other routes too, and returns the first
- * good answer, else any answer, with `first` preferred. They get no more time than a slow `first` takes, so
- * that a dead endpoint is waited for once.
- */
-const firstOrOthers = async <T>(
-  first: Promise<Answer<T>>,
-  others: readonly EndpointRoute[],
-  question: Question<T>,
-): Promise<Answer<T>> => {
-  const isGood = (answer: Answer<T>): boolean => answer.ok && question.isWhole?.(answer.value) !== false
-  const early = await undefinedIfLate(first, SLOW_MS)
-  if (early && isGood(early)) return early
-  const asked = others.map((route) => askEndpoint(route, question))
-  const best = Promise.any(
-    asked.map(async (one) => {
-      if (!isGood(await one)) throw new Error('no good answer')
-      return one
-    }),
-  ).catch(async () => (await Promise.all([first, ...asked])).find(({ ok }) => ok) ?? first)
-  return early ? best : Promise.race([best, first])
 }
 
 /**
@@ -168,14 +188,10 @@ const commandsIfHealthy = (
   { endpoints, commandTimeoutMs }: HealthProbe,
   runner: number,
 ): readonly EtcdctlCommand[] => {
-  const asked = endpoints.filter(({ own = 0 }) => own === runner)
-  const accesses = asked.map(({ endpoint }) => ({ endpoint, commandTimeoutMs }))
-  if (asked.length === 0) return []
-  return [
-    joinEndpoints(accesses, HEALTH.command),
-    joinEndpoints(accesses, STATUS.command),
-    ...(asked[0] === endpoints[0] ? [MEMBERS.command(accesses[0]!)] : []),
-  ]
+  const target = endpoints.find(({ own }) => own === runner)
+  if (target === undefined) return []
+  const questions = target === endpoints[0] ? [HEALTH, STATUS, MEMBERS] : [HEALTH, STATUS]
+  return questions.map(({ command }) => command({ endpoint: target.endpoint, commandTimeoutMs }))
 }
 
 /**
@@ -190,37 +206,26 @@ export const comparableMembers = ({ endpoints, members }: ClusterAnswers): reado
     return [{ name: known || endpoint, status: status.value }]
   })
 
-/**
- * Returns the status and hash queries for comparing the members' data. A member that does not answer the
- * etcdctl on its own host is asked with the next in `from`.
- */
-export const dataQueries = ({ endpoints, from, commandTimeoutMs }: HealthProbe): DataQueries => {
-  const askAll = async <T>(
-    members: readonly DataMember[],
-    question: Question<T>,
-    turn = 0,
-  ): Promise<readonly Answer<T>[]> => {
-    const routes = members.map(({ status: { endpoint } }) => {
-      const own = endpoints.find((probed) => probed.endpoint === endpoint)?.own ?? 0
-      return { run: from[(own + turn) % from.length]!, access: { endpoint, commandTimeoutMs } }
-    })
-    const answers = await Promise.all(askTogether(routes, question))
-    const silent = members.filter((_, index) => !answers[index]!.ok)
-    if (silent.length === 0 || turn + 1 === from.length) return answers
-    const elsewhere = await askAll(silent, question, turn + 1)
-    return members.map((member, index) => {
-      const other = elsewhere[silent.indexOf(member)]
-      return other?.ok ? other : answers[index]!
-    })
-  }
+/** Returns the status and hash queries for comparing the members' data, on the routes that gave `answers`. */
+export const dataQueries = (probe: HealthProbe, answers: ClusterAnswers): DataQueries => {
+  const askAll = <T>(members: readonly DataMember[], question: Question<T>): Promise<readonly Answer<T>[]> =>
+    Promise.all(
+      members.map(({ status }) => {
+        const index = probe.endpoints.findIndex(({ endpoint }) => endpoint === status.endpoint)
+        const target = probe.endpoints[index]!
+        return askEndpoint(
+          routeVia(probe, target, answers.endpoints[index]!.askedBy ?? target.own!),
+          question,
+        )
+      }),
+    )
   return {
     statuses: (members) => askAll(members, STATUS),
     hashes: (members, revision) => askAll(members, hashAt(revision)),
   }
 }
 
-const isHealthy = (health: Answer<HealthEntry> | undefined): boolean =>
-  health?.ok === true && health.value.healthy
+const isHealthy = (health: Answer<HealthEntry>): boolean => health.ok && health.value.healthy
 
 /**
  * Collects the alarms from the statuses, each of which has those of all members. `alarm list` would need a
@@ -240,7 +245,7 @@ export interface WaitHealthy {
   readonly look: () => Promise<HealthVerdict>
   /** Time limit for becoming healthy. The last check may end after it. */
   readonly timeoutMs: number
-  /** Pause between two checks. */
+  /** The pause after the first check. It doubles after each further one, up to eight times as long. */
   readonly everyMs: number
   /** Called with the problems at the first unhealthy verdict, and whenever they change. */
   readonly onWaiting: (text: string) => void
@@ -251,7 +256,8 @@ export interface WaitHealthy {
 
 /**
  * Repeats the health check until it passes, `isHopeless` accepts its verdict, or the time is up. Returns the
- * last verdict, and checks at least once. An abort rejects with the signal's reason.
+ * last verdict, and checks at least once, or more often if an election may be the cause. An abort rejects
+ * with the signal's reason.
  */
 export const waitHealthy = async ({
   look,
@@ -267,11 +273,27 @@ export const waitHealthy = async ({
     if (text !== reported) onWaiting(text)
     reported = text
   }
-  const lookUnlessAborted = (): Promise<HealthVerdict> => {
+  const end = performance.now() + timeoutMs
+  for (let checks = 1; ; checks++) {
     signal?.throwIfAborted()
-    return untilAborted(look(), signal)
+    const verdict = await untilAborted(look(), signal)
+    if (verdict.healthy || (await isHopeless?.(verdict))) return verdict
+    const leftMs = end - performance.now()
+    if (leftMs <= 0 && checks >= checksToRuleOutElection(verdict)) return verdict
+    if (leftMs > 0) report(verdict)
+    const backOffMs = everyMs * Math.min(2 ** (checks - 1), 8)
+    await pause(leftMs > 0 ? Math.min(backOffMs, leftMs) : backOffMs, signal)
   }
-  const isSettled = async (verdict: HealthVerdict) =>
-    verdict.healthy || (await isHopeless?.(verdict)) === true
-  return pollUntil(lookUnlessAborted, isSettled, { timeoutMs, everyMs, signal, onWaiting: report })
+}
+
+/**
+ * During an election, members that are all running disagree on the leader and the term, and drop the requests
+ * in flight. One dropped request is gone by the next check, but a split vote takes longer.
+ */
+const checksToRuleOutElection = ({ endpoints, problems }: HealthVerdict): number => {
+  const isRunning = ({ healthy, memberId }: EndpointHealth): boolean => healthy || memberId !== ''
+  if (endpoints.length < 2 || !endpoints.every(isRunning)) return 1
+  const kinds = problems.map(({ kind }) => kind)
+  if (!kinds.every((kind) => ['leader', 'term', 'down', 'status', 'unread'].includes(kind))) return 1
+  return kinds.includes('leader') || kinds.includes('term') ? 3 : 2
 }

@@ -48,19 +48,20 @@ export const clientCollector = (
   { first, compared, details, isStopped }: ClientCollectorOptions,
 ): Collector => {
   const limited = withQueryTimeout(run, probe)
+  let attempts = 0
   let answers: ClusterAnswers | undefined
   return {
     from: run.inputs.desired.endpoints.length > 0 ? 'endpoints' : 'hosts',
     everyMs: LOOK_EVERY_MS,
     probe: async () => {
-      answers = await probeHealth(first && !answers ? first : limited)
+      answers = await probeHealth(first && !answers ? first : limited, attempts++)
       return { answers }
     },
     details: async (waited) => {
       const [others, data] = await Promise.all([
         details?.(waited),
         // Data is compared only once: waiting does not heal a difference, and hashing all keys is expensive.
-        compared ?? (answers && compareData(comparableMembers(answers), dataQueries(limited))),
+        compared ?? (answers && compareData(comparableMembers(answers), dataQueries(limited, answers))),
       ])
       return { ...others, data }
     },

@@ -7,8 +7,12 @@ import { clientCollector } from './client-collector.js'
 import { withoutHostSignals } from './running-members.js'
 
 /** Returns the collector for `endpoints`, which logs in to no host. */
-export const endpointCollector = (run: Run, { etcdctl, served }: RunnerTools): Collector => {
-  const endpoints = run.inputs.desired.endpoints.map((endpoint) => ({ endpoint, name: '' }))
+export const endpointCollector = (run: Run, { etcdctl, clients, served }: RunnerTools): Collector => {
+  const endpoints = run.inputs.desired.endpoints.map((endpoint) => ({
+    endpoint,
+    name: '',
+    client: clients.get(endpoint),
+  }))
   const signalsOf = (value: MemberPems): MemberSignals => ({
     ...withoutHostSignals('this needs a login to the hosts'),
     certificates: { ok: true, value },

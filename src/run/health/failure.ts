@@ -20,15 +20,19 @@ export const unhealthyFailure = (
   elapsedMs: number,
 ): Failure => {
   const { endpoints, problems, divergence } = verdict
-  const healthyCount = `${endpoints.filter(({ healthy }) => healthy).length} of ${endpoints.length} endpoints are healthy`
+  const serving = endpoints.filter(({ healthy }) => healthy).length
+  const healthyCount = `${serving} of ${endpoints.length} endpoints ${serving === endpoints.length ? 'serve reads' : 'are healthy'}`
+  const isIncomplete =
+    serving === endpoints.length && problems.every(({ kind }) => kind === 'status' || kind === 'unread')
+  const what = isIncomplete ? 'the health check is incomplete' : 'the cluster is not healthy'
   const isOld = worksWithOldMembers(verdict)
   const hasWaited = desired.health.timeoutMs > 0 && elapsedMs >= desired.health.timeoutMs
   const failure = new Failure({
     // Waiting heals neither different data nor an outdated membership.
     what:
       divergence === undefined && !isOld && hasWaited
-        ? `the cluster is not healthy after ${formatDuration(desired.health.timeoutMs)}`
-        : 'the cluster is not healthy',
+        ? `${what} after ${formatDuration(desired.health.timeoutMs)}`
+        : what,
     why: problemTexts(distinctProblems(problems)).join('; '),
     state:
       divergence !== undefined
