@@ -172,7 +172,9 @@ const CASES: readonly Case[] = [
     title: 'a slow endpoint',
     answers: good,
     expectations: { maxLatencyMs: 2 },
-    problems: [0, 1, 2].map(() => /took 2\.210885ms, longer than the limit of 2ms$/),
+    problems: [0, 1, 2].map(
+      () => /took 2\.210885ms including etcdctl's connection set-up, longer than the limit of 2ms$/,
+    ),
   },
   {
     title: 'nobody answering: no more said than that',

@@ -4,11 +4,8 @@ import { Agent, createServer, type Server } from 'node:http'
 import { type AddressInfo, createServer as createTcpServer } from 'node:net'
 import { afterEach, describe, expect, it } from 'vitest'
 import type { EtcdctlResult } from '../../src/etcd/etcdctl.js'
-import {
-  measureCommitLatency,
-  type CommitProbe,
-  percentilesOf,
-} from '../../src/observe/health/commit-probe.js'
+import { measureCommitLatency, type CommitProbe } from '../../src/observe/health/commit-probe.js'
+import { percentilesOf } from '../../src/observe/health/percentiles.js'
 
 const cleanups: (() => void)[] = []
 afterEach(() => cleanups.splice(0).forEach((cleanup) => cleanup()))

@@ -94,10 +94,8 @@ describe('a failure', () => {
 describe('members', () => {
   it('are shown with health, version and role; the rest is folded', () => {
     const [open, folded] = pageOf(outcome()).split('<summary><b>Member details</b>')
-    expect(open).toContain('| etcd-192.168.1.1 | ✅ healthy | 3.6.14 | leader |\n')
-    expect(folded).toContain(
-      '| etcd-192.168.1.1 | 8e9e05c521646941 | https://192.168.1.1:2379 | 1.5 ms | 0.0 MiB |\n',
-    )
+    expect(open).toContain('| etcd-192.168.1.1 | ✅ healthy | 3.6.14 | leader | 1.5 ms |\n')
+    expect(folded).toContain('| etcd-192.168.1.1 | 8e9e05c521646941 | https://192.168.1.1:2379 | 0.0 MiB |\n')
   })
 
   it('are shown by their endpoint if their name is unknown', () => {
@@ -109,9 +107,13 @@ describe('members', () => {
 
   it('are shown as they were before, and with what the run did to them', () => {
     const page = pageOf(rolled(3))
-    expect(page).toContain('| Member | Health | Version | Role | This run |\n')
-    expect(page).toContain('| ✅ healthy | 3.5.16 → 3.6.14 | follower → leader | updated: release, unit |')
-    expect(page).toContain('| ✅ healthy | 3.5.16 → 3.6.14 | leader → follower | updated: release, unit |')
+    expect(page).toContain('| Member | Health | Version | Role | Read latency | This run |\n')
+    expect(page).toContain(
+      '| ✅ healthy | 3.5.16 → 3.6.14 | follower → leader | 1.5 ms | updated: release, unit |',
+    )
+    expect(page).toContain(
+      '| ✅ healthy | 3.5.16 → 3.6.14 | leader → follower | 2.5 ms | updated: release, unit |',
+    )
   })
 
   it('are shown as the last look of a roll saw them if there is no verdict', () => {
@@ -127,7 +129,7 @@ describe('members', () => {
   it('each have the longest write gap of all their turns', () => {
     const turns = [40, 90, 60].map((ms) => ({ name: 'etcd-192.168.1.1', ms }))
     expect(pageOf({ ...rolled(3), writeGap: { longestMs: 90, failed: 0, turns } })).toContain(
-      '| 1.5 ms | 0.0 MiB | 90 ms |\n',
+      '| 0.0 MiB | 90 ms |\n',
     )
   })
 })
@@ -180,7 +182,7 @@ describe('the plan', () => {
 it('tells how long writes stopped, and where the snapshot is', () => {
   const page = pageOf(rolled(3))
   expect(page.split('\n')[2]).toBe(
-    'Took 25.5 s · **longest write gap 343 ms** (limit 1.0 s) · no failed writes',
+    'Took 25.5 s · **longest write gap 344 ms** (limit 1.0 s) · no failed writes',
   )
   expect(pageOf({ ...rolled(3), writeGap: { longestMs: 20, failed: 2 } })).toContain(
     '20 ms** · 2 failed writes\n',

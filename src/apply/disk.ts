@@ -1,7 +1,7 @@
 import type { Answer } from '../cluster/answers.js'
 import { Failure, errorClause } from '../failure.js'
 import { measureSyncTimes } from '../host/data.js'
-import { type Percentiles, percentilesOf } from '../observe/health/commit-probe.js'
+import { type Percentiles, percentilesOf } from '../observe/health/percentiles.js'
 import type { ApplyContext, HostContext } from './context.js'
 
 /**

@@ -1,5 +1,6 @@
 import type { ClusterAnswers, Expectations } from '../cluster/answers.js'
 import { causeWithEvidence, type HealthFinding } from './finding.js'
+import { type ReadLatency, withLatency } from './latency.js'
 import { stateFromMetricsPorts } from './metrics-port.js'
 import type { RuleInput } from './rule.js'
 import { HEALTH_RULES } from './rules.js'
@@ -10,7 +11,9 @@ import { stateFromAnswers } from './state.js'
 import type { HealthVerdict, RuleResult, Unchecked } from './verdict.js'
 
 /** Evaluates every health rule. The cluster is healthy unless one reports an error. */
-export const evaluateHealth = (signals: HealthSignals): HealthVerdict => {
+export const evaluateHealth = (
+  signals: HealthSignals & { readonly reads?: readonly (ReadLatency | undefined)[] },
+): HealthVerdict => {
   const input = ruleInput(signals)
   const { answers, expected, data, atOdds = [], state } = input
   const results = HEALTH_RULES.filter((rule) => rule.applies?.(input) ?? true).map((rule) => ({
@@ -42,8 +45,14 @@ export const evaluateHealth = (signals: HealthSignals): HealthVerdict => {
   }
 }
 
-const ruleInput = (signals: HealthSignals): RuleInput => {
-  const state = signals.answers ? stateFromAnswers(signals.answers) : stateFromMetricsPorts(signals.ports)
+const ruleInput = (
+  signals: HealthSignals & { readonly reads?: readonly (ReadLatency | undefined)[] },
+): RuleInput => {
+  const probed = signals.answers ? stateFromAnswers(signals.answers) : stateFromMetricsPorts(signals.ports)
+  const endpoints = probed.endpoints.map((health, index) =>
+    withLatency(health, signals.reads?.[index], signals.answers ? 'etcdctl' : 'request'),
+  )
+  const state = { ...probed, endpoints }
   const members = state.endpoints.map((health, index) => ({
     ...signals.members?.[index],
     name: signals.from === 'endpoints' ? health.endpoint : health.name,

@@ -2,6 +2,7 @@
 import { isLockedOut, type MemberListed } from '../cluster/answers.js'
 import { isPlainUrl } from '../cluster/member.js'
 import type { StoredSnapshot } from '../cluster/snapshots.js'
+import { hasServedRead, latencyOverhead } from './latency.js'
 import { isUnasked } from './metrics-port.js'
 import type { SignalSource } from './signals.js'
 import type { EndpointHealth, HealthVerdict } from './verdict.js'
@@ -55,6 +56,8 @@ export interface MemberAtAGlance {
   readonly quota: number | null
   /** The time that a read through the leader took. */
   readonly latencyMs: number | null
+  /** `latencyMs` includes more than the read. */
+  readonly isLatencyUpperBound?: true
   /** False if it serves its clients only without TLS. */
   readonly hasCertificate: boolean | null
   /** Whole days; negative if the certificate has expired. */
@@ -113,7 +116,8 @@ const checkedMember = (
     dbSize: hasStatus ? seen.dbSize : null,
     quota: hasStatus ? quotaOrNull(seen.dbSizeQuota || read?.quota) : null,
     // The duration of a failed read is only its timeout.
-    latencyMs: seen.down || isLockedOut(seen.error) ? null : (seen.tookMs ?? null),
+    latencyMs: hasServedRead(seen) ? (seen.latencyMs ?? seen.tookMs ?? null) : null,
+    ...(latencyOverhead(seen.latencyMethod) && { isLatencyUpperBound: true }),
     hasCertificate,
     certificateDaysLeft: hasCertificate ? (read?.certificateDaysLeft ?? null) : null,
   }

@@ -4,6 +4,14 @@ import { groupBy } from '../cluster/group-by.js'
 import type { AtOdds } from '../cluster/raft-members.js'
 import type { HealthFinding } from './finding.js'
 
+/**
+ * `reads`: the median of several linearizable reads on an open connection. `batch`: their mean, with a share
+ * of the path from the runner, because the responses arrived together. `etcdctl`: one read on a new
+ * connection. `request`: one request from the runner to the metrics port. `timeout`: the time until the check
+ * failed.
+ */
+export type LatencyMethod = 'reads' | 'batch' | 'etcdctl' | 'request' | 'timeout'
+
 /** The health and status of one endpoint, as etcd reported them. */
 export interface EndpointHealth {
   readonly endpoint: string
@@ -15,6 +23,9 @@ export interface EndpointHealth {
   readonly took: string
   /** `took` in milliseconds; undefined if etcdctl gave none. */
   readonly tookMs: number | undefined
+  /** The read latency in milliseconds; absent without `tookMs`. */
+  readonly latencyMs?: number | undefined
+  readonly latencyMethod?: LatencyMethod | undefined
   readonly isLeader: boolean
   readonly isLearner: boolean
   readonly version: string

@@ -128,8 +128,8 @@ const plannedClusterId = (plan: Outcome['plan']): string => (plan?.kind === 'rea
 
 /** Returns each measured endpoint with its read latency in milliseconds. */
 const latencyEntries = (verdict: HealthVerdict | undefined): readonly (readonly [string, number])[] =>
-  (verdict?.endpoints ?? []).flatMap(({ endpoint, tookMs }) =>
-    tookMs === undefined ? [] : [[endpoint, tookMs]],
+  (verdict?.endpoints ?? []).flatMap(({ endpoint, tookMs, latencyMs = tookMs }) =>
+    latencyMs === undefined ? [] : [[endpoint, latencyMs]],
   )
 
 /** Formats a number for an output; empty if it is unknown. */
@@ -149,6 +149,7 @@ const endpointFields = (health: HealthVerdict['endpoints'][number]) => ({
   healthy: health.healthy,
   // JSON drops undefined; a reader of the list should find the same keys in every row.
   tookMs: health.tookMs ?? null,
+  latencyMethod: health.latencyMethod ?? null,
   isLeader: health.isLeader,
   isLearner: health.isLearner,
   version: health.version,

@@ -86,6 +86,7 @@ const ENUM_FIELDS: ReadonlySet<string> = new Set([
   'parts',
   'act',
   'asBefore',
+  'latencyMethod',
 ])
 
 /** Fields that hold names, addresses, paths or numbers as text. */

@@ -1,5 +1,6 @@
 /** The table that ends `status` and `health`. It fits into 80 columns. */
 import { isNearQuota, shortSize } from '../cluster/sizes.js'
+import { upperBoundNotes } from '../health/latency.js'
 import {
   type ClusterStatus,
   clusterStatus,
@@ -29,6 +30,7 @@ export const statusLines = (outcome: Outcome): readonly (readonly Toned[])[] => 
     ...labelled('Cluster ID', status.clusterId === null ? UNKNOWN : { text: status.clusterId }),
     ...labelled('Newest snapshot', snapshotCell(status, outcome.startedAt)),
     ...footnotes('Unknown (?)', reasonsForUnknowns(status)),
+    ...footnotes('Upper bound (<)', upperBoundNotes(outcome.verdict?.endpoints ?? [])),
     ...footnotes('Note', notes),
     ...footnotes(
       'Not checked',
@@ -82,9 +84,10 @@ const sizeCell = (member: MemberAtAGlance): Toned => {
 }
 
 /** Returns "2.1 ms", "340 ms" or "1.2 s". */
-const latencyCell = ({ latencyMs: ms, health }: MemberAtAGlance): Toned => {
+const latencyCell = ({ latencyMs: ms, isLatencyUpperBound, health }: MemberAtAGlance): Toned => {
   if (ms === null) return health === null || health === 'ok' ? UNKNOWN : NOTHING
-  return { text: ms >= 999.5 ? `${(ms / 1000).toFixed(1)} s` : `${ms.toFixed(ms < 99.95 ? 1 : 0)} ms` }
+  const text = ms >= 999.5 ? `${(ms / 1000).toFixed(1)} s` : `${ms.toFixed(ms < 99.95 ? 1 : 0)} ms`
+  return { text: isLatencyUpperBound ? `<${text}` : text }
 }
 
 /** Returns the days that a certificate has left, highlighted if they are few. */

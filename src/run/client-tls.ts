@@ -5,6 +5,7 @@ import type { Site } from '../host/site.js'
 import { issueClientCertificate } from '../pki/issue.js'
 import { otherCasInAll, isTrustedBy } from '../pki/trust.js'
 import type { ForwardedTls } from '../ssh/forward.js'
+import { withTrustAnchors } from '../ssh/trust-anchors.js'
 import type { Run } from './run.js'
 
 /** The shortest possible validity, because the certificate serves only this run. */
@@ -47,3 +48,10 @@ export const readMemberCas = (sites: readonly Site[]): Promise<readonly string[]
   Promise.all(
     sites.map(async (site) => site.discovery?.pems.ca ?? readPublicFile(site, tlsFilePaths(site.layout).ca)),
   )
+
+/** Returns the TLS client credentials for `endpoints`. */
+export const endpointTls = ({ desired, secrets }: Run['inputs']) => ({
+  ca: withTrustAnchors(desired.certificates.caPem),
+  cert: secrets.clientCert,
+  key: secrets.clientKey,
+})

@@ -316,7 +316,7 @@ export const deploy = (asked: Run, withLooks = withCluster): Promise<void> =>
     const mustProgress = progressGuard()
     const undone: string[] = []
     for (let done: Decision | undefined; ;) {
-      const { run, observed, ...seen } = await lookUntilSettled(look)
+      const { run, observed, timeReads, ...seen } = await lookUntilSettled(look)
       requireCaInputs(run, observed)
       const earlyProbe = await readWhilePlanning(run, seen.sites, observed, seen.recentReads)
       const title = done === undefined ? 'Plan' : 'Plan the rest'
@@ -331,7 +331,7 @@ export const deploy = (asked: Run, withLooks = withCluster): Promise<void> =>
       if (decided.isPublished)
         await checkReleases(run, decided.plan, { observed, next: stages, state: untouched })
       const stepRun = runFor(run, decided.target)
-      const end = finalChecks(stepRun, { plan: decided.plan, observed, sites, earlyProbe })
+      const end = finalChecks(stepRun, { plan: decided.plan, observed, sites, earlyProbe, timeReads })
       const hosts = { observed, sites, cleanupSites, undone, untouched }
       const credentials = await credentialsFor(stepRun, stages, untouched)
       const context = { ...createApplyContext(stepRun, decided.plan, hosts), verify: end.verify, credentials }

@@ -17,6 +17,7 @@ import { withQueryTimeout, probeFromHosts, clientCollector } from './health/clie
 import { probeCommits } from './health/commit-latency.js'
 import { readPeerLinks, requirePeerLinks } from './health/peer-links.js'
 import { findRaftMismatches } from './health/raft-members.js'
+import { type EarlyReadTimer, giveHeadStart, readTimerOverSsh } from './health/read-latency.js'
 import type { Run } from './run.js'
 import { checkSettingsInForce, requireSettingsInForce } from './verdict-effects.js'
 
@@ -59,6 +60,8 @@ const changesTlsFiles = ({ stages }: ReadyPlan): boolean =>
 export interface FinishedPlan {
   /** The result of `readWhilePlanning`. Only an empty plan uses it. */
   readonly earlyProbe?: HealthProbe | undefined
+  /** Only an empty plan uses it. */
+  readonly timeReads?: EarlyReadTimer | undefined
   readonly plan: ReadyPlan
   readonly observed: Observed
   readonly sites: readonly Site[]
@@ -69,7 +72,10 @@ export interface FinishedPlan {
  * change to members, their connections and settings. `close` calls `verify` if the plan is empty, then
  * records certificate expiry and commit latency.
  */
-export const finalChecks = (run: Run, { plan, observed, sites: all, earlyProbe }: FinishedPlan) => {
+export const finalChecks = (
+  run: Run,
+  { plan, observed, sites: all, earlyProbe, timeReads }: FinishedPlan,
+) => {
   const isMember = ({ member }: { readonly member: string }): boolean =>
     run.inputs.desired.members.some(({ name }) => name === member)
   const sites = all.filter(isMember)
@@ -101,7 +107,13 @@ export const finalChecks = (run: Run, { plan, observed, sites: all, earlyProbe }
         return { atOdds: await findRaftMismatches(verdict, sites) }
       },
     })
-    await gateOnHealth(run, collector)
+    const earlyReads = plan.stages.length === 0 ? timeReads?.() : undefined
+    if (earlyReads) await giveHeadStart(earlyReads)
+    await gateOnHealth(run, {
+      ...collector,
+      earlyReads,
+      timeReads: readTimerOverSsh(run.inputs.desired, sites),
+    })
     // If no member was started or got a new certificate, the plan has already warned about missing links.
     if (touchesMembers(plan)) await requirePeerLinks(run, sites, replies)
     requireSettingsInForce(run, (await effects) ?? [])

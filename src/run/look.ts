@@ -14,6 +14,7 @@ import { formatDuration } from '../time/format.js'
 
 import { withFailureExplained } from './why-it-failed.js'
 
+import type { EarlyReadTimer } from './health/read-latency.js'
 import { newMemberFinder } from './locate/for-changes.js'
 import { overSessions, locatedByInputs, locksOf } from './locate/sites.js'
 import { type Run, runFor } from './run.js'
@@ -27,6 +28,7 @@ export interface Look {
   readonly cleanupSites: readonly Site[]
   readonly observed: Observed
   readonly recentReads?: RecentReads | undefined
+  readonly timeReads?: EarlyReadTimer | undefined
 }
 
 /** Work on a cluster. Each call of `look` finds its members again. */
@@ -49,7 +51,7 @@ export const withCluster = (asked: Run, work: ClusterWork): Promise<void> => {
     const look = (): Promise<Look> =>
       asked.part(TITLE, async () => {
         const { desired, ...found } = await find()
-        const { sites, recentReads } = found
+        const { sites, recentReads, timeReads } = found
         const observed = await withUsersSeen(desired, found, asked.inputs.secrets.userPasswords)
         logHosts(asked, observed)
         logCluster(asked, observed)
@@ -59,6 +61,7 @@ export const withCluster = (asked: Run, work: ClusterWork): Promise<void> => {
           cleanupSites: overSessions(sites, cleanupSessions),
           observed,
           recentReads,
+          timeReads,
         }
       })
     const guess = { run: asked, sites: locatedByInputs(asked.inputs.desired, sessions).sites }

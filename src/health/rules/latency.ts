@@ -1,6 +1,13 @@
 import { DIAGNOSE_SLOWNESS } from '../advice.js'
+import { latencyOverhead } from '../latency.js'
 import type { HealthRule } from '../rule.js'
-import { describeEndpoint } from '../verdict.js'
+import { describeEndpoint, type EndpointHealth } from '../verdict.js'
+
+const describeLatency = ({ took, latencyMs, latencyMethod }: EndpointHealth): string => {
+  if (latencyMethod === 'timeout') return took
+  const overhead = latencyOverhead(latencyMethod)
+  return `${latencyMs}ms ${overhead ? `including ${overhead}` : 'for a read (median)'}`
+}
 
 export const WITHIN_MAX_LATENCY: HealthRule = {
   kind: 'latency',
@@ -8,12 +15,12 @@ export const WITHIN_MAX_LATENCY: HealthRule = {
   applies: ({ expected }) => expected.maxLatencyMs !== undefined,
   evaluate: ({ members, expected: { maxLatencyMs = Infinity } }) =>
     members
-      .filter(({ health }) => (health.tookMs ?? 0) > maxLatencyMs)
+      .filter(({ health }) => (health.latencyMs ?? 0) > maxLatencyMs)
       .map(({ name, health }) => ({
         kind: 'latency',
         severity: 'error',
         members: [name],
-        cause: `${describeEndpoint(health)} took ${health.took}, longer than the limit of ${maxLatencyMs}ms`,
+        cause: `${describeEndpoint(health)} took ${describeLatency(health)}, longer than the limit of ${maxLatencyMs}ms`,
         next: DIAGNOSE_SLOWNESS,
       })),
 }

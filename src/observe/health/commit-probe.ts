@@ -13,24 +13,7 @@ import { toAnswer, parseLeaseGrant } from '../../etcd/replies.js'
 import { Failure, errorSentence, withoutStop } from '../../failure.js'
 import { describeEndpoint } from '../../health/verdict.js'
 import { gatewayWriter, type LeasedWriter } from '../gateway.js'
-
-/** Latencies in milliseconds. Each is a measured sample (nearest rank, no interpolation). */
-export interface Percentiles {
-  readonly p50: number
-  readonly p99: number
-  readonly max: number
-}
-
-/**
- * Returns p50, p99 and the maximum of the samples, by nearest rank. Throws RangeError if there is no sample.
- */
-export const percentilesOf = (samples: readonly number[]): Percentiles => {
-  const sorted = [...samples].sort((a, b) => a - b)
-  const max = sorted.at(-1)
-  if (max === undefined) throw new RangeError('no sample to take percentiles of')
-  const at = (percent: number): number => sorted[Math.ceil((percent / 100) * sorted.length) - 1] ?? max
-  return { p50: at(50), p99: at(99), max }
-}
+import { type Percentiles, percentilesOf } from './percentiles.js'
 
 export interface CommitProbe {
   /** The login for the gateway; `fallback` has its own. */

@@ -1,13 +1,14 @@
 import { isRestartOperation, operationAndMode, type RestartOperation } from '../../cluster/operations.js'
 import type { MemberSeen } from '../../cluster/roll-phase.js'
 import { inMebibytes } from '../../cluster/sizes.js'
+import { hasServedRead, latencyOverhead, upperBoundNotes } from '../../health/latency.js'
 import type { EndpointHealth } from '../../health/verdict.js'
 import { planKind } from '../../plan/plan-kind.js'
 import { allStages } from '../../plan/plan.js'
 import { membersIn } from '../../plan/stage.js'
 import { touchedBy } from '../../plan/stages/planners.js'
 import { formatDuration } from '../../time/format.js'
-import { type Piece, table } from '../markdown.js'
+import { block, escapeMarkdown, type Piece, table } from '../markdown.js'
 import type { Outcome } from '../outcome.js'
 
 /** A member at the end of the run. Cells that are unknown are empty or absent. */
@@ -28,12 +29,15 @@ type Columns = Readonly<Record<string, (row: MemberRow) => string | undefined>>
 /** Renders a row for each member: its health, its version and role before and after, and what the run did. */
 export const membersTable = (outcome: Outcome): readonly Piece[] => {
   const before = (name: string) => outcome.before?.find(({ member }) => member === name)
-  return tableByMember(outcome, {
+  const members = tableByMember(outcome, {
     Health: ({ health }) => health,
     Version: ({ name, version }) => versionCell(before(name)?.version, version),
     Role: ({ name, role }) => roleCell(before(name)?.isLeader, role),
+    'Read latency': ({ readLatency }) => readLatency,
     'This run': ({ name }) => describeChange(outcome, name),
   })
+  const notes = upperBoundNotes(outcome.verdict?.endpoints ?? [])
+  return [...members, ...notes.map((note) => block(escapeMarkdown(note)))]
 }
 
 /** Renders the identifiers and measurements of each member, folded. */
@@ -42,7 +46,6 @@ export const memberDetails = (outcome: Outcome): Piece => ({
   pieces: tableByMember(outcome, {
     ID: ({ id }) => id,
     Endpoint: ({ endpoint }) => endpoint,
-    Read: ({ readLatency }) => readLatency,
     'DB size': ({ dbSize }) => dbSize,
     'Write gap': ({ name }) => writeGapCell(outcome, name),
   }),
@@ -88,10 +91,17 @@ const rowFromVerdict = (seen: EndpointHealth): MemberRow => ({
   ].join(', '),
   version: seen.version,
   role: seen.version === '' ? '' : seen.isLeader ? 'leader' : seen.isLearner ? 'learner' : 'follower',
-  // The duration of a failed read is only its timeout.
-  readLatency: seen.tookMs === undefined || !seen.healthy ? '' : `${seen.tookMs.toFixed(1)} ms`,
+  readLatency: readLatencyCell(seen),
   dbSize: seen.version === '' ? '' : inMebibytes(seen.dbSize),
 })
+
+const readLatencyCell = (seen: EndpointHealth): string => {
+  // The report of an older release has only `tookMs`.
+  const { tookMs, latencyMs = tookMs, latencyMethod } = seen
+  if (latencyMs === undefined) return ''
+  if (!hasServedRead(seen)) return `failed after ${formatDuration(latencyMs)}`
+  return `${latencyOverhead(latencyMethod) ? '≤ ' : ''}${latencyMs.toFixed(1)} ms`
+}
 
 /** Converts a member's state at the last look of a rolling restart to its table cells. */
 const rowFromLastLook = ({ member, version, isLeader, ready, state }: MemberSeen): MemberRow => ({

@@ -20,6 +20,7 @@ import { untilAborted } from '../../time/abort.js'
 import { formatDuration } from '../../time/format.js'
 import type { Run } from '../run.js'
 import { unhealthyFailure } from './failure.js'
+import { giveHeadStart, membersToTime, type ReadTimer, type TimedReads } from './read-latency.js'
 
 /** The result of the wait for a healthy cluster. */
 export interface Waited {
@@ -37,6 +38,10 @@ export interface Collector {
   readonly everyMs: number
   /** Reads the other signals, once. One that cannot be read is a failed answer, not an exception. */
   readonly details: (waited: Waited) => Promise<DetailSignals>
+  /** Absent: the latency of a member is the duration of its probe. */
+  readonly timeReads?: ReadTimer
+  /** Reads that were timed just before the first probe. They count if that probe passes. */
+  readonly earlyReads?: TimedReads | undefined
   /** Checks whether the cluster is stopped, which ends the wait. Must not throw. */
   readonly isStopped?: () => Promise<boolean>
 }
@@ -55,11 +60,20 @@ export const assessHealth = async (run: Run, collector: Collector): Promise<Heal
   let probed!: ProbeSignals
   let probes = 0
   let isStopped = false
+  let followUp: FollowUp | undefined
   const waited = await waitHealthy({
     look: async () => {
       probed = await collector.probe()
       probes++
-      return evaluateHealth({ ...context, ...probed })
+      const verdict = evaluateHealth({
+        ...context,
+        ...probed,
+        expected: { ...context.expected, maxLatencyMs: undefined },
+      })
+      followUp = verdict.healthy
+        ? followProbe(collector, { verdict, passedAtOnce: probes === 1 }, followUp)
+        : undefined
+      return followUp ? evaluateHealth({ ...context, ...probed, reads: await followUp.reads }) : verdict
     },
     isHopeless: async (verdict) => {
       if (isWaitingPointless(verdict, context)) return true
@@ -75,8 +89,8 @@ export const assessHealth = async (run: Run, collector: Collector): Promise<Heal
       run.ci.info(`waiting up to ${formatDuration(timeoutMs)}: ${text}`)
     },
   })
-  const passedAtOnce = waited.healthy && probes === 1
-  const details = await untilAborted(collector.details({ verdict: waited, passedAtOnce }), run.signal)
+  followUp ??= followProbe(collector, { verdict: waited, passedAtOnce: false })
+  const [reads, details] = await untilAborted(Promise.all([followUp.reads, followUp.details]), run.signal)
   const members = waited.endpoints.map(({ name }, index) => {
     const read = details.members?.[index]
     // The flags of a cluster that is checked through `endpoints` are unknown.
@@ -85,8 +99,27 @@ export const assessHealth = async (run: Run, collector: Collector): Promise<Heal
       quota: read?.quota ?? (desired.members.length > 0 ? databaseQuota(desired, name) : undefined),
     }
   })
-  const signals = { ...context, ...probed, ...details, members }
+  const signals = { ...context, ...probed, ...details, members, reads }
   return { signals, verdict: withChecksLeftOut(evaluateHealth(signals), run.progress.leftOut), isStopped }
+}
+
+interface FollowUp {
+  readonly reads: TimedReads
+  readonly details: Promise<DetailSignals>
+}
+
+/**
+ * Times reads and collects the details, in the same round trip. While the check waits only for `max-latency`,
+ * it keeps the details of the `previous` probe, because hashing all keys again would add load to a slow
+ * cluster.
+ */
+const followProbe = (collector: Collector, waited: Waited, previous?: FollowUp): FollowUp => {
+  const early = waited.passedAtOnce ? collector.earlyReads : undefined
+  const reads = early ?? collector.timeReads?.(membersToTime(waited.verdict)) ?? Promise.resolve([])
+  const details = previous?.details ?? giveHeadStart(reads).then(() => collector.details(waited))
+  // If a later probe fails, nothing awaits these details.
+  details.catch(() => undefined)
+  return { reads, details }
 }
 
 /** Waiting brings neither a login, nor permissions, nor another cluster. */

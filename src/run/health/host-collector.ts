@@ -1,4 +1,5 @@
 import type { Site } from '../../host/site.js'
+import { waitAtMost } from '../../time/abort.js'
 import type { Run } from '../run.js'
 import { findUnfinishedRestore } from '../unfinished-restore.js'
 import type { Collector } from './check.js'
@@ -6,15 +7,20 @@ import { clientCollector, probeFromHosts } from './client-collector.js'
 import { warnOfLeaderChanges } from './leader-changes.js'
 import { settledPeerLinks } from './peer-links.js'
 import { findRaftMismatches } from './raft-members.js'
+import { readTimerOverSsh } from './read-latency.js'
 import { inspectRunningMembers, type Running } from './running-members.js'
 import { isClusterStopped } from './stopped.js'
+
+const INSPECTION_WAIT_MS = 1000
 
 export interface HostCollector extends Collector {
   /** The latest reading of the hosts. */
   readonly running: () => Promise<Running>
 }
 
-/** Returns the collector for a login that becomes root, which gets every signal. It starts to read at once. */
+/**
+ * Returns the collector for a login that becomes root, which gets every signal. It starts to read at once.
+ */
 export const hostCollector = (run: Run, sites: readonly Site[]): HostCollector => {
   let running = inspectRunningMembers(run, sites)
   const collector = clientCollector(run, probeFromHosts(run, sites), {
@@ -31,5 +37,11 @@ export const hostCollector = (run: Run, sites: readonly Site[]): HostCollector =
       return { members, atOdds, links, unfinishedRestore }
     },
   })
-  return { ...collector, running: () => running }
+  return {
+    ...collector,
+    // Reads are timed after the probe, and the inspection of the hosts would compete with them.
+    probe: () => collector.probe().finally(() => waitAtMost(running, INSPECTION_WAIT_MS)),
+    timeReads: readTimerOverSsh(run.inputs.desired, sites),
+    running: () => running,
+  }
 }

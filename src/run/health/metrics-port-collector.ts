@@ -6,6 +6,7 @@ import type { Run } from '../run.js'
 import type { Collector } from './check.js'
 import { commandTimeoutMs } from './client-collector.js'
 import { settledPeerLinks } from './peer-links.js'
+import { readTimerOverSsh } from './read-latency.js'
 import { withoutHostSignals } from './running-members.js'
 
 /** Each look reads all metrics of every member, some hundred kilobytes. */
@@ -34,6 +35,7 @@ export const metricsPortCollector = (
         }),
       ),
     }),
+    timeReads: readTimerOverSsh(run.inputs.desired, sites),
     details: async ({ verdict }) => ({
       members: members.map(() => withoutHostSignals('this needs root')),
       links: await settledPeerLinks(run, sites, verdict),

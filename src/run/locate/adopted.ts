@@ -28,6 +28,7 @@ import { pathQuestions } from '../../plan/members/model.js'
 import { staysOurs } from '../../plan/new-layout/old-unit.js'
 import { withWayToListeners } from '../../plan/unset-inputs/kept-addresses.js'
 import type { HostSession } from '../../ssh/port.js'
+import { earlyReadTimer, type EarlyReadTimer } from '../health/read-latency.js'
 import type { Looking } from '../run.js'
 import { searchHost, withPortsOf, failureBeforeAnyChange, discoverMember, requireToolkits } from './search.js'
 import { type Located, makeSites } from './sites.js'
@@ -36,6 +37,7 @@ import { type Located, makeSites } from './sites.js'
 export interface LocatedAndObserved extends Located {
   readonly observed: Observed
   readonly recentReads?: Glance['recentReads']
+  readonly timeReads?: EarlyReadTimer | undefined
 }
 
 interface ExaminedHost {
@@ -111,7 +113,13 @@ export const lookAtAdopted = async (
     run,
     located.sites.filter(({ discovery }, index) => discovery && etcds[index]?.running),
   )
-  return withPathFacts({ ...located, observed: await glance.complete(), recentReads: glance.recentReads })
+  const timeReads = earlyReadTimer(located.desired, located.sites, glance.observed)
+  return withPathFacts({
+    ...located,
+    timeReads,
+    observed: await glance.complete(),
+    recentReads: glance.recentReads,
+  })
 }
 
 const joinedMemberNames = (desired: Desired): string =>

@@ -27,6 +27,7 @@ import {
 } from '../../plan/unset-inputs/kept-inputs.js'
 import { presentMembers } from '../../plan/unset-inputs/present.js'
 import type { HostSession } from '../../ssh/port.js'
+import { earlyReadTimer } from '../health/read-latency.js'
 import { type Looking, runFor } from '../run.js'
 import { lookAtAdopted, type LocatedAndObserved } from './adopted.js'
 import { makeSites, makeSite } from './sites.js'
@@ -62,7 +63,9 @@ export const newMemberFinder = (
     search = undefined
     asked = withSettledInputs(asked, last)
     const { complete, recentReads } = glance
-    return { desired, sites: makeSites(sessions, desired), observed: await complete(), recentReads }
+    const sites = makeSites(sessions, desired)
+    const timeReads = earlyReadTimer(desired, sites, glance.observed)
+    return { desired, sites, observed: await complete(), recentReads, timeReads }
   }
 }
 

@@ -1,0 +1,41 @@
+import { isLockedOut } from '../cluster/answers.js'
+import type { EndpointHealth, LatencyMethod } from './verdict.js'
+
+export interface ReadLatency {
+  readonly latencyMs: number
+  readonly latencyMethod: LatencyMethod
+}
+
+const OVERHEADS: Readonly<Partial<Record<LatencyMethod, string>>> = {
+  batch: 'a share of the network path from this machine',
+  etcdctl: "etcdctl's connection set-up",
+  request: 'the network path from this machine',
+}
+
+/** Returns what a figure includes besides the read; undefined unless it is only an upper bound. */
+export const latencyOverhead = (method: LatencyMethod | undefined): string | undefined =>
+  method && OVERHEADS[method]
+
+/** Returns a sentence for each reason why latencies are only upper bounds. */
+export const upperBoundNotes = (endpoints: readonly EndpointHealth[]): readonly string[] =>
+  Object.entries(OVERHEADS).flatMap(([method, overhead]) => {
+    const names = endpoints
+      .filter(({ latencyMethod }) => latencyMethod === method)
+      .map(({ name, endpoint }) => name || endpoint)
+    const whose = names.length === endpoints.length ? 'each member' : names.join(', ')
+    return names.length === 0 ? [] : `The latency of ${whose} includes ${overhead}.`
+  })
+
+export const hasServedRead = ({ down, error }: EndpointHealth): boolean => !down && !isLockedOut(error)
+
+/** Adds the latency to an endpoint: that of the timed reads, or else the duration of its health check. */
+export const withLatency = (
+  health: EndpointHealth,
+  timed: ReadLatency | undefined,
+  checkedBy: 'etcdctl' | 'request',
+): EndpointHealth => {
+  const { tookMs: latencyMs } = health
+  if (latencyMs === undefined) return health
+  if (!hasServedRead(health)) return { ...health, latencyMs, latencyMethod: 'timeout' }
+  return { ...health, latencyMs, latencyMethod: checkedBy, ...timed }
+}
