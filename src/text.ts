@@ -94,3 +94,6 @@ export interface Toned {
   readonly text: string
   readonly tone?: 'strong' | 'faint' | 'good' | 'warning' | 'bad'
 }
+
+/** Quotes a word for a shell command that is shown as advice. */
+export const singleQuoted = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`

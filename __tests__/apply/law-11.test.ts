@@ -118,6 +118,7 @@ const READS = [
   'readRestoreTraces',
   'readUnfinishedRestores',
   'readRunningFacts',
+  'queryHostSignals',
   'readService',
   'rejectedConnections',
   'peersWithOpenStream',

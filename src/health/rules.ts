@@ -2,11 +2,16 @@ import type { HealthRule } from './rule.js'
 import { ONE_LEADER, ONE_CLUSTER } from './rules/agreement.js'
 import { NO_ALARM } from './rules/alarms.js'
 import { VALID_CERTIFICATES } from './rules/certificates.js'
+import { CLOCKS_IN_SYNC } from './rules/clocks.js'
+import { DATA_FILES_IN_PLACE } from './rules/data-files.js'
 import { ROOM_IN_DATABASE } from './rules/database.js'
+import { ROOM_ON_DISK } from './rules/disk-space.js'
+import { NOT_FROZEN } from './rules/frozen.js'
 import { WITHIN_MAX_LATENCY } from './rules/latency.js'
 import { RAFT_MEMBERS, MEMBERSHIP } from './rules/membership.js'
 import { PEER_LINKS } from './rules/peer-links.js'
 import { SAME_DATA } from './rules/same-data.js'
+import { NO_RECENT_RESTARTS, SERVICE_RUNNING, STARTS_AT_BOOT } from './rules/service.js'
 import { SERVING, READABLE } from './rules/serving.js'
 import { SAFE_SETTINGS, ADVERTISES_TLS } from './rules/settings.js'
 import { CLUSTER_VERSION, NO_UNFINISHED_RESTORE } from './rules/unfinished.js'
@@ -15,7 +20,11 @@ import { CLUSTER_VERSION, NO_UNFINISHED_RESTORE } from './rules/unfinished.js'
 export const HEALTH_RULES: readonly HealthRule[] = [
   SAME_DATA,
   RAFT_MEMBERS,
+  DATA_FILES_IN_PLACE,
   SERVING,
+  NOT_FROZEN,
+  ROOM_ON_DISK,
+  SERVICE_RUNNING,
   ONE_LEADER,
   ONE_CLUSTER,
   MEMBERSHIP,
@@ -24,6 +33,9 @@ export const HEALTH_RULES: readonly HealthRule[] = [
   WITHIN_MAX_LATENCY,
   VALID_CERTIFICATES,
   ROOM_IN_DATABASE,
+  NO_RECENT_RESTARTS,
+  STARTS_AT_BOOT,
+  CLOCKS_IN_SYNC,
   PEER_LINKS,
   CLUSTER_VERSION,
   NO_UNFINISHED_RESTORE,

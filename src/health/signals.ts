@@ -8,6 +8,7 @@ import type { Divergence } from '../cluster/divergence.js'
 import type { PeerReport } from '../cluster/peer-links.js'
 import type { MemberPems } from '../cluster/places.js'
 import type { AtOdds } from '../cluster/raft-members.js'
+import type { HostSignals } from './host-signals.js'
 import type { MetricsAnswers } from './metrics-port.js'
 
 /** Where the signals were read: on the hosts as root, only at their metrics ports, or at `endpoints`. */
@@ -20,6 +21,7 @@ export type ProbeSignals =
 
 /** The signals of one member, other than its answers to the probe. */
 export interface MemberSignals {
+  readonly host?: Answer<HostSignals> | undefined
   readonly certificates?: Answer<MemberPems> | undefined
   /** Insecure or risky settings of its process. Each sentence includes the advice. */
   readonly settingRisks?: Answer<readonly string[]> | undefined

@@ -1,8 +1,9 @@
 import type { HostNetwork } from '../cluster/addresses.js'
+import type { EtcdFlag } from '../cluster/desired.js'
 import { canonicalAddress, isIpAddress, type Socket } from '../cluster/member.js'
 import type { HostObserved, ProcessFact } from '../cluster/observed-host.js'
 import { STATE_DIR, tlsFilePaths, unitPath } from '../cluster/places.js'
-import type { HostSession, HeldCommand } from '../ssh/port.js'
+import type { Command, HostSession, HeldCommand } from '../ssh/port.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 import { parseEnvironment } from './parse-facts.js'
 import { runScript } from './refusal.js'
@@ -163,19 +164,38 @@ export const decodeSocket = (text: string, machine = ''): Socket | undefined => 
  * certificate and CA. Throws Failure if the host cannot be reached.
  */
 export const readRunningFacts = async (site: Site): Promise<RunningFacts> => {
-  const { layout } = site
-  const { stdout } = await site.run({
-    label: 'read what runs',
-    script: sh.running,
-    args: [
-      layout.serviceName,
-      tlsFilePaths(layout).serverCertificate,
-      tlsFilePaths(layout).ca,
-      unitPath(layout),
-      STATE_DIR,
-    ],
-    timeoutMs: 15_000,
-  })
+  const { stdout } = await site.run(runningCommand(site, sh.running))
+  return runningFactsIn(site, stdout)
+}
+
+/**
+ * Like `readRunningFacts`, but the same command also prints the host signals. `paths` are the settings to
+ * assume where the member's process does not show them.
+ */
+export const queryHostSignals = async (
+  site: Site,
+  recentSeconds: number,
+  paths: readonly EtcdFlag[],
+): Promise<{ readonly facts: RunningFacts; readonly stdout: string }> => {
+  const found = site.discovery?.process
+  const { stdout } = await site.run(
+    runningCommand(site, sh['host-signals'], [
+      String(recentSeconds),
+      String(found?.pid ?? 0),
+      found?.container ? 'container' : '',
+      ...paths.map(({ name, value }) => `--${name}=${value}`),
+    ]),
+  )
+  return { facts: runningFactsIn(site, stdout), stdout }
+}
+
+const runningCommand = ({ layout }: Site, script: string, more: readonly string[] = []): Command => {
+  const { serverCertificate, ca } = tlsFilePaths(layout)
+  const args = [layout.serviceName, serverCertificate, ca, unitPath(layout), STATE_DIR, ...more]
+  return { label: 'read what runs', script, args, timeoutMs: 15_000 }
+}
+
+const runningFactsIn = (site: Site, stdout: string): RunningFacts => {
   const rows = stdout.split('\n').map((line) => line.split('\t'))
   const first = (key: string): string | undefined => rows.find(([word]) => word === key)?.[1]
   const [argv, timer, born] = [first('process'), first('switched'), Number(first('born'))]

@@ -3,7 +3,7 @@ import { clusterNamed } from '../cluster/observed.js'
 import type { OldData } from '../cluster/old-data.js'
 import { inMebibytes } from '../cluster/sizes.js'
 import { ageAt, type ChosenSnapshot, type StoredSnapshot } from '../cluster/snapshots.js'
-import { count, visibleLine } from '../text.js'
+import { count, visibleLine, singleQuoted } from '../text.js'
 import { formatAge } from '../time/format.js'
 import { block, list, type Piece, table } from './markdown.js'
 import type { Outcome } from './outcome.js'
@@ -62,7 +62,7 @@ export const undoOrDeleteSentence = ({ wayBack, destroy, oldData = [] }: Outcome
     const paths = oldData
       .filter(({ member }) => member === name)
       .map(({ path }) => visibleLine(path, MAX_PATH))
-    return `on ${name}: rm -r ${paths.map((path) => `'${path.replaceAll("'", "'\\''")}'`).join(' ')}`
+    return `on ${name}: rm -r ${paths.map(singleQuoted).join(' ')}`
   })
   return ` To delete the data that earlier runs set aside, run as root ${commands.join('; ')}`
 }

@@ -8,12 +8,12 @@ import { redactWords } from '../etcd/hidden.js'
 import { exitReasonInJournal, type LastWords } from '../etcd/last-words.js'
 import { Failure, type FailureFacts } from '../failure.js'
 import { raisedAlarms } from '../health/advice.js'
+import { describeServiceDown, isStoppedCleanly } from '../health/service-state.js'
 import type { HealthVerdict } from '../health/verdict.js'
 import {
   walDirectoryExists,
   lastStartJournal,
   serviceState,
-  type ServiceState,
   serviceJournal,
   serviceStatus,
 } from '../host/service.js'
@@ -62,19 +62,24 @@ const whyServiceIsDown = async (site: Site): Promise<DownMember | undefined> => 
     return { member, site, kind: 'other', why }
   }
   const unit = `${serviceName}.service on ${member}`
-  if (state.loadState === 'not-found') return { member, site, kind: 'other', why: `there is no ${unit}` }
-  if (state.loadState === 'masked') return { member, site, kind: 'other', why: `${unit} is masked` }
-  const since = state.downSince === undefined ? '' : ` since ${state.downSince}`
+  const why = describeServiceDown(member, serviceName, state)
+  if (['not-found', 'masked'].includes(state.loadState)) return { member, site, kind: 'other', why }
   if (state.startRefused === 'assert' && !(await walDirectoryExists(site, logDirectory(layout)))) {
     return { member, site, kind: 'refused', why: '' }
   }
-  if (isStopped(state)) return { member, site, kind: 'stopped', why: `${unit} is stopped${since}` }
+  if (isStoppedCleanly(state)) return { member, site, kind: 'stopped', why }
   const journal = await lastStartJournal(site)
-  const { ended, said, lastWarning: logged = said } = exitReasonInJournal(journal)
-  const because = said === '' ? '' : ` (${said})`
-  if (ended !== '') {
-    return { member, site, kind: 'other', why: `etcd on ${member} ${ended}${because}${since}`, journal }
+  const exit = exitReasonInJournal(journal)
+  if (exit.ended !== '') {
+    return {
+      member,
+      site,
+      kind: 'other',
+      why: describeServiceDown(member, serviceName, state, exit),
+      journal,
+    }
   }
+  const logged = exit.lastWarning ?? exit.said
   return {
     member,
     site,
@@ -83,13 +88,6 @@ const whyServiceIsDown = async (site: Site): Promise<DownMember | undefined> => 
     why: logged === '' ? '' : `${unit} is ${state.activeState}, and etcd logged: ${logged}`,
   }
 }
-
-/**
- * Checks whether a service was stopped by hand or never started. One that crashed is `failed` or about to
- * restart.
- */
-const isStopped = ({ activeState, result }: ServiceState): boolean =>
-  activeState === 'inactive' && (result === 'success' || result === '')
 
 /**
  * Checks whether a deploy would start these members, given a quorum. It does only if all were stopped and

@@ -13,6 +13,7 @@ import { parseEnvironment, parseStorage } from '../../../src/host/parse-facts.js
 import { commandFailure } from '../../../src/host/refusal.js'
 import { parseRestoreTraces } from '../../../src/host/restore.js'
 import { parseServiceState } from '../../../src/host/service.js'
+import { parseHostSignals } from '../../../src/observe/health/host-signals.js'
 import { parseSelfReport } from '../../../src/observe/health/self-report.js'
 import { parseActivePeers, parseClusterVersion } from '../../../src/observe/loopback.js'
 import {
@@ -52,6 +53,22 @@ const METRICS = [
 ].join('\n')
 
 export const HOST: readonly Parser[] = [
+  {
+    name: 'parseHostSignals',
+    files: ['observe/health/host-signals.ts'],
+    read: (text) =>
+      parseHostSignals(text, {
+        serviceName: 'etcd',
+        isInContainer: false,
+        hasUnreadConfig: false,
+        sentMs: 0,
+        gotMs: 1,
+      }),
+    samples: [
+      'now\t1798629452\nunit\tActiveState=active\nunit\tNRestarts=2\nunit\tWantedBy=a.target\nrestarts\t2\nmissing\t/a\nread\tfiles',
+      'state\t7\tT\ndisk\tdata\trw 4096 100 50 10 5\t/d\nread\tdisks\nlost\twal\t/d/0.wal\t/e/0.wal\nread\tdata\nread\tall',
+    ],
+  },
   {
     name: 'parseServiceState, storageOf',
     files: ['host/service.ts', 'host/parse-facts.ts'],

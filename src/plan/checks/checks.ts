@@ -3,6 +3,7 @@
  * `deploy` would. Each check names the work that it blocks: a member is never stopped if it could not start
  * again.
  */
+import { clocksAgree, describeSkew, MAX_SKEW_MS } from '../../cluster/clock.js'
 import { alarmAdvice, describeAlarm } from '../../cluster/alarms.js'
 import { type Desired, desiredFor } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
@@ -13,7 +14,6 @@ import { isNearQuota, NEAR_QUOTA_ADVICE, shortSize } from '../../cluster/sizes.j
 import { databaseQuota } from '../../etcd/flags.js'
 import { archOfMachine } from '../../etcd/release.js'
 import { casMissingFrom } from '../../pki/trust.js'
-import { formatDuration } from '../../time/format.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { separateCaDir } from '../other-etcds/neighbours.js'
@@ -103,9 +103,6 @@ export const quotaFindings = (desired: Desired, cluster: ClusterObserved | undef
     })
   })
 
-/** The largest tolerated clock difference. Beyond it, hosts disagree on new certificates and on leases. */
-const MAX_SKEW_MS = 5000
-
 const CLOCK_ADVICE = 'synchronise both clocks (NTP)'
 
 /**
@@ -141,10 +138,6 @@ export const clockCheck: Check = {
 const clockDiffersFromRunner = ({ clockSkewMs, clockErrorMs }: HostObserved): boolean =>
   Math.abs(clockSkewMs) - clockErrorMs > MAX_SKEW_MS
 
-/** Checks whether two hosts' clocks are at most `MAX_SKEW_MS` apart, allowing for measuring errors. */
-const clocksAgree = (a: HostObserved, b: HostObserved): boolean =>
-  Math.abs(a.clockSkewMs - b.clockSkewMs) - a.clockErrorMs - b.clockErrorMs <= MAX_SKEW_MS
-
 /**
  * Reports a host whose clock is too far ahead of another host's. It is not compared with hosts whose clocks
  * differ from the runner's, because those have their own finding.
@@ -163,10 +156,6 @@ const hostSkewFindings = (host: HostObserved, hosts: readonly HostObserved[]): r
     },
   ]
 }
-
-/** Formats a clock difference: "7.0 s ahead of" if positive, otherwise "7.0 s behind". */
-const describeSkew = (ms: number): string =>
-  `${formatDuration(Math.abs(ms))} ${ms > 0 ? 'ahead of' : 'behind'}`
 
 /** Checks that the host runs systemd, through which the service is managed. */
 export const systemdCheck: Check = {

@@ -9,8 +9,9 @@ import { errorClause } from '../../failure.js'
 import { certificateDaysLeft, hasUnloadedCa } from '../../health/certificate-expiry.js'
 import type { MemberSignals } from '../../health/signals.js'
 import type { MemberReading } from '../../health/status.js'
-import { readRunningFacts, type RunningFacts } from '../../host/network.js'
+import type { RunningFacts } from '../../host/network.js'
 import type { Site } from '../../host/site.js'
+import { inspectMemberHost } from '../../observe/health/host-signals.js'
 import { CA_NOT_LOADED } from '../../plan/change/outdated-ca.js'
 import { riskWarnings } from '../../plan/warnings/risks.js'
 import { sandboxWarning, settingWarnings, unprovenSwitchWarning } from '../../plan/warnings/weaknesses.js'
@@ -55,7 +56,7 @@ const runningWarnings = (
 /** The signals of a member whose host cannot be read. */
 export const withoutHostSignals = (reason: string): MemberSignals => {
   const unread = { ok: false, reason } as const
-  return { certificates: unread, settingRisks: unread }
+  return { certificates: unread, settingRisks: unread, host: unread }
 }
 
 /** Reads the signals that need root on a member's host. Never rejects. */
@@ -66,7 +67,7 @@ export const inspectRunningMembers = async (
   const reasons = new Map<string, string>()
   const replies = await Promise.all(
     sites.map((site) =>
-      readRunningFacts(site).then(
+      inspectMemberHost(site).then(
         (host) => ({
           ...host,
           pems: site.discovery?.pems ?? host.pems,
@@ -85,6 +86,7 @@ export const inspectRunningMembers = async (
       return {
         certificates: { ok: true, value: host.pems },
         settingRisks: { ok: true, value: host.warnings },
+        host: { ok: true, value: host.signals },
         quota: quotaInSettings(host.settings),
       }
     }),

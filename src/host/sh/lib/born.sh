@@ -5,5 +5,6 @@ boot=$(grep '^btime ' /proc/stat 2>/dev/null) || boot=
 if [ -n "$boot" ] && read -r line 2>/dev/null <"/proc/$pid/stat"; then
   # shellcheck disable=SC2086 # its fields
   set -- ${line##*) }
-  printf 'born\t%s\n' "$((${boot#btime } + ${20} / 100))"
+  born=$((${boot#btime } + ${20} / 100))
+  printf 'born\t%s\n' "$born"
 fi

@@ -1,12 +1,13 @@
 # `show_service SERVICE` prints what src/host/service.ts reads. `pid:PID` stands for etcd in a container.
 
+service_properties="LoadState,ActiveState,SubState,Result,MainPID,NRestarts,UnitFileState,NeedDaemonReload,DropInPaths,\
+ConditionResult,ConditionTimestampMonotonic,\
+AssertResult,AssertTimestampMonotonic,InactiveEnterTimestamp"
 show_service() {
   case $1 in pid:*)
     echo LoadState=loaded
     [ ! -e "/proc/${1#pid:}/exe" ] || printf '%s\n' ActiveState=active SubState=running "MainPID=${1#pid:}"
     return ;;
   esac
-  systemctl show -p "LoadState,ActiveState,SubState,Result,MainPID,NRestarts,UnitFileState,NeedDaemonReload,DropInPaths,\
-ConditionResult,ConditionTimestampMonotonic,\
-AssertResult,AssertTimestampMonotonic,InactiveEnterTimestamp" -- "$1.service"
+  systemctl show -p "$service_properties" -- "$1.service"
 }

@@ -1,0 +1,173 @@
+import { execFileSync, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { describe, expect, it, type TestContext } from 'vitest'
+import type { Discovery } from '../../src/cluster/places.js'
+import { inspectMemberHost, readHostSignals } from '../../src/observe/health/host-signals.js'
+import { ENVIRONMENT } from '../../src/ssh/shell.js'
+import { failed, ok } from '../cluster/answers.fixture.js'
+import { localSession, SHELLS } from './local-session.js'
+import { siteOf } from './site.js'
+
+const SEGMENT = '0000000000000000-0000000000000000.wal'
+const DB = 'data/member/snap/db'
+const WAL = `data/member/wal/${SEGMENT}`
+
+interface Holder {
+  /** `@` stands for the test's directory. */
+  readonly flags?: readonly string[]
+  readonly env?: Readonly<Record<string, string>>
+  readonly before?: string
+  readonly opens?: string
+}
+
+describe.each(SHELLS)('the host signals under $name', ({ argv }) => {
+  /** Starts a process that has etcd's flags, and holds its files open. */
+  const holder = async (
+    { onTestFinished }: TestContext,
+    { flags = ['--data-dir=@/data'], env, before = ':', opens = `3>${DB} 4>${WAL}` }: Holder = {},
+  ) => {
+    const cwd = realpathSync(mkdtempSync(join(tmpdir(), 'host signals ')))
+    const shell = (script: string) => execFileSync('sh', ['-ec', script], { cwd })
+    const stub = (name: string, script: string) =>
+      writeFileSync(join(cwd, 'bin', name), `#!/bin/sh\ncd '${cwd}'\n${script}\n`, { mode: 0o755 })
+    shell(`mkdir -p bin data/member/snap data/member/wal; ${before}`)
+    const args = flags.map((flag) => flag.replace('@', cwd))
+    const child = spawn('sh', ['-c', `exec ${opens}; echo; read -r _`, 'etcd', ...args], {
+      cwd,
+      env: { PATH: ENVIRONMENT.PATH, ...env },
+    })
+    onTestFinished(() => {
+      child.kill('SIGKILL')
+      rmSync(cwd, { recursive: true })
+    })
+    await once(child.stdout, 'data')
+    const unit = (...properties: readonly string[]) => {
+      writeFileSync(join(cwd, 'unit'), ['LoadState=loaded', 'ActiveState=active', ...properties].join('\n'))
+      stub('systemctl', `echo MainPID=${child.pid}; [ "$3" = MainPID ] || cat unit`)
+    }
+    unit()
+    stub('sleep', ':')
+    const site = siteOf(localSession(argv, { PATH: `${cwd}/bin:${ENVIRONMENT.PATH}` }), {
+      serviceName: 'no-such-etcd',
+    })
+    const read = async (discovery?: Partial<Discovery>) =>
+      (await inspectMemberHost({ ...site, ...(discovery && { discovery: discovery as Discovery }) })).signals
+    return { cwd, child, shell, stub, unit, read }
+  }
+
+  it.for<readonly [string, Holder]>([
+    ['a data-dir that differs from the inputs', {}],
+    ['a flag with a separate, relative value', { flags: ['-data-dir', 'data/'] }],
+    ['a variable', { flags: [], env: { ETCD_DATA_DIR: 'data' } }],
+    [
+      'a wal-dir',
+      {
+        flags: ['--data-dir=@/data', '--wal-dir=@/log'],
+        before: 'mkdir log',
+        opens: `3>${DB} 4>log/${SEGMENT}`,
+      },
+    ],
+    ['a linked data-dir', { before: 'mv data real; ln -s "$PWD/real" data' }],
+    ['a start before the WAL is open', { opens: `3>${DB}` }],
+    ['a defragmentation', { before: `touch ${DB}`, opens: `3>${DB}.tmp.1 4>${WAL}` }],
+    ['a received snapshot', { opens: `3>${DB} 4>${WAL}; rm ${DB}; exec 5>${DB}` }],
+  ])('show no lost file with %s', async ([, options], context) => {
+    const { read } = await holder(context, options)
+    expect(await read()).toMatchObject({
+      lostFiles: ok([]),
+      disks: ok([{ holds: 'data', isReadOnly: false }, { holds: 'wal' }]),
+    })
+  })
+
+  it.for([
+    [`rm ${DB}`, ['database']],
+    [`cp ${DB} copy; mv copy ${DB}`, ['database']],
+    [`mv ${DB} elsewhere`, ['database']],
+    [`rm ${WAL}`, ['wal']],
+    [`mv ${WAL} ${WAL}.bak`, ['wal moved']],
+    ['rm -r data', ['wal', 'snap-directory']],
+    ['mv data old', ['wal moved', 'snap-directory moved']],
+  ] as const)('show the loss after %s', async ([command, kinds], context) => {
+    const { read, shell } = await holder(context)
+    shell(command)
+    const { lostFiles } = await read()
+    expect(
+      lostFiles.ok && lostFiles.value.map(({ kind, movedTo }) => (movedTo ? `${kind} moved` : kind)),
+    ).toEqual(kinds)
+  })
+
+  it('ignore a file that is only missing for a moment', async (context) => {
+    const { read, shell, stub } = await holder(context)
+    shell(`mv ${DB} away`)
+    stub('sleep', `mv away ${DB}`)
+    expect((await read()).lostFiles).toEqual(ok([]))
+  })
+
+  it('use the config file instead of the flags', async (context) => {
+    const { read, cwd } = await holder(context, {
+      flags: ['--config-file=@/etcd.yml', '--data-dir=/a', '--wal-dir=/b'],
+    })
+    expect((await read({ dataDir: `${cwd}/data`, config: [] })).lostFiles).toEqual(ok([]))
+    expect((await read()).lostFiles.ok).toBe(false)
+  })
+
+  it('do not take a wrapper script for etcd', async (context) => {
+    const { read } = await holder(context, { opens: '' })
+    expect((await read()).lostFiles.ok).toBe(false)
+  })
+
+  it('follow no link in a container', async (context) => {
+    const { read, child } = await holder(context, { before: 'mv data real; ln -s "$PWD/real" data' })
+    const process = { pid: child.pid!, uid: 0, gid: 0, groups: '', container: 'x' }
+    expect(await read({ process })).toMatchObject({ lostFiles: { ok: false }, disks: { ok: false } })
+  })
+
+  it('show a suspended process', async (context) => {
+    const { read, child } = await holder(context)
+    expect((await read()).process).toEqual(ok({ pid: child.pid, serviceName: 'no-such-etcd' }))
+    child.kill('SIGSTOP')
+    await expect.poll(() => readFileSync(`/proc/${child.pid}/stat`, 'utf8')).toContain(') T ')
+    expect((await read()).process).toMatchObject(ok({ frozen: { by: 'signal' } }))
+  })
+
+  it('list the missing files that a start needs', async (context) => {
+    const { read, unit, cwd } = await holder(context, {
+      flags: ['--cert-file=@/cert', '--key-file=@/key'],
+      before: 'touch cert',
+    })
+    unit(`FragmentPath=${cwd}/unit`, `ExecStart={ path=${cwd}/etcd ; argv[]=${cwd}/etcd ; pid=1 }`)
+    expect((await read()).boot).toMatchObject(ok({ missing: [`${cwd}/etcd`, `${cwd}/key`] }))
+  })
+
+  it('count restarts since the last manual start, and for an hour', async (context) => {
+    const { read, unit, stub } = await holder(context)
+    stub('journalctl', 'printf "INVOCATION_ID=%s\\n" a b c')
+    unit('NRestarts=9')
+    expect((await read()).restarts).toMatchObject(ok({ recent: 3 }))
+    unit('NRestarts=2')
+    expect((await read()).restarts).toMatchObject(ok({ recent: 2 }))
+    stub('date', `echo ${Math.round(Date.now() / 1000) + 3700}`)
+    expect((await read()).restarts).toMatchObject(ok({ recent: 0 }))
+  })
+
+  it('do not wait for a hung disk', { timeout: 30_000 }, async (context) => {
+    const { read, stub, cwd } = await holder(context)
+    // In a session of its own, it survives the timeout like a process that waits for a disk.
+    stub('stat', 'echo $$ >hung; exec setsid /bin/sleep 25')
+    const signals = await read()
+    process.kill(Number(readFileSync(join(cwd, 'hung'), 'utf8')))
+    expect(signals).toMatchObject({
+      disks: failed('the disk did not respond in time'),
+      lostFiles: { ok: false },
+      service: { ok: true },
+    })
+  })
+})
+
+it('readHostSignals returns the reason why a host cannot be read', async () => {
+  const site = siteOf({ run: () => Promise.reject(new Error('connection lost')) })
+  expect(await readHostSignals(site)).toEqual(failed('connection lost'))
+})

@@ -1,0 +1,63 @@
+/** The signals that only root on a member's host can read. */
+import type { Answer } from '../cluster/answers.js'
+import type { ClockReading } from '../cluster/clock.js'
+import type { ServiceFact } from '../cluster/observed-host.js'
+import type { LastWords } from '../etcd/last-words.js'
+
+/** An automatic restart is reported for this long, so that an hourly check sees it. */
+export const RECENT_RESTART_MINUTES = 60
+
+export interface ServiceSignals extends Omit<ServiceFact, 'unit'> {
+  /** Without `.service`. */
+  readonly name: string
+  /** The units that start this one. */
+  readonly pulledInBy: readonly string[]
+  /** How its last process ended. Empty unless it has failed or was restarted recently. */
+  readonly lastExit: LastWords
+}
+
+export interface ProcessSignals {
+  readonly pid: number
+  /** Absent if systemd does not run etcd directly. */
+  readonly serviceName?: string
+  /** `file` is the control file of the frozen cgroup. */
+  readonly frozen?: { readonly by: 'signal' | 'systemd' } | { readonly by: 'cgroup'; readonly file: string }
+}
+
+/** A file that etcd has open, and would not find at its next start. */
+export interface LostFile {
+  /** `snap-directory`: the database is gone together with its directory. */
+  readonly kind: 'database' | 'snap-directory' | 'wal'
+  readonly path: string
+  /** Where the open file is now. Absent if it is deleted, or if that is unknown. */
+  readonly movedTo?: string
+}
+
+export interface DiskSignals {
+  readonly holds: 'data' | 'wal'
+  readonly path: string
+  readonly isReadOnly: boolean
+  readonly totalBytes: number
+  readonly freeBytes: number
+  /** 0 on a file system that creates inodes on demand. */
+  readonly totalInodes: number
+  readonly freeInodes: number
+}
+
+export interface HostSignals {
+  readonly service: Answer<ServiceSignals>
+  /** The automatic restarts within `RECENT_RESTART_MINUTES`, and since the last manual start. */
+  readonly restarts: Answer<{ readonly service: ServiceSignals; readonly recent: number }>
+  /** `missing` lists the unit, binary, config and TLS files that no longer exist. */
+  readonly boot: Answer<{ readonly service: ServiceSignals; readonly missing: readonly string[] }>
+  readonly process: Answer<ProcessSignals>
+  readonly lostFiles: Answer<readonly LostFile[]>
+  readonly disks: Answer<readonly DiskSignals[]>
+  readonly clock: Answer<ClockReading>
+}
+
+/** Returns one signal of a member's host, or the reason why the host was not read. */
+export const hostSignal = <Name extends keyof HostSignals>(
+  { host }: { readonly host?: Answer<HostSignals> | undefined },
+  name: Name,
+): HostSignals[Name] | Answer<never> | undefined => (host?.ok ? host.value[name] : host)

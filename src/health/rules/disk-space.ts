@@ -1,0 +1,108 @@
+import { isWithin } from '../../cluster/places.js'
+import { shortSize } from '../../cluster/sizes.js'
+import { count } from '../../text.js'
+import { type DiskSignals, hostSignal } from '../host-signals.js'
+import { type CheckedMember, memberRule } from '../rule.js'
+import { hasCrashed } from '../service-state.js'
+
+/** etcd preallocates two WAL segments of 64 MB (server/storage/wal/file_pipeline.go). */
+const MIN_FREE_BYTES = 128 * 1024 ** 2
+const MIN_FREE_INODES = 16
+
+/** An early warning needs both a low share and a low amount, so that neither small nor large disks get one. */
+const LOW_SHARE = 0.1
+const LOW_BYTES = 2 * 1024 ** 3
+const LOW_INODES = 10_000
+
+interface DiskProblem {
+  readonly condition: string
+  readonly evidence: string
+  readonly next: string
+  /** It can make etcd exit now. */
+  readonly isFatal: boolean
+}
+
+export const ROOM_ON_DISK = memberRule({
+  kind: 'disk-full',
+  title: 'The disks are writable, and have free space and inodes',
+  subject: 'disk space',
+  signal: (member) => hostSignal(member, 'disks'),
+  evaluate: (members) =>
+    members.flatMap((member) => {
+      const problems = member.signal.flatMap((disk) => {
+        const problem = diskProblem(disk, member)
+        return problem ? { ...problem, path: disk.path } : []
+      })
+      // By default, the WAL is inside the data directory.
+      const distinct = problems.filter(
+        ({ path, condition, isFatal }, index) =>
+          !problems
+            .slice(0, index)
+            .some(
+              (outer) =>
+                isWithin(path, outer.path) && outer.condition === condition && outer.isFatal === isFatal,
+            ),
+      )
+      return distinct.map(({ condition, evidence, next, isFatal }) => {
+        const crashed = isFatal ? crashedServiceOf(member) : undefined
+        return {
+          severity: crashed ? 'error' : 'warning',
+          members: [member.name],
+          cause: `the disk of ${member.name} ${condition}, and etcd stops when it cannot write`,
+          evidence,
+          next: crashed ? `${next}; then run systemctl restart ${crashed} there` : next,
+          ...(crashed && { isRootCause: true }),
+        }
+      })
+    }),
+})
+
+const crashedServiceOf = ({ health, host }: CheckedMember): string | undefined => {
+  if (!health.down || !host?.ok || !host.value.service.ok) return undefined
+  const service = host.value.service.value
+  return hasCrashed(service) ? service.name : undefined
+}
+
+const diskProblem = (disk: DiskSignals, member: CheckedMember): DiskProblem | undefined => {
+  if (disk.isReadOnly) {
+    return {
+      condition: 'is read-only',
+      evidence: disk.path,
+      next: `check dmesg on ${member.name} for disk errors, and mount the file system read-write`,
+      isFatal: true,
+    }
+  }
+  const problems = [lackOfBytes(disk, member), lackOfInodes(disk, member)]
+  return problems.find((problem) => problem?.isFatal) ?? problems.find(Boolean)
+}
+
+const lackOfBytes = (
+  { holds, path, freeBytes, totalBytes }: DiskSignals,
+  { name, health }: CheckedMember,
+): DiskProblem | undefined => {
+  const isFatal = freeBytes < MIN_FREE_BYTES
+  const isLow = isFatal || freeBytes < Math.min(LOW_SHARE * totalBytes, LOW_BYTES)
+  if (!isLow && (holds === 'wal' || freeBytes >= health.dbSize)) return undefined
+  const need = isLow ? '' : `, and a snapshot from the leader needs ${shortSize(health.dbSize)}`
+  return {
+    condition: 'is nearly full',
+    evidence: `${shortSize(freeBytes)} are free in ${path}${need}`,
+    next: `free up space on ${name} (operation: snapshots lists snapshots and old data)`,
+    isFatal,
+  }
+}
+
+const lackOfInodes = (
+  { path, freeInodes, totalInodes }: DiskSignals,
+  { name }: CheckedMember,
+): DiskProblem | undefined => {
+  const isFatal = freeInodes < MIN_FREE_INODES
+  const isLow = isFatal || freeInodes < Math.min(LOW_SHARE * totalInodes, LOW_INODES)
+  if (totalInodes === 0 || !isLow) return undefined
+  return {
+    condition: 'is running out of inodes',
+    evidence: `${count(freeInodes, 'inode is', 'inodes are')} free in ${path}`,
+    next: `delete unneeded files from that file system on ${name} (du --inodes -x finds them)`,
+    isFatal,
+  }
+}

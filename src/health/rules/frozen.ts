@@ -1,0 +1,37 @@
+import { singleQuoted } from '../../text.js'
+import { hostSignal, type ProcessSignals } from '../host-signals.js'
+import { memberRule } from '../rule.js'
+
+export const NOT_FROZEN = memberRule({
+  kind: 'frozen',
+  title: 'No etcd process is frozen',
+  subject: 'frozen processes',
+  signal: (member) => hostSignal(member, 'process'),
+  evaluate: (members) =>
+    members.flatMap(({ name, health, signal }) => {
+      // Container runtimes freeze a cgroup for a moment while they update it.
+      if (signal.frozen === undefined || !health.down) return []
+      const byHand = `${thawCommand(signal)} on ${name}`
+      return {
+        severity: 'error',
+        members: [name],
+        cause: `the etcd process on ${name} exists, but is frozen and does not answer`,
+        evidence:
+          signal.frozen.by === 'signal'
+            ? 'suspended by a signal such as SIGSTOP'
+            : 'suspended by the cgroup freezer',
+        next: signal.serviceName
+          ? `run operation: restart, or resume the process with ${byHand}`
+          : `unpause or restart its container, or resume the process with ${byHand}`,
+        isRootCause: true,
+      }
+    }),
+})
+
+const thawCommand = ({ pid, serviceName, frozen }: ProcessSignals): string => {
+  // `systemctl thaw` does nothing unless systemd has frozen the unit itself.
+  if (frozen?.by === 'cgroup')
+    return `echo ${frozen.file.endsWith('/freezer.state') ? 'THAWED' : '0'} > ${singleQuoted(frozen.file)}`
+  if (serviceName === undefined) return `kill -CONT ${pid}`
+  return `systemctl ${frozen?.by === 'systemd' ? 'thaw' : 'kill --signal=CONT'} ${serviceName}`
+}

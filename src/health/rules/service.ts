@@ -1,0 +1,122 @@
+/** The rules on a member's systemd service. */
+import { count } from '../../text.js'
+import { hostSignal, RECENT_RESTART_MINUTES, type ServiceSignals } from '../host-signals.js'
+import { memberRule, type RuleInput } from '../rule.js'
+import { describeServiceDown, exitClause, hasCrashed, isEnabledAtBoot } from '../service-state.js'
+
+export const SERVICE_RUNNING = memberRule({
+  kind: 'stopped',
+  title: 'Every service is running',
+  subject: 'service states',
+  signal: (member) => hostSignal(member, 'service'),
+  evaluate: (members, input) =>
+    members
+      .filter(
+        ({ health, signal }) => health.down && (signal.activeState === 'inactive' || hasCrashed(signal)),
+      )
+      .map(({ name, signal: service }) => ({
+        severity: 'error',
+        members: [name],
+        cause: stoppedCause(name, service),
+        next: input.unfinishedRestore?.next ?? stoppedAdvice(name, service, input),
+        isRootCause: true,
+      })),
+})
+
+const stoppedCause = (member: string, service: ServiceSignals): string => {
+  const unit = `${service.name}.service on ${member}`
+  if (service.startRefused === 'assert') return `an assertion of ${unit} has failed`
+  const why = describeServiceDown(member, service.name, service, service.lastExit) || `${unit} has exited`
+  if (service.startRefused) return `${why}, because a condition of the unit is not met`
+  if (!hasCrashed(service)) return why
+  const restarts = count(service.restarts, 'automatic restart')
+  if (service.activeState !== 'failed')
+    return `${why}, and systemd is restarting it${service.restarts > 0 ? ` (${restarts} so far)` : ''}`
+  // systemd keeps the result of the last crash when it reaches the start limit.
+  if (service.restarts > 0) return `${why}, and systemd has given up after ${restarts}`
+  return service.result.startsWith('start-limit') ? `${why}, and has reached systemd's start limit` : why
+}
+
+const stoppedAdvice = (member: string, service: ServiceSignals, { state }: RuleInput): string => {
+  const { name, loadState } = service
+  // Started by hand, the etcd of a host that is not a member would only exit.
+  const isUnlisted = state.members.length > 0 && !state.members.some((row) => row.name === member)
+  if (loadState === 'not-found' || isUnlisted)
+    return `operation: plan shows what a deploy would do on ${member}`
+  if (loadState === 'masked') return `run systemctl unmask ${name} and systemctl start ${name} on ${member}`
+  if (service.startRefused)
+    return `systemctl status ${name} on ${member} shows what the unit requires to start`
+  if (!hasCrashed(service)) return `run systemctl start ${name} on ${member}`
+  return `fix the cause that journalctl -u ${name} shows on ${member}, and run systemctl reset-failed ${name} and systemctl restart ${name} there; if its data is lost, operation: plan shows how to recover`
+}
+
+export const NO_RECENT_RESTARTS = memberRule({
+  kind: 'restarts',
+  title: 'No member has crashed recently',
+  subject: 'automatic restarts',
+  signal: (member) => hostSignal(member, 'restarts'),
+  evaluate: (members) =>
+    members
+      .filter(({ signal }) => signal.recent > 0)
+      .map(({ name, signal: { service, recent } }) => {
+        const { lastExit } = service
+        const journals = `journalctl -u ${service.name}${lastExit.ended.includes('SIGKILL') ? ', and journalctl -k for the OOM killer,' : ''}`
+        return {
+          severity: 'warning',
+          members: [name],
+          cause: `systemd has restarted etcd on ${name} ${count(recent, 'time')} in the last ${RECENT_RESTART_MINUTES} minutes`,
+          ...(lastExit.ended !== '' && { evidence: `the last process ${exitClause(lastExit)}` }),
+          next: `check ${journals} on ${name}; this warning ends after ${RECENT_RESTART_MINUTES} minutes without a crash, or after operation: restart`,
+        }
+      }),
+})
+
+export const STARTS_AT_BOOT = memberRule({
+  kind: 'boot',
+  title: 'Every member would start at boot',
+  subject: 'start at boot',
+  signal: (member) => hostSignal(member, 'boot'),
+  evaluate: (members) =>
+    members.flatMap(({ name, signal: { service, missing } }) => {
+      // The rule `stopped` already reports a missing or masked unit that is not running.
+      if (['not-found', 'masked'].includes(service.loadState) && service.mainPid === 0) return []
+      const obstacles = [...unitObstacles(name, service), ...fileObstacles(name, missing)]
+      if (obstacles.length === 0) return []
+      return {
+        severity: 'warning',
+        members: [name],
+        cause: `${service.name}.service on ${name} would not start at boot`,
+        evidence: obstacles.map(([evidence]) => evidence).join(', and '),
+        next: obstacles.map(([, next]) => next).join('; '),
+      }
+    }),
+})
+
+type BootObstacle = readonly [evidence: string, next: string]
+
+const unitObstacles = (member: string, service: ServiceSignals): readonly BootObstacle[] => {
+  const { name, loadState, unitFileState, pulledInBy } = service
+  // A reboot removes a runtime mask.
+  if (unitFileState === 'masked-runtime') return []
+  if (loadState === 'masked')
+    return [['it is masked', `run systemctl unmask ${name} and systemctl enable ${name} on ${member}`]]
+  if (loadState === 'not-found') return fileObstacles(member, ['its unit file'])
+  if (loadState !== 'loaded')
+    return [['its unit is invalid', `fix the error that systemctl status ${name} shows on ${member}`]]
+  if (unitFileState === 'transient')
+    return [['it is a transient unit', `install and enable a unit file on ${member}`]]
+  // The links that pull in a unit which is enabled only at runtime are in /run.
+  if (isEnabledAtBoot(service) || (pulledInBy.length > 0 && unitFileState !== 'enabled-runtime')) return []
+  const enable = unitFileState === 'static' ? 'add-wants multi-user.target' : 'enable'
+  return [[`it is ${unitFileState || 'not enabled'}`, `run systemctl ${enable} ${name} on ${member}`]]
+}
+
+const fileObstacles = (member: string, missing: readonly string[]): readonly BootObstacle[] =>
+  missing.length === 0
+    ? []
+    : [
+        [
+          `${missing.join(', ')} ${missing.length === 1 ? 'is' : 'are'} missing`,
+          `do not restart ${member} before you have restored the missing files; operation: deploy writes those that it manages`,
+        ],
+      ]

@@ -1,0 +1,49 @@
+# Prints the rows of running.sh, and then those that src/observe/health/host-signals.ts parses. Writes nothing.
+# Arguments: the five of running.sh; for how many seconds a restart is recent; the PID at which a search found
+# etcd, or 0; `container` or ''; then settings as `--NAME=VALUE`, for those that the host does not show.
+
+running_rows() {
+. running.sh
+}
+running_rows "$@"
+service=$1 recent=$6 found=$7 container=$8
+shift 8
+say() { printf '%s\t%s\t%s\n' "$1" "${2-}" "${3-}"; }
+# No signal ends a process that waits for a hung disk, so only the reader of its output is waited for.
+detached() { { exec timeout -k 1 4 "$@" </dev/null 2>/dev/null & } | timeout 4 cat; }
+now=$(date +%s)
+say now "$now"
+
+. lib/show-service.sh
+shown='' restarts=0 invocation='' last_pid=0 result=success unit_file='' command=''
+case $service in pid:*) ;; *)
+  shown=$(detached systemctl show -p "$service_properties,FreezerState,FragmentPath,ExecStart,ExecMainPID,\
+InvocationID,WantedBy,RequiredBy,BoundBy,UpheldBy,TriggeredBy" -- "$service.service") ;;
+esac
+while IFS= read -r line; do
+  case $line in
+    ExecStart=*) command=${line#*path=}; continue ;;
+    NRestarts=[0-9]*) restarts=${line#*=} ;;
+    InvocationID=*) invocation=${line#*=} ;;
+    ExecMainPID=*) last_pid=${line#*=} ;;
+    Result=*) result=${line#*=} ;;
+    FragmentPath=*) unit_file=${line#*=} ;;
+  esac
+  [ -z "$line" ] || say unit "$line"
+done <<EOF
+$shown
+EOF
+
+. signals/exits.sh
+
+# The main process of a service may be a script or a container client that starts etcd.
+if [ "$found" -ne 0 ] && [ "$found" -ne "$pid" ]; then
+  if [ -n "$container" ] || grep -q -s -F "/$service.service" "/proc/$found/cgroup"; then pid=$found; fi
+fi
+. signals/process.sh
+. signals/paths.sh
+# shellcheck disable=SC2016 # the included text is the script of that shell
+detached sh -c '
+. signals/files.sh
+' sh "$pid" "$container" "$data" "${wal:-$data/member/wal}" "$unit_file" "${command%% ; *}" "$@"
+exit 0

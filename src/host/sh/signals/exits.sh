@@ -1,0 +1,19 @@
+# Prints the number of recent automatic restarts, and the journal of the last start that has ended. The journal
+# is not read for a member that runs steadily.
+
+. lib/start-journal.sh
+exited=''
+if [ "$restarts" -gt 0 ] && [ $((now - ${born:-$now})) -lt "$recent" ]; then
+  # SD_MESSAGE_UNIT_RESTART_SCHEDULED has the ID of the start that has ended (systemd src/core/service.c). A
+  # manual start resets the counter, so earlier messages are left out.
+  count=0
+  for id in $(detached journalctl --quiet --boot --output=export "--since=-${recent}s" _PID=1 _UID=0 \
+    "UNIT=$service.service" MESSAGE_ID=5eb03494b6584870a536b337290809b3 | sed -n 's/^INVOCATION_ID=//p'); do
+    count=$((count + 1)) exited=$id
+  done
+  # A young process proves one restart, even if the journal has lost it.
+  [ "$count" -gt 0 ] || [ "$pid" -eq 0 ] || count=1
+  say restarts $((count < restarts ? count : restarts))
+fi
+if [ "$pid" -eq 0 ] && [ "$result" != success ]; then exited=${invocation:-none}; else last_pid=0; fi
+[ -z "$exited" ] || say journal "$(start_journal "$service" "$exited" "$last_pid" detached | base64 -w0)"

@@ -1,0 +1,78 @@
+# Prints everything that needs a disk to answer. Each part ends with a row `read`, so that silence is no pass.
+# host-signals.sh puts this text between single quotes, so the code must contain none.
+# Arguments: PID or 0, `container` or nothing, data directory, WAL directory, then the files that a start needs.
+
+pid=$1 container=$2 data=$3 wal=$4
+shift 4
+row() { printf "%s\t%s\t%s\t%s\n" "$1" "${2-}" "${3-}" "${4-}"; }
+
+# Sets `$seen` to the path as etcd sees it, whose sandbox or container has its own mounts.
+see() {
+  case $pid,$1 in 0,*) seen=$1 ;; *,/*) seen=/proc/$pid/root$1 ;; *) seen=/proc/$pid/cwd/$1 ;; esac
+}
+
+# Like `see`, but fails if the path would mislead: a link in a container may resolve on the host, and NFS may
+# deny root the access.
+reach() {
+  part=$1
+  while [ -n "$part" ]; do
+    see "$part"
+    if [ -n "$container" ] && [ -L "$seen" ]; then return 1; fi
+    if [ -d "$seen" ] && [ ! -x "$seen" ]; then return 1; fi
+    case $part in */*) part=${part%/*} ;; *) break ;; esac
+  done
+  see "$1"
+}
+
+for file; do
+  case $file in /*) [ -e "$file" ] || ! reach "$file" || [ -e "$seen" ] || row missing "$file" ;; esac
+done
+row read files
+
+is_read_only() {
+  while read -r key id; do
+    [ "$key" != mnt_id: ] || break
+  done 9<"$1" </proc/self/fdinfo/9
+  grep -q -s -E "^$id .* ro([ ,]|\$)" /proc/self/mountinfo "/proc/$pid/mountinfo"
+}
+disk() {
+  if reach "$2" && [ -d "$seen" ]; then
+    if [ ! -w "$seen" ] && is_read_only "$seen"; then mode=ro; else mode=rw; fi
+    row disk "$1" "$mode $(stat -f -c "%S %b %a %c %d" -- "$seen")" "$2"
+  fi
+}
+disk data "$data"
+disk wal "$wal"
+row read disks
+
+# Prints `lost KIND PATH TARGET` for each open file of etcd that is not where a start would look for it. Fails
+# if the process has no such files open.
+lost_files() {
+  database=$data/member/snap/db
+  reach "$database" && reach "$wal" || return 1
+  # shellcheck disable=SC2010 # one process for all links
+  ls -l "/proc/$pid/fd" | grep -E "/snap/db[^/]*\$|/[0-9a-f]{16}-[0-9a-f]{16}\.wal[^/]*\$" | {
+    fd="" stale="" current=""
+    while IFS= read -r line; do
+      target=${line#* -> } fd=${line%% -> *}
+      name=${target##*/} fd=/proc/$pid/fd/${fd##* }
+      case $name in
+        db.tmp* | *.broken) ;;
+        db*) see "$database"; if [ "$fd" -ef "$seen" ]; then current=yes; else stale=$target; fi ;;
+        *) file=$wal/${name%%.*}.wal; see "$file"; [ "$fd" -ef "$seen" ] || row lost wal "$file" "$target" ;;
+      esac
+    done
+    [ -n "$fd" ] || exit 1
+    see "$database"
+    if [ -d "${seen%/db}" ]; then kind=database; else kind=snap-directory; fi
+    # After it has received a snapshot, etcd keeps the old database open until its last reader is done.
+    [ -n "$current" ] || { [ -z "$stale" ] && [ -e "$seen" ]; } || row lost "$kind" "$database" "$stale"
+  }
+}
+if [ "$pid" -ne 0 ] && [ -n "$data" ] && first=$(lost_files); then
+  # Defragmentation, a received snapshot and WAL purging replace or remove an open file for a moment
+  # (etcd server/storage/backend/backend.go defrag, client/pkg/fileutil/purge.go).
+  [ -z "$first" ] || { sleep 1; lost_files | grep -x -F -e "$first"; }
+  row read data
+fi
+row read all

@@ -1,0 +1,184 @@
+/** Reads and parses the rows of host/sh/host-signals.sh. */
+import type { Answer } from '../../cluster/answers.js'
+import type { EtcdFlag } from '../../cluster/desired.js'
+import { walFolder } from '../../cluster/places.js'
+import { exitReasonInJournal } from '../../etcd/last-words.js'
+import { runningSettings } from '../../etcd/settings.js'
+import { errorClause } from '../../failure.js'
+import {
+  type DiskSignals,
+  type HostSignals,
+  type LostFile,
+  type ProcessSignals,
+  RECENT_RESTART_MINUTES,
+  type ServiceSignals,
+} from '../../health/host-signals.js'
+import { fromBase64 } from '../../host/etcdctl.js'
+import { queryHostSignals, type RunningFacts } from '../../host/network.js'
+import { parseServiceState } from '../../host/service.js'
+import type { Site } from '../../host/site.js'
+import { splitOnce } from '../../text.js'
+
+/** Reads the host signals of one member with one command. Never rejects. */
+export const readHostSignals = (site: Site): Promise<Answer<HostSignals>> =>
+  inspectMemberHost(site).then(
+    ({ signals }) => knownSignal(signals),
+    (error: unknown) => unknownSignal(errorClause(error)),
+  )
+
+/** Reads a member's running facts and host signals with one command. Throws Failure. */
+export const inspectMemberHost = async (
+  site: Site,
+): Promise<RunningFacts & { readonly signals: HostSignals }> => {
+  const { layout, discovery } = site
+  const sentMs = Date.now()
+  const { facts, stdout } = await queryHostSignals(site, RECENT_RESTART_MINUTES * 60, expectedPaths(site))
+  const signals = parseHostSignals(stdout, {
+    serviceName: layout.serviceName.startsWith('pid:') ? undefined : layout.serviceName,
+    isInContainer: Boolean(discovery?.process?.container),
+    hasUnreadConfig: runningSettings({ ...facts, config: discovery?.config })?.configFile?.isRead === false,
+    sentMs,
+    gotMs: Date.now(),
+  })
+  return { ...facts, signals }
+}
+
+/** Only paths are taken from a config file, because its other settings may be secret. */
+const expectedPaths = ({ layout, discovery }: Site): readonly EtcdFlag[] => [
+  { name: 'data-dir', value: discovery?.dataDir || layout.dataDir },
+  ...(discovery?.config?.filter(({ name }) => /^wal-dir$|(?:cert|key|ca)-file$/.test(name)) ?? [
+    { name: 'wal-dir', value: walFolder(layout) },
+  ]),
+]
+
+export interface HostSignalContext {
+  /** Undefined if systemd does not run the member. */
+  readonly serviceName: string | undefined
+  readonly isInContainer: boolean
+  readonly hasUnreadConfig: boolean
+  /** The runner's time before and after the command. */
+  readonly sentMs: number
+  readonly gotMs: number
+}
+
+/** Returns the fields of all rows with a key. */
+type SignalRows = (key: string) => readonly (readonly string[])[]
+
+const knownSignal = <Value>(value: Value): Answer<Value> => ({ ok: true, value })
+const unknownSignal = (reason: string): Answer<never> => ({ ok: false, reason })
+
+const DISK_TIMED_OUT = unknownSignal('the disk did not respond in time')
+
+export const parseHostSignals = (text: string, context: HostSignalContext): HostSignals => {
+  const lines = text.split('\n').map((line) => line.split('\t'))
+  const rows: SignalRows = (key) => lines.filter(([first]) => first === key).map((row) => row.slice(1))
+  const service = serviceInRows(rows, context)
+  const unknownPaths = context.hasUnreadConfig && unknownSignal("etcd's config file could not be read")
+  return {
+    service,
+    restarts: service.ok ? restartsInRows(rows, service.value) : service,
+    boot: service.ok ? bootInRows(rows, service.value) : service,
+    process: processInRows(rows, context),
+    lostFiles: unknownPaths || lostFilesInRows(rows),
+    disks: unknownPaths || disksInRows(rows),
+    clock: clockInRows(rows, context),
+  }
+}
+
+const wasPartRead = (rows: SignalRows, part: string): boolean => rows('read').some(([name]) => name === part)
+
+const unitPropertyInRows = (rows: SignalRows, name: string): string | undefined =>
+  rows('unit')
+    .map(([line = '']) => splitOnce(line, '='))
+    .find(([key]) => key === name)?.[1]
+
+const serviceInRows = (rows: SignalRows, { serviceName }: HostSignalContext): HostSignals['service'] => {
+  if (serviceName === undefined) return unknownSignal('etcd is not a systemd service')
+  if (!unitPropertyInRows(rows, 'ActiveState')) return unknownSignal('systemd did not respond')
+  return knownSignal({
+    ...parseServiceState(rows('unit').map(([line = '']) => line)),
+    name: serviceName,
+    pulledInBy: ['WantedBy', 'RequiredBy', 'BoundBy', 'UpheldBy', 'TriggeredBy']
+      .flatMap((name) => unitPropertyInRows(rows, name)?.split(' ') ?? [])
+      .filter(Boolean),
+    lastExit: exitReasonInJournal(fromBase64(rows('journal')[0]?.[0])),
+  })
+}
+
+const restartsInRows = (rows: SignalRows, service: ServiceSignals): HostSignals['restarts'] =>
+  unitPropertyInRows(rows, 'NRestarts') === undefined
+    ? unknownSignal('this needs systemd 235 or later')
+    : knownSignal({ service, recent: Number(rows('restarts')[0]?.[0]) || 0 })
+
+const bootInRows = (rows: SignalRows, service: ServiceSignals): HostSignals['boot'] =>
+  wasPartRead(rows, 'files')
+    ? knownSignal({ service, missing: [...new Set(rows('missing').map(([path = '']) => path))] })
+    : DISK_TIMED_OUT
+
+const NOT_RUNNING = unknownSignal('no etcd process was found')
+
+const processInRows = (
+  rows: SignalRows,
+  { serviceName, isInContainer }: HostSignalContext,
+): HostSignals['process'] => {
+  const pid = Number(rows('state')[0]?.[0])
+  if (!(pid > 0)) return NOT_RUNNING
+  const frozen = freezeInRows(rows)
+  return knownSignal({
+    pid,
+    ...(serviceName && !isInContainer && { serviceName }),
+    ...(frozen && { frozen }),
+  })
+}
+
+const freezeInRows = (rows: SignalRows): ProcessSignals['frozen'] => {
+  const file = rows('freezer')[0]?.[0]
+  if (file)
+    return unitPropertyInRows(rows, 'FreezerState') === 'frozen' ? { by: 'systemd' } : { by: 'cgroup', file }
+  // The state `t` does not count: a tracer causes it at every system call.
+  return rows('state')[0]?.[1] === 'T' ? { by: 'signal' } : undefined
+}
+
+const lostFilesInRows = (rows: SignalRows): HostSignals['lostFiles'] => {
+  if (rows('state').length === 0) return NOT_RUNNING
+  if (!wasPartRead(rows, 'all')) return DISK_TIMED_OUT
+  if (!wasPartRead(rows, 'data')) return unknownSignal("etcd's open files could not be inspected")
+  return knownSignal(
+    rows('lost').map(([kind, path = '', target = '']): LostFile => ({
+      kind: kind === 'wal' || kind === 'snap-directory' ? kind : 'database',
+      path,
+      ...(!['', path].includes(target) && !target.endsWith(' (deleted)') && { movedTo: target }),
+    })),
+  )
+}
+
+const disksInRows = (rows: SignalRows): HostSignals['disks'] => {
+  if (!wasPartRead(rows, 'disks')) return DISK_TIMED_OUT
+  const disks = rows('disk').map(([holds, figures = '', path = '']): DiskSignals => {
+    const [mode, ...numbers] = figures.split(' ')
+    const [blockSize = 0, blocks = 0, freeBlocks = 0, totalInodes = 0, freeInodes = 0] = numbers.map(Number)
+    return {
+      holds: holds === 'wal' ? 'wal' : 'data',
+      path,
+      isReadOnly: mode === 'ro',
+      totalBytes: blocks * blockSize,
+      freeBytes: freeBlocks * blockSize,
+      totalInodes,
+      freeInodes,
+    }
+  })
+  if (disks[0]?.holds !== 'data') return unknownSignal('the data directory was not found')
+  return disks.every(({ totalBytes }) => totalBytes > 0)
+    ? knownSignal(disks)
+    : unknownSignal('the file system does not report its size')
+}
+
+/** The host prints whole seconds, at some moment of the command. */
+const clockInRows = (rows: SignalRows, { sentMs, gotMs }: HostSignalContext): HostSignals['clock'] => {
+  const hostMs = Number(rows('now')[0]?.[0]) * 1000
+  if (!(hostMs > 0)) return unknownSignal('the host did not report its time')
+  return knownSignal({
+    clockSkewMs: hostMs + 500 - (sentMs + gotMs) / 2,
+    clockErrorMs: 500 + Math.abs(gotMs - sentMs) / 2,
+  })
+}
