@@ -4,6 +4,7 @@ import { NO_ALARM } from './rules/alarms.js'
 import { VALID_CERTIFICATES } from './rules/certificates.js'
 import { CLOCKS_IN_SYNC } from './rules/clocks.js'
 import { DATA_FILES_IN_PLACE } from './rules/data-files.js'
+import { REACHABLE_CLIENT_PORTS } from './rules/client-port.js'
 import { ROOM_IN_DATABASE } from './rules/database.js'
 import { ROOM_ON_DISK } from './rules/disk-space.js'
 import { NOT_FROZEN } from './rules/frozen.js'
@@ -37,6 +38,7 @@ export const HEALTH_RULES: readonly HealthRule[] = [
   STARTS_AT_BOOT,
   CLOCKS_IN_SYNC,
   PEER_LINKS,
+  REACHABLE_CLIENT_PORTS,
   CLUSTER_VERSION,
   NO_UNFINISHED_RESTORE,
   SAFE_SETTINGS,

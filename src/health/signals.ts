@@ -3,6 +3,7 @@
  * and is reported as not checked. A signal that is absent was not requested.
  */
 import type { Answer, ClusterAnswers, Expectations } from '../cluster/answers.js'
+import type { ClientPortReach } from '../cluster/client-port.js'
 import type { DesiredCertificates } from '../cluster/desired.js'
 import type { Divergence } from '../cluster/divergence.js'
 import type { PeerReport } from '../cluster/peer-links.js'
@@ -25,6 +26,7 @@ export interface MemberSignals {
   readonly certificates?: Answer<MemberPems> | undefined
   /** Insecure or risky settings of its process. Each sentence includes the advice. */
   readonly settingRisks?: Answer<readonly string[]> | undefined
+  readonly clientPort?: Answer<ClientPortReach> | undefined
   /** The quota in its settings, in bytes. etcd reports it in a status only since 3.6. */
   readonly quota?: number | undefined
 }

@@ -1,4 +1,5 @@
 import type { Site } from '../../host/site.js'
+import { startClientPortSurvey } from '../../observe/health/client-port.js'
 import { waitAtMost } from '../../time/abort.js'
 import type { Run } from '../run.js'
 import { findUnfinishedRestore } from '../unfinished-restore.js'
@@ -23,10 +24,14 @@ export interface HostCollector extends Collector {
  */
 export const hostCollector = (run: Run, sites: readonly Site[]): HostCollector => {
   let running = inspectRunningMembers(run, sites)
+  let finishSurvey = startClientPortSurvey(run.inputs.desired.members, sites)
   const collector = clientCollector(run, probeFromHosts(run, sites), {
     isStopped: () => isClusterStopped(run, sites),
     details: async ({ verdict, passedAtOnce }) => {
-      if (!passedAtOnce) running = inspectRunningMembers(run, sites)
+      if (!passedAtOnce) {
+        running = inspectRunningMembers(run, sites)
+        finishSurvey = startClientPortSurvey(run.inputs.desired.members, sites)
+      }
       const [{ members }, atOdds, links, unfinishedRestore] = await Promise.all([
         running,
         findRaftMismatches(verdict, sites),
@@ -34,7 +39,9 @@ export const hostCollector = (run: Run, sites: readonly Site[]): HostCollector =
         running.then(({ mayBeRestoring }) => (mayBeRestoring ? findUnfinishedRestore(sites) : undefined)),
       ])
       await warnOfLeaderChanges(run, sites, links)
-      return { members, atOdds, links, unfinishedRestore }
+      const ports = await finishSurvey(verdict.endpoints.flatMap(({ name, down }) => (down ? [] : name)))
+      const withPorts = members.map((member, index) => ({ ...member, clientPort: ports[index] }))
+      return { members: withPorts, atOdds, links, unfinishedRestore }
     },
   })
   return {

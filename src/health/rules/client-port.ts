@@ -1,0 +1,21 @@
+import { openClientPortAdvice } from '../../cluster/client-port.js'
+import { type HealthRule, memberRule } from '../rule.js'
+
+/** A firewall may admit only clients, so a closed port is suspicious only if another member's is open. */
+export const REACHABLE_CLIENT_PORTS: HealthRule = memberRule({
+  kind: 'client-port',
+  title: 'Other hosts reach every client port',
+  subject: 'whether the client port is reachable from other hosts',
+  signal: ({ clientPort }) => clientPort,
+  evaluate: (members) => {
+    const open = members.filter(({ signal }) => signal.isOpen).map(({ name }) => name)
+    const closed = open.length === 0 ? [] : members.filter(({ signal }) => !signal.isOpen)
+    return closed.map(({ name, signal }) => ({
+      severity: 'warning',
+      members: [name],
+      cause: `other hosts reach the client port of ${open.join(', ')}, but not that of ${name}`,
+      evidence: signal.evidence,
+      next: `${openClientPortAdvice(signal.address)}; if only clients may connect, use the same rule on every host`,
+    }))
+  },
+})

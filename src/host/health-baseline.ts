@@ -1,0 +1,34 @@
+/** The marker file that lets a later run compare a member's health with that before its restart. */
+import type { HealthBaseline } from '../cluster/health-baseline.js'
+import { STATE_DIR } from '../cluster/places.js'
+import { runScript } from './refusal.js'
+import sh from './sh.json'
+import type { Site } from './site.js'
+
+export const baselinePath = ({ layout }: Site): string => `${STATE_DIR}/${layout.serviceName}/health-before`
+
+const runBaselineScript = (site: Site, action: 'read' | 'write' | 'delete', stdin?: string) =>
+  runScript(site, {
+    label: `${action} the health baseline`,
+    script: sh['health-baseline'],
+    args: [action, baselinePath(site)],
+    ...(stdin !== undefined && { stdin }),
+    timeoutMs: 15_000,
+  })
+
+/** Returns undefined if the host has no marker file. Throws Failure. */
+export const loadBaseline = async (site: Site): Promise<HealthBaseline | undefined> => {
+  const { stdout } = await runBaselineScript(site, 'read')
+  const rows = stdout.split('\n').map((line) => line.split('\t'))
+  const values = (key: string): readonly string[] => rows.find(([first]) => first === key)?.slice(1) ?? []
+  return stdout === '' ? undefined : { excused: values('excused'), openAt: values('open') }
+}
+
+export const saveBaseline = async (site: Site, { excused, openAt }: HealthBaseline): Promise<void> => {
+  const text = `${['excused', ...excused].join('\t')}\n${['open', ...openAt].join('\t')}\n`
+  await runBaselineScript(site, 'write', text)
+}
+
+export const deleteBaseline = async (site: Site): Promise<void> => {
+  await runBaselineScript(site, 'delete')
+}

@@ -1,0 +1,87 @@
+/** Tests the members' client ports from the hosts of other members. */
+import { isLoopbackAddress } from '../../cluster/addresses.js'
+import type { Answer } from '../../cluster/answers.js'
+import type { ClientPortReach } from '../../cluster/client-port.js'
+import { isIpAddress, type Member, portOf, urlHostname } from '../../cluster/member.js'
+import { type PortAttempt, tryPortByForwarding, tryPortWithBash } from '../../host/try-port.js'
+import type { HostSession } from '../../ssh/port.js'
+
+type Target = Pick<Member, 'name' | 'address' | 'clientUrl'>
+type Connect = (from: HostSession, address: string, port: number) => Promise<PortAttempt>
+export type ClientPortProbe = (member: Target) => Promise<Answer<ClientPortReach>>
+
+/** With two, one host's own network trouble is not blamed on the member, and the cost stays linear. */
+const SOURCE_HOSTS = 2
+
+const probeClientPort = async (
+  { name, address, clientUrl }: Target,
+  sessions: readonly HostSession[],
+  connect: Connect,
+): Promise<Answer<ClientPortReach>> => {
+  if (isLoopbackAddress(address)) return { ok: false, reason: 'the client URL is a loopback address' }
+  const own = sessions.findIndex(({ member }) => member === name)
+  const sources = [...sessions.slice(own + 1), ...sessions.slice(0, Math.max(0, own))].slice(0, SOURCE_HOSTS)
+  if (sources.length === 0) return { ok: false, reason: 'there is no other host to connect from' }
+  const port = portOf(clientUrl)
+  const pending = sources.map(async (from) => ({
+    from: from.member,
+    ...(await connect(from, address, port)),
+  }))
+  const all = Promise.all(pending)
+  const attempts = await Promise.race(
+    pending.map((one) => one.then((attempt) => (attempt.outcome === 'open' ? [attempt] : all))),
+  )
+  const made = attempts.filter(({ outcome }) => outcome !== 'unknown')
+  if (made.length === 0) return { ok: false, reason: attempts[0]!.reason }
+  const isOpen = made.some(({ outcome }) => outcome === 'open')
+  const evidence = isOpen ? '' : made.map(({ from, reason }) => `from ${from}: ${reason}`).join(', ')
+  return { ok: true, value: { address: `${urlHostname(clientUrl)}:${port}`, isOpen, evidence } }
+}
+
+/** sshd stalls the whole SSH connection while it resolves a name, which would distort latencies and write gaps. */
+const connectByForwarding: Connect = async (from, address, port) =>
+  isIpAddress(address)
+    ? tryPortByForwarding(from, address, port)
+    : { outcome: 'unknown', reason: 'the client URL has a DNS name' }
+
+const connectWithFallback: Connect = async (...route) => {
+  const attempt = await connectByForwarding(...route)
+  return attempt.outcome === 'unknown' ? tryPortWithBash(...route) : attempt
+}
+
+const isPortOpen = (answer: Answer<ClientPortReach> | undefined): boolean =>
+  answer?.ok === true && answer.value.isOpen
+
+/** Returns the probe for the gates of a rolling operation, which also works without port forwarding. */
+export const clientPortProbe =
+  (sessions: readonly HostSession[]): ClientPortProbe =>
+  (member) =>
+    probeClientPort(member, sessions, connectWithFallback)
+
+/**
+ * Starts to test all client ports for a health check, without running a command. Call the result after the
+ * check's other reads, with the members that serve. It waits only if their ports differ, so a firewall that
+ * drops packets on every host costs no time.
+ */
+export const startClientPortSurvey = (
+  members: readonly Target[],
+  sessions: readonly HostSession[],
+): ((serving: readonly string[]) => Promise<readonly (Answer<ClientPortReach> | undefined)[]>) => {
+  const probe: ClientPortProbe = (member) => probeClientPort(member, sessions, connectByForwarding)
+  const answers = new Map<string, Answer<ClientPortReach>>()
+  for (const member of members) void probe(member).then((answer) => answers.set(member.name, answer))
+  return (serving) => {
+    const isAnyOpen = [...answers.values()].some(isPortOpen)
+    return Promise.all(
+      members.map(async (member): Promise<Answer<ClientPortReach> | undefined> => {
+        if (!serving.includes(member.name)) return undefined
+        const first = answers.get(member.name)
+        if (first?.ok === false || isPortOpen(first)) return first
+        // The member may have been starting during the first attempt.
+        return isAnyOpen
+          ? probe(member)
+          : { ok: false, reason: "no member's host reaches another member's client port" }
+      }),
+    )
+  }
+}
