@@ -147,12 +147,14 @@ describe('checks', () => {
   })
 
   it('are a row for each member', () => {
-    expect(pageOf(rolled(3))).toContain('| etcd-192.168.1.1 | ✅ 120 ms | ✅ 1.9 s | ✅ 5.1 s | ✅ 130 ms |')
+    expect(pageOf(rolled(3))).toContain(
+      '| etcd-192.168.1.1 | ✅ 120 ms | ✅ 2.6 s | ✅ 5.1 s | – | ✅ 130 ms |',
+    )
   })
 
   it('name the condition that did not hold, and those before and after it', () => {
     const page = pageOf(reverted())
-    expect(page).toContain('| etcd-192.168.1.2 | ✅ 120 ms | ❌ 3.0 s: "service runs" failed | – | – |')
+    expect(page).toContain('| etcd-192.168.1.2 | ✅ 120 ms | ❌ 3.7 s: "service runs" failed | – | – | – |')
     expect(page).toContain(
       '- etcd-192.168.1.2, healthy after its restart: condition "service runs" failed: etcd exited\n' +
         '- Passed before that: host answers, restarted\n- Not checked after that: same process, answers,',

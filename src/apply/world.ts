@@ -39,6 +39,7 @@ import type { KeptLoopback } from '../observe/loopback.js'
 import { askRaftMembers } from '../observe/raft-members.js'
 import { untilAborted } from '../time/abort.js'
 import type { LookTargets } from './ask-member.js'
+import { sshHealthHosts } from './health-hosts.js'
 import { lookOverSsh } from './look.js'
 import { readStatusOn } from './snapshot.js'
 
@@ -322,6 +323,7 @@ export const sshWorld = ({
       const found = findRaftMismatch(name, seen, listed)
       return found?.works === 'no' ? found.says : undefined
     },
+    health: sshHealthHosts(sites, memberOf),
     lastWords: (name) => lastWords?.(siteOf(name)) ?? Promise.resolve(NO_WORDS),
     hook: (when, name) => hook(when, memberOf(name)),
     audit: (name, what) => writeAuditEntry(siteOf(name), auditEntry(what)),

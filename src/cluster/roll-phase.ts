@@ -28,6 +28,8 @@ export type RollPhase =
   | 'join'
   /** The member must stay healthy for a while. */
   | 'soak'
+  /** The member must have no error, and no closed client port, that it did not have before its restart. */
+  | 'compare health'
   | 'confirm'
   | 'gate after'
   | 'after-member'

@@ -1,16 +1,7 @@
 import { canLoseMembers, OLD_MEMBERS_ADVICE } from '../cluster/raft-members.js'
-import type { RollTask } from './port.js'
 import { RollFailure, rollFailure } from './stop.js'
-import { findMember } from './view.js'
+import { findMember, restartsMembers } from './view.js'
 import { look, type EngineState } from './work.js'
-
-const RESTARTING_ACTS: ReadonlySet<RollTask['act']> = new Set([
-  undefined,
-  'roll',
-  'restart',
-  'reboot',
-  'move',
-] as const)
 
 /**
  * Runs `act`, then throws RollFailure if the member restarted with an outdated member list in its raft, a bug
@@ -48,7 +39,7 @@ export const withMembershipCheck = async (
  */
 const describeOldMembership = async (work: EngineState, member: string): Promise<string | undefined> => {
   const { world, task } = work
-  if (!RESTARTING_ACTS.has(task.act)) return undefined
+  if (!restartsMembers(task)) return undefined
   try {
     const { view } = await look(work, [])
     const version = findMember(view, member)?.status?.version

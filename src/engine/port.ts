@@ -5,10 +5,12 @@
 
 import type { AlarmEntry, StatusEntry, MemberListed } from '../cluster/answers.js'
 import type { HashPace, KeysHash } from '../cluster/divergence.js'
+import type { HealthBaseline } from '../cluster/health-baseline.js'
 import type { MendsLinks } from '../cluster/peer-links.js'
 import type { ClusterCondition, MemberCondition, PhaseSpan, RollPhase } from '../cluster/roll-phase.js'
 import type { Defragmented } from '../cluster/sizes.js'
 import type { LastWords } from '../etcd/last-words.js'
+import type { MemberSignals } from '../health/signals.js'
 
 /** The current state of one member. */
 export interface MemberView {
@@ -74,6 +76,25 @@ export interface WriteGap {
   /** Longest time without a successful write, milliseconds. */
   readonly longestMs: number
   readonly failed: number
+}
+
+/** The health signals of one member that a look does not include. */
+export interface HostReading {
+  readonly signals: MemberSignals
+  /** The `ADDRESS:PORT` of each client listener in its settings, except on loopback; undefined if unknown. */
+  readonly listeners?: readonly string[] | undefined
+}
+
+/** Access to the hosts for comparing a member's health before and after its restart. */
+export interface HealthHosts {
+  /** Never rejects: a signal that cannot be read is a failed answer. */
+  read(member: string): Promise<HostReading>
+  /** Returns the baselines that earlier runs have left, by member. Call it while all members serve. */
+  load(): Promise<ReadonlyMap<string, HealthBaseline>>
+  save(member: string, baseline: HealthBaseline): Promise<void>
+  delete(member: string): Promise<void>
+  /** Returns the file that `save` writes on the member's host. */
+  markerPath(member: string): string
 }
 
 /**
@@ -166,6 +187,8 @@ export interface RollWorld {
    * those that stay down. Absent if no host has such units.
    */
   dependentsLeftDown?(member: string): Promise<{ readonly why: string; readonly next: string } | undefined>
+  /** If absent, health is not compared before and after a restart. */
+  readonly health?: HealthHosts
   /** Logs the journal of the member's last start, and returns whether and why that process exited. */
   lastWords(member: string): Promise<LastWords>
   /** Runs the user's hook on the runner and returns whether there is one. Throws if it fails. */

@@ -11,6 +11,7 @@ import {
   waitForCluster,
 } from './engine.js'
 import type { ClusterView, RollResult, Verdict } from './port.js'
+import { requireNoEarlierRegression } from './regression-gate.js'
 import { cancelledBefore, causeFacts, rollFailure, type Stop, thenRunAgain, wordsForTask } from './stop.js'
 import { type Act, actBetweenGates, finishTurn, refuseDowntime, runBeforeHook } from './turns.js'
 import { findMember } from './view.js'
@@ -156,5 +157,6 @@ export const restartEngine = (hosts: RestartHosts): Engine<RollResult> =>
 export const finishTurnsEngine = (hosts: RestartHosts, members: readonly string[]): Engine<void> =>
   defineEngine(async (work) => {
     await waitForCluster(work, [], 'the cluster is not healthy, so the work of an earlier run stays open')
+    await requireNoEarlierRegression(work)
     for (const member of members) await finishAndCloseTurn(work, hosts, member)
   })

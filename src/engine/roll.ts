@@ -6,6 +6,7 @@ import { type MemberRequirements, whyCannotGoBack } from './gates.js'
 import { retryRequest, chooseCoordinator } from './members.js'
 import { PEERS_CANNOT_CONNECT, requireConnectedPeers } from './peers-with-tls.js'
 import { type ClusterView, type RollTask, describeRefusal, type Verdict, type RollResult } from './port.js'
+import { revertIfRegressed } from './regression-gate.js'
 import { revertAndExplain, RESERVE_MS, type PendingChange, settleUnconfirmedMembers } from './revert.js'
 import { rollFailure } from './stop.js'
 import { armAndSwap, confirmSwap, stepOrRevert } from './swap.js'
@@ -186,6 +187,8 @@ const gateAndConfirm = async (
   const waited = await waitFor(work, judge, { ...common, until, ...steady })
   if (!waited.verdict.ok) throw await revertAndExplain(work, pending, revertReason(waited, policy.timeoutMs))
   await requirePeersWithTls(work, turn, pending)
+  // A rollback would undo a repair. Such a member is compared at the end of its turn, like the last one.
+  if (!isLast && !turn.sick.includes(member)) await revertIfRegressed(work, pending)
 
   const send = () => confirmSwap(work, pending, `rolled, serves ${targetVersion(work, member)}`)
   await (isLast ? send() : callKeepingCachedLook(work, send))

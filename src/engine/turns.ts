@@ -6,6 +6,12 @@ import { count } from '../text.js'
 import { formatDuration } from '../time/format.js'
 import { withMembershipCheck } from './old-members.js'
 import { PASSED, type Verdict, type ClusterView, type Successor, refusalFacts } from './port.js'
+import {
+  readHostBeforeRestart,
+  recordBaseline,
+  requireNoEarlierRegression,
+  requireNoRegression,
+} from './regression-gate.js'
 import { cancelledBefore, rollFailure, wordsForTask, causeFacts } from './stop.js'
 import { findLeader, voterNames } from './view.js'
 import { waitFor } from './wait.js'
@@ -171,7 +177,10 @@ export const oneByOne = async (work: EngineState, act: (turn: Turn) => Promise<v
     const turn = await chooseNext(work)
     if (!turn) return
     // A repair takes nothing down that runs, and must not wait for other services.
-    if (turn.sick.length === 0) await requireEarlierDependents(work, turn.member)
+    if (turn.sick.length === 0) {
+      await requireNoEarlierRegression(work, turn.member)
+      await requireEarlierDependents(work, turn.member)
+    }
     await act(turn)
     work.slowMember = undefined
   }
@@ -224,11 +233,14 @@ export const changeMemberWithChecks = async (work: EngineState, turn: Turn, act:
 /** Runs the part of a turn between its hooks. Throws RollFailure. */
 export const actBetweenGates = async (work: EngineState, turn: Turn, act: Act): Promise<void> => {
   const { member } = turn
+  const host = await readHostBeforeRestart(work, member)
   const view = await transferLeadership(work, member, await gateBefore(work, turn))
+  if (host) await recordBaseline(work, member, view, host)
   if (work.signal.aborted) throw cancelledBefore(work, `${member} was touched`)
   await withMembershipCheck(work, member, async () => {
     await act(work, turn, view)
     await gateAfter(work, turn)
+    await requireNoRegression(work, turn.sick)
   })
 }
 

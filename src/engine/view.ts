@@ -35,3 +35,6 @@ export const isOutsideCluster = (
 /** Returns the names of the members that count toward the quorum, which excludes learners. */
 export const voterNames = ({ members }: Pick<RollTask, 'members'>): readonly string[] =>
   members.filter(({ votes }) => votes).map(({ name }) => name)
+
+export const restartsMembers = ({ act = 'roll' }: Pick<RollTask, 'act'>): boolean =>
+  ['roll', 'restart', 'reboot', 'move'].includes(act)

@@ -1,4 +1,6 @@
+import type { HealthBaseline } from '../cluster/health-baseline.js'
 import type { RollPhase } from '../cluster/roll-phase.js'
+import type { Unchecked } from '../health/verdict.js'
 import { type judgeCluster, type judgeMember, type MemberRequirements, judgeLinks } from './gates.js'
 import {
   type ClusterView,
@@ -11,6 +13,7 @@ import {
   describeRefusal,
   type Verdict,
   type MemberView,
+  type HostReading,
 } from './port.js'
 import { findLeader, findMember, isOutsideCluster } from './view.js'
 
@@ -82,6 +85,15 @@ export interface RollRules {
   readonly nextMember: typeof nextMember
 }
 
+/** The comparison of one member's health before and after its restart. */
+export interface HealthWatch {
+  readonly member: string
+  readonly baseline: HealthBaseline
+  unchecked: readonly Unchecked[]
+  /** The reading after the restart. It is reused for as long as it shows no new error. */
+  reading?: HostReading | undefined
+}
+
 /** The state of one pass of the engine over the members. */
 export interface EngineState {
   readonly task: RollTask
@@ -104,6 +116,11 @@ export interface EngineState {
   cachedLook: ViewWithIndex | undefined
   /** The first member that has made a wait of this turn fail by being slow, not down. */
   slowMember?: string | undefined
+  /** Set for each turn that restarts a member. */
+  healthWatch?: HealthWatch
+  /** The baselines that are known to be in marker files, by member. */
+  readonly savedBaselines: Map<string, HealthBaseline>
+  hasLoadedBaselines?: true
   /** The phase in progress, set by `enterPhase`. */
   currentPhase: CurrentPhase | undefined
 }
@@ -127,6 +144,7 @@ export const createState = (
       work.cachedLook = undefined
     }),
     ids: new Map(),
+    savedBaselines: new Map(),
     rolled: [],
     revertedLeftovers: [...(task.undone ?? [])],
     cancelledAt: signal.aborted ? world.now() : undefined,
@@ -144,6 +162,7 @@ export const createState = (
  * hooks.
  */
 const watchActions = (world: RollWorld, onAction: () => void): RollWorld => {
+  const { health } = world
   const action =
     <Args extends unknown[], Result>(method: (...args: Args) => Result) =>
     (...args: Args): Result => {
@@ -179,6 +198,15 @@ const watchActions = (world: RollWorld, onAction: () => void): RollWorld => {
     ...(world.dependentsLeftDown && { dependentsLeftDown: action(world.dependentsLeftDown) }),
     connectedPeers: action(world.connectedPeers),
     ...(world.oldMembers && { oldMembers: action(world.oldMembers) }),
+    ...(health && {
+      health: {
+        read: action(health.read),
+        load: action(health.load),
+        save: action(health.save),
+        delete: action(health.delete),
+        markerPath: health.markerPath,
+      },
+    }),
   }
 }
 

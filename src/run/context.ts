@@ -48,6 +48,7 @@ const PHASE_DESCRIPTIONS: Readonly<Record<RollPhase, string>> = {
   prove: 'checking with new connections that its new certificate is accepted',
   join: 'becoming healthy',
   soak: 'staying healthy',
+  'compare health': 'checking that its restart caused no new problem',
   confirm: 'confirming',
   'gate after': 'checking that all are healthy',
   'after-member': 'running after-member',

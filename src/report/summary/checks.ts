@@ -12,6 +12,8 @@ import type { Outcome } from '../outcome.js'
 
 interface Check {
   readonly phase: RollPhase
+  /** The phases before it whose time counts too. */
+  readonly after?: readonly RollPhase[]
   readonly title: string
   readonly conditions: readonly string[]
 }
@@ -19,8 +21,15 @@ interface Check {
 /** The health checks around the change of one member, in order. */
 const CHECKS: readonly Check[] = [
   { phase: 'gate', title: 'Others healthy before', conditions: CLUSTER_CONDITIONS },
-  { phase: 'join', title: 'Healthy after its restart', conditions: MEMBER_CONDITIONS },
+  // A member is often healthy by the time that its restart or reboot returns.
+  {
+    phase: 'join',
+    after: ['restart', 'reboot', 'defragment'],
+    title: 'Healthy after its restart',
+    conditions: MEMBER_CONDITIONS,
+  },
   { phase: 'soak', title: 'Stayed healthy', conditions: MEMBER_CONDITIONS },
+  { phase: 'compare health', title: 'No new problem', conditions: [] },
   { phase: 'gate after', title: 'All healthy after', conditions: CLUSTER_CONDITIONS },
 ]
 
@@ -59,8 +68,11 @@ const memberChecksTable = (phases: readonly PhaseSpan[]): readonly Piece[] => {
   const members = [...new Set(phases.map(({ member }) => member).filter((name) => name !== ''))]
   const rows = members.map((member) => [
     member,
-    ...CHECKS.map(({ phase }) =>
-      checkCell(phases.filter((span) => span.member === member && span.phase === phase)),
+    ...CHECKS.map((check) =>
+      checkCell(
+        check,
+        phases.filter((span) => span.member === member),
+      ),
     ),
   ])
   return rows.length === 0 ? [] : [table(['Member', ...CHECKS.map(({ title }) => title)], rows)]
@@ -70,9 +82,10 @@ const memberChecksTable = (phases: readonly PhaseSpan[]): readonly Piece[] => {
  * Returns the table cell of one health check: the result of its last attempt, and the duration of all
  * attempts.
  */
-const checkCell = (attempts: readonly PhaseSpan[]): string => {
-  const ms = attempts.reduce((sum, { from, to }) => sum + to - from, 0)
-  const last = attempts.at(-1)
+const checkCell = ({ phase, after = [] }: Check, spans: readonly PhaseSpan[]): string => {
+  const timed = spans.filter((span) => span.phase === phase || after.includes(span.phase))
+  const ms = timed.reduce((sum, { from, to }) => sum + to - from, 0)
+  const last = spans.findLast((span) => span.phase === phase)
   if (!last) return '–'
   if (last.ok) return `✅ ${formatDuration(ms)}`
   const condition = last.verdict?.condition

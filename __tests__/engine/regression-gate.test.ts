@@ -1,0 +1,164 @@
+import { describe, expect, it } from 'vitest'
+import type { HealthBaseline } from '../../src/cluster/health-baseline.js'
+import type { HostReading, RollPolicy, RollWorld } from '../../src/engine/port.js'
+import { mentioning } from '../plan/findings.js'
+import { portReading, simulatedHealthHosts } from '../simulation/health-hosts.js'
+import type { Host } from '../simulation/host.js'
+import { failureOf, setUp } from './rolling.fixture.js'
+
+const ALL = ['etcd-2', 'etcd-3', 'etcd-1']
+const UNREADABLE: HostReading = { signals: { clientPort: { ok: false, reason: 'bash is not installed' } } }
+const isUpdated = ({ files }: Host): boolean => files.id === 'new'
+
+const gated = (read: (host: Host, now: number) => HostReading, version?: string) => {
+  const { cluster, run, go } = setUp(['good', 'good', 'good'], version, false)
+  const markers = new Map<string, HealthBaseline>()
+  const warnings: string[] = []
+  const health = simulatedHealthHosts(run.world, markers, (member) =>
+    read(
+      cluster.hosts.find(({ name }) => name === member)!,
+      cluster.now,
+    ),
+  )
+  const roll = (world: Partial<RollWorld> = {}, policy: Partial<RollPolicy> = {}) => {
+    for (const host of cluster.hosts) host.prepared = true
+    return go({ health, ...world }, policy, run.signal, { leftOut: (text) => warnings.push(text) })
+  }
+  return { cluster, run, roll, markers, warnings }
+}
+
+describe('a client port that closes during a roll', () => {
+  it('is reopened by the rollback if the change closed it', async () => {
+    const { roll, markers } = gated((host) => portReading(!isUpdated(host)))
+    const { result, message } = await failureOf(roll())
+    expect(result).toEqual({ rolled: [], reverted: 'etcd-2', untouched: ['etcd-1', 'etcd-3'] })
+    expect(message).toMatchInlineSnapshot(
+      `"etcd-2: a new problem appeared after its restart: other hosts could connect to its client port 10.0.0.2:2379 before, and now cannot (from etcd-3: no route to host); it was reverted and is healthy with 3.5.16, no member was updated, not touched: etcd-1, etcd-3; the rollback fixed the problem, so correct the change that caused it, then run again: the next run continues from here."`,
+    )
+    expect(markers.size).toBe(0)
+  })
+
+  it('stops every rerun until the marker file is deleted, if the rollback does not help', async () => {
+    const { roll, markers } = gated(({ name, stops }) => portReading(name !== 'etcd-2' || stops === 0))
+    expect((await failureOf(roll())).message).toMatchInlineSnapshot(
+      `"etcd-2: a new problem appeared after its restart: other hosts could connect to its client port 10.0.0.2:2379 before, and now cannot (from etcd-3: no route to host); the rollback did not fix that; it was reverted and is healthy with 3.5.16, no member was updated, not touched: etcd-1, etcd-3; allow connections to 10.0.0.2:2379 in the firewall, and save the rule so that it survives a reboot, then run again: the next run continues from here; if the new state is intended, first run on that host as root: rm /var/lib/etcd-deploy/etcd/health-before."`,
+    )
+    expect((await failureOf(roll())).result).toMatchObject({ rolled: [], reverted: 'etcd-2' })
+    markers.clear()
+    expect((await roll()).rolled).toEqual(ALL)
+  })
+
+  it('does not roll back the last member of a minor upgrade', async () => {
+    const { roll, markers } = gated(
+      (host) => portReading(host.name !== 'etcd-1' || !isUpdated(host)),
+      '3.6.14',
+    )
+    const { result, facts } = await failureOf(roll())
+    expect(result).toMatchObject({ rolled: ALL, reverted: undefined })
+    expect(facts).toMatchObject({ where: 'etcd-1', kinds: ['client-port'] })
+    expect([...markers.keys()]).toEqual(['etcd-1'])
+  })
+
+  it('still counts as closed when it can no longer be tested', async () => {
+    let reads = 0
+    const { roll } = gated(() => [portReading(true), portReading(false)][reads++] ?? UNREADABLE)
+    expect((await failureOf(roll())).result.reverted).toBe('etcd-2')
+  })
+})
+
+describe('a roll completes', () => {
+  it.each<[string, (host: Host, now: number) => HostReading, string?]>([
+    ['was closed before', () => portReading(false)],
+    ['opens late', (host, now) => portReading(!isUpdated(host) || now > host.process!.startedAt + 8000)],
+    [
+      'moves on request',
+      (host) => (isUpdated(host) ? portReading(false, '10.0.0.2:3379') : portReading(true)),
+      '10.0.0.2:3379',
+    ],
+    [
+      'gets another listen address',
+      (host) => (isUpdated(host) ? portReading(false, undefined, ['10.1.0.2:2379']) : portReading(true)),
+      'was changed',
+    ],
+    ['cannot be tested', () => UNREADABLE, 'bash is not installed'],
+  ])('if the client port %s', async (_, read, warning) => {
+    const { roll, warnings, markers } = gated(read)
+    expect((await roll()).rolled).toEqual(ALL)
+    expect(warnings).toEqual(warning ? ALL.map((member) => mentioning('client-port', member, warning)) : [])
+    expect(markers.size).toBe(0)
+  })
+
+  it('with two reads of each host, and no additional look', async () => {
+    let reads = 0
+    const { roll, run } = gated(() => portReading(++reads > 0))
+    const plain = setUp(['good', 'good', 'good'], undefined, false)
+    // With this interval, a member has always started by the second look.
+    const policy = { soakMs: 0, pollMs: 1000 }
+    await Promise.all([roll({}, policy), plain.go({}, policy)])
+    const looks = ({ done }: typeof run) => done.filter(({ name }) => name === 'look').length
+    expect(reads).toBe(6)
+    expect(looks(run)).toBe(looks(plain.run))
+  })
+})
+
+describe('an error of a rule on the host', () => {
+  const withDatabase = (isLost: boolean): HostReading => {
+    const unread = { ok: false, reason: 'systemd did not respond' } as const
+    const lostFiles = {
+      ok: true,
+      value: isLost ? [{ kind: 'database', path: '/data/db' } as const] : [],
+    } as const
+    const value = {
+      service: unread,
+      restarts: unread,
+      boot: unread,
+      process: unread,
+      disks: unread,
+      clock: unread,
+      lostFiles,
+    }
+    return { signals: { host: { ok: true, value } } }
+  }
+
+  it('stops the roll if it is new, without a rollback that the member would not survive', async () => {
+    const { result, facts } = await failureOf(gated((host) => withDatabase(isUpdated(host))).roll())
+    expect(result).toMatchObject({ rolled: ['etcd-2'], reverted: undefined })
+    expect(facts).toMatchObject({ where: 'etcd-2', kinds: ['data-missing'] })
+  })
+
+  it('does not stop it if it existed before, and rules without signals are logged', async () => {
+    const { roll, run } = gated(() => withDatabase(true))
+    expect((await roll()).rolled).toEqual(ALL)
+    expect(run.said).toContainEqual(mentioning('disk-full', 'not checked', 'systemd did not respond'))
+  })
+})
+
+describe('an error of a rule on the whole cluster', () => {
+  /** Rolls while etcd-3 reports another raft term whenever `differs` holds for etcd-2. */
+  const rollWithOtherTerm = (differs: (host: Host, now: number) => boolean) => {
+    const { roll, run, cluster } = gated(() => portReading(true))
+    const look: RollWorld['look'] = async (closely) => {
+      const view = await run.world.look(closely)
+      const third = view.members[2]!
+      if (!third.status || !differs(cluster.hosts[1]!, cluster.now)) return view
+      return {
+        ...view,
+        members: view.members.with(2, { ...third, status: { ...third.status, raftTerm: '99' } }),
+      }
+    }
+    return roll({ look })
+  }
+
+  it('stops the roll without a rollback if it is new', async () => {
+    const { result, facts } = await failureOf(rollWithOtherTerm(isUpdated))
+    expect(result).toMatchObject({ rolled: ['etcd-2'], reverted: undefined })
+    expect(facts.kinds).toEqual(['term'])
+  })
+
+  it('does not stop it if it existed before, or passes', async () => {
+    expect((await rollWithOtherTerm(() => true)).rolled).toEqual(ALL)
+    const briefly = (host: Host, now: number) =>
+      isUpdated(host) && now < (host.process?.startedAt ?? 0) + 8000
+    expect((await rollWithOtherTerm(briefly)).rolled).toEqual(ALL)
+  })
+})

@@ -1,0 +1,33 @@
+import type { HealthBaseline } from '../../src/cluster/health-baseline.js'
+import type { HealthHosts, HostReading, RollWorld } from '../../src/engine/port.js'
+
+export const portReading = (
+  isOpen: boolean,
+  address = '10.0.0.2:2379',
+  listeners = [address],
+): HostReading => ({
+  signals: {
+    clientPort: {
+      ok: true,
+      value: { address, isOpen, evidence: isOpen ? '' : 'from etcd-3: no route to host' },
+    },
+  },
+  listeners,
+})
+
+/** Each call goes through `world.audit`, so that it takes time and suffers the run's faults. */
+export const simulatedHealthHosts = (
+  world: RollWorld,
+  markers: Map<string, HealthBaseline>,
+  read: (member: string) => HostReading,
+): HealthHosts => ({
+  read: (member) =>
+    world.audit(member, '').then(
+      () => read(member),
+      () => ({ signals: { clientPort: { ok: false, reason: 'the connection was lost' } } }),
+    ),
+  load: () => world.audit('', '').then(() => new Map(markers)),
+  save: (member, baseline) => world.audit(member, '').then(() => void markers.set(member, baseline)),
+  delete: (member) => world.audit(member, '').then(() => void markers.delete(member)),
+  markerPath: () => '/var/lib/etcd-deploy/etcd/health-before',
+})

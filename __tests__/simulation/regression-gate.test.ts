@@ -1,0 +1,56 @@
+import { expect, it } from 'vitest'
+import type { HealthBaseline } from '../../src/cluster/health-baseline.js'
+import { RESTART_RULES, restartEngine } from '../../src/engine/restart.js'
+import { rollEngine } from '../../src/engine/roll.js'
+import { POLICY, setUp } from '../engine/rolling.fixture.js'
+import { portReading, simulatedHealthHosts } from './health-hosts.js'
+import { play, SEED } from './play.js'
+import { type Fault, QUIET, type Scenario, scenarios } from './scenario.js'
+import { simulate } from './simulate.js'
+import { startRun } from './world.js'
+
+it('rolls that compare health keep the invariants in 100 random scenarios', () => {
+  const simulateWithGate = (scenario: Scenario) => {
+    const markers = new Map<string, HealthBaseline>()
+    return simulate(scenario, (task, policy, world, signal) => {
+      const health = simulatedHealthHosts(world, markers, () => portReading(true))
+      return rollEngine(task, policy, { ...world, health }, signal)
+    })
+  }
+  return play(scenarios, simulateWithGate, ['rolled', 'stopped', 'died'], { numRuns: 100, seed: SEED })
+})
+
+/** Runs `reboot` three times on hosts that come back with a closed client port, and returns those hosts. */
+const closedByReboots = async (fault: Fault): Promise<readonly string[]> => {
+  const { cluster, task } = setUp(['good', 'good', 'good'], '3.5.16')
+  const markers = new Map<string, HealthBaseline>()
+  const isClosed = (member: string) => cluster.hosts.some(({ name, stops }) => name === member && stops > 0)
+  for (const faults of [[fault], [], []]) {
+    const { world, signal, died } = startRun(cluster, { ...QUIET, faults }, () => 0.5)
+    const health = simulatedHealthHosts(world, markers, (member) => portReading(!isClosed(member)))
+    const members = task.members.map((member) => ({ ...member, roll: !isClosed(member.name) }))
+    const engine = restartEngine({
+      isDue: () => Promise.resolve(true),
+      openTurn: (member) => world.audit(member, ''),
+      reboot: (member) => world.restart(member),
+      closeTurn: () => Promise.resolve(undefined),
+    })
+    const running = engine(
+      { ...task, members, act: 'reboot' },
+      POLICY,
+      { ...world, health },
+      signal,
+      RESTART_RULES,
+    )
+    await Promise.race([running.catch(() => undefined), died])
+  }
+  return task.members.map(({ name }) => name).filter(isClosed)
+}
+
+it.each(['die-after', 'cancel', 'lost-before'] as const)(
+  'reruns close no second client port after %s at any call',
+  async (kind) => {
+    for (let call = 1; call <= 30; call++)
+      expect(await closedByReboots({ call, kind }), `call ${call}`).toEqual(['etcd-2'])
+  },
+)

@@ -1,0 +1,62 @@
+import { isLoopbackAddress } from '../cluster/addresses.js'
+import type { Member } from '../cluster/member.js'
+import type { HealthHosts, HostReading } from '../engine/port.js'
+import { socketsOf } from '../etcd/in-force.js'
+import { knownSettings } from '../etcd/settings.js'
+import { errorClause } from '../failure.js'
+import { baselinePath, deleteBaseline, loadBaseline, saveBaseline } from '../host/health-baseline.js'
+import type { Site } from '../host/site.js'
+import { clientPortProbe } from '../observe/health/client-port.js'
+import { inspectMemberHost } from '../observe/health/host-signals.js'
+import { rejectIfLate } from '../time/abort.js'
+
+/** Two reads fit into the reserve that the engine keeps before a revert timer fires. */
+const READ_MS = 6000
+
+/** Reads only the signals whose rules can report an error for a member that serves. Never rejects. */
+const readHostForGate = async (site: Site): Promise<HostReading> => {
+  try {
+    const host = await rejectIfLate(inspectMemberHost(site), READ_MS)
+    const settings = host.process && knownSettings(host, site.discovery?.config)
+    const sockets =
+      settings &&
+      socketsOf(settings, 'listen-client-urls').filter(({ address }) => !isLoopbackAddress(address))
+    return {
+      signals: { host: { ok: true, value: host.signals } },
+      listeners: sockets?.map(({ address, port }) => `${address}:${port}`),
+    }
+  } catch (error) {
+    return { signals: { host: { ok: false, reason: errorClause(error) } } }
+  }
+}
+
+/** Implements the engine's `HealthHosts` over SSH. `memberOf` returns a member at its current address. */
+export const sshHealthHosts = (sites: readonly Site[], memberOf: (name: string) => Member): HealthHosts => {
+  const siteOf = (name: string): Site => sites.find(({ member }) => member === name)!
+  const probe = clientPortProbe(sites)
+  /** Members whose port is closed to the other hosts, so that there is nothing to compare. */
+  const closed = new Set<string>()
+  return {
+    load: async () => {
+      const saved = await Promise.all(
+        sites.map(async (site) => {
+          // All ports are tested at once, so that firewalls that drop packets cost one timeout in total.
+          const [baseline, port] = await Promise.all([loadBaseline(site), probe(memberOf(site.member))])
+          if (!baseline?.openAt.length && port.ok && !port.value.isOpen) closed.add(site.member)
+          return baseline ? [[site.member, baseline] as const] : []
+        }),
+      )
+      return new Map(saved.flat())
+    },
+    read: async (name) => {
+      const [host, clientPort] = await Promise.all([
+        readHostForGate(siteOf(name)),
+        sites.length > 1 && !closed.has(name) ? probe(memberOf(name)) : undefined,
+      ])
+      return { ...host, signals: { ...host.signals, clientPort } }
+    },
+    save: (name, baseline) => saveBaseline(siteOf(name), baseline),
+    delete: (name) => deleteBaseline(siteOf(name)),
+    markerPath: (name) => baselinePath(siteOf(name)),
+  }
+}

@@ -1,0 +1,101 @@
+/** Compares the results of the health rules before and after a member's restart. */
+import type { Answer, EndpointAnswers } from '../cluster/answers.js'
+import { openClientPortAdvice } from '../cluster/client-port.js'
+import type { HealthBaseline } from '../cluster/health-baseline.js'
+import { evaluateHealth } from '../health/evaluate.js'
+import type { HealthFinding } from '../health/finding.js'
+import type { HealthVerdict, Unchecked } from '../health/verdict.js'
+import type { ClusterView, HostReading, MemberView } from './port.js'
+
+/** The cluster, and the host of the member whose turn it is. */
+export interface HealthSample extends HostReading {
+  readonly member: string
+  readonly view: ClusterView
+}
+
+export interface HealthComparison {
+  readonly regressions: readonly HealthFinding[]
+  readonly unchecked: readonly Unchecked[]
+}
+
+const answerOr = <T>(value: T | undefined, reason: string): Answer<T> =>
+  value === undefined ? { ok: false, reason } : { ok: true, value }
+
+const answersInView = ({ name, ready, status, reason }: MemberView): EndpointAnswers => {
+  const endpoint = status?.endpoint ?? name
+  const healthy = { endpoint, healthy: true, took: '', tookMs: undefined, error: '', cause: '' }
+  const health = answerOr(ready ? healthy : undefined, reason || 'it serves no linearizable reads')
+  return { endpoint, name, health, status: answerOr(status, reason) }
+}
+
+const evaluateSample = ({ member, view, signals }: HealthSample): HealthVerdict => {
+  const queried = view.members.filter(({ vouchedFor }) => !vouchedFor)
+  const unanswered = 'no healthy member answered'
+  return evaluateHealth({
+    from: 'hosts',
+    // The engine checks identities itself, because it knows which of them the run changes.
+    expected: { members: undefined, maxLatencyMs: undefined, clusterId: '' },
+    answers: {
+      endpoints: queried.map(answersInView),
+      members: answerOr(view.listed && { clusterId: '', memberId: '', members: view.listed }, unanswered),
+      alarms: answerOr(view.alarms, unanswered),
+    },
+    members: queried.map(({ name }) => (name === member ? signals : {})),
+  })
+}
+
+const errorFindings = ({ findings = [] }: HealthVerdict): readonly HealthFinding[] =>
+  findings.filter(({ severity }) => severity === 'error')
+
+const errorKeys = ({ kind, members }: HealthFinding): readonly string[] =>
+  (members.length > 0 ? members : ['*']).map((name) => `${kind} ${name}`)
+
+export const baselineOf = (sample: HealthSample): HealthBaseline => {
+  const verdict = evaluateSample(sample)
+  const { clientPort } = sample.signals
+  const unchecked = (verdict.unchecked ?? []).map(({ kind }) => kind)
+  return {
+    excused: [...errorFindings(verdict).flatMap(errorKeys), ...unchecked],
+    openAt:
+      clientPort?.ok && clientPort.value.isOpen
+        ? [clientPort.value.address, ...(sample.listeners ?? [])]
+        : [],
+  }
+}
+
+export const uncheckedInSample = (sample: HealthSample): readonly Unchecked[] =>
+  evaluateSample(sample).unchecked ?? []
+
+/** Returns the errors that `before` does not excuse. A client port that has closed counts as an error. */
+export const compareWithBaseline = (before: HealthBaseline, after: HealthSample): HealthComparison => {
+  const isNew = (error: HealthFinding): boolean =>
+    !before.excused.includes(error.kind) && errorKeys(error).some((key) => !before.excused.includes(key))
+  const errors = errorFindings(evaluateSample(after)).filter(isNew)
+  const port = compareClientPort(before, after)
+  return {
+    regressions: [...errors, ...(port.regressions ?? [])],
+    unchecked: [...uncheckedInSample(after), ...(port.unchecked ?? [])],
+  }
+}
+
+const compareClientPort = (
+  { openAt: [oldAddress, ...oldListeners] }: HealthBaseline,
+  { member, signals: { clientPort }, listeners = oldListeners }: HealthSample,
+): Partial<HealthComparison> => {
+  if (oldAddress === undefined || !clientPort?.ok || clientPort.value.isOpen) return {}
+  const { address, evidence } = clientPort.value
+  if (address !== oldAddress || oldListeners.some((listener) => !listeners.includes(listener)))
+    return {
+      unchecked: [
+        {
+          kind: 'client-port',
+          text: `its address or port was changed, and other hosts do not reach ${address}`,
+        },
+      ],
+    }
+  const cause = `other hosts could connect to its client port ${address} before, and now cannot`
+  const next = openClientPortAdvice(address)
+  return {
+    regressions: [{ kind: 'client-port', severity: 'error', members: [member], cause, evidence, next }],
+  }
+}
