@@ -3,7 +3,7 @@ import { parseSocketRoundTrips, parseVitalMetrics } from '../../src/etcd/vital-s
 import { SOCKETS, vitalMetrics } from './vital-signs.fixture.js'
 
 const read = (...samples: readonly string[]) =>
-  parseVitalMetrics(samples, { now: 1.7985e9 + 60, heartbeatMs: 100 })
+  parseVitalMetrics(samples, { now: 1.7985e9 + 60, heartbeatMs: 100, electionMs: 1000 })
 
 it('tells the window from the time since the start', () => {
   expect(

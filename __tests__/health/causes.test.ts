@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest'
 import type { Latency } from '../../src/cluster/diagnosis.js'
-import { findCauses } from '../../src/health/causes.js'
 import { examined, holding, type Illness, MIB, QUICK } from '../cluster/examination.fixture.js'
+import { diagnosisOn } from './diagnosis.fixture.js'
+import { allFindings, findCauses } from '../../src/health/causes.js'
+import type { HealthFinding } from '../../src/health/finding.js'
+import { HEALTH_RULES } from '../../src/health/rules.js'
 
 const syncs = (window: Partial<Latency>, sinceStart: Partial<Latency> = {}) => ({
   logSyncs: { window: { ...QUICK, ...window }, sinceStart: { ...QUICK, ...sinceStart } },
@@ -43,7 +46,6 @@ it.each<[string, Illness, readonly string[]]>([
   ],
   ['no quota', { database: holding(50, 50), all: { quota: 0 } }, []],
   ['alarms', { alarms: ['NOSPACE', 'CORRUPT'] }, ['corrupt', 'database-full']],
-  ['a full disk', { one: { diskFreeBytes: 0 } }, ['disk-full c']],
   ['leaked leases', { database: leases(5000, 4000) }, ['leaked-leases']],
   ['many leases that are used', { database: leases(50_000, 4000) }, []],
   ['a disk that is always slow', { speed: syncs({ samples: 30, medianMs: 64 }) }, ['slow-disk c']],
@@ -72,7 +74,7 @@ it.each<[string, Illness, readonly string[]]>([
   ],
 ])('finds for %s', (_, illness, expected) =>
   expect(
-    findCauses(examined(illness)).findings.map(({ kind, members }) => [kind, ...members].join(' ')),
+    diagnosisOn(examined(illness)).findings.map(({ kind, members }) => [kind, ...members].join(' ')),
   ).toEqual(expected),
 )
 
@@ -84,11 +86,11 @@ it.each<[Illness, string]>([
     'run operation: defrag with recover-space: true, which deletes all history',
   ],
 ])('advises a defrag that would do something', (illness, next) =>
-  expect(findCauses(examined(illness)).findings.at(-1)?.next).toBe(next),
+  expect(diagnosisOn(examined(illness)).findings.at(-1)?.next).toBe(next),
 )
 
 it('notes a p99 over the recommendation, and a window with few samples', () =>
-  expect(findCauses(examined({ speed: syncs({ samples: 3 }, { p99Ms: 64 }) })).notes).toMatchInlineSnapshot(`
+  expect(diagnosisOn(examined({ speed: syncs({ samples: 3 }, { p99Ms: 64 }) })).notes).toMatchInlineSnapshot(`
     [
       "on c, syncs of the log have a p99 over the recommended 10 ms, but few outlast a heartbeat",
       "c synced its log fewer than 100 times in 5 s, which can show a very slow disk but no p99: go by the figures since the start, or run this under load",
@@ -97,10 +99,9 @@ it('notes a p99 over the recommendation, and a window with few samples', () =>
 
 const NAMING = {
   clusterName: 'production',
-  members: ['a', 'b', 'c'].map((name) => ({ name, id: `${name}1`, clientUrl: `https://${name}:2379` })),
 }
 const adviceOn = (kind: string, illness: Illness) =>
-  findCauses(examined(illness), NAMING).findings.find((one) => one.kind === kind)?.next
+  diagnosisOn(examined(illness), NAMING).findings.find((one) => one.kind === kind)?.next
 
 it('advises to delete keys first where they fill a full database, and not its history', () => {
   const full = (live: number, history: number) => ({ database: holding(live, history), alarms: ['NOSPACE'] })
@@ -122,7 +123,7 @@ it('advises to move the leadership from a slow disk first, if another disk is fa
   const speed = syncs({ samples: 30, medianMs: 512 })
   const leads: Illness = { all: { role: 'follower' }, one: { role: 'leader' }, speed }
   expect(adviceOn('slow-disk', leads)).toMatch(
-    /^first move the leadership to a.*etcd-deploy etcdctl production -- --endpoints=https:\/\/c:2379 move-leader a1;/,
+    /^first move the leadership to a.*etcd-deploy etcdctl production -- --endpoints=https:\/\/10.0.0.3:2379 move-leader a1;/,
   )
   expect(adviceOn('slow-disk', { speed })).not.toContain('leader')
   expect(adviceOn('slow-disk', { ...leads, all: { role: 'down' } })).toContain('--election-timeout')
@@ -130,7 +131,7 @@ it('advises to move the leadership from a slow disk first, if another disk is fa
 
 it('notes a few changes of the leader, and blames none on slowness that may be a hand-over', () => {
   const notes = (sinceStart: number) =>
-    findCauses(
+    diagnosisOn(
       examined({
         all: { speed: { ...examined().members[0]!.speed!, leaderChanges: { window: 0, sinceStart } } },
       }),
@@ -138,5 +139,38 @@ it('notes a few changes of the leader, and blames none on slowness that may be a
   expect(notes(2)).toEqual([expect.stringMatching(/2 changes of the leader.*"became leader"/)])
   expect([notes(0), notes(240)]).toEqual([[], []])
   const speed = { ...syncs({ medianMs: 256 }), leaderChanges: { window: 0, sinceStart: 240 } }
-  expect(adviceOn('leader-changes', { speed })).toMatch(/hand-overs.*"became leader".*may be/)
+  expect(adviceOn('leader-changes', { speed })).toMatch(
+    /transfers.*"became leader".*for the others, check the figures/,
+  )
+})
+
+const found = (kind: string, cause = `a problem of kind ${kind}`): HealthFinding => ({
+  kind,
+  severity: 'error',
+  members: ['c'],
+  cause,
+  next: 'fix it',
+})
+
+it.each([...new Set(HEALTH_RULES.map(({ kind }) => kind))])(
+  'lists a health finding of kind %s once, even if its own figures are fine',
+  (kind) => {
+    const diagnosis = findCauses(examined(), [found(kind)])
+    const renamed: Record<string, string> = { down: 'member-down', leader: 'no-leader' }
+    expect(diagnosis.findings).toMatchObject([{ kind: renamed[kind] ?? kind, members: ['c'] }])
+    expect(allFindings(diagnosis, [found(kind)])).toEqual([found(kind)])
+  },
+)
+
+it('lists an outage and an alarm once, and adds its own causes to the findings output', () => {
+  const health = [found('down'), found('alarm', 'c has raised the alarm NOSPACE')]
+  const diagnosis = findCauses(
+    examined({ one: { role: 'down' }, alarms: ['NOSPACE'], database: holding(2000, 0) }),
+    health,
+  )
+  expect(diagnosis.findings.map(({ kind }) => kind)).toEqual(['member-down', 'database-full', 'large-prefix'])
+  expect(allFindings(diagnosis, health)).toMatchObject([
+    ...health,
+    { kind: 'large-prefix', severity: 'warning' },
+  ])
 })

@@ -328,3 +328,11 @@ describe('connections that are opened in advance', () => {
     expect(await isReady(askLoopback(connectedAhead(late, 1)), 20_000)).toBe(true)
   })
 })
+
+it('reports the configured limit when the retry on a new connection times out too', async () => {
+  let isSilent = false
+  const asked = await member((_, _request, response) => void (isSilent || response.end()))
+  await ask(asked)
+  isSilent = true
+  expect(await ask(asked, 200)).toEqual({ kind: 'failed', reason: 'no answer within 200 ms' })
+})

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
-import { findCauses } from '../../src/health/causes.js'
 import { diagnosisLines } from '../../src/report/diagnosis.js'
 import { reportDocument } from '../../src/report/json.js'
 import { headline } from '../../src/report/lines.js'
 import { renderOutputs } from '../../src/report/outputs.js'
 import { renderSummary } from '../../src/report/summary.js'
 import { examined, holding, type Illness } from '../cluster/examination.fixture.js'
+import { diagnosisOn } from '../health/diagnosis.fixture.js'
 import { expectHarmless } from './harmless.js'
 import { outcome } from './samples.js'
 import { schemaFaults } from './schema.js'
@@ -15,7 +15,7 @@ const diagnosed = (illness: Illness) =>
     operation: 'diagnose',
     verdict: undefined,
     plan: undefined,
-    diagnosis: findCauses(examined(illness)),
+    diagnosis: diagnosisOn(examined(illness)),
   })
 const printed = (illness: Illness): readonly string[] =>
   diagnosisLines(diagnosed(illness)).map((pieces) => pieces.map(({ text }) => text).join(''))

@@ -133,38 +133,23 @@ export interface Examination {
   readonly unchecked: readonly string[]
 }
 
-/** What the commands in advice call the cluster and its members. */
+/** What the commands in advice call the cluster. */
 export interface Naming {
   /** Its name in etcd-clusters.yml, if it has one. */
   readonly clusterName?: string | undefined
-  /** `id` is in hex, and empty if the member did not tell it. */
-  readonly members: readonly { readonly name: string; readonly id: string; readonly clientUrl: string }[]
 }
 
 /** Something that is wrong. */
 export interface Cause {
-  readonly kind:
-    | 'no-leader'
-    | 'member-down'
-    | 'corrupt'
-    | 'database-full'
-    | 'disk-full'
-    | 'large-prefix'
-    | 'no-compaction'
-    | 'long-history'
-    | 'free-pages'
-    | 'leaked-leases'
-    | 'slow-disk'
-    | 'slow-link'
-    | 'slow-requests'
-    | 'leader-changes'
+  /** docs/diagnose.md lists the kinds. */
+  readonly kind: string
   /** The members that it is about; empty for the whole cluster. */
   readonly members: readonly string[]
   /** What is wrong, as a clause. */
   readonly cause: string
-  /** The figures that show it. */
+  /** The figures that show it. Empty if `cause` includes them. */
   readonly evidence: string
-  /** The input or operation that helps. */
+  /** The input or operation that helps. Empty if `cause` includes that. */
   readonly next: string
 }
 
@@ -181,11 +166,8 @@ export interface Diagnosis extends Examination {
 export const RECOMMENDED_MS = { logSyncs: 10, databaseCommits: 25 } as const
 
 /** Returns the longest round trip that suits an election timeout (etcd.io/docs/v3.6/tuning). */
-export const roundTripLimitMs = ({ electionMs }: MemberExamined): number => electionMs / 10
+export const roundTripLimitMs = ({ electionMs }: Pick<MemberExamined, 'electionMs'>): number =>
+  electionMs / 10
 
 /** The samples from which a p99 is more than the slowest of them. */
 export const SAMPLES_FOR_P99 = 100
-
-/** Checks whether a leader changes too often: three times and more, and three times a day and more. */
-export const changesLeaderOften = (changes: number, uptimeMs: number): boolean =>
-  changes >= 3 * Math.max(1, uptimeMs / 86_400_000)

@@ -11,8 +11,6 @@ export interface PeerReport {
   readonly memberId: string
   /** IDs of the members that it has a live connection to; undefined if it does not report them. */
   readonly peers: readonly string[] | undefined
-  /** How often its leader has changed since its start; absent if it does not report that. */
-  readonly leaderChanges?: number
 }
 
 /**

@@ -1,7 +1,9 @@
 /** Reads what a member's metrics and its host's sockets say about its size and its speed. */
 import type { Latency, MemberExamined, MemberSpeed, Watched } from '../cluster/diagnosis.js'
 import { bareHost, canonicalAddress, isIpAddress } from '../cluster/member.js'
-import { type Sample, samplesOf } from './metrics.js'
+import { lastFlag } from '../cluster/desired.js'
+import { DEFAULT_ELECTION_MS, ELECTION_FLAG } from './etcdctl.js'
+import { activeLabel, type Sample, samplesOf } from './metrics.js'
 
 /** The metrics that are read, by what they mean. All but `lastCompaction` exist from etcd 3.4 to 3.7. */
 const METRICS = {
@@ -22,10 +24,32 @@ const METRICS = {
   slowApplies: 'etcd_server_slow_apply_total',
   applied: 'etcd_server_proposals_committed_total',
   reads: 'etcd_mvcc_range_total',
+  defragmenting: 'etcd_disk_defrag_inflight',
+  pendingProposals: 'etcd_server_proposals_pending',
+  failedProposals: 'etcd_server_proposals_failed_total',
+  slowReadIndexes: 'etcd_server_slow_read_indexes_total',
+  openFiles: 'process_open_fds',
+  maxFiles: 'process_max_fds',
+  started: 'grpc_server_started_total',
+  handled: 'grpc_server_handled_total',
 } as const
 
-/** Matches their lines, for `grep -E`. */
-export const METRICS_PATTERN = `^(${Object.values(METRICS).join('|')})[ {]`
+/** Matches their lines, those that show the active peers, and the HTTP date, for `grep -E`. */
+export const METRICS_PATTERN = `^(${Object.values(METRICS).join('|')}|etcd_network_active_peers|# HELP etcd_network_[a-z_]+|Date:)[ {]`
+
+export type RaftTimeouts = Pick<MemberExamined, 'heartbeatMs' | 'electionMs'>
+
+/** etcd's defaults (server/embed/config.go). */
+export const DEFAULT_TIMEOUTS: RaftTimeouts = { heartbeatMs: 100, electionMs: DEFAULT_ELECTION_MS }
+
+export const timeoutsInSettings = (settings: Parameters<typeof lastFlag>[0]): RaftTimeouts => ({
+  heartbeatMs: Number(lastFlag(settings, 'heartbeat-interval')) || DEFAULT_TIMEOUTS.heartbeatMs,
+  electionMs: Number(lastFlag(settings, ELECTION_FLAG)) || DEFAULT_TIMEOUTS.electionMs,
+})
+
+/** Returns the ID of the member whose metrics these are. It is empty for a gRPC proxy or another server. */
+export const memberIdIn = (text: string): string =>
+  /^[\da-f]{1,16}$/.exec(activeLabel(text, METRICS.id, 'server_id'))?.[0] ?? ''
 
 const samplesIn = (text: string): readonly Sample[] => samplesOf(text, ...Object.values(METRICS))
 
@@ -49,6 +73,54 @@ const latencyOf = (buckets: readonly Sample[], earlier: readonly Sample[], heart
   return { samples, medianMs: quantile(0.5), p99Ms: quantile(0.99), overHeartbeat: samples - inTime }
 }
 
+/** The codes that etcd's alert etcdHighNumberOfFailedGRPCRequests counts (contrib/mixin). */
+const SERVER_ERRORS = [
+  'Unknown',
+  'FailedPrecondition',
+  'ResourceExhausted',
+  'Internal',
+  'Unavailable',
+  'DataLoss',
+  'DeadlineExceeded',
+]
+
+/**
+ * Counts the gRPC calls for keys and leases. Streams are left out, because they end with an error whenever a
+ * client leaves. So are the other services, which deploys and logins call until they succeed.
+ */
+const countCalls = (
+  samples: readonly Sample[],
+  metric: 'started' | 'handled',
+  matches: (code: string) => boolean = () => true,
+): number =>
+  samples
+    .filter(
+      ({ name, labels: { grpc_type: type, grpc_service: service = '', grpc_code: code = '' } }) =>
+        name === METRICS[metric] &&
+        type === 'unary' &&
+        ['etcdserverpb.KV', 'etcdserverpb.Lease'].includes(service) &&
+        matches(code),
+    )
+    .reduce((sum, { value }) => sum + value, 0)
+
+/** Counts the calls that are still waiting, or that ended without a reply. */
+const unansweredCalls = (samples: readonly Sample[]): number =>
+  countCalls(samples, 'started') -
+  countCalls(
+    samples,
+    'handled',
+    (code) => !['Canceled', 'DeadlineExceeded', 'Unavailable', 'Unknown'].includes(code),
+  )
+
+const keptLeader = (first: readonly Sample[], last: readonly Sample[]): boolean =>
+  [first, last].every((samples) => gaugeIn(samples, 'hasLeader')) &&
+  gaugeIn(first, 'leaders') === gaugeIn(last, 'leaders')
+
+const waitsForRaft = (first: readonly Sample[], last: readonly Sample[]): boolean =>
+  gaugeIn(last, 'slowReadIndexes') !== gaugeIn(first, 'slowReadIndexes') ||
+  unansweredCalls(last) > unansweredCalls(first) ||
+  [first, last].every((samples) => gaugeIn(samples, 'pendingProposals'))
+
 /** What a member's metrics say. Its round trips lead to member IDs. */
 export interface MetricsRead extends Pick<
   MemberExamined,
@@ -56,17 +128,34 @@ export interface MetricsRead extends Pick<
 > {
   readonly id: string
   readonly speed: MemberSpeed
+  /** The syncs of the log that outlasted the election timeout. */
+  readonly stalls: Watched<number>
+  /** It had one leader throughout the window. False without a window. */
+  readonly keptLeader: boolean
+  /** Requests reached it in the window, and got no reply. */
+  readonly waitsForRaft: boolean
+  readonly isDefragmenting: boolean
+  readonly pendingProposals: number
+  readonly proposals: Watched<number>
+  readonly failedProposals: Watched<number>
+  /** Finished gRPC calls for keys and leases. */
+  readonly calls: Watched<number>
+  readonly failedCalls: Watched<number>
+  readonly descriptors: { readonly open: number; readonly limit: number }
 }
 
 /**
  * Reads the metrics from before and after a window. `now` is in seconds since 1970, by the member's clock.
  * Returns undefined if they are not etcd's. If the member restarted between them, the window begins there.
+ * With one reading, or with readings of two members behind a load balancer, the window is empty.
  */
 export const parseVitalMetrics = (
-  [before = '', after = '']: readonly string[],
-  { now, heartbeatMs }: { readonly now: number; readonly heartbeatMs: number },
+  readings: readonly string[],
+  { now, heartbeatMs, electionMs }: { readonly now: number } & RaftTimeouts,
 ): MetricsRead | undefined => {
-  const [first, last] = [samplesIn(before), samplesIn(after)]
+  const [before = '', after = before] = readings
+  const last = samplesIn(after)
+  const first = readings.length > 1 && memberIdIn(before) === memberIdIn(after) ? samplesIn(before) : last
   const [start, hasLeader] = [gaugeIn(last, 'start'), gaugeIn(last, 'hasLeader')]
   if (start === undefined || hasLeader === undefined) return undefined
   // The start is computed from the time of the boot, which moves when the clock is set.
@@ -82,18 +171,28 @@ export const parseVitalMetrics = (
     sinceStart: read(last),
   })
   const probes = all(last, 'roundTrips')
-  const label = (metric: 'id' | 'version'): string =>
-    /^[\w.+-]{1,40}$/.exec(all(last, metric)[0]?.labels[`server_${metric}`] ?? '')?.[0] ?? ''
   const compactedAt = gaugeIn(last, 'lastCompaction')
   const role = gaugeIn(last, 'isLeader') ? 'leader' : gaugeIn(last, 'isLearner') ? 'learner' : 'follower'
   return {
-    id: label('id'),
-    version: label('version'),
+    id: memberIdIn(after),
+    version: /^[\w.+-]{1,40}$/.exec(activeLabel(after, METRICS.version, 'server_version'))?.[0] ?? '',
     role: hasLeader ? role : 'no leader',
     dbSize: gaugeIn(last, 'dbSize') ?? 0,
     dbSizeInUse: gaugeIn(last, 'dbSizeInUse') ?? 0,
     quota: Math.max(0, gaugeIn(last, 'quota') ?? 0),
     ...(compactedAt && { compactedAgoMs: Math.max(0, now - compactedAt) * 1000 }),
+    stalls: counter((samples) => latencyOf(all(samples, 'logSyncs'), [], electionMs).overHeartbeat),
+    keptLeader: earlier !== last && keptLeader(earlier, last),
+    waitsForRaft: waitsForRaft(earlier, last),
+    isDefragmenting: [earlier, last].some((samples) => gaugeIn(samples, 'defragmenting')),
+    pendingProposals: gaugeIn(last, 'pendingProposals') ?? 0,
+    proposals: counter(
+      (samples) => (gaugeIn(samples, 'applied') ?? 0) + (gaugeIn(samples, 'failedProposals') ?? 0),
+    ),
+    failedProposals: counter((samples) => gaugeIn(samples, 'failedProposals') ?? 0),
+    calls: counter((samples) => countCalls(samples, 'handled')),
+    failedCalls: counter((samples) => countCalls(samples, 'handled', (code) => SERVER_ERRORS.includes(code))),
+    descriptors: { open: gaugeIn(last, 'openFiles') ?? 0, limit: gaugeIn(last, 'maxFiles') ?? 0 },
     speed: {
       uptimeMs: Math.max(0, Math.round(now - start)) * 1000,
       logSyncs: histogram('logSyncs'),

@@ -1,27 +1,30 @@
 /**
- * Turns measurements into causes. A figure over etcd's recommendation is only a note. It becomes a finding
- * where it threatens this cluster's quota or timeouts, so that a healthy cluster on a busy host has none.
+ * Builds the result of `diagnose`: every finding of the health rules, and the causes that only the contents
+ * of the database show.
  */
 import { alarmAdvice } from '../cluster/alarms.js'
 import {
   type Cause,
-  changesLeaderOften,
   type DatabaseContents,
   type Diagnosis,
   type Examination,
-  type Latency,
   type MemberExamined,
   type Naming,
   type PrefixUsage,
   RECOMMENDED_MS,
-  roundTripLimitMs,
   SAMPLES_FOR_P99,
 } from '../cluster/diagnosis.js'
 import { ANY_GAIN, isNearQuota, shortSize } from '../cluster/sizes.js'
 import { count } from '../text.js'
 import { formatAge } from '../time/format.js'
+import { DIAGNOSE_SLOWNESS } from './advice.js'
+import type { HealthFinding } from './finding.js'
+import { findingAmong } from './metrics.js'
+import { isWeighty, RECOVER } from './rules/database.js'
+import { ON_TRANSFERS } from './rules/leader-changes.js'
+import { DISK_WORK } from './rules/slow-disk.js'
+import { commandFor, withCommas } from './wording.js'
 
-const MIB = 1024 * 1024
 const HOUR_MS = 3_600_000
 /** What the database needs for a revision besides name and value. */
 const ROW_OVERHEAD = 50
@@ -32,76 +35,70 @@ const namesOfMembers = (members: readonly MemberExamined[]): readonly string[] =
   members.map(({ name }) => name)
 const percentOf = (part: number, whole: number): string => `${Math.round((100 * part) / (whole || 1))} %`
 
-/** Formats a whole number with commas between the thousands. */
-export const withCommas = (number: number): string => number.toLocaleString('en-US')
-
-/** Formats milliseconds with few digits: "0.2 ms", "128 ms". */
-export const shortMs = (ms: number): string => `${Number(ms.toFixed(ms < 10 ? 1 : 0))} ms`
-
 /** Names the keys of a row of prefixes. */
 export const describePrefix = ({ prefix, isRest }: PrefixUsage): string =>
   prefix === '' ? `(${isRest ? 'other' : 'all'} keys)` : `${prefix}${isRest ? ' (the rest)' : ''}`
 
-/** Returns one finding about all members that have evidence, or none. */
-const causeAmong = (
-  members: readonly MemberExamined[],
-  evidenceOf: (member: MemberExamined) => string | false | undefined,
-  describe: (names: string, ill: readonly MemberExamined[]) => Pick<Cause, 'kind' | 'cause' | 'next'>,
-): readonly Cause[] => {
-  const ill = members.filter(evidenceOf)
-  if (ill.length === 0) return []
-  const evidence = ill.map((one) => `${ill.length > 1 ? `${one.name}: ` : ''}${evidenceOf(one)}`).join('; ')
-  return [{ ...describe(namesOfMembers(ill).join(', '), ill), members: namesOfMembers(ill), evidence }]
+/** Returns the kind under which `diagnose` lists a health finding. Some have an older, released name. */
+const diagnosisKind = ({ kind, cause }: HealthFinding): string => {
+  if (kind === 'down') return 'member-down'
+  if (kind === 'leader') return 'no-leader'
+  if (kind === 'alarm' && cause.includes('NOSPACE')) return 'database-full'
+  return kind === 'alarm' && cause.includes('CORRUPT') ? 'corrupt' : kind
 }
 
-/** Finds members that do not serve, and alarms other than NOSPACE. */
-const outageCauses = ({ members, alarms }: Examination): readonly Cause[] => [
-  ...causeAmong(
+const asCause = (finding: HealthFinding): Cause => {
+  const { members, cause, evidence = '', next } = finding
+  return {
+    kind: diagnosisKind(finding),
     members,
-    ({ role }) => role === 'no leader' && 'it runs, but sees no leader',
-    (names) => ({
-      kind: 'no-leader',
-      cause: `there is no leader for ${names}, so no write succeeds there`,
-      next: 'start the members that are down, and check the peer port between the others; operation: health shows the ways back from a lost quorum',
-    }),
-  ),
-  ...causeAmong(
-    members,
-    ({ role, why }) => (role === 'down' || role === 'unknown') && (why || 'its service does not run'),
-    (names) => ({
-      kind: 'member-down',
-      cause: `there is no answer from ${names}`,
-      next: 'run operation: health, which shows the journal and says what brings a member back',
-    }),
-  ),
-  ...causeAmong(
-    members,
-    ({ diskFreeBytes: free }) => free !== undefined && free < 128 * MIB && `${shortSize(free)} are free`,
-    (names) => ({
-      kind: 'disk-full',
-      cause: `the disk of ${names} is nearly full, and etcd stops when it cannot write`,
-      next: 'free up space there; operation: snapshots lists snapshots and old data',
-    }),
-  ),
-  ...(alarms.includes('CORRUPT')
-    ? [
-        {
-          kind: 'corrupt',
-          members: [],
-          cause: 'etcd has found that its members hold different data',
-          evidence: 'the alarm CORRUPT is raised',
-          next: alarmAdvice('CORRUPT'),
-        } satisfies Cause,
-      ]
-    : []),
-]
+    cause,
+    evidence,
+    next: next.replace(DIAGNOSE_SLOWNESS, 'check the figures of the disks and the network in this diagnosis'),
+  }
+}
 
-const RECOVER = 'run operation: defrag with recover-space: true, which deletes all history'
+/** Merges the health findings about members that do not serve with what their metrics and hosts show. */
+const outageCauses = ({ members, alarms }: Examination, found: readonly Cause[]): readonly Cause[] => {
+  const reported = (kind: string, name: string): string | undefined =>
+    found.find((one) => one.kind === kind && one.members.includes(name))?.cause
+  const isLeaderless = ({ name, role }: MemberExamined): boolean =>
+    role === 'no leader' || reported('no-leader', name) !== undefined
+  const isSilent = ({ role }: MemberExamined): boolean => role === 'down' || role === 'unknown'
+  return [
+    ...findingAmong(
+      members,
+      (one) => isLeaderless(one) && 'it runs, but sees no leader',
+      (names) => ({
+        kind: 'no-leader',
+        cause: `there is no leader for ${names}, so no write succeeds there`,
+        next: 'start the members that are down, and check the peer port between the others; operation: health shows the ways back from a lost quorum',
+      }),
+    ),
+    ...findingAmong(
+      members.filter((one) => !isLeaderless(one)),
+      (one) => (isSilent(one) ? one.why || 'its service does not run' : reported('member-down', one.name)),
+      (names, ill) => ({
+        kind: 'member-down',
+        cause: ill.every(isSilent) ? `there is no answer from ${names}` : `no read succeeds on ${names}`,
+        next: 'if no other finding gives the reason, run operation: health, which shows the journal',
+      }),
+    ),
+    ...(alarms.includes('CORRUPT')
+      ? [
+          {
+            kind: 'corrupt',
+            members: [],
+            cause: 'etcd has found that its members hold different data',
+            evidence: 'the alarm CORRUPT is raised',
+            next: alarmAdvice('CORRUPT'),
+          },
+        ]
+      : []),
+  ]
+}
+
 const LARGER_QUOTA = 'raise --quota-backend-bytes (docs/defragmentation.md)'
-
-/** Returns the start of a command for this cluster. */
-const commandFor = ({ clusterName }: Naming, word: string): string =>
-  `etcd-deploy ${word}${clusterName === undefined ? '' : ` ${clusterName}`}`
 
 /** Returns the bytes of the file that live keys and history take, or undefined if no database was read. */
 const sharesOfFile = ({ database, members }: Examination) => {
@@ -128,14 +125,18 @@ const adviceWhenFull = (examination: Examination): string => {
     : RECOVER
 }
 
-/** Finds a database that is full, or nearly. */
-const fullCauses = (examination: Examination): readonly Cause[] => {
+/** Merges the alarm NOSPACE and the findings of nearly full databases, with advice for the contents. */
+const fullCauses = (examination: Examination, found: readonly Cause[]): readonly Cause[] => {
   const { members, alarms } = examination
   const isStopped = alarms.includes('NOSPACE')
-  const full = members.filter(({ dbSize = 0, quota = 0 }) => isNearQuota(dbSize, quota))
+  const reported = found.flatMap((one) => (one.kind === 'database-full' ? one.members : []))
+  const full = members.filter(({ name, dbSize = 0, quota = 0 }) =>
+    isStopped ? isNearQuota(dbSize, quota) : reported.includes(name),
+  )
   if (!isStopped && full.length === 0) return []
   const sizes = full.map(
-    ({ name, dbSize = 0, quota = 0 }) => `${name} has ${shortSize(dbSize)} of ${shortSize(quota)}`,
+    ({ name, dbSize = 0, quota = 0 }) =>
+      `${name} has ${shortSize(dbSize)}${quota > 0 ? ` of ${shortSize(quota)}` : ''}`,
   )
   return [
     {
@@ -148,17 +149,6 @@ const fullCauses = (examination: Examination): readonly Cause[] => {
       next: isStopped ? adviceWhenFull(examination) : `remove what fills it, or ${LARGER_QUOTA}`,
     },
   ]
-}
-
-/**
- * Checks whether a part of a member's file is worth a finding: a third of a file that has reached half of its
- * quota, or else `share` of it and at least 100 MiB or a tenth of the quota.
- */
-const isWeighty = (bytes: number, { dbSize = 0, quota }: MemberExamined, share: number): boolean => {
-  const limit = quota || Infinity
-  return dbSize >= limit / 2
-    ? bytes >= dbSize / 3
-    : bytes >= Math.max(share * dbSize, Math.min(100 * MIB, limit / 10))
 }
 
 /** Says in a clause whether and when the history is compacted. */
@@ -224,34 +214,10 @@ const contentCauses = (examination: Examination, naming: Naming): readonly Cause
     next: `delete those that are not needed, through the program that writes them; their space comes back with ${examination.alarms.includes('NOSPACE') ? 'operation: defrag and recover-space: true' : 'a compaction and operation: defrag'}. If all are needed, keep the database below 80 % of its quota, or ${LARGER_QUOTA}`,
   }
   return [
-    ...((standsOut || isHalfFull) && isWeighty(live, source, 0.5) ? [large] : []),
-    ...(isWeighty(history, source, 0.5) ? [historyCause(examination, database, naming)] : []),
+    ...((standsOut || isHalfFull) && isWeighty(live, source) ? [large] : []),
+    ...(isWeighty(history, source) ? [historyCause(examination, database, naming)] : []),
   ]
 }
-
-const freeBytesOf = ({ dbSize = 0, dbSizeInUse }: MemberExamined): number => dbSize - (dbSizeInUse || dbSize)
-
-/** Finds files that are largely empty. */
-const freePageCauses = ({ members, alarms }: Examination): readonly Cause[] =>
-  causeAmong(
-    members,
-    (one) =>
-      freeBytesOf(one) > MIB &&
-      isWeighty(freeBytesOf(one), one, 0.5) &&
-      `${shortSize(freeBytesOf(one))} of ${shortSize(one.dbSize ?? 0)} are free`,
-    (names, ill) => {
-      const meetsDefault = ill.every(
-        (one) => freeBytesOf(one) >= Math.max(100 * MIB, 0.4 * (one.dbSize ?? 0)),
-      )
-      return {
-        kind: 'free-pages',
-        cause: `free pages fill the database of ${names}: etcd never makes its file smaller`,
-        next: alarms.includes('NOSPACE')
-          ? RECOVER
-          : `run operation: defrag${meetsDefault ? '' : ` with defrag-threshold: ${ANY_GAIN}`}`,
-      }
-    },
-  )
 
 /** Finds leases that are granted and forgotten. A lease is without keys for a moment after each grant. */
 const leaseCauses = ({ database }: Examination, naming: Naming): readonly Cause[] => {
@@ -268,135 +234,21 @@ const leaseCauses = ({ database }: Examination, naming: Naming): readonly Cause[
   ]
 }
 
-const DISK_WORK = { logSyncs: 'syncs of the log', databaseCommits: 'commits of the database' } as const
-
-/**
- * Checks whether syncs are slow enough to do harm: most take three times the recommended p99, or one in a
- * hundred outlasts a heartbeat. A few slow ones do not count.
- */
-const isHarmful = ({ samples, medianMs = 0, overHeartbeat }: Latency, recommendedMs: number): boolean =>
-  (samples >= 10 && medianMs / 2 >= 3 * recommendedMs) || overHeartbeat >= Math.max(10, samples / 100)
-
-/** Returns the evidence of a slow disk, from the window if that shows it; undefined if there is none. */
-const slowDiskEvidence = ({ speed, heartbeatMs }: MemberExamined): string | undefined =>
-  (['window', 'sinceStart'] as const).flatMap((span) =>
-    (['logSyncs', 'databaseCommits'] as const).flatMap((work) => {
-      const latency = speed?.[work][span]
-      if (latency === undefined || !isHarmful(latency, RECOMMENDED_MS[work])) return []
-      const { samples, medianMs = 0, p99Ms = 0, overHeartbeat } = latency
-      return `${withCommas(samples)} ${DISK_WORK[work]} ${span === 'window' ? 'just now' : 'since its start'} had a median of up to ${shortMs(medianMs)} and a p99 of up to ${shortMs(p99Ms)}, where etcd recommends ${RECOMMENDED_MS[work]} ms, and ${withCommas(overHeartbeat)} outlasted the heartbeat of ${heartbeatMs} ms`
-    }),
-  )[0]
-
-/** Returns the round trips of a member that are too long: by the kernel, or else by most of etcd's probes. */
-const slowRoundTrips = (member: MemberExamined) =>
-  (member.speed?.roundTrips ?? [])
-    .map(({ to, nowMs, sinceStart }) => ({ to, ms: nowMs ?? (sinceStart.medianMs ?? 0) / 2 }))
-    .filter(({ ms }) => ms > roundTripLimitMs(member))
-
-/** Finds slow links, and names the member that all of them have in common, if there is one. */
-const linkCauses = ({ members }: Examination): readonly Cause[] => {
-  const links = members.flatMap((from) => slowRoundTrips(from).map((trip) => ({ from, ...trip })))
-  if (links.length === 0) return []
-  const ends = [...new Set(links.flatMap(({ from, to }) => [from.name, to]))]
-  const common = ends.filter((name) => links.every(({ from, to }) => from.name === name || to === name))
-  // etcd wants a heartbeat of about one round trip, and accepts an election timeout of 50 s at most.
-  const heartbeatMs = Math.min(5000, 100 * Math.ceil(Math.max(...links.map(({ ms }) => ms)) / 100))
-  return [
-    {
-      kind: 'slow-link',
-      members: common.length === 1 ? common : ends,
-      cause: `the network ${common.length === 1 ? `to ${common[0]}` : `between ${ends.join(', ')}`} is too slow for this cluster's timeouts`,
-      evidence: `a round trip takes ${links.map(({ from, to, ms }) => `${shortMs(ms)} from ${from.name} to ${to}`).join(', ')}; an election timeout of ${links[0]!.from.electionMs} ms allows ${shortMs(roundTripLimitMs(links[0]!.from))}`,
-      next: `look for other traffic on that link; if it is the distance, deploy with the lines --heartbeat-interval=${heartbeatMs} and --election-timeout=${10 * heartbeatMs} in etcd-args`,
-    },
-  ]
-}
-
-/** Returns the evidence that many requests are slow; undefined if there is none. */
-const slowRequestEvidence = ({ speed }: MemberExamined): string | undefined =>
-  (['window', 'sinceStart'] as const).flatMap((span) => {
-    const [slow = 0, all = 0] = [speed?.slowApplies[span], speed?.requests[span]]
-    return slow >= Math.max(span === 'window' ? 10 : 100, all / 100)
-      ? `${withCommas(slow)} of about ${withCommas(Math.max(slow, all))} requests ${span === 'window' ? 'just now' : 'since its start'} took over 100 ms`
-      : []
-  })[0]
-
-/** Returns advice on slow disks. Every write waits for the leader's, but only for a quorum of the others. */
-const adviceOnSlowDisks = (
-  { members }: Examination,
-  ill: readonly MemberExamined[],
-  naming: Naming,
-): string => {
-  const cure =
-    'stop what else writes to that disk, or deploy with wal-dir or data-dir on a faster one and move-data: true'
-  const named = (one?: MemberExamined) =>
-    naming.members.find(({ name, id }) => name === one?.name && id !== '')
-  const leader = ill.find(({ role }) => role === 'leader')
-  if (leader === undefined) return cure
-  const fast = members.find((one) => one.role === 'follower' && one.speed && !ill.includes(one))
-  const [from, to] = [named(leader), named(fast)]
-  return from && to
-    ? `first move the leadership to ${to.name}, whose disk keeps up: ${commandFor(naming, 'etcdctl')} -- --endpoints=${from.clientUrl} move-leader ${to.id}; then ${cure}`
-    : `${cure}; until then, a longer --heartbeat-interval and --election-timeout in etcd-args avoid elections`
-}
-
-/** etcd's metrics only count the changes. Times and reasons are in the lines of raft (raft.go). */
-const ON_HAND_OVERS =
-  'etcd also counts hand-overs, as by a deploy, restart, reboot or defrag: in the journals, "became leader" has the time of each change, and "MsgTimeoutNow" just before it marks a hand-over'
-
-const hasRestlessLeader = ({ speed }: { readonly speed?: MemberExamined['speed'] }): boolean =>
-  speed !== undefined &&
-  (speed.leaderChanges.window > 0 || changesLeaderOften(speed.leaderChanges.sinceStart, speed.uptimeMs))
-
 /** Notes changes of the leader that are too few for a finding, by the member that has seen most. */
 const leaderChangeNotes = (members: readonly MemberExamined[]): readonly string[] => {
   const changesAt = ({ speed }: MemberExamined): number => speed?.leaderChanges.sinceStart ?? 0
   const [most] = members.toSorted((a, b) => changesAt(b) - changesAt(a))
-  if (most?.speed === undefined || changesAt(most) === 0 || members.some(hasRestlessLeader)) return []
+  if (most?.speed === undefined || changesAt(most) === 0) return []
   return [
-    `${most.name} has seen ${count(changesAt(most), 'change')} of the leader in the ${formatAge(most.speed.uptimeMs)} since its start, and requests may have failed during each; ${ON_HAND_OVERS}`,
+    `${most.name} has seen ${count(changesAt(most), 'change')} of the leader in the ${formatAge(most.speed.uptimeMs)} since its start, and requests may have failed during each; ${ON_TRANSFERS}`,
   ]
-}
-
-/** Finds slow disks, links and requests, and frequent changes of the leader. */
-const speedCauses = (examination: Examination, naming: Naming): readonly Cause[] => {
-  const { members } = examination
-  const found = [
-    ...causeAmong(members, slowDiskEvidence, (names, ill) => ({
-      kind: 'slow-disk',
-      cause: `the disk of ${names} is too slow`,
-      next: adviceOnSlowDisks(examination, ill, naming),
-    })),
-    ...linkCauses(examination),
-    ...causeAmong(
-      // A slow disk makes requests slow too.
-      members.filter((one) => slowDiskEvidence(one) === undefined),
-      slowRequestEvidence,
-      (names) => ({
-        kind: 'slow-requests',
-        cause: `requests are slow on ${names}, although its disk keeps up`,
-        next: 'search its journal for "took too long", which names each request: clients may read large ranges without a limit, or the host may lack processor time or memory',
-      }),
-    ),
-  ]
-  const changes = causeAmong(
-    members,
-    ({ speed }) =>
-      speed !== undefined &&
-      hasRestlessLeader({ speed }) &&
-      `${count(speed.leaderChanges.sinceStart, 'change')} in the ${formatAge(speed.uptimeMs)} since its start, ${speed.leaderChanges.window} of them just now`,
-    () => ({
-      kind: 'leader-changes',
-      cause: 'the leader changes, and writes wait during each election',
-      next: `${ON_HAND_OVERS}; for the others, ${found.length > 0 ? 'the slowness that is named here may be the cause, or else' : 'look for'} pauses of the hosts or the network, which a longer --election-timeout in etcd-args outlasts`,
-    }),
-  )
-  return [...found, ...changes]
 }
 
 /** Returns what is worth knowing about the figures, but is no fault. */
-const examinationNotes = ({ members, database, windowMs }: Examination): readonly string[] => {
+const examinationNotes = (
+  { members, database, windowMs }: Examination,
+  found: readonly Cause[],
+): readonly string[] => {
   const about = (isMeant: (one: MemberExamined) => boolean, clause: (names: string) => string) => {
     const names = namesOfMembers(members.filter(isMeant))
     return names.length === 0
@@ -407,7 +259,7 @@ const examinationNotes = ({ members, database, windowMs }: Examination): readonl
     ...(['logSyncs', 'databaseCommits'] as const).flatMap((work) =>
       about(
         (one) =>
-          slowDiskEvidence(one) === undefined &&
+          !found.some(({ kind, members: slow }) => kind === 'slow-disk' && slow.includes(one.name)) &&
           [one.speed?.[work].window, one.speed?.[work].sinceStart].some(
             (span) =>
               span && span.samples >= SAMPLES_FOR_P99 && (span.p99Ms ?? 0) / 2 >= RECOMMENDED_MS[work],
@@ -421,17 +273,57 @@ const examinationNotes = ({ members, database, windowMs }: Examination): readonl
       (names) =>
         `${names} synced its log fewer than ${SAMPLES_FOR_P99} times in ${formatAge(windowMs)}, which can show a very slow disk but no p99: go by the figures since the start, or run this under load`,
     ),
-    ...leaderChangeNotes(members),
+    ...(found.some(({ kind }) => kind === 'leader-changes') ? [] : leaderChangeNotes(members)),
     ...(database?.estimates ?? []).map((estimate) => `these are estimates: ${estimate}`),
   ]
 }
 
-/** Judges what was measured. */
-export const findCauses = (examination: Examination, naming: Naming = { members: [] }): Diagnosis => ({
-  findings: [outageCauses, fullCauses, contentCauses, freePageCauses, leaseCauses, speedCauses].flatMap(
-    (find) => find(examination, naming),
-  ),
-  prefixes: examination.database?.prefixes ?? [],
-  notes: examinationNotes(examination),
-  ...examination,
-})
+/** Combines the findings of the health rules with what `diagnose` has measured. Errors come first. */
+export const findCauses = (
+  examination: Examination,
+  health: readonly HealthFinding[],
+  naming: Naming = {},
+): Diagnosis => {
+  const found = health.map(asCause)
+  const merged = [...outageCauses(examination, found), ...fullCauses(examination, found)]
+  const isMerged = ({ kind, members }: Cause): boolean =>
+    kind === 'member-down' || kind === 'no-leader'
+      ? members.length > 0
+      : merged.some((one) => one.kind === kind)
+  const others = (severity: HealthFinding['severity']): readonly Cause[] =>
+    found.filter((cause, at) => health[at]!.severity === severity && !isMerged(cause))
+  return {
+    findings: [
+      ...merged,
+      ...others('error'),
+      ...contentCauses(examination, naming),
+      ...leaseCauses(examination, naming),
+      ...others('warning'),
+    ],
+    prefixes: examination.database?.prefixes ?? [],
+    notes: examinationNotes(examination, found),
+    ...examination,
+  }
+}
+
+/** Returns the health findings under their own kinds, followed by the causes that only `diagnose` found. */
+export const allFindings = (
+  { findings, alarms }: Diagnosis,
+  health: readonly HealthFinding[],
+): readonly HealthFinding[] => {
+  const errors = [
+    'member-down',
+    'no-leader',
+    'corrupt',
+    ...(alarms.includes('NOSPACE') ? ['database-full'] : []),
+  ]
+  return [
+    ...health,
+    ...findings
+      .filter(({ kind }) => !health.some((finding) => diagnosisKind(finding) === kind))
+      .map((cause): HealthFinding => ({
+        ...cause,
+        severity: errors.includes(cause.kind) ? 'error' : 'warning',
+      })),
+  ]
+}

@@ -5,10 +5,15 @@ import { VALID_CERTIFICATES } from './rules/certificates.js'
 import { CLOCKS_IN_SYNC } from './rules/clocks.js'
 import { DATA_FILES_IN_PLACE } from './rules/data-files.js'
 import { REACHABLE_CLIENT_PORTS } from './rules/client-port.js'
-import { ROOM_IN_DATABASE } from './rules/database.js'
+import { FEW_FREE_PAGES, ROOM_IN_DATABASE } from './rules/database.js'
 import { ROOM_ON_DISK } from './rules/disk-space.js'
 import { NOT_FROZEN } from './rules/frozen.js'
 import { WITHIN_MAX_LATENCY } from './rules/latency.js'
+import { FREE_DESCRIPTORS } from './rules/file-descriptors.js'
+import { STABLE_LEADER } from './rules/leader-changes.js'
+import { FAST_REQUESTS, PROPOSALS_SUCCEED, REQUESTS_SUCCEED } from './rules/requests.js'
+import { FAST_DISKS } from './rules/slow-disk.js'
+import { FAST_LINKS } from './rules/slow-link.js'
 import { RAFT_MEMBERS, MEMBERSHIP } from './rules/membership.js'
 import { PEER_LINKS } from './rules/peer-links.js'
 import { SAME_DATA } from './rules/same-data.js'
@@ -33,11 +38,19 @@ export const HEALTH_RULES: readonly HealthRule[] = [
   READABLE,
   WITHIN_MAX_LATENCY,
   VALID_CERTIFICATES,
+  FREE_DESCRIPTORS,
   ROOM_IN_DATABASE,
+  FEW_FREE_PAGES,
+  FAST_DISKS,
   NO_RECENT_RESTARTS,
   STARTS_AT_BOOT,
   CLOCKS_IN_SYNC,
   PEER_LINKS,
+  FAST_LINKS,
+  FAST_REQUESTS,
+  PROPOSALS_SUCCEED,
+  REQUESTS_SUCCEED,
+  STABLE_LEADER,
   REACHABLE_CLIENT_PORTS,
   CLUSTER_VERSION,
   NO_UNFINISHED_RESTORE,

@@ -9,6 +9,7 @@ import type { Divergence } from '../cluster/divergence.js'
 import type { PeerReport } from '../cluster/peer-links.js'
 import type { MemberPems } from '../cluster/places.js'
 import type { AtOdds } from '../cluster/raft-members.js'
+import type { MetricsRead, RaftTimeouts } from '../etcd/vital-signs.js'
 import type { HostSignals } from './host-signals.js'
 import type { MetricsAnswers } from './metrics-port.js'
 
@@ -20,6 +21,14 @@ export type ProbeSignals =
   | { readonly answers: ClusterAnswers; readonly ports?: undefined }
   | { readonly ports: readonly MetricsAnswers[]; readonly answers?: undefined }
 
+/** What a member's metrics show. Its round trips lead to names. */
+export interface MetricsSignal extends MetricsRead, RaftTimeouts {
+  /** False if the timeouts are etcd's defaults, because the member's settings were not read. */
+  readonly knowsTimeouts: boolean
+  /** The time between the two readings, or 0 if there was only one. */
+  readonly windowMs: number
+}
+
 /** The signals of one member, other than its answers to the probe. */
 export interface MemberSignals {
   readonly host?: Answer<HostSignals> | undefined
@@ -29,6 +38,8 @@ export interface MemberSignals {
   readonly clientPort?: Answer<ClientPortReach> | undefined
   /** The quota in its settings, in bytes. etcd reports it in a status only since 3.6. */
   readonly quota?: number | undefined
+  readonly timeouts?: RaftTimeouts | undefined
+  readonly metrics?: Answer<MetricsSignal> | undefined
 }
 
 /** The signals that are read once, after the wait. */
@@ -51,6 +62,10 @@ export interface RuleContext {
   readonly knowsListeners?: boolean
   /** The run may just have changed the release, which the cluster version follows within seconds. */
   readonly changesRelease?: boolean
+  /** Also report slowness and failures that have ended. A scheduled check would repeat those for months. */
+  readonly reportsPast?: boolean
+  /** The cluster's name in etcd-clusters.yml, for the commands in advice. */
+  readonly clusterName?: string | undefined
 }
 
 export type HealthSignals = ProbeSignals & DetailSignals & RuleContext

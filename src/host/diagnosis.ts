@@ -1,4 +1,4 @@
-/** What `diagnose` reads on a host. Nothing here writes, and no value of a key leaves the host. */
+/** Reads metrics and key sizes on a host. Nothing here writes, and no value of a key leaves the host. */
 import { Writable } from 'node:stream'
 import { throughDetours } from '../cluster/addresses.js'
 import { bareHost, type Member, portOf } from '../cluster/member.js'
@@ -45,55 +45,44 @@ export const streamKeySizes = async (
   })
 }
 
-/** The output of sh/vital-signs.sh, by its parts. */
+const READ_MS = 15_000
+
 export interface VitalSigns {
-  /** The metrics before and after the window; only one, and that empty, if they cannot be read. */
-  readonly metrics: readonly string[]
   /** What `ss` says of the connections on the peer port; empty without that program. */
   readonly sockets: string
   readonly freeBytes: number | undefined
-  /** Seconds since 1970 by the host's clock. */
-  readonly now: number
-  /** The URL at which the metrics were asked. */
-  readonly url: string
-  /** The last line of errors, which may say why there are no metrics. */
-  readonly complaint: string
+}
+
+/** Reads a member's peer connections and free disk space. Throws Failure if the host cannot be reached. */
+export const readVitalSigns = async (site: Site, { peerUrl }: Member): Promise<VitalSigns> => {
+  const { stdout } = await site.run({
+    label: 'read the peer connections',
+    script: sh['vital-signs'],
+    args: [String(portOf(peerUrl)), dataDirAt(site)],
+    timeoutMs: READ_MS,
+  })
+  const [free = '', ...sockets] = stdout.split('\n')
+  return { sockets: sockets.join('\n'), freeBytes: free === '' ? undefined : Number(free) }
 }
 
 /**
- * Watches a member for `windowMs`, at its metrics URL or else at its client URL. `pattern` chooses the lines
- * of the metrics. Throws Failure if the host cannot be reached.
+ * Has a member's host download the metrics at `url`, and returns the lines that match `pattern`. `complaint`
+ * may say why there are none. Throws Failure if the host cannot be reached.
  */
-export const watchVitalSigns = async (
+export const downloadMetrics = async (
   site: Site,
-  { clientUrl, peerUrl }: Member,
-  { windowMs, pattern }: { readonly windowMs: number; readonly pattern: string },
-): Promise<VitalSigns> => {
+  url: string,
+  pattern: string,
+): Promise<{ readonly text: string; readonly complaint: string }> => {
   const toolkit = toolkitOf(site)
   const { certificate, key } = clientFiles(site)
-  const watch = async (url: string): Promise<VitalSigns> => {
-    const tls = url.startsWith('https:') ? [certificate, key, ...(toolkit ? memberPrefix(toolkit) : [])] : []
-    const address = throughDetours(site.detours, bareHost(new URL(url).hostname))
-    const place = [portOf(peerUrl), dataDirAt(site), address, portOf(url)]
-    const { stdout, stderr } = await site.run({
-      label: 'watch the metrics',
-      script: sh['vital-signs'],
-      args: [windowMs / 1000, pattern, ...place, ...tls].map(String),
-      timeoutMs: windowMs + 40_000,
-    })
-    const parts = `\n${stdout}`.split('\n== ')
-    const named = (name: string): readonly string[] =>
-      parts.flatMap((part) => (`${part}\n`.startsWith(`${name}\n`) ? part.slice(name.length).trim() : []))
-    const [free = ''] = named('free')
-    return {
-      metrics: named('metrics'),
-      sockets: named('sockets').join(''),
-      freeBytes: free === '' ? undefined : Number(free),
-      now: Number(named('now')[0]),
-      url,
-      complaint: stderr.trim().split('\n').at(-1) ?? '',
-    }
-  }
-  const first = await watch(site.metricsUrl ?? clientUrl)
-  return first.metrics[0] || first.url === clientUrl ? first : watch(clientUrl)
+  const tls = url.startsWith('https:') ? [certificate, key, ...(toolkit ? memberPrefix(toolkit) : [])] : []
+  const address = throughDetours(site.detours, bareHost(new URL(url).hostname))
+  const { stdout, stderr } = await site.run({
+    label: 'read the metrics',
+    script: sh['metrics'],
+    args: [pattern, address, String(portOf(url)), ...tls],
+    timeoutMs: READ_MS,
+  })
+  return { text: stdout, complaint: stderr.trim().split('\n').at(-1) ?? '' }
 }

@@ -1,4 +1,6 @@
 import { type Agent, request } from 'node:http'
+import type { Readable } from 'node:stream'
+import { createGunzip } from 'node:zlib'
 import { bareHost, portOf } from '../cluster/member.js'
 import { METRICS_URL } from '../etcd/flags.js'
 import { activeLabel, completeLineOf, metricValue, samplesOf } from '../etcd/metrics.js'
@@ -12,16 +14,26 @@ import { undefinedIfLate } from '../time/abort.js'
  * port forwarding.
  */
 export type LoopbackReply =
-  | { readonly kind: 'answered'; readonly status: number; readonly body: string }
+  | {
+      readonly kind: 'answered'
+      readonly status: number
+      readonly body: string
+      readonly date?: string | undefined
+    }
   | { readonly kind: 'nobody' }
   | { readonly kind: 'no-forwarding' }
   | { readonly kind: 'failed'; readonly reason: string }
 
 export interface LoopbackRequest {
+  /** A whole URL if the agent connects directly. */
   readonly path: string
   readonly timeoutMs: number
   /** A pattern that ends the wait for the rest of the answer as soon as it matches. */
   readonly enough?: RegExp
+  /** Asks for gzip, which shrinks all metrics to a tenth, and adds the server's `date` to the reply. */
+  readonly compressed?: boolean
+  /** The part of `timeoutMs` that an earlier attempt has used. */
+  readonly spentMs?: number
 }
 
 /** Metrics of a large cluster have a few hundred kilobytes. */
@@ -105,26 +117,38 @@ export interface LoopbackCall {
  */
 export const startMetricsRequest = (
   agent: Agent,
-  { path, timeoutMs, enough }: LoopbackRequest,
+  { path, timeoutMs, enough, compressed, spentMs = 0 }: LoopbackRequest,
   keep = false,
 ): LoopbackCall => {
   const call = request(new URL(path, METRICS_URL), {
     agent,
-    headers: { Connection: keep ? 'keep-alive' : 'close' },
+    headers: { Connection: keep ? 'keep-alive' : 'close', ...(compressed && { 'Accept-Encoding': 'gzip' }) },
   })
   const reply = new Promise<LoopbackReply>((resolve, reject) => {
-    const timer = setTimeout(() => {
-      reject(new Error(`no answer within ${timeoutMs} ms`))
-      call.destroy()
-    }, timeoutMs)
+    const timer = setTimeout(
+      () => {
+        reject(new Error(`no answer within ${Math.round(timeoutMs)} ms`))
+        call.destroy()
+      },
+      Math.max(1, timeoutMs - spentMs),
+    )
     call.once('close', () => clearTimeout(timer))
     call.on('error', reject)
     call.once('response', (response) => {
+      const body: Readable =
+        response.headers['content-encoding'] === 'gzip'
+          ? response.pipe(createGunzip()).on('error', reject)
+          : response
       const pieces: string[] = []
       let characters = 0
       let line = ''
       const done = (): void =>
-        resolve({ kind: 'answered', status: response.statusCode ?? 0, body: pieces.join('') })
+        resolve({
+          kind: 'answered',
+          status: response.statusCode ?? 0,
+          body: pieces.join(''),
+          ...(compressed && { date: response.headers.date }),
+        })
       const read = (piece: string): void => {
         pieces.push(piece)
         // Only the new piece is searched, together with the unfinished line before it.
@@ -132,18 +156,19 @@ export const startMetricsRequest = (
         line = fresh.slice(Math.max(fresh.lastIndexOf('\n'), 0)).slice(-MAX_LINE_LENGTH)
         if (!enough?.test(fresh)) return
         done()
-        response.off('data', read)
-        if (keep) response.resume()
+        body.off('data', read)
+        if (keep) body.resume()
         else call.destroy()
       }
-      response.setEncoding('utf8').on('data', (piece: string) => {
+      body.setEncoding('utf8').on('data', (piece: string) => {
         characters += piece.length
         if (characters <= MAX_CHARACTERS) return
         reject(new Error(`it answers with more than ${MAX_CHARACTERS} characters`))
+        body.destroy()
         call.destroy()
       })
-      response.on('data', read)
-      response.once('end', done)
+      body.on('data', read)
+      body.once('end', done)
       response.on('error', reject)
     })
     call.end()
@@ -216,8 +241,7 @@ export const keptLoopback = (site: MetricsRoute): KeptLoopback => {
       const first = startMetricsRequest(agent, request, true)
       const early = await undefinedIfLate(first.reply, request.timeoutMs / 2)
       if (early?.kind === 'answered' || !first.reused()) return first.reply
-      const timeoutMs = Math.max(1, request.timeoutMs - (performance.now() - began))
-      const second = askLoopback(site)({ ...request, timeoutMs })
+      const second = askLoopback(site)({ ...request, spentMs: performance.now() - began })
       return Promise.any([first.reply, second].map(requireAnswer)).catch(() => second)
     },
     renew,
@@ -311,22 +335,4 @@ export const revisionFromMetrics = async (
 ): Promise<string | undefined> => {
   const revision = (await fetchMetric(site, timeoutMs, 'etcd_debugging_mvcc_current_revision')) ?? -1
   return Number.isSafeInteger(revision) && revision >= 0 ? String(revision) : undefined
-}
-
-const LEADERS_SEEN = 'etcd_server_leader_changes_seen_total'
-
-/**
- * Reads a member's active peers, and how often its leader has changed since the first one. Each is undefined
- * if unavailable. Never rejects.
- */
-export const readPeersAndLeaderChanges = async (site: MetricsRoute, timeoutMs: number) => {
-  const body = await fetchMetrics(askLoopback(site), timeoutMs, completeLineOf(LEADERS_SEEN))
-  const seen = metricValue(body, LEADERS_SEEN) ?? 0
-  return { peers: parseActivePeers(body), ...(seen > 0 && { leaderChanges: seen - 1 }) }
-}
-
-/** Reads when a member started, in milliseconds since 1970; undefined without metrics. Never rejects. */
-export const readStartTime = async (site: MetricsRoute, timeoutMs: number): Promise<number | undefined> => {
-  const seconds = await fetchMetric(site, timeoutMs, 'process_start_time_seconds')
-  return seconds ? 1000 * seconds : undefined
 }

@@ -8,7 +8,8 @@ import {
   roundTripLimitMs,
 } from '../cluster/diagnosis.js'
 import { shortSize } from '../cluster/sizes.js'
-import { describeCompaction, describePrefix, shortMs, withCommas } from '../health/causes.js'
+import { describeCompaction, describePrefix } from '../health/causes.js'
+import { shortMs, withCommas } from '../health/wording.js'
 import { count, type Toned } from '../text.js'
 import { formatAge } from '../time/format.js'
 import { block, escapeMarkdown, list, type Piece, table } from './markdown.js'
@@ -147,7 +148,9 @@ export const diagnosisSection = ({ diagnosis }: Outcome): readonly Piece[] => {
   return [
     ...diagnosis.findings.flatMap(({ cause, evidence, next }) => [
       block(`**Cause:** ${escapeMarkdown(`${cause}.`)}`),
-      list([`Evidence: ${evidence}.`, `Next: ${next}.`]),
+      ...(evidence || next
+        ? [list([evidence && `Evidence: ${evidence}.`, next && `Next: ${next}.`].filter(Boolean))]
+        : []),
     ]),
     ...listed('### Not checked', diagnosis.unchecked),
     ...listed('### Space', facts),
@@ -212,8 +215,8 @@ export const diagnosisLines = ({ diagnosis }: Outcome): Lines => {
     ...diagnosis.findings.flatMap(({ cause, evidence, next }) => [
       [],
       ...labelled('Cause', { text: cause, tone: 'bad' }),
-      ...labelled('Evidence', { text: evidence }),
-      ...labelled('Next', { text: next }),
+      ...(evidence ? labelled('Evidence', { text: evidence }) : []),
+      ...(next ? labelled('Next', { text: next }) : []),
     ]),
     [],
   ]

@@ -46,7 +46,8 @@ test('a healthy cluster has no finding, nothing changes, no value is shown, and 
   await put('huge'.repeat(5000), value.repeat(3))
   const state = async () => [
     await worldOf(cluster.lab, cluster.hosts),
-    (await ask('/v3/maintenance/status', {}))['raftIndex'],
+    // The raft index does move: etcd lists its alarms through raft.
+    (await ask('/v3/maintenance/status', {}))['header'],
   ]
   const before = await state()
   const result = await run()
@@ -175,7 +176,7 @@ test('health points to diagnose when the leader keeps changing', async () => {
     await expect.poll(() => cluster.leaderNow()).toBe((leader % 3) + 1)
   }
   const { warnings } = await cluster.go('', { operation: 'health' })
-  expect(warnings).toContainEqual(expect.stringMatching(/leader has changed .*operation: diagnose/))
+  expect(warnings).toContainEqual(expect.stringMatching(/leader changes.*\d+ changes.*operation: diagnose/))
 })
 
 test('a full database is explained with a member down, without a leader, and with all members stopped', async () => {

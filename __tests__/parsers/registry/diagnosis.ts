@@ -25,7 +25,7 @@ export const DIAGNOSIS: readonly Parser[] = [
     name: 'parseVitalMetrics, parseSocketRoundTrips',
     files: ['etcd/vital-signs.ts'],
     read: (text) => [
-      parseVitalMetrics([text, text], { now: 0, heartbeatMs: 100 }),
+      parseVitalMetrics([text, text], { now: 0, heartbeatMs: 100, electionMs: 1000 }),
       parseSocketRoundTrips(text),
     ],
     samples: [vitalMetrics({ syncs: [5, 2, 1] }), SOCKETS],

@@ -1,5 +1,6 @@
 import { deadLinks, describeDeadLink, DEAD_LINK_ADVICE } from '../../cluster/peer-links.js'
 import type { HealthRule } from '../rule.js'
+import { withoutMetrics } from '../metrics.js'
 
 /** Two members that reach each other only through a third lose their quorum with it. */
 export const PEER_LINKS: HealthRule = {
@@ -14,4 +15,6 @@ export const PEER_LINKS: HealthRule = {
       cause: describeDeadLink(link),
       next: DEAD_LINK_ADVICE,
     })),
+  unchecked: (input) =>
+    input.links?.length === 1 ? [] : withoutMetrics('peer-link', 'peer connections', input),
 }

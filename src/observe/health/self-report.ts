@@ -2,6 +2,7 @@
 import type { Answer } from '../../cluster/answers.js'
 import { compareMinors, parseVersion } from '../../cluster/version.js'
 import { activeLabel, metricValue } from '../../etcd/metrics.js'
+import { memberIdIn } from '../../etcd/vital-signs.js'
 import {
   type MetricsAnswers,
   NO_FORWARDING,
@@ -15,10 +16,10 @@ import { type AskLoopback, type LoopbackReply, parseActivePeers, parseClusterVer
 /** Parses a member's metrics (etcd server/etcdserver/metrics.go). Undefined if they are not etcd's. */
 export const parseSelfReport = (metrics: string): SelfReport | undefined => {
   const gauge = (name: string): number | undefined => metricValue(metrics, name)
-  const memberId = /^[0-9a-f]{1,16}$/.exec(activeLabel(metrics, 'etcd_server_id', 'server_id'))?.[0]
+  const memberId = memberIdIn(metrics)
   const version = /^[\w.+-]{1,40}$/.exec(activeLabel(metrics, 'etcd_server_version', 'server_version'))?.[0]
   const hasLeader = gauge('etcd_server_has_leader')
-  if (memberId === undefined || version === undefined || hasLeader === undefined) return undefined
+  if (memberId === '' || version === undefined || hasLeader === undefined) return undefined
   return {
     memberId,
     version,
@@ -37,7 +38,7 @@ export const askMemberItself = async (
   ask: AskLoopback,
   timeoutMs: number,
 ): Promise<Pick<MetricsAnswers, 'report' | 'check'>> => {
-  const report = reportIn(await ask({ path: '/metrics', timeoutMs }))
+  const report = reportIn(await ask({ path: '/metrics', timeoutMs, compressed: true }))
   return { report, check: report.ok ? await runSelfCheck(ask, report.value.version, timeoutMs) : undefined }
 }
 
@@ -51,7 +52,7 @@ const reportIn = (reply: LoopbackReply): Answer<SelfReport> => {
 }
 
 /** Returns why a metrics port gave no HTTP answer, as a clause. */
-const whyUnanswered = (reply: Exclude<LoopbackReply, { kind: 'answered' }>): string => {
+export const whyUnanswered = (reply: Exclude<LoopbackReply, { kind: 'answered' }>): string => {
   if (reply.kind === 'failed') return visibleLine(reply.reason)
   return reply.kind === 'nobody' ? NOBODY_LISTENS : NO_FORWARDING
 }

@@ -128,7 +128,10 @@ const isWaitingPointless = (verdict: HealthVerdict, { expected }: RuleContext): 
   verdict.endpoints.some(({ error }) => isUnasked(error)) ||
   (expected.clusterId !== '' && verdict.clusterId !== '' && verdict.clusterId !== expected.clusterId)
 
-const ruleContext = ({ inputs: { desired }, startedAt }: Run, from: SignalSource): RuleContext => {
+const ruleContext = (
+  { inputs: { desired, clusterName }, startedAt }: Run,
+  from: SignalSource,
+): RuleContext => {
   const { health, members, operation, certificates } = desired
   return {
     from,
@@ -139,6 +142,8 @@ const ruleContext = ({ inputs: { desired }, startedAt }: Run, from: SignalSource
     },
     renewal: { now: startedAt, inputs: certificates },
     knowsListeners: members.length > 0 && ['deploy', 'health', 'status', 'diagnose'].includes(operation),
+    reportsPast: operation === 'diagnose',
+    clusterName,
     changesRelease: OPERATIONS[operation].configuresMembers,
   }
 }

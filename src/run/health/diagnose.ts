@@ -1,22 +1,22 @@
 /** The operation `diagnose`: why a cluster is full or slow. For why a run failed, see why-it-failed.ts. */
+import { parseAlarms } from '../../cluster/alarms.js'
 import type { Examination, MemberExamined } from '../../cluster/diagnosis.js'
 import { errorClause, Failure } from '../../failure.js'
-import { findCauses, withCommas } from '../../health/causes.js'
+import { findCauses } from '../../health/causes.js'
+import type { HealthSignals } from '../../health/signals.js'
+import { type HealthVerdict, uncheckedItems } from '../../health/verdict.js'
+import { withCommas } from '../../health/wording.js'
 import { dataDirAt, type Site } from '../../host/site.js'
 import { readClusterId } from '../../observe/cluster-id.js'
-import {
-  measureDatabase,
-  type MemberWatched,
-  unwatchedMember,
-  watchMember,
-  withNamedRoundTrips,
-} from '../../observe/health/examine.js'
+import { measureDatabase, examineMember, unknownMember } from '../../observe/health/examine.js'
 import { blockedFailure } from '../../plan/blocked.js'
 import { refusalByGuards } from '../../plan/guards/guards.js'
 import { formatAge } from '../../time/format.js'
-import type { Run } from '../run.js'
+import { type Run, runFor } from '../run.js'
 import { withLocatedMembers } from '../sessions.js'
 import { downMembers } from '../why-it-failed.js'
+import { assessHealth, type HealthResult } from './check.js'
+import { hostCollector } from './host-collector.js'
 
 const WINDOW_MS = 5000
 
@@ -24,7 +24,7 @@ const WINDOW_MS = 5000
  * Runs the guard step, and returns what it could not check. Every member must be of the expected cluster,
  * because the database of any of them may be read. Throws Failure.
  */
-const guardDiagnosis = async (
+export const guardDiagnosis = async (
   { inputs: { desired } }: Run,
   sites: readonly Site[],
 ): Promise<readonly string[]> => {
@@ -47,28 +47,71 @@ const guardDiagnosis = async (
     : [`whether this is cluster ${expectClusterId}: no member reports its cluster ID`]
 }
 
-/** Watches all members at once, and finds out whether those that tell nothing are down. */
-const watchMembers = async (run: Run, sites: readonly Site[]): Promise<readonly MemberWatched[]> => {
-  const watched = await Promise.all(
-    run.inputs.desired.members.map(async (member) => {
+/** Runs the health check once. Its queries keep the timeouts that they have in `health`. */
+const checkOnce = (run: Run, sites: readonly Site[]): Promise<HealthResult> => {
+  const { desired } = run.inputs
+  const withoutWaiting = runFor(run, { ...desired, health: { ...desired.health, timeoutMs: 0 } })
+  return assessHealth(withoutWaiting, hostCollector(run, sites, WINDOW_MS))
+}
+
+/** Gathers the figures of all members, and finds out whether those that report nothing are down. */
+const examineMembers = async (
+  run: Run,
+  sites: readonly Site[],
+  signals: HealthSignals,
+): Promise<readonly MemberExamined[]> => {
+  const examined = await Promise.all(
+    run.inputs.desired.members.map(async (member, index) => {
       const site = sites.find((one) => one.member === member.name)
-      if (site === undefined) return unwatchedMember(member, 'this run could not log in to its host')
-      return watchMember(site, member, WINDOW_MS).catch((error: unknown) =>
-        unwatchedMember(member, errorClause(error)),
+      if (site === undefined) return unknownMember(member, 'this run could not log in to its host')
+      const { status } = signals.answers!.endpoints[index]!
+      return examineMember(site, member, { metrics: signals.members?.[index]?.metrics, status }).catch(
+        (error: unknown) => unknownMember(member, errorClause(error)),
       )
     }),
   )
-  const silent = watched
-    .filter(({ examined }) => examined.role === 'unknown')
-    .map(({ member }) => member.name)
+  const silent = examined.filter(({ role }) => role === 'unknown').map(({ name }) => name)
   const down = await downMembers(sites.filter(({ member }) => silent.includes(member)))
-  return watched.map((one) => {
-    const why = down.find(({ member }) => member === one.member.name)?.why
-    return why === undefined
-      ? one
-      : { ...one, examined: { ...one.examined, role: 'down', why }, unchecked: [] }
+  return examined.map((one) => {
+    const why = down.find(({ member }) => member === one.name)?.why
+    return why === undefined ? one : { ...one, role: 'down', why }
   })
 }
+
+/** A refused login is not a finding here, because `diagnose` is meant to work without a password. */
+const isRefusedLogin = ({ kind }: { readonly kind: string }): boolean => kind === 'authentication'
+
+const uncheckedOnMembers = (
+  verdict: HealthVerdict,
+  members: readonly MemberExamined[],
+): readonly string[] => {
+  const refusal = verdict.findings.find(isRefusedLogin)
+  return [
+    ...(refusal ? [`what needs a login to etcd, such as a read on each member: ${refusal.next}`] : []),
+    ...uncheckedItems(verdict),
+    ...members
+      .filter(
+        ({ role, autoCompaction }) => autoCompaction === undefined && role !== 'down' && role !== 'unknown',
+      )
+      .map(({ name }) => `the timeouts and the compaction of ${name}: its settings could not be read`),
+  ]
+}
+
+/** The list of alarms needs a leader, but a member's status does not. */
+const reportedAlarms = ({ verdict, signals }: HealthResult): readonly string[] =>
+  [
+    ...(verdict.alarms ?? []),
+    ...(signals.answers?.endpoints ?? []).flatMap(({ status }) =>
+      status.ok ? parseAlarms(status.value.errors) : [],
+    ),
+  ].map(({ alarm }) => alarm)
+
+/** The window is longer than usual if the probe had to wait for a member. */
+const longestWindowMs = ({ members = [] }: HealthSignals): number =>
+  Math.max(
+    WINDOW_MS,
+    ...members.map(({ metrics }) => (metrics?.ok ? 1000 * Math.floor(metrics.value.windowMs / 1000) : 0)),
+  )
 
 /** Whose database is read: best one that is current, and whose host no write has to wait for. */
 const SOURCES: readonly MemberExamined['role'][] = [
@@ -121,10 +164,10 @@ export const diagnose = (asked: Run): Promise<void> =>
   withLocatedMembers(asked, async (run, sites) => {
     const unverified = await guardDiagnosis(run, sites)
     // The database comes second, so that its reading is not in the members' figures.
-    const watched = await run.part(`Watch the members for ${formatAge(WINDOW_MS)}`, () =>
-      watchMembers(run, sites),
+    const health = await run.part(`Watch the members for ${formatAge(WINDOW_MS)}`, () =>
+      checkOnce(run, sites),
     )
-    const members = withNamedRoundTrips(watched)
+    const members = await examineMembers(run, sites, health.signals)
     const { database, unchecked } = await run.part('Measure the keys', () =>
       readOneDatabase(run, sites, members),
     )
@@ -141,14 +184,13 @@ export const diagnose = (asked: Run): Promise<void> =>
       })
     }
     const examination = {
-      windowMs: WINDOW_MS,
+      windowMs: longestWindowMs(health.signals),
       members,
-      alarms: [...new Set([...watched.flatMap(({ alarms }) => alarms), ...(database?.alarms ?? [])])],
+      alarms: [...new Set([...reportedAlarms(health), ...(database?.alarms ?? [])])],
       ...(database && { database }),
-      unchecked: [...unverified, ...watched.flatMap((one) => one.unchecked), ...unchecked],
+      unchecked: [...unverified, ...uncheckedOnMembers(health.verdict, members), ...unchecked],
     }
-    run.progress.diagnosis = findCauses(examination, {
-      clusterName: run.inputs.clusterName,
-      members: watched.map(({ id, member: { name, clientUrl } }) => ({ name, id, clientUrl })),
-    })
+    const findings = health.verdict.findings.filter((finding) => !isRefusedLogin(finding))
+    const diagnosis = findCauses(examination, findings, run.inputs)
+    run.progress.diagnosis = { ...diagnosis, notes: [...diagnosis.notes, ...(health.verdict.notes ?? [])] }
   })

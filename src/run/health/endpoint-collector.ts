@@ -4,6 +4,8 @@ import type { Run } from '../run.js'
 import type { RunnerTools } from '../runner-tools.js'
 import type { Collector } from './check.js'
 import { clientCollector } from './client-collector.js'
+import { metricsFromEndpoints } from './metrics-sources.js'
+import { withMetrics } from './metrics.js'
 import { withoutHostSignals } from './running-members.js'
 
 /** Returns the collector for `endpoints`, which logs in to no host. */
@@ -17,11 +19,12 @@ export const endpointCollector = (run: Run, { etcdctl, clients, served }: Runner
     ...withoutHostSignals('this needs a login to the hosts'),
     certificates: { ok: true, value },
   })
-  return clientCollector(
+  const collector = clientCollector(
     run,
     { endpoints, from: [etcdctl], mayLackRights: true },
     {
       details: async () => ({ members: (await served).map(signalsOf) }),
     },
   )
+  return withMetrics(run, collector, { sources: metricsFromEndpoints(run) })
 }

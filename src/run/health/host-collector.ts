@@ -5,8 +5,8 @@ import type { Run } from '../run.js'
 import { findUnfinishedRestore } from '../unfinished-restore.js'
 import type { Collector } from './check.js'
 import { clientCollector, probeFromHosts } from './client-collector.js'
-import { warnOfLeaderChanges } from './leader-changes.js'
-import { settledPeerLinks } from './peer-links.js'
+import { metricsFromHosts } from './metrics-sources.js'
+import { withMetrics } from './metrics.js'
 import { findRaftMismatches } from './raft-members.js'
 import { readTimerOverSsh } from './read-latency.js'
 import { inspectRunningMembers, type Running } from './running-members.js'
@@ -21,8 +21,9 @@ export interface HostCollector extends Collector {
 
 /**
  * Returns the collector for a login that becomes root, which gets every signal. It starts to read at once.
+ * With `windowMs`, it watches the metrics for that long even if the cluster looks healthy.
  */
-export const hostCollector = (run: Run, sites: readonly Site[]): HostCollector => {
+export const hostCollector = (run: Run, sites: readonly Site[], windowMs?: number): HostCollector => {
   let running = inspectRunningMembers(run, sites)
   let finishSurvey = startClientPortSurvey(run.inputs.desired.members, sites)
   const collector = clientCollector(run, probeFromHosts(run, sites), {
@@ -32,20 +33,18 @@ export const hostCollector = (run: Run, sites: readonly Site[]): HostCollector =
         running = inspectRunningMembers(run, sites)
         finishSurvey = startClientPortSurvey(run.inputs.desired.members, sites)
       }
-      const [{ members }, atOdds, links, unfinishedRestore] = await Promise.all([
+      const [{ members }, atOdds, unfinishedRestore] = await Promise.all([
         running,
         findRaftMismatches(verdict, sites),
-        settledPeerLinks(run, sites, verdict),
         running.then(({ mayBeRestoring }) => (mayBeRestoring ? findUnfinishedRestore(sites) : undefined)),
       ])
-      await warnOfLeaderChanges(run, sites, links)
       const ports = await finishSurvey(verdict.endpoints.flatMap(({ name, down }) => (down ? [] : name)))
       const withPorts = members.map((member, index) => ({ ...member, clientPort: ports[index] }))
-      return { members: withPorts, atOdds, links, unfinishedRestore }
+      return { members: withPorts, atOdds, unfinishedRestore }
     },
   })
   return {
-    ...collector,
+    ...withMetrics(run, collector, { sources: metricsFromHosts(run, sites), sites, windowMs }),
     // Reads are timed after the probe, and the inspection of the hosts would compete with them.
     probe: () => collector.probe().finally(() => waitAtMost(running, INSPECTION_WAIT_MS)),
     timeReads: readTimerOverSsh(run.inputs.desired, sites),

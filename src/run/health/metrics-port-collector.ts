@@ -5,7 +5,8 @@ import { keptLoopback } from '../../observe/loopback.js'
 import type { Run } from '../run.js'
 import type { Collector } from './check.js'
 import { commandTimeoutMs } from './client-collector.js'
-import { settledPeerLinks } from './peer-links.js'
+import { metricsFromProbe, UNREACHED_SOURCE } from './metrics-sources.js'
+import { withMetrics } from './metrics.js'
 import { readTimerOverSsh } from './read-latency.js'
 import { withoutHostSignals } from './running-members.js'
 
@@ -23,23 +24,25 @@ export const metricsPortCollector = (
   const { members, health } = run.inputs.desired
   const ports = new Map(sites.map((site) => [site.member, keptLoopback(site)]))
   const timeoutMs = commandTimeoutMs(health.timeoutMs)
-  return {
+  const probed = new Map([...ports].map(([name, { ask }]) => [name, metricsFromProbe(ask)]))
+  const sources = members.map(({ name }) => probed.get(name) ?? UNREACHED_SOURCE)
+  const collector: Collector = {
     from: 'metrics',
     everyMs: LOOK_EVERY_MS,
     probe: async () => ({
       ports: await Promise.all(
         members.map(async ({ name, address }) => {
-          const port = ports.get(name)
+          const port = probed.get(name)
           const answers = port ? await askMemberItself(port.ask, timeoutMs) : UNREACHED
           return { name, endpoint: `${metricsUrl} on ${address}`, ...answers }
         }),
       ),
     }),
     timeReads: readTimerOverSsh(run.inputs.desired, sites),
-    details: async ({ verdict }) => ({
-      members: members.map(() => withoutHostSignals('this needs root')),
-      links: await settledPeerLinks(run, sites, verdict),
-    }),
+    details: () => Promise.resolve({ members: members.map(() => withoutHostSignals('this needs root')) }),
+  }
+  return {
+    ...withMetrics(run, collector, { sources, sites }),
     close: () => ports.forEach((port) => port.close()),
   }
 }

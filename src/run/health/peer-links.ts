@@ -1,10 +1,10 @@
 import { deadLinks, type PeerReport, describeDeadLink, DEAD_LINK_ADVICE } from '../../cluster/peer-links.js'
 import { metricsPorts } from '../../etcd/flags.js'
 import { Failure } from '../../failure.js'
-import type { EndpointHealth, HealthVerdict } from '../../health/verdict.js'
+import type { EndpointHealth } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
 import { withOpenStreams, areAllLinked } from '../../observe/links.js'
-import { readPeersAndLeaderChanges } from '../../observe/loopback.js'
+import { readMemberMetrics } from '../../observe/loopback.js'
 import { formatDuration } from '../../time/format.js'
 import { pollUntil } from '../../time/poll.js'
 import type { Run } from '../run.js'
@@ -12,9 +12,6 @@ import type { Run } from '../run.js'
 const METRICS_MS = 3000
 
 const LOOK_EVERY_MS = 250
-
-/** A member that just started needs time to connect, and a silently dropped connection takes time to show. */
-const LINK_WAIT_MS = 5000
 
 /** Reads each member's active peer connections from its metrics. Never rejects. */
 export const readPeerLinks = (
@@ -27,8 +24,7 @@ export const readPeerLinks = (
       return {
         name,
         memberId,
-        peers: undefined,
-        ...(site && (await readPeersAndLeaderChanges(site, METRICS_MS))),
+        peers: site && (await readMemberMetrics(site, METRICS_MS)).peers,
       }
     }),
   )
@@ -62,17 +58,6 @@ const pollPeerLinks = async (
   }
   return replies
 }
-
-/** Reads the peer connections for the health rule. An unhealthy cluster has been waited for already. */
-export const settledPeerLinks = (
-  run: Run,
-  sites: readonly Site[],
-  { endpoints, healthy }: HealthVerdict,
-): Promise<readonly PeerReport[]> =>
-  pollPeerLinks(run, sites, {
-    endpoints,
-    timeoutMs: healthy ? Math.min(run.inputs.desired.health.timeoutMs, LINK_WAIT_MS) : 0,
-  })
 
 /** After a change, throws Failure unless every member reaches all others within `health-timeout`. */
 export const requirePeerLinks = async (

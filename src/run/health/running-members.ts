@@ -5,6 +5,7 @@ import { judgeInForce, servesClientsWithTls } from '../../etcd/in-force.js'
 import { quotaInSettings } from '../../etcd/quota.js'
 import { knownSettings } from '../../etcd/settings.js'
 import { isOurUnit } from '../../etcd/unit.js'
+import { timeoutsInSettings } from '../../etcd/vital-signs.js'
 import { errorClause } from '../../failure.js'
 import { certificateDaysLeft, hasUnloadedCa } from '../../health/certificate-expiry.js'
 import type { MemberSignals } from '../../health/signals.js'
@@ -88,6 +89,7 @@ export const inspectRunningMembers = async (
         settingRisks: { ok: true, value: host.warnings },
         host: { ok: true, value: host.signals },
         quota: quotaInSettings(host.settings),
+        timeouts: host.settings && timeoutsInSettings(host.settings),
       }
     }),
     certificates: hosts.map(({ pems }) => pems),

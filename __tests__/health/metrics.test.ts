@@ -1,0 +1,212 @@
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { gzipSync } from 'node:zlib'
+import { expect, it, onTestFinished } from 'vitest'
+import type { ClusterAnswers } from '../../src/cluster/answers.js'
+import { DEFAULT_TIMEOUTS } from '../../src/etcd/vital-signs.js'
+import type { SignalSource } from '../../src/health/signals.js'
+import { uncheckedItems } from '../../src/health/verdict.js'
+import type { Collector } from '../../src/run/health/check.js'
+import {
+  metricsFromEndpoints,
+  metricsFromProbe,
+  type MetricsSource,
+} from '../../src/run/health/metrics-sources.js'
+import { withMetrics } from '../../src/run/health/metrics.js'
+import type { Run } from '../../src/run/run.js'
+import { failed, good, IDS, ok, unhealthy, withEndpoint, withStatus } from '../cluster/answers.fixture.js'
+import { type Figures, metricsText, NOW } from './metrics.fixture.js'
+import { verdictOn } from './signals.fixture.js'
+
+/** What happens to the third member. */
+interface Scene {
+  readonly first?: Figures
+  /** What has changed at the second reading. */
+  readonly later?: Figures
+  readonly answers?: ClusterAnswers
+  readonly from?: SignalSource
+  readonly kernelMs?: number
+  readonly isUnreadable?: boolean
+}
+
+const runAt = (endpoints: readonly string[]) =>
+  ({ inputs: { desired: { endpoints, health: { timeoutMs: 0 } } } }) as unknown as Run
+
+const check = async ({ first, later, answers = good, from = 'hosts', kernelMs, isUnreadable }: Scene) => {
+  let rereads = 0
+  const sources = IDS.map((id, index): MetricsSource => {
+    const read = async (figures: Figures | undefined, agoMs: number) =>
+      isUnreadable
+        ? failed('no metrics')
+        : ok({
+            text: metricsText({ id, ...(index === 2 && figures) }),
+            now: NOW,
+            receivedAt: performance.now() - agoMs,
+          })
+    return {
+      first: () => read(first, 5000),
+      again: () => {
+        rereads++
+        return read({ ...first, ...later }, 0)
+      },
+      roundTrips: async () => [kernelMs],
+    }
+  })
+  const members = IDS.map(() => (from === 'hosts' ? { timeouts: DEFAULT_TIMEOUTS } : {}))
+  const base: Collector = {
+    from,
+    everyMs: 0,
+    probe: async () => ({ answers }),
+    details: async () => ({ members }),
+  }
+  const run = runAt(from === 'endpoints' ? answers.endpoints.map(({ endpoint }) => endpoint) : [])
+  const probed = verdictOn({ from }, answers)
+  const details = await withMetrics(run, base, { sources }).details({
+    verdict: probed,
+    passedAtOnce: probed.healthy,
+  })
+  const verdict = verdictOn({ from, atOdds: [], ...details }, answers)
+  const found = verdict.findings
+    .filter(({ kind }) => kind !== 'down')
+    .map(({ severity, kind }) => `${severity} ${kind}`)
+  return { verdict, found, rereads }
+}
+
+const DOWN = withEndpoint(2, (answers) => unhealthy(answers, 'context deadline exceeded'))
+const MONTH = 30 * 86_400
+
+it.each<[string, Figures]>([
+  ['an idle member', {}],
+  ['a few pending proposals', { pending: 3 }],
+  ['watches that clients have left', { failedWatches: 5000 }],
+  [
+    'an old incident',
+    {
+      uptimeSeconds: MONTH,
+      stalled: 50,
+      slow: 500,
+      failedProposals: 900,
+      failedReads: 900,
+      slowApplies: 900,
+      leaders: 20,
+    },
+  ],
+])('reads once and finds nothing with %s', async (_, first) => {
+  const { found, rereads, verdict } = await check({ first })
+  expect([found, rereads, verdict.unchecked]).toEqual([[], 0, undefined])
+})
+
+it.each<[string, Scene, ...string[]]>([
+  ['one recent stall', { first: { stalled: 1 } }, 'warning slow-disk'],
+  ['a stall, and fast syncs now', { first: { stalled: 1 }, later: { fast: 22 } }],
+  ['slow syncs that go on', { first: { slow: 40 }, later: { slow: 42 } }, 'warning slow-disk'],
+  [
+    'a backlog on a disk that has become slow',
+    { first: { uptimeSeconds: MONTH, fast: 1e7, pending: 40 }, later: { slow: 12 } },
+    'warning slow-disk',
+  ],
+  [
+    'one stall on a member that is down',
+    { answers: DOWN, first: { fast: 1e7 }, later: { stalled: 1 } },
+    'error slow-disk',
+  ],
+  ['a sync that hangs', { answers: DOWN, later: { waitingReads: 1 } }, 'error slow-disk'],
+  ['a sync that hangs, without root', { answers: DOWN, from: 'metrics' }, 'error slow-disk'],
+  ['a member that no client reaches', { answers: DOWN }],
+  ['reads that wait for a leader', { answers: DOWN, later: { waitingReads: 1, hasLeader: 0 } }],
+  ['reads that wait for a defragmentation', { answers: DOWN, later: { waitingReads: 1, defragmenting: 1 } }],
+  [
+    'reads that wait for a peer',
+    { answers: DOWN, later: { waitingReads: 1, peers: [] } },
+    'warning peer-link',
+  ],
+  ['79 % of the descriptors', { first: { openFiles: 815 } }],
+  ['many descriptors on a member that serves', { first: { openFiles: 880 } }, 'warning file-descriptors'],
+  ['no descriptors', { answers: DOWN, first: { openFiles: 901 } }, 'error file-descriptors'],
+  ['no descriptors, without root', { from: 'metrics', first: { openFiles: 901 } }, 'error file-descriptors'],
+  ['failures that have ended', { first: { failedProposals: 500, failedReads: 500, slowApplies: 500 } }],
+  [
+    'failing proposals',
+    { first: { failedProposals: 50 }, later: { failedProposals: 60 } },
+    'warning failed-proposals',
+  ],
+  ['failing requests', { first: { failedReads: 50 }, later: { failedReads: 60 } }, 'warning failed-requests'],
+  ['slow requests', { first: { slowApplies: 50 }, later: { slowApplies: 60 } }, 'warning slow-requests'],
+  ['three leader changes', { first: { leaders: 4 } }, 'warning leader-changes'],
+  ['one leader change during the check', { answers: DOWN, later: { leaders: 2 } }],
+  ['a slow link', { first: { slowProbes: 9 }, kernelMs: 300 }, 'warning slow-link'],
+  ['a link that is fast again', { first: { slowProbes: 9 }, kernelMs: 1 }],
+  ['a missing link, at endpoints', { from: 'endpoints', first: { peers: [] } }, 'warning peer-link'],
+  [
+    'a quota that only the metrics show',
+    { answers: withStatus(2, { dbSizeQuota: undefined }), first: { quota: 21_000 } },
+    'warning database-full',
+  ],
+  [
+    'a load balancer that picks another member',
+    { from: 'endpoints', first: { id: IDS[0]!, peers: IDS.slice(1) } },
+  ],
+  [
+    'a load balancer that switches members',
+    { from: 'endpoints', first: { pending: 40 }, later: { id: IDS[0]!, failedReads: 900 } },
+  ],
+])('evaluates %s', async (_, scene, ...expected) => expect((await check(scene)).found).toEqual(expected))
+
+it('does not evaluate long round trips without knowing the election timeout', async () => {
+  const { found, verdict } = await check({ from: 'endpoints', first: { slowProbes: 9 } })
+  expect([found, uncheckedItems(verdict)]).toEqual([[], [expect.stringContaining('over 205 ms')]])
+})
+
+it('lists what it could not check without metrics', async () => {
+  const { verdict } = await check({ isUnreadable: true, answers: withStatus(2, { dbSizeQuota: undefined }) })
+  expect(verdict.healthy).toBe(true)
+  expect(verdict.unchecked?.map(({ kind }) => kind).sort()).toEqual([
+    'database-full',
+    'failed-proposals',
+    'failed-requests',
+    'file-descriptors',
+    'leader-changes',
+    'peer-link',
+    'slow-disk',
+    'slow-link',
+    'slow-requests',
+  ])
+})
+
+it("reuses the probe's download", async () => {
+  let downloads = 0
+  const source = metricsFromProbe(async () => ({
+    kind: 'answered',
+    status: 200,
+    body: metricsText({ leaders: ++downloads }),
+  }))
+  await source.ask({ path: '/metrics', timeoutMs: 1000 })
+  expect([await source.first(), downloads]).toMatchObject([ok({ text: metricsText() }), 1])
+})
+
+it("reads an endpoint on one connection, by the member's clock, and rejects other replies", async () => {
+  const proxy = gzipSync('etcd_server_has_leader 0')
+  const bodies = [gzipSync(metricsText()), proxy, proxy.subarray(0, 15), gzipSync(Buffer.alloc(5e6))]
+  const clients = new Set<unknown>()
+  const server = createServer((request, response) => {
+    clients.add(request.socket)
+    response.writeHead(200, {
+      'Content-Encoding': request.headers['accept-encoding'],
+      Date: new Date(NOW * 1000).toUTCString(),
+    })
+    response.end(bodies.shift())
+  }).listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  const source = metricsFromEndpoints(
+    runAt([`http://127.0.0.1:${(server.address() as AddressInfo).port}`]),
+  )[0]!
+  onTestFinished(() => {
+    source.close?.()
+    server.close()
+  })
+  expect(await source.first()).toMatchObject(ok({ text: metricsText(), now: NOW }))
+  for (const reason of ['not from an etcd member', 'unexpected end', 'more than'])
+    expect(await source.again()).toEqual({ ok: false, reason: expect.stringContaining(reason) })
+  expect(clients.size).toBe(1)
+})

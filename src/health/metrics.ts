@@ -1,0 +1,38 @@
+/**
+ * What the rules on etcd's metrics share. etcd counts from the start of its process, so one reading cannot
+ * tell a current problem from an old one. The difference between two readings, the window, can.
+ */
+import type { MetricsRead } from '../etcd/vital-signs.js'
+import { type CheckedMember, type HealthRule, type MemberRule, memberRule, type RuleInput } from './rule.js'
+import type { MetricsSignal } from './signals.js'
+import type { Unchecked } from './verdict.js'
+
+export type MeasuredMember = CheckedMember & { readonly signal: MetricsSignal }
+
+export const SPAN_TEXT = { window: 'just now', sinceStart: 'since its start' } as const
+
+export const MINUTE_MS = 60_000
+
+export const metricsRule = (rule: Omit<MemberRule<MetricsSignal>, 'signal'>): HealthRule =>
+  memberRule({ ...rule, signal: ({ metrics }) => metrics })
+
+/** Reports a rule as not checked on the members whose metrics could not be read. */
+export const withoutMetrics = (kind: string, subject: string, input: RuleInput): readonly Unchecked[] =>
+  metricsRule({ kind, subject, title: '', evaluate: () => [] }).unchecked?.(input) ?? []
+
+/** Checks whether there has been an event every `everyMs`, on average since the member's start. */
+export const isFrequent = (events: number, { speed }: MetricsRead, everyMs: number): boolean =>
+  events >= Math.max(1, speed.uptimeMs / everyMs)
+
+/** Returns one finding about all members that have evidence, or none. */
+export const findingAmong = <Member extends { readonly name: string }, Description>(
+  members: readonly Member[],
+  evidenceOf: (member: Member) => string | false | undefined,
+  describe: (names: string, ill: readonly Member[]) => Description,
+): readonly (Description & { readonly members: readonly string[]; readonly evidence: string })[] => {
+  const ill = members.filter(evidenceOf)
+  if (ill.length === 0) return []
+  const names = ill.map(({ name }) => name)
+  const evidence = ill.map((one) => `${ill.length > 1 ? `${one.name}: ` : ''}${evidenceOf(one)}`).join('; ')
+  return [{ ...describe(names.join(', '), ill), members: names, evidence }]
+}

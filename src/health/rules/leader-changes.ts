@@ -1,0 +1,37 @@
+import { count } from '../../text.js'
+import { formatAge } from '../../time/format.js'
+import { DIAGNOSE_SLOWNESS } from '../advice.js'
+import { findingAmong, isFrequent, metricsRule, MINUTE_MS } from '../metrics.js'
+import type { HealthRule } from '../rule.js'
+
+/** etcd's metrics only count the changes. Times and reasons are in the lines of raft (raft.go). */
+export const ON_TRANSFERS =
+  'etcd also counts leadership transfers, as by a deploy, restart, reboot or defrag: in the journals, "became leader" has the time of each change, and "MsgTimeoutNow" just before it marks a transfer'
+
+const THREE_A_DAY_MS = 8 * 60 * MINUTE_MS
+
+export const STABLE_LEADER: HealthRule = metricsRule({
+  kind: 'leader-changes',
+  title: 'The leader rarely changes',
+  subject: 'leader changes',
+  evaluate: (members, { reportsPast }) =>
+    findingAmong(
+      members,
+      ({ signal }) => {
+        const { window, sinceStart } = signal.speed.leaderChanges
+        // A scheduled check may coincide with the one transfer of a rolling restart.
+        const isUnstable =
+          window >= (reportsPast ? 1 : 2) ||
+          (sinceStart >= 3 && isFrequent(sinceStart, signal, THREE_A_DAY_MS))
+        return (
+          isUnstable &&
+          `${count(sinceStart, 'change')} in the ${formatAge(signal.speed.uptimeMs)} since its start${window > 0 ? `, ${window} of them just now` : ''}`
+        )
+      },
+      () => ({
+        severity: 'warning',
+        cause: 'the leader changes, and writes wait during each election',
+        next: `${ON_TRANSFERS}; for the others, ${DIAGNOSE_SLOWNESS}; a longer --election-timeout in etcd-args outlasts short pauses`,
+      }),
+    ),
+})

@@ -1,0 +1,102 @@
+import type { Watched } from '../../cluster/diagnosis.js'
+import { findingAmong, isFrequent, metricsRule, MINUTE_MS, SPAN_TEXT } from '../metrics.js'
+import type { HealthRule, RuleInput } from '../rule.js'
+import type { MetricsSignal } from '../signals.js'
+import { withCommas } from '../wording.js'
+import { slowDiskEvidence } from './slow-disk.js'
+
+interface Share {
+  readonly bad: Watched<number>
+  readonly all: Watched<number>
+  readonly noun: string
+  readonly verb: string
+}
+
+const slowApplies = ({ speed }: MetricsSignal): Share => ({
+  bad: speed.slowApplies,
+  all: speed.requests,
+  noun: 'requests',
+  verb: 'took over 100 ms',
+})
+const failedProposals = (signal: MetricsSignal): Share => ({
+  bad: signal.failedProposals,
+  all: signal.proposals,
+  noun: 'proposals',
+  verb: 'failed',
+})
+const failedCalls = (signal: MetricsSignal): Share => ({
+  bad: signal.failedCalls,
+  all: signal.calls,
+  noun: 'requests',
+  verb: 'ended with a server error',
+})
+
+const MIN_EVENTS = { window: 10, sinceStart: 100 } as const
+
+/** Requests also fail during a restart or an election, so `health` reports only those in the window. */
+const shareEvidence = ({ bad, all, noun, verb }: Share, { reportsPast }: RuleInput): string | undefined => {
+  const spans = reportsPast ? (['window', 'sinceStart'] as const) : (['window'] as const)
+  const span = spans.find((one) => bad[one] >= Math.max(MIN_EVENTS[one], all[one] / 100))
+  return (
+    span &&
+    `${withCommas(bad[span])} of about ${withCommas(Math.max(bad[span], all[span]))} ${noun} ${SPAN_TEXT[span]} ${verb}`
+  )
+}
+
+/** Checks whether so many requests have failed or been slow since the start that it may still go on. */
+export const hasFrequentFailures = (signal: MetricsSignal): boolean =>
+  [slowApplies(signal), failedProposals(signal), failedCalls(signal)].some(
+    ({ bad, all }) =>
+      bad.sinceStart >= Math.max(MIN_EVENTS.window, all.sinceStart / 1000) &&
+      isFrequent(bad.sinceStart, signal, MINUTE_MS),
+  )
+
+export const FAST_REQUESTS: HealthRule = metricsRule({
+  kind: 'slow-requests',
+  title: 'Few requests are slow',
+  subject: 'slow requests',
+  evaluate: (members, input) =>
+    findingAmong(
+      // etcd also counts the reads that wait for a slow disk or for a leader.
+      members.filter((one) => slowDiskEvidence(one, input) === undefined && one.signal.role !== 'no leader'),
+      ({ signal }) => shareEvidence(slowApplies(signal), input),
+      (names) => ({
+        severity: 'warning',
+        cause: `requests are slow on ${names}, although its disk keeps up`,
+        next: 'search its journal for "took too long", which names each request: clients may read large ranges without a limit, or the host may lack processor time or memory',
+      }),
+    ),
+})
+
+export const PROPOSALS_SUCCEED: HealthRule = metricsRule({
+  kind: 'failed-proposals',
+  title: 'Few proposals fail',
+  subject: 'failed proposals',
+  evaluate: (members, input) =>
+    findingAmong(
+      members.filter(({ health }) => !health.down),
+      ({ signal }) => shareEvidence(failedProposals(signal), input),
+      (names) => ({
+        severity: 'warning',
+        cause: `writes through ${names} time out or are dropped before they are committed`,
+        next: 'search the journal for "lost leader" and "slow fdatasync"; if neither appears, give the clients longer timeouts',
+      }),
+    ),
+})
+
+export const REQUESTS_SUCCEED: HealthRule = metricsRule({
+  kind: 'failed-requests',
+  title: 'Few requests fail',
+  subject: 'failed requests',
+  evaluate: (members, input) =>
+    findingAmong(
+      // An outage or an alarm already explains the failures, among which are those of this check.
+      members.filter(({ health }) => !health.down && input.state.alarms === undefined),
+      ({ signal }) => shareEvidence(failedCalls(signal), input),
+      (names) => ({
+        severity: 'warning',
+        cause: `client requests fail on ${names}`,
+        next: "look for the errors in the clients' logs; the metric grpc_server_handled_total lists them by method and code",
+      }),
+    ),
+})

@@ -1,0 +1,130 @@
+import { type Latency, RECOMMENDED_MS } from '../../cluster/diagnosis.js'
+import { deadLinks } from '../../cluster/peer-links.js'
+import { formatAge } from '../../time/format.js'
+import {
+  findingAmong,
+  isFrequent,
+  type MeasuredMember,
+  metricsRule,
+  MINUTE_MS,
+  SPAN_TEXT,
+} from '../metrics.js'
+import type { HealthRule, RuleInput } from '../rule.js'
+import type { MetricsSignal } from '../signals.js'
+import { commandFor, shortMs, withCommas } from '../wording.js'
+import { slowRoundTrips } from './slow-link.js'
+
+export const DISK_WORK = { logSyncs: 'syncs of the log', databaseCommits: 'commits of the database' } as const
+const WORK = ['logSyncs', 'databaseCommits'] as const
+
+type Work = keyof typeof DISK_WORK
+type Span = keyof typeof SPAN_TEXT
+
+/** A p99 over etcd's recommendation is common on a busy host. This rule needs a threat to raft's timeouts. */
+export const FAST_DISKS: HealthRule = metricsRule({
+  kind: 'slow-disk',
+  title: 'Every disk keeps up',
+  subject: 'disk speed',
+  evaluate: (members, input) =>
+    [true, false].flatMap((isOutage) =>
+      findingAmong(
+        members.filter(
+          (one) => isOutage === (one.health.down && (one.signal.stalls.window > 0 || hangs(one, input))),
+        ),
+        (one) => slowDiskEvidence(one, input),
+        (names, ill) => ({
+          ...(isOutage
+            ? ({ severity: 'error', isRootCause: true } as const)
+            : ({ severity: 'warning' } as const)),
+          cause: `the disk of ${names} is too slow`,
+          next: adviceOnSlowDisks(ill, members, input),
+        }),
+      ),
+    ),
+})
+
+export const slowDiskEvidence = (member: MeasuredMember, input: RuleInput): string | undefined => {
+  const { signal } = member
+  if (hangs(member, input))
+    return `a sync seems to hang: none finished in ${formatAge(signal.windowMs)}, while the member had a leader and requests were waiting`
+  if (signal.stalls.window > 0) return describeStalls(signal, 'window')
+  const work = WORK.find((one) => harmfulSyncs(signal.speed[one].window, one) > 0)
+  return work
+    ? describeSyncs(signal, work, 'window')
+    : slowSyncsSinceStart(signal, input.reportsPast === true)
+}
+
+/**
+ * etcd records a sync only when it ends. Until then it blocks the loop that serves reads and updates
+ * `has_leader` (server/etcdserver/raft.go). A member that is only cut off reports that it has no leader
+ * within two election timeouts.
+ */
+const hangs = ({ name, health, signal }: MeasuredMember, { from, links = [] }: RuleInput): boolean =>
+  health.down &&
+  // A read at the metrics port is not a gRPC call, and has no TLS or login that could fail instead.
+  (signal.waitsForRaft || from === 'metrics') &&
+  signal.keptLeader &&
+  signal.speed.logSyncs.window.samples === 0 &&
+  signal.windowMs >= 2 * signal.electionMs &&
+  !signal.isDefragmenting &&
+  slowRoundTrips(signal).length === 0 &&
+  !deadLinks(links).some((link) => link.from === name || link.to.includes(name))
+
+/** Without `reportsPast`, slow syncs have to be frequent, and fast ones in the window overrule them. */
+export const slowSyncsSinceStart = (signal: MetricsSignal, reportsPast: boolean): string | undefined => {
+  const { speed, stalls } = signal
+  const { window, sinceStart } = speed.logSyncs
+  const isFastNow =
+    window.samples > 0 &&
+    WORK.every((work) => speed[work].window.overHeartbeat === 0 && !hasSlowMedian(speed[work].window, work))
+  if (isFastNow && !reportsPast) return undefined
+  if (stalls.sinceStart >= sinceStart.samples / 100 && isFrequent(stalls.sinceStart, signal, 15 * MINUTE_MS))
+    return describeStalls(signal, 'sinceStart')
+  const work = WORK.find((one) =>
+    isFrequent(harmfulSyncs(speed[one].sinceStart, one), signal, reportsPast ? Infinity : MINUTE_MS),
+  )
+  return work && describeSyncs(signal, work, 'sinceStart')
+}
+
+/** The median is the upper bound of a bucket, so only half of it is certain. */
+const hasSlowMedian = ({ medianMs = 0 }: Latency, work: Work): boolean =>
+  medianMs / 2 >= 3 * RECOMMENDED_MS[work]
+
+/** Returns the number of slow syncs, or 0 if they are too few to do harm. */
+const harmfulSyncs = (latency: Latency, work: Work): number => {
+  const { samples, overHeartbeat } = latency
+  if (samples >= 10 && hasSlowMedian(latency, work)) return Math.max(samples / 2, overHeartbeat)
+  return overHeartbeat >= Math.max(10, samples / 100) ? overHeartbeat : 0
+}
+
+const describeStalls = ({ stalls, speed, electionMs, knowsTimeouts }: MetricsSignal, span: Span): string =>
+  `${withCommas(stalls[span])} of ${withCommas(speed.logSyncs[span].samples)} ${DISK_WORK.logSyncs} ${SPAN_TEXT[span]} outlasted the ${knowsTimeouts ? '' : 'default '}election timeout of ${electionMs} ms`
+
+const describeSyncs = (
+  { speed, heartbeatMs, knowsTimeouts }: MetricsSignal,
+  work: Work,
+  span: Span,
+): string => {
+  const { samples, medianMs = 0, p99Ms = 0, overHeartbeat } = speed[work][span]
+  return `${withCommas(samples)} ${DISK_WORK[work]} ${SPAN_TEXT[span]} had a median of up to ${shortMs(medianMs)} and a p99 of up to ${shortMs(p99Ms)}, where etcd recommends ${RECOMMENDED_MS[work]} ms, and ${withCommas(overHeartbeat)} outlasted the ${knowsTimeouts ? '' : 'default '}heartbeat of ${heartbeatMs} ms`
+}
+
+/** Every write waits for the leader's disk, but only for a quorum of the others. */
+const adviceOnSlowDisks = (
+  ill: readonly MeasuredMember[],
+  members: readonly MeasuredMember[],
+  input: RuleInput,
+): string => {
+  // A member that is down can neither transfer the leadership nor move its data.
+  if (ill.some(({ health }) => health.down))
+    return `check the disk of ${ill.map(({ name }) => name).join(', ')} for errors (dmesg), for throttling and for other writers (iostat -x 1); etcd recovers by itself once its syncs are fast again`
+  const cure =
+    'stop what else writes to that disk, or deploy with wal-dir or data-dir on a faster one and move-data: true'
+  const leader = ill.find(({ signal }) => signal.role === 'leader')
+  if (leader === undefined) return cure
+  const fast = members.find((one) => one.signal.role === 'follower' && !slowDiskEvidence(one, input))
+  // A check without root does not know the client URLs.
+  return fast && input.from !== 'metrics'
+    ? `first move the leadership to ${fast.name}, whose disk keeps up: ${commandFor(input, 'etcdctl')} -- --endpoints=${leader.health.endpoint} move-leader ${fast.signal.id}; then ${cure}`
+    : `${cure}; until then, a longer --heartbeat-interval and --election-timeout in etcd-args avoid elections`
+}

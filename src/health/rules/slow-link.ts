@@ -1,0 +1,54 @@
+import { roundTripLimitMs } from '../../cluster/diagnosis.js'
+import { metricsRule } from '../metrics.js'
+import type { HealthRule } from '../rule.js'
+import type { MetricsSignal } from '../signals.js'
+import { shortMs } from '../wording.js'
+
+/** Returns the round trips of a member that are too long: by the kernel, or else by most of etcd's probes. */
+export const slowRoundTrips = (
+  signal: MetricsSignal,
+): readonly { readonly to: string; readonly ms: number }[] =>
+  signal.speed.roundTrips
+    .map(({ to, nowMs, sinceStart }) => ({ to, ms: nowMs ?? (sinceStart.medianMs ?? 0) / 2 }))
+    .filter(({ ms }) => ms > roundTripLimitMs(signal))
+
+const WITH_KNOWN_TIMEOUTS = metricsRule({
+  kind: 'slow-link',
+  title: 'The network is fast enough for the election timeout',
+  subject: 'network speed',
+  evaluate: (members) => {
+    const links = members
+      .filter(({ signal }) => signal.knowsTimeouts)
+      .flatMap(({ name, signal }) => slowRoundTrips(signal).map((trip) => ({ from: name, signal, ...trip })))
+    if (links.length === 0) return []
+    const { signal } = links[0]!
+    const ends = [...new Set(links.flatMap(({ from, to }) => [from, to]))]
+    const common = ends.filter((name) => links.every(({ from, to }) => from === name || to === name))
+    // etcd wants a heartbeat of about one round trip, and accepts an election timeout of 50 s at most.
+    const heartbeatMs = Math.min(5000, 100 * Math.ceil(Math.max(...links.map(({ ms }) => ms)) / 100))
+    return [
+      {
+        severity: 'warning',
+        members: common.length === 1 ? common : ends,
+        cause: `the network ${common.length === 1 ? `to ${common[0]}` : `between ${ends.join(', ')}`} is too slow for this cluster's timeouts`,
+        evidence: `a round trip takes ${links.map(({ from, to, ms }) => `${shortMs(ms)} from ${from} to ${to}`).join(', ')}; an election timeout of ${signal.electionMs} ms allows ${shortMs(roundTripLimitMs(signal))}`,
+        next: `look for other traffic on that link; if it is the distance, deploy with the lines --heartbeat-interval=${heartbeatMs} and --election-timeout=${10 * heartbeatMs} in etcd-args`,
+      },
+    ]
+  },
+})
+
+/** The metrics lack the timeouts, and a cluster across regions may be tuned for long round trips. */
+export const FAST_LINKS: HealthRule = {
+  ...WITH_KNOWN_TIMEOUTS,
+  unchecked: (input) => {
+    const times = input.members.flatMap(({ metrics }) =>
+      metrics?.ok && !metrics.value.knowsTimeouts ? slowRoundTrips(metrics.value).map(({ ms }) => ms) : [],
+    )
+    const text = `whether the election timeout suits round trips of over ${shortMs(Math.max(0, ...times))} between the members: this check cannot read their settings`
+    return [
+      ...(WITH_KNOWN_TIMEOUTS.unchecked?.(input) ?? []),
+      ...(times.length > 0 ? [{ kind: 'slow-link', text }] : []),
+    ]
+  },
+}

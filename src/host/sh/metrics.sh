@@ -1,0 +1,23 @@
+# Prints the lines of a member's metrics that match a pattern.
+# Arguments: pattern, address, port, then for TLS the certificate and the key (or ''), and the command prefix
+# that runs a program with etcd's permissions.
+#
+# The host asks, so that neither forwarding nor a key on the runner is needed. It does not verify the
+# certificate of its own etcd: it sends nothing but the request.
+
+pattern=$1 address=$2 port=$3
+shift 3
+request() { printf 'GET /metrics HTTP/1.0\r\n\r\n'; }
+get() {
+  if [ $# -eq 0 ]; then
+    # shellcheck disable=SC2016 # bash is to expand it
+    request | timeout 5 bash -c 'exec 3<>"/dev/tcp/$1/$2" && cat >&3 && exec cat <&3' bash "$address" "$port"
+    return
+  fi
+  cert=$1 key=$2
+  shift 2
+  case $address in *:*) address="[$address]" ;; esac
+  request | timeout 5 "$@" openssl s_client -quiet -connect "$address:$port" ${cert:+-cert "$cert" -key "$key"}
+}
+# Most of the text is gRPC counters that are zero.
+get "$@" | grep -E "$pattern" | grep -v '^grpc_.* 0$' | head -c 262144

@@ -1,0 +1,72 @@
+/** Downloads a member's metrics for the health rules. Nothing here rejects. */
+import type { Answer } from '../../cluster/answers.js'
+import { bareHost, canonicalAddress, type Member, urlHostname } from '../../cluster/member.js'
+import { memberIdIn, METRICS_PATTERN, parseSocketRoundTrips } from '../../etcd/vital-signs.js'
+import { errorClause } from '../../failure.js'
+import { downloadMetrics, readVitalSigns } from '../../host/diagnosis.js'
+import type { Site } from '../../host/site.js'
+import { visibleLine } from '../../text.js'
+import { askLoopback, type LoopbackReply, type LoopbackRequest } from '../loopback.js'
+import { whyUnanswered } from './self-report.js'
+
+export interface MetricsReading {
+  readonly text: string
+  /** Seconds since 1970, by the member's clock if its reply has a date. */
+  readonly now: number
+  /** `performance.now()` when the reply arrived. */
+  readonly receivedAt: number
+}
+
+export const ALL_METRICS: LoopbackRequest = { path: '/metrics', timeoutMs: 5000, compressed: true }
+
+export const noMetrics = (why: string): Answer<never> => ({ ok: false, reason: `no metrics: ${why}` })
+
+export const metricsInReply = (reply: LoopbackReply): Answer<MetricsReading> => {
+  if (reply.kind !== 'answered') return noMetrics(whyUnanswered(reply))
+  if (reply.status !== 200 || memberIdIn(reply.body) === '')
+    return noMetrics(`the reply to /metrics, HTTP ${reply.status}, is not from an etcd member`)
+  const now = (Date.parse(reply.date ?? '') || Date.now()) / 1000
+  return { ok: true, value: { text: reply.body, now, receivedAt: performance.now() } }
+}
+
+/** Reads the forwarded metrics port. Without that port or forwarding, the host downloads the metrics. */
+export const readMetricsAsRoot = async (
+  site: Site,
+  { clientUrl }: Member,
+): Promise<Answer<MetricsReading>> => {
+  const reply = await askLoopback(site)(ALL_METRICS)
+  const forwarded = metricsInReply(reply)
+  // A second attempt would only wait for a silent member again.
+  if (forwarded.ok || reply.kind === 'failed') return forwarded
+  const atPort =
+    reply.kind === 'no-forwarding' && site.metricsUrl ? await readOnHost(site, site.metricsUrl) : undefined
+  return atPort?.ok ? atPort : readOnHost(site, clientUrl)
+}
+
+const readOnHost = async (site: Site, url: string): Promise<Answer<MetricsReading>> => {
+  try {
+    const { text, complaint } = await downloadMetrics(site, url, METRICS_PATTERN)
+    const date = text.startsWith('Date: ') ? text.slice('Date: '.length, text.indexOf('\n')) : undefined
+    const reading = metricsInReply({ kind: 'answered', status: 200, body: text, date })
+    if (reading.ok) return reading
+    // bash prints the error's text, and openssl its number.
+    if (complaint.includes('Connection refused') || complaint.includes('errno=111'))
+      return noMetrics('the member refuses connections')
+    return noMetrics(
+      `the host could not download them${complaint ? `: ${visibleLine(complaint, 160)}` : ''}; that takes bash for http, and openssl for https or else an http URL in --listen-metrics-urls`,
+    )
+  } catch (error) {
+    return noMetrics(errorClause(error))
+  }
+}
+
+/** Reads the kernel's round trips from a member to `members`, in milliseconds and in their order. */
+export const readRoundTrips = async (
+  site: Site,
+  from: Member,
+  members: readonly Member[],
+): Promise<readonly (number | undefined)[]> => {
+  const signs = await readVitalSigns(site, from).catch(() => undefined)
+  const byAddress = parseSocketRoundTrips(signs?.sockets ?? '')
+  return members.map(({ peerUrl }) => byAddress.get(canonicalAddress(bareHost(urlHostname(peerUrl)))))
+}

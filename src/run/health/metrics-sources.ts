@@ -1,0 +1,92 @@
+/** Where each kind of health check gets a member's metrics. */
+import { Agent as HttpAgent } from 'node:http'
+import { Agent as HttpsAgent } from 'node:https'
+import type { Answer } from '../../cluster/answers.js'
+import { errorClause } from '../../failure.js'
+import { NO_SESSION } from '../../health/metrics-port.js'
+import type { Site } from '../../host/site.js'
+import {
+  ALL_METRICS,
+  metricsInReply,
+  type MetricsReading,
+  noMetrics,
+  readMetricsAsRoot,
+  readRoundTrips,
+} from '../../observe/health/metrics.js'
+import { type AskLoopback, startMetricsRequest } from '../../observe/loopback.js'
+import { withTrustAnchors } from '../../ssh/trust-anchors.js'
+import type { Run } from '../run.js'
+
+type ReadMetrics = () => Promise<Answer<MetricsReading>>
+
+/** None of its functions rejects. */
+export interface MetricsSource {
+  /** The reading from the start of the check, so that a window includes the time that the probes take. */
+  readonly first: ReadMetrics
+  readonly again: ReadMetrics
+  /** The kernel's round trips to all members, in their order. */
+  readonly roundTrips?: () => Promise<readonly (number | undefined)[]>
+  readonly close?: () => void
+}
+
+const startReading = (read: ReadMetrics): MetricsSource => {
+  const first = read()
+  return { first: () => first, again: read }
+}
+
+export const UNREACHED_SOURCE = startReading(() => Promise.resolve(noMetrics(NO_SESSION)))
+
+/** Starts to read the metrics of every member as root. */
+export const metricsFromHosts = (
+  { inputs: { desired } }: Run,
+  sites: readonly Site[],
+): readonly MetricsSource[] =>
+  desired.members.map((member) => {
+    const site = sites.find((one) => one.member === member.name)
+    if (site === undefined) return UNREACHED_SOURCE
+    return {
+      ...startReading(() => readMetricsAsRoot(site, member)),
+      roundTrips: () => readRoundTrips(site, member, desired.members),
+    }
+  })
+
+/** Returns a source whose first reading is the first download that the probe makes through its `ask`. */
+export const metricsFromProbe = (ask: AskLoopback): MetricsSource & { readonly ask: AskLoopback } => {
+  let first: ReturnType<ReadMetrics> | undefined
+  const again: ReadMetrics = () => ask(ALL_METRICS).then(metricsInReply)
+  return {
+    ask: (request) => {
+      const reply = ask(request)
+      if (request.path === ALL_METRICS.path) first ??= reply.then(metricsInReply)
+      return reply
+    },
+    first: () => first ?? again(),
+    again,
+  }
+}
+
+/**
+ * Starts to read the metrics at each of `endpoints`. The connection stays open, so that a load balancer sends
+ * both readings to one member.
+ */
+export const metricsFromEndpoints = ({ inputs: { desired, secrets } }: Run): readonly MetricsSource[] =>
+  desired.endpoints.map((endpoint) => {
+    const agent = endpoint.startsWith('https:')
+      ? new HttpsAgent({
+          keepAlive: true,
+          ca: withTrustAnchors(desired.certificates.caPem),
+          cert: secrets.clientCert,
+          key: secrets.clientKey,
+        })
+      : new HttpAgent({ keepAlive: true })
+    const read: ReadMetrics = async () => {
+      try {
+        const path = new URL(ALL_METRICS.path, endpoint).href
+        return metricsInReply(await startMetricsRequest(agent, { ...ALL_METRICS, path }, true).reply)
+      } catch (error) {
+        // Node throws at once for a key that it cannot load.
+        return noMetrics(errorClause(error))
+      }
+    }
+    return { ...startReading(read), close: () => agent.destroy() }
+  })

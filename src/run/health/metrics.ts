@@ -1,0 +1,169 @@
+/** Turns readings of the members' metrics into health signals. A healthy cluster is read only once. */
+import type { Answer } from '../../cluster/answers.js'
+import type { PeerReport } from '../../cluster/peer-links.js'
+import { DEFAULT_TIMEOUTS, memberIdIn, parseVitalMetrics, type RaftTimeouts } from '../../etcd/vital-signs.js'
+import type { MemberSignals, MetricsSignal } from '../../health/signals.js'
+import { isSuspicious } from '../../health/suspicion.js'
+import type { HealthVerdict } from '../../health/verdict.js'
+import type { Site } from '../../host/site.js'
+import { type MetricsReading, noMetrics } from '../../observe/health/metrics.js'
+import { areAllLinked, withOpenStreams } from '../../observe/links.js'
+import { parseActivePeers } from '../../observe/loopback.js'
+import { pause } from '../../time/abort.js'
+import { pollUntil } from '../../time/poll.js'
+import type { Run } from '../run.js'
+import type { Collector, Waited } from './check.js'
+import type { MetricsSource } from './metrics-sources.js'
+
+/** Longer than two default election timeouts, after which a member notices that its leader is gone. */
+const SHORT_WINDOW_MS = 2500
+
+/** A member that just started needs time to connect, and a silently dropped connection takes time to show. */
+const LINK_WAIT_MS = 5000
+const LINK_POLL_MS = 250
+
+type Readings = readonly Answer<MetricsReading>[]
+
+export interface MetricsRequest {
+  /** In the order of the probed endpoints. */
+  readonly sources: readonly MetricsSource[]
+  /** The hosts whose journals can confirm a missing peer connection. */
+  readonly sites?: readonly Site[]
+  /** Watch for this long, even if the cluster looks healthy. */
+  readonly windowMs?: number | undefined
+}
+
+/** Adds the members' metrics, and the peer connections that they show, to the signals of a collector. */
+export const withMetrics = <Base extends Collector>(
+  run: Run,
+  collector: Base,
+  request: MetricsRequest,
+): Base => ({
+  ...collector,
+  details: async (waited: Waited) => {
+    try {
+      const details = await collector.details(waited)
+      return { ...details, ...(await collectMetrics(run, waited, details.members ?? [], request)) }
+    } finally {
+      for (const source of request.sources) source.close?.()
+    }
+  },
+})
+
+const collectMetrics = async (
+  run: Run,
+  { verdict, passedAtOnce }: Waited,
+  members: readonly MemberSignals[],
+  { sources, sites = [], windowMs }: MetricsRequest,
+): Promise<{ readonly members: readonly MemberSignals[]; readonly links: readonly PeerReport[] }> => {
+  const first = await Promise.all(sources.map((source) => source.first()))
+  const signalsUpTo = (last: Readings, roundTrips: readonly (KernelTimes | undefined)[] = []) =>
+    last.map((reading, index) => {
+      const signal = metricsSignal(first[index]!, reading, members[index]?.timeouts)
+      return withNamedRoundTrips(signal, peerReports(run, verdict, last), roundTrips[index])
+    })
+  // A member that was silent and is still down would only cost another timeout.
+  const readAgain = (): Promise<Readings> =>
+    Promise.all(
+      sources.map((source, index) =>
+        !first[index]!.ok && verdict.endpoints[index]!.down ? source.first() : source.again(),
+      ),
+    )
+
+  let [last, signals]: [Readings, readonly Answer<MetricsSignal>[]] = [first, signalsUpTo(first)]
+  const wasSlow = verdict.endpoints.some(({ tookMs = 0 }) => tookMs >= DEFAULT_TIMEOUTS.electionMs)
+  if (
+    windowMs !== undefined ||
+    !passedAtOnce ||
+    wasSlow ||
+    signals.some((one) => one.ok && isSuspicious(one.value))
+  ) {
+    const began = Math.max(...first.map((reading) => (reading.ok ? reading.value.receivedAt : -Infinity)))
+    await pause(Math.max(0, began + (windowMs ?? SHORT_WINDOW_MS) - performance.now()), run.signal)
+    last = await readAgain()
+    const roundTrips = sources.map(async (source, index) =>
+      last[index]!.ok ? source.roundTrips?.() : undefined,
+    )
+    signals = signalsUpTo(last, await Promise.all(roundTrips))
+  }
+
+  const unused = [last]
+  const siteOf = (name: string) => sites.find(({ member }) => member === name)
+  const links = await pollUntil(
+    async () => withOpenStreams(peerReports(run, verdict, unused.pop() ?? (await readAgain())), siteOf),
+    areAllLinked,
+    {
+      // An unhealthy cluster has been waited for already.
+      timeoutMs: verdict.healthy ? Math.min(run.inputs.desired.health.timeoutMs, LINK_WAIT_MS) : 0,
+      everyMs: LINK_POLL_MS,
+      signal: run.signal,
+    },
+  )
+  return { members: signals.map((metrics, index) => ({ ...members[index], metrics })), links }
+}
+
+const metricsSignal = (
+  first: Answer<MetricsReading>,
+  last: Answer<MetricsReading>,
+  known: RaftTimeouts | undefined,
+): Answer<MetricsSignal> => {
+  if (!last.ok) return last
+  const [before, after] = [first.ok ? first.value : last.value, last.value]
+  const timeouts = known ?? DEFAULT_TIMEOUTS
+  const texts = before === after ? [after.text] : [before.text, after.text]
+  const read = parseVitalMetrics(texts, { now: after.now, ...timeouts })
+  if (read === undefined) return noMetrics('they lack the start time of the process')
+  const windowMs = after.receivedAt - before.receivedAt
+  return { ok: true, value: { ...read, ...timeouts, knowsTimeouts: known !== undefined, windowMs } }
+}
+
+type KernelTimes = readonly (number | undefined)[]
+
+/** etcd keeps the figures of members that were removed, so only those of `peers` are kept. */
+const withNamedRoundTrips = (
+  signal: Answer<MetricsSignal>,
+  peers: readonly PeerReport[],
+  kernelTimes: KernelTimes = [],
+): Answer<MetricsSignal> => {
+  if (!signal.ok) return signal
+  const { id, speed } = signal.value
+  const roundTrips = peers.flatMap(({ name, memberId }, index) => {
+    const nowMs = kernelTimes[index]
+    const sinceStart = speed.roundTrips.find(({ to }) => to === memberId)?.sinceStart ?? {
+      samples: 0,
+      overHeartbeat: 0,
+    }
+    return memberId === id ? [] : { to: name, ...(nowMs !== undefined && { nowMs }), sinceStart }
+  })
+  return { ok: true, value: { ...signal.value, speed: { ...speed, roundTrips } } }
+}
+
+/**
+ * Behind a load balancer, the metrics and the status at one URL can come from different members, and several
+ * URLs can lead to one member. So the ID in the metrics takes precedence.
+ */
+const peerReports = (
+  run: Run,
+  { endpoints, members, healthy }: HealthVerdict,
+  readings: Readings,
+): readonly PeerReport[] => {
+  const isByUrl = run.inputs.desired.endpoints.length > 0
+  const reports = endpoints.map(({ name, endpoint, memberId }, index) => {
+    const reading = readings[index]!
+    const text = reading.ok ? reading.value.text : ''
+    return {
+      name: isByUrl ? endpoint : name,
+      memberId: memberIdIn(text) || memberId,
+      peers: parseActivePeers(text),
+    }
+  })
+  if (!isByUrl) return reports
+  // `endpoints` need not list every member. One without a name has never started.
+  const listed = members
+    .filter(({ name }) => healthy && name !== '')
+    .map(({ name, id }) => ({ name, memberId: id, peers: undefined }))
+  return [...reports, ...listed].filter(
+    ({ memberId }, index, all) =>
+      memberId === '' || all.findIndex((one) => one.memberId === memberId) === index,
+  )
+}
