@@ -26,6 +26,7 @@ interface Scene {
   readonly later?: Figures
   readonly answers?: ClusterAnswers
   readonly from?: SignalSource
+  readonly latencyMs?: number
   readonly kernelMs?: number
   readonly isUnreadable?: boolean
 }
@@ -33,7 +34,15 @@ interface Scene {
 const runAt = (endpoints: readonly string[]) =>
   ({ inputs: { desired: { endpoints, health: { timeoutMs: 0 } } } }) as unknown as Run
 
-const check = async ({ first, later, answers = good, from = 'hosts', kernelMs, isUnreadable }: Scene) => {
+const check = async ({
+  first,
+  later,
+  answers = good,
+  from = 'hosts',
+  latencyMs = 1,
+  kernelMs,
+  isUnreadable,
+}: Scene) => {
   let rereads = 0
   const sources = IDS.map((id, index): MetricsSource => {
     const read = async (figures: Figures | undefined, agoMs: number) =>
@@ -65,6 +74,7 @@ const check = async ({ first, later, answers = good, from = 'hosts', kernelMs, i
   const details = await withMetrics(run, base, { sources }).details({
     verdict: probed,
     passedAtOnce: probed.healthy,
+    reads: Promise.resolve([{ latencyMs, latencyMethod: 'batch' }]),
   })
   const verdict = verdictOn({ from, atOdds: [], ...details }, answers)
   const found = verdict.findings
@@ -136,6 +146,7 @@ it.each<[string, Scene, ...string[]]>([
   ['three leader changes', { first: { leaders: 4 } }, 'warning leader-changes'],
   ['one leader change during the check', { answers: DOWN, later: { leaders: 2 } }],
   ['a slow link', { first: { slowProbes: 9 }, kernelMs: 300 }, 'warning slow-link'],
+  ['a link that has just become slow', { latencyMs: 300, kernelMs: 300 }, 'warning slow-link'],
   ['a link that is fast again', { first: { slowProbes: 9 }, kernelMs: 1 }],
   ['a missing link, at endpoints', { from: 'endpoints', first: { peers: [] } }, 'warning peer-link'],
   [
@@ -155,7 +166,7 @@ it.each<[string, Scene, ...string[]]>([
 
 it('does not evaluate long round trips without knowing the election timeout', async () => {
   const { found, verdict } = await check({ from: 'endpoints', first: { slowProbes: 9 } })
-  expect([found, uncheckedItems(verdict)]).toEqual([[], [expect.stringContaining('over 205 ms')]])
+  expect([found, uncheckedItems(verdict)]).toEqual([[], ['network speed (the election timeout is unknown)']])
 })
 
 it('lists what it could not check without metrics', async () => {

@@ -10,5 +10,5 @@ const MANY_PENDING = 10
 export const isSuspicious = (signal: MetricsSignal): boolean =>
   signal.pendingProposals >= MANY_PENDING ||
   slowSyncsSinceStart(signal, false) !== undefined ||
-  slowRoundTrips(signal).length > 0 ||
+  (signal.knowsTimeouts && slowRoundTrips(signal).length > 0) ||
   hasFrequentFailures(signal)

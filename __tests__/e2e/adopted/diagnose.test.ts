@@ -22,8 +22,11 @@ const expectDiagnosed = async (form: FormName, timed: number): Promise<void> => 
     expect.objectContaining({ prefix: '/service/shop/', keys: 1, liveBytes: 24 }),
   )
   expect(diagnosis.members.filter(({ speed }) => speed)).toHaveLength(timed)
-  expect(diagnosis.unchecked.length > 0).toBe(timed < diagnosis.members.length)
-  expect(lastingCausesIn(diagnosis)).toEqual([])
+  expect(diagnosis.unchecked.some((text) => text.includes('disk speed'))).toBe(
+    timed < diagnosis.members.length,
+  )
+  // These forms have insecure settings, which `health` reports too.
+  expect(lastingCausesIn(diagnosis).filter((kind) => kind !== 'settings')).toEqual([])
   await cluster.expectFilesUnchanged()
 }
 

@@ -183,7 +183,7 @@ test('a full database is explained with a member down, without a leader, and wit
   await expect(fill(cluster.addresses[0]!, cluster.client, 100)).rejects.toThrow('database space exceeded')
   await onHost(3, 'stop')
   const full = await diagnose()
-  expect(lastingCausesIn(full)).toEqual(['member-down', 'database-full', 'large-prefix'])
+  expect(lastingCausesIn(full)).toEqual(['member-down', 'database-full', 'stopped', 'large-prefix'])
   expect(full.findings[0]).toMatchObject({
     members: [cluster.name(3)],
     evidence: expect.stringContaining('is stopped'),
@@ -192,11 +192,21 @@ test('a full database is explained with a member down, without a leader, and wit
 
   await onHost(2, 'stop')
   const alone = await diagnose()
-  expect(lastingCausesIn(alone)).toEqual(['no-leader', 'member-down', 'database-full', 'large-prefix'])
+  expect(lastingCausesIn(alone)).toEqual([
+    'no-leader',
+    'member-down',
+    'database-full',
+    'stopped',
+    'stopped',
+    'large-prefix',
+  ])
 
   await onHost(1, 'stop')
   const stopped = await diagnose()
   expect(causesIn(stopped).slice(0, 2)).toEqual(['member-down', 'database-full'])
   expect(stopped.prefixes[0]).toMatchObject({ prefix: 'bench-fill/' })
-  expect(stopped.unchecked).toEqual([expect.stringContaining('is up to date')])
+  expect(stopped.unchecked).toEqual([
+    expect.stringContaining('no metrics'),
+    expect.stringContaining('is up to date'),
+  ])
 })

@@ -1,6 +1,5 @@
 import { roundTripLimitMs } from '../../cluster/diagnosis.js'
-import { metricsRule } from '../metrics.js'
-import type { HealthRule } from '../rule.js'
+import { type CheckedMember, type HealthRule, memberRule } from '../rule.js'
 import type { MetricsSignal } from '../signals.js'
 import { shortMs } from '../wording.js'
 
@@ -12,14 +11,21 @@ export const slowRoundTrips = (
     .map(({ to, nowMs, sinceStart }) => ({ to, ms: nowMs ?? (sinceStart.medianMs ?? 0) / 2 }))
     .filter(({ ms }) => ms > roundTripLimitMs(signal))
 
-const WITH_KNOWN_TIMEOUTS = metricsRule({
+export const FAST_LINKS: HealthRule = memberRule({
   kind: 'slow-link',
   title: 'The network is fast enough for the election timeout',
   subject: 'network speed',
+  // The metrics lack the timeouts, and a cluster across regions may be tuned for long round trips.
+  signal: ({ metrics, settingRisks }): CheckedMember['metrics'] => {
+    if (!metrics?.ok || metrics.value.knowsTimeouts) return metrics
+    return settingRisks?.ok === false
+      ? settingRisks
+      : { ok: false, reason: 'the election timeout is unknown' }
+  },
   evaluate: (members) => {
-    const links = members
-      .filter(({ signal }) => signal.knowsTimeouts)
-      .flatMap(({ name, signal }) => slowRoundTrips(signal).map((trip) => ({ from: name, signal, ...trip })))
+    const links = members.flatMap(({ name, signal }) =>
+      slowRoundTrips(signal).map((trip) => ({ from: name, signal, ...trip })),
+    )
     if (links.length === 0) return []
     const { signal } = links[0]!
     const ends = [...new Set(links.flatMap(({ from, to }) => [from, to]))]
@@ -37,18 +43,3 @@ const WITH_KNOWN_TIMEOUTS = metricsRule({
     ]
   },
 })
-
-/** The metrics lack the timeouts, and a cluster across regions may be tuned for long round trips. */
-export const FAST_LINKS: HealthRule = {
-  ...WITH_KNOWN_TIMEOUTS,
-  unchecked: (input) => {
-    const times = input.members.flatMap(({ metrics }) =>
-      metrics?.ok && !metrics.value.knowsTimeouts ? slowRoundTrips(metrics.value).map(({ ms }) => ms) : [],
-    )
-    const text = `whether the election timeout suits round trips of over ${shortMs(Math.max(0, ...times))} between the members: this check cannot read their settings`
-    return [
-      ...(WITH_KNOWN_TIMEOUTS.unchecked?.(input) ?? []),
-      ...(times.length > 0 ? [{ kind: 'slow-link', text }] : []),
-    ]
-  },
-}

@@ -28,6 +28,8 @@ export interface Waited {
   readonly verdict: HealthVerdict
   /** The first probe passed, so signals that were read beside it are still current. */
   readonly passedAtOnce: boolean
+  /** The reads that are timed while the details are collected. */
+  readonly reads?: TimedReads
 }
 
 /** Reads signals. Health checks differ only in their collector. */
@@ -116,7 +118,8 @@ interface FollowUp {
 const followProbe = (collector: Collector, waited: Waited, previous?: FollowUp): FollowUp => {
   const early = waited.passedAtOnce ? collector.earlyReads : undefined
   const reads = early ?? collector.timeReads?.(membersToTime(waited.verdict)) ?? Promise.resolve([])
-  const details = previous?.details ?? giveHeadStart(reads).then(() => collector.details(waited))
+  const details =
+    previous?.details ?? giveHeadStart(reads).then(() => collector.details({ ...waited, reads }))
   // If a later probe fails, nothing awaits these details.
   details.catch(() => undefined)
   return { reads, details }

@@ -1,5 +1,6 @@
 /** Turns readings of the members' metrics into health signals. A healthy cluster is read only once. */
 import type { Answer } from '../../cluster/answers.js'
+import { roundTripLimitMs } from '../../cluster/diagnosis.js'
 import type { PeerReport } from '../../cluster/peer-links.js'
 import { DEFAULT_TIMEOUTS, memberIdIn, parseVitalMetrics, type RaftTimeouts } from '../../etcd/vital-signs.js'
 import type { MemberSignals, MetricsSignal } from '../../health/signals.js'
@@ -52,7 +53,7 @@ export const withMetrics = <Base extends Collector>(
 
 const collectMetrics = async (
   run: Run,
-  { verdict, passedAtOnce }: Waited,
+  { verdict, passedAtOnce, reads }: Waited,
   members: readonly MemberSignals[],
   { sources, sites = [], windowMs }: MetricsRequest,
 ): Promise<{ readonly members: readonly MemberSignals[]; readonly links: readonly PeerReport[] }> => {
@@ -71,7 +72,12 @@ const collectMetrics = async (
     )
 
   let [last, signals]: [Readings, readonly Answer<MetricsSignal>[]] = [first, signalsUpTo(first)]
-  const wasSlow = verdict.endpoints.some(({ tookMs = 0 }) => tookMs >= DEFAULT_TIMEOUTS.electionMs)
+  const timed = await reads
+  // The counters of a member that has run for months hardly move when it becomes slow, but its reads do.
+  const wasSlow = verdict.endpoints.some(({ tookMs = 0 }, index) => {
+    const timeouts = members[index]?.timeouts ?? DEFAULT_TIMEOUTS
+    return tookMs >= timeouts.electionMs || (timed?.[index]?.latencyMs ?? 0) >= roundTripLimitMs(timeouts)
+  })
   if (
     windowMs !== undefined ||
     !passedAtOnce ||
