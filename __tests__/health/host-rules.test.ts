@@ -47,7 +47,7 @@ const hostWith = ({
     `disk|wal|${mode} 1048576 ${disk}|/d/member/wal`,
     ...read.map((part) => `read|${part}`),
   ]
-  const usual = { serviceName: 'kv', isInContainer: false, hasUnreadConfig: false, sentMs: 1e6, gotMs: 1e6 }
+  const usual = { serviceName: 'kv', isInContainer: false, hasUnknownPaths: false, sentMs: 1e6, gotMs: 1e6 }
   return { host: ok(parseHostSignals(lines.join('\n').replaceAll('|', '\t'), { ...usual, ...context })) }
 }
 
@@ -177,7 +177,7 @@ describe('the host rules', () => {
     ['with a hung disk', hostWith({ read: ['files'] }), ['data-missing', 'disk-full']],
     [
       'with an unread config file',
-      hostWith({ hasUnreadConfig: true, rows: [LOST_WAL] }),
+      hostWith({ hasUnknownPaths: true, rows: [LOST_WAL] }),
       ['data-missing', 'disk-full'],
     ],
     ['without root', withoutHostSignals('this needs root'), KINDS],
@@ -206,6 +206,23 @@ describe('the advice of a failed check', () => {
       verdictOn({ members: [lost] }, { ...good, endpoints: good.endpoints.slice(0, 1) }),
     ]
     for (const verdict of verdicts) expect(adviceOn(verdict)).toMatch(/^do not stop.*operation: restore/)
+  })
+
+  it('rewrites the database before a backup if no member has the file', () => {
+    const members = [0, 1, 2].map(() => hostWith({ rows: [LOST_WAL, LOST_DATABASE] }))
+    expect(adviceOn(verdictOn({ members })).match(/defrag|backup|restore/g)).toEqual([
+      'defrag',
+      'backup',
+      'restore',
+    ])
+  })
+
+  it('covers each member once', () => {
+    const members = [hostWith({ rows: [LOST_DATABASE] }), hostWith({ unit: FAILED, mode: 'ro' }), hostWith()]
+    expect(adviceOn(verdictOn({ members }, DOWN)).match(/etcdctl defrag|dmesg|journalctl/g)).toEqual([
+      'etcdctl defrag',
+      'dmesg',
+    ])
   })
 
   it('starts no member during an unfinished restore', () => {

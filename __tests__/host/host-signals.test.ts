@@ -114,6 +114,11 @@ describe.each(SHELLS)('the host signals under $name', ({ argv }) => {
     expect((await read()).lostFiles.ok).toBe(false)
   })
 
+  it('do not assume the data-dir of the inputs for a process that sets none', async (context) => {
+    const { read } = await holder(context, { flags: [] })
+    expect((await read()).lostFiles.ok).toBe(false)
+  })
+
   it('do not take a wrapper script for etcd', async (context) => {
     const { read } = await holder(context, { opens: '' })
     expect((await read()).lostFiles.ok).toBe(false)

@@ -99,6 +99,16 @@ export const adviceOnTls = (askedFrom: AdviceContext['askedFrom']): string =>
 
 export const DIAGNOSE_SLOWNESS = 'operation: diagnose shows whether a disk or the network is too slow'
 
+/** Members can fail for different reasons, so each gets the advice on its own first root cause. */
+const rootCauseAdvice = ({ findings }: HealthVerdict): string => {
+  const causes = findings.filter(({ isRootCause }) => isRootCause)
+  const firstOf = (member: string) => causes.find(({ members }) => members.includes(member))
+  const first = causes.filter(
+    (cause, index) => index === 0 || cause.members.some((member) => firstOf(member) === cause),
+  )
+  return [...new Set(first.map(({ next }) => next))].join('; ')
+}
+
 /** Returns advice on the most serious problem of an unhealthy verdict, as a clause. */
 export const healthAdvice = (verdict: HealthVerdict, { askedFrom }: AdviceContext): string => {
   if (verdict.divergence !== undefined) return DIVERGED_NEXT
@@ -107,8 +117,8 @@ export const healthAdvice = (verdict: HealthVerdict, { askedFrom }: AdviceContex
   const alarms = raisedAlarms(verdict).map(({ alarm }) => alarm)
   const onLogin = adviceOnAuthenticationError(problemTexts(verdict.problems).join('\n'))
   if (onLogin !== undefined) return onLogin
-  const rootCause = verdict.findings.find(({ isRootCause }) => isRootCause)
-  if (rootCause !== undefined) return rootCause.next
+  const onRootCauses = rootCauseAdvice(verdict)
+  if (onRootCauses !== '') return onRootCauses
   if (hasProblem('tls')) return adviceOnTls(askedFrom)
   if (firstDownEndpoint(verdict)) return adviceOnDownMembers(verdict.problems)
   const alarm = ['CORRUPT', 'NOSPACE'].find((name) => alarms.includes(name))

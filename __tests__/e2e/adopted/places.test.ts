@@ -39,6 +39,8 @@ const operate = async (clusterId: string, etcdctl: LaidOut['etcdctl']): Promise<
   const processes = await onAll('pgrep -x etcd')
   const health = await succeed('health')
   expect(health.outputs).toMatchObject({ healthy: 'true', 'cluster-id': clusterId })
+  expect(health.outputs['findings']).not.toMatch(/"(?:disk-full|restarts|boot|clock)"/)
+  expect(shownLog(health)).not.toMatch(/not checked:.*(?:data files|disk space|frozen processes)/)
   expect(Number(health.outputs['certificate-days-left'])).toBeGreaterThan(300)
   expect(await inShell(login, 'echo typed | etcd-deploy etcdctl -- put key')).toMatchObject({
     code: 0,

@@ -60,7 +60,7 @@ export const HOST: readonly Parser[] = [
       parseHostSignals(text, {
         serviceName: 'etcd',
         isInContainer: false,
-        hasUnreadConfig: false,
+        hasUnknownPaths: false,
         sentMs: 0,
         gotMs: 1,
       }),

@@ -1,4 +1,4 @@
-import { quorumOf } from '../../cluster/member.js'
+import { faultTolerance, quorumOf } from '../../cluster/member.js'
 import { hostSignal, type LostFile } from '../host-signals.js'
 import { type CheckedMember, memberRule, type RuleInput } from '../rule.js'
 
@@ -22,7 +22,7 @@ export const DATA_FILES_IN_PLACE = memberRule({
           members: [member.name],
           cause: `${member.name} is still running, but would not find its ${what} after a restart`,
           evidence: examples.map(describeLostFile).join(', '),
-          next: lostFilesAdvice(member, member.signal, input),
+          next: lostFilesAdvice(member, input),
           isRootCause: true,
         }
       }),
@@ -31,26 +31,46 @@ export const DATA_FILES_IN_PLACE = memberRule({
 const describeLostFile = ({ path, movedTo }: LostFile): string =>
   movedTo === undefined ? `${path} was deleted or replaced` : `${path} was moved to ${movedTo}`
 
-const lostFilesAdvice = (
-  { name, host }: CheckedMember,
-  lost: readonly LostFile[],
-  { members }: RuleInput,
-): string => {
+const knownLostFiles = (member: CheckedMember): readonly LostFile[] => {
+  const files = hostSignal(member, 'lostFiles')
+  return files?.ok ? files.value : []
+}
+
+/**
+ * The database is repaired before any backup of it, because older releases open the file by its path to send
+ * a snapshot (bbolt tx.go, WriteTo).
+ */
+const lostFilesAdvice = (member: CheckedMember, { members }: RuleInput): string => {
+  const { name } = member
+  const lost = knownLostFiles(member)
   const keep = `do not stop or restart ${name}`
   if (lost.every(({ movedTo }) => movedTo !== undefined))
-    return `${keep}; run operation: backup, and move the files back with mv`
-  // A defragmentation copies the open database to a new file (etcd server/storage/backend/backend.go).
-  if (lost.every(({ kind }) => kind === 'database'))
-    return `${keep}; run operation: backup, and then operation: defrag${members.length < 3 ? ' with allow-downtime: true' : ''}, which writes the database file again`
+    return `${keep} before you have moved the files back with mv`
   const voters = members.filter(({ health }) => !health.isLearner)
-  const intact = voters.filter((member) => {
-    const files = hostSignal(member, 'lostFiles')
-    return !member.health.down && !(files?.ok && files.value.length > 0)
-  })
-  if (intact.length < quorumOf(voters.length))
-    return 'do not stop or restart any member, because there is no quorum of intact members; run operation: backup now, and then operation: restore with that snapshot'
-  const service = host?.ok && host.value.process.ok && host.value.process.value.serviceName
-  return service
-    ? `run operation: backup, then systemctl stop ${service} on ${name}, and then operation: deploy, which replaces the member`
+  const serving = voters.filter(({ health }) => !health.down)
+  // A defragmentation copies the open database to a new file (etcd server/storage/backend/backend.go).
+  if (lost.every(({ kind }) => kind === 'database')) {
+    const operation = `operation: defrag${faultTolerance(voters.length) === 0 ? ' with allow-downtime: true' : ''}`
+    return `${keep}; run ${serving.length < voters.length ? 'etcdctl defrag against it' : operation}, which writes the database file again`
+  }
+  if (serving.filter((other) => knownLostFiles(other).length === 0).length < quorumOf(voters.length))
+    return adviceWithoutIntactQuorum(serving)
+  const process = hostSignal(member, 'process')
+  return process?.ok && process.value.serviceName
+    ? `run operation: backup, then systemctl stop ${process.value.serviceName} on ${name}, and then operation: deploy, which replaces the member`
     : `run operation: backup, and then replace ${name} with the tool that manages its container`
+}
+
+const adviceWithoutIntactQuorum = (serving: readonly CheckedMember[]): string => {
+  const hasDatabase = serving.some((member) => knownLostFiles(member).every(({ kind }) => kind === 'wal'))
+  const steps = [
+    'do not stop or restart any member, because there is no quorum of intact members',
+    ...(hasDatabase
+      ? []
+      : [
+          "save a copy of the open database from /proc/PID/fd, recreate member/snap for etcd's user if it is gone, and run etcdctl defrag, which writes the database file again",
+        ]),
+    'run operation: backup, and then operation: restore with that snapshot',
+  ]
+  return steps.join('; ')
 }

@@ -33,10 +33,11 @@ export const inspectMemberHost = async (
   const { layout, discovery } = site
   const sentMs = Date.now()
   const { facts, stdout } = await queryHostSignals(site, RECENT_RESTART_MINUTES * 60, expectedPaths(site))
+  const settings = runningSettings({ ...facts, config: discovery?.config })
   const signals = parseHostSignals(stdout, {
     serviceName: layout.serviceName.startsWith('pid:') ? undefined : layout.serviceName,
     isInContainer: Boolean(discovery?.process?.container),
-    hasUnreadConfig: runningSettings({ ...facts, config: discovery?.config })?.configFile?.isRead === false,
+    hasUnknownPaths: settings?.configFile?.isRead === false || (!discovery && settings?.value('data-dir') === ''),
     sentMs,
     gotMs: Date.now(),
   })
@@ -55,7 +56,7 @@ export interface HostSignalContext {
   /** Undefined if systemd does not run the member. */
   readonly serviceName: string | undefined
   readonly isInContainer: boolean
-  readonly hasUnreadConfig: boolean
+  readonly hasUnknownPaths: boolean
   /** The runner's time before and after the command. */
   readonly sentMs: number
   readonly gotMs: number
@@ -73,7 +74,7 @@ export const parseHostSignals = (text: string, context: HostSignalContext): Host
   const lines = text.split('\n').map((line) => line.split('\t'))
   const rows: SignalRows = (key) => lines.filter(([first]) => first === key).map((row) => row.slice(1))
   const service = serviceInRows(rows, context)
-  const unknownPaths = context.hasUnreadConfig && unknownSignal("etcd's config file could not be read")
+  const unknownPaths = context.hasUnknownPaths && unknownSignal("etcd's data-dir setting could not be read")
   return {
     service,
     restarts: service.ok ? restartsInRows(rows, service.value) : service,
