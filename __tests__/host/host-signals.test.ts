@@ -110,7 +110,9 @@ describe.each(SHELLS)('the host signals under $name', ({ argv }) => {
     const { read, cwd } = await holder(context, {
       flags: ['--config-file=@/etcd.yml', '--data-dir=/a', '--wal-dir=/b'],
     })
-    expect((await read({ dataDir: `${cwd}/data`, config: [] })).lostFiles).toEqual(ok([]))
+    expect(
+      (await read({ dataDir: '/c', config: [{ name: 'data-dir', value: `${cwd}/data` }] })).lostFiles,
+    ).toEqual(ok([]))
     expect((await read()).lostFiles.ok).toBe(false)
   })
 

@@ -3,6 +3,7 @@ import type { Lab } from '../../../lab/lab.js'
 import { FORM_NAMES, type FormName, GUIDE_FORMS, type LaidOut, layOut } from '../../../lab/layouts/lay-out.js'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { longUnless } from '../../long.js'
+import { kindsOf } from '../support/findings.js'
 import { inShell } from '../support/in-shell.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
@@ -166,6 +167,14 @@ const testForm = (name: FormName): void => {
     const before = await cluster.fingerprint()
     await operate(cluster.clusterId, (...args) => cluster.etcdctl(...args))
     expect(await cluster.fingerprint()).toBe(before)
+  })
+
+  test('health reports a deleted database until it is written again', async () => {
+    const pid = (await lab.on(1, 'pgrep -x etcd')).trim()
+    await lab.on(1, `rm "/proc/${pid}/root$(readlink /proc/${pid}/fd/* | grep '/member/snap/db$')"`)
+    expect(kindsOf(await run({ ...login, operation: 'status' }))).toEqual(['data-missing'])
+    await succeed('defrag', { soak: '0s' })
+    await succeed('health')
   })
 
   FURTHER[name]?.(() => cluster)

@@ -35,8 +35,10 @@ for pid in $(grep -l '^etcd' /proc/[0-9]*/comm | cut -d / -f 3); do
   [ ! "/proc/$pid/ns/net" -ef /proc/1/ns/net ] || network=host
   # A pod with its own network is somebody's workload, whatever address it advertises.
   case $network,$cgroup in own,/kube*) continue ;; esac
+  # A member keeps running if its database is deleted or moved away. Its WAL then shows the directory.
   # shellcheck disable=SC2012 # one process for all links
-  database=$(ls -l "/proc/$pid/fd" | sed -n 's,^[^/]* -> \(/.*\)/member/snap/db$,\1,p' | head -n 1)
+  database=$(ls -l "/proc/$pid/fd" | sed -n -e 's,^[^/]* -> \(/.*\)/member/snap/db[^/]*$,\1,p' \
+    -e '\,/member/wal/[^/]*\.wal,h' -e '${g;s,^[^/]* -> \(/.*\)/member/wal/[^/]*$,\1,p;}' | head -n 1)
   # Proxies and tools have no database.
   [ -n "$database" ] || continue
   read -r uid gid groups <<EOF

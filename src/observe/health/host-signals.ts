@@ -37,7 +37,8 @@ export const inspectMemberHost = async (
   const signals = parseHostSignals(stdout, {
     serviceName: layout.serviceName.startsWith('pid:') ? undefined : layout.serviceName,
     isInContainer: Boolean(discovery?.process?.container),
-    hasUnknownPaths: settings?.configFile?.isRead === false || (!discovery && settings?.value('data-dir') === ''),
+    hasUnknownPaths:
+      settings?.configFile?.isRead === false || (!discovery && settings?.value('data-dir') === ''),
     sentMs,
     gotMs: Date.now(),
   })
@@ -47,7 +48,7 @@ export const inspectMemberHost = async (
 /** Only paths are taken from a config file, because its other settings may be secret. */
 const expectedPaths = ({ layout, discovery }: Site): readonly EtcdFlag[] => [
   { name: 'data-dir', value: discovery?.dataDir || layout.dataDir },
-  ...(discovery?.config?.filter(({ name }) => /^wal-dir$|(?:cert|key|ca)-file$/.test(name)) ?? [
+  ...(discovery?.config?.filter(({ name }) => /^(?:data|wal)-dir$|(?:cert|key|ca)-file$/.test(name)) ?? [
     { name: 'wal-dir', value: walFolder(layout) },
   ]),
 ]
