@@ -6,12 +6,14 @@ import { afterEach, describe, expect, it } from 'vitest'
 import type { EtcdctlResult } from '../../src/etcd/etcdctl.js'
 import { measureCommitLatency, type CommitProbe } from '../../src/observe/health/commit-probe.js'
 import { percentilesOf } from '../../src/observe/health/percentiles.js'
+import { connectToEndpoint } from '../../src/runner/endpoint-connection.js'
 
 const cleanups: (() => void)[] = []
 afterEach(() => cleanups.splice(0).forEach((cleanup) => cleanup()))
 
 interface Call {
   readonly path: string
+  readonly token: string | undefined
   readonly body: Record<string, string>
 }
 
@@ -25,7 +27,12 @@ const gateway = async (
     let text = ''
     request.on('data', (piece: Buffer) => (text += piece.toString()))
     request.on('end', () => {
-      const call = { path: request.url ?? '', body: JSON.parse(text) as Record<string, string> }
+      if (request.url === '/version') return void response.end('{}')
+      const call = {
+        path: request.url ?? '',
+        token: request.headers.authorization,
+        body: JSON.parse(text) as Record<string, string>,
+      }
       const granted = call.path === '/v3/lease/grant' ? { ID: '7587848943239473923', TTL: '60' } : {}
       const [status, body] = answer(call, calls.push(call) - 1) ?? [200, granted]
       response.writeHead(status, { 'Content-Type': 'application/json' }).end(JSON.stringify(body))
@@ -56,7 +63,7 @@ const probe = (endpoint: string, more: Partial<CommitProbe> = {}): CommitProbe =
   endpoint,
   name: 'etcd-1',
   count: 5,
-  agent: new Agent({ keepAlive: true }),
+  gateway: { agent: new Agent({ keepAlive: true }), connect: () => connectToEndpoint(endpoint, {}) },
   fallback: etcdctl().fallback,
   ...more,
 })
@@ -74,7 +81,8 @@ describe('measureCommitLatency', () => {
       ...Array.from({ length: 5 }, () => '/v3/kv/put'),
       '/v3/lease/revoke',
     ])
-    expect(connections()).toBe(1)
+    // The lease has a connection of its own.
+    expect(connections()).toBe(2)
     const puts = calls.slice(1, 6).map(({ body }) => body)
     expect(new Set(puts.map(({ lease }) => lease))).toEqual(new Set(['7587848943239473923']))
     const keys = puts.map(({ key = '' }) => Buffer.from(key, 'base64').toString())
@@ -91,7 +99,7 @@ describe('measureCommitLatency', () => {
     const { endpoint } = await gateway(() => reply)
     const { words, fallback } = etcdctl()
     const found = await measureCommitLatency(probe(endpoint, { fallback, count: 2 }))
-    expect(found.method).toBe('etcdctl')
+    expect(found).toMatchObject({ method: 'etcdctl', isUpperBound: true })
     expect(found.reason).toMatch(reason)
     expect(words.map(([first, second]) => `${first} ${second}`)).toEqual([
       'lease grant',
@@ -109,10 +117,36 @@ describe('measureCommitLatency', () => {
     await new Promise((done) => holder.close(done))
     const { method, reason } = await measureCommitLatency(probe(endpoint))
     expect([method, /ECONNREFUSED/.test(reason)]).toEqual(['etcdctl', true])
-    expect(await measureCommitLatency(probe(endpoint, { agent: undefined }))).toMatchObject({
+    expect(await measureCommitLatency(probe(endpoint, { gateway: undefined }))).toMatchObject({
       method: 'etcdctl',
       reason: 'this machine has no client certificate that every member accepts',
     })
+  })
+
+  it('reports the time that the host measured, and an upper bound if it cannot measure', async () => {
+    const timedAs = (ms: number | undefined) =>
+      measureCommitLatency(
+        probe('e', {
+          gateway: undefined,
+          fallback: { ...etcdctl().fallback, timeWrite: () => Promise.resolve(ms) },
+        }),
+      )
+    expect(await timedAs(3)).toMatchObject({ p50: 3, max: 3, isUpperBound: false })
+    expect(await timedAs(undefined)).toMatchObject({ isUpperBound: true })
+  })
+
+  it('logs in once, and sends the token with every timed write', async () => {
+    const { endpoint, calls } = await gateway(({ path, token }) => {
+      if (path === '/v3/auth/authenticate') return [200, { token: 'abc.1' }]
+      return path === '/v3/kv/put' && token !== 'abc.1'
+        ? [400, { message: 'etcdserver: user name is empty' }]
+        : undefined
+    })
+    await measureCommitLatency(
+      probe(endpoint, { count: 20, login: { user: 'root', password: () => 'secret' } }),
+    )
+    expect(calls.filter(({ path }) => path === '/v3/auth/authenticate')).toHaveLength(1)
+    expect(new Set(calls.flatMap(({ body }) => body['key'] ?? [])).size).toBe(20)
   })
 
   it('fails where a write fails, and ends the lease all the same', async () => {

@@ -86,7 +86,7 @@ export const attachEtcdctl = async (
 }
 
 /** Runs etcdctl or etcdutl as `commandAt` rewrites it, through a script that enforces the timeout. */
-const runWithTimeout = async (
+export const runWithTimeout = async (
   site: Site,
   script: string,
   argv: readonly string[],

@@ -14,6 +14,7 @@ import { errorSentence, withoutStop } from '../failure.js'
 import type { Site } from '../host/site.js'
 import { forwardedAgent, type ForwardedTls } from '../ssh/forward.js'
 import { jsonFields } from '../text.js'
+import type { PipelinedRequest } from './health/pipeline.js'
 
 /** Time on top of etcd's own request timeout, so that etcd's error arrives before ours. */
 const SLACK_MS = 3000
@@ -34,22 +35,30 @@ export const gatewayPost = (
   endpoint: string,
   requestMs = USUAL_REQUEST_MS,
   login?: EtcdLogin,
+  session = { token: '' },
 ): GatewayPost => {
-  let token = ''
   return async (path, body, timeoutMs = requestMs + SLACK_MS) => {
     const post = (to: string, what: object) =>
-      postJson(agent, new URL(to, endpoint), what, { token, timeoutMs, hasLogin: login !== undefined })
+      postJson(agent, new URL(to, endpoint), what, { ...session, timeoutMs, hasLogin: login !== undefined })
     try {
       return await post(path, body)
     } catch (error) {
       if (!login || !authenticationRefusal(errorSentence(error))) throw error
-      token = ''
+      session.token = ''
       const answer = await post('/v3/auth/authenticate', { name: login.user, password: login.password() })
-      token = String(jsonFields(answer)['token'])
+      session.token = String(jsonFields(answer)['token'])
       return post(path, body)
     }
   }
 }
+
+const gatewayHeaders = (token: string, hasLogin: boolean): Readonly<Record<string, string>> => ({
+  'Content-Type': 'application/json',
+  // Without it, etcd takes a request that has no token for one of the member itself, and never asks for the
+  // login (server/auth/store.go, AuthInfoFromTLS).
+  ...(hasLogin && { Accept: 'application/json' }),
+  ...(token !== '' && { Authorization: token }),
+})
 
 /** Posts `body` and returns the answer's text. An empty `token` is not sent. */
 const postJson = (
@@ -67,14 +76,7 @@ const postJson = (
     const call = request(url, {
       agent,
       method: 'POST',
-      headers: {
-        'Content-Type': 'application/json',
-        'Content-Length': Buffer.byteLength(text),
-        // Without it, etcd takes a request that has no token for one of the member itself, and never asks for
-        // the login (server/auth/store.go, AuthInfoFromTLS).
-        ...(hasLogin && { Accept: 'application/json' }),
-        ...(token !== '' && { Authorization: token }),
-      },
+      headers: { ...gatewayHeaders(token, hasLogin), 'Content-Length': Buffer.byteLength(text) },
     })
     const timer = setTimeout(
       () => call.destroy(new Error(`no answer within ${timeoutMs / 1000} s`)),
@@ -107,7 +109,7 @@ const postJson = (
  * from 3.6 on. Empty if it has none. A certificate with a CN is rejected in plain text
  * (server/embed/serve.go, accessController).
  */
-const gatewayErrorMessage = (text: string): string => {
+export const gatewayErrorMessage = (text: string): string => {
   if (text.startsWith('CommonName of client sending a request against gateway'))
     return 'authentication is enabled, so the JSON gateway rejects client certificates that have a common name (CN)'
   const { error, message } = jsonFields(text)
@@ -156,6 +158,11 @@ export interface LeasedWriter {
   revoke(lease: string): Promise<void>
 }
 
+export interface GatewayWriter extends LeasedWriter {
+  /** Builds the request of `put` for another connection, with the token of the last login. */
+  putRequest(key: string, value: string, lease: string): PipelinedRequest
+}
+
 /**
  * Checks for etcd's ErrLeaseNotFound (api/v3rpc/rpctypes). A lease can expire while no member is reachable.
  */
@@ -171,8 +178,9 @@ export const gatewayWriter = (
   endpoint: string,
   requestMs?: number,
   login?: EtcdLogin,
-): LeasedWriter => {
-  const post = gatewayPost(agent, endpoint, requestMs, login)
+): GatewayWriter => {
+  const session = { token: '' }
+  const post = gatewayPost(agent, endpoint, requestMs, login, session)
   return {
     grant: async (seconds) => {
       const { ID } = jsonFields(await post('/v3/lease/grant', { TTL: String(seconds) }))
@@ -180,13 +188,24 @@ export const gatewayWriter = (
       return ID
     },
     put: async (key, value, lease) => {
-      await post('/v3/kv/put', { key: base64(key), value: base64(value), lease })
+      await post('/v3/kv/put', putBody(key, value, lease))
     },
+    putRequest: (key, value, lease) => ({
+      url: new URL('/v3/kv/put', endpoint),
+      headers: gatewayHeaders(session.token, login !== undefined),
+      body: JSON.stringify(putBody(key, value, lease)),
+    }),
     revoke: async (lease) => {
       await post('/v3/lease/revoke', { ID: lease })
     },
   }
 }
+
+const putBody = (key: string, value: string, lease: string): object => ({
+  key: base64(key),
+  value: base64(value),
+  lease,
+})
 
 const base64 = (text: string): string => Buffer.from(text, 'utf8').toString('base64')
 

@@ -176,6 +176,6 @@ export const healthLine = ({ healthy, verdict }: Pick<Outcome, 'healthy' | 'verd
 /** Renders the commit latencies, one line for each endpoint. */
 export const commitLatencyLines = (latencies: readonly CommitLatency[]): readonly string[] =>
   latencies.map(
-    ({ endpoint, p50, p99, max }) =>
-      `${endpoint} commits in ${p50.toFixed(1)} ms (p50), ${p99.toFixed(1)} ms (p99), ${max.toFixed(1)} ms (slowest)`,
+    ({ endpoint, p50, p99, max, isUpperBound }) =>
+      `${endpoint} commits in ${isUpperBound ? 'at most ' : ''}${p50.toFixed(1)} ms (p50), ${p99.toFixed(1)} ms (p99), ${max.toFixed(1)} ms (slowest)`,
   )

@@ -26,6 +26,8 @@ export interface CommitLatency {
   readonly p50: number
   readonly p99: number
   readonly max: number
+  /** The figures include the start of etcdctl, or some of the path from the runner. */
+  readonly isUpperBound?: boolean
 }
 
 /** The measurements of the canary, which writes throughout a roll. */

@@ -63,7 +63,10 @@ export const renderOutputs = (outcome: Outcome): Readonly<Record<OutputName, str
   'max-latency-ms': maxLatencyText(outcome.verdict),
   'commit-latencies': JSON.stringify(
     Object.fromEntries(
-      outcome.commitLatencies.map(({ endpoint, p50, p99, max }) => [endpoint, { p50, p99, max }]),
+      outcome.commitLatencies.map(({ endpoint, p50, p99, max, isUpperBound }) => [
+        endpoint,
+        { p50, p99, max, ...(isUpperBound && { isUpperBound }) },
+      ]),
     ),
   ),
   endpoints: JSON.stringify((outcome.verdict?.endpoints ?? []).map(endpointFields)),

@@ -103,13 +103,16 @@ const exposureSection = ({ exposure }: Outcome): readonly Piece[] =>
 
 /** Renders the measurements of `commit-probe`. */
 const commitLatencySection = ({ commitLatencies }: Outcome): readonly Piece[] => {
-  const rows = commitLatencies.map(({ endpoint, p50, p99, max }) => [
+  const rows = commitLatencies.map(({ endpoint, p50, p99, max, isUpperBound }) => [
     endpoint,
-    ...[p50, p99, max].map((ms) => ms.toFixed(1)),
+    ...[p50, p99, max].map((ms) => `${isUpperBound ? '≤ ' : ''}${ms.toFixed(1)}`),
   ])
+  const notes = commitLatencies.some(({ isUpperBound }) => isUpperBound)
+    ? [block('Figures with ≤ include the start of etcdctl, or some of the network path from this machine.')]
+    : []
   return rows.length === 0
     ? []
-    : [block('### Commits, ms'), table(['Endpoint', 'p50', 'p99', 'Slowest'], rows)]
+    : [block('### Commits, ms'), table(['Endpoint', 'p50', 'p99', 'Slowest'], rows), ...notes]
 }
 
 /** Renders the location, revision and digest of the snapshot, if one was taken. */

@@ -1,9 +1,11 @@
+import { once } from 'node:events'
 import { Agent as HttpAgent } from 'node:http'
 import { Agent as HttpsAgent } from 'node:https'
 import { isIP } from 'node:net'
 import { Duplex } from 'node:stream'
 import { checkServerIdentity, connect as tlsConnect } from 'node:tls'
 import type { ClientChannel } from 'ssh2'
+import { rejectIfLate } from '../time/abort.js'
 import type { Connection } from './connect.js'
 import { type HostSession, OpenFailure } from './port.js'
 import { cachedTlsContext } from './tls.js'
@@ -45,6 +47,21 @@ export const forwardedAgent = (
     return undefined
   }
   return agent
+}
+
+/** Opens a TLS connection from the host of `session`, and waits for the handshake. Later errors close it. */
+export const openForwardedTls = async (
+  session: Pick<HostSession, 'openTcp'>,
+  address: string,
+  port: number,
+  tls: ForwardedTls,
+): Promise<Duplex> => {
+  const stream = startTls(await session.openTcp(address, port, OPEN_MS), address, tls).on('error', () => {})
+  await rejectIfLate(once(stream, 'secureConnect'), OPEN_MS).catch((error: unknown) => {
+    stream.destroy()
+    throw error
+  })
+  return stream
 }
 
 /** Starts TLS as a client on a forwarded stream, and verifies the server's certificate. */

@@ -104,7 +104,6 @@ export const disarmNoSpaceAlarm = async (
     endpoint: host.member.clientUrl,
     name: host.member.name,
     count: 1,
-    agent: undefined,
     fallback: { run: etcdctlOn(host.site), access },
     signal,
   })

@@ -1,19 +1,32 @@
 import { randomBytes } from 'node:crypto'
 import type { Agent } from 'node:http'
+import type { Duplex } from 'node:stream'
 import type { EtcdLogin } from '../../cluster/access.js'
 import {
+  consensusTimeoutMs,
   leaseGrant,
   leaseRevoke,
   putLeased,
   type EtcdctlAccess,
   type EtcdctlCommand,
   type RunEtcdctl,
+  USUAL_REQUEST_MS,
 } from '../../etcd/etcdctl.js'
 import { toAnswer, parseLeaseGrant } from '../../etcd/replies.js'
 import { Failure, errorSentence, withoutStop } from '../../failure.js'
 import { describeEndpoint } from '../../health/verdict.js'
-import { gatewayWriter, type LeasedWriter } from '../gateway.js'
+import { untilAborted } from '../../time/abort.js'
+import { gatewayErrorMessage, gatewayWriter, type GatewayWriter, type LeasedWriter } from '../gateway.js'
 import { type Percentiles, percentilesOf } from './percentiles.js'
+import { PipelineRefused, timePipelined, type Timings } from './pipeline.js'
+
+/**
+ * Connections to an endpoint with a client certificate, directly or through a host. The probe closes them.
+ */
+export interface GatewayRoute {
+  readonly agent: Agent
+  readonly connect: () => Promise<Duplex>
+}
 
 export interface CommitProbe {
   /** The login for the gateway; `fallback` has its own. */
@@ -24,13 +37,15 @@ export interface CommitProbe {
   readonly name: string
   /** The number of keys to write; at least 1. */
   readonly count: number
-  /**
-   * The agent that connects to the endpoint with a client certificate, directly or through a host. The probe
-   * destroys it. Undefined if the runner has no client certificate.
-   */
-  readonly agent: Agent | undefined
-  /** etcdctl with its own client certificate, used if there is no agent, no forwarding or no gateway. */
-  readonly fallback: { readonly run: RunEtcdctl; readonly access: EtcdctlAccess }
+  /** Absent if the runner has no client certificate. */
+  readonly gateway?: GatewayRoute | undefined
+  /** etcdctl with its own client certificate, used if the gateway cannot be. */
+  readonly fallback: {
+    readonly run: RunEtcdctl
+    readonly access: EtcdctlAccess
+    /** `timeWriteOnHost`; absent on the runner. */
+    readonly timeWrite?: (key: string, lease: string) => Promise<number | undefined>
+  }
   /** etcd's own request timeout in milliseconds; absent for the default. */
   readonly requestMs?: number
   readonly signal?: AbortSignal | undefined
@@ -39,64 +54,122 @@ export interface CommitProbe {
 /** Latencies of real commits, milliseconds. */
 export interface CommitLatencies extends Percentiles {
   readonly endpoint: string
-  /**
-   * `gateway` times only the write, on an open connection. `etcdctl` includes a process start and a
-   * handshake.
-   */
   readonly method: 'gateway' | 'etcdctl'
+  /** The figures include the start of etcdctl, or some of the path from the runner. */
+  readonly isUpperBound: boolean
   /** The reason why the gateway was not used, as a clause; empty if it was. */
   readonly reason: string
 }
 
 /**
  * Times `count` leased writes through one member, one at a time, by etcd's JSON gateway or else etcdctl. Then
- * revokes the lease and destroys `agent`. Throws Failure if the lease or a write fails, or the reason of an
- * abort.
+ * revokes the lease. Throws Failure if the lease or a write fails, or the reason of an abort.
  */
 export const measureCommitLatency = async (probe: CommitProbe): Promise<CommitLatencies> => {
-  const { endpoint, agent, fallback } = probe
+  const { endpoint, gateway, fallback } = probe
   const viaEtcdctl = async (reason: string): Promise<CommitLatencies> => {
     const writer = etcdctlWriter(fallback)
     const lease = await writer.grant(leaseSeconds(probe)).catch((error: unknown) => {
       throw writeFailure(probe, error)
     })
-    return { endpoint, method: 'etcdctl', reason, ...(await timeWrites(probe, writer, lease)) }
+    const figures = await finishWrites(probe, timeEtcdctlWrites(probe, writer, lease), () =>
+      writer.revoke(lease),
+    )
+    return { endpoint, method: 'etcdctl', reason, ...figures }
   }
-  if (!agent) return viaEtcdctl('this machine has no client certificate that every member accepts')
+  if (!gateway) return viaEtcdctl('this machine has no client certificate that every member accepts')
 
   try {
-    const writer = gatewayWriter(agent, endpoint, probe.requestMs, probe.login)
+    const writer = gatewayWriter(gateway.agent, endpoint, probe.requestMs, probe.login)
     const lease = await writer.grant(leaseSeconds(probe)).catch((error: unknown) => {
       return { unusable: errorSentence(error) }
     })
     if (typeof lease !== 'string') return await viaEtcdctl(lease.unusable)
-    return { endpoint, method: 'gateway', reason: '', ...(await timeWrites(probe, writer, lease)) }
+    const figures = await finishWrites(probe, timeGatewayWrites(probe, gateway, writer, lease), () =>
+      writer.revoke(lease),
+    )
+    return { endpoint, method: 'gateway', reason: '', ...figures }
   } finally {
-    agent.destroy()
+    gateway.agent.destroy()
   }
 }
 
 /** Returns a lease time that outlasts all writes on a slow disk. The keys expire with it if the run dies. */
-const leaseSeconds = ({ count }: CommitProbe): number => 60 + Math.ceil(count / 2)
+const leaseSeconds = ({ count }: CommitProbe): number => 60 + count
 
-/** Writes the probe's keys, revokes their lease, and returns the percentiles of the write times. */
-const timeWrites = async (probe: CommitProbe, writer: LeasedWriter, lease: string): Promise<Percentiles> => {
-  const key = `etcd-deploy/probe/${randomBytes(8).toString('hex')}`
-  const samples: number[] = []
+const probeKeys = ({ count }: CommitProbe): string[] => {
+  const prefix = `etcd-deploy/probe/${randomBytes(8).toString('hex')}`
+  return Array.from({ length: count }, (_, index) => `${prefix}/${index}`)
+}
+
+const finishWrites = async (
+  probe: CommitProbe,
+  writes: Promise<readonly Timings[]>,
+  revoke: () => Promise<void>,
+): Promise<Percentiles & Pick<CommitLatencies, 'isUpperBound'>> => {
   try {
-    for (let index = 0; index < probe.count && !probe.signal?.aborted; index++) {
-      const began = performance.now()
-      await writer.put(`${key}/${index}`, 'x', lease)
-      samples.push(performance.now() - began)
+    const timings = await writes
+    return {
+      ...percentilesOf(timings.flatMap(({ samples }) => samples)),
+      isUpperBound: timings.some(({ isUpperBound }) => isUpperBound),
     }
   } catch (error) {
+    probe.signal?.throwIfAborted()
     throw writeFailure(probe, error)
   } finally {
     // The lease expires by itself if this fails.
-    await writer.revoke(lease).catch(() => undefined)
+    await revoke().catch(() => undefined)
   }
-  probe.signal?.throwIfAborted()
-  return percentilesOf(samples)
+}
+
+/** TCP may wait for an acknowledgement after ten packets (RFC 6928), which would look like a slow write. */
+const WRITES_PER_TRIP = 8
+
+const timeGatewayWrites = async (
+  probe: CommitProbe,
+  { connect }: GatewayRoute,
+  writer: GatewayWriter,
+  lease: string,
+): Promise<readonly Timings[]> => {
+  const keys = probeKeys(probe)
+  // Some releases grant a lease without a login, so only a write is sure to get the token.
+  if (probe.login) await writer.put(keys[0]!, 'x', lease)
+  const startsClock = { url: new URL('/version', probe.endpoint) }
+  const timeoutMs = consensusTimeoutMs(probe.requestMs ?? USUAL_REQUEST_MS)
+  const timings: Timings[] = []
+  const connection = await connect()
+  try {
+    for (let trips = Math.ceil(keys.length / WRITES_PER_TRIP); trips > 0; trips--) {
+      const puts = keys
+        .splice(0, Math.ceil(keys.length / trips))
+        .map((key) => writer.putRequest(key, 'x', lease))
+      timings.push(
+        await untilAborted(timePipelined(connection, [startsClock, ...puts], timeoutMs), probe.signal),
+      )
+    }
+    return timings
+  } catch (error) {
+    const message = error instanceof PipelineRefused && gatewayErrorMessage(error.json)
+    throw message ? new Error(message) : error
+  } finally {
+    connection.destroy()
+  }
+}
+
+const timeEtcdctlWrites = async (
+  probe: CommitProbe,
+  writer: LeasedWriter,
+  lease: string,
+): Promise<readonly Timings[]> => {
+  const timings: Timings[] = []
+  for (const key of probeKeys(probe)) {
+    probe.signal?.throwIfAborted()
+    const onHost = timings.at(-1)?.isUpperBound ? undefined : await probe.fallback.timeWrite?.(key, lease)
+    const began = performance.now()
+    if (onHost === undefined) await writer.put(key, 'x', lease)
+    timings.push({ samples: [onHost ?? performance.now() - began], isUpperBound: onHost === undefined })
+  }
+  return timings
 }
 
 /** Returns a writer that starts etcdctl, and so a new connection, for each call. */

@@ -45,11 +45,11 @@ export const timingsOf = (arrivals: readonly Arrival[]): Timings => {
   return { samples, isUpperBound: false }
 }
 
-/** A response with a status other than 200. `text` has its headers and the start of its body. */
+/** A response with a status other than 200. `json` is its body, if that is JSON and came with the status. */
 export class PipelineRefused extends Error {
   constructor(
     status: string,
-    readonly text: string,
+    readonly json: string,
   ) {
     super(`HTTP status ${status}`)
   }
@@ -82,7 +82,7 @@ export const timePipelined = (
       const text = rest + piece.toString('latin1')
       rest = text.slice(1 - STATUS_LINE_LENGTH)
       for (const { 1: status = '', index } of text.matchAll(STATUS_LINE)) {
-        if (status !== '200') return reject(new PipelineRefused(status, text.slice(index)))
+        if (status !== '200') return reject(new PipelineRefused(status, jsonLineIn(text.slice(index))))
         // Pieces in one turn of the event loop were waiting in the same buffer.
         const { atMs, responses } = isSameTurn ? arrivals.pop()! : { atMs: now - began, responses: 0 }
         arrivals.push({ atMs, responses: responses + 1 })
@@ -99,6 +99,12 @@ export const timePipelined = (
     connection.on('data', receive).on('close', closed).write(outgoing)
   }).finally(() => stopListening())
 }
+
+const jsonLineIn = (response: string): string =>
+  response
+    .split('HTTP/1.')[1]
+    ?.split('\n')
+    .find((line) => line.startsWith('{')) ?? ''
 
 const pipelinedText = ({ url, headers = {}, body }: PipelinedRequest): string =>
   [

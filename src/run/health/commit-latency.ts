@@ -1,14 +1,17 @@
 import { Agent as HttpAgent } from 'node:http'
 import { Agent as HttpsAgent } from 'node:https'
+import { portOf } from '../../cluster/member.js'
 import { type RunEtcdctl, consensusTimeoutMs } from '../../etcd/etcdctl.js'
 import { etcdctlOn } from '../../host/etcdctl.js'
 import type { Site } from '../../host/site.js'
+import { timeWriteOnHost } from '../../host/time-write.js'
 import { etcdLoginOf } from '../../inputs/etcd-login.js'
 import { memberAgent, memberSites } from '../../observe/gateway.js'
 import { measureCommitLatency, type CommitProbe } from '../../observe/health/commit-probe.js'
 import { commitLatencyLines } from '../../report/lines.js'
-import { withTrustAnchors } from '../../ssh/trust-anchors.js'
-import { clientTls, readMemberCas } from '../client-tls.js'
+import { connectToEndpoint } from '../../runner/endpoint-connection.js'
+import { openForwardedTls } from '../../ssh/forward.js'
+import { clientTls, endpointTls, readMemberCas } from '../client-tls.js'
 import type { Run } from '../run.js'
 
 /**
@@ -21,33 +24,34 @@ export const probeCommits = async (run: Run, sites: readonly Site[], requestMs: 
   const tls = await clientTls(run, await readMemberCas(sites), sites)
   const targets = memberSites(desired, sites).map(({ member, site }): ProbeTarget => {
     const { name, clientUrl } = member
-    const agent = tls && memberAgent(site, member, tls)
-    const fallback = {
-      run: etcdctlOn(site),
-      access: { endpoint: clientUrl, commandTimeoutMs: consensusTimeoutMs(requestMs) },
+    const gateway = tls && {
+      agent: memberAgent(site, member, tls),
+      connect: () => openForwardedTls(site, member.address, portOf(clientUrl), tls),
     }
-    return { name, endpoint: clientUrl, agent, fallback, requestMs }
+    const access = { endpoint: clientUrl, commandTimeoutMs: consensusTimeoutMs(requestMs) }
+    const timeWrite = (key: string, lease: string) => timeWriteOnHost(site, access, key, lease)
+    const fallback = { run: etcdctlOn(site), access, timeWrite }
+    return { name, endpoint: clientUrl, gateway, fallback, requestMs }
   })
   await measureCommits(run, targets)
 }
 
 /** Measures real writes from the runner through each of `endpoints`, if `commit-probe` is set. */
 export const probeCommitsFromRunner = async (run: Run, etcdctl: RunEtcdctl): Promise<void> => {
-  const { desired, secrets } = run.inputs
+  const { desired } = run.inputs
   if (desired.health.commitProbe === 0) return
-  const tls = {
-    ca: withTrustAnchors(desired.certificates.caPem),
-    cert: secrets.clientCert,
-    key: secrets.clientKey,
-  }
+  const tls = endpointTls(run.inputs)
   const nameOf = (endpoint: string): string =>
     run.progress.verdict?.endpoints.find((seen) => seen.endpoint === endpoint)?.name ?? ''
   const targets = desired.endpoints.map((endpoint) => ({
     name: nameOf(endpoint),
     endpoint,
-    agent: endpoint.startsWith('https:')
-      ? new HttpsAgent({ keepAlive: true, ...tls })
-      : new HttpAgent({ keepAlive: true }),
+    gateway: {
+      agent: endpoint.startsWith('https:')
+        ? new HttpsAgent({ keepAlive: true, ...tls })
+        : new HttpAgent({ keepAlive: true }),
+      connect: () => connectToEndpoint(endpoint, tls),
+    },
     fallback: { run: etcdctl, access: { endpoint } },
   }))
   await measureCommits(run, targets)
@@ -70,7 +74,7 @@ const measureCommits = (run: Run, targets: readonly ProbeTarget[]): Promise<void
       })
       if (latency.method === 'etcdctl') {
         run.ci.info(
-          `${target.name || target.endpoint}: measured with etcdctl, including its startup time: ${latency.reason}`,
+          `${target.name || target.endpoint}: measured with etcdctl, ${latency.isUpperBound ? 'including' : 'without'} its startup time: ${latency.reason}`,
         )
       }
       latencies.push(latency)

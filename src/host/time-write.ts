@@ -1,0 +1,31 @@
+import { type EtcdctlAccess, etcdctlCall } from '../etcd/etcdctl.js'
+import { etcdctlError } from '../etcd/replies.js'
+import { runWithTimeout } from './etcdctl.js'
+import sh from './sh.json'
+import type { Site } from './site.js'
+
+const EXIT_NO_PIPE = 22
+/** No write is this fast. Some versions of date(1) read the clock only once. */
+const MIN_WRITE_MS = 0.05
+
+/**
+ * Writes a leased key with the host's etcdctl, and returns the duration of the write alone, in milliseconds.
+ * Returns undefined if the host cannot time it. Throws an Error of one sentence if the write fails.
+ */
+export const timeWriteOnHost = async (
+  site: Site,
+  access: EtcdctlAccess,
+  key: string,
+  lease: string,
+): Promise<number | undefined> => {
+  // Encoding the response as JSON would count towards the write.
+  const { argv, timeoutMs } = etcdctlCall(access, ['--write-out=simple', 'txn', '--interactive'])
+  const result = await runWithTimeout(site, sh['time-write'], argv, timeoutMs, [
+    `put --lease=${lease} ${key} x`,
+  ])
+  if (result.code === EXIT_NO_PIPE) return undefined
+  if (result.code !== 0) throw new Error(etcdctlError(result))
+  const [, before, after] = /^(\d{19})\n(\d{19})\n$/.exec(result.stdout) ?? []
+  const ms = before && after ? Number(BigInt(after) - BigInt(before)) / 1e6 : 0
+  return ms >= MIN_WRITE_MS ? ms : undefined
+}
