@@ -16,6 +16,7 @@ import { judgeCompared, measureGrowth, measureStatusOfAll } from './fleet.js'
 import { floorOf } from './floor.js'
 import { measureKeys } from './keys.js'
 import { acceptedAgainst, lastRelease } from './last-release.js'
+import { measureLatency } from './latency.js'
 import { describeMachine, watchStolenTime } from './machine.js'
 import { measureRestore } from './restore.js'
 import type { Measured, Result } from './result.js'
@@ -35,6 +36,7 @@ const main = async (): Promise<void> => {
     const sizes = { sizesMb: wish.diagnoseMb, rounds: wish.rounds }
     if (!(await measureDiagnose(await labUp(LAB, 3), VERSIONS[0], sizes))) process.exitCode = 1
   }
+  if (wish.latency && !(await measureLatency(await labUp(LAB, 3), VERSIONS[0]))) process.exitCode = 1
   const others = [wish.cases, wish.changes, wish.rtts].flat()
   if (others.length === 0 && !wish.restore && wish.databaseMb === 0) return
   const against = wish.against ?? lastRelease(import.meta.dirname)

@@ -8,6 +8,7 @@ export interface Wish {
   readonly cases: readonly Case[]
   readonly changes: readonly Change[]
   readonly restore: boolean
+  readonly latency: boolean
   readonly fleet: readonly FleetCase[]
   /** Round trips in milliseconds, three members each; none: nothing is delayed. */
   readonly rtts: readonly number[]
@@ -16,7 +17,9 @@ export interface Wish {
   /** Sizes of the database for `diagnose`, in rising order. */
   readonly diagnoseMb: readonly number[]
   readonly rounds: number
-  /** The bundle to measure in turn with ours: a folder, a git revision or `none`. Undefined: the last release. */
+  /**
+   * The bundle to measure in turn with ours: a folder, a git revision or `none`. Undefined: the last release.
+   */
   readonly against: string | undefined
   /** What was found goes into docs/. */
   readonly write: boolean
@@ -24,7 +27,10 @@ export interface Wish {
 
 type Environment = Readonly<Record<string, string | undefined>>
 
-/** Reads `--long` and `--write`, and BENCH_* variables, which win. Throws where an argument or a number is none. */
+/**
+ * Reads `--long` and `--write`, and BENCH_* variables, which win. Throws where an argument or a number is
+ * none.
+ */
 export const readWish = (args: readonly string[], env: Environment): Wish => {
   const unknown = args.filter((arg) => arg !== '--long' && arg !== '--write')
   if (unknown.length > 0) throw new Error(`usage: script/bench [--long] [--write]; not ${unknown.join(' ')}`)
@@ -45,6 +51,7 @@ export const readWish = (args: readonly string[], env: Environment): Wish => {
     cases: (Object.keys(CASES) as Case[]).filter(isAsked),
     changes: (Object.keys(CHANGES) as Change[]).filter(isAsked),
     restore: isAsked('restore'),
+    latency: isAsked('latency'),
     fleet: (Object.keys(FLEET_CASES) as FleetCase[]).filter(isAsked),
     members: [...numbers('BENCH_MEMBERS', long ? '1 3 5 7 9' : '3')].sort((a, b) => a - b),
     rtts: numbers('BENCH_RTT_MS', long ? '0 50 100' : ''),

@@ -19,6 +19,8 @@ export interface LabFacts {
   /** Folder of the lab: `hosts/<n>/root` in it is the file system of host n. */
   readonly dir: string
   readonly hosts: readonly LabHost[]
+  /** The machine's network interface to the lab. Host n has the network namespace `<interface>-<n>`. */
+  readonly interface: string
   readonly bridge: string
   readonly bridge6: string
   readonly ssh: {
