@@ -156,15 +156,6 @@ test('a host whose sshd alone is down is healthy, with a warning', async () => {
   )
 })
 
-test('an endpoint slower than max-latency fails the job', async () => {
-  // A TLS handshake alone takes longer than that.
-  const result = failed(await health({ ...overSsh, 'max-latency': '1ms' }))
-  expect(kindsOf(result)).toContain('latency')
-  expect(reportOf(result).failed?.why).toMatch(/etcd-\S+ \(https:\S+\) .*[0-9.]+ms, .* 1ms/)
-  expectLines(result, 0)
-  passed(await health({ ...overSsh, 'max-latency': '1m' }))
-})
-
 test('a learner that never started fails the job, which names it', async () => {
   const at = etcdctl({ url: urlOf(1) })
   const peer = `https://${addressOf(5)}:2380`

@@ -1,0 +1,82 @@
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { Duplex } from 'node:stream'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { timePipelined, timingsOf } from '../../src/observe/health/pipeline.js'
+import { measureReadLatency } from '../../src/observe/health/read-latency.js'
+import { connectToEndpoint } from '../../src/runner/endpoint-connection.js'
+
+describe('timingsOf', () => {
+  it.each([
+    ['leaves out the network path', { 102: 1, 104: 1, 107: 1, 109: 1 }, [2, 3, 2], false],
+    ['takes the mean of a batch', { 102: 1, 110: 4, 112: 1 }, [2, 2], false],
+    ['ignores a first batch', { 150: 25, 152: 1, 154: 1, 156: 1 }, [2, 2, 2], false],
+    ['ignores a late final batch', { 102: 1, 108: 3, 300: 20 }, [2], false],
+    ['gives an upper bound if all arrive together', { 120: 11 }, [12], true],
+    ['gives an upper bound if TCP holds back all but the first', { 102: 1, 200: 10 }, [20], true],
+  ])('%s', (_, responsesAt, samples, isUpperBound) => {
+    const arrivals = Object.entries(responsesAt).map(([at, responses]) => ({ atMs: Number(at), responses }))
+    expect(timingsOf(arrivals)).toEqual({ samples, isUpperBound })
+  })
+})
+
+describe('timePipelined', () => {
+  const requests = Array.from({ length: 6 }, () => ({ url: new URL('http://127.0.0.1/') }))
+  const silent = (): Duplex => new Duplex({ read: () => {}, write: (_chunk, _encoding, done) => done() })
+
+  it('treats the pieces of one buffer as one batch, wherever they are split', async () => {
+    const connection = silent()
+    const timed = timePipelined(connection, requests, 5000)
+    for (const character of 'HTTP/1.1 200 OK\r\n\r\n'.repeat(6)) connection.push(character)
+    expect((await timed).isUpperBound).toBe(true)
+  })
+
+  it('rejects if the server is silent or closes the connection', async () => {
+    await expect(timePipelined(silent(), requests, 10)).rejects.toThrow('no answer within')
+    const connection = silent()
+    const timed = timePipelined(connection, requests, 5000)
+    connection.destroy()
+    await expect(timed).rejects.toThrow('closed')
+  })
+})
+
+describe('measureReadLatency', () => {
+  const portWith = async (status: number, isClientPort = false) => {
+    const paths: unknown[] = []
+    const server = createServer(({ url }, response) => {
+      paths.push(url)
+      response.writeHead(status).end('ok')
+    })
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    onTestFinished(() => void server.close())
+    const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+    return { paths, url, isClientPort, connect: () => connectToEndpoint(url, {}) }
+  }
+
+  it.each([
+    ['3.4.5', false, '/readyz/linearizable_read'],
+    ['', false, '/readyz/linearizable_read'],
+    ['3.5.9', true, '/readyz/linearizable_read'],
+    ['3.5.9', false, '/health?exclude=NOSPACE&exclude=CORRUPT'],
+    ['3.6.1', false, '/readyz/linearizable_read'],
+  ])('reads from etcd "%s" (client port: %s) at %s', async (version, isClientPort, path) => {
+    const port = await portWith(200, isClientPort)
+    expect((await measureReadLatency(port, { version }))?.latencyMs).toBeGreaterThan(0)
+    expect(new Set(port.paths)).toEqual(new Set([path]))
+  })
+
+  it.each([301, 401, 404, 503])('does not count status %i as a read', async (status) => {
+    expect(await measureReadLatency(await portWith(status), { version: '3.6.1' })).toBeUndefined()
+  })
+
+  it.each([
+    [10, 32],
+    [400, 5],
+    [900, 0],
+  ])('after a check of %i ms sends %i reads', async (tookMs, reads) => {
+    const port = await portWith(200)
+    await measureReadLatency(port, { version: '3.6.1', tookMs })
+    expect(port.paths).toHaveLength(reads)
+  })
+})
