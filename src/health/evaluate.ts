@@ -1,6 +1,6 @@
 import type { ClusterAnswers, Expectations } from '../cluster/answers.js'
 import { causeWithEvidence, type HealthFinding } from './finding.js'
-import { type ReadLatency, withLatency } from './latency.js'
+import { withLatency } from './latency.js'
 import { stateFromMetricsPorts } from './metrics-port.js'
 import type { RuleInput } from './rule.js'
 import { HEALTH_RULES } from './rules.js'
@@ -11,9 +11,7 @@ import { stateFromAnswers } from './state.js'
 import type { HealthVerdict, RuleResult, Unchecked } from './verdict.js'
 
 /** Evaluates every health rule. The cluster is healthy unless one reports an error. */
-export const evaluateHealth = (
-  signals: HealthSignals & { readonly reads?: readonly (ReadLatency | undefined)[] },
-): HealthVerdict => {
+export const evaluateHealth = (signals: HealthSignals): HealthVerdict => {
   const input = ruleInput(signals)
   const { answers, expected, data, atOdds = [], state } = input
   const results = HEALTH_RULES.filter((rule) => rule.applies?.(input) ?? true).map((rule) => ({
@@ -45,9 +43,7 @@ export const evaluateHealth = (
   }
 }
 
-const ruleInput = (
-  signals: HealthSignals & { readonly reads?: readonly (ReadLatency | undefined)[] },
-): RuleInput => {
+const ruleInput = (signals: HealthSignals): RuleInput => {
   const probed = signals.answers ? stateFromAnswers(signals.answers) : stateFromMetricsPorts(signals.ports)
   const endpoints = probed.endpoints.map((health, index) =>
     withLatency(health, signals.reads?.[index], signals.answers ? 'etcdctl' : 'request'),

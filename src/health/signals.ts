@@ -11,6 +11,7 @@ import type { MemberPems } from '../cluster/places.js'
 import type { AtOdds } from '../cluster/raft-members.js'
 import type { MetricsRead, RaftTimeouts } from '../etcd/vital-signs.js'
 import type { HostSignals } from './host-signals.js'
+import type { ReadLatency } from './latency.js'
 import type { MetricsAnswers } from './metrics-port.js'
 
 /** Where the signals were read: on the hosts as root, only at their metrics ports, or at `endpoints`. */
@@ -46,6 +47,8 @@ export interface MemberSignals {
 export interface DetailSignals {
   /** In the order of the probed endpoints. */
   readonly members?: readonly MemberSignals[] | undefined
+  /** The timed reads, in the same order. They are repeated while one exceeds `max-latency`. */
+  readonly reads?: readonly (ReadLatency | undefined)[] | undefined
   readonly data?: { readonly divergence?: Divergence; readonly unknown?: string } | undefined
   readonly atOdds?: readonly AtOdds[] | undefined
   readonly links?: readonly PeerReport[] | undefined

@@ -21,9 +21,9 @@ import {
 } from '../runner/etcdctl.js'
 import { withSecretFile } from '../runner/files.js'
 import { certificateAtEndpoint } from '../runner/served-certificate.js'
-import { withTrustAnchors } from '../ssh/trust-anchors.js'
 import { noteCertificateDays, warnOfClientCertificate } from './certificate-expiry.js'
 import { PUBLIC_FOLDER } from './clean-up.js'
+import { endpointTls } from './client-tls.js'
 import type { Run } from './run.js'
 
 export interface RunnerTools {
@@ -57,7 +57,7 @@ export const withRunnerTools = async <T>(run: Run, work: (tools: RunnerTools) =>
     await writeFile(certFile, secrets.clientCert)
     warnOfClientCertificate(run)
     const ca = desired.certificates.caPem
-    const client = { ca: withTrustAnchors(ca), cert: secrets.clientCert, key: secrets.clientKey }
+    const client = endpointTls(run.inputs)
     const served = Promise.all(
       desired.endpoints.map(async (endpoint) => ({
         certificate: await certificateAtEndpoint(endpoint, { ...client, ca }),
