@@ -80,7 +80,9 @@ const outageCauses = ({ members, alarms }: Examination, found: readonly Cause[])
       (one) => (isSilent(one) ? one.why || 'its service does not run' : reported('member-down', one.name)),
       (names, ill) => ({
         kind: 'member-down',
-        cause: ill.every(isSilent) ? `there is no answer from ${names}` : `no read succeeds on ${names}`,
+        cause: ill.every(isSilent)
+          ? `there is no answer from ${names}`
+          : `the health check fails on ${names}`,
         next: 'if no other finding gives the reason, run operation: health, which shows the journal',
       }),
     ),

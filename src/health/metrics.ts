@@ -33,6 +33,11 @@ export const findingAmong = <Member extends { readonly name: string }, Descripti
   const ill = members.filter(evidenceOf)
   if (ill.length === 0) return []
   const names = ill.map(({ name }) => name)
-  const evidence = ill.map((one) => `${ill.length > 1 ? `${one.name}: ` : ''}${evidenceOf(one)}`).join('; ')
+  const evidence = ill
+    .map((one) => {
+      const text = evidenceOf(one) || ''
+      return ill.length === 1 || text.startsWith(`${one.name} `) ? text : `${one.name}: ${text}`
+    })
+    .join('; ')
   return [{ ...describe(names.join(', '), ill), members: names, evidence }]
 }

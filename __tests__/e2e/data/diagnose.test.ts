@@ -205,8 +205,6 @@ test('a full database is explained with a member down, without a leader, and wit
   const stopped = await diagnose()
   expect(causesIn(stopped).slice(0, 2)).toEqual(['member-down', 'database-full'])
   expect(stopped.prefixes[0]).toMatchObject({ prefix: 'bench-fill/' })
-  expect(stopped.unchecked).toEqual([
-    expect.stringContaining('no metrics'),
-    expect.stringContaining('is up to date'),
-  ])
+  for (const text of ['no metrics: the member refuses connections', 'is up to date'])
+    expect(stopped.unchecked).toContainEqual(expect.stringContaining(text))
 })
