@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { findCauses } from '../../src/health/causes.js'
 import { diagnosisLines } from '../../src/report/diagnosis.js'
 import { reportDocument } from '../../src/report/json.js'
 import { headline } from '../../src/report/lines.js'
@@ -105,4 +106,16 @@ it('is in the report and in the output', () => {
     findings: [{ kind: 'no-compaction' }],
     prefixes: [{ prefix: '/jobs/', keys: 1000, liveBytes: 104_857_600, historyBytes: 524_288_000 }],
   })
+})
+
+it('sets the output findings, and prints no label for a part that a finding lacks', () => {
+  const findings = [
+    { kind: 'settings', severity: 'warning', members: ['c'], cause: 'c: no TLS', next: '' },
+  ] as const
+  const result = { ...diagnosed({}), diagnosis: findCauses(examined(), findings), findings }
+  expect(JSON.parse(renderOutputs(result).findings)).toEqual([
+    { kind: 'settings', severity: 'warning', member: 'c', message: 'c: no TLS' },
+  ])
+  expect(JSON.stringify(diagnosisLines(result))).not.toMatch(/Evidence|Next/)
+  expect(schemaFaults(reportDocument(result))).toEqual([])
 })

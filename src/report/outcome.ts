@@ -89,6 +89,8 @@ export interface RunResults {
   readonly readings?: Readings | undefined
   /** The result of `diagnose`. */
   readonly diagnosis?: Diagnosis | undefined
+  /** The output `findings` of `diagnose`, which records no verdict. */
+  readonly findings?: HealthVerdict['findings'] | undefined
   /** The plan; absent for `health`, and if the run stopped before planning. */
   readonly plan?: ShownPlan | undefined
   /** The data that the plan was made from. */

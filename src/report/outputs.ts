@@ -94,7 +94,7 @@ export const renderOutputs = (outcome: Outcome): Readonly<Record<OutputName, str
   waves: '',
   // New outputs go here: GitLab's limit on variables drops empty ones from the end.
   diagnosis: outcome.operation === 'diagnose' ? JSON.stringify(outcome.diagnosis ?? null) : '',
-  findings: JSON.stringify((outcome.verdict?.findings ?? []).flatMap(findingEntries)),
+  findings: JSON.stringify((outcome.findings ?? outcome.verdict?.findings ?? []).flatMap(findingEntries)),
   report: outcome.reportPath ?? '',
   failure: outcome.failure ? failureText(outcome.failure) : '',
 })

@@ -2,7 +2,7 @@
 import { parseAlarms } from '../../cluster/alarms.js'
 import type { Examination, MemberExamined } from '../../cluster/diagnosis.js'
 import { errorClause, Failure } from '../../failure.js'
-import { findCauses } from '../../health/causes.js'
+import { allFindings, findCauses } from '../../health/causes.js'
 import type { HealthSignals } from '../../health/signals.js'
 import { type HealthVerdict, uncheckedItems } from '../../health/verdict.js'
 import { withCommas } from '../../health/wording.js'
@@ -98,7 +98,7 @@ const uncheckedOnMembers = (
 }
 
 /** The list of alarms needs a leader, but a member's status does not. */
-const reportedAlarms = ({ verdict, signals }: HealthResult): readonly string[] =>
+const alarmsSeenByCheck = ({ verdict, signals }: HealthResult): readonly string[] =>
   [
     ...(verdict.alarms ?? []),
     ...(signals.answers?.endpoints ?? []).flatMap(({ status }) =>
@@ -186,11 +186,12 @@ export const diagnose = (asked: Run): Promise<void> =>
     const examination = {
       windowMs: longestWindowMs(health.signals),
       members,
-      alarms: [...new Set([...reportedAlarms(health), ...(database?.alarms ?? [])])],
+      alarms: [...new Set([...alarmsSeenByCheck(health), ...(database?.alarms ?? [])])],
       ...(database && { database }),
       unchecked: [...unverified, ...uncheckedOnMembers(health.verdict, members), ...unchecked],
     }
     const findings = health.verdict.findings.filter((finding) => !isRefusedLogin(finding))
     const diagnosis = findCauses(examination, findings, run.inputs)
     run.progress.diagnosis = { ...diagnosis, notes: [...diagnosis.notes, ...(health.verdict.notes ?? [])] }
+    run.progress.findings = allFindings(diagnosis, findings)
   })

@@ -61,7 +61,7 @@ const collectMetrics = async (
   const signalsUpTo = (last: Readings, roundTrips: readonly (KernelTimes | undefined)[] = []) =>
     last.map((reading, index) => {
       const signal = metricsSignal(first[index]!, reading, members[index]?.timeouts)
-      return withNamedRoundTrips(signal, peerReports(run, verdict, last), roundTrips[index])
+      return withNamedRoundTrips(signal, peersInReadings(run, verdict, last), roundTrips[index])
     })
   // A member that was silent and is still down would only cost another timeout.
   const readAgain = (): Promise<Readings> =>
@@ -96,7 +96,7 @@ const collectMetrics = async (
   const unused = [last]
   const siteOf = (name: string) => sites.find(({ member }) => member === name)
   const links = await pollUntil(
-    async () => withOpenStreams(peerReports(run, verdict, unused.pop() ?? (await readAgain())), siteOf),
+    async () => withOpenStreams(peersInReadings(run, verdict, unused.pop() ?? (await readAgain())), siteOf),
     areAllLinked,
     {
       // An unhealthy cluster has been waited for already.
@@ -148,7 +148,7 @@ const withNamedRoundTrips = (
  * Behind a load balancer, the metrics and the status at one URL can come from different members, and several
  * URLs can lead to one member. So the ID in the metrics takes precedence.
  */
-const peerReports = (
+const peersInReadings = (
   run: Run,
   { endpoints, members, healthy }: HealthVerdict,
   readings: Readings,
