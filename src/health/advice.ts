@@ -7,6 +7,7 @@ import {
 } from '../cluster/answers.js'
 import { DIVERGED_NEXT } from '../cluster/divergence.js'
 import { OLD_MEMBERS_ADVICE } from '../cluster/raft-members.js'
+import { NO_SESSION } from './metrics-port.js'
 import { type HealthProblem, type HealthVerdict, type EndpointHealth, problemTexts } from './verdict.js'
 
 /** An alarm with the name of the member that raised it. */
@@ -81,12 +82,23 @@ export const SLOW_LOGIN = 'did not finish the login in time'
 export const SLOW_LOGIN_ADVICE =
   'a login needs CPU time for the password hash, and a write by a quorum: check the load on that host and --bcrypt-cost, and run operation: diagnose; a client certificate instead of etcd-password needs no login'
 
+const NO_LEADER_ADVICE =
+  'check that a majority of the members is running, and that they reach each other on the peer port'
+
 /** Returns advice on members that are down. Nobody can read the journal of a host that is off. */
-export const adviceOnDownMembers = (problems: readonly HealthProblem[]): string => {
+export const adviceOnDownMembers = (
+  problems: readonly HealthProblem[],
+  askedFrom: AdviceContext['askedFrom'],
+): string => {
   const down = problemTexts(problems.filter(({ kind }) => kind === 'down'))
   if (down.length > 0 && down.every((text) => text.includes(SLOW_LOGIN))) return SLOW_LOGIN_ADVICE
-  const areOff = down.map((text) => text.includes(HOST_MAY_BE_OFF))
+  const leaderless = problemTexts(problems).filter((text) => text.endsWith('sees no leader'))
+  // A member that reports this is running, so its service is not the problem.
+  if (down.length > 0 && leaderless.length >= down.length) return NO_LEADER_ADVICE
+  const areOff = down.map((text) => text.includes(HOST_MAY_BE_OFF) || text.includes(NO_SESSION))
   const onJournals = 'look at systemctl status and journalctl of the'
+  if (askedFrom === 'runner')
+    return `${onJournals} members named here, and check that their hosts are up and that no firewall blocks the client port`
   if (!areOff.includes(true)) return `${onJournals} members named here`
   const onHosts = 'check that each host that could not ask is switched on, and can be reached'
   return areOff.includes(false) ? `${onHosts}; ${onJournals} other members named here` : onHosts
@@ -120,7 +132,7 @@ export const healthAdvice = (verdict: HealthVerdict, { askedFrom }: AdviceContex
   const onRootCauses = rootCauseAdvice(verdict)
   if (onRootCauses !== '') return onRootCauses
   if (hasProblem('tls')) return adviceOnTls(askedFrom)
-  if (firstDownEndpoint(verdict)) return adviceOnDownMembers(verdict.problems)
+  if (firstDownEndpoint(verdict)) return adviceOnDownMembers(verdict.problems, askedFrom)
   const alarm = ['CORRUPT', 'NOSPACE'].find((name) => alarms.includes(name))
   if (alarm !== undefined) return alarmAdvice(alarm)
   const steps = verdict.findings.flatMap(({ severity, next }) => (severity === 'error' && next) || [])

@@ -14,7 +14,10 @@ export const NO_ALARM: HealthRule = {
         entry.memberId !== '' && health.memberId === entry.memberId ? name : [],
       ),
       cause: `${describeAlarmRaiser(entry, state.members)} has raised ${describeAlarm(entry)}`,
-      next: alarmAdvice(entry.alarm),
+      next:
+        entry.alarm === 'NOSPACE' && isOfRemovedMember(entry, state.members)
+          ? `if the remaining databases are below their quota, run etcdctl alarm disarm; otherwise ${alarmAdvice(entry.alarm)}`
+          : alarmAdvice(entry.alarm),
     })),
   unchecked: (input) => {
     const answering = (input.ports ?? []).filter(({ report }) => report.ok)
@@ -24,6 +27,15 @@ export const NO_ALARM: HealthRule = {
   },
 }
 
+/** etcd keeps an alarm when its member is removed. An empty list was not read. */
+const isOfRemovedMember = ({ memberId }: AlarmEntry, listed: readonly MemberListed[]): boolean =>
+  memberId !== '' && listed.length > 0 && !listed.some(({ id }) => id === memberId)
+
 /** Names the member that raised an alarm, or "the cluster" if the alarm has none. */
-const describeAlarmRaiser = ({ memberId }: AlarmEntry, listed: readonly MemberListed[]): string =>
-  memberId === '' ? 'the cluster' : `member ${listed.find(({ id }) => id === memberId)?.name || memberId}`
+const describeAlarmRaiser = (entry: AlarmEntry, listed: readonly MemberListed[]): string => {
+  const { memberId } = entry
+  if (isOfRemovedMember(entry, listed)) return `the removed member ${memberId}`
+  return memberId === ''
+    ? 'the cluster'
+    : `member ${listed.find(({ id }) => id === memberId)?.name || memberId}`
+}

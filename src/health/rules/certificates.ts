@@ -6,7 +6,7 @@ export const VALID_CERTIFICATES: HealthRule = memberRule({
   title: 'No certificate is due for renewal',
   subject: 'when the certificates expire',
   signal: ({ certificates }) => certificates,
-  evaluate: (members, { renewal }) => {
+  evaluate: (members, { renewal, members: all }) => {
     if (renewal === undefined) return []
     const { inputs, now } = renewal
     const due = members.filter(({ signal }) => expiryProblem([signal], inputs, now))
@@ -20,6 +20,9 @@ export const VALID_CERTIFICATES: HealthRule = memberRule({
       ({ signal, health }) => health.down && (certificateDaysLeft([signal], now) ?? 0) < 0,
     )
     const names = due.map(({ name }) => name)
-    return [{ severity: isRootCause ? 'error' : 'warning', members: names, ...problem, isRootCause }]
+    const scope = due.length < all.length && { evidence: `on ${names.join(', ')}` }
+    return [
+      { severity: isRootCause ? 'error' : 'warning', members: names, ...problem, ...scope, isRootCause },
+    ]
   },
 })

@@ -71,10 +71,11 @@ const withAdvice = (
 })
 
 const adviceOnFailedQuery = ({ kind, text }: HealthProblem, from: RuleInput['from']): string => {
-  if (kind === 'tls') return adviceOnTls(from === 'endpoints' ? 'runner' : 'hosts')
+  const askedFrom = from === 'endpoints' ? 'runner' : 'hosts'
+  if (kind === 'tls') return adviceOnTls(askedFrom)
   if (text.includes(SLOW_LOGIN)) return SLOW_LOGIN_ADVICE
   return kind === 'down'
-    ? adviceOnDownMembers([{ kind, text }])
+    ? adviceOnDownMembers([{ kind, text }], askedFrom)
     : `check the load on the hosts, and run again; ${DIAGNOSE_SLOWNESS}`
 }
 

@@ -1,0 +1,54 @@
+import { expect, it } from 'vitest'
+import { healthAdvice } from '../../src/health/advice.js'
+import { evaluateHealth } from '../../src/health/evaluate.js'
+import { NO_SESSION } from '../../src/health/metrics-port.js'
+import {
+  expected,
+  failed,
+  IDS,
+  unhealthy,
+  withAlarms,
+  withEndpoint,
+  withStatus,
+} from '../cluster/answers.fixture.js'
+import { verdictOn } from './signals.fixture.js'
+
+const TIMEOUT = 'context deadline exceeded'
+
+it('points to the peer port only if every member that is down runs without a leader', () => {
+  const answers = withStatus(1, { leader: '' })
+  const adviceWithDown = (...down: readonly number[]): string => {
+    const endpoints = answers.endpoints.map((one, at) =>
+      down.includes(at) ? { ...unhealthy(one, TIMEOUT), status: one.status } : one,
+    )
+    return healthAdvice(verdictOn({}, { ...answers, endpoints }), { askedFrom: 'hosts' })
+  }
+  expect(adviceWithDown(1)).toContain('peer port')
+  expect(adviceWithDown(1, 2)).toContain('systemctl status')
+})
+
+it('mentions the firewall if the runner gets no answer from an endpoint', () => {
+  const verdict = verdictOn(
+    { from: 'endpoints' },
+    withEndpoint(1, (one) => unhealthy(one, TIMEOUT)),
+  )
+  expect(verdict.findings[0]?.next).toContain('no firewall blocks the client port')
+  expect(healthAdvice(verdict, { askedFrom: 'runner' })).toBe(verdict.findings[0]?.next)
+})
+
+it('does not point to the journal of a host that a check without root cannot reach', () => {
+  const ports = [{ name: 'a', endpoint: 'port of a', report: failed(NO_SESSION), check: undefined }]
+  expect(evaluateHealth({ from: 'metrics', ports, expected }).findings[0]?.next).toMatch(
+    /^check that each host/,
+  )
+})
+
+it('advises disarming the alarm of a removed member before deleting any history', () => {
+  const findingFor = (memberId: string) =>
+    verdictOn({}, withAlarms({ memberId, alarm: 'NOSPACE' })).findings[0]
+  expect(findingFor('abc')).toMatchObject({
+    cause: expect.stringMatching(/^the removed member abc has raised/),
+    next: expect.stringMatching(/run etcdctl alarm disarm; otherwise .*recover-space/),
+  })
+  expect(findingFor(IDS[0]!)?.next).toMatch(/^run operation: defrag/)
+})
