@@ -40,10 +40,15 @@ fault_stall() {
   [[ $# -eq 3 && $3 =~ ^[0-9]+$ ]] || die "usage: lab/lab stall HOST SERVICE MILLISECONDS"
   require_host "$1"
   packages_need strace strace
-  local pid
+  local pid tracer
   for pid in $(cgroup_processes "host-$1"); do
-    ! grep -qs "/$2\.service$" "/proc/$pid/cgroup" ||
+    grep -qs "/$2\.service$" "/proc/$pid/cgroup" || continue
+    if [ "$3" = 0 ]; then
+      tracer=$(awk '$1 == "TracerPid:" { print $2 }' "/proc/$pid/status")
+      [ "$tracer" = 0 ] || kill -KILL "$tracer"
+    else
       detach strace -qq -f -p "$pid" -e trace=fdatasync -e "inject=fdatasync:delay_enter=${3}000" </dev/null >/dev/null 2>&1
+    fi
   done
 }
 

@@ -51,8 +51,13 @@ export const SERVICE_FAULTS = {
   hostOff: { title: 'A host is powered off', ...everywhere({ errors: ['down'] }) },
   frozen: { title: 'A process is frozen', ...downBecause('frozen') },
   crashes: { title: 'A member keeps crashing, but is up now', ...onlyRoot('warnings', 'restarts') },
-  cannotStart: { title: 'A member exits at every start', ...downBecause('restarts') },
+  cannotStart: {
+    title: 'A member exits at every start',
+    ...downBecause('stopped'),
+    sideEffects: ['restarts'],
+  },
   disabled: { title: 'A unit would not start at boot', ...onlyRoot('warnings', 'boot') },
+  clockSkew: { title: 'A clock is wrong', ...onlyRoot('warnings', 'clock') },
   fewDescriptors: {
     title: 'File descriptors are running out',
     ...everywhere({ warnings: ['file-descriptors'] }),
@@ -60,14 +65,14 @@ export const SERVICE_FAULTS = {
   noDescriptors: {
     title: 'Clients have used up the file descriptors',
     root: { errors: ['down', 'file-descriptors'] },
-    withoutRoot: { warnings: ['file-descriptors'], unchecked: ['client-port'] },
+    withoutRoot: { errors: ['file-descriptors'], unchecked: ['client-port'] },
     endpoints: { errors: ['down'], unchecked: ['file-descriptors'] },
   },
 } satisfies Record<string, Fault>
 
 export const DISK_FAULTS = {
   slowDisk: {
-    title: 'Disk syncs take 300 ms on one member',
+    title: 'Disk syncs take 120 ms on one member',
     ...everywhere({ warnings: ['slow-disk'] }),
   },
   stalledDisks: {
@@ -82,7 +87,12 @@ export const DISK_FAULTS = {
   },
   noSpace: { title: 'A disk is almost full', ...onlyRoot('warnings', 'disk-full') },
   noInodes: { title: 'A disk has no free inodes', ...onlyRoot('warnings', 'disk-full') },
-  readOnly: { title: 'A disk is read-only', ...downBecause('disk-full'), sideEffects: ['restarts'] },
+  readOnly: {
+    title: 'A disk is read-only',
+    ...downBecause('disk-full'),
+    root: { errors: ['down', 'stopped', 'disk-full'] },
+    sideEffects: ['restarts'],
+  },
   databaseDeleted: { title: 'The database file was deleted', ...onlyRoot('errors', 'data-missing') },
   walDeleted: { title: 'The WAL files were deleted', ...onlyRoot('errors', 'data-missing') },
 } satisfies Record<string, Fault>
@@ -93,11 +103,15 @@ export const DATABASE_FAULTS = {
     ...everywhere({ errors: ['data'] }),
     withoutRoot: { unchecked: ['data'] },
   },
-  nearQuota: { title: 'The database is near its quota', ...everywhere({ warnings: ['database-full'] }) },
+  nearQuota: {
+    title: 'The database is near its quota',
+    ...everywhere({ warnings: ['database-full'] }),
+    sideEffects: ['large-prefix'],
+  },
   overQuota: {
     title: 'The database has exceeded its quota',
     ...everywhere({ errors: ['alarm'] }),
-    sideEffects: FAILING_REQUESTS,
+    sideEffects: ['large-prefix'],
   },
   orphanedAlarm: { title: 'A removed member has left an alarm', ...everywhere({ errors: ['alarm'] }) },
   fragmented: { title: 'The database is mostly free pages', ...everywhere({ warnings: ['free-pages'] }) },
@@ -111,13 +125,12 @@ export const DATABASE_FAULTS = {
 export const NETWORK_FAULTS = {
   clientPortClosed: {
     title: 'A firewall blocks a client port',
-    ...everywhere({ unchecked: ['client-port'] }),
+    ...onlyRoot('warnings', 'client-port'),
     endpoints: { errors: ['down'] },
   },
   peerPortClosed: {
     title: 'A firewall blocks a peer port',
     ...everywhere({ warnings: ['peer-link'] }),
-    endpoints: { unchecked: ['peer-link'] },
   },
   partitioned: {
     title: 'A member is cut off from its peers',
@@ -126,7 +139,7 @@ export const NETWORK_FAULTS = {
   },
   slowLink: {
     title: 'The link to a member is congested',
-    ...everywhere({ warnings: ['slow-link'] }),
+    ...onlyRoot('warnings', 'slow-link'),
   },
   leaderChanges: { title: 'The leader keeps changing', ...everywhere({ warnings: ['leader-changes'] }) },
   certificateDue: {

@@ -40,9 +40,12 @@ export const sharedCertificate = (lab: Pick<Lab, 'ca'>, addresses: readonly stri
 }
 
 /** A member's pair whose certificate ends as soon as it is made. */
-export const expiredPair = (lab: Pick<Lab, 'ca'>, address: string): Promise<Pair> => {
+export const expiredPair = (lab: Pick<Lab, 'ca'>, address: string): Promise<Pair> =>
+  pairExpiringIn(lab, address, 0)
+
+export const pairExpiringIn = (lab: Pick<Lab, 'ca'>, address: string, days: number): Promise<Pair> => {
   const usage = `keyUsage=digitalSignature,keyEncipherment\nextendedKeyUsage=serverAuth,clientAuth\nsubjectAltName=IP:${address},IP:127.0.0.1\n`
-  return signedByLab(lab, '/C=CN/ST=HangZhou/L=XS/O=k8s/OU=System/CN=etcd', usage, 0)
+  return signedByLab(lab, '/C=CN/ST=HangZhou/L=XS/O=k8s/OU=System/CN=etcd', usage, days)
 }
 
 /** A certificate with the name and key of the lab's CA, which ends as soon as it is made. */

@@ -1,0 +1,155 @@
+/** Turns rows of fault-table.ts into tests: inject the fault, run every check, fix it, and check again. */
+import { describe, expect, test } from 'vitest'
+import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { causesIn, diagnosisOf } from '../support/diagnosis.js'
+import { e2eLab, LATEST, missingIn, VERSION } from '../support/lab.js'
+import { etcdctl } from '../support/roll-faults.js'
+import { passed } from '../support/shape.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
+import type { Fault } from './fault-table.js'
+import { type Check, type Checked, MODES, prepareChecks, type Reported } from './modes.js'
+
+type Inputs = Readonly<Record<string, string>>
+
+export interface Target extends AtWork {
+  readonly version: string
+  readonly check: Check
+  readonly leader: number
+  /** The host on which a fault of one member is injected. */
+  readonly follower: number
+  readonly otherFollower: number
+  readonly onFollower: (line: string) => Promise<string>
+  readonly etcdctl: (args: string, host?: number) => Promise<string>
+  /** Runs an operation, which must succeed. */
+  readonly operate: (operation: string, more?: Inputs) => Promise<void>
+}
+
+export interface Injected {
+  /** The hosts that the findings must name, and the only ones that they may; empty for none. Default: the follower. */
+  readonly hosts?: readonly number[] | 'any'
+  /** What the findings of `health` as root must say, such as the advice that `fix` follows. */
+  readonly says?: RegExp
+  readonly fix: () => Promise<unknown>
+}
+
+export const SETTLE = { timeout: 60_000, interval: 250 }
+
+type Define = (title: string, body: (target: Target) => Promise<void>) => void
+
+/** Defines tests for etcd 3.5 and 3.6. Those of one release share a cluster. */
+export const onEachRelease = (defineTests: (define: Define) => void, deployInputs: Inputs = {}): void => {
+  describe.each([VERSION, LATEST[1]])('etcd %s', (version) => {
+    let shared: { cluster: AtWork; check: Check } | undefined
+    shareUntilFailure(async () => {
+      if (missingIn(await e2eLab(), [version]).length > 0) return undefined
+      const cluster = await clusterAtWork(3, version, deployInputs)
+      shared = { cluster, check: await prepareChecks(cluster, version) }
+      return cluster.leave
+    })
+    defineTests((title, body) =>
+      test(title, async ({ skip }) => {
+        const { cluster, check } = shared ?? skip(`the mirror does not have ${version}`)
+        await body({ ...(await withRoles(cluster)), version, check })
+        await resetCounters(cluster)
+      }),
+    )
+  })
+}
+
+const withRoles = async (cluster: AtWork): Promise<Omit<Target, 'version' | 'check'>> => {
+  const { lab, hosts } = cluster
+  let leader = 0
+  await expect.poll(async () => (leader = await cluster.leaderNow()), SETTLE).not.toBe(0)
+  const [follower, otherFollower] = hosts.filter((host) => host !== leader) as [number, number]
+  return {
+    ...cluster,
+    leader,
+    follower,
+    otherFollower,
+    onFollower: (line) => lab.on(follower, `set -e; ${line}`),
+    etcdctl: (args, host = leader) => lab.on(host, `${etcdctl(lab, host)} ${args}`),
+    operate: async (operation, more) => passed(await cluster.go('', { operation, ...more })),
+  }
+}
+
+/** Restarts all members, so that the counters of etcd and systemd show nothing of an earlier fault. */
+export const resetCounters = async (cluster: AtWork): Promise<void> => {
+  const { follower, otherFollower, leader } = await withRoles(cluster)
+  // A leader would wait to transfer its leadership to a member that is stopping too.
+  for (const host of [follower, otherFollower, leader]) await cluster.lab.on(host, 'systemctl stop etcd')
+  await cluster.onAll('systemctl start etcd')
+}
+
+export const testFaults = <Id extends string>(
+  faults: Readonly<Record<Id, Fault>>,
+  injections: Readonly<Record<NoInfer<Id>, (target: Target) => Promise<Injected>>>,
+  deployInputs: Inputs = {},
+): void =>
+  onEachRelease((define) => {
+    for (const id of Object.keys(faults) as Id[])
+      define(faults[id].title, async (target) =>
+        verifyFault(faults[id], target, await injections[id](target)),
+      )
+  }, deployInputs)
+
+const verifyFault = async (fault: Fault, target: Target, injected: Injected): Promise<void> => {
+  const { hosts = [target.follower], says, fix } = injected
+  const members = hosts === 'any' ? undefined : hosts.length > 0 ? hosts.map(target.name) : ['']
+  try {
+    const checks = await Promise.all(MODES.map((mode) => target.check(mode)))
+    expect.soft(checks.flatMap((checked) => mismatches(fault, members, checked))).toEqual([])
+    const { findings } = checks[MODES.indexOf('root')]!
+    if (says) expect.soft(findings.map(({ message }) => message).join('\n')).toMatch(says)
+  } finally {
+    await fix()
+  }
+  const remaining = async () => (await target.check('root', { 'health-timeout': '30s' })).findings
+  await expect.poll(remaining, { ...SETTLE, message: 'findings after the fix' }).toEqual([])
+}
+
+/** Lists how a check differs from its row. Without `members`, a finding may name any member. */
+const mismatches = (
+  fault: Fault,
+  members: readonly string[] | undefined,
+  { mode, result, findings, unchecked }: Checked,
+): readonly string[] => {
+  const expected = fault[mode === 'status' || mode === 'diagnose' ? 'root' : mode]
+  const { errors = [], warnings = [] } = expected
+  const required = [
+    ...errors.map((kind) => ({ kind, severity: 'error' })),
+    ...warnings.map((kind) => ({ kind, severity: 'warning' })),
+  ].flatMap((finding) => (members ?? [undefined]).map((member) => ({ ...finding, member })))
+  const matches = (wanted: (typeof required)[number], found: Reported): boolean =>
+    found.kind === wanted.kind &&
+    found.severity === wanted.severity &&
+    (wanted.member ?? found.member) === found.member
+  const exitCode = errors.length > 0 && mode !== 'diagnose' ? 1 : 0
+  return [
+    ...required
+      .filter((wanted) => !findings.some((found) => matches(wanted, found)))
+      .map((wanted) => `misses ${Object.values(wanted).join(' ')}`),
+    ...findings
+      .filter((found) => !required.some((wanted) => matches(wanted, found)))
+      .filter(({ kind }) => !fault.sideEffects?.includes(kind))
+      .map((found) => `wrongly reports ${Object.values(found).join(' ')}`),
+    ...(mode === 'diagnose' ? missingInDiagnosis(result, findings) : []),
+    ...(expected.unchecked ?? [])
+      .filter((kind) => !unchecked.includes(kind))
+      .map((kind) => `does not list ${kind} as not checked`),
+    ...(result.exitCode === exitCode ? [] : [`exits with ${result.exitCode}: ${result.outputs['failure']}`]),
+  ].map((text) => `${mode} ${text}`)
+}
+
+/** The output `diagnosis` has its own released names for these kinds. */
+const DIAGNOSIS_KINDS: Readonly<Record<string, string>> = {
+  down: 'member-down',
+  leader: 'no-leader',
+  alarm: 'database-full',
+}
+
+const missingInDiagnosis = (result: Checked['result'], findings: readonly Reported[]): readonly string[] => {
+  const causes = causesIn(diagnosisOf(result))
+  return findings
+    .filter(({ kind }) => !causes.includes(DIAGNOSIS_KINDS[kind] ?? kind))
+    .map(({ kind }) => `leaves ${kind} out of the diagnosis`)
+}
