@@ -26,7 +26,7 @@ const hasRegressionGate = ({ world, task }: EngineState): boolean =>
   world.health !== undefined && restartsMembers(task)
 
 /** Reads a member's host before its restart. Returns undefined if the task restarts nothing. */
-export const readHostBeforeRestart = async (
+export const sampleHostBeforeRestart = async (
   work: EngineState,
   member: string,
 ): Promise<HostReading | undefined> => {

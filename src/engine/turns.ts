@@ -7,7 +7,7 @@ import { formatDuration } from '../time/format.js'
 import { withMembershipCheck } from './old-members.js'
 import { PASSED, type Verdict, type ClusterView, type Successor, refusalFacts } from './port.js'
 import {
-  readHostBeforeRestart,
+  sampleHostBeforeRestart,
   recordBaseline,
   requireNoEarlierRegression,
   requireNoRegression,
@@ -233,7 +233,7 @@ export const changeMemberWithChecks = async (work: EngineState, turn: Turn, act:
 /** Runs the part of a turn between its hooks. Throws RollFailure. */
 export const actBetweenGates = async (work: EngineState, turn: Turn, act: Act): Promise<void> => {
   const { member } = turn
-  const host = await readHostBeforeRestart(work, member)
+  const host = await sampleHostBeforeRestart(work, member)
   const view = await transferLeadership(work, member, await gateBefore(work, turn))
   if (host) await recordBaseline(work, member, view, host)
   if (work.signal.aborted) throw cancelledBefore(work, `${member} was touched`)
