@@ -1,6 +1,6 @@
 // The gate that stops a rolling operation at the first member that is less healthy after its restart than
-// before. The baseline stays in a marker file on that host until the member passes. Otherwise each rerun would
-// accept the damage as the normal state, and repeat it on one more host.
+// before. The baseline stays in a marker file on that host until the member passes. Otherwise each rerun
+// would accept the damage as the normal state, and repeat it on one more host.
 
 import { groupBy } from '../cluster/group-by.js'
 import { errorClause } from '../failure.js'

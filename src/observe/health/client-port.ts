@@ -38,7 +38,7 @@ const probeClientPort = async (
   return { ok: true, value: { address: `${urlHostname(clientUrl)}:${port}`, isOpen, evidence } }
 }
 
-/** sshd stalls the whole SSH connection while it resolves a name, which would distort latencies and write gaps. */
+/** sshd stalls the connection while it resolves a name, which would distort latencies and write gaps. */
 const connectByForwarding: Connect = async (from, address, port) =>
   isIpAddress(address)
     ? tryPortByForwarding(from, address, port)
