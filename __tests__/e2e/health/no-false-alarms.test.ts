@@ -1,0 +1,36 @@
+import { availableParallelism } from 'node:os'
+import { Worker } from 'node:worker_threads'
+import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { e2eLab, VERSION } from '../support/lab.js'
+import { CHECK_MODES, deployForChecks, type LoginCluster } from './login-cluster.js'
+
+/** For each of the four combinations. */
+const CHECKS = Math.ceil(Number(process.env['E2E_CHECKS'] ?? 200) / 4)
+
+const occupyAllCores = (): void => {
+  for (let core = 0; core < availableParallelism(); core++) {
+    const worker = new Worker('for (;;);', { eval: true })
+    onTestFinished(async () => void (await worker.terminate()))
+  }
+}
+
+describe.each(['a certificate', 'a password'])('a healthy cluster with %s', { tags: ['long'] }, (login) => {
+  let cluster: LoginCluster
+  beforeAll(async () => {
+    cluster = await deployForChecks(await e2eLab(), VERSION, login === 'a password')
+    return cluster.cleanUp
+  })
+
+  test.each(['idle', 'busy'])(`passes ${CHECKS} checks while the machine is %s`, async (load) => {
+    if (load === 'busy') occupyAllCores()
+    const failures: string[] = []
+    for (let number = 0; number < CHECKS; number++) {
+      const mode = CHECK_MODES[number % CHECK_MODES.length]!
+      // A long wait would hide probes that fail.
+      const inputs = { 'health-timeout': '5s', ...(load === 'idle' && { 'fail-on': 'warning' }) }
+      const { exitCode, outputs } = await cluster.check(mode, inputs)
+      if (exitCode !== 0) failures.push(`check ${number} with ${mode}: ${outputs['failure']}`)
+    }
+    expect(failures).toEqual([])
+  })
+})

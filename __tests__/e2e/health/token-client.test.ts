@@ -1,0 +1,110 @@
+/** Compares the gRPC client with etcdctl, on a real etcd on loopback. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { fetchBinaries } from '../../../lab/lab.js'
+import type { RunEtcdctl } from '../../../src/etcd/etcdctl.js'
+import { SLOW_LOGIN_ADVICE } from '../../../src/health/advice.js'
+import { judgeClusterHealth } from '../../../src/health/evaluate.js'
+import { ALARMS, askEndpoint, hashAt, HEALTH, MEMBERS, STATUS } from '../../../src/observe/ask.js'
+import { probeHealth } from '../../../src/observe/health/probe.js'
+import { tokenClient } from '../../../src/observe/token-client.js'
+import { runEtcdctlHere } from '../../../src/runner/etcdctl.js'
+import { longUnless } from '../../long.js'
+import { LATEST, OLD, VERSION } from '../support/lab.js'
+
+const PASSWORD = 'é'.repeat(20)
+const noFallback: RunEtcdctl = () => Promise.reject(new Error('etcdctl was started'))
+
+const startEtcd = async (version: string, ...flags: readonly string[]) => {
+  const binaries = fetchBinaries(version)
+  const directory = await mkdtemp(join(tmpdir(), 'etcd-deploy-token-'))
+  const urls = ['listen-client', 'advertise-client', 'listen-peer'].map(
+    (name) => `--${name}-urls=http://127.0.0.1:0`,
+  )
+  const etcd = spawn(join(binaries, 'etcd'), [
+    `--data-dir=${directory}`,
+    '--logger=zap',
+    '--enable-grpc-gateway=false',
+    ...urls,
+    ...flags,
+  ])
+  const closed = once(etcd, 'close')
+  onTestFinished(async () => {
+    etcd.kill('SIGKILL')
+    await closed
+    await rm(directory, { recursive: true })
+  })
+  let log = ''
+  etcd.stderr.on('data', (chunk: Buffer) => (log += chunk.toString()))
+  const address = () => /serving client traffic.*"address":"([^"]+)"/.exec(log)?.[1]
+  await expect.poll(address, { timeout: 60_000 }).toBeDefined()
+  const endpoint = `http://${address()}`
+  const run: RunEtcdctl = ([, ...words], ms) => runEtcdctlHere([join(binaries, 'etcdctl'), ...words], ms)
+  const etcdctl = (line: string) =>
+    run(
+      ['', `--endpoints=${endpoint}`, '--command-timeout=60s', '--dial-timeout=60s', ...line.split(' ')],
+      90_000,
+    )
+  const access = { endpoint }
+  return {
+    endpoint,
+    etcdctl,
+    byEtcdctl: { run, access },
+    as: (user: string, password = PASSWORD) => ({
+      run: noFallback,
+      access,
+      client: tokenClient(endpoint, {}, { user, password: () => password }),
+    }),
+    enableAuthentication: async () => {
+      for (const line of [`user add root:${PASSWORD}`, 'user grant-role root root', 'auth enable'])
+        expect(await etcdctl(line)).toMatchObject({ code: 0 })
+    },
+  }
+}
+
+for (const version of [OLD, VERSION, ...LATEST]) {
+  test(`gets the same answers as etcdctl ${version}`, longUnless(version === VERSION), async () => {
+    const { as, byEtcdctl, etcdctl } = await startEtcd(version, '--quota-backend-bytes=1')
+    await etcdctl('put raises NOSPACE')
+    const route = as('root')
+    expect(await askEndpoint(route, HEALTH)).toMatchObject({ value: { error: 'Active Alarm(s): NOSPACE' } })
+    // The alarm list only replaces a status that is denied, which etcd 3.4 never does.
+    for (const question of [MEMBERS, ...(version === OLD ? [] : [ALARMS]), hashAt('1'), STATUS]) {
+      const expected = await askEndpoint<unknown>(byEtcdctl, question)
+      expect(await askEndpoint<unknown>(route, question)).toEqual({ ...expected, ok: true })
+    }
+  })
+
+  test(`logs in to etcd ${version}`, longUnless(version === VERSION), async () => {
+    const { as, etcdctl, enableAuthentication } = await startEtcd(version, '--bcrypt-cost=4')
+    await etcdctl(`user add monitor:${PASSWORD}`)
+    await enableAuthentication()
+    const [root, healthy] = [as('root'), { value: { healthy: true } }]
+    expect(await askEndpoint(root, HEALTH)).toMatchObject(healthy)
+    expect(await askEndpoint(as('monitor'), HEALTH)).toMatchObject(healthy)
+    expect(JSON.stringify(await askEndpoint(as('root', 'wrong'), HEALTH))).toContain(
+      'invalid user ID or password',
+    )
+    // This invalidates all tokens.
+    for (const line of [`--user=root:${PASSWORD} auth disable`, 'auth enable'])
+      expect(await etcdctl(line)).toMatchObject({ code: 0 })
+    expect(await askEndpoint(root, hashAt('1'))).toMatchObject({ ok: true })
+  })
+}
+
+test('reports a login that outlasts the timeout', async () => {
+  const { as, endpoint, enableAuthentication } = await startEtcd(VERSION, '--bcrypt-cost=15')
+  await enableAuthentication()
+  const endpoints = [{ endpoint, name: '', client: as('root').client }]
+  const answers = await probeHealth({ endpoints, from: [noFallback], commandTimeoutMs: 700 })
+  const { findings } = judgeClusterHealth(answers, {
+    members: undefined,
+    maxLatencyMs: undefined,
+    clusterId: '',
+  })
+  expect(findings[0]).toMatchObject({ kind: 'down', next: SLOW_LOGIN_ADVICE })
+})
