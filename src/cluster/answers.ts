@@ -17,7 +17,7 @@ export interface HealthEntry {
    * empty.
    */
   readonly cause: string
-  /** The step before the read that failed, if that is known. Older releases of etcdctl do not always log it. */
+  /** The step before the read that failed, if known. Older releases of etcdctl do not always log it. */
   readonly failedAt?: 'connection' | 'login' | undefined
 }
 

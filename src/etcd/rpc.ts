@@ -24,7 +24,7 @@ const encodeMessage = (...values: readonly (string | bigint)[]): Buffer =>
     }),
   )
 
-/** Decodes a message, with integers as decimal strings. Skips unknown fields. Throws Error if it is invalid. */
+/** Decodes a message, with integers as decimal strings. Skips unknown fields. Throws if it is invalid. */
 export const decodeMessage = (message: Buffer, schema: Schema): Fields => {
   const fields = decodeProtobuf(message)
   if (fields === undefined) throw new Error('the reply is not a protocol buffer')

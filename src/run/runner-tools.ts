@@ -20,11 +20,11 @@ import {
   whyNoEtcdctl,
 } from '../runner/etcdctl.js'
 import { withSecretFile } from '../runner/files.js'
-import { certificateAtEndpoint } from '../runner/served-certificate.js'
 import { noteCertificateDays, warnOfClientCertificate } from './certificate-expiry.js'
 import { PUBLIC_FOLDER } from './clean-up.js'
 import { endpointTls } from './client-tls.js'
 import type { Run } from './run.js'
+import { certificateAtEndpoint } from './served-certificate.js'
 
 export interface RunnerTools {
   /** Runs etcdctl with the client certificate and the login of the inputs. */

@@ -52,7 +52,7 @@ export interface HealthProbe {
 
 /**
  * Collects health, status and alarms of every endpoint, and the member list. A query that is slow is never
- * repeated, because that would add load to a member that has too much. Failed queries are answers, not thrown.
+ * repeated, because that would add load to an overloaded member. Failed queries are answers, not thrown.
  * `attempt` counts the earlier probes, so that each one picks another host if a member's own cannot ask.
  */
 export const probeHealth = async (probe: HealthProbe, attempt = 0): Promise<ClusterAnswers> => {
@@ -102,7 +102,7 @@ const routeVia = (
   runner: number,
 ): EndpointRoute => ({ run: from[runner]!, access: { endpoint, commandTimeoutMs }, client })
 
-/** A member that its own host cannot connect to is almost always down, so a second host waits only briefly. */
+/** A member that its own host cannot connect to is almost always down, so a second host waits briefly. */
 const SECOND_HOST_MS = 2000
 
 /**
