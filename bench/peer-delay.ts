@@ -30,12 +30,14 @@ export const withPeerDelay = async <T>(lab: Lab, rttMs: number, work: () => Prom
         `ip daddr ${peer} tcp dport 2380 dnat to 127.0.0.1:${ports[index]}`,
         `ip daddr ${peer} tcp dport ${BYPASS_PORT} dnat to ${peer}:2380`,
       ])
+      // Any rule of the lab's own makes it install nft, and flush ours at a reset if this process is killed.
+      await lab.command('firewall', String(number), 'drop', String(BYPASS_PORT))
       nft(`table ip delay {\nchain output {\ntype nat hook output priority -100\n${rules.join('\n')}\n}\n}\n`)
-      cleanups.push(() => nft('delete table ip delay\n'))
+      cleanups.push(() => lab.command('firewall', String(number), 'off'))
     }
     await Promise.all(hosts.map(({ number }) => lab.on(number, 'systemctl restart etcd')))
     return await work()
   } finally {
-    for (const cleanup of cleanups) cleanup()
+    for (const cleanup of cleanups.toReversed()) await cleanup()
   }
 }
