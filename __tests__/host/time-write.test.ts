@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { timeWriteOnHost } from '../../src/host/time-write.js'
+import { timeWriteOnHost } from '../../src/observe/health/time-write.js'
 import { localSession, SHELLS } from './local-session.js'
 import { siteOf } from './site.js'
 

@@ -42,6 +42,13 @@ export const etcdctlAtRest = (
   { argv, timeoutMs }: TimedCommand,
 ): Promise<CommandResult> => runWithTimeout(site, sh['etcdctl-at-rest'], argv, timeoutMs, [database])
 
+/** Runs `etcdctl txn --interactive` with one request, and prints the time before and after it. */
+export const runTimedTransaction = (
+  site: Site,
+  { argv, timeoutMs }: TimedCommand,
+  request: string,
+): Promise<CommandResult> => runWithTimeout(site, sh['time-write'], argv, timeoutMs, [request])
+
 /** The standard streams of a program. */
 export interface Streams {
   readonly stdin: Readable
@@ -86,7 +93,7 @@ export const attachEtcdctl = async (
 }
 
 /** Runs etcdctl or etcdutl as `commandAt` rewrites it, through a script that enforces the timeout. */
-export const runWithTimeout = async (
+const runWithTimeout = async (
   site: Site,
   script: string,
   argv: readonly string[],

@@ -1,8 +1,7 @@
-import { type EtcdctlAccess, etcdctlCall } from '../etcd/etcdctl.js'
-import { etcdctlError } from '../etcd/replies.js'
-import { runWithTimeout } from './etcdctl.js'
-import sh from './sh.json'
-import type { Site } from './site.js'
+import { type EtcdctlAccess, etcdctlCall } from '../../etcd/etcdctl.js'
+import { etcdctlError } from '../../etcd/replies.js'
+import { runTimedTransaction } from '../../host/etcdctl.js'
+import type { Site } from '../../host/site.js'
 
 const EXIT_NO_PIPE = 22
 /** No write is this fast. Some versions of date(1) read the clock only once. */
@@ -19,10 +18,8 @@ export const timeWriteOnHost = async (
   lease: string,
 ): Promise<number | undefined> => {
   // Encoding the response as JSON would count towards the write.
-  const { argv, timeoutMs } = etcdctlCall(access, ['--write-out=simple', 'txn', '--interactive'])
-  const result = await runWithTimeout(site, sh['time-write'], argv, timeoutMs, [
-    `put --lease=${lease} ${key} x`,
-  ])
+  const command = etcdctlCall(access, ['--write-out=simple', 'txn', '--interactive'])
+  const result = await runTimedTransaction(site, command, `put --lease=${lease} ${key} x`)
   if (result.code === EXIT_NO_PIPE) return undefined
   if (result.code !== 0) throw new Error(etcdctlError(result))
   const [, before, after] = /^(\d{19})\n(\d{19})\n$/.exec(result.stdout) ?? []
