@@ -69,6 +69,7 @@ type Case = readonly [title: string, output: HostOutput, finding: string, answer
 
 const FAULTS: readonly Case[] = [
   ['a deleted database', { rows: [LOST_DATABASE] }, 'error data-missing'],
+  ['a deleted database in a container', { rows: [LOST_DATABASE], isInContainer: true }, 'error data-missing'],
   ['a deleted WAL', { rows: [LOST_WAL] }, 'error data-missing'],
   ['a deleted snap directory', { rows: ['lost|snap-directory|/d/member/snap/db|'] }, 'error data-missing'],
   ['a moved WAL', { rows: ['lost|wal|/w/0.wal|/old/0.wal'] }, 'error data-missing'],

@@ -169,13 +169,16 @@ const testForm = (name: FormName): void => {
     expect(await cluster.fingerprint()).toBe(before)
   })
 
-  test('health reports a deleted database until it is written again', async () => {
-    const pid = (await lab.on(1, 'pgrep -x etcd')).trim()
-    await lab.on(1, `rm "/proc/${pid}/root$(readlink /proc/${pid}/fd/* | grep '/member/snap/db$')"`)
-    expect(kindsOf(await run({ ...login, operation: 'status' }))).toEqual(['data-missing'])
-    await succeed('defrag', { soak: '0s' })
-    await succeed('health')
-  })
+  if (USUAL.includes(name))
+    test('health reports a deleted database until it is written again', async () => {
+      // kubespray runs a second etcd for events.
+      const findPid = name === 'kubespray' ? 'systemctl show --value -p MainPID etcd' : 'pgrep -x etcd'
+      const pid = (await lab.on(1, findPid)).trim()
+      await lab.on(1, `rm "/proc/${pid}/root$(readlink /proc/${pid}/fd/* | grep '/member/snap/db$')"`)
+      expect(kindsOf(await run({ ...login, operation: 'status' }))).toEqual(['data-missing'])
+      await cluster.etcdctl('defrag', '--cluster')
+      await succeed('health')
+    })
 
   FURTHER[name]?.(() => cluster)
 

@@ -48,16 +48,19 @@ const lostFilesAdvice = (member: CheckedMember, { members }: RuleInput): string 
     return `${keep} before you have moved the files back with mv`
   const voters = members.filter(({ health }) => !health.isLearner)
   const serving = voters.filter(({ health }) => !health.down)
+  const process = hostSignal(member, 'process')
+  const service = process?.ok ? process.value.serviceName : undefined
   // A defragmentation copies the open database to a new file (etcd server/storage/backend/backend.go).
   if (lost.every(({ kind }) => kind === 'database')) {
     const operation = `operation: defrag${faultTolerance(voters.length) === 0 ? ' with allow-downtime: true' : ''}`
-    return `${keep}; run ${serving.length < voters.length ? 'etcdctl defrag against it' : operation}, which writes the database file again`
+    // The operation needs all members, and cannot inspect the files of a container.
+    const isSupported = service !== undefined && serving.length === voters.length
+    return `${keep}; run ${isSupported ? operation : 'etcdctl defrag against it'}, which writes the database file again`
   }
   if (serving.filter((other) => knownLostFiles(other).length === 0).length < quorumOf(voters.length))
     return adviceWithoutIntactQuorum(serving)
-  const process = hostSignal(member, 'process')
-  return process?.ok && process.value.serviceName
-    ? `run operation: backup, then systemctl stop ${process.value.serviceName} on ${name}, and then operation: deploy, which replaces the member`
+  return service
+    ? `run operation: backup, then systemctl stop ${service} on ${name}, and then operation: deploy, which replaces the member`
     : `run operation: backup, and then replace ${name} with the tool that manages its container`
 }
 

@@ -9,7 +9,7 @@ import { hasCrashed } from '../service-state.js'
 const MIN_FREE_BYTES = 128 * 1024 ** 2
 const MIN_FREE_INODES = 16
 
-/** An early warning needs both a low share and a low amount, so that neither small nor large disks get one. */
+/** An early warning needs both a low share and a low amount, because disks differ widely in size. */
 const LOW_SHARE = 0.1
 const LOW_BYTES = 2 * 1024 ** 3
 const LOW_INODES = 10_000
