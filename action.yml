@@ -296,8 +296,7 @@ inputs:
   max-latency:
     description: >-
       Fails the health check if an endpoint takes longer than this, for example `500ms`. The limit applies to the
-      `latencies` output, which is a single sample that can include a TLS handshake, so leave a wide margin. There is no
-      limit by default.
+      `latencies` output. There is no limit by default.
   fail-on:
     description: >-
       The severity of a finding that fails `health` and `status`: `error` or `warning`. The advisory about a newer etcd
@@ -305,8 +304,8 @@ inputs:
   commit-probe:
     description: >-
       Number of test writes that `health` times through each endpoint for the `commit-latencies` output. The keys have a
-      lease and are removed afterwards. For accurate figures, also set `ca-key`, or `client-cert` and `client-key`;
-      otherwise each sample includes the startup time of etcdctl. `0` disables the probe. Default: `0`.
+      lease and are removed afterwards. The probe is faster and more accurate with `ca-key`, or `client-cert` and
+      `client-key`. `0` disables the probe. Default: `0`.
   max-fsync:
     description: >-
       Highest acceptable fsync latency (p99) of a new member's WAL disk, for example `20ms`. `deploy` measures each new
@@ -507,8 +506,8 @@ outputs:
     description: 'JSON list of the members: id, name, peerUrls, clientUrls, isLearner.'
   endpoints:
     description: >-
-      JSON list in the order of `hosts`: endpoint, name, memberId, healthy, tookMs, isLeader, isLearner, version,
-      dbSize, raftTerm, raftIndex, alarms, error.
+      JSON list in the order of `hosts`: endpoint, name, memberId, healthy, tookMs, latencyMethod, isLeader, isLearner,
+      version, dbSize, raftTerm, raftIndex, alarms, error. `tookMs` is the time of a health check on a new connection.
   certificate-days-left:
     description: >-
       Whole days until the first certificate in any member's chain expires, including intermediates and the CA. Negative
@@ -517,18 +516,16 @@ outputs:
   # Latency
   latencies:
     description: >-
-      JSON object that maps each endpoint to the duration of its health check, in milliseconds. Each value is one sample
-      from `etcdctl endpoint health`: a linearizable read on a new connection, which can include the TLS handshake.
-      Without sudo, the value is the duration of a request from the runner to the metrics port. For an endpoint that
-      does not respond, the value is the time until the check gave up.
+      JSON object that maps each endpoint to the median time of a linearizable read, in milliseconds, without connection
+      setup or the network path from the runner. If the endpoint's `latencyMethod` is not `reads`, the value is only an
+      upper bound, or the time until the check gave up.
   max-latency-ms:
     description: Highest value in `latencies`, in milliseconds.
   commit-latencies:
     description: >-
       JSON object that maps each endpoint to the p50, p99 and max duration of the `commit-probe` writes, in
-      milliseconds. Writes are timed on the runner, so they include the network path to the member. If etcd's JSON
-      gateway cannot be used, for example without a client certificate, each write also starts etcdctl. The figures are
-      then many times higher, and the log reports "measured with etcdctl".
+      milliseconds. Process startup, connection setup and the network path from the runner are excluded, unless the
+      entry has `isUpperBound`.
 
   # Plan
   plan:

@@ -158,9 +158,9 @@ inputs:
 
   # 健康检查
   health-timeout: 等待成员恢复健康的最长时间，例如 `60s`。
-  max-latency: 任一 endpoint 的响应时间超过此值时，健康检查失败，例如 `500ms`。该限制针对输出 `latencies`，它只是一次采样，且可能包含 TLS 握手，因此请留足余量。默认不限制。
+  max-latency: 任一 endpoint 的响应时间超过此值时，健康检查失败，例如 `500ms`。该限制针对输出 `latencies`。默认不限制。
   fail-on: 使 `health` 和 `status` 失败的问题级别：`error` 或 `warning`。有关 etcd 新版本的提示不算问题。
-  commit-probe: '`health` 通过每个 endpoint 写入的 key 数量，用来测量写入耗时（见输出 `commit-latencies`）。这些 key 由租约自动删除。要得到准确的数值，请同时设置 `ca-key`，或 `client-cert` 和 `client-key`；否则每次采样都包含 etcdctl 的启动时间。0 表示不写入。'
+  commit-probe: '`health` 通过每个 endpoint 写入的 key 数量，用来测量写入耗时（见输出 `commit-latencies`）。这些 key 由租约自动删除。同时设置 `ca-key`，或 `client-cert` 和 `client-key` 时，测量更快、更准确。0 表示不写入。'
   max-fsync: >-
     新成员所在磁盘同步一次 etcd 日志写入的耗时（p99）超过此值时，拒绝在该磁盘上创建成员，例如 `20ms`。每个新成员的磁盘都会在发送二进制包的同时测量，超过
     10 ms 时给出警告。默认不限制。
@@ -247,13 +247,13 @@ outputs:
   version: 各 endpoint 运行的 etcd 版本中最低的一个。
   members: 成员列表，JSON：id、name、peerUrls、clientUrls、isLearner。
   endpoints: >-
-    JSON 列表，顺序与 `hosts` 相同：endpoint、name、memberId、healthy、tookMs、isLeader、isLearner、version、dbSize、raftTerm、raftIndex、alarms、error。
+    JSON 列表，顺序与 `hosts` 相同：endpoint、name、memberId、healthy、tookMs、latencyMethod、isLeader、isLearner、version、dbSize、raftTerm、raftIndex、alarms、error。`tookMs` 是在新连接上完成一次健康检查的耗时。
   certificate-days-left: 各成员的证书链（包括中间证书和 CA）中最早到期的证书还剩多少整天。过期后为负数。没有 sudo 的 `health` 不输出此值。
 
   # 延迟
-  latencies: JSON 对象：每个 endpoint 的健康检查所用的毫秒数。每个值是 `etcdctl endpoint health` 的一次采样：在新连接上做一次线性一致读，可能包含 TLS 握手。没有 sudo 时，该值是从 runner 到 metrics 端口的一次请求的耗时。endpoint 无响应时，该值是检查放弃之前等待的时间。
+  latencies: JSON 对象：每个 endpoint 的线性一致读耗时中位数，毫秒，不含建立连接和从 runner 到成员的网络耗时。如果该 endpoint 的 `latencyMethod` 不是 `reads`，该值只是上限，或是检查放弃之前等待的时间。
   max-latency-ms: '`latencies` 中的最大值，毫秒。'
-  commit-latencies: JSON 对象：通过每个 endpoint 实际写入的 p50、p99 和最大延迟，毫秒；见 `commit-probe`。在 runner 上计时，因此包含到成员的网络耗时。无法使用 etcd 的 JSON 网关时（例如没有客户端证书），每次写入还要启动 etcdctl，数值会高出许多倍，日志中会注明“measured with etcdctl”。
+  commit-latencies: JSON 对象：通过每个 endpoint 实际写入的 p50、p99 和最大延迟，毫秒；见 `commit-probe`。不含进程启动、建立连接和从 runner 到成员的网络耗时，带有 `isUpperBound` 的条目除外。
 
   # 计划
   plan: 计划，JSON：`kind`、`summary`、`stages`（各阶段及其原因）、`differences`（差异）和 `findings`（发现的问题）。

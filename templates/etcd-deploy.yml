@@ -266,8 +266,7 @@ spec:
       default: ""
     max-latency:
       description: Fails the health check if an endpoint takes longer than this, for example `500ms`. The limit applies to the
-        `latencies` output, which is a single sample that can include a TLS handshake, so leave a wide margin. There is
-        no limit by default.
+        `latencies` output. There is no limit by default.
       default: ""
     fail-on:
       description: "The severity of a finding that fails `health` and `status`: `error` or `warning`. The advisory about a
@@ -275,8 +274,8 @@ spec:
       default: ""
     commit-probe:
       description: "Number of test writes that `health` times through each endpoint for the `commit-latencies` output. The
-        keys have a lease and are removed afterwards. For accurate figures, also set `ca-key`, or `client-cert` and
-        `client-key`; otherwise each sample includes the startup time of etcdctl. `0` disables the probe. Default: `0`."
+        keys have a lease and are removed afterwards. The probe is faster and more accurate with `ca-key`, or
+        `client-cert` and `client-key`. `0` disables the probe. Default: `0`."
       default: ""
     max-fsync:
       description: Highest acceptable fsync latency (p99) of a new member's WAL disk, for example `20ms`. `deploy` measures
