@@ -23,6 +23,7 @@ const withSlowLeader = (isSlow: (calls: readonly string[], looks: number) => boo
     restartEngine({
       isDue: () => Promise.resolve(true),
       openTurn: () => Promise.resolve(),
+      restartFrozen: (member) => run.world.restart(member),
       reboot: () => Promise.resolve(),
       closeTurn: () => Promise.resolve(closed()).then(() => undefined),
     })(

@@ -1,5 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
+import { once } from 'node:events'
 import { chmodSync, mkdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
 import { type AddressInfo, createServer } from 'node:net'
 import { userInfo } from 'node:os'
@@ -198,6 +199,26 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
     }).finally(() => child.kill())
     expect(facts.binaries.etcd).toEqual({ sha256: '-', version: '3.5.16' })
     expect(facts.process?.exeSha256).toMatch(digest)
+  })
+
+  it.each([
+    ['true', undefined, false],
+    ['rm snap/db', 'snap/db', true],
+    ['cp snap/db copy && mv copy snap/db', 'snap/db', true],
+    ['rm snap/*', 'snap/db', false],
+    ['rm snap/db wal/*', 'wal', false],
+    ['rm wal/1.wal', undefined, false],
+  ])('reports the deleted files of a running member after %s', async (command, path, isRewritable) => {
+    const cwd = join(folder, 'data/member')
+    for (const file of ['snap/db', 'snap/1-1.snap', 'wal/1.wal', 'wal/2.wal']) put(join(cwd, file), '')
+    const script = `exec 3<snap/db 4<wal/1.wal 5<wal/2.wal; ${command}; echo; exec sleep 60`
+    const child = spawn('sh', ['-c', script], { cwd })
+    await once(child.stdout, 'data')
+    const { deleted } = await readFacts(session, {
+      layout: { ...layout(), serviceName: `pid:${child.pid}` },
+      ports: [],
+    }).finally(() => child.kill())
+    expect(deleted).toEqual(path && { path: join(cwd, path), isRewritable })
   })
 
   it.each([

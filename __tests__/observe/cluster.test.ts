@@ -99,7 +99,7 @@ describe('observeCluster', () => {
         raft: { term: '3', index: '9007199254740993' },
       },
     ])
-    expect(silent).toEqual([{ member: 'etcd-3', reason: 'context deadline exceeded' }])
+    expect(silent).toEqual([{ member: 'etcd-3', reason: 'context deadline exceeded', statusTimedOut: true }])
   })
 
   it('tells each alarm once, however many members report it', () => {

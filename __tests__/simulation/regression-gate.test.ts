@@ -32,6 +32,7 @@ const closedByReboots = async (fault: Fault): Promise<readonly string[]> => {
     const engine = restartEngine({
       isDue: () => Promise.resolve(true),
       openTurn: (member) => world.audit(member, ''),
+      restartFrozen: (member) => world.restart(member),
       reboot: (member) => world.restart(member),
       closeTurn: () => Promise.resolve(undefined),
     })

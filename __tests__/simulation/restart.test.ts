@@ -13,6 +13,7 @@ const simulateRestart = (scenario: Scenario, act: 'restart' | 'reboot', rules = 
     restartEngine({
       isDue: () => Promise.resolve(true),
       openTurn: (member) => world.audit(member, ''),
+      restartFrozen: (member) => world.restart(member),
       reboot: (member, wake) => world.restart(member).then(() => world.sleep(5_000, wake)),
       closeTurn: (member) => world.audit(member, '').then(() => undefined),
     })({ ...task, act }, policy, world, signal, rules)

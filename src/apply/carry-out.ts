@@ -128,7 +128,7 @@ const EXECUTORS: { readonly [O in keyof Contexts]: Executors<StageKindOf<O>, Con
     disarm: defrag.disarmNoSpaceAlarm,
     verify,
   },
-  restart: { ...AROUND_TURNS, restart: restart.restartInTurn },
+  restart: { ...AROUND_TURNS, thaw: restart.thawMembers, restart: restart.restartInTurn },
   reboot: { ...AROUND_TURNS, reboot: restart.restartInTurn },
   restore: {
     fetch: bootstrap.fetchReleases,

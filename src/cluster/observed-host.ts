@@ -157,10 +157,10 @@ export interface ProcessFact {
   /** SHA-256 of `/proc/PID/exe`. If that equals the etcd in `bin-dir`, it is that one's `sha256`. */
   readonly exeSha256: string
   readonly argv: readonly string[]
-  /**
-   * True if the CA file changed after the process started, the only time that it reads it. Absent if unknown.
-   */
+  /** True if the CA file changed after the process read it at its start. Absent if unknown. */
   readonly caChangedSince?: boolean
+  /** Set if a stop signal or the cgroup freezer keeps the process from running. */
+  readonly suspended?: 'signal' | 'freezer'
 }
 
 export interface BinaryFact {
@@ -313,7 +313,9 @@ export interface HostObserved extends HostHistory {
   readonly unitHolds?: readonly string[]
   /** The cluster and member that the data belongs to; absent if the WAL is missing or unreadable. */
   readonly dataOf?: DataIdentity
-  /** etcd's error if it exited because its WAL or database is damaged. */
+  /** A deleted database file or WAL. `isRewritable`: a defragmentation restores all that is missing. */
+  readonly deleted?: { readonly path: string; readonly isRewritable: boolean }
+  /** Why a member that is down cannot start from its WAL or database, usually as etcd's error. */
   readonly damaged?: string
   /**
    * Term and index of the last entry in the member's newest raft snapshot, as decimal text. That entry was
@@ -345,9 +347,7 @@ export interface HostObserved extends HostHistory {
     /** A mount point in /etc/fstab, at or above it, that is not mounted; absent if there is none. */
     readonly unmounted?: string
   }
-  /**
-   * Mount points in /etc/fstab, at or above `data-dir` or `wal-dir`, that are not mounted; absent if none.
-   */
+  /** Unmounted entries of /etc/fstab at or above `data-dir` or `wal-dir`; absent if none. */
   readonly unmounted?: readonly string[]
   /** Directories on our paths that users other than root can write to; absent if none. */
   readonly exposed?: readonly ExposedFact[]

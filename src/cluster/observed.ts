@@ -58,6 +58,8 @@ export interface AccessRefused {
 
 /** A member that was asked and did not answer as it should. */
 export interface SilentMember {
+  /** Set if even the status request, which needs no quorum, timed out. */
+  readonly statusTimedOut?: true
   readonly member: string
   /** One clause. */
   readonly reason: string

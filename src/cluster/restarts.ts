@@ -49,6 +49,8 @@ export interface BootFacts {
   readonly missing: readonly string[]
   /** Set if the service's process has the database and the log open that its settings name. */
   readonly holdsData?: true
+  /** Set if the process is writing a new database file, during which it may not answer. */
+  readonly isWritingDatabase?: true
   /** Whether the host asks for a reboot, and why. From here on, only `reboot` has facts. */
   readonly need?: { readonly answer: 'yes' | 'no' | 'unknown'; readonly reason: string }
   readonly fleeting: readonly FleetingPath[]

@@ -55,16 +55,17 @@ export const defragmentMember: Act = async (work, { member }, before) => {
 }
 
 /**
- * Waits until all members are healthy, and returns that view. Throws RollFailure if they are not in time, if
- * the member has become the leader again, or if the run is cancelled.
+ * Waits until all members but `except` are healthy, and returns that view. Throws RollFailure if they are not
+ * in time, if the member has become the leader again, or if the run is cancelled.
  */
 export const checkBeforeOutage = async (
   work: EngineState,
   member: string,
   before: ClusterView,
+  except: readonly string[] = [],
 ): Promise<ClusterView> => {
   const { world, policy, task } = work
-  const rest = judgeAllExcept(work, [])
+  const rest = judgeAllExcept(work, except)
   const judge = (view: ClusterView, index: string | undefined): Verdict => {
     const leads = voterNames(task).length > 1 && findLeader(view)?.name === member
     return leads

@@ -31,6 +31,8 @@ export interface RestartHosts {
   isDue(member: string): Promise<boolean>
   /** Notes on the host that the turn has begun, so that a later run can tell how far it came. */
   openTurn(member: string): Promise<void>
+  /** Restarts a member that does not answer, and kills its process if that does not stop soon. */
+  restartFrozen(member: string): Promise<void>
   /** Reboots the host, and waits until it is back and locked again, or `wake` is aborted. */
   reboot(member: string, wake: AbortSignal): Promise<void>
   /** Notes that the turn is over. If services that ran before a reboot are down, says so instead. */
@@ -39,6 +41,22 @@ export interface RestartHosts {
 
 /** The rules of a roll, except that a restart repairs nothing: any unhealthy member blocks it. */
 export const RESTART_RULES: RollRules = { ...ROLL_RULES, nextMember: DEFRAGMENT_RULES.nextMember }
+
+/**
+ * Returns `RESTART_RULES`, except that the members in `frozen` go first while they still do not answer. Any
+ * other unhealthy member blocks that, because a frozen member may still vote.
+ */
+export const rulesToRevive = (frozen: readonly string[]): RollRules => ({
+  ...RESTART_RULES,
+  nextMember: (view, task, done, sick) => {
+    const others = sick.filter(
+      ({ member }) => !frozen.includes(member) || done.includes(member) || findMember(view, member)?.status,
+    )
+    return sick[0] && others.length === 0
+      ? { kind: 'next', member: sick[0].member }
+      : RESTART_RULES.nextMember(view, task, done, others)
+  },
+})
 
 /** Makes a call on a member's host. Throws RollFailure with `stop` and the facts of its error. */
 const callOrStop = async <T>(work: EngineState, stop: Stop, call: () => Promise<T>): Promise<T> => {
@@ -56,18 +74,20 @@ const callOrStop = async <T>(work: EngineState, stop: Stop, call: () => Promise<
 /** Returns the act that restarts a member or reboots its host, and waits until the member stays healthy. */
 const restartAsItIs =
   (hosts: RestartHosts): Act =>
-  async (work, { member }, before) => {
+  async (work, { member, sick }, before) => {
     const { world, task, signal } = work
     const { done } = wordsForTask(task)
     await callOrStop(work, { what: `it was not ${done}`, member, shown: true }, () => hosts.openTurn(member))
-    const view = await checkBeforeOutage(work, member, before)
+    const view = await checkBeforeOutage(work, member, before, sick)
     const isReboot = task.act === 'reboot'
     const what = isReboot ? 'the reboot of its host is not complete' : 'it could not be restarted'
     enterPhase(work, member, isReboot ? 'reboot' : 'restart')
     await callOrStop(work, { what, member, inHand: true, shown: isReboot }, () =>
       isReboot
         ? hosts.reboot(member, signal).finally(() => world.noteRestart(member))
-        : world.restart(member),
+        : sick.includes(member)
+          ? hosts.restartFrozen(member).finally(() => world.noteRestart(member))
+          : world.restart(member),
     )
     // A new boot may give etcd the PID that it had before.
     await requireHealthyAgain(work, member, isReboot ? undefined : findMember(view, member)?.mainPid)

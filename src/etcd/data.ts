@@ -18,6 +18,7 @@ const DAMAGE_PATTERNS = [
   /\bPage expected to be\b|\bpage \d+ already freed\b|\bunexpected fault address\b/,
   /\bdoes not match with snapshot\b|\bof the backend is missing\b/,
   /\btocommit\(\d+\) is out of range\b/,
+  /\bfailed to find database snapshot file\b/,
   // Since 3.5.36, 3.6.17 and 3.7.4.
   /\bexceeds the last WAL entry index\b|\bfailed to unmarshal raft entry\b/,
 ]

@@ -14,6 +14,7 @@ import type {
 } from '../cluster/observed-host.js'
 import { tlsFilePaths, type FileRole, STATE_DIR, unitName, unitPath, UNIT_DIR } from '../cluster/places.js'
 import { Failure } from '../failure.js'
+import { visibleLine } from '../text.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 import { parseHostHistory, withoutUncoveredUnit } from './history.js'
 import { parseEtcds } from './parse-etcds.js'
@@ -219,6 +220,7 @@ export const parseFacts = (input: FactsText): HostObserved => {
   const binaries = parseBinaries(all('binary'))
   const process = parseProcess(output, layout, binaries.etcd)
   const account = parseAccount(first('user'))
+  const [deleted, rewritable] = first('deleted') ?? []
   const hasStoppedUnit = process === undefined && output.texts.has('unit')
   const unitHolds = all('holds').flatMap(([unit, dir = '']) => (unit === unitName(layout) ? [dir] : []))
   return withoutUncoveredUnit({
@@ -233,6 +235,7 @@ export const parseFacts = (input: FactsText): HostObserved => {
     files: filesByRole(layout, (label, path) => parseFile(output, label, path)),
     ...(first('kubernetes') && { kubernetesCertificates: values('kubernetes') }),
     hasMemberData: first('data') !== undefined,
+    ...(deleted && { deleted: { path: visibleLine(deleted), isRewritable: rewritable === 'rewritable' } }),
     ...parseRaftSnapshotName(first('snap')?.[0]),
     ...parseInaccessiblePath(first('locked')),
     ...(first('address') === undefined ? {} : { addresses: values('address') }),
@@ -357,10 +360,12 @@ const parseProcess = (
   const [pid, argv] = all('process').find(([, line]) => line) ?? []
   if (pid === undefined) return undefined
   const exe = first('exe')?.[0]
+  const suspended = first('suspended')?.[0]
   return {
     pid: Number(pid),
     exeSha256: (exe === 'same' ? installed?.sha256 : exe) ?? '',
     argv: decodeArgv(argv),
+    ...((suspended === 'signal' || suspended === 'freezer') && { suspended }),
     ...caChangedSinceStart(stats.get(tlsFilePaths(layout).ca)?.changed, first('born')?.[0]),
   }
 }

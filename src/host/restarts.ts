@@ -69,6 +69,7 @@ export const readBootFacts = async (
     }),
     missing: all('missing').map(([path = '']) => path),
     ...(all('holds').length > 0 && { holdsData: true }),
+    ...(all('writing').length > 0 && { isWritingDatabase: true }),
     ...(need && {
       need: { answer: NEEDS.find((one) => one === need[0]) ?? 'unknown', reason: need[1] ?? '' },
     }),
@@ -154,6 +155,17 @@ export const forgetTurn = async (site: BootSite, operation: RestartOperation): P
     label: `delete the note of the ${operation}`,
     script: sh['forget-turn'],
     args: bootArguments(site, operation),
+    timeoutMs: 30_000,
+  })
+}
+
+/** Resumes the member's process if it is suspended. Throws Failure. */
+export const thawService = async (site: Site): Promise<void> => {
+  const { serviceName } = site.layout
+  await runScript(site, {
+    label: `resume ${serviceName}`,
+    script: sh['thaw-service'],
+    args: [serviceName],
     timeoutMs: 30_000,
   })
 }

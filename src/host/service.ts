@@ -204,14 +204,15 @@ export const startStopped = async (site: Site): Promise<void> => {
 
 /**
  * Restarts the service, under its new unit if a hand-over is staged. Waits until systemd reports on the new
- * process; etcd may take seconds to stop. Waits for readiness only during the first 2 s. Throws Failure.
+ * process; etcd may take seconds to stop. Waits for readiness only during the first 2 s. A suspended
+ * process is killed at once. Throws Failure.
  */
-export const restartService = async (site: Site): Promise<void> => {
+export const restartService = async (site: Site, killAfterSeconds?: number): Promise<void> => {
   const { serviceName } = site.layout
   await runScript(site, {
     label: `restart ${serviceName}`,
     script: sh['restart-service'],
-    args: [serviceName, `${STATE_DIR}/${serviceName}`],
+    args: [serviceName, `${STATE_DIR}/${serviceName}`, String(killAfterSeconds ?? '')],
     timeoutMs: 120_000,
     what: `cannot restart the service ${serviceName}`,
   })

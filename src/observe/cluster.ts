@@ -16,6 +16,10 @@ import { isHostOf, type SeenHost } from './links.js'
 /** A short limit: a live member answers in milliseconds, and a dead one must not hold up the others. */
 const COMMAND_TIMEOUT_MS = 3000
 
+/** etcdctl also reports a timeout for a closed port or a rejected certificate, and then adds that cause. */
+const isUnexplainedTimeout = (reason: string): boolean =>
+  reason.includes('deadline exceeded') && !/x509|tls:|refused|unreachable|no route/.test(reason)
+
 /** A host with the results of the commands of `memberCommands`. */
 export interface HostWithResults extends SeenHost {
   readonly results: readonly CommandResult[]
@@ -107,7 +111,8 @@ export const observeCluster = (hosts: readonly HostWithResults[]): ClusterSeen =
   })
   const silent = replies.flatMap(({ member, answer, status }) => {
     const failed = [answer, status].find(({ ok }) => !ok)
-    return failed?.ok === false ? [{ member, reason: failed.reason }] : []
+    const timedOut = !status.ok && isUnexplainedTimeout(status.reason) && { statusTimedOut: true as const }
+    return failed?.ok === false ? [{ member, reason: failed.reason, ...timedOut }] : []
   })
   const answered = replies.flatMap(({ member, answer }) => (answer.ok ? [{ member, ...answer.value }] : []))
   const ids = answered.map(({ clusterId }) => clusterId)

@@ -156,12 +156,21 @@ export const retryAtCurrentAddress = async (
 
 /**
  * Reads from the journal whether a failed etcd rejected its key and certificate, or else found its data
- * damaged. Returns `{}` if etcd runs, was stopped, or exited for another reason. Never throws.
+ * damaged. A missing database counts as damage without a failed start. Returns `{}` if etcd runs, or is down
+ * for another reason. Never throws.
  */
 export const observeExitReason = async (
   site: Site,
-  { service, process }: Pick<HostObserved, 'service' | 'process'>,
+  {
+    service,
+    process,
+    deleted,
+    raftSnapshot,
+  }: Pick<HostObserved, 'service' | 'process' | 'deleted' | 'raftSnapshot'>,
 ): Promise<Pick<HostObserved, 'pairRefused' | 'damaged'>> => {
+  // Until its first raft snapshot, etcd rebuilds a missing database from the WAL.
+  if (process === undefined && deleted && (raftSnapshot || !deleted.isRewritable))
+    return { damaged: `${deleted.path} is missing` }
   const ended = service.activeState === 'failed' || service.subState.startsWith('auto-restart')
   if (process !== undefined || !ended) return {}
   const { said } = exitReasonInJournal(await lastStartJournal(site))

@@ -23,6 +23,7 @@ import {
 } from './plan.js'
 import { refusalOfUnknownSurvivor } from './recovery/force.js'
 import { withRecoveryOptions } from './recovery/lost-quorum.js'
+import { withStuckMembers } from './recovery/stuck-members.js'
 import { planUnfinishedRestore } from './restore/cancel.js'
 import { membersIn } from './stage.js'
 import { workFingerprint } from './steps/digest.js'
@@ -50,7 +51,7 @@ export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): P
   if (early) return { plan: early, target: { ...asked, waypoints: [], isFinal: false }, logLines: [] }
   const first = planWholeStep(asked, observed, options)
   const checked = blockNewRisks(withRecoveryOptions(first.plan, asked, observed), asked, observed)
-  const plan = withUnfinishedRestore(checked, observed)
+  const plan = withUnfinishedRestore(withStuckMembers(checked, asked, observed), observed)
   if (plan.kind === 'blocked') return { ...first, plan: withHiddenEdits(plan, observed) }
   const step = {
     plan: withClientNotes(

@@ -3,18 +3,24 @@ import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { RestartOperation } from '../../cluster/operations.js'
 import type { RollResult, RollTask } from '../../engine/port.js'
-import { finishTurnsEngine, RESTART_RULES, restartEngine, type RestartHosts } from '../../engine/restart.js'
+import {
+  finishTurnsEngine,
+  RESTART_RULES,
+  restartEngine,
+  type RestartHosts,
+  rulesToRevive,
+} from '../../engine/restart.js'
 import { RollFailure } from '../../engine/stop.js'
 import { Failure, kindsOf } from '../../failure.js'
 import type { RunLock } from '../../host/lock.js'
-import { closeTurn, forgetTurn, openTurn } from '../../host/restarts.js'
-import type { AuditEntry } from '../../host/service.js'
+import { closeTurn, forgetTurn, openTurn, thawService } from '../../host/restarts.js'
+import { type AuditEntry, restartService } from '../../host/service.js'
 import type { Site } from '../../host/site.js'
 import { hostOf } from '../../plan/bootstrap/evidence.js'
 import { comebackFindings } from '../../plan/restart/comeback.js'
 import { pendingEdits } from '../../plan/restart/edits.js'
 import { adviceOnServicesDown, strandedServiceFindings } from '../../plan/restart/neighbours.js'
-import { bootFactsOf, describeEdits, unknownNeedWarning } from '../../plan/restart/turns.js'
+import { bootFactsOf, describeEdits, frozenMembersIn, unknownNeedWarning } from '../../plan/restart/turns.js'
 import type { Item, StageItems } from '../../plan/stage.js'
 import { listUnits } from '../../plan/warnings/dependents.js'
 import { hostsOfItems, onAllHosts, type VerifyingContext } from '../context.js'
@@ -33,6 +39,9 @@ export interface RestartContext extends VerifyingContext {
 }
 
 type Turn = StageItems['reboot']
+
+/** Enough for a hung leader to try a leadership transfer, which times out after 7 s by default. */
+const HUNG_STOP_SECONDS = 10
 
 /** Builds the engine's task, with the members in the order of their turns. */
 const restartTask = (context: RestartContext, items: readonly Item[]): RollTask => {
@@ -93,6 +102,7 @@ const restartHosts = (context: RestartContext, items: readonly Turn[], spared: S
       return isDue
     },
     openTurn: async (member) => void (bootId = await openTurn(siteOf(member), operation)),
+    restartFrozen: (member) => restartService(siteOf(member), HUNG_STOP_SECONDS),
     reboot: (member, signal) =>
       rebootAndWait(siteOf(member), {
         bootId,
@@ -129,7 +139,7 @@ export const restartInTurn = async (items: readonly Turn[], context: RestartCont
   const keep = (result: RollResult): void =>
     context.keep.rolled({ ...result, rolled: result.rolled.filter((member) => !spared.has(member)) })
   try {
-    keep(await context.runEngine(restartTask(context, items), engine, RESTART_RULES))
+    keep(await context.runEngine(restartTask(context, items), engine, rulesToRevive(frozenMembersIn(items))))
   } catch (error) {
     if (error instanceof RollFailure) keep(error.result)
     throw error
@@ -142,5 +152,17 @@ export const forgetTurns = (items: readonly Item[], context: RestartContext): Pr
     hostsOfItems(context, items),
     'all members have had their turn, and the cluster is healthy',
     ({ site }) => forgetTurn(site, context.operation),
+    context.signal,
+  )
+
+/** Resumes all suspended members at once. Throws Failure. */
+export const thawMembers = (items: readonly Item[], context: RestartContext): Promise<void> =>
+  onAllHosts(
+    hostsOfItems(context, items),
+    'no member was restarted',
+    async (host) => {
+      await thawService(host.site)
+      await context.audit(host, 'resumed its suspended process')
+    },
     context.signal,
   )

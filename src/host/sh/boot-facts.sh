@@ -20,15 +20,11 @@ if [ -f "$note" ]; then
   done
 fi
 for path; do [ -e "$path" ] || say missing "$path"; done
-# Succeeds if the service's process has one of these files open.
-holds() {
-  for file; do
-    for open in "/proc/$main/fd"/*; do [ ! "$open" -ef "$file" ] || return 0; done
-  done
-  false
-}
+. lib/has-open.sh
 main=$(property "$service" MainPID)
-if holds "$database" && holds "$log"/*.wal; then say holds; fi
+if has_open "$main" "$database" && has_open "$main" "$log"/*.wal; then say holds; fi
+# A defragmentation writes db.tmp*, and a snapshot from the leader arrives in tmp*.
+if has_open "$main" "$database".tmp* "${database%/*}"/tmp*; then say writing; fi
 [ "$operation" = reboot ] || exit 0
 
 in_container=$(systemd-detect-virt --container 2>/dev/null) || in_container=

@@ -23,6 +23,9 @@ trap 'exit 143' INT TERM
 [ -f "$state/next/moves" ] || exit 21
 
 all_free() { while [ $# -ge 2 ]; do [ ! -e "$2" ] || stop 22 "$2 already exists"; shift 2; done; }
+all_writable() { while [ $# -ge 2 ]; do [ ! -e "$1" ] || [ -w "$1" ] || stop 22 "$1 is on a read-only file system"; shift 2; done; }
+# After a failed move, the member must be able to start from its old directories.
+all_writable "$@"
 # A stopped member may have been moved in part, by a version of the action that kept no record.
 [ "$(started "$service")" = 0 ] || all_free "$@"
 { : >"$previous/swapped" && mv -T -- "$state/next/moves" "$previous/moves" && sync -- "$previous"/* "$previous"; } || exit 1

@@ -1,11 +1,12 @@
 # Restarts a service, and waits until systemd reports on the new process.
-# Arguments: service, state folder.
+# Arguments: service, state folder, and optionally the seconds after which the old process is killed.
 
 state=$2
 . lib/roll.sh
 . lib/hand-over.sh
 . lib/dependents.sh
 . lib/allow-start.sh
+. lib/thaw.sh
 
 note_dependents "$1" || stop 1 "cannot write in $state"
 if [ -f "$state/next/hand-over" ] && unconfirmed; then
@@ -16,6 +17,16 @@ fi
 
 allow_start "$1"
 main_process "$1"
+if suspension_of "$pid"; then
+  freezers=$(each_freezer "$pid" printf '%s\n')
+  # A former leader that resumes may revoke leases that are still in use. The kill loses nothing, because etcd
+  # syncs its WAL before it acknowledges a write.
+  kill -s KILL "$pid"
+  thaw_cgroups "$1" "$freezers"
+elif [ -n "${3-}" ]; then
+  # The directory stays tied to the process, even if its PID is reused.
+  (exec </dev/null >/dev/null 2>&1; cd "/proc/$pid" && sleep "$3" && [ -e exe ] && kill -s KILL "$pid") &
+fi
 systemctl reset-failed -- "$1.service" 2>/dev/null
 . lib/hang-up.sh
 hang_up_once_closed "$pid"

@@ -6,6 +6,7 @@ import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { walFolder } from '../../cluster/places.js'
 import { count } from '../../text.js'
 import { differentCaCause } from '../change/quorum.js'
+import { deletedDataFindings } from '../checks/database.js'
 import { listedAt } from '../members/member-list.js'
 import { othersBeforeBootstrap } from '../other-etcds/other-etcds.js'
 import { aboutMembers, type Finding } from '../plan.js'
@@ -59,7 +60,10 @@ export const reportLostMembers = (
     const gone = entry.kind === 'lost' || entry.kind === 'unlinked'
     if (member === undefined) return []
     const host = hostOf(observed, member)
-    const unusable = whyDataIsUnusable(host, cluster?.clusterId ?? standing?.clusterId, standing)
+    const [deleted] = gone ? [] : deletedDataFindings(desired, observed, host)
+    const unusable =
+      whyDataIsUnusable(host, cluster?.clusterId ?? standing?.clusterId, standing) ??
+      (deleted && { kind: deleted.kind, clause: 'runs without its database file', next: deleted.next })
     return [
       {
         evidence: entry,

@@ -20,6 +20,7 @@ import { separateCaDir } from '../other-etcds/neighbours.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding } from '../plan.js'
 import { isFull } from '../stages/defrag.js'
 import { authenticationFindings } from './authentication.js'
+import { deletedDataCheck } from './database.js'
 import { settingsCheck } from './environment.js'
 import { NEEDS } from './needs.js'
 import {
@@ -300,6 +301,7 @@ export const CHECKS: readonly Check[] = [
   accountCheck,
   privatePathsCheck,
   sharedCaFileCheck,
+  deletedDataCheck,
   spaceCheck,
   settingsCheck,
 ]

@@ -86,6 +86,9 @@ export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
   const does = (...any: readonly Work[]): boolean => any.some((work) => works.has(work))
   const small = does('bootstrap', 'restart') ? SMALL_FILES_BYTES : does('renew', 'install') ? PAIR_BYTES : 0
   const files = does('bootstrap', 'restart', 'renew', 'install') ? FEW_FILES : 0
+  // Every start creates a WAL segment.
+  const dataFiles = does('start', 'rework') ? FEW_FILES : files
+  const usesData = does('bootstrap', 'restart', 'start', 'correct', 'rework')
   const place = (
     path: string,
     fact: DirectoryFact | undefined,
@@ -121,12 +124,12 @@ export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
     ...place(
       layout.dataDir,
       host.dataDir,
-      does('bootstrap', 'restart', 'start', 'correct'),
+      usesData,
       logIsInDataDir ? data + log : data,
-      files,
+      dataFiles,
       logIsInDataDir ? why : '',
     ),
-    ...place(layout.walDir, host.walDir, does('bootstrap', 'restart', 'start', 'correct'), log, files, why),
+    ...place(layout.walDir, host.walDir, usesData, log, dataFiles, why),
     ...place(
       snapshot.dir,
       host.snapshotDir,
@@ -161,7 +164,7 @@ const dataAndLogBytes = ({ host, works }: WorkOnHost): { readonly data: number; 
 /** Checks that directories are writable, and that each file system has enough bytes and inodes. */
 export const spaceCheck: Check = {
   name: 'space',
-  stops: ['bootstrap', 'restart', 'start', 'install', 'renew', 'correct', 'backup'],
+  stops: ['bootstrap', 'restart', 'start', 'install', 'renew', 'correct', 'backup', 'rework'],
   find: (planned) => {
     const places = spaceNeeds(planned)
     const down =

@@ -10,11 +10,12 @@ import {
   type Observed,
 } from '../../cluster/observed.js'
 import { OLD_MEMBERS_ADVICE } from '../../cluster/raft-members.js'
-import { minorOf } from '../../cluster/version.js'
+import { isDowngrade, minorOf } from '../../cluster/version.js'
 import { blocked, refusalOfDivergence } from '../blocked.js'
 import { snapshotToolFindings } from '../change/upgrade.js'
 import { authenticationFindings, deniesAccess } from '../checks/authentication.js'
 import { alarmFindings, checkHost } from '../checks/checks.js'
+import { deletedDataFindings, preferringIntactData } from '../checks/database.js'
 import { when, withSubject } from '../findings.js'
 import { listedAt } from '../members/member-list.js'
 import { membersWithOutdatedList } from '../members/outdated-list.js'
@@ -48,9 +49,10 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
   const refusal = agreeing ? undefined : refusalOfDivergence(observed)
   if (refusal !== undefined) return refusal
   const old = membersWithOutdatedList(observed)
-  const sources = (cluster ? snapshotSources(desired, observed, cluster) : []).filter(
+  const healthy = (cluster ? snapshotSources(desired, observed, cluster) : []).filter(
     ({ member }) => agreeing?.includes(member.name) ?? true,
   )
+  const sources = preferringIntactData(healthy)
   // A member whose raft works with old members may have missed writes.
   const upToDate = sources.filter(({ member }) => !old.some((entry) => entry.member === member.name))
   const source = followerFirst(upToDate) ?? followerFirst(sources)
@@ -217,6 +219,10 @@ export const snapshotClusterFindings = (
   ...authenticationFindings(observed, purpose),
 ]
 
+/** Checks whether a release is known to send a snapshot of a deleted database file. */
+const sendsDeletedDatabase = (version: string): boolean =>
+  !isDowngrade([minorOf(version) === '3.6' ? '3.6.15' : '3.5.30'], version)
+
 /** Reports what keeps the chosen host from storing and verifying the snapshot. */
 const snapshotHostFindings = (
   desired: Desired,
@@ -225,6 +231,9 @@ const snapshotHostFindings = (
 ): readonly Finding[] =>
   withSubject(aboutMembers(member.name), [
     ...checkHost({ desired, observed, host, works: new Set(['backup']), snapshotOf: dbSize }),
+    ...(host.deleted?.isRewritable && !sendsDeletedDatabase(version)
+      ? deletedDataFindings(desired, observed, host)
+      : []),
     ...snapshotToolFindings(
       { ...desired, release: { ...desired.release, kept: true } },
       { host, version },

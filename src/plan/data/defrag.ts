@@ -14,8 +14,9 @@ import { count } from '../../text.js'
 import { blocked, refusalOfDivergence } from '../blocked.js'
 import { authenticationFindings, deniesAccess } from '../checks/authentication.js'
 import { alarmFindings } from '../checks/checks.js'
+import { deletedDataFindings } from '../checks/database.js'
 import { oldDataAdvice } from '../checks/old-data-advice.js'
-import { when } from '../findings.js'
+import { when, withSubject } from '../findings.js'
 import { membershipDifferences } from '../members/member-list.js'
 import { membersWithOutdatedList } from '../members/outdated-list.js'
 import {
@@ -158,6 +159,9 @@ const defragHostFindings = (
   const host = observed.hosts.find(({ member }) => member === name)
   const about = aboutMembers(name)
   if (host === undefined || !members.includes(name)) return []
+  // etcd may exit if it cannot create the new database file.
+  if (host.process && host.deleted?.isRewritable === false)
+    return withSubject(about, deletedDataFindings(desired, observed, host))
   if (!host.hasMemberData) {
     const next =
       'set data-dir to its data directory: the new database is written beside the old one, and needs space there'

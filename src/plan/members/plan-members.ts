@@ -8,6 +8,7 @@ import { count } from '../../text.js'
 import { flagsForPeers } from '../adopted/start.js'
 import { blocked } from '../blocked.js'
 import { newMemberFindings, reachabilityFindings } from '../bootstrap/bootstrap.js'
+import { preferringIntactData } from '../checks/database.js'
 import { isLocalUrl } from '../locate/places.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { enabledDowngradeFindings } from '../change/downgrade.js'
@@ -303,9 +304,10 @@ export const planMembers = (
   const warnings = membershipWarnings(observed, change)
   const leaders = (staying.length > 0 ? staying : serving).map(({ name }) => ({
     member: name,
+    host: hostOf(observed, { name }),
     leads: cluster.statuses?.some(({ member, isLeader }) => member === name && isLeader) === true,
   }))
-  const from = asked.snapshot.when === 'never' ? undefined : followerFirst(leaders)
+  const from = asked.snapshot.when === 'never' ? undefined : followerFirst(preferringIntactData(leaders))
   const description = describeMembershipChange(cluster.members, change)
   return {
     desired,

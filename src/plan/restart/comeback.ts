@@ -8,6 +8,7 @@ import type { Observed } from '../../cluster/observed.js'
 import { STATE_DIR, tlsFilePaths, toolPath, unitName } from '../../cluster/places.js'
 import type { BootFacts, FleetingPath } from '../../cluster/restarts.js'
 import { isDowngrade, minorOf } from '../../cluster/version.js'
+import { isEnabledAtBoot } from '../../health/service-state.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { hostOf, peerCaOn } from '../bootstrap/evidence.js'
 import { isCutOff } from '../change/links.js'
@@ -71,10 +72,10 @@ const noteFindings = ({ host, ...planned }: WorkOnHost): readonly HostFinding[] 
 /** Reports data and files that the running etcd holds open or has read, and that a new one would not find. */
 const missingPathFindings = (
   { layout }: Desired,
-  { hasMemberData }: HostObserved,
+  { hasMemberData, deleted }: HostObserved,
   { missing }: BootFacts,
 ): readonly HostFinding[] => [
-  ...when(!hasMemberData, {
+  ...when(!hasMemberData && !deleted, {
     kind: 'data-missing',
     problem: `its data is not in ${layout.dataDir}`,
     next: 'correct data-dir and wal-dir, or leave them out; if the data is gone, take a backup, and replace the member',
@@ -138,7 +139,7 @@ const unusableTlsFindings = (
 
 /** Reports a unit that systemd does not start at boot. A masked one has its own finding. */
 const bootStartFindings = ({ layout }: Desired, { service }: HostObserved): readonly HostFinding[] =>
-  when(!['enabled', 'generated'].includes(service.unitFileState) && service.loadState !== 'masked', {
+  when(!isEnabledAtBoot(service) && service.loadState !== 'masked', {
     kind: 'unit-not-enabled',
     problem: `${unitName(layout)} is ${service.unitFileState || 'not there'}, so it would not start at boot`,
     next: `run systemctl enable ${layout.serviceName} there`,

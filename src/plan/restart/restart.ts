@@ -12,13 +12,21 @@ import { describeSnapshotObstacle, raftSnapshotsNeeded, snapshotObstacle } from 
 import { alarmFindings } from '../checks/checks.js'
 import { wholeClusterFindings } from '../data/defrag.js'
 import { when, withSubject } from '../findings.js'
-import { ALLOW_DOWNTIME, aboutMembers, type Finding, type Plan, type QuorumPlan } from '../plan.js'
+import {
+  ALLOW_DOWNTIME,
+  aboutMembers,
+  type Finding,
+  type Plan,
+  type QuorumPlan,
+  subjectName,
+} from '../plan.js'
 import { membersIn, type Stage } from '../stage.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
 import { listUnits } from '../warnings/dependents.js'
 import { fullDatabases } from '../warnings/risks.js'
 import { comebackFindings } from './comeback.js'
+import { frozenHosts } from './frozen.js'
 import {
   downServiceFindings,
   neighbourFindings,
@@ -28,6 +36,7 @@ import {
 import {
   bootFactsOf,
   describeEdits,
+  frozenMembersIn,
   pendingRelease,
   recentNote,
   type RestartTurn,
@@ -47,15 +56,19 @@ export const planRestart = (desired: Desired, observed: Observed, now: Date): Pl
   if (refusal) return refusal
   const turns = restartTurns(desired, observed)
   const names = turns.map(({ member }) => member)
+  const stages = plannedRestartStages(desired, observed, names)
+  if (membersIn(stages, 'thaw').length > 0) return planThaw(observed, stages)
+  // The stages before the first restart need all members.
+  const revived = stages[0]?.kind === 'restart' ? frozenMembersIn(turns) : []
+  const canBeChecked = observed.cluster !== undefined || revived.length > 0
   const findings = [
     ...unsettledFindings(desired, observed),
-    ...(names.length > 0 && observed.cluster ? turnFindings(desired, observed, names, now) : []),
+    ...(names.length > 0 && canBeChecked ? turnFindings(desired, observed, names, now) : []),
   ]
-  if (findings.length > 0)
+  if (!findings.every((finding) => isFixedByReviving(revived, finding)))
     return blocked(`no ${desired.reboot ? 'host can be rebooted' : 'member can be restarted'} now`, {
       findings,
     })
-  const stages = plannedRestartStages(desired, observed, names)
   const remarks = Object.entries(restartRemarks(desired, observed, turns))
   return {
     kind: 'ready',
@@ -67,6 +80,22 @@ export const planRestart = (desired: Desired, observed: Observed, now: Date): Pl
     ...Object.fromEntries(remarks.filter(([, lines]) => lines.length > 0)),
   }
 }
+
+const isFixedByReviving = (revived: readonly string[], { kind, about }: Finding): boolean =>
+  kind === 'no-member-answers'
+    ? revived.length > 0
+    : kind === 'member-down' && revived.includes(subjectName(about))
+
+const planThaw = ({ cluster }: Observed, stages: readonly Stage[]): Plan => ({
+  kind: 'ready',
+  stages: stages.filter(({ kind }) => kind === 'thaw' || kind === 'verify'),
+  summary: `resume ${count(membersIn(stages, 'thaw').length, 'suspended member')} to restore the quorum`,
+  units: [],
+  clusterId: cluster?.clusterId,
+  warnings: [
+    'this run restarts no member, because the checks before a restart need a quorum; if you still need a restart afterwards, run operation restart again',
+  ],
+})
 
 /** Reports the hosts that have nothing to restart, which is not the same as a member that is down. */
 const absentServiceFindings = (desired: Desired, { hosts }: Observed): readonly Finding[] =>
@@ -124,7 +153,12 @@ const turnFindings = (
     ...observed.hosts
       .filter(({ member }) => names.includes(member) && roll.beforeMember === '')
       .flatMap((host) => strandedServiceFindings(desired, host, bootFactsOf(observed, host.member))),
-    ...linkFindings(desired, observed, new Map()),
+    ...linkFindings(
+      desired,
+      observed,
+      new Map(),
+      frozenHosts(observed).map(({ member }) => member),
+    ),
     ...fullDatabases(observed).map((name) => ({
       kind: 'near-quota',
       about: aboutMembers(name),

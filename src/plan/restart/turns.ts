@@ -7,6 +7,7 @@ import type { BootFacts, TurnNote } from '../../cluster/restarts.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import type { InTurn } from '../stage.js'
 import { pendingEdits } from './edits.js'
+import { describeFrozen, hostsToRevive } from './frozen.js'
 
 export interface RestartTurn extends InTurn {
   /** Set if the host is asked after `before-member` whether it needs a reboot, and is spared otherwise. */
@@ -64,6 +65,9 @@ const turnOf = (
   const { reboot, roll } = desired
   const facts = bootFactsOf(observed, member.name)
   const { need } = facts
+  const host = hostOf(observed, member)
+  if (!reboot && hostsToRevive(desired, observed).includes(host))
+    return { turn: 'first', reason: describeFrozen(host) }
   // After a restart that failed, people correct the files of all members, also of those that were done.
   const isDone =
     recentNote(facts)?.hadEffect === true &&
@@ -78,13 +82,13 @@ const turnOf = (
 }
 
 /**
- * Returns the turns in their order: a member whose turn an earlier run has begun, the other followers as
- * `hosts` lists them, the leader.
+ * Returns the turns in their order: frozen members, a member whose turn an earlier run has begun, the other
+ * followers as `hosts` lists them, the leader.
  */
 export const restartTurns = (desired: Desired, observed: Observed): readonly RestartTurn[] => {
   const leader = observed.cluster?.statuses?.find(({ isLeader }) => isLeader)?.member
-  const rank = ({ member }: RestartTurn): number =>
-    member === leader ? 2 : recentNote(bootFactsOf(observed, member))?.isOpen ? 0 : 1
+  const rank = ({ member, turn }: RestartTurn): number =>
+    turn === 'first' ? -1 : member === leader ? 2 : recentNote(bootFactsOf(observed, member))?.isOpen ? 0 : 1
   return desired.members
     .flatMap((one): readonly RestartTurn[] => {
       const [member, turn] = [one.name, turnOf(desired, observed, one)]
@@ -101,3 +105,7 @@ export const restartTurns = (desired: Desired, observed: Observed): readonly Res
     })
     .sort((a, b) => rank(a) - rank(b))
 }
+
+/** Returns the members that go first because they are frozen. */
+export const frozenMembersIn = (turns: readonly RestartTurn[]): readonly string[] =>
+  turns.filter(({ turn }) => turn === 'first').map(({ member }) => member)

@@ -1,5 +1,6 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { MemberChange } from '../change/member.js'
+import { preferringIntactData } from '../checks/database.js'
 import { planRetention, type Retention } from '../data/retention.js'
 import type { Renewal, InTurn, Item } from '../stage.js'
 import { type PlannedWork, changesWithRestart } from './planned-work.js'
@@ -161,7 +162,7 @@ export const snapshotMember = (
 ): MemberChange | undefined =>
   when === 'never' || (when === 'auto' && !versionChanges)
     ? undefined
-    : followerFirst(changes.filter(({ down }) => !down))
+    : followerFirst(preferringIntactData(changes.filter(({ down }) => !down)))
 
 /** Returns the item for the snapshot before a roll, if a member was picked for it. */
 export const snapshotBeforeRoll = (on: MemberChange | undefined): Item | undefined =>

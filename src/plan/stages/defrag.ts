@@ -76,7 +76,7 @@ export const compact: StageRecord<'compact'> = {
   },
 }
 
-/** After a compaction every database is rewritten, otherwise only those that reach the threshold. */
+/** After a compaction every database is rewritten, otherwise those at the threshold and deleted ones. */
 export const defragment: StageRecord<'defragment'> = {
   kind: 'defragment',
   description: 'Rewrites the database of one member at a time without its unused space, the leader last.',
@@ -86,6 +86,11 @@ export const defragment: StageRecord<'defragment'> = {
     const all = recoversFromNoSpace(desired, observed)
     const worth = (observed.cluster?.statuses ?? [])
       .map((status) => estimateDefragGain(desired.defrag.threshold, status))
+      .map((gain) =>
+        observed.hosts.some(({ member, deleted }) => member === gain.member && deleted?.isRewritable)
+          ? { ...gain, isWorthwhile: true, clause: 'its database file was deleted' }
+          : gain,
+      )
       .filter(({ isWorthwhile }) => isWorthwhile || all)
     return [...worth.filter(({ isLeader }) => !isLeader), ...worth.filter(({ isLeader }) => isLeader)].map(
       ({ member, clause, isLeader }) => ({

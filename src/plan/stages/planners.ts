@@ -101,6 +101,7 @@ const CONTENTS = {
     { stages: [change.verify] },
   ],
   restart: [
+    { title: (n) => `Resume ${count(n, 'member')}`, stages: [restart.thaw] },
     ...BEFORE_TURNS,
     { title: (n) => `Restart ${count(n, 'member')}`, stages: [restart.restart] },
     { stages: [change.verify, restart.forgetTurns] },

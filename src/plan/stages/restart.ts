@@ -1,13 +1,24 @@
+import { describeFrozen, hostsToThaw } from '../restart/frozen.js'
 import { bootFactsOf, recentNote, type RestartTurn, restartTurns } from '../restart/turns.js'
 import type { StageRecord } from './record.js'
 
 declare module '../stage.js' {
   interface StageItems {
+    readonly thaw: Item
     readonly 'finish-turns': Item
     readonly restart: RestartTurn
     readonly reboot: RestartTurn
     readonly 'forget-turns': Item
   }
+}
+
+export const thaw: StageRecord<'thaw'> = {
+  kind: 'thaw',
+  description: 'Resumes suspended members if the cluster has no quorum without them.',
+  words: { mark: '~', action: 'resume', noun: 'member' },
+  writes: true,
+  plan: ({ desired, observed }) =>
+    hostsToThaw(desired, observed).map((host) => ({ member: host.member, reason: describeFrozen(host) })),
 }
 
 /** `before-member` may have taken the member out of a load balancer, so its counterpart must not be lost. */

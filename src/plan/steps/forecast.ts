@@ -319,7 +319,7 @@ const withDataAndEnabled: Effect = (host, { target, member, cluster }) => {
 
 /** Forecasts a host whose member has just started on the files that the host has by then. */
 const withNewProcess: Effect = (
-  { damaged, locked, addresses, unitHolds, raftSnapshot, ...host },
+  { damaged, deleted, locked, addresses, unitHolds, raftSnapshot, ...host },
   { target },
 ) => ({
   ...host,
@@ -336,7 +336,16 @@ const withNewProcess: Effect = (
 })
 
 /** Forecasts a host whose service is stopped and disabled, and whose data is set aside. */
-const withoutMember: Effect = ({ dataOf, damaged, locked, addresses, peers, handshake, ...host }) => ({
+const withoutMember: Effect = ({
+  dataOf,
+  damaged,
+  deleted,
+  locked,
+  addresses,
+  peers,
+  handshake,
+  ...host
+}) => ({
   ...host,
   hasMemberData: false,
   process: undefined,

@@ -60,14 +60,17 @@ unmounted "unmounted-snapshots$tab" "$snapshot"
 # Our members use a folder inside wal-dir. One set up by others may have its WAL in wal-dir itself.
 set -- "$data"/member/wal/*.wal
 [ -z "$wal" ] || set -- "$wal"/wal/*.wal "$wal"/*.wal "$@"
+first_log=
 for file; do
   [ -e "$file" ] || continue
+  first_log=$file
   say data yes
   # The head of the WAL has the member ID and the cluster ID.
   printf 'log\t'
   coded 160 "$file"
   break
 done
+. facts/deleted.sh
 # The names are TERM-INDEX.snap with fixed widths, so the newest sorts last.
 for file in "$data"/member/snap/*-*.snap; do newest=${file##*/}; done
 say snap "$newest"

@@ -1,5 +1,6 @@
-# Prints the command line, the binary and the start time of the process `$pid`.
+# Prints the command line, the binary, any suspension and the start time of the process `$pid`.
 
+. lib/suspended.sh
 name=
 [ "$pid" -eq 0 ] || read -r name 2>/dev/null <"/proc/$pid/comm" || :
 # The process is still systemd, named (etcd), until it executes etcd.
@@ -13,5 +14,6 @@ if [ -n "$name" ] && [ -e "/proc/$pid/exe" ]; then
     [ "$sum" != "$(sha256sum 2>/dev/null <"$bin/etcd")" ] || sum=same
     say exe "${sum%% *}"
   fi
+  ! suspension_of "$pid" || say suspended "$suspension"
 . lib/born.sh
 fi

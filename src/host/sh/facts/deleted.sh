@@ -1,0 +1,27 @@
+# Prints `deleted PATH` if the member's database file is missing, or if its process uses a database or WAL that
+# was deleted or replaced. A third field `rewritable` means that only the database file is affected.
+# Needs `$first_log`, the oldest WAL file or ''.
+
+. lib/has-open.sh
+database=$data/member/snap/db deleted='' rewritable=''
+# The process may use other directories than the requested ones, as it does before a data move.
+if [ "$pid" != 0 ] && { [ -z "$first_log" ] || ! has_open "$pid" "$database"; }; then
+  # shellcheck disable=SC2012 # one process reads all links
+  unlinked=$(ls -l "/proc/$pid/fd" 2>/dev/null | sed -nE 's,.* -> (/.*(/member/snap/db|\.wal)) \(deleted\)$,\1,p')
+  # etcd itself replaces its database and purges old WAL files while they are open, but then has newer ones open.
+  while IFS= read -r file; do
+    case $file in
+      *.wal) has_open "$pid" "/proc/$pid/root${file%/*}"/*.wal || { deleted=${file%/*}; break; } ;;
+      ?*) has_open "$pid" "/proc/$pid/root$file" || deleted=$file ;;
+    esac
+  done <<EOF
+$unlinked
+EOF
+fi
+if [ -z "$deleted" ] && [ ! -e "$database" ] && [ -n "$first_log" ] && [ -d "$data/member" ]; then deleted=$database; fi
+if [ -n "$deleted" ] && [ -n "$first_log" ] && [ "${deleted%/db}" -ef "$data/member/snap" ]; then
+  # A start needs either a raft snapshot or the WAL from its beginning.
+  case $first_log in */0000000000000000-*.wal) rewritable=rewritable ;; esac
+  for file in "$data"/member/snap/*.snap; do [ ! -e "$file" ] || rewritable=rewritable; done
+fi
+[ -z "$deleted" ] || say deleted "$deleted" "$rewritable"

@@ -1,0 +1,16 @@
+# `thaw_cgroups SERVICE FILES` thaws the cgroups whose control files `each_freezer` has listed, one per line.
+
+. lib/suspended.sh
+thaw_cgroups() {
+  [ -n "$2" ] || return 0
+  # systemd runs no job for a unit that it has frozen, and does not thaw a cgroup that something else has frozen.
+  timeout 10 systemctl thaw -- "$1.service"
+  printf '%s\n' "$2" | while IFS= read -r _file; do
+    case $_file in
+      # A slice also holds other services.
+      *.slice/cgroup.freeze | *.slice/freezer.state) ;;
+      *.state) echo THAWED >"$_file" ;;
+      *) echo 0 >"$_file" ;;
+    esac
+  done
+} 2>/dev/null

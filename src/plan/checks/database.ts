@@ -1,0 +1,68 @@
+/** A member keeps serving from data files that were deleted, but it cannot start again without them. */
+import { type Desired, layoutOf } from '../../cluster/desired.js'
+import { faultTolerance, quorumOf } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import type { HostFinding } from '../findings.js'
+import type { Check } from './space.js'
+
+/** Reports a running member whose database file or WAL was deleted. */
+export const deletedDataFindings = (
+  desired: Desired,
+  observed: Observed,
+  host: HostObserved,
+): readonly HostFinding[] =>
+  host.deleted && host.process
+    ? [
+        {
+          kind: 'data-missing',
+          problem: `${host.deleted.path} was deleted while etcd was running, so a restart would lose the member's data`,
+          next: adviceOnDeletedData(desired, observed, host),
+        },
+      ]
+    : []
+
+/**
+ * A defragmentation copies the open database into a new file, and renames that file to `db`
+ * (server/storage/backend/backend.go, defrag). It needs no quorum.
+ */
+const adviceOnDeletedData = (desired: Desired, { hosts, cluster }: Observed, host: HostObserved): string => {
+  const voters = cluster?.members.filter(({ isLearner }) => !isLearner).length ?? desired.members.length
+  const intact = hosts.filter(
+    ({ member, hasMemberData, deleted }) =>
+      hasMemberData && !deleted && cluster?.statuses?.some((status) => status.member === member),
+  )
+  const { serviceName } = layoutOf(desired, { name: host.member })
+  const replace = `run operation backup, then systemctl stop ${serviceName} on that host, then operation deploy, which replaces the member`
+  const isReplaceable = intact.length >= quorumOf(voters)
+  if (!host.deleted?.isRewritable) {
+    return isReplaceable
+      ? replace
+      : 'do not stop it: run operation backup now, then restore that snapshot (docs/backup.md#restore-a-snapshot)'
+  }
+  const defragment =
+    (cluster?.statuses?.length ?? 0) < voters
+      ? 'etcdctl defrag against that member'
+      : `operation defrag${faultTolerance(voters) === 0 ? ' with allow-downtime' : ''}`
+  const rewrite = `run ${defragment}, which writes the file again`
+  return isReplaceable ? `${rewrite}; or ${replace}` : `do not stop it: ${rewrite}`
+}
+
+export const deletedDataCheck: Check = {
+  name: 'data files exist',
+  stops: ['restart', 'start', 'rework'],
+  // A restore replaces the data.
+  find: ({ desired, observed, host }) =>
+    desired.operation === 'restore' ? [] : deletedDataFindings(desired, observed, host),
+}
+
+/**
+ * Narrows the sources of a snapshot to members that have their files, if there are any. Older releases open
+ * the database file again to send a snapshot, and hang if it is missing (bbolt tx.go, WriteTo).
+ */
+export const preferringIntactData = <T extends { readonly host: HostObserved }>(
+  sources: readonly T[],
+): readonly T[] => {
+  const intact = sources.filter(({ host }) => !host.deleted)
+  return intact.length > 0 ? intact : sources
+}

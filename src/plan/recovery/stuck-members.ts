@@ -1,0 +1,51 @@
+/** Adds advice to a plan about running members that another operation must fix. */
+import type { Desired } from '../../cluster/desired.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import { blocked, describeFinding } from '../blocked.js'
+import { deletedDataFindings } from '../checks/database.js'
+import { withSubject } from '../findings.js'
+import { aboutMembers, type Finding, type Plan, subjectName } from '../plan.js'
+import { adviceOnFrozen, describeFrozen, frozenHosts } from '../restart/frozen.js'
+import { membersIn } from '../stage.js'
+
+/** The findings that report a member as down without knowing the cause. */
+const DOWN_KINDS = ['member-down', 'no-quorum', 'restart-while-member-down', 'renewal-while-member-down']
+
+/**
+ * Reports frozen members and deleted data files. A deploy without changes is refused if its health check is
+ * certain to fail. Other deploys only get warnings: they may repair another member, and a member that seems
+ * hung may answer again within `health-timeout`.
+ */
+export const withStuckMembers = (plan: Plan, desired: Desired, observed: Observed): Plan => {
+  if (plan.kind === 'blocked')
+    return { ...plan, findings: plan.findings.map((finding) => withFrozenCause(finding, desired, observed)) }
+  if (desired.operation !== 'deploy' && desired.operation !== 'backup') return plan
+  const handled = membersIn(plan.stages, 'roll', 'certificates', 'take-out', 'remove', 'disband')
+  const isLeft = ({ member }: HostObserved): boolean => !handled.includes(member)
+  const frozen = desired.operation === 'deploy' ? frozenHosts(observed).filter(isLeft) : []
+  const deleted = observed.hosts
+    .filter(isLeft)
+    .flatMap((host) => withSubject(aboutMembers(host.member), deletedDataFindings(desired, observed, host)))
+  const findings = [...frozen.map((host) => frozenMemberFinding(desired, observed, host)), ...deleted]
+  if (findings.length === 0) return plan
+  const isCertain = deleted.length > 0 || frozen.some(({ process }) => process?.suspended)
+  return plan.stages.length === 0 && isCertain
+    ? blocked('the cluster matches the inputs, but has a problem that deploy does not fix', { findings })
+    : { ...plan, warnings: [...(plan.warnings ?? []), ...findings.map(describeFinding)] }
+}
+
+const frozenMemberFinding = (desired: Desired, observed: Observed, host: HostObserved): Finding => ({
+  kind: 'member-down',
+  about: aboutMembers(host.member),
+  problem: describeFrozen(host),
+  next: adviceOnFrozen(desired, observed, host),
+  down: true,
+})
+
+const withFrozenCause = (finding: Finding, desired: Desired, observed: Observed): Finding => {
+  const host = frozenHosts(observed).find(({ member }) => member === subjectName(finding.about))
+  if (host === undefined || !DOWN_KINDS.includes(finding.kind)) return finding
+  const problem = host.process?.suspended ? `${finding.problem}; ${describeFrozen(host)}` : finding.problem
+  return { ...finding, problem, next: adviceOnFrozen(desired, observed, host) }
+}
