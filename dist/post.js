@@ -3488,6 +3488,8 @@ const splitOnce = (line, separator) => {
     const at = line.indexOf(separator);
     return at < 0 ? [line, ''] : [line.slice(0, at), line.slice(at + separator.length)];
 };
+/** Quotes a word for a shell command that is shown as advice. */
+const singleQuoted = (word) => `'${word.replaceAll("'", "'\\''")}'`;
 
 ;// CONCATENATED MODULE: ./src/ci/log.ts
 
