@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { run, type RunResult } from '../../../lab/runner.js'
+import { uncheckedItems } from '../../../src/health/verdict.js'
 import { SSHD_ANEW } from '../access/sshd.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { endpointInputs } from '../support/endpoints.js'
@@ -24,12 +25,25 @@ beforeAll(async () => {
 afterAll(() => at.leave())
 
 const uncheckedIn = (result: RunResult): readonly string[] =>
-  (reportOf(result).verdict?.unchecked ?? []).map(({ kind }) => kind)
+  (reportOf(result).verdict?.unchecked ?? []).map(({ kind }) => kind).sort()
+
+/** The rules that need root on a member's host. */
+const ON_HOST = [
+  'boot',
+  'clock',
+  'data-missing',
+  'disk-full',
+  'frozen',
+  'restarts',
+  'settings',
+  'slow-link',
+  'stopped',
+]
 
 /** Each gap of the report must be in the log and on the page too. */
 const expectGapsShown = (result: RunResult): void => {
   const page = result.summary.replace(/&#(\d+);/g, (_, code: string) => String.fromCodePoint(Number(code)))
-  for (const { text } of reportOf(result).verdict?.unchecked ?? []) {
+  for (const text of uncheckedItems(reportOf(result).verdict!)) {
     expect(shownLog(result)).toContain(`not checked: ${text}`)
     expect(page.replaceAll('\\', '')).toContain(text)
   }
@@ -76,14 +90,9 @@ describe('health over SSH without root', () => {
     expect(leader?.name).toBe(at.name(await at.leaderNow()))
     expect(result.outputs).toMatchObject({ version: VERSION, leader: leader?.memberId, 'cluster-id': '' })
     expect(await at.lab.on(1, `${etcdctl(at.lab, 1)} member list`)).toContain(`${leader?.memberId}, started`)
-    expect(uncheckedIn(result)).toEqual([
-      'client-port',
-      'certificates',
-      'cluster',
-      'members',
-      'data',
-      'settings',
-    ])
+    expect(uncheckedIn(result)).toEqual(
+      [...ON_HOST, 'client-port', 'certificates', 'cluster', 'members', 'data', 'raft', 'writes'].sort(),
+    )
     expectGapsShown(result)
   })
 
@@ -143,12 +152,14 @@ describe('health over SSH without root', () => {
     passed(await health('plain'))
   })
 
-  test('one host with sudo gives the full check', async () => {
+  test('one host with sudo checks every endpoint, and lists the other hosts as not checked', async () => {
     await at.lab.command('sudoer', '1', 'plain')
     onTestFinished(async () => void (await at.lab.command('user', '1', 'plain')))
     const result = await health('plain')
     passed(result)
-    expect(uncheckedIn(result)).toEqual([])
+    expect(uncheckedIn(result)).toEqual(expect.arrayContaining(ON_HOST))
+    for (const kind of ['data', 'cluster', 'members', 'writes'])
+      expect(uncheckedIn(result)).not.toContain(kind)
     expect(result.warnings.filter((text) => text.includes('checked from the other hosts'))).toHaveLength(2)
   })
 
@@ -206,7 +217,7 @@ describe('health with endpoints, as a user of etcd without the role root', () =>
   ])('%s passes, and lists what etcd denies', async (_, more) => {
     const result = await health(more)
     passed(result)
-    expect(uncheckedIn(result)).toEqual(['status', 'leader', 'data'])
+    expect(uncheckedIn(result)).toEqual([...ON_HOST, 'raft', 'status', 'leader', 'data'].sort())
     expectGapsShown(result)
     expect(Number(result.outputs['certificate-days-left'])).toBeGreaterThan(0)
     expect(result.outputs['cluster-id']).toMatch(/^[0-9a-f]{8,16}$/)
