@@ -1,14 +1,25 @@
 import { describe, expect, it } from 'vitest'
 import type { HealthBaseline } from '../../src/cluster/health-baseline.js'
 import type { HostReading, RollPolicy, RollWorld } from '../../src/engine/port.js'
+import {
+  finishTurnsEngine,
+  RESTART_RULES,
+  restartEngine,
+  type RestartHosts,
+} from '../../src/engine/restart.js'
 import { mentioning } from '../plan/findings.js'
 import { portReading, simulatedHealthHosts } from '../simulation/health-hosts.js'
 import type { Host } from '../simulation/host.js'
-import { failureOf, setUp } from './rolling.fixture.js'
+import { failureOf, POLICY, setUp } from './rolling.fixture.js'
 
 const ALL = ['etcd-2', 'etcd-3', 'etcd-1']
 const UNREADABLE: HostReading = { signals: { clientPort: { ok: false, reason: 'bash is not installed' } } }
 const isUpdated = ({ files }: Host): boolean => files.id === 'new'
+
+const failingAfter =
+  (name: string): RollWorld['hook'] =>
+  (when, member) =>
+    when === 'after' && member === name ? Promise.reject(new Error('exit status 1')) : Promise.resolve(true)
 
 const gated = (read: (host: Host, now: number) => HostReading, version?: string) => {
   const { cluster, run, go } = setUp(['good', 'good', 'good'], version, false)
@@ -59,10 +70,104 @@ describe('a client port that closes during a roll', () => {
     expect([...markers.keys()]).toEqual(['etcd-1'])
   })
 
+  it('is rolled back before after-member', async () => {
+    const { roll } = gated((host) => portReading(!isUpdated(host)))
+    expect((await failureOf(roll({}, { hasAfterHook: true }))).result.reverted).toBe('etcd-2')
+  })
+
+  it('leaves a marker file if there is no rollback and after-member fails', async () => {
+    const { roll, markers } = gated(
+      (host) => portReading(host.name !== 'etcd-1' || !isUpdated(host)),
+      '3.6.14',
+    )
+    const { message } = await failureOf(roll({ hook: failingAfter('etcd-1') }, { hasAfterHook: true }))
+    expect(message).toContain('after-member failed')
+    expect([...markers.keys()]).toEqual(['etcd-1'])
+  })
+
   it('still counts as closed when it can no longer be tested', async () => {
     let reads = 0
     const { roll } = gated(() => [portReading(true), portReading(false)][reads++] ?? UNREADABLE)
     expect((await failureOf(roll())).result.reverted).toBe('etcd-2')
+  })
+})
+
+describe.each(['restart', 'reboot'] as const)('a client port that closes at each %s', (act) => {
+  const closingPorts = () => {
+    const { run, task } = setUp(['good', 'good', 'good'], '3.5.16')
+    const markers = new Map<string, HealthBaseline>()
+    const ports = new Map<string, HostReading>()
+    const hooked: string[] = []
+    const health = simulatedHealthHosts(
+      run.world,
+      markers,
+      (member) => ports.get(member) ?? portReading(true),
+    )
+    const restart = (member: string) => {
+      ports.set(member, portReading(false))
+      return run.world.restart(member)
+    }
+    const hosts: RestartHosts = {
+      isDue: () => Promise.resolve(true),
+      openTurn: () => Promise.resolve(),
+      restartFrozen: restart,
+      reboot: restart,
+      closeTurn: () => Promise.resolve(undefined),
+    }
+    /** `afterHook` is the state in which `after-member` leaves the port; undefined means no hook. */
+    const engineArguments = (afterHook?: HostReading | Error) => {
+      const hook: RollWorld['hook'] = (when, member) => {
+        if (when === 'before' || !afterHook) return Promise.resolve(false)
+        if (afterHook instanceof Error) return Promise.reject(afterHook)
+        hooked.push(member)
+        ports.set(member, afterHook)
+        return Promise.resolve(true)
+      }
+      const policy = { ...POLICY, hasAfterHook: afterHook !== undefined }
+      return [
+        { ...task, act },
+        policy,
+        { ...run.world, health, restart, hook },
+        run.signal,
+        RESTART_RULES,
+      ] as const
+    }
+    return {
+      markers,
+      hooked,
+      start: (afterHook?: HostReading | Error) => restartEngine(hosts)(...engineArguments(afterHook)),
+      finish: (afterHook?: HostReading) =>
+        finishTurnsEngine(hosts, ['etcd-2'])(...engineArguments(afterHook)),
+    }
+  }
+  const STOPPED = { where: 'etcd-2', kinds: ['client-port'] }
+
+  it('stops nothing if after-member reopens it', async () => {
+    const { start, markers } = closingPorts()
+    expect((await start(portReading(true))).rolled).toEqual(ALL)
+    expect(markers.size).toBe(0)
+  })
+
+  it.each([
+    ['there is no after-member', undefined],
+    ['after-member leaves it closed', portReading(false)],
+    ['it cannot be tested after the hook', UNREADABLE],
+  ])('stops the run at that member if %s', async (_, afterHook) => {
+    const { start, markers, hooked } = closingPorts()
+    const { facts, result } = await failureOf(start(afterHook))
+    expect(facts).toMatchObject(STOPPED)
+    expect(result.rolled).toEqual(['etcd-2'])
+    expect(hooked).toEqual(afterHook ? ['etcd-2'] : [])
+    expect([...markers.keys()]).toEqual(['etcd-2'])
+  })
+
+  it('stops each rerun of an interrupted turn until after-member reopens it', async () => {
+    const { start, finish, markers } = closingPorts()
+    await failureOf(start(new Error('exit status 1')))
+    expect((await failureOf(finish())).facts).toMatchObject(STOPPED)
+    expect((await failureOf(finish(portReading(false)))).facts).toMatchObject(STOPPED)
+    await finish(portReading(true))
+    expect(markers.size).toBe(0)
   })
 })
 
@@ -124,6 +229,12 @@ describe('an error of a rule on the host', () => {
     const { result, facts } = await failureOf(gated((host) => withDatabase(isUpdated(host))).roll())
     expect(result).toMatchObject({ rolled: ['etcd-2'], reverted: undefined })
     expect(facts).toMatchObject({ where: 'etcd-2', kinds: ['data-missing'] })
+  })
+
+  it('stops the roll before after-member', async () => {
+    const { roll } = gated((host) => withDatabase(isUpdated(host)))
+    const { facts } = await failureOf(roll({ hook: failingAfter('etcd-2') }, { hasAfterHook: true }))
+    expect(facts.kinds).toEqual(['data-missing'])
   })
 
   it('does not stop it if it existed before, and rules without signals are logged', async () => {

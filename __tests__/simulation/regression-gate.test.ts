@@ -21,12 +21,12 @@ it('rolls that compare health keep the invariants in 100 random scenarios', () =
 })
 
 /** Runs `reboot` three times on hosts that come back with a closed client port, and returns those hosts. */
-const closedByReboots = async (fault: Fault): Promise<readonly string[]> => {
+const closedByReboots = async (fault: Fault, hooks: boolean): Promise<readonly string[]> => {
   const { cluster, task } = setUp(['good', 'good', 'good'], '3.5.16')
   const markers = new Map<string, HealthBaseline>()
   const isClosed = (member: string) => cluster.hosts.some(({ name, stops }) => name === member && stops > 0)
   for (const faults of [[fault], [], []]) {
-    const { world, signal, died } = startRun(cluster, { ...QUIET, faults }, () => 0.5)
+    const { world, signal, died } = startRun(cluster, { ...QUIET, faults, hooks }, () => 0.5)
     const health = simulatedHealthHosts(world, markers, (member) => portReading(!isClosed(member)))
     const members = task.members.map((member) => ({ ...member, roll: !isClosed(member.name) }))
     const engine = restartEngine({
@@ -38,7 +38,7 @@ const closedByReboots = async (fault: Fault): Promise<readonly string[]> => {
     })
     const running = engine(
       { ...task, members, act: 'reboot' },
-      POLICY,
+      { ...POLICY, hasAfterHook: hooks },
       { ...world, health },
       signal,
       RESTART_RULES,
@@ -52,6 +52,9 @@ it.each(['die-after', 'cancel', 'lost-before'] as const)(
   'reruns close no second client port after %s at any call',
   async (kind) => {
     for (let call = 1; call <= 30; call++)
-      expect(await closedByReboots({ call, kind }), `call ${call}`).toEqual(['etcd-2'])
+      for (const hooks of [false, true])
+        expect(await closedByReboots({ call, kind }, hooks), `call ${call}, hooks ${hooks}`).toEqual([
+          'etcd-2',
+        ])
   },
 )

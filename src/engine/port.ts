@@ -215,6 +215,8 @@ export interface RollPolicy {
   readonly cancelGraceMs: number
   /** True if the user accepts that restarting one of one or two voters stops writes. */
   readonly allowDowntime: boolean
+  /** True if `after-member` is set. */
+  readonly hasAfterHook?: boolean
 }
 
 /**

@@ -22,6 +22,8 @@ import {
 /** Longer than the engine's poll interval, because each attempt starts processes on the host. */
 const RETRY_MS = 500
 
+type FindingFilter = (finding: HealthFinding) => boolean
+
 const hasRegressionGate = ({ world, task }: EngineState): boolean =>
   world.health !== undefined && restartsMembers(task)
 
@@ -89,12 +91,25 @@ export const requireNoRegression = async (work: EngineState, sick: readonly stri
   const { healthWatch: watch } = work
   if (!watch) return
   // During a repair, errors of the other members only become visible as the quorum returns.
-  const regressions = await waitForBaseline(
-    work,
-    watch,
-    sick.length > 0 ? concernsMember(watch.member) : () => true,
-  )
-  if (regressions.length === 0) return acceptHealth(work, watch)
+  const isRelevant = sick.length > 0 ? concernsMember(watch.member) : () => true
+  await requireBaseline(work, watch, dueBeforeHook(work, isRelevant))
+}
+
+/** Throws RollFailure if `after-member` has not reopened a client port that closed in the member's turn. */
+export const requireReopenedPort = async (work: EngineState, member: string): Promise<void> => {
+  const watch = work.deferredWatches.get(member)
+  if (!watch) return
+  work.deferredWatches.delete(member)
+  await requireBaseline(work, { ...watch, reading: undefined }, concernsMember(member))
+}
+
+const requireBaseline = async (
+  work: EngineState,
+  watch: HealthWatch,
+  isRelevant: FindingFilter,
+): Promise<void> => {
+  const regressions = await waitForBaseline(work, watch, isRelevant)
+  if (regressions.length === 0) return acceptOrDefer(work, watch)
   await persistBaseline(work, watch)
   const state = 'it is running, and no other member is restarted until this is fixed'
   throw rollFailure(work, { ...regressionFacts(work, watch, regressions), state })
@@ -102,20 +117,26 @@ export const requireNoRegression = async (work: EngineState, sick: readonly stri
 
 /**
  * Throws RollFailure if a member that an earlier run restarted is still less healthy than before. `next` is
- * exempt until the end of its own turn, which may be the fix.
+ * exempt until the end of its own turn, which may be the fix. `after-member` is about to run for
+ * the members in `unfinished`.
  */
-export const requireNoEarlierRegression = async (work: EngineState, next?: string): Promise<void> => {
+export const requireNoEarlierRegression = async (
+  work: EngineState,
+  { next, unfinished = [] }: { readonly next?: string; readonly unfinished?: readonly string[] },
+): Promise<void> => {
   if (!hasRegressionGate(work)) return
   if (!work.hasLoadedBaselines) await loadSavedBaselines(work)
   for (const [member, baseline] of work.savedBaselines) {
     if (member === next) continue
     const watch = { member, baseline, unchecked: [] }
-    const regressions = await waitForBaseline(work, watch, concernsMember(member))
+    const isOwn = concernsMember(member)
+    const isRelevant = unfinished.includes(member) ? dueBeforeHook(work, isOwn) : isOwn
+    const regressions = await waitForBaseline(work, watch, isRelevant)
     if (regressions.length > 0) {
       const what = 'it still has a problem that began when an earlier run restarted it'
       throw rollFailure(work, { ...regressionFacts(work, watch, regressions), what })
     }
-    await acceptHealth(work, watch)
+    await acceptOrDefer(work, watch)
   }
   if (work.signal.aborted) throw cancelledBefore(work, 'the next member was touched')
 }
@@ -136,22 +157,29 @@ const concernsMember =
   ({ members }: HealthFinding): boolean =>
     members.includes(member)
 
+const isClosedPort: FindingFilter = ({ kind }) => kind === 'client-port'
+
+/** Excludes a closed client port if `after-member` is set, because that hook may reopen it. */
+const dueBeforeHook = ({ policy }: EngineState, isRelevant: FindingFilter): FindingFilter =>
+  policy.hasAfterHook ? (finding) => isRelevant(finding) && !isClosedPort(finding) : isRelevant
+
 /** Returns the relevant regressions that remain at the deadline, or after a cancel. */
 const waitForBaseline = async (
   work: EngineState,
   watch: HealthWatch,
-  isRelevant: (finding: HealthFinding) => boolean,
+  isRelevant: FindingFilter,
   until = work.world.now() + work.policy.timeoutMs,
 ): Promise<readonly HealthFinding[]> => {
   const { world, signal } = work
   enterPhase(work, watch.member, 'compare health')
-  let regressions: readonly HealthFinding[] = []
+  let regressions: readonly HealthFinding[] = watch.closedPort ? [watch.closedPort] : []
   for (;;) {
     const comparison = await compareHealthNow(work, watch)
     regressions = remainingRegressions(regressions, comparison, isRelevant)
     recordVerdict(work, regressions[0] ? notYet(causeWithEvidence(regressions[0])) : PASSED)
     if (regressions.length === 0) {
       watch.unchecked = [...watch.unchecked, ...comparison.unchecked]
+      watch.closedPort = comparison.regressions.find(isClosedPort)
       return []
     }
     watch.reading = undefined
@@ -165,7 +193,7 @@ const waitForBaseline = async (
 const remainingRegressions = (
   earlier: readonly HealthFinding[],
   { regressions, unchecked }: HealthComparison,
-  isRelevant: (finding: HealthFinding) => boolean,
+  isRelevant: FindingFilter,
 ): readonly HealthFinding[] =>
   regressions.some(isRelevant)
     ? regressions.filter(isRelevant)
@@ -186,6 +214,13 @@ const compareHealthNow = async (work: EngineState, watch: HealthWatch): Promise<
       unchecked: [],
     }
   }
+}
+
+const acceptOrDefer = async (work: EngineState, watch: HealthWatch): Promise<void> => {
+  if (!watch.closedPort) return acceptHealth(work, watch)
+  // The hook may fail, or the run may be killed during it.
+  await persistBaseline(work, watch)
+  work.deferredWatches.set(watch.member, watch)
 }
 
 const acceptHealth = async (work: EngineState, { member, unchecked }: HealthWatch): Promise<void> => {

@@ -177,6 +177,6 @@ export const restartEngine = (hosts: RestartHosts): Engine<RollResult> =>
 export const finishTurnsEngine = (hosts: RestartHosts, members: readonly string[]): Engine<void> =>
   defineEngine(async (work) => {
     await waitForCluster(work, [], 'the cluster is not healthy, so the work of an earlier run stays open')
-    await requireNoEarlierRegression(work)
+    await requireNoEarlierRegression(work, { unfinished: members })
     for (const member of members) await finishAndCloseTurn(work, hosts, member)
   })

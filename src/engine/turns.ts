@@ -11,6 +11,7 @@ import {
   recordBaseline,
   requireNoEarlierRegression,
   requireNoRegression,
+  requireReopenedPort,
 } from './regression-gate.js'
 import { cancelledBefore, rollFailure, wordsForTask, causeFacts } from './stop.js'
 import { findLeader, voterNames } from './view.js'
@@ -178,7 +179,7 @@ export const oneByOne = async (work: EngineState, act: (turn: Turn) => Promise<v
     if (!turn) return
     // A repair takes nothing down that runs, and must not wait for other services.
     if (turn.sick.length === 0) {
-      await requireNoEarlierRegression(work, turn.member)
+      await requireNoEarlierRegression(work, { next: turn.member })
       await requireEarlierDependents(work, turn.member)
     }
     await act(turn)
@@ -244,9 +245,10 @@ export const actBetweenGates = async (work: EngineState, turn: Turn, act: Act): 
   })
 }
 
-/** Runs `after-member`, and checks the units that depend on the member. Throws RollFailure. */
+/** Runs `after-member`, and checks the member's client port and dependent units. Throws RollFailure. */
 export const finishTurn = async (work: EngineState, member: string): Promise<void> => {
   await runAfterHook(work, member)
+  await requireReopenedPort(work, member)
   await requireDependents(work, member)
 }
 

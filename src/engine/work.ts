@@ -1,5 +1,6 @@
 import type { HealthBaseline } from '../cluster/health-baseline.js'
 import type { RollPhase } from '../cluster/roll-phase.js'
+import type { HealthFinding } from '../health/finding.js'
 import type { Unchecked } from '../health/verdict.js'
 import { type judgeCluster, type judgeMember, type MemberRequirements, judgeLinks } from './gates.js'
 import {
@@ -92,6 +93,8 @@ export interface HealthWatch {
   unchecked: readonly Unchecked[]
   /** The reading after the restart. It is reused for as long as it shows no new error. */
   reading?: HostReading | undefined
+  /** The finding of a closed client port that the last comparison tolerated. */
+  closedPort?: HealthFinding | undefined
 }
 
 /** The state of one pass of the engine over the members. */
@@ -121,6 +124,8 @@ export interface EngineState {
   /** The baselines that are known to be in marker files, by member. */
   readonly savedBaselines: Map<string, HealthBaseline>
   hasLoadedBaselines?: true
+  /** The comparisons to repeat after `after-member`, by member. */
+  readonly deferredWatches: Map<string, HealthWatch>
   /** The phase in progress, set by `enterPhase`. */
   currentPhase: CurrentPhase | undefined
 }
@@ -145,6 +150,7 @@ export const createState = (
     }),
     ids: new Map(),
     savedBaselines: new Map(),
+    deferredWatches: new Map(),
     rolled: [],
     revertedLeftovers: [...(task.undone ?? [])],
     cancelledAt: signal.aborted ? world.now() : undefined,

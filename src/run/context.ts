@@ -283,6 +283,7 @@ const rollPolicy = ({ inputs: { desired } }: Run): RollPolicy => ({
   pollMs: POLL_MS,
   cancelGraceMs: CANCEL_GRACE_MS,
   allowDowntime: desired.roll.allowDowntime,
+  hasAfterHook: desired.roll.afterMember !== '',
 })
 
 /**
