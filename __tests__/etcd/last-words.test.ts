@@ -339,3 +339,14 @@ it('points to the manual if a member that waits is called without TLS at its pee
   expect(said('peer')).toContain('"If the TLS migration fails" in docs/existing-clusters.md')
   expect(said('client')).not.toContain('docs/')
 })
+
+it.each(['rejected connection', 'rejected connection on client endpoint'])(
+  'does not let a port test hide the last warning: %s',
+  (msg) => {
+    const lines = [
+      { level: 'warn', msg: 'failed to publish', error: 'timed out' },
+      { level: 'warn', msg, error: 'EOF' },
+    ].map((line) => JSON.stringify(line))
+    expect(read(lines, []).lastWarning).toBe('failed to publish: timed out')
+  },
+)

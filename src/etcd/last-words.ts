@@ -263,7 +263,10 @@ const fatalLogText = (complaints: readonly Complaint[]): string => {
  * are skipped.
  */
 const latestProblemText = (complaints: readonly Complaint[]): string =>
-  complaints.findLast(({ weight }) => weight !== 'plain')?.text ?? ''
+  complaints.findLast(({ weight, text }) => weight !== 'plain' && !PORT_TEST.test(text))?.text ?? ''
+
+/** etcd logs this for a connection that closes before the TLS handshake, as those of the gates do. */
+const PORT_TEST = /^rejected connection(?: on client endpoint)?: EOF$/
 
 /**
  * Makes text from a log fit into a message: one short line, without "; " and without the `##[` that starts a
