@@ -1,3 +1,4 @@
+import type { DependentUnits } from './dependent-units.js'
 import type { AdoptedFile, Layout } from './desired.js'
 import type { HostHistory } from './history.js'
 import type { AccountFact, HostOffers } from './host-offers.js'
@@ -118,7 +119,7 @@ export interface DirectoryFact {
 }
 
 /** `systemctl show` of the service. */
-export interface ServiceFact {
+export interface ServiceFact extends DependentUnits {
   /** `loaded`, `not-found`, `masked`, ... */
   readonly loadState: string
   readonly activeState: string
@@ -139,14 +140,8 @@ export interface ServiceFact {
   readonly downSince?: string
   /** Files in `NAME.service.d` that override the unit; absent if there are none. */
   readonly dropIns?: readonly string[]
-  /** Running units that systemd stops or restarts with it, also through others; absent if there are none. */
-  readonly dependents?: readonly string[]
-  /** Such units that a run has stopped, and not yet seen started again; absent if there are none. */
-  readonly notedDependents?: readonly string[]
-  /** Such units that a run has started again in vain, and that are still down; absent if there are none. */
-  readonly downDependents?: readonly string[]
-  /** Such units that are enabled, but do not run; absent if there are none. */
-  readonly idleDependents?: readonly string[]
+  /** The marker file with the member's health before an earlier restart; absent if there is none. */
+  readonly healthBaselineFile?: string
   /** `/etc/systemd/system/NAME.service` as it is on disk. */
   readonly unit: FileFact | undefined
 }

@@ -11,7 +11,7 @@ export type ServiceState = Omit<ServiceFact, 'unit'>
 
 /**
  * Parses the `Property=value` lines of `systemctl show` into a service's state (sh/lib/show-service.sh lists
- * the properties, and sh/facts.sh adds the dependent units). A missing state counts as not found or stopped.
+ * the properties, and sh/facts.sh adds lines of its own). A missing state counts as not found or stopped.
  */
 export const parseServiceState = (lines: readonly string[]): ServiceState => {
   const values = new Map(lines.map((line) => splitOnce(line, '=')))
@@ -29,6 +29,7 @@ export const parseServiceState = (lines: readonly string[]): ServiceState => {
     lines.flatMap((line) => (line.startsWith(`${name}=`) ? splitOnce(line, '=')[1] : []))
   const [dependents, notedDependents, idleDependents] = [all('Dependent'), all('Noted'), all('Idle')]
   const downDependents = all('Down')
+  const healthBaselineFile = values.get('HealthBaseline')
   return {
     loadState: values.get('LoadState') || 'not-found',
     activeState,
@@ -45,6 +46,7 @@ export const parseServiceState = (lines: readonly string[]): ServiceState => {
     ...(notedDependents.length === 0 ? {} : { notedDependents }),
     ...(idleDependents.length === 0 ? {} : { idleDependents }),
     ...(downDependents.length === 0 ? {} : { downDependents }),
+    ...(healthBaselineFile ? { healthBaselineFile } : {}),
   }
 }
 

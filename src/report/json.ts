@@ -20,7 +20,7 @@ import {
 import { fromRecordedWorld, type Recorded, recordedInputs } from '../plan/record.js'
 import { asReported, membersIn, type ReportedStage } from '../plan/stage.js'
 import { planDigest } from '../plan/steps/digest.js'
-import { withDependentEffects } from '../plan/warnings/dependents.js'
+import { withHostNotices } from '../plan/warnings/host-notices.js'
 import { comparePlans } from './compare-plans.js'
 import { planLines } from './lines.js'
 import type { Outcome, RunResults } from './outcome.js'
@@ -272,7 +272,7 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
   const { now, hides } = recorded
   const [asked, observed] = [recordedInputs(recorded), fromRecordedWorld(recorded.observed)]
   const made = planRun(asked, observed, { now: new Date(now) })
-  const shown = shownPlan(withDependentEffects(made.plan, observed.hosts))
+  const shown = shownPlan(withHostNotices(made.plan, observed.hosts))
   const again = planDigest(made.plan, made.target, { asked, hosts: observed.hosts })
   const { differences, unreported } = comparePlans(plan, planJson(shown))
   const same = differences.length === 0

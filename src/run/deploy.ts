@@ -28,7 +28,7 @@ import { openTlsSteps } from '../plan/tls/steps.js'
 import { withOrigins } from '../plan/unset-inputs/origins.js'
 import { withoutComparedPasswords } from '../plan/users/plan-users.js'
 import { alarmsAfterRepair } from '../plan/warnings/alarms.js'
-import { withDependentEffects } from '../plan/warnings/dependents.js'
+import { withHostNotices } from '../plan/warnings/host-notices.js'
 import { planLines } from '../report/lines.js'
 import { mergeSentences, stageLines } from '../report/steps.js'
 import { count } from '../text.js'
@@ -148,7 +148,7 @@ export const publishPlan = (
   planned: PlanFor,
 ): string => {
   const [{ target }, { desired: asked, origins }] = [planned, inputs]
-  const plan = withOrigins(withDependentEffects(planned.plan, observed.hosts), { asked, observed, origins })
+  const plan = withOrigins(withHostNotices(planned.plan, observed.hosts), { asked, observed, origins })
   progress.plan = shownPlan(plan)
   progress.recorded = recordFacts(asked, observed, startedAt)
   for (const line of planned.logLines) ci.info(line)

@@ -50,6 +50,7 @@ slow=$(
   all_dependents "$service" 2>/dev/null &
   noted_dependents "$service" 2>/dev/null | while IFS= read -r line; do printf 'Noted=%s\n' "$line"; done
   down_dependents "$service" 2>/dev/null | while read -r line _; do printf 'Down=%s\n' "$line"; done
+  [ ! -s "$state/health-before" ] || printf 'HealthBaseline=%s\n' "$state/health-before"
   show_service "$service" 2>/dev/null
   wait
 )

@@ -1,0 +1,35 @@
+/** Adds to a finished plan of any operation the notices that are shown, but are not part of its digest. */
+import type { HostObserved } from '../../cluster/observed-host.js'
+import { visibleLine } from '../../text.js'
+import { allStages, type Plan, type StepPlan } from '../plan.js'
+import { membersIn, type Stage } from '../stage.js'
+import { withDependentEffects } from './dependents.js'
+
+/** Warns of each marker file that can stop these stages. Only the run compares the health with that file. */
+export const healthBaselineWarnings = (
+  stages: readonly Stage[],
+  hosts: readonly HostObserved[],
+): readonly string[] => {
+  const firstGate = stages.findIndex(
+    (stage) => membersIn([stage], 'roll', 'relocate', 'restart', 'reboot', 'finish-turns').length > 0,
+  )
+  if (firstGate < 0) return []
+  const discarded = membersIn(stages.slice(0, firstGate), 'remove', 'retire', 'join', 'restore-open')
+  return hosts.flatMap(({ member, service: { healthBaselineFile } }) =>
+    healthBaselineFile && !discarded.includes(member)
+      ? `${member}: an earlier run did not confirm that this member is as healthy as before its restart; if it has a new problem, such as a closed client port, no other healthy member is restarted until you fix the problem, or accept it by running on that host as root: rm ${visibleLine(healthBaselineFile, 1000)}`
+      : [],
+  )
+}
+
+const withBaselineWarnings = (plan: Plan, hosts: readonly HostObserved[]): Plan => {
+  if (plan.kind === 'blocked') return plan
+  const warnings = healthBaselineWarnings(allStages(plan), hosts)
+  if (warnings.length === 0) return plan
+  const warnInFirst = <S extends StepPlan>(step: S, index = 0): S =>
+    index === 0 ? { ...step, warnings: [...(step.warnings ?? []), ...warnings] } : step
+  return { ...warnInFirst(plan), ...(plan.steps && { steps: plan.steps.map(warnInFirst) }) }
+}
+
+export const withHostNotices = (plan: Plan, hosts: readonly HostObserved[]): Plan =>
+  withBaselineWarnings(withDependentEffects(plan, hosts), hosts)
