@@ -234,6 +234,14 @@ describe('lookOverSsh', () => {
     expect(view.members[0]?.status?.version).toBe('3.6.14')
   })
 
+  it('asks another host for the status if a host cannot even connect to its own member', async () => {
+    const stalled = host(SECOND, { openTcp: () => new Promise(() => undefined) })
+    const other = host(THIRD)
+    await look([host(FIRST), stalled, other])
+    const query = `endpoint status ${desired.members[1]!.clientUrl}`
+    expect([stalled.ran.includes(query), other.ran.includes(query)]).toEqual([false, true])
+  })
+
   it('does not wait for a host that hangs', async () => {
     const hanging = host(SECOND, { run: never, openTcp: () => new Promise(() => undefined) })
     const view = await look([host(FIRST), hanging, host(THIRD)])

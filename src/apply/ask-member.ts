@@ -4,26 +4,14 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Answer, HealthEntry, MemberListReply, StatusEntry } from '../cluster/answers.js'
 import { type Member, portOf } from '../cluster/member.js'
 import { mostCompleteList } from '../cluster/raft-members.js'
-import {
-  endpointHealth,
-  endpointStatus,
-  memberList,
-  type EtcdctlCommand,
-  type EtcdctlAccess,
-} from '../etcd/etcdctl.js'
+import { endpointHealth, endpointStatus, memberList, type EtcdctlCommand, type EtcdctlAccess } from '../etcd/etcdctl.js'
 import { toAnswer, healthAnswer, statusAnswer, parseMemberList } from '../etcd/replies.js'
 import { errorClause } from '../failure.js'
 import { etcdctlOn } from '../host/etcdctl.js'
 import { memberState, type MemberState } from '../host/roll.js'
 import type { Site } from '../host/site.js'
 import type { GatewayReader } from '../observe/gateway.js'
-import {
-  type AskLoopback,
-  askLoopback,
-  isReady,
-  type MemberMetrics,
-  readMetricsPort,
-} from '../observe/loopback.js'
+import { type AskLoopback, askLoopback, isReady, type MemberMetrics, readMetricsPort } from '../observe/loopback.js'
 import { OpenFailure } from '../ssh/port.js'
 
 /** The members to look at, and the connections to them. */
@@ -167,21 +155,22 @@ const statusByEtcdctl = async (hosts: LookTargets, member: Member): Promise<Answ
       statusAnswer(result, member.clientUrl),
     )
   }
-  if (await Promise.race([nobodyListens(site, member), sleep(COMMAND_MS, false, UNREF)])) {
-    return { ok: false, reason: `nothing listens on ${member.clientUrl}` }
-  }
+  const isClosed = await Promise.race([nobodyListens(site, member), sleep(COMMAND_MS, undefined, UNREF)])
+  if (isClosed) return { ok: false, reason: `nothing listens on ${member.clientUrl}` }
   const ask = (from: Member): Promise<Answer<StatusEntry>> =>
     answerInTime(
       runEtcdctlFrom(hosts, from, member, endpointStatus, (result) => statusAnswer(result, member.clientUrl)),
     )
-  const own = await ask(member)
-  // A timeout without a connection error means that the member is slow, whoever asks.
-  if (own.ok || /deadline exceeded\)?$/.test(own.reason)) return own
   const { members } = hosts
   const index = members.indexOf(member)
   const other = [...members.slice(index + 1), ...members.slice(0, index)].find(({ name }) =>
     hosts.siteOf(name),
   )
+  // A stalled host would cost a further timeout, and a look must end well before a rollback timer fires.
+  if (isClosed === undefined && other) return ask(other)
+  const own = await ask(member)
+  // A timeout without a connection error means that the member is slow, whoever asks.
+  if (own.ok || /deadline exceeded\)?$/.test(own.reason)) return own
   const second = other && (await ask(other))
   return second?.ok ? second : own
 }
@@ -191,7 +180,7 @@ const nobodyListens = async (site: Site, { address, clientUrl }: Member): Promis
   // sshd would resolve a name while everything else on the connection waits.
   if (isIP(address) === 0) return false
   try {
-    const stream = await site.openTcp(address, portOf(clientUrl), COMMAND_MS)
+    const stream = await site.openTcp(address, portOf(clientUrl), LOOK_MS)
     stream.destroy()
     return false
   } catch (error) {
