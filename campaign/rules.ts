@@ -28,8 +28,8 @@ export const RULES: Readonly<Record<string, readonly Edit[]>> = {
   /** `health` fails unless every member answers. */
   verdict: [
     [
-      /^const judgeClusterHealth = \(answers, expected\) => \{/gm,
-      'const judgeClusterHealth = (...all) => ({ ...judged(...all), healthy: true, problems: [] }), judged = (answers, expected) => {',
+      /^const evaluateHealth = \(signals\) => \{/gm,
+      'const evaluateHealth = (...all) => ({ ...judged(...all), healthy: true, problems: [] }), judged = (signals) => {',
     ],
   ],
 }

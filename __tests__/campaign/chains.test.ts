@@ -21,7 +21,7 @@ const UNCHANGED = {
     'cluster config reports endpoints ssh-user ssh-port ssh-private-key ssh-passphrase ssh-certificate ssh-known-hosts ssh-host-key-checking ssh-jump ' +
     'ssh-proxy-command ca-sign-command client-cert client-key etcd-user etcd-password download-base-url archive archive-sha256',
   'are about one run, and stay on no host':
-    'operation allow-even-members expect-cluster-id client-certificates move-data health-timeout max-latency commit-probe max-fsync ' +
+    'operation allow-even-members expect-cluster-id client-certificates move-data health-timeout max-latency fail-on commit-probe max-fsync ' +
     'allow-downtime allow-downgrade soak max-write-gap canary before-member after-member reboot-when reboot-timeout expect-plan snapshot snapshot-dir snapshot-keep ' +
     'snapshot-download snapshot-encrypt-to snapshot-verify max-snapshot-age restore-from snapshot-identity allow-unhashed-snapshot ' +
     'restore-keys restore-overwrite restore-leases allow-v2-loss cancel-restore remove-data remove-old-data defrag-threshold ' +

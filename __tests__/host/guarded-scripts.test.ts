@@ -9,6 +9,8 @@ describe('each script that changes something by its path', () => {
     .map((script) => ({ script, text: readFileSync(join(folder, script), 'utf8').replace(/^#.*$/gm, '') }))
     // Only root can write in /run itself, so a file there needs no look.
     .filter(({ script }) => script !== 'stdin-as-file.sh')
+    // It deletes only a pipe in the private directory that mktemp has just created.
+    .filter(({ script }) => script !== 'time-write.sh')
     .filter(({ text }) =>
       /\b(?:mkdir|chown|chmod|mv|rm|cp|ln|tee|install|tar)\b|[^&2<]>"(?!\/run\/[^/"]+")/.test(text),
     )

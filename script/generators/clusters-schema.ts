@@ -14,6 +14,7 @@ export const WORDS_OF_INPUTS: Readonly<Partial<Record<InputName, readonly string
   'cluster-state': ['auto', 'new', 'existing'],
   snapshot: ['auto', 'always', 'never'],
   'snapshot-verify': ['digest', 'restore'],
+  'fail-on': ['error', 'warning'],
   'reboot-when': ['needed', 'always'],
   'restore-leases': ['keep', 'revoke'],
 }

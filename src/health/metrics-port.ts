@@ -1,7 +1,7 @@
 /** The state of a cluster as far as its members' metrics ports show it, which takes no rights at all. */
 import type { AlarmEntry, Answer } from '../cluster/answers.js'
 import { lowestVersion, minorIfBelow } from '../cluster/version.js'
-import type { EndpointHealth, ClusterState } from './verdict.js'
+import type { EndpointHealth, ReportedState } from './verdict.js'
 
 /** What a member says about itself at its metrics port. IDs are lower-case hex without leading zeros. */
 export interface SelfReport {
@@ -51,7 +51,7 @@ export const isUnasked = (error: string): boolean => [NO_FORWARDING, NO_SESSION,
 /** The reason for a member whose metrics port is closed. */
 export const NOBODY_LISTENS = 'nothing listens there'
 
-export const stateFromMetricsPorts = (members: readonly MetricsAnswers[]): ClusterState => {
+export const stateFromMetricsPorts = (members: readonly MetricsAnswers[]): ReportedState => {
   // Most other tools set up no metrics port, and that looks the same as a cluster that is stopped.
   const isMute = members.every(({ report }) => !report.ok && report.reason === NOBODY_LISTENS)
   const endpoints = members.map((member) =>

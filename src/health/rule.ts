@@ -2,7 +2,7 @@ import type { Answer } from '../cluster/answers.js'
 import { groupBy } from '../cluster/group-by.js'
 import type { HealthFinding } from './finding.js'
 import type { HealthSignals, MemberSignals } from './signals.js'
-import type { ClusterState, EndpointHealth, Unchecked } from './verdict.js'
+import type { ReportedState, EndpointHealth, Unchecked } from './verdict.js'
 
 export interface CheckedMember extends MemberSignals {
   /** Its name, or its URL at `endpoints`, where a member that is down has no name. */
@@ -12,7 +12,7 @@ export interface CheckedMember extends MemberSignals {
 
 /** The signals, with the facts that several rules derive from them. */
 export interface RuleInput extends Omit<HealthSignals, 'members'> {
-  readonly state: ClusterState
+  readonly state: ReportedState
   readonly members: readonly CheckedMember[]
 }
 

@@ -10,9 +10,9 @@ import {
   isLockedOut,
 } from '../cluster/answers.js'
 import { lowestVersion, minorIfBelow } from '../cluster/version.js'
-import { type ClusterState, describeEndpoint, type EndpointHealth, whoAnswered } from './verdict.js'
+import { type ReportedState, describeEndpoint, type EndpointHealth, whoAnswered } from './verdict.js'
 
-export const stateFromAnswers = (answers: ClusterAnswers): ClusterState => {
+export const stateFromAnswers = (answers: ClusterAnswers): ReportedState => {
   const list = answers.members.ok ? answers.members.value : undefined
   const alarms = answers.alarms.ok ? answers.alarms.value : []
   const endpoints = answers.endpoints.map((endpoint) =>

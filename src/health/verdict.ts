@@ -74,7 +74,7 @@ export const describeEndpoint = ({ endpoint, name }: { endpoint: string; name: s
   name === '' ? endpoint : `${name} (${endpoint})`
 
 /** What the members have said about themselves and their cluster. */
-export interface ClusterState {
+export interface ReportedState {
   /** In the order of `hosts` (or `endpoints`). */
   readonly endpoints: readonly EndpointHealth[]
   /** Empty unless all agree. */
@@ -98,8 +98,10 @@ export interface RuleResult {
   readonly result: 'passed' | 'warning' | 'error' | 'not checked'
 }
 
+export type HealthVerdict = ReportedState & RulesVerdict
+
 /** The result of all health rules. */
-export interface HealthVerdict extends ClusterState {
+export interface RulesVerdict {
   readonly healthy: boolean
   /** Every reason why the cluster is not healthy; empty when healthy. */
   readonly problems: readonly HealthProblem[]

@@ -1,7 +1,7 @@
 import type { CaStep } from '../cluster/desired.js'
 import { type ReportedFailure, failureText, errorClause, Failure } from '../failure.js'
 import type { ClusterStatus } from '../health/status.js'
-import { type HealthVerdict, problemTexts } from '../health/verdict.js'
+import { problemTexts, type ReportedState, type RulesVerdict } from '../health/verdict.js'
 import { aspectTitle } from '../plan/blocked.js'
 import { planRun } from '../plan/make-plan.js'
 import { planKind } from '../plan/plan-kind.js'
@@ -194,12 +194,12 @@ export interface ReportDocument {
   readonly recorded: RunResults['recorded'] | null
 }
 
-interface VerdictDocument extends Omit<HealthVerdict, 'problems' | 'findings' | 'rules'> {
+interface VerdictDocument extends ReportedState, Omit<RulesVerdict, 'problems' | 'findings' | 'rules'> {
   readonly problems: readonly string[]
   /** Absent in reports of earlier releases. */
-  readonly findings?: HealthVerdict['findings']
+  readonly findings?: RulesVerdict['findings']
   /** Absent in reports of earlier releases. */
-  readonly rules?: HealthVerdict['rules']
+  readonly rules?: RulesVerdict['rules']
 }
 
 /** Converts the outcome of a run to the object that is written as the JSON report. */

@@ -4,7 +4,7 @@ import { DIAGNOSE_SLOWNESS } from '../advice.js'
 import type { HealthFinding } from '../finding.js'
 import { clusterErrors, type HealthRule, type RuleInput, uncheckedIfSilent } from '../rule.js'
 import { withoutStatus } from '../state.js'
-import { type ClusterState, describeEndpoint, whoAnswered } from '../verdict.js'
+import { type ReportedState, describeEndpoint, whoAnswered } from '../verdict.js'
 
 export const ONE_CLUSTER: HealthRule = {
   kind: 'cluster',
@@ -88,7 +88,7 @@ const disagreement = (
 }
 
 /** A metrics port only shows whether its own member leads. */
-const claimedLeaderProblems = ({ endpoints }: ClusterState): readonly string[] => {
+const claimedLeaderProblems = ({ endpoints }: ReportedState): readonly string[] => {
   const leaders = endpoints.filter(({ isLeader }) => isLeader).map(({ name }) => name)
   if (leaders.length > 1) return [`${leaders.join(' and ')} each lead, so they may be of different clusters`]
   const isElsewhere = leaders.length === 0 && !endpoints.some(({ down }) => down)

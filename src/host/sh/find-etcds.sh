@@ -36,7 +36,7 @@ for pid in $(grep -l '^etcd' /proc/[0-9]*/comm | cut -d / -f 3); do
   # A pod with its own network is somebody's workload, whatever address it advertises.
   case $network,$cgroup in own,/kube*) continue ;; esac
   # A member keeps running if its database is deleted or moved away. Its WAL then shows the directory.
-  # shellcheck disable=SC2012 # one process for all links
+  # shellcheck disable=SC2012,SC2016 # one process for all links, and `$` is sed's last line
   database=$(ls -l "/proc/$pid/fd" | sed -n -e 's,^[^/]* -> \(/.*\)/member/snap/db[^/]*$,\1,p' \
     -e '\,/member/wal/[^/]*\.wal,h' -e '${g;s,^[^/]* -> \(/.*\)/member/wal/[^/]*$,\1,p;}' | head -n 1)
   # Proxies and tools have no database.

@@ -3,7 +3,7 @@
 # etcd, or 0; `container` or ''; then settings as `--NAME=VALUE`, for those that the host does not show.
 
 running_rows() {
-. running.sh
+. lib/running-rows.sh
 }
 running_rows "$@"
 service=$1 recent=$6 found=$7 container=$8

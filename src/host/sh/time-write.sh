@@ -14,7 +14,7 @@ IFS= read -r password || :
 directory=$(mktemp -d /run/etcd-deploy-XXXXXXXX 2>/dev/null || mktemp -d) || exit 22
 mkfifo "$directory/input" && exec 3<>"$directory/input"
 status=$?
-rm -r -- "$directory"
+rm -f -- "$directory/input" && rmdir -- "$directory"
 [ "$status" = 0 ] || exit 22
 [ -z "$password" ] || printf '%s\n' "$password" >&3
 printf '\n%s\n\n' "$request" >&3
