@@ -59,7 +59,7 @@ const check = async ({
         rereads++
         return read({ ...first, ...later }, 0)
       },
-      roundTrips: async () => [kernelMs],
+      roundTrips: async () => [kernelMs, kernelMs],
     }
   })
   const members = IDS.map(() => (from === 'hosts' ? { timeouts: DEFAULT_TIMEOUTS } : {}))
@@ -84,6 +84,10 @@ const check = async ({
 }
 
 const DOWN = withEndpoint(2, (answers) => unhealthy(answers, 'context deadline exceeded'))
+const SLOW_PROBE = withEndpoint(2, ({ health, ...answers }) => ({
+  ...answers,
+  health: health.ok ? ok({ ...health.value, tookMs: 640 }) : health,
+}))
 const MONTH = 30 * 86_400
 
 it.each<[string, Figures]>([
@@ -147,6 +151,16 @@ it.each<[string, Scene, ...string[]]>([
   ['one leader change during the check', { answers: DOWN, later: { leaders: 2 } }],
   ['a slow link', { first: { slowProbes: 9 }, kernelMs: 300 }, 'warning slow-link'],
   ['a link that has just become slow', { latencyMs: 300, kernelMs: 300 }, 'warning slow-link'],
+  [
+    'a slow link to a member whose reads were not timed',
+    { answers: SLOW_PROBE, kernelMs: 300 },
+    'warning slow-link',
+  ],
+  [
+    'requests that wait for a slow link',
+    { first: { slowApplies: 50 }, later: { slowApplies: 60 }, kernelMs: 300 },
+    'warning slow-link',
+  ],
   ['a link that is fast again', { first: { slowProbes: 9 }, kernelMs: 1 }],
   ['a missing link, at endpoints', { from: 'endpoints', first: { peers: [] } }, 'warning peer-link'],
   [

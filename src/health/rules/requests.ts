@@ -4,6 +4,7 @@ import type { HealthRule, RuleInput } from '../rule.js'
 import type { MetricsSignal } from '../signals.js'
 import { withCommas } from '../wording.js'
 import { slowDiskEvidence } from './slow-disk.js'
+import { slowRoundTrips } from './slow-link.js'
 
 interface Share {
   readonly bad: Watched<number>
@@ -51,19 +52,27 @@ export const hasFrequentFailures = (signal: MetricsSignal): boolean =>
       isFrequent(bad.sinceStart, signal, MINUTE_MS),
   )
 
+const isBehindSlowLinks = (signal: MetricsSignal): boolean =>
+  signal.knowsTimeouts && slowRoundTrips(signal).length >= Math.max(1, signal.speed.roundTrips.length)
+
 export const FAST_REQUESTS: HealthRule = metricsRule({
   kind: 'slow-requests',
   title: 'Few requests are slow',
   subject: 'slow requests',
   evaluate: (members, input) =>
     findingAmong(
-      // etcd also counts the reads that wait for a slow disk or for a leader.
-      members.filter((one) => slowDiskEvidence(one, input) === undefined && one.signal.role !== 'no leader'),
+      // etcd also counts the reads that wait for a slow disk, a slow link or a leader.
+      members.filter(
+        (one) =>
+          slowDiskEvidence(one, input) === undefined &&
+          one.signal.role !== 'no leader' &&
+          !isBehindSlowLinks(one.signal),
+      ),
       ({ signal }) => shareEvidence(slowApplies(signal), input),
       (names) => ({
         severity: 'warning',
         cause: `requests are slow on ${names}, although its disk keeps up`,
-        next: 'search its journal for "took too long", which names each request: clients may read large ranges without a limit, or the host may lack processor time or memory',
+        next: 'search its journal for "took too long", which names each request: clients may read large ranges without a limit, the host may lack processor time or memory, or its link to the leader may be slow',
       }),
     ),
 })

@@ -76,7 +76,9 @@ const collectMetrics = async (
   // The counters of a member that has run for months hardly move when it becomes slow, but its reads do.
   const wasSlow = verdict.endpoints.some(({ tookMs = 0 }, index) => {
     const timeouts = members[index]?.timeouts ?? DEFAULT_TIMEOUTS
-    return tookMs >= timeouts.electionMs || (timed?.[index]?.latencyMs ?? 0) >= roundTripLimitMs(timeouts)
+    // A slow link can also keep the reads from being timed. etcdctl's check takes two round trips or more.
+    const readMs = timed?.[index]?.latencyMs ?? tookMs / 2
+    return tookMs >= timeouts.electionMs || readMs >= roundTripLimitMs(timeouts)
   })
   if (
     windowMs !== undefined ||
