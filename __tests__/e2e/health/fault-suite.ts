@@ -97,7 +97,8 @@ const verifyFault = async (fault: Fault, target: Target, injected: Injected): Pr
   const members = hosts === 'any' ? undefined : hosts.length > 0 ? hosts.map(target.name) : ['']
   try {
     const checks = await Promise.all(MODES.map((mode) => target.check(mode)))
-    expect.soft(checks.flatMap((checked) => mismatches(fault, members, checked))).toEqual([])
+    const wrong = checks.flatMap((checked) => mismatches(fault, members, checked))
+    expect.soft(wrong, wrong.join('\n')).toEqual([])
     const { findings } = checks[MODES.indexOf('root')]!
     if (says) expect.soft(findings.map(({ message }) => message).join('\n')).toMatch(says)
   } finally {
@@ -149,7 +150,10 @@ const DIAGNOSIS_KINDS: Readonly<Record<string, string>> = {
 
 const missingInDiagnosis = (result: Checked['result'], findings: readonly Reported[]): readonly string[] => {
   const causes = causesIn(diagnosisOf(result))
+  // The diagnosis lists a member without a leader only once, as no-leader.
+  const leaderless = findings.filter(({ kind }) => kind === 'leader').map(({ member }) => member)
   return findings
+    .filter(({ kind, member }) => kind !== 'down' || !leaderless.includes(member))
     .filter(({ kind }) => !causes.includes(DIAGNOSIS_KINDS[kind] ?? kind))
     .map(({ kind }) => `leaves ${kind} out of the diagnosis`)
 }

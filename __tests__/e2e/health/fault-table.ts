@@ -140,6 +140,7 @@ export const NETWORK_FAULTS = {
   slowLink: {
     title: 'The link to a member is congested',
     ...onlyRoot('warnings', 'slow-link'),
+    sideEffects: ['slow-requests'],
   },
   leaderChanges: { title: 'The leader keeps changing', ...everywhere({ warnings: ['leader-changes'] }) },
   certificateDue: {

@@ -30,7 +30,7 @@ export type Check = (mode: Mode, more?: Readonly<Record<string, string>>) => Pro
 export const prepareChecks = async (cluster: AtWork, version: string): Promise<Check> => {
   const { lab, hosts, addresses } = cluster
   await addHealthLogin(lab, hosts)
-  const ssh = { ...(await lab.inputs(hosts, '')), 'ca-cert': '', 'ca-key': '' }
+  const ssh = { ...(await lab.inputs(hosts, '')), 'ca-cert': '', 'ca-key': '', 'download-base-url': '' }
   const health = { operation: 'health', 'health-timeout': '3s' }
   const inputs = {
     root: { ...ssh, ...health },

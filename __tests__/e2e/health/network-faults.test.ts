@@ -83,7 +83,7 @@ testFaults(NETWORK_FAULTS, {
       const id = await etcdctl(`member list | grep ${name(to)} | cut -d, -f1`)
       await etcdctl(`move-leader ${id}`, from)
     }
-    return { hosts: [], fix: () => resetCounters(target) }
+    return { hosts: target.hosts, fix: () => resetCounters(target) }
   },
 
   certificateDue: async (target) => ({
