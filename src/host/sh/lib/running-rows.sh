@@ -1,0 +1,29 @@
+# Prints the rows of running.sh from its arguments, and sets `$pid`.
+
+pid=''
+for cgroup in /sys/fs/cgroup /sys/fs/cgroup/systemd; do
+  if read -r pid && ! read -r _; then break; else pid=; fi 2>/dev/null <"$cgroup/system.slice/$1.service/cgroup.procs"
+done
+case $1 in pid:*) pid=${1#pid:} ;; esac
+# The only process in the cgroup is the main one. Otherwise systemd is asked.
+[ -n "$pid" ] || pid=$(systemctl show -p MainPID -- "$1.service" 2>/dev/null) || pid=
+pid=${pid#MainPID=} pid=${pid:-0}
+. lib/coded.sh
+# The first line of the unit shows who wrote it.
+[ ! -f "$4" ] || { read -r line <"$4"; printf 'heading\t%s\n' "$line"; }
+[ ! -f "$2" ] || { printf 'certificate\t' && coded 262144 "$2"; }
+[ ! -f "$3" ] || { printf 'ca\t' && coded 262144 "$3"; }
+[ "$pid" -eq 0 ] || { printf 'process\t' && coded 131072 "/proc/$pid/cmdline"; }
+for file in "$5"/*/restore; do [ ! -f "$file" ] || echo restoring; done
+if [ -f "$5/$1/authentication/cluster" ]; then
+  if systemctl is-active --quiet -- "etcd-deploy-authentication-$1.service" 2>/dev/null; then timer=runs; else timer=gone; fi
+  printf 'switched\t%s\n' $timer
+fi
+# A sandbox of systemd gives the process mounts of its own.
+[ ! "/proc/$pid/ns/mnt" -ef /proc/1/ns/mnt ] || echo unconfined
+{
+. lib/sockets-of-process.sh
+. lib/environment-rows.sh
+. lib/environment-of-process.sh
+. lib/born.sh
+} 2>/dev/null
