@@ -4,14 +4,26 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Answer, HealthEntry, MemberListReply, StatusEntry } from '../cluster/answers.js'
 import { type Member, portOf } from '../cluster/member.js'
 import { mostCompleteList } from '../cluster/raft-members.js'
-import { endpointHealth, endpointStatus, memberList, type EtcdctlCommand, type EtcdctlAccess } from '../etcd/etcdctl.js'
+import {
+  endpointHealth,
+  endpointStatus,
+  memberList,
+  type EtcdctlCommand,
+  type EtcdctlAccess,
+} from '../etcd/etcdctl.js'
 import { toAnswer, healthAnswer, statusAnswer, parseMemberList } from '../etcd/replies.js'
 import { errorClause } from '../failure.js'
 import { etcdctlOn } from '../host/etcdctl.js'
 import { memberState, type MemberState } from '../host/roll.js'
 import type { Site } from '../host/site.js'
 import type { GatewayReader } from '../observe/gateway.js'
-import { type AskLoopback, askLoopback, isReady, type MemberMetrics, readMetricsPort } from '../observe/loopback.js'
+import {
+  type AskLoopback,
+  askLoopback,
+  isReady,
+  type MemberMetrics,
+  readMetricsPort,
+} from '../observe/loopback.js'
 import { OpenFailure } from '../ssh/port.js'
 
 /** The members to look at, and the connections to them. */

@@ -214,7 +214,11 @@ export const restartService = async (site: Site, killAfterSeconds?: number): Pro
   await runScript(site, {
     label: `restart ${serviceName}`,
     script: sh['restart-service'],
-    args: [serviceName, `${STATE_DIR}/${serviceName}`, String(killAfterSeconds ?? '')],
+    args: [
+      serviceName,
+      `${STATE_DIR}/${serviceName}`,
+      ...(killAfterSeconds ? [String(killAfterSeconds)] : []),
+    ],
     timeoutMs: 120_000,
     what: `cannot restart the service ${serviceName}`,
   })

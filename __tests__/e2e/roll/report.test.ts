@@ -84,7 +84,7 @@ describe('log and summary', () => {
     for (const host of HOSTS)
       expect(rolled.summary).toMatch(
         new RegExp(
-          `^\\| ${nameOf(host)} \\| ✅ healthy \\| 3.5.16 → 3.5.30 \\|[^|]+\\| updated: release`,
+          `^\\| ${nameOf(host)} \\| ✅ healthy \\| 3.5.16 → 3.5.30 \\|[^|]+\\| [≤ \\d.]+ ms \\| updated: release`,
           'm',
         ),
       )
