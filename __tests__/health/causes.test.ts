@@ -139,7 +139,7 @@ it('notes a few changes of the leader, and blames none on slowness that may be a
   expect(notes(2)).toEqual([expect.stringMatching(/2 changes of the leader.*"became leader"/)])
   expect([notes(0), notes(240)]).toEqual([[], []])
   const speed = { ...syncs({ medianMs: 256 }), leaderChanges: { window: 0, sinceStart: 240 } }
-  expect(adviceOn('leader-changes', { speed })).toMatch(
+  expect(adviceOn('leader-changes', { all: { speed: examined({ speed }).members[2]!.speed! } })).toMatch(
     /transfers.*"became leader".*for the others, check the figures/,
   )
 })

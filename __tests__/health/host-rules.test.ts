@@ -165,8 +165,18 @@ describe('the host rules', () => {
     expect(rules.map(({ result }) => result)).toEqual(KINDS.map(() => 'passed'))
   })
 
-  it('do not blame the service of a member that waits for a quorum', () => {
-    expect(hostFindings({ unit: 'ActiveState=activating SubState=start' }, DOWN)).toEqual([])
+  it('blame a service that is still starting only if the others have a quorum', () => {
+    const starting = { unit: 'ActiveState=activating SubState=start' }
+    const endpoints = good.endpoints.map((answers) => unhealthy(answers, 'context deadline exceeded'))
+    expect(hostFindings(starting, { ...good, endpoints })).toEqual([])
+    expect(hostFindings(starting, DOWN)).toMatchObject([
+      { cause: expect.stringContaining('not finished starting') },
+    ])
+  })
+
+  it('give the advice on a crash loop that is read between two crashes', () => {
+    const verdict = withSecond({ unit: 'NRestarts=1', rows: ['restarts|1', EXIT] }, DOWN)
+    expect(healthAdvice(verdict, { askedFrom: 'hosts' })).toContain('operation: plan')
   })
 
   it("ignore the runner's clock", () => {

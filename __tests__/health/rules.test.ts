@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { DEFAULT_TIMEOUTS, parseVitalMetrics } from '../../src/etcd/vital-signs.js'
 import { type HealthVerdict, uncheckedItems } from '../../src/health/verdict.js'
 import { renderOutputs } from '../../src/report/outputs.js'
 import { renderSummary } from '../../src/report/summary.js'
@@ -13,8 +14,10 @@ import {
   withAlarms,
   withEndpoint,
   withStatus,
+  expected,
 } from '../cluster/answers.fixture.js'
 import { outcome } from '../report/samples.js'
+import { metricsText, NOW } from './metrics.fixture.js'
 import { verdictOn } from './signals.fixture.js'
 
 const findingsOutput = (verdict: HealthVerdict) => JSON.parse(renderOutputs(outcome({ verdict })).findings)
@@ -62,4 +65,22 @@ it('the output names a member at `endpoints` by its URL, which is known while it
   expect(findingsOutput(verdictOn({ from: 'endpoints' }, oneDown))).toMatchObject([
     { kind: 'down', severity: 'error', member: urlOf(1) },
   ])
+})
+
+it('a listed endpoint that is down is not called uncovered', () => {
+  expect(
+    verdictOn({ from: 'endpoints', expected: { ...expected, members: undefined } }, oneDown).notes,
+  ).toBeUndefined()
+})
+
+it('tells elections from one member that keeps losing its leader', () => {
+  const causeFor = (...counts: number[]) => {
+    const members = counts.map((leaders) => {
+      const read = parseVitalMetrics([metricsText({ leaders })], { now: NOW, ...DEFAULT_TIMEOUTS })!
+      return { metrics: ok({ ...read, ...DEFAULT_TIMEOUTS, knowsTimeouts: true, windowMs: 0 }) }
+    })
+    return verdictOn({ members }).findings.find(({ kind }) => kind === 'leader-changes')?.cause
+  }
+  expect(causeFor(5, 5, 5)).toContain('the leader changes')
+  expect(causeFor(1, 1, 5)).toContain(`${nameOf(2)} keeps losing contact`)
 })

@@ -55,6 +55,17 @@ export const socketsIn = (urls: string): readonly (Socket & { readonly isPlain: 
 export const socketsOf = (settings: readonly EtcdFlag[], flag: Listener) =>
   socketsIn(lastFlag(settings, flag) ?? '')
 
+/** Returns the advertised `http` client URLs at whose port etcd serves only TLS. */
+export const misadvertisedUrls = (settings: readonly EtcdFlag[]): readonly string[] =>
+  socketsIn(lastFlag(settings, 'advertise-client-urls') ?? '').flatMap((advertised) => {
+    const listeners = socketsOf(settings, 'listen-client-urls').filter(
+      ({ port, address }) =>
+        port === advertised.port && (address === advertised.address || isEveryAddress(address)),
+    )
+    const isTlsOnly = listeners.length > 0 && listeners.every(({ isPlain }) => !isPlain)
+    return advertised.isPlain && isTlsOnly ? `http://${describeSocket(advertised)}` : []
+  })
+
 export const servesClientsWithTls = (settings: readonly EtcdFlag[]): boolean =>
   socketsOf(settings, 'listen-client-urls').some(({ isPlain }) => !isPlain)
 

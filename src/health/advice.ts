@@ -82,6 +82,9 @@ export const SLOW_LOGIN = 'did not finish the login in time'
 export const SLOW_LOGIN_ADVICE =
   'a login needs CPU time for the password hash, and a write by a quorum: check the load on that host and --bcrypt-cost, and run operation: diagnose; a client certificate instead of etcd-password needs no login'
 
+export const CUT_OFF_ADVICE =
+  'the others have a leader, so check the peer port of that member: firewalls, its certificate and the MTU'
+
 const NO_LEADER_ADVICE =
   'check that a majority of the members is running, and that they reach each other on the peer port'
 

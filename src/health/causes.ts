@@ -17,7 +17,7 @@ import {
 import { ANY_GAIN, isNearQuota, shortSize } from '../cluster/sizes.js'
 import { count } from '../text.js'
 import { formatAge } from '../time/format.js'
-import { DIAGNOSE_SLOWNESS } from './advice.js'
+import { DIAGNOSE_SLOWNESS, CUT_OFF_ADVICE } from './advice.js'
 import type { HealthFinding } from './finding.js'
 import { findingAmong } from './metrics.js'
 import { isWeighty, RECOVER } from './rules/database.js'
@@ -72,12 +72,14 @@ const outageCauses = ({ members, alarms }: Examination, found: readonly Cause[])
       (names) => ({
         kind: 'no-leader',
         cause: `there is no leader for ${names}, so no write succeeds there`,
-        next: 'start the members that are down, and check the peer port between the others; operation: health shows the ways back from a lost quorum',
+        next: members.some(({ role }) => role === 'leader')
+          ? CUT_OFF_ADVICE
+          : 'start the members that are down, and check the peer port between the others; operation: health shows the ways back from a lost quorum',
       }),
     ),
     ...findingAmong(
       members.filter((one) => !isLeaderless(one)),
-      (one) => (isSilent(one) ? one.why || 'its service does not run' : reported('member-down', one.name)),
+      (one) => (isSilent(one) ? one.why || 'its service is not active' : reported('member-down', one.name)),
       (names, ill) => ({
         kind: 'member-down',
         cause: ill.every(isSilent)

@@ -14,6 +14,8 @@ export interface ServiceSignals extends Omit<ServiceFact, 'unit'> {
   readonly pulledInBy: readonly string[]
   /** How its last process ended. Empty unless it has failed or was restarted recently. */
   readonly lastExit: LastWords
+  /** The unit's directive or environment file that gives the next start `--force-new-cluster`. */
+  readonly forcesNewClusterIn?: string | undefined
 }
 
 export interface ProcessSignals {
@@ -44,12 +46,19 @@ export interface DiskSignals {
   readonly freeInodes: number
 }
 
+export interface BootSignals {
+  readonly service: ServiceSignals
+  /** The unit, binary, config and TLS files that no longer exist. */
+  readonly missing: readonly string[]
+  /** The data directories that etcd, which runs as `uid`, cannot write to because another user owns them. */
+  readonly foreign: readonly { readonly path: string; readonly uid: number }[]
+}
+
 export interface HostSignals {
   readonly service: Answer<ServiceSignals>
   /** The automatic restarts within `RECENT_RESTART_MINUTES`, and since the last manual start. */
   readonly restarts: Answer<{ readonly service: ServiceSignals; readonly recent: number }>
-  /** `missing` lists the unit, binary, config and TLS files that no longer exist. */
-  readonly boot: Answer<{ readonly service: ServiceSignals; readonly missing: readonly string[] }>
+  readonly boot: Answer<BootSignals>
   readonly process: Answer<ProcessSignals>
   readonly lostFiles: Answer<readonly LostFile[]>
   readonly disks: Answer<readonly DiskSignals[]>

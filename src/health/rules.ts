@@ -1,25 +1,25 @@
 import type { HealthRule } from './rule.js'
 import { ONE_LEADER, ONE_CLUSTER } from './rules/agreement.js'
 import { NO_ALARM } from './rules/alarms.js'
-import { VALID_CERTIFICATES } from './rules/certificates.js'
+import { VALID_CERTIFICATES, CERTIFICATE_HAS_ADDRESS } from './rules/certificates.js'
+import { REACHABLE_CLIENT_PORTS } from './rules/client-port.js'
 import { CLOCKS_IN_SYNC } from './rules/clocks.js'
 import { DATA_FILES_IN_PLACE } from './rules/data-files.js'
-import { REACHABLE_CLIENT_PORTS } from './rules/client-port.js'
 import { FEW_FREE_PAGES, ROOM_IN_DATABASE } from './rules/database.js'
 import { ROOM_ON_DISK } from './rules/disk-space.js'
+import { FREE_DESCRIPTORS } from './rules/file-descriptors.js'
 import { NOT_FROZEN } from './rules/frozen.js'
 import { WITHIN_MAX_LATENCY } from './rules/latency.js'
-import { FREE_DESCRIPTORS } from './rules/file-descriptors.js'
 import { STABLE_LEADER } from './rules/leader-changes.js'
-import { FAST_REQUESTS, PROPOSALS_SUCCEED, REQUESTS_SUCCEED } from './rules/requests.js'
-import { FAST_DISKS } from './rules/slow-disk.js'
-import { FAST_LINKS } from './rules/slow-link.js'
 import { RAFT_MEMBERS, MEMBERSHIP } from './rules/membership.js'
 import { PEER_LINKS } from './rules/peer-links.js'
+import { FAST_REQUESTS, PROPOSALS_SUCCEED, REQUESTS_SUCCEED } from './rules/requests.js'
 import { SAME_DATA } from './rules/same-data.js'
 import { NO_RECENT_RESTARTS, SERVICE_RUNNING, STARTS_AT_BOOT } from './rules/service.js'
 import { SERVING, READABLE } from './rules/serving.js'
 import { SAFE_SETTINGS, ADVERTISES_TLS } from './rules/settings.js'
+import { FAST_DISKS } from './rules/slow-disk.js'
+import { FAST_LINKS } from './rules/slow-link.js'
 import { CLUSTER_VERSION, NO_UNFINISHED_RESTORE } from './rules/unfinished.js'
 
 /** Every health rule, the most serious first. Findings are reported in this order. */
@@ -30,6 +30,8 @@ export const HEALTH_RULES: readonly HealthRule[] = [
   SERVING,
   NOT_FROZEN,
   ROOM_ON_DISK,
+  CERTIFICATE_HAS_ADDRESS,
+  VALID_CERTIFICATES,
   SERVICE_RUNNING,
   ONE_LEADER,
   ONE_CLUSTER,
@@ -37,7 +39,6 @@ export const HEALTH_RULES: readonly HealthRule[] = [
   NO_ALARM,
   READABLE,
   WITHIN_MAX_LATENCY,
-  VALID_CERTIFICATES,
   FREE_DESCRIPTORS,
   ROOM_IN_DATABASE,
   FEW_FREE_PAGES,

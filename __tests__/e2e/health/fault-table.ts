@@ -155,9 +155,36 @@ export const NETWORK_FAULTS = {
   },
 } satisfies Record<string, Fault>
 
+export const MISTAKES = {
+  forcedStart: {
+    title: '`force-new-cluster` is set for the next start',
+    ...onlyRoot('warnings', 'settings'),
+  },
+  wrongOwner: { title: 'Another user owns the data', ...onlyRoot('warnings', 'boot') },
+  wrongScheme: {
+    title: 'A member advertises `http` for a TLS port',
+    ...onlyRoot('warnings', 'settings'),
+    endpoints: { warnings: ['no-tls'] },
+  },
+  removed: {
+    title: 'A member was removed by hand after a crash',
+    ...downBecause('stopped'),
+    sideEffects: ['members', 'restarts'],
+  },
+  lockedDatabase: { title: 'Another process has locked the database', ...downBecause('stopped') },
+  wrongCertificate: {
+    title: "A member has another member's certificate",
+    root: { errors: ['tls', 'certificates'] },
+    withoutRoot: { unchecked: ['certificates'] },
+    endpoints: { errors: ['tls'] },
+    sideEffects: ['peer-link'],
+  },
+} satisfies Record<string, Fault>
+
 export const ALL_FAULTS: readonly Fault[] = [
   SERVICE_FAULTS,
   DISK_FAULTS,
   DATABASE_FAULTS,
   NETWORK_FAULTS,
+  MISTAKES,
 ].flatMap((group) => Object.values<Fault>(group))

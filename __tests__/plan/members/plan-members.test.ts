@@ -238,3 +238,15 @@ describe('no member comes or goes', () => {
     await expectWording('members-name', findings)
   })
 })
+
+it('warns of a risky setting of a member that stays', () => {
+  const world = worldOf(rows.slice(0, 1), w.bareHost, w.bareHost)
+  const hosts = world.hosts.map((host) =>
+    host.process
+      ? { ...host, process: { ...host.process, argv: [...host.process.argv, '--force-new-cluster'] } }
+      : host,
+  )
+  expect(readyOf(planOf({ ...world, hosts })).warnings).toEqual([
+    expect.stringContaining('--force-new-cluster'),
+  ])
+})

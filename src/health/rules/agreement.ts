@@ -1,6 +1,6 @@
 import type { EndpointAnswers } from '../../cluster/answers.js'
 import { groupBy } from '../../cluster/group-by.js'
-import { DIAGNOSE_SLOWNESS } from '../advice.js'
+import { DIAGNOSE_SLOWNESS, CUT_OFF_ADVICE } from '../advice.js'
 import type { HealthFinding } from '../finding.js'
 import { clusterErrors, type HealthRule, type RuleInput, uncheckedIfSilent } from '../rule.js'
 import { withoutStatus } from '../state.js'
@@ -43,7 +43,9 @@ export const ONE_LEADER: HealthRule = {
             severity: 'error',
             members: [members[index]!.name],
             cause: `${describeEndpoint(from)} sees no leader`,
-            next: 'start the members that are down, and check the peer port between the others',
+            next: state.endpoints.some(({ isLeader }) => isLeader)
+              ? CUT_OFF_ADVICE
+              : 'start the members that are down, and check the peer port between the others',
           }
         : [],
     )

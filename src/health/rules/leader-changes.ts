@@ -1,7 +1,7 @@
 import { count } from '../../text.js'
 import { formatAge } from '../../time/format.js'
 import { DIAGNOSE_SLOWNESS } from '../advice.js'
-import { findingAmong, isFrequent, metricsRule, MINUTE_MS } from '../metrics.js'
+import { findingAmong, isFrequent, metricsRule, MINUTE_MS, type MeasuredMember } from '../metrics.js'
 import type { HealthRule } from '../rule.js'
 
 /** etcd's metrics only count the changes. Times and reasons are in the lines of raft (raft.go). */
@@ -28,10 +28,24 @@ export const STABLE_LEADER: HealthRule = metricsRule({
           `${count(sinceStart, 'change')} in the ${formatAge(signal.speed.uptimeMs)} since its start${window > 0 ? `, ${window} of them just now` : ''}`
         )
       },
-      () => ({
+      (names, ill) => ({
         severity: 'warning',
         cause: 'the leader changes, and writes wait during each election',
         next: `${ON_TRANSFERS}; for the others, ${DIAGNOSE_SLOWNESS}; a longer --election-timeout in etcd-args outlasts short pauses`,
+        ...(members.some((other) => ill.every((one) => hasSeenFewer(other, one))) && {
+          cause: `${names} keeps losing contact with the leader, and other members do not`,
+          next: 'check that host for pauses, and its network for packet loss and a wrong MTU',
+        }),
       }),
     ),
 })
+
+/** etcd also counts a change when a member loses its leader and then finds the same one again. */
+const hasSeenFewer = (
+  { health, signal: { speed } }: MeasuredMember,
+  { signal: { speed: than } }: MeasuredMember,
+): boolean =>
+  health.isLeader &&
+  speed.leaderChanges.window === 0 &&
+  (than.leaderChanges.window > 0 ||
+    (speed.uptimeMs >= than.uptimeMs && speed.leaderChanges.sinceStart + 2 <= than.leaderChanges.sinceStart))

@@ -14,7 +14,7 @@ export const MEMBERSHIP: HealthRule = {
     clusterErrors(
       'members',
       answers ? membershipProblems(answers, expected.members) : reportedMemberProblems(ports),
-      'make hosts list the members that the cluster should have; operation: plan then shows how to get there',
+      'if hosts lists the right members, operation: plan shows how a deploy repairs the member list',
     ),
   unchecked: (input) =>
     input.ports
@@ -63,6 +63,10 @@ export const membershipNotes = (answers: ClusterAnswers): string[] => {
   const checked = new Set(answers.endpoints.map((endpoint) => whoAnswered(endpoint)?.memberId))
   return answers.members.value.members
     .filter((member) => isStarted(member) && !member.isLearner && !checked.has(member.id))
+    .filter(
+      ({ clientUrls }) =>
+        !answers.endpoints.some((one) => !whoAnswered(one) && clientUrls.includes(one.endpoint)),
+    )
     .map((member) => `${describeListedMember(member)} is not covered by any of the checked endpoints`)
 }
 

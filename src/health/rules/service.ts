@@ -1,6 +1,6 @@
 /** The rules on a member's systemd service. */
-import { count } from '../../text.js'
-import { hostSignal, RECENT_RESTART_MINUTES, type ServiceSignals } from '../host-signals.js'
+import { count, singleQuoted } from '../../text.js'
+import { hostSignal, RECENT_RESTART_MINUTES, type ServiceSignals, type BootSignals } from '../host-signals.js'
 import { memberRule, type RuleInput } from '../rule.js'
 import { describeServiceDown, exitClause, hasCrashed, isEnabledAtBoot } from '../service-state.js'
 
@@ -12,7 +12,9 @@ export const SERVICE_RUNNING = memberRule({
   evaluate: (members, input) =>
     members
       .filter(
-        ({ health, signal }) => health.down && (signal.activeState === 'inactive' || hasCrashed(signal)),
+        ({ health, signal }) =>
+          health.down &&
+          (signal.activeState === 'inactive' || hasCrashed(signal) || isStuckStarting(signal, input)),
       )
       .map(({ name, signal: service }) => ({
         severity: 'error',
@@ -23,9 +25,14 @@ export const SERVICE_RUNNING = memberRule({
       })),
 })
 
+/** Without a quorum, every start waits, and that is not the member's fault. */
+const isStuckStarting = ({ activeState }: ServiceSignals, { members }: RuleInput): boolean =>
+  activeState === 'activating' && members.some(({ health }) => health.healthy)
+
 const stoppedCause = (member: string, service: ServiceSignals): string => {
   const unit = `${service.name}.service on ${member}`
   if (service.startRefused === 'assert') return `an assertion of ${unit} has failed`
+  if (service.activeState === 'activating' && !hasCrashed(service)) return `${unit} has not finished starting`
   const why = describeServiceDown(member, service.name, service, service.lastExit) || `${unit} has exited`
   if (service.startRefused) return `${why}, because a condition of the unit is not met`
   if (!hasCrashed(service)) return why
@@ -46,6 +53,8 @@ const stoppedAdvice = (member: string, service: ServiceSignals, { state }: RuleI
   if (loadState === 'masked') return `run systemctl unmask ${name} and systemctl start ${name} on ${member}`
   if (service.startRefused)
     return `systemctl status ${name} on ${member} shows what the unit requires to start`
+  if (service.activeState === 'activating' && !hasCrashed(service))
+    return `journalctl -u ${name} on ${member} shows what etcd waits for, such as a locked database file or a peer connection; operation: plan shows what a deploy would repair`
   if (!hasCrashed(service)) return `run systemctl start ${name} on ${member}`
   return `fix the cause that journalctl -u ${name} shows on ${member}, and run systemctl reset-failed ${name} and systemctl restart ${name} there; if its data is lost, operation: plan shows how to recover`
 }
@@ -58,7 +67,7 @@ export const NO_RECENT_RESTARTS = memberRule({
   evaluate: (members) =>
     members
       .filter(({ signal }) => signal.recent > 0)
-      .map(({ name, signal: { service, recent } }) => {
+      .map(({ name, health, signal: { service, recent } }) => {
         const { lastExit } = service
         const journals = `journalctl -u ${service.name}${lastExit.ended.includes('SIGKILL') ? ', and journalctl -k for the OOM killer,' : ''}`
         return {
@@ -67,6 +76,13 @@ export const NO_RECENT_RESTARTS = memberRule({
           cause: `systemd has restarted etcd on ${name} ${count(recent, 'time')} in the last ${RECENT_RESTART_MINUTES} minutes`,
           ...(lastExit.ended !== '' && { evidence: `the last process ${exitClause(lastExit)}` }),
           next: `check ${journals} on ${name}; this warning ends after ${RECENT_RESTART_MINUTES} minutes without a crash, or after operation: restart`,
+          // A crash loop can be read between a start and the next crash.
+          ...(health.down &&
+            !hasCrashed(service) &&
+            health.memberId === '' && {
+              isRootCause: true,
+              next: `check ${journals} on ${name}; if its data is lost, operation: plan shows how to recover`,
+            }),
         }
       }),
 })
@@ -77,10 +93,14 @@ export const STARTS_AT_BOOT = memberRule({
   subject: 'start at boot',
   signal: (member) => hostSignal(member, 'boot'),
   evaluate: (members) =>
-    members.flatMap(({ name, signal: { service, missing } }) => {
+    members.flatMap(({ name, signal: { service, missing, foreign } }) => {
       // The rule `stopped` already reports a missing or masked unit that is not running.
       if (['not-found', 'masked'].includes(service.loadState) && service.mainPid === 0) return []
-      const obstacles = [...unitObstacles(name, service), ...fileObstacles(name, missing)]
+      const obstacles = [
+        ...unitObstacles(name, service),
+        ...fileObstacles(name, missing),
+        ...ownerObstacles(name, foreign),
+      ]
       if (obstacles.length === 0) return []
       return {
         severity: 'warning',
@@ -120,3 +140,9 @@ const fileObstacles = (member: string, missing: readonly string[]): readonly Boo
           `do not restart ${member} before you have restored the missing files; operation: deploy writes those that it manages`,
         ],
       ]
+
+const ownerObstacles = (member: string, foreign: BootSignals['foreign']): readonly BootObstacle[] =>
+  foreign.map(({ path, uid }) => [
+    `another user owns ${path}, so etcd cannot write there and may crash at any time`,
+    `run chown -R ${uid} ${singleQuoted(path)} on ${member}`,
+  ])

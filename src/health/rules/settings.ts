@@ -22,16 +22,24 @@ export const ADVERTISES_TLS: HealthRule = {
   kind: 'no-tls',
   title: 'Every client URL uses TLS',
   applies: ({ knowsListeners, state }) => !knowsListeners && state.members.length > 0,
-  evaluate: ({ state }) =>
-    state.members.flatMap(({ name, clientUrls }): HealthFinding | [] => {
+  evaluate: ({ state, members }) =>
+    state.members.flatMap(({ id, name, clientUrls }): HealthFinding | [] => {
       const urls = clientUrls.filter((url) => url.startsWith('http://'))
       if (urls.length === 0) return []
+      const servesTls = (url: string): boolean =>
+        state.endpoints.some(
+          ({ endpoint, healthy }) => healthy && endpoint === url.replace('http:', 'https:'),
+        )
       return {
         kind: 'no-tls',
         severity: 'warning',
-        members: [name],
+        members: [members.find(({ health }) => health.memberId === id)?.name ?? name],
         cause: `${name} serves clients without TLS at ${urls.join(', ')}: anyone who can reach that address can read and write all data, unless authentication is on`,
         next: 'move the cluster to TLS (docs/existing-clusters.md)',
+        ...(urls.every(servesTls) && {
+          cause: `${name} advertises ${urls.join(', ')}, although that port serves TLS, so clients that use the member list fail or connect without TLS`,
+          next: 'change --advertise-client-urls to https',
+        }),
       }
     }),
 }

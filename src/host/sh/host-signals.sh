@@ -15,14 +15,24 @@ now=$(date +%s)
 say now "$now"
 
 . lib/show-service.sh
-shown='' restarts=0 invocation='' last_pid=0 result=success unit_file='' command=''
+shown='' restarts=0 invocation='' last_pid=0 result=success unit_file='' command='' sub_state='' env_files=''
 case $service in pid:*) ;; *)
   shown=$(detached systemctl show -p "$service_properties,FreezerState,FragmentPath,ExecStart,ExecMainPID,\
-InvocationID,WantedBy,RequiredBy,BoundBy,UpheldBy,TriggeredBy" -- "$service.service") ;;
+InvocationID,WantedBy,RequiredBy,BoundBy,UpheldBy,TriggeredBy,Environment,EnvironmentFiles" -- "$service.service") ;;
 esac
 while IFS= read -r line; do
   case $line in
-    ExecStart=*) command=${line#*path=}; continue ;;
+    # These lines may contain secrets, and stay on the host.
+    ExecStart=*)
+      command=${line#*path=}
+      case $line in *-force-new-cluster\ * | *-force-new-cluster=[tT1]*) say forces ExecStart ;; esac
+      continue ;;
+    Environment=*)
+      case $line in *[=\ ]ETCD_FORCE_NEW_CLUSTER=[tT1]*) say forces Environment ;; esac
+      continue ;;
+    EnvironmentFile*=/*) line=${line#*=}; env_files="$env_files${line% (ignore_errors=*}
+"; continue ;;
+    SubState=*) sub_state=${line#*=} ;;
     NRestarts=[0-9]*) restarts=${line#*=} ;;
     InvocationID=*) invocation=${line#*=} ;;
     ExecMainPID=*) last_pid=${line#*=} ;;
@@ -32,6 +42,12 @@ while IFS= read -r line; do
   [ -z "$line" ] || say unit "$line"
 done <<EOF
 $shown
+EOF
+
+while IFS= read -r file && [ -n "$file" ]; do
+  [ -z "$(detached grep -l -E "^ *ETCD_FORCE_NEW_CLUSTER *= *[\"']?[tT1]" -- "$file")" ] || say forces "$file"
+done <<EOF
+$env_files
 EOF
 
 . signals/exits.sh

@@ -103,6 +103,7 @@ const serviceInRows = (rows: SignalRows, { serviceName }: HostSignalContext): Ho
     pulledInBy: ['WantedBy', 'RequiredBy', 'BoundBy', 'UpheldBy', 'TriggeredBy']
       .flatMap((name) => unitPropertyInRows(rows, name)?.split(' ') ?? [])
       .filter(Boolean),
+    forcesNewClusterIn: rows('forces')[0]?.[0],
     lastExit: exitReasonInJournal(fromBase64(rows('journal')[0]?.[0])),
   })
 }
@@ -114,7 +115,11 @@ const restartsInRows = (rows: SignalRows, service: ServiceSignals): HostSignals[
 
 const bootInRows = (rows: SignalRows, service: ServiceSignals): HostSignals['boot'] =>
   wasPartRead(rows, 'files')
-    ? knownSignal({ service, missing: [...new Set(rows('missing').map(([path = '']) => path))] })
+    ? knownSignal({
+        service,
+        missing: [...new Set(rows('missing').map(([path = '']) => path))],
+        foreign: rows('foreign').map(([path = '', uid]) => ({ path, uid: Number(uid) })),
+      })
     : DISK_TIMED_OUT
 
 const NOT_RUNNING = unknownSignal('no etcd process was found')

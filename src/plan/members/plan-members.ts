@@ -8,17 +8,17 @@ import { count } from '../../text.js'
 import { flagsForPeers } from '../adopted/start.js'
 import { blocked } from '../blocked.js'
 import { newMemberFindings, reachabilityFindings } from '../bootstrap/bootstrap.js'
-import { preferringIntactData } from '../checks/database.js'
-import { isLocalUrl } from '../locate/places.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { enabledDowngradeFindings } from '../change/downgrade.js'
 import { foreignDataFindings } from '../change/identity.js'
 import { linkFindings } from '../change/links.js'
 import { differentCaCause } from '../change/quorum.js'
 import { restartFindings } from '../checks/checks.js'
+import { preferringIntactData } from '../checks/database.js'
 import { storageNotes } from '../checks/space.js'
 import { differencesOf } from '../differences/differences.js'
 import { when, withSubject } from '../findings.js'
+import { isLocalUrl } from '../locate/places.js'
 import {
   ALLOW_DOWNTIME,
   aboutInput,
@@ -38,6 +38,7 @@ import {
   resolveRelease,
   type ResolvedRelease,
 } from '../unset-inputs/release-and-token.js'
+import { riskWarnings } from '../warnings/risks.js'
 import {
   copiedFileChanges,
   membershipWarnings,
@@ -301,7 +302,12 @@ export const planMembers = (
   const cluster = observed.cluster!
   const firstStarts = joiners.map((joiner) => planJoinerHost(desired, observed, joiner, now))
   const files = joiners.flatMap(({ member, setup }) => copiedFileChanges(member, setup))
-  const warnings = membershipWarnings(observed, change)
+  const warnings = [
+    ...membershipWarnings(observed, change),
+    ...staying
+      .map((member) => hostOf(observed, member))
+      .flatMap((host) => riskWarnings(desired, host, host.adopted && !desired.ownLayout)),
+  ]
   const leaders = (staying.length > 0 ? staying : serving).map(({ name }) => ({
     member: name,
     host: hostOf(observed, { name }),

@@ -177,7 +177,7 @@ export const diagnose = (asked: Run): Promise<void> =>
         why: 'no member answers, and no database could be read',
         next: 'check hosts, and run operation: health, which says what brings the members back',
         each: [
-          ...members.map(({ name, why }) => `${name}: ${why || 'its service does not run'}`),
+          ...members.map(({ name, why }) => `${name}: ${why || 'its service is not active'}`),
           ...unchecked,
         ],
         kinds: ['no-member-answers'],

@@ -1,13 +1,14 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { Discovery, MemberPems } from '../../cluster/places.js'
 import { requestTimeoutMs } from '../../etcd/etcdctl.js'
-import { judgeInForce, servesClientsWithTls } from '../../etcd/in-force.js'
+import { judgeInForce, servesClientsWithTls, misadvertisedUrls } from '../../etcd/in-force.js'
 import { quotaInSettings } from '../../etcd/quota.js'
 import { knownSettings } from '../../etcd/settings.js'
 import { isOurUnit } from '../../etcd/unit.js'
 import { timeoutsInSettings } from '../../etcd/vital-signs.js'
 import { errorClause } from '../../failure.js'
 import { certificateDaysLeft, hasUnloadedCa } from '../../health/certificate-expiry.js'
+import type { HostSignals } from '../../health/host-signals.js'
 import type { MemberSignals } from '../../health/signals.js'
 import type { MemberReading } from '../../health/status.js'
 import type { RunningFacts } from '../../host/network.js'
@@ -36,23 +37,33 @@ export interface Running {
  */
 const runningWarnings = (
   desired: Desired,
-  host: RunningFacts,
+  host: RunningFacts & { readonly signals: HostSignals },
   discovery: Discovery | undefined,
 ): readonly string[] => {
   const [config, isInContainer] = [discovery?.config, discovery?.pems.isInContainer]
   const isOurs = isOurUnit(host.heading)
   const settings = knownSettings(host, config)
   const { faults } = judgeInForce({ settings, sockets: host.sockets, quotaBytes: undefined })
+  const service = host.signals.service.ok ? host.signals.service.value : undefined
   const weaknesses = [
     ...settingWarnings(settings ?? [], isInContainer),
     ...(host.isUnconfined ? [sandboxWarning(isOurs, settings)] : []),
     ...(host.startedAt && hasUnloadedCa(discovery?.pems ?? host.pems, host.startedAt) ? [CA_NOT_LOADED] : []),
-    ...faults.map(({ problem }) => problem),
+    // A member opens some of its ports only at the end of its start.
+    ...(service?.activeState === 'activating' ? [] : faults.map(({ problem }) => problem)),
+    ...misadvertisedUrls(settings ?? []).map(
+      (url) =>
+        `it advertises ${url}, but serves only TLS on that port, so clients that use the member list fail; ${isOurs ? 'operation: deploy corrects the unit' : 'correct --advertise-client-urls, then restart it'}`,
+    ),
+    ...(service?.forcesNewClusterIn ? [forcedStartWarning(service.forcesNewClusterIn)] : []),
     ...(host.switchTimer && desired.operation !== 'deploy' ? [unprovenSwitchWarning(host.switchTimer)] : []),
   ]
   const risks = riskWarnings(desired, { ...host, config }, !isOurs)
   return [...risks.map((text) => text.replace(`${host.member}: `, '')), ...weaknesses]
 }
+
+const forcedStartWarning = (source: string): string =>
+  `its service sets force-new-cluster in ${source}, so its next start removes all other members; delete that setting and run systemctl daemon-reload; if members are already missing, operation: deploy then adds them again`
 
 /** The signals of a member whose host cannot be read. */
 export const withoutHostSignals = (reason: string): MemberSignals => {

@@ -15,5 +15,10 @@ if [ "$restarts" -gt 0 ] && [ $((now - ${born:-$now})) -lt "$recent" ]; then
   [ "$count" -gt 0 ] || [ "$pid" -eq 0 ] || count=1
   say restarts $((count < restarts ? count : restarts))
 fi
-if [ "$pid" -eq 0 ] && [ "$result" != success ]; then exited=${invocation:-none}; else last_pid=0; fi
+# A member that was removed from its cluster exits with status 0.
+if [ "${sub_state#auto-restart}" != "$sub_state" ] || { [ "$pid" -eq 0 ] && [ "$result" != success ]; }; then
+  exited=${invocation:-none}
+else
+  last_pid=0
+fi
 [ -z "$exited" ] || say journal "$(start_journal "$service" "$exited" "$last_pid" detached | base64 -w0)"

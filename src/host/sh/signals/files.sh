@@ -27,6 +27,18 @@ reach() {
 for file; do
   case $file in /*) [ -e "$file" ] || ! reach "$file" || [ -e "$seen" ] || row missing "$file" ;; esac
 done
+# Only the certain case: a process without capabilities, and a directory that only another user can write to.
+# NFS shows an owner that it cannot map as 65534.
+uid=0
+while read -r key value _; do
+  case $key,$value in Uid:,*) uid=$value ;; CapEff:,*[!0]*) uid=0 ;; esac
+done 2>/dev/null <"/proc/$pid/status"
+if [ "$uid" != 0 ] && [ -z "$container" ]; then
+  for directory in "$data/member/snap" "$wal"; do
+    see "$directory"
+    case $(stat -L -c "%u %a" -- "$seen") in "$uid "* | "65534 "*) ;; *[0145][0145]) row foreign "$directory" "$uid" ;; esac
+  done
+fi
 row read files
 
 is_read_only() {
