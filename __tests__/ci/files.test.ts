@@ -177,3 +177,10 @@ describe('outputs for GitLab', () => {
     )
   })
 })
+
+it.each(['[]', '[{}]'])('findings=%s displaces no other output on GitLab', (findings) => {
+  const others = Array.from({ length: 20 }, (_, at) => [`other-output-${at}`, 'a long value'] as const)
+  expect(formatDotenv(new Map([...others, ['findings', findings]]), GITLAB).text).toBe(
+    formatDotenv(new Map(others), GITLAB).text,
+  )
+})

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { DEFAULT_TIMEOUTS, parseVitalMetrics } from '../../src/etcd/vital-signs.js'
 import { type HealthVerdict, uncheckedItems } from '../../src/health/verdict.js'
 import { renderOutputs } from '../../src/report/outputs.js'
+import { makeRedactor, redactAll } from '../../src/report/redact.js'
 import { renderSummary } from '../../src/report/summary.js'
 import {
   failed,
@@ -83,4 +84,11 @@ it('tells elections from one member that keeps losing its leader', () => {
   }
   expect(causeFor(5, 5, 5)).toContain('the leader changes')
   expect(causeFor(1, 1, 5)).toContain(`${nameOf(2)} keeps losing contact`)
+})
+
+it('a short password does not damage the stable fields of a finding', () => {
+  const redaction = { redact: makeRedactor(['error', 'etcd']), redactName: (name: string) => name }
+  const verdict = redactAll(verdictOn({}, oneDown), redaction)
+  expect(findingsOutput(verdict)).toMatchObject([{ severity: 'error', member: nameOf(1) }])
+  expect(verdict.rules).toContainEqual(expect.objectContaining({ kind: 'down', result: 'error' }))
 })

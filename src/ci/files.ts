@@ -45,13 +45,15 @@ export const formatDotenv = (
   { quote, maxBytes, maxLines }: DotenvForm,
 ): { readonly text: string; readonly leftOut: readonly string[] } => {
   const lines = new Map([...outputs].map(([name, value]) => [name, dotenvLine(name, quote(oneLine(value)))]))
-  // Lines that say nothing must not take the place, or the bytes, of a value. Most runs list no snapshots.
+  // Lines that say nothing must not take the place, or the bytes, of a value.
   const blank = [...outputs].filter(
-    ([name, value]) => value === '' || (name === 'snapshots' && value === '[]'),
+    ([name, value]) => value === '' || (['snapshots', 'findings'].includes(name) && value === '[]'),
   )
   for (const [name] of blank.reverse().slice(0, Math.max(0, lines.size - maxLines))) lines.delete(name)
   const leftOut: string[] = []
-  const byLength = [...lines.keys()].sort((a, b) => byteLength(lines.get(b)) - byteLength(lines.get(a)))
+  // `findings` goes first, so that it never displaces an output that older pipelines read.
+  const weight = (name: string): number => (name === 'findings' ? Infinity : byteLength(lines.get(name)))
+  const byLength = [...lines.keys()].sort((a, b) => weight(b) - weight(a))
   let total = [...lines.values()].reduce((sum, line) => sum + byteLength(line), 0)
   for (const name of byLength) {
     if (total <= maxBytes) break

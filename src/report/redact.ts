@@ -87,12 +87,14 @@ const ENUM_FIELDS: ReadonlySet<string> = new Set([
   'act',
   'asBefore',
   'latencyMethod',
+  'severity',
+  'result',
 ])
 
 /** Fields that hold names, addresses, paths or numbers as text. */
 const IDENTIFIER_FIELDS: ReadonlySet<string> = new Set(
   (
-    'name of time member memberId id endpoint clusterId leader peerUrls clientUrls version storageVersion to from took raftTerm raftIndex ' +
+    'name of time member members memberId id endpoint clusterId leader peerUrls clientUrls version storageVersion to from took raftTerm raftIndex ' +
     'alarms path sha256 revision planDigest startedAt runUrl reportPath rolled reverted untouched before after keep onlyHosts'
   ).split(' '),
 )
