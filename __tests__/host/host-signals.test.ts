@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, type TestContext } from 'vitest'
 import type { Discovery } from '../../src/cluster/places.js'
-import { inspectMemberHost, readHostSignals } from '../../src/observe/health/host-signals.js'
+import { inspectMemberHost } from '../../src/observe/health/host-signals.js'
 import { ENVIRONMENT } from '../../src/ssh/shell.js'
 import { failed, ok } from '../cluster/answers.fixture.js'
 import { localSession, SHELLS } from './local-session.js'
@@ -172,9 +172,4 @@ describe.each(SHELLS)('the host signals under $name', ({ argv }) => {
       service: { ok: true },
     })
   })
-})
-
-it('readHostSignals returns the reason why a host cannot be read', async () => {
-  const site = siteOf({ run: () => Promise.reject(new Error('connection lost')) })
-  expect(await readHostSignals(site)).toEqual(failed('connection lost'))
 })

@@ -1,3 +1,5 @@
+import { Agent as HttpAgent } from 'node:http'
+import { Agent as HttpsAgent } from 'node:https'
 import { connect, isIP, type Socket } from 'node:net'
 import { connect as connectTls, type SecureContextOptions } from 'node:tls'
 import { bareHost, isPlainUrl, portOf } from '../cluster/member.js'
@@ -16,3 +18,7 @@ export const connectToEndpoint = (endpoint: string, client: SecureContextOptions
     socket.setTimeout(CONNECT_MS, () => socket.destroy(new Error(`no connection within ${CONNECT_MS} ms`)))
     socket.on('error', reject)
   })
+
+/** Returns an agent that keeps its connections to a client URL open until it is destroyed. */
+export const endpointAgent = (endpoint: string, client: SecureContextOptions): HttpAgent =>
+  isPlainUrl(endpoint) ? new HttpAgent({ keepAlive: true }) : new HttpsAgent({ keepAlive: true, ...client })

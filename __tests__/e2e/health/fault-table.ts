@@ -176,7 +176,7 @@ export const MISTAKES = {
     title: "A member has another member's certificate",
     root: { errors: ['tls', 'certificates'] },
     withoutRoot: { unchecked: ['certificates'] },
-    endpoints: { errors: ['tls'] },
+    endpoints: { errors: ['tls'], unchecked: ['certificates'] },
     sideEffects: ['peer-link'],
   },
 } satisfies Record<string, Fault>

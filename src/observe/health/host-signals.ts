@@ -4,7 +4,6 @@ import type { EtcdFlag } from '../../cluster/desired.js'
 import { walFolder } from '../../cluster/places.js'
 import { exitReasonInJournal } from '../../etcd/last-words.js'
 import { runningSettings } from '../../etcd/settings.js'
-import { errorClause } from '../../failure.js'
 import {
   type DiskSignals,
   type HostSignals,
@@ -18,13 +17,6 @@ import { queryHostSignals, type RunningFacts } from '../../host/network.js'
 import { parseServiceState } from '../../host/service.js'
 import type { Site } from '../../host/site.js'
 import { splitOnce } from '../../text.js'
-
-/** Reads the host signals of one member with one command. Never rejects. */
-export const readHostSignals = (site: Site): Promise<Answer<HostSignals>> =>
-  inspectMemberHost(site).then(
-    ({ signals }) => knownSignal(signals),
-    (error: unknown) => unknownSignal(errorClause(error)),
-  )
 
 /** Reads a member's running facts and host signals with one command. Throws Failure. */
 export const inspectMemberHost = async (

@@ -1,5 +1,3 @@
-import { Agent as HttpAgent } from 'node:http'
-import { Agent as HttpsAgent } from 'node:https'
 import { portOf } from '../../cluster/member.js'
 import { type RunEtcdctl, consensusTimeoutMs } from '../../etcd/etcdctl.js'
 import { etcdctlOn } from '../../host/etcdctl.js'
@@ -9,7 +7,7 @@ import { memberAgent, memberSites } from '../../observe/gateway.js'
 import { measureCommitLatency, type CommitProbe } from '../../observe/health/commit-probe.js'
 import { timeWriteOnHost } from '../../observe/health/time-write.js'
 import { commitLatencyLines } from '../../report/lines.js'
-import { connectToEndpoint } from '../../runner/endpoint-connection.js'
+import { connectToEndpoint, endpointAgent } from '../../runner/endpoint-connection.js'
 import { openForwardedTls } from '../../ssh/forward.js'
 import { clientTls, endpointTls, readMemberCas } from '../client-tls.js'
 import type { Run } from '../run.js'
@@ -47,9 +45,7 @@ export const probeCommitsFromRunner = async (run: Run, etcdctl: RunEtcdctl): Pro
     name: nameOf(endpoint),
     endpoint,
     gateway: {
-      agent: endpoint.startsWith('https:')
-        ? new HttpsAgent({ keepAlive: true, ...tls })
-        : new HttpAgent({ keepAlive: true }),
+      agent: endpointAgent(endpoint, tls),
       connect: () => connectToEndpoint(endpoint, tls),
     },
     fallback: { run: etcdctl, access: { endpoint } },

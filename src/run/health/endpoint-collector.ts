@@ -1,3 +1,4 @@
+import { isPlainUrl } from '../../cluster/member.js'
 import type { MemberPems } from '../../cluster/places.js'
 import type { MemberSignals } from '../../health/signals.js'
 import type { Run } from '../run.js'
@@ -6,6 +7,7 @@ import type { Collector } from './check.js'
 import { clientCollector } from './client-collector.js'
 import { metricsFromEndpoints } from './metrics-sources.js'
 import { withMetrics } from './metrics.js'
+import { readTimerAtEndpoints } from './read-latency.js'
 import { withoutHostSignals } from './running-members.js'
 
 /** Returns the collector for `endpoints`, which logs in to no host. */
@@ -15,9 +17,12 @@ export const endpointCollector = (run: Run, { etcdctl, clients, served }: Runner
     name: '',
     client: clients.get(endpoint),
   }))
-  const signalsOf = (value: MemberPems): MemberSignals => ({
+  const signalsOf = (value: MemberPems, index: number): MemberSignals => ({
     ...withoutHostSignals('this needs a login to the hosts'),
-    certificates: { ok: true, value },
+    certificates:
+      value.certificate !== '' || isPlainUrl(endpoints[index]!.endpoint)
+        ? { ok: true, value }
+        : { ok: false, reason: 'the TLS handshake failed' },
   })
   const collector = clientCollector(
     run,
@@ -26,5 +31,8 @@ export const endpointCollector = (run: Run, { etcdctl, clients, served }: Runner
       details: async () => ({ members: (await served).map(signalsOf) }),
     },
   )
-  return withMetrics(run, collector, { sources: metricsFromEndpoints(run) })
+  return {
+    ...withMetrics(run, collector, { sources: metricsFromEndpoints(run) }),
+    timeReads: readTimerAtEndpoints(run),
+  }
 }

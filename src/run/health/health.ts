@@ -12,7 +12,6 @@ import { endpointCollector } from './endpoint-collector.js'
 import { enforceFailOn } from './failure.js'
 import { hostCollector } from './host-collector.js'
 import { withLostQuorumAdvice } from './lost-quorum.js'
-import { readTimerAtEndpoints } from './read-latency.js'
 import { healthWithoutRoot } from './without-root.js'
 
 /**
@@ -22,8 +21,7 @@ import { healthWithoutRoot } from './without-root.js'
 export const healthFromRunner = (run: Run): Promise<void> =>
   withRunnerTools(run, async (tools) => {
     const { etcdctl, served } = tools
-    const collector = { ...endpointCollector(run, tools), timeReads: readTimerAtEndpoints(run) }
-    await gateOnHealth(run, collector).finally(async () => {
+    await gateOnHealth(run, endpointCollector(run, tools)).finally(async () => {
       const members = (await served).map((pems, index) => ({
         of: run.inputs.desired.endpoints[index]!,
         certificateDaysLeft: certificateDaysLeft([pems], run.startedAt),

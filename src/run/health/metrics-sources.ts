@@ -1,6 +1,4 @@
 /** Where each kind of health check gets a member's metrics. */
-import { Agent as HttpAgent } from 'node:http'
-import { Agent as HttpsAgent } from 'node:https'
 import type { Answer } from '../../cluster/answers.js'
 import { errorClause } from '../../failure.js'
 import { NO_SESSION } from '../../health/metrics-port.js'
@@ -14,7 +12,8 @@ import {
   readRoundTrips,
 } from '../../observe/health/metrics.js'
 import { type AskLoopback, startMetricsRequest } from '../../observe/loopback.js'
-import { withTrustAnchors } from '../../ssh/trust-anchors.js'
+import { endpointAgent } from '../../runner/endpoint-connection.js'
+import { endpointTls } from '../client-tls.js'
 import type { Run } from '../run.js'
 
 type ReadMetrics = () => Promise<Answer<MetricsReading>>
@@ -69,16 +68,9 @@ export const metricsFromProbe = (ask: AskLoopback): MetricsSource & { readonly a
  * Starts to read the metrics at each of `endpoints`. The connection stays open, so that a load balancer sends
  * both readings to one member.
  */
-export const metricsFromEndpoints = ({ inputs: { desired, secrets } }: Run): readonly MetricsSource[] =>
-  desired.endpoints.map((endpoint) => {
-    const agent = endpoint.startsWith('https:')
-      ? new HttpsAgent({
-          keepAlive: true,
-          ca: withTrustAnchors(desired.certificates.caPem),
-          cert: secrets.clientCert,
-          key: secrets.clientKey,
-        })
-      : new HttpAgent({ keepAlive: true })
+export const metricsFromEndpoints = ({ inputs }: Run): readonly MetricsSource[] =>
+  inputs.desired.endpoints.map((endpoint) => {
+    const agent = endpointAgent(endpoint, endpointTls(inputs))
     const read: ReadMetrics = async () => {
       try {
         const path = new URL(ALL_METRICS.path, endpoint).href
