@@ -3797,12 +3797,14 @@ const PREFIX = 'ETCD_DEPLOY_OUTPUT_';
  */
 const formatDotenv = (outputs, { quote, maxBytes, maxLines }) => {
     const lines = new Map([...outputs].map(([name, value]) => [name, dotenvLine(name, quote(oneLine(value)))]));
-    // Lines that say nothing must not take the place, or the bytes, of a value. Most runs list no snapshots.
-    const blank = [...outputs].filter(([name, value]) => value === '' || (name === 'snapshots' && value === '[]'));
+    // Lines that say nothing must not take the place, or the bytes, of a value.
+    const blank = [...outputs].filter(([name, value]) => value === '' || (['snapshots', 'findings'].includes(name) && value === '[]'));
     for (const [name] of blank.reverse().slice(0, Math.max(0, lines.size - maxLines)))
         lines.delete(name);
     const leftOut = [];
-    const byLength = [...lines.keys()].sort((a, b) => byteLength(lines.get(b)) - byteLength(lines.get(a)));
+    // `findings` goes first, so that it never displaces an output that older pipelines read.
+    const weight = (name) => (name === 'findings' ? Infinity : byteLength(lines.get(name)));
+    const byLength = [...lines.keys()].sort((a, b) => weight(b) - weight(a));
     let total = [...lines.values()].reduce((sum, line) => sum + byteLength(line), 0);
     for (const name of byLength) {
         if (total <= maxBytes)
