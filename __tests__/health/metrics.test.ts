@@ -32,7 +32,9 @@ interface Scene {
 }
 
 const runAt = (endpoints: readonly string[]) =>
-  ({ inputs: { desired: { endpoints, health: { timeoutMs: 0 } } } }) as unknown as Run
+  ({
+    inputs: { secrets: {}, desired: { certificates: { caPem: '' }, endpoints, health: { timeoutMs: 0 } } },
+  }) as unknown as Run
 
 const check = async ({
   first,
