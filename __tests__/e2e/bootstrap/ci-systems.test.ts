@@ -144,6 +144,7 @@ const EMPTY = [
   'clusters',
   'waves',
   'diagnosis',
+  'findings',
   'failure',
 ]
 

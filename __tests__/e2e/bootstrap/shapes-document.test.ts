@@ -77,9 +77,9 @@ describe("three members in the document's own form", () => {
     for (const row of list.trim().split('\n')) {
       const [id, name] = row.split(', ')
       const [cells, details] = first.summary.split('\n').filter((line) => line.startsWith(`| ${name} | `))
-      expect(cells).toMatch(/^\| [^|]+ \| ✅ healthy \| 3\.5\.30 \| (leader|follower) \|/)
+      expect(cells).toMatch(/^\| [^|]+ \| ✅ healthy \| 3\.5\.30 \| (leader|follower) \| [≤ 0-9.]+ ms \|/)
       expect(details).toContain(`| ${id} |`)
-      expect(details).toMatch(/ \| https[^|]+ \| [0-9.]+ ms \| [0-9.]+ MiB \|$/)
+      expect(details).toMatch(/ \| https[^|]+ \| [0-9.]+ MiB \|$/)
     }
   })
 
