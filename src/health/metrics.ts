@@ -3,7 +3,14 @@
  * tell a current problem from an old one. The difference between two readings, the window, can.
  */
 import type { MetricsRead } from '../etcd/vital-signs.js'
-import { type CheckedMember, type HealthRule, type MemberRule, memberRule, type RuleInput } from './rule.js'
+import {
+  type CheckedMember,
+  type HealthRule,
+  type MemberRule,
+  memberRule,
+  type RuleInput,
+  uncheckedWithoutSignal,
+} from './rule.js'
 import type { MetricsSignal } from './signals.js'
 import type { Unchecked } from './verdict.js'
 
@@ -18,7 +25,7 @@ export const metricsRule = (rule: Omit<MemberRule<MetricsSignal>, 'signal'>): He
 
 /** Reports a rule as not checked on the members whose metrics could not be read. */
 export const withoutMetrics = (kind: string, subject: string, input: RuleInput): readonly Unchecked[] =>
-  metricsRule({ kind, subject, title: '', evaluate: () => [] }).unchecked?.(input) ?? []
+  uncheckedWithoutSignal({ kind, subject, signal: ({ metrics }) => metrics }, input)
 
 /** Checks whether there has been an event every `everyMs`, on average since the member's start. */
 export const isFrequent = (events: number, { speed }: MetricsRead, everyMs: number): boolean =>

@@ -58,18 +58,24 @@ export const memberRule = <Signal>({
     })
     return evaluate(read, input).map((finding) => ({ kind, ...finding }))
   },
-  unchecked: ({ members }) => {
-    const unread = members.flatMap((member) => {
-      const answer = signal(member)
-      return answer?.ok === false ? { name: member.name, reason: answer.reason } : []
-    })
-    return groupBy(unread, ({ reason }) => reason).map((group) => {
-      const where = group.length < members.length ? `on ${group.map(({ name }) => name).join(', ')}, ` : ''
-      const reason = `${where}${group[0].reason}`
-      return { kind, text: `${subject} (${reason})`, subject, reason }
-    })
-  },
+  unchecked: (input) => uncheckedWithoutSignal({ kind, subject, signal }, input),
 })
+
+/** Reports a rule as not checked on the members whose signal could not be read, once for each reason. */
+export const uncheckedWithoutSignal = (
+  { kind, subject, signal }: Pick<MemberRule<unknown>, 'kind' | 'subject' | 'signal'>,
+  { members }: RuleInput,
+): readonly Unchecked[] => {
+  const unread = members.flatMap((member) => {
+    const answer = signal(member)
+    return answer?.ok === false ? { name: member.name, reason: answer.reason } : []
+  })
+  return groupBy(unread, ({ reason }) => reason).map((group) => {
+    const where = group.length < members.length ? `on ${group.map(({ name }) => name).join(', ')}, ` : ''
+    const reason = `${where}${group[0].reason}`
+    return { kind, text: `${subject} (${reason})`, subject, reason }
+  })
+}
 
 /** Returns an error for each cause, about the whole cluster. */
 export const clusterErrors = (

@@ -4,7 +4,7 @@
  */
 import type { Answer, ClusterAnswers, Expectations } from '../cluster/answers.js'
 import type { ClientPortReach } from '../cluster/client-port.js'
-import type { DesiredCertificates } from '../cluster/desired.js'
+import type { DesiredCertificates, EtcdFlag } from '../cluster/desired.js'
 import type { Divergence } from '../cluster/divergence.js'
 import type { PeerReport } from '../cluster/peer-links.js'
 import type { MemberPems } from '../cluster/places.js'
@@ -34,6 +34,8 @@ export interface MetricsSignal extends MetricsRead, RaftTimeouts {
 export interface MemberSignals {
   readonly host?: Answer<HostSignals> | undefined
   readonly certificates?: Answer<MemberPems> | undefined
+  /** Absent if they are unknown. */
+  readonly settings?: readonly EtcdFlag[] | undefined
   /** Insecure or risky settings of its process. Each sentence includes the advice. */
   readonly settingRisks?: Answer<readonly string[]> | undefined
   readonly clientPort?: Answer<ClientPortReach> | undefined

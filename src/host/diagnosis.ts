@@ -47,22 +47,15 @@ export const streamKeySizes = async (
 
 const READ_MS = 15_000
 
-export interface VitalSigns {
-  /** What `ss` says of the connections on the peer port; empty without that program. */
-  readonly sockets: string
-  readonly freeBytes: number | undefined
-}
-
-/** Reads a member's peer connections and free disk space. Throws Failure if the host cannot be reached. */
-export const readVitalSigns = async (site: Site, { peerUrl }: Member): Promise<VitalSigns> => {
+/** Returns the output of `ss` for the peer port; empty without `ss`. Throws Failure if the host is lost. */
+export const readPeerSockets = async (site: Site, { peerUrl }: Member): Promise<string> => {
   const { stdout } = await site.run({
     label: 'read the peer connections',
-    script: sh['vital-signs'],
-    args: [String(portOf(peerUrl)), dataDirAt(site)],
+    script: sh['peer-sockets'],
+    args: [String(portOf(peerUrl))],
     timeoutMs: READ_MS,
   })
-  const [free = '', ...sockets] = stdout.split('\n')
-  return { sockets: sockets.join('\n'), freeBytes: free === '' ? undefined : Number(free) }
+  return stdout
 }
 
 /**

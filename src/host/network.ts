@@ -100,24 +100,28 @@ export const askForRoutes = async (session: HostSession, peers: readonly string[
 export type Reach =
   | { readonly kind: 'connected'; readonly word: string }
   | { readonly kind: 'refused' }
-  | { readonly kind: 'failed'; readonly reason: string }
-  | { readonly kind: 'no-tool'; readonly reason: string }
+  | { readonly kind: 'timeout' | 'failed' | 'no-tool'; readonly reason: string }
 
 /**
  * Tests with bash whether a host can connect to `address:port`, and returns what the listener sent or why it
  * failed. This is the fallback if SSH port forwarding is off.
  */
-export const reachFromHost = async (session: HostSession, address: string, port: number): Promise<Reach> => {
+export const reachFromHost = async (
+  session: HostSession,
+  address: string,
+  port: number,
+  { timeoutSeconds, readSeconds }: { readonly timeoutSeconds: number; readonly readSeconds: number },
+): Promise<Reach> => {
   const { code, stdout, stderr } = await session.run({
     label: `connect to ${address} port ${port}`,
     script: sh.reach,
-    args: [address, String(port)],
-    timeoutMs: 10_000,
+    args: [address, port, timeoutSeconds, readSeconds].map(String),
+    timeoutMs: 2500 * timeoutSeconds,
   })
   if (code === 0) return { kind: 'connected', word: stdout.trim() }
   if (code === 21)
     return { kind: 'no-tool', reason: 'its SSH server does not allow port forwarding, and it has no bash' }
-  if (code === 124) return { kind: 'failed', reason: 'no answer within 4 s' }
+  if (code === 124) return { kind: 'timeout', reason: `no answer within ${timeoutSeconds} s` }
   if (/connection refused/i.test(stderr)) return { kind: 'refused' }
   return {
     kind: 'failed',

@@ -1,6 +1,6 @@
 import { errorClause } from '../failure.js'
 import { type HostSession, OpenFailure } from '../ssh/port.js'
-import sh from './sh.json'
+import { reachFromHost } from './network.js'
 
 /** The result of a TCP connection attempt. `unknown` means that the host could not make the attempt. */
 export interface PortAttempt {
@@ -47,15 +47,13 @@ export const tryPortWithBash = async (
   port: number,
 ): Promise<PortAttempt> => {
   try {
-    const { code, stderr } = await session.run({
-      label: 'check the client port of another member',
-      script: sh['try-port'],
-      args: [address, String(port), String(CONNECT_SECONDS)],
-      timeoutMs: 5000,
+    const reach = await reachFromHost(session, address, port, {
+      timeoutSeconds: CONNECT_SECONDS,
+      readSeconds: 0,
     })
-    if (code === 0) return OPEN
-    if (code === 21) return { outcome: 'unknown', reason: 'bash is not installed' }
-    return code === 124 ? TIMED_OUT : failedAttempt(stderr.split('\n')[0] || `bash exited with ${code}`)
+    if (reach.kind === 'connected') return OPEN
+    if (reach.kind === 'timeout') return TIMED_OUT
+    return failedAttempt(reach.kind === 'refused' ? 'connection refused' : reach.reason)
   } catch (error) {
     return { outcome: 'unknown', reason: errorClause(error) }
   }

@@ -58,12 +58,13 @@ const tryWithBash = async (
   port: number,
   word: string | undefined,
 ): Promise<LinkResult> => {
-  const reach = await reachFromHost(session, address, port)
+  const reach = await reachFromHost(session, address, port, { timeoutSeconds: 4, readSeconds: 1 })
   switch (reach.kind) {
     case 'connected':
       return classifyConnection(reach.word, word)
     case 'refused':
       return { outcome: 'refused', reason: '' }
+    case 'timeout':
     case 'failed':
       return { outcome: 'failed', reason: reach.reason }
     case 'no-tool':

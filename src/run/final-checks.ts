@@ -17,7 +17,12 @@ import { withQueryTimeout, probeFromHosts, clientCollector } from './health/clie
 import { probeCommits } from './health/commit-latency.js'
 import { readPeerLinks, requirePeerLinks } from './health/peer-links.js'
 import { findRaftMismatches } from './health/raft-members.js'
-import { type EarlyReadTimer, giveHeadStart, readTimerOverSsh } from './health/read-latency.js'
+import {
+  type EarlyReadTimer,
+  giveHeadStart,
+  type ReadTimer,
+  readTimerOverSsh,
+} from './health/read-latency.js'
 import type { Run } from './run.js'
 import { checkSettingsInForce, requireSettingsInForce } from './verdict-effects.js'
 
@@ -109,10 +114,12 @@ export const finalChecks = (
     })
     const earlyReads = plan.stages.length === 0 ? timeReads?.() : undefined
     if (earlyReads) await giveHeadStart(earlyReads)
+    const openTimer = (): ReadTimer => readTimerOverSsh(run.inputs.desired, sites)
     await gateOnHealth(run, {
       ...collector,
       earlyReads,
-      timeReads: readTimerOverSsh(run.inputs.desired, sites),
+      // After early reads, a second set of connections is needed only if the first probe fails.
+      timeReads: earlyReads ? (members) => openTimer()(members) : openTimer(),
     })
     // If no member was started or got a new certificate, the plan has already warned about missing links.
     if (touchesMembers(plan)) await requirePeerLinks(run, sites, replies)

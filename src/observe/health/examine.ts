@@ -4,12 +4,11 @@ import { lastFlag } from '../../cluster/desired.js'
 import type { DatabaseContents, MemberExamined } from '../../cluster/diagnosis.js'
 import type { Member } from '../../cluster/member.js'
 import { keySizesReader } from '../../etcd/key-sizes.js'
-import { quotaInSettings } from '../../etcd/quota.js'
-import { knownSettings } from '../../etcd/settings.js'
 import { DEFAULT_TIMEOUTS, type MetricsRead, timeoutsInSettings } from '../../etcd/vital-signs.js'
 import { errorClause, Failure } from '../../failure.js'
-import { readVitalSigns, streamKeySizes } from '../../host/diagnosis.js'
-import { readRunningFacts } from '../../host/network.js'
+import { hostSignal } from '../../health/host-signals.js'
+import type { MemberSignals } from '../../health/signals.js'
+import { streamKeySizes } from '../../host/diagnosis.js'
 import type { Site } from '../../host/site.js'
 import { visibleLine } from '../../text.js'
 
@@ -51,19 +50,16 @@ const examinedByStatus = (status: Answer<StatusEntry>) => {
   return { role, version, dbSize, dbSizeInUse } as const
 }
 
-/** Adds a member's settings and free disk space to its health signals. Throws Failure if its host is lost. */
-export const examineMember = async (
-  site: Site,
+/** Derives a member's figures from its health signals. */
+export const examineMember = (
   member: Member,
-  {
-    metrics,
-    status,
-  }: { readonly metrics: Answer<MetricsRead> | undefined; readonly status: Answer<StatusEntry> },
-): Promise<MemberExamined> => {
-  const [facts, { freeBytes }] = await Promise.all([readRunningFacts(site), readVitalSigns(site, member)])
-  const settings = knownSettings(facts, site.discovery?.config)
+  status: Answer<StatusEntry>,
+  { host, metrics, settings, quota }: MemberSignals = {},
+): MemberExamined => {
+  const disks = hostSignal({ host }, 'disks')
+  const freeBytes = disks?.ok ? disks.value[0]?.freeBytes : undefined
   const setting = (name: string): string => lastFlag(settings ?? [], name) ?? ''
-  const [retention, quota] = [setting('auto-compaction-retention'), quotaInSettings(settings)]
+  const retention = setting('auto-compaction-retention')
   const mode = setting('auto-compaction-mode') || 'periodic'
   // A bare number means hours.
   const kept = mode === 'periodic' && Number(retention) ? `${retention}h` : retention

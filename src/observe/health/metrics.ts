@@ -3,7 +3,7 @@ import type { Answer } from '../../cluster/answers.js'
 import { bareHost, canonicalAddress, type Member, urlHostname } from '../../cluster/member.js'
 import { memberIdIn, METRICS_PATTERN, parseSocketRoundTrips } from '../../etcd/vital-signs.js'
 import { errorClause } from '../../failure.js'
-import { downloadMetrics, readVitalSigns } from '../../host/diagnosis.js'
+import { downloadMetrics, readPeerSockets } from '../../host/diagnosis.js'
 import type { Site } from '../../host/site.js'
 import { visibleLine } from '../../text.js'
 import { askLoopback, type LoopbackReply, type LoopbackRequest } from '../loopback.js'
@@ -66,7 +66,6 @@ export const readRoundTrips = async (
   from: Member,
   members: readonly Member[],
 ): Promise<readonly (number | undefined)[]> => {
-  const signs = await readVitalSigns(site, from).catch(() => undefined)
-  const byAddress = parseSocketRoundTrips(signs?.sockets ?? '')
+  const byAddress = parseSocketRoundTrips(await readPeerSockets(site, from).catch(() => ''))
   return members.map(({ peerUrl }) => byAddress.get(canonicalAddress(bareHost(urlHostname(peerUrl)))))
 }

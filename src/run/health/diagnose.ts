@@ -1,7 +1,7 @@
 /** The operation `diagnose`: why a cluster is full or slow. For why a run failed, see why-it-failed.ts. */
 import { parseAlarms } from '../../cluster/alarms.js'
 import type { Examination, MemberExamined } from '../../cluster/diagnosis.js'
-import { errorClause, Failure } from '../../failure.js'
+import { Failure } from '../../failure.js'
 import { allFindings, findCauses } from '../../health/causes.js'
 import type { HealthSignals } from '../../health/signals.js'
 import { type HealthVerdict, uncheckedItems } from '../../health/verdict.js'
@@ -60,15 +60,10 @@ const examineMembers = async (
   sites: readonly Site[],
   signals: HealthSignals,
 ): Promise<readonly MemberExamined[]> => {
-  const examined = await Promise.all(
-    run.inputs.desired.members.map(async (member, index) => {
-      const site = sites.find((one) => one.member === member.name)
-      if (site === undefined) return unknownMember(member, 'this run could not log in to its host')
-      const { status } = signals.answers!.endpoints[index]!
-      return examineMember(site, member, { metrics: signals.members?.[index]?.metrics, status }).catch(
-        (error: unknown) => unknownMember(member, errorClause(error)),
-      )
-    }),
+  const examined = run.inputs.desired.members.map((member, index) =>
+    sites.some((site) => site.member === member.name)
+      ? examineMember(member, signals.answers!.endpoints[index]!.status, signals.members?.[index])
+      : unknownMember(member, 'this run could not log in to its host'),
   )
   const silent = examined.filter(({ role }) => role === 'unknown').map(({ name }) => name)
   const down = await downMembers(sites.filter(({ member }) => silent.includes(member)))

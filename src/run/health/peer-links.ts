@@ -29,19 +29,18 @@ export const readPeerLinks = (
     }),
   )
 
-interface LinkWait {
-  readonly endpoints: readonly EndpointHealth[]
-  readonly timeoutMs: number
-  /** An earlier result of `readPeerLinks`. */
-  readonly first?: Promise<readonly PeerReport[]> | undefined
-}
-
-const pollPeerLinks = async (
+/**
+ * After a change, throws Failure unless every member reaches all others within `health-timeout`. `first` is
+ * an earlier result of `readPeerLinks`.
+ */
+export const requirePeerLinks = async (
   run: Run,
   sites: readonly Site[],
-  { endpoints, timeoutMs, first }: LinkWait,
-): Promise<readonly PeerReport[]> => {
-  if (endpoints.length < 2) return []
+  first: Promise<readonly PeerReport[]> | undefined,
+): Promise<void> => {
+  const { timeoutMs } = run.inputs.desired.health
+  const endpoints = run.progress.verdict?.endpoints ?? []
+  if (endpoints.length < 2) return
   const siteOf = (name: string) => sites.find(({ member }) => member === name)
   const unused = [first]
   const look = async () => withOpenStreams(await (unused.pop() ?? readPeerLinks(endpoints, sites)), siteOf)
@@ -56,18 +55,7 @@ const pollPeerLinks = async (
       `cannot check whether ${withoutMetrics.join(', ')} can open connections to the other members: no metrics at port ${metricsPorts(run.inputs.desired.etcd)[0]}`,
     )
   }
-  return replies
-}
-
-/** After a change, throws Failure unless every member reaches all others within `health-timeout`. */
-export const requirePeerLinks = async (
-  run: Run,
-  sites: readonly Site[],
-  first: LinkWait['first'],
-): Promise<void> => {
-  const { timeoutMs } = run.inputs.desired.health
-  const endpoints = run.progress.verdict?.endpoints ?? []
-  const dead = deadLinks(await pollPeerLinks(run, sites, { endpoints, timeoutMs, first }))
+  const dead = deadLinks(replies)
   if (dead.length === 0) return
   throw new Failure({
     what: `not every member can reach every other one after ${formatDuration(timeoutMs)}`,

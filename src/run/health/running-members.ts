@@ -97,6 +97,7 @@ export const inspectRunningMembers = async (
       if (host === undefined) return withoutHostSignals(reasons.get(name) ?? 'the host could not be read')
       return {
         certificates: { ok: true, value: host.pems },
+        settings: host.settings,
         settingRisks: { ok: true, value: host.warnings },
         host: { ok: true, value: host.signals },
         quota: quotaInSettings(host.settings),
