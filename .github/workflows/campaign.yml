@@ -1,4 +1,5 @@
 # Each night eight campaigns run side by side, with new seeds. The summary adds up all nights of this commit.
+# A run takes about 2,200 runner minutes, so the schedule needs the repository variable NIGHTLY_CAMPAIGN.
 name: Campaign
 
 on:
@@ -14,6 +15,7 @@ concurrency:
 jobs:
   play:
     name: Campaign ${{ matrix.number }}
+    if: github.event_name != 'schedule' || vars.NIGHTLY_CAMPAIGN == 'true'
     runs-on: ubuntu-24.04
     timeout-minutes: 340
     permissions:
@@ -53,7 +55,7 @@ jobs:
   sum:
     name: Operations and harms of this commit
     needs: play
-    if: ${{ !cancelled() }}
+    if: ${{ !cancelled() && needs.play.result != 'skipped' }}
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:

@@ -1,4 +1,5 @@
 # A pull request runs the shards that its changes need, a push to main all of them, and the weekly run their long cases too.
+# Private repositories pay for runners, so they run only script/test by default. See "CI and its cost" in CONTRIBUTING.md.
 name: CI
 
 on:
@@ -18,6 +19,8 @@ concurrency:
 jobs:
   lint:
     name: Lint, types, generated files and dist
+    # Only for faster feedback: script/test also lints.
+    if: github.event_name != 'schedule' && (github.event.repository.visibility == 'public' || vars.FULL_CI == 'true')
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
@@ -37,6 +40,11 @@ jobs:
 
   test:
     name: Unit tests and every operation, Node ${{ matrix.node }}
+    # Dependabot opens and rebases pull requests even in a copy that nobody works on.
+    if: >-
+      (github.event_name == 'schedule' && vars.WEEKLY_JOBS == 'true') ||
+      (github.event_name != 'schedule' &&
+      (github.event.repository.visibility == 'public' || vars.FULL_CI == 'true' || github.actor != 'dependabot[bot]'))
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:
@@ -44,7 +52,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: [20, 24]
+        node: ${{ fromJSON((github.event.repository.visibility == 'public' || vars.FULL_CI == 'true') && '[20, 24]' || '[24]') }}
     steps:
       - name: Check out
         uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -60,6 +68,9 @@ jobs:
 
   choose:
     name: Choose the shards
+    if: >-
+      (github.event_name == 'schedule' && vars.WEEKLY_JOBS == 'true') ||
+      (github.event_name != 'schedule' && (github.event.repository.visibility == 'public' || vars.FULL_CI == 'true'))
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:
@@ -116,7 +127,7 @@ jobs:
 
   kill-points:
     name: Every kill point, ${{ matrix.kind }}
-    if: github.event_name == 'schedule'
+    if: github.event_name == 'schedule' && vars.WEEKLY_JOBS == 'true'
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     permissions:
@@ -141,7 +152,7 @@ jobs:
 
   virtual:
     name: The life of a cluster on ${{ matrix.kind }}
-    if: github.event_name == 'schedule'
+    if: github.event_name == 'schedule' && vars.WEEKLY_JOBS == 'true'
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     permissions:
@@ -167,7 +178,7 @@ jobs:
 
   simulation:
     name: Simulated rolls
-    if: github.event_name == 'schedule'
+    if: github.event_name == 'schedule' && vars.WEEKLY_JOBS == 'true'
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     permissions:

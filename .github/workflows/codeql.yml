@@ -16,6 +16,8 @@ concurrency:
 jobs:
   analyze:
     name: Analyze ${{ matrix.language }}
+    # Code scanning needs a paid license in a private repository.
+    if: github.event.repository.visibility == 'public'
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:

@@ -1,6 +1,7 @@
 # Releases of etcd whose digests are not in src/etcd/release-digests.json become a pull request. A person reads the digests once more, from
 # another network, because whoever changes that table decides what runs on people's hosts. A published digest that has changed becomes an issue.
-# The repository needs the setting "Allow GitHub Actions to create and approve pull requests".
+# The repository needs the setting "Allow GitHub Actions to create and approve pull requests", and the schedule needs the
+# repository variable WEEKLY_JOBS.
 name: etcd releases
 
 on:
@@ -17,6 +18,7 @@ concurrency:
 jobs:
   compare:
     name: Compare the pinned digests with the published ones
+    if: github.event_name != 'schedule' || vars.WEEKLY_JOBS == 'true'
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:

@@ -36,13 +36,18 @@ jobs:
           echo "tag=$tag" >>"$GITHUB_OUTPUT"
 
   test:
-    name: Check
+    name: Test on Node ${{ matrix.node }}
     needs: due
     if: needs.due.outputs.tag != ''
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     permissions:
       contents: read # to check out
+    strategy:
+      fail-fast: false
+      matrix:
+        # GitHub runs `node20` actions on Node 24. Older runners and the CLI still use Node 20.
+        node: [20, 24]
     steps:
       - name: Check out
         uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -52,18 +57,19 @@ jobs:
       - name: Set up Node
         uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 20
+          node-version: ${{ matrix.node }}
           package-manager-cache: false
       - name: Lint, unit tests, every operation, and that dist/ is what this commit builds
         run: script/test
       - name: All shards
+        if: github.event.repository.visibility == 'public' || vars.FULL_CI == 'true'
         run: script/test --full
 
   # Shared runners are too uneven to decide on a release, so nothing waits for this.
   bench:
     name: Benchmark
     needs: due
-    if: needs.due.outputs.tag != ''
+    if: needs.due.outputs.tag != '' && (github.event.repository.visibility == 'public' || vars.FULL_CI == 'true')
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     continue-on-error: true

@@ -9,6 +9,7 @@ case "$*" in
 'release view '*--json*) echo "${IMMUTABLE:-false}" ;;
 'release view '*) test -e "$REMOTE/releases/$3" ;;
 'release create '*' --target '*) ref "refs/tags/$3" "$5" '' && cat >"$REMOTE/releases/$3" ;;
+'api repos/{owner}/{repo}/contents/.github '*) git -C "$REMOTE" rev-parse main:.github/workflows ;;
 # Like GitHub, these refuse to create a tag that exists, and to move one that does not.
 'api --silent --method POST '*) ref "${7#ref=}" "${9#sha=}" '' ;;
 'api --silent --method PATCH '*force=true) ref "${5#*/git/}" "${7#sha=}" "${5#*/git/}" ;;

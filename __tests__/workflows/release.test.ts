@@ -21,6 +21,7 @@ beforeEach(() => {
   git('.', 'init --bare --initial-branch main remote')
   git('.', 'init --initial-branch main work')
   mkdirSync(at('remote/releases'))
+  cpSync(pathOf('.github/workflows/release.yml'), at('work/.github/workflows/release.yml'))
   cpSync(pathOf('script/release'), at('work/script/release'))
   cpSync(pathOf('__tests__/workflows/recording-gh.sh'), at('bin/gh'))
 })
@@ -91,6 +92,19 @@ describe('the release workflow', () => {
     const commit = push('1.0.0')
     expect([release(commit, { GH_FAILS: 'api' }).passed, tags()]).toEqual([false, { 'v1.0.0': commit }])
     expect([release(commit).passed, tags()]).toEqual([true, { v1: commit, 'v1.0.0': commit }])
+  })
+
+  it('explains a refusal only if a workflow changed on main, and then releases the newer commit', () => {
+    const refused = { GH_FAILS: 'release create' }
+    const tested = push('1.0.0')
+    push('1.0.0')
+    expect(release(tested, refused)).toEqual({ passed: false, log: '' })
+
+    writeFileSync(at('work/.github/workflows/new.yml'), '')
+    const newer = push('1.0.0')
+    const log = expect.stringMatching(/^::error::v1\.0\.0 was not released: \.github\/workflows changed/)
+    expect([release(tested, refused), tags()]).toEqual([{ passed: false, log }, {}])
+    expect([release(newer).passed, tags()]).toEqual([true, { v1: newer, 'v1.0.0': newer }])
   })
 
   it('never moves v1 back to an older version', () => {

@@ -2,8 +2,8 @@ name: Set up for tests on hosts
 description: Node, the npm packages, and the lab's base system and releases, all from caches where possible.
 inputs:
   node:
-    description: Major version of Node.
-    default: '20'
+    description: Major version of Node. GitHub runs `node20` actions on Node 24.
+    default: '24'
   full:
     description: Whether the lab gets all the releases that the shards deploy.
     default: 'false'
