@@ -11,7 +11,7 @@ import {
 } from 'node:fs'
 import { dirname } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
-import { closeTurn, forgetTurn, openTurn, readBootFacts } from '../../src/host/restarts.js'
+import { closeTurn, forgetTurn, openTurn, readBootFacts, requestReboot } from '../../src/host/restarts.js'
 import { unwantedServicesFile } from '../../src/plan/restart/neighbours.js'
 import { ENVIRONMENT } from '../../src/ssh/shell.js'
 import { desiredOf } from '../etcd/desired.fixture.js'
@@ -74,6 +74,14 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
     )
     await openTurn(site(), 'restart')
     expect(existsSync(`${root}/read`)).toBe(needs === 'yes')
+  })
+
+  it('asks for a full reboot, because a soft reboot keeps the boot ID', async () => {
+    program('systemd-cat', 'cat')
+    program('systemctl', `[ "$1" != reboot ] || echo "$SYSTEMCTL_SKIP_AUTO_SOFT_REBOOT" >${root}/skips`)
+    const bootId = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim()
+    await requestReboot(site(), bootId, { what: 'rebooting', run: '', actor: '' })
+    expect(readFileSync(`${root}/skips`, 'utf8')).toBe('1\n')
   })
 
   describe('whether a reboot is needed', () => {

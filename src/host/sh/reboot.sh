@@ -8,5 +8,7 @@
 [ "$boot_id" = "$1" ] || exit 0
 note_dependents "$service" || { echo "cannot write in $state" >&2; exit 24; }
 journal "$2"
+# If /run/nextroot is mounted, systemctl would restart only userspace, which keeps the kernel and the boot ID.
+export SYSTEMCTL_SKIP_AUTO_SOFT_REBOOT=1
 # The shutdown may end systemctl before that has its answer.
 systemctl reboot || [ $? -gt 128 ] || [ "$(system_state)" = stopping ] || exit 24
