@@ -54,7 +54,7 @@ describe('SSH inputs that are wrong', () => {
     ],
     [
       'known_hosts that are none',
-      { 'ssh-known-hosts': `${anyHost}\n|1|x|y ${anyHost.slice(2)}\nssh-ed25519 AAAA` },
+      { 'ssh-known-hosts': `${anyHost}\n|1|x|y ${anyHost.slice(2)}\n${anyHost.slice(2)}` },
       [
         `ssh-known-hosts ${hashed.replace('line 1', 'line 2')} ${KNOWN}`,
         `ssh-known-hosts has a line 3 that cannot be read: there is no host name before the key ${KNOWN}`,

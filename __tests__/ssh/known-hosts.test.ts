@@ -26,6 +26,8 @@ const verdictOf = (text: string, host: string, port = 22, shown = blob) =>
 describe('checkHostKey', () => {
   it.each([
     ['plain name', `node1 ${entry}`, 'node1', 22, 'known'],
+    ['a name like a key type', `ssh-gateway.example.com ${entry}`, 'ssh-gateway.example.com', 22, 'known'],
+    ['a name like a hardware key type', `sk-etcd1 ${entry} comment`, 'sk-etcd1', 22, 'known'],
     ['trailing comment', `node1 ${entry} root@node1 made today`, 'node1', 22, 'known'],
     ['tabs and CRLF', `# top\r\n\r\nnode1\t${entry}\r\n`, 'node1', 22, 'known'],
     ['upper case asked', `node1 ${entry}`, 'NODE1', 22, 'known'],

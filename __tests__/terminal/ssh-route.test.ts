@@ -1,6 +1,8 @@
+import { execFileSync } from 'node:child_process'
 import { userInfo } from 'node:os'
 import { describe, expect, it } from 'vitest'
 import { knownHostsLine } from '../../src/ssh/known-hosts.js'
+import { sshSettingsFor } from '../../src/terminal/ssh-config.js'
 import { openSshKey, parsed } from '../ssh/keys.js'
 import { homeWith } from './home.js'
 
@@ -81,9 +83,30 @@ describe('the way to the hosts', () => {
     ['Host 192.0.2.1\n ProxyJump gate', 'it reaches 192.0.2.1 through gate, 192.0.2.2 directly'],
     ['Host 192.* b\n ProxyJump a\nHost a\n ProxyJump b', 'leads in a circle'],
     ['HostName %h.example.com\nProxyCommand gate %n', 'has %n, which is not supported with HostName'],
+    ['ProxyCommand gate %k\nHost 192.0.2.1\n HostKeyAlias one', 'has %k, which is not supported'],
+    ['ProxyCommand gate %k\nHostKeyAlias a;b', 'has %k, which is not supported'],
     ['Nonsense yes', 'Bad configuration option: nonsense'],
   ])('is refused with %j', async (config, words) => {
     await expect(withConfig(config).find({ hosts })).rejects.toThrow(words)
+  })
+
+  it.each([
+    ['ProxyCommand gate %k %n %%k %p', 'gate %h %h %%k %p'],
+    ['HostKeyAlias etcd\nProxyCommand gate %k %h', 'gate etcd %h'],
+    ['Host 192.*\n ProxyJump b\nHost b\n HostName 192.0.2.9\n ProxyCommand gate %k %n', 'gate b b'],
+  ])('expands the aliases in %j', async (config, command) => {
+    const { source } = await withConfig(config).find({ hosts })
+    expect(source.read('ssh-proxy-command')).toBe(command)
+  })
+
+  it('expands %C as the installed ssh does behind a jump host', async () => {
+    const { home } = withConfig('ProxyJump gate\nIdentityFile /keys/%C\nControlPath /keys/%C')
+    const printed = execFileSync('ssh', ['-GTF', `${home}/.ssh/config`, 'ann@192.0.2.1'], {
+      encoding: 'utf8',
+    })
+    const login = { user: undefined, host: '192.0.2.1', port: undefined }
+    const { identityFiles } = await sshSettingsFor(login, { PATH: process.env['PATH'], HOME: home }, 'ann')
+    expect(identityFiles).toEqual([/^controlpath (.*)$/m.exec(printed)![1]])
   })
 
   it('names the options that have no effect', async () => {

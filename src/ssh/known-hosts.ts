@@ -139,7 +139,8 @@ const parseKnownHostsLine = (
   if (marker !== undefined && marker !== '@revoked' && marker !== '@cert-authority')
     return `unknown marker ${marker}`
   const [names = '', type = '', base64 = ''] = fields
-  if (/^(ssh-|ecdsa-|sk-)/.test(names)) return 'there is no host name before the key'
+  if (names !== '' && keyTypeOf(Buffer.from(type, 'base64')) === names)
+    return 'there is no host name before the key'
   if (type === '' || base64 === '') return 'a line has the form "HOST KEY-TYPE BASE64-KEY"'
   const blob = /^[A-Za-z0-9+/]+={0,2}$/.test(base64) ? Buffer.from(base64, 'base64') : Buffer.alloc(0)
   if (keyTypeOf(blob) !== type || !isCompleteKey(blob))

@@ -136,7 +136,15 @@ export const sshSettingsFor = async (
     port: port ?? Number(one('Port') ?? 22),
   }
   const hostKeyAlias = one('HostKeyAlias')
-  const tokens = { ...pathTokens(target), d: home, k: hostKeyAlias ?? host, n: host }
+  const usesHash = [...all('IdentityFile'), ...all('CertificateFile')].some((path) => path.includes('%C'))
+  const hash = usesHash && (await connectionHash([...file, '-l', target.user, ...words], env))
+  const tokens = {
+    ...pathTokens(target),
+    ...(hash && { C: hash }),
+    d: home,
+    k: hostKeyAlias ?? host,
+    n: host,
+  }
   const pathOf = (written: string): string =>
     expandTilde(written, env).replace(
       /%(.)|\$\{(\w{1,99})\}/g,
@@ -171,6 +179,18 @@ export const sshSettingsFor = async (
         ? ['all of it, because ssh cannot be started']
         : Object.keys(IGNORED).filter((name) => all(name).some((value) => !IGNORED[name]!.includes(value))),
   }
+}
+
+/**
+ * Asks ssh for the value of `%C`, because newer releases also hash the jump host (readconf.c,
+ * ssh_connection_hash). Undefined for a release so old that `ssh -G` does not expand `ControlPath`.
+ */
+const connectionHash = async (
+  args: readonly string[],
+  env: NodeJS.ProcessEnv,
+): Promise<string | undefined> => {
+  const options = await askOpenSsh(['ssh', '-o', 'ControlPath=%C', ...args], env)
+  return options?.get('controlpath')?.find((path) => path !== '%C')
 }
 
 /** Returns the values of the `%` tokens in paths that follow from the login (ssh_config(5), TOKENS). */

@@ -126,19 +126,31 @@ const commonApproach = async (hosts: readonly Stop[], env: NodeJS.ProcessEnv): P
   return approachTo(hosts, env, 0)
 }
 
+/**
+ * Returns the hosts' `ProxyCommand` without `%n` and `%k`, whose aliases only ~/.ssh/config knows. Throws
+ * Failure if the hosts would need different commands.
+ */
+const sharedProxyCommand = (hosts: readonly Stop[]): string =>
+  hosts[0]!.proxyCommand.replace(/%./g, (token) => {
+    if (token !== '%n' && token !== '%k') return token
+    const names = hosts.map(({ alias, hostKeyAlias = alias }) => (token === '%k' ? hostKeyAlias : alias))
+    if (hosts.every(({ target }, at) => target.host === names[at])) return '%h'
+    if (new Set(names).size === 1 && /^\w[\w.-]*$/.test(names[0]!)) return names[0]!
+    const options = token === '%k' ? 'HostName or HostKeyAlias' : 'HostName'
+    throw cannotFollow(
+      `the ProxyCommand for ${hosts[0]!.alias} has ${token}, which is not supported with ${options}`,
+      SAY_THE_WAY,
+    )
+  })
+
 /** Follows `ProxyJump` back to the first connection. As in ssh, only the first jump host's own way counts. */
 const approachTo = async (
   hosts: readonly Stop[],
   env: NodeJS.ProcessEnv,
   depth: number,
 ): Promise<Approach> => {
-  const { proxyJump, proxyCommand, alias } = hosts[0]!
-  if (proxyCommand.includes('%n') && hosts.some((host) => host.alias !== host.target.host))
-    throw cannotFollow(
-      `the ProxyCommand for ${alias} has %n, which is not supported with HostName`,
-      SAY_THE_WAY,
-    )
-  if (proxyJump.length === 0) return { jumps: [], command: proxyCommand }
+  const { proxyJump, alias } = hosts[0]!
+  if (proxyJump.length === 0) return { jumps: [], command: sharedProxyCommand(hosts) }
   if (depth === MAX_JUMPS)
     throw cannotFollow(`the ProxyJump for ${alias} leads in a circle`, 'correct it there')
   const jumps = await Promise.all(
