@@ -1,14 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import { rebootAndWait } from '../../src/apply/reboot.js'
-import type { Failure } from '../../src/failure.js'
+import { Failure } from '../../src/failure.js'
 import sh from '../../src/host/sh.json'
 import type { Site } from '../../src/host/site.js'
 import { connectFailure } from '../../src/ssh/connect-failure.js'
+import { rejectedPasswordFailure } from '../../src/ssh/sudo-failure.js'
 import { type ConnectTrouble, TroubleError } from '../../src/ssh/trouble.js'
 import { desiredOf } from '../etcd/desired.fixture.js'
 
 /** What a look finds: the answer of the host, or that the connection is gone and how the next login ends. */
-type Moment = string | { readonly login: ConnectTrouble | 'works' }
+type Moment = string | Failure | { readonly login: ConnectTrouble | 'works' }
 
 const [OLD, BOOTING, UP] = ['old\nstopping\nactive', 'new\nstarting\ninactive', 'new\nstarting\nactive']
 const AWAY = { login: { kind: 'socket', code: 'ECONNREFUSED', message: '' } } as const
@@ -26,11 +27,12 @@ const rebooting = (moments: Moment[], { code = 0, timeoutMs = 60_000, cancelsAt 
     run: ({ script }) => {
       if (script === sh.reboot) return Promise.resolve({ code, stdout: '', stderr: 'Operation inhibited' })
       if (events.push('look') >= cancelsAt) controller.abort()
+      if (moments[0] instanceof Failure) return Promise.reject(next() as Failure)
       if (typeof moments[0] !== 'string') return Promise.reject(new Error('the connection is lost'))
       return Promise.resolve({ code: 0, stdout: next() as string, stderr: '' })
     },
     reconnect: () => {
-      const { login } = next() as Exclude<Moment, string>
+      const { login } = next() as Exclude<Moment, string | Failure>
       events.push('login')
       if (login === 'works') return Promise.resolve()
       const place = {
@@ -84,6 +86,11 @@ describe('a reboot', () => {
       expect.stringContaining('earlier in this run'),
       ['look', 'login'],
     ])
+  })
+
+  it('ends at once if sudo rejects the password afterwards', async () => {
+    const rejected = rejectedPasswordFailure('ops', 'etcd-1')
+    expect(await rebooting([BACK, rejected, UP]).failure()).toBe(rejected.facts)
   })
 
   it('is not waited for if the host refuses it', async () => {

@@ -5,6 +5,7 @@ import { readBootState, requestReboot } from '../host/restarts.js'
 import type { AuditEntry } from '../host/service.js'
 import type { Site } from '../host/site.js'
 import { isUnreachable, showsOtherHostKey } from '../ssh/connect-failure.js'
+import { isSudoPasswordRejected } from '../ssh/sudo-failure.js'
 import { pause, untilAborted } from '../time/abort.js'
 import { formatAge } from '../time/format.js'
 import { pollUntil } from '../time/poll.js'
@@ -76,7 +77,9 @@ export const rebootAndWait = async (site: Site, reboot: Reboot): Promise<void> =
 
 /** Checks whether waiting longer for a host would be of no use, or unsafe. */
 const isBeyondWaiting = (error: unknown): boolean =>
-  showsOtherHostKey(error) || (error instanceof Failure && error.facts.kinds?.includes('lock-taken') === true)
+  showsOtherHostKey(error) ||
+  isSudoPasswordRejected(error) ||
+  (error instanceof Failure && error.facts.kinds?.includes('lock-taken') === true)
 
 /** Takes the locks of a host again. Throws Failure, of the kind `lock-taken` if another run has one. */
 const lockAgain = async (locks: readonly RunLock[], signal: AbortSignal): Promise<void> => {

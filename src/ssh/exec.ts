@@ -1,8 +1,8 @@
 import { Readable, type Writable } from 'node:stream'
-import type { ClientChannel } from 'ssh2'
 import { Failure } from '../failure.js'
 import { visibleLine } from '../text.js'
 import { formatDuration } from '../time/format.js'
+import type { Execution } from './execution.js'
 import {
   newOutputDelimiter,
   type Mark,
@@ -15,20 +15,9 @@ import {
 import { type ConnectionPool, type PooledCommand, SessionRefused } from './pool.js'
 import type { Command, CommandResult } from './port.js'
 import { REFUSED_COMMAND, type Ending } from './session-channel.js'
-import { type FrameKind, commandLine } from './shell.js'
-
-/** A command that is running on a host. */
-export interface Execution {
-  readonly channel: ClientChannel
-  /** The mark that frames its answer. */
-  readonly mark: Mark
-  /** True if its input was sent with it. */
-  readonly hasInput: boolean
-  /** Resolves when the command ends. Rejects with Failure if the connection is lost or its input fails. */
-  readonly ended: Promise<Ending>
-  /** Closes the command's pipes. If it keeps running, the host ends it at its limit (see `commandLine`). */
-  abandon(): void
-}
+import { type FrameKind, type LineOptions, commandLine } from './shell.js'
+import { rejectedPasswordFailure } from './sudo-failure.js'
+import { authenticateToSudo, type SudoLogin } from './sudo-password.js'
 
 /** The parts of a session that commands need. */
 export interface ExecContext {
@@ -36,6 +25,8 @@ export interface ExecContext {
   /** "etcd-1 (root@10.0.0.1:22)". */
   readonly where: string
   readonly sudo: boolean
+  /** Set if there is a password for sudo. */
+  readonly sudoLogin?: SudoLogin | undefined
 }
 
 const UNKNOWN_STATE = 'it is not known whether it took effect'
@@ -68,7 +59,19 @@ export const startRemoteCommand = async (
   command: Command,
   kind: FrameKind,
 ): Promise<Execution> => {
-  const { pool, sudo } = context
+  const { sudo, sudoLogin, where } = context
+  if (!sudo || !sudoLogin) return sendCommandLine(context, command, kind, sudo)
+  if (sudoLogin.isRejected) throw rejectedPasswordFailure(sudoLogin.user, where)
+  return authenticateToSudo(await sendCommandLine(context, command, kind, 'password'), sudoLogin, where)
+}
+
+const sendCommandLine = async (
+  context: ExecContext,
+  command: Command,
+  kind: FrameKind,
+  sudo: LineOptions['sudo'],
+): Promise<Execution> => {
+  const { pool } = context
   const mark = newOutputDelimiter()
   const limit = kind === 'lines' || kind === 'live' ? {} : { limitMs: command.timeoutMs }
   const line = commandLine(command, { sudo, mark, kind, ...limit })
@@ -91,7 +94,8 @@ export const startRemoteCommand = async (
   }
   try {
     const { stdin = '' } = command
-    const input = kind === 'lines' || stdin instanceof Readable ? undefined : Buffer.from(stdin)
+    const input =
+      sudo === 'password' || kind === 'lines' || stdin instanceof Readable ? undefined : Buffer.from(stdin)
     const started = await pool.exec(line, command.timeoutMs, input)
     return trackExecution(context, command, mark, started, releaseSlot)
   } catch (error) {
@@ -162,7 +166,11 @@ const trackExecution = (
   })
   // A rejection before the caller awaits this promise must not end the process.
   ended.catch(() => {})
-  return { channel, mark, hasInput, ended, abandon }
+  const read: Execution['read'] = (onStdout, onStderr) => {
+    channel.on('data', onStdout)
+    channel.stderr.on('data', onStderr)
+  }
+  return { channel, mark, hasInput, ended, read, abandon }
 }
 
 /** Sends a command its input if it lacks that, and closes stdin unless `keepOpen` is set. */
@@ -203,7 +211,6 @@ export const tryRemoteCommand = async (context: ExecContext, command: Command): 
     command,
     errorSink ? 'live' : sink ? 'stream' : 'answer',
   )
-  const { channel } = execution
   const texts: Partial<Record<'stdout' | 'stderr', Buffer>> = {}
   // The text of stdout ends with the status, and that of stderr with a dot (see shell.ts).
   const answered = (text: Buffer): void => void (texts.stdout ??= text)
@@ -220,18 +227,12 @@ export const tryRemoteCommand = async (context: ExecContext, command: Command): 
   let deadline: NodeJS.Timeout | undefined
   const waited = await new Promise<WaitOutcome>((resolve, reject) => {
     if (!errorSink) deadline = setTimeout(() => resolve({ kind: 'late' }), timeoutMs)
-    const checkFrames = (): void => {
+    const feed = (reader: FrameReader) => (chunk: Buffer) => {
+      reader.take(chunk)
       if (texts.stdout && texts.stderr) resolve({ kind: 'whole' })
-      else if (hasReaderGivenUp(stdout) || hasReaderGivenUp(stderr)) resolve({ kind: 'broken' })
+      else if (hasReaderGivenUp(reader)) resolve({ kind: 'broken' })
     }
-    channel.on('data', (chunk: Buffer) => {
-      stdout.take(chunk)
-      checkFrames()
-    })
-    channel.stderr.on('data', (chunk: Buffer) => {
-      stderr.take(chunk)
-      checkFrames()
-    })
+    execution.read(feed(stdout), feed(stderr))
     sendInput(execution, command.stdin, false)
     execution.ended.then((ending) => resolve({ kind: 'ended', ending }), reject)
   }).finally(() => clearTimeout(deadline))

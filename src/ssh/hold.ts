@@ -2,13 +2,8 @@
 import { Failure } from '../failure.js'
 import { visibleLine } from '../text.js'
 import { formatDuration } from '../time/format.js'
-import {
-  type ExecContext,
-  type Execution,
-  sendInput,
-  startRemoteCommand,
-  unknownOutcomeFailure,
-} from './exec.js'
+import { type ExecContext, sendInput, startRemoteCommand, unknownOutcomeFailure } from './exec.js'
+import type { Execution } from './execution.js'
 import { frameReader } from './frame.js'
 import type { Command, HeldCommand } from './port.js'
 
@@ -77,14 +72,16 @@ const waitUntilReady = (context: ExecContext, command: Command, execution: Execu
       return text === '' ? '' : `; the host said: ${text}`
     }
     // Both are read to the end, ready or not: a full pipe would block the command.
-    execution.channel.on('data', (chunk: Buffer) => {
-      lines.take(chunk)
-      if (lines.state() === 'mangled') refuse('its answer was mixed up with other output')
-      if (lines.state() === 'too-much') refuse(`it printed more than ${MAX_KEPT_BYTES} bytes`)
-    })
-    execution.channel.stderr.on('data', (chunk: Buffer) => {
-      if (unframedStderr.length < MAX_KEPT_BYTES) unframedStderr += chunk.toString('utf8')
-    })
+    execution.read(
+      (chunk) => {
+        lines.take(chunk)
+        if (lines.state() === 'mangled') refuse('its answer was mixed up with other output')
+        if (lines.state() === 'too-much') refuse(`it printed more than ${MAX_KEPT_BYTES} bytes`)
+      },
+      (chunk) => {
+        if (unframedStderr.length < MAX_KEPT_BYTES) unframedStderr += chunk.toString('utf8')
+      },
+    )
     sendInput(execution, command.stdin, true)
     execution.ended.then(
       ({ code, signal }) =>

@@ -62,7 +62,7 @@ export interface HostSession {
   /** The streams of our commands that sudo records; absent if there are none. */
   readonly sudoRecords?: RecordedStreams
   /**
-   * Runs a command as root, through `sudo -n` if the login is another user. A non-zero exit is a result, not
+   * Runs a command as root, through sudo if the login is another user. A non-zero exit is a result, not
    * an error. Output of the login is not part of the result.
    *
    * Throws Failure for a lost connection, a timeout, a fatal signal, too much output, or an answer mixed with

@@ -15,7 +15,9 @@ import { formatTarget } from './known-hosts.js'
 import { createConnectionPool } from './pool.js'
 import { OpenFailure, type Command, type CommandResult, type HostSession } from './port.js'
 import { checkPrivateKey } from './private-key.js'
+import { explainSudo, sudoFailure } from './sudo-failure.js'
 import { FIND_RECORDED, recordedIn, type RecordedStreams } from './sudo-log.js'
+import type { SudoLogins } from './sudo-password.js'
 import { TroubleError } from './trouble.js'
 import { readSshCertificate } from './wire.js'
 
@@ -69,50 +71,6 @@ const dialThrough =
     }
   }
 
-/** No message of sudo is longer than this. */
-const MAX_SUDO_OUTPUT = 4096
-
-/**
- * Returns the reason and the advice for a failed sudo, from its output. For output that is not recognised,
- * such as another language, the advice is the usual sudoers line.
- */
-export const explainSudo = (output: string, user: string): { why: string; next: string } => {
-  const text = output.slice(0, MAX_SUDO_OUTPUT)
-  const quoted = visibleLine(sudoLines(text)) || 'no message'
-  const line = `put "${user} ALL=(root) NOPASSWD: ALL" in /etc/sudoers.d/${user.replace(/[^\w-]/g, '_')} there`
-  if (/sudo:? (command )?not found|no such file/i.test(text) || zshSaysSudoNotFound(text)) {
-    return {
-      why: `sudo is not installed there (${quoted})`,
-      next: `install sudo and ${line}, or log in as root`,
-    }
-  }
-  if (/must have a tty|askpass|terminal is required/i.test(text) && !/password/i.test(text)) {
-    return {
-      why: `sudo requires a terminal (${quoted})`,
-      next: `add "Defaults:${user} !requiretty" to sudoers there`,
-    }
-  }
-  if (/password/i.test(text)) return { why: `sudo asks for a password (${quoted})`, next: line }
-  if (/not in the sudoers|not allowed|may not run/i.test(text)) {
-    return { why: `sudo does not allow it (${quoted})`, next: line }
-  }
-  return { why: `sudo failed (${quoted})`, next: `${line}, or log in as root` }
-}
-
-/** Checks for zsh's wording, "command not found: sudo". */
-const zshSaysSudoNotFound = (output: string): boolean =>
-  output
-    .toLowerCase()
-    .split('\n')
-    .some((line) => line.includes('not found') && line.lastIndexOf('sudo') > line.indexOf('not found'))
-
-/** Returns the lines that mention sudo, without the login's own output. Returns all lines if none does. */
-const sudoLines = (output: string): string => {
-  const lines = output.split('\n')
-  const own = lines.filter((line) => /\bsudo(ers)?\b/.test(line))
-  return (own.length > 0 ? own : lines).join('\n')
-}
-
 /** Cloud images wait ten seconds after refusing a login, so this limit is longer. */
 const PROOF_MS = 15_000
 
@@ -129,7 +87,7 @@ type LoginRights =
 /**
  * Checks whether a login runs our commands as root, directly or through sudo. If not, returns a Failure that
  * quotes the host's output. Runs the command `first` in the same round trip, and returns its result if it
- * succeeded. Throws Failure if the connection fails.
+ * succeeded. Throws Failure if the connection fails or sudo rejects the password.
  */
 const checkLogin = async (context: ExecContext, user: string, first?: FirstCommand): Promise<LoginRights> => {
   const outcome = await askUserId(context, first)
@@ -144,8 +102,7 @@ const checkLogin = async (context: ExecContext, user: string, first?: FirstComma
   // A second try without sudo shows whether sudo or the login is at fault.
   const plain = context.sudo ? await askUserId({ ...context, sudo: false }) : outcome
   if (plain.kind === 'none') return { whyNotRoot: noCommandsFailure(context, user, plain) }
-  const what = `${user} cannot become root with sudo`
-  return { whyNotRoot: new Failure({ what, where: context.where, ...explainSudo(outcome.said, user) }) }
+  return { whyNotRoot: notRootFailure(context, user, outcome.said) }
 }
 
 /**
@@ -162,18 +119,14 @@ const askUserId = (context: ExecContext, first?: FirstCommand): Promise<Exchange
     ...(first && { args: [first.script, 'sh', ...(first.args ?? [])] }),
   })
 
-/** Returns the failure for a login whose commands run with a user ID other than 0. */
-const notRootFailure = (context: ExecContext, user: string, id: string): Failure =>
+/** Returns the failure for a login that is not root, from the user ID or from sudo's message. */
+const notRootFailure = (context: ExecContext, user: string, output: string): Failure =>
   context.sudo
-    ? new Failure({
-        what: `${user} cannot become root with sudo`,
-        where: context.where,
-        ...explainSudo(id, user),
-      })
+    ? sudoFailure(user, context.where, explainSudo(output, user, context.sudoLogin !== undefined))
     : new Failure({
         what: `${user} is not root`,
         where: context.where,
-        why: `its user id there is ${visibleLine(id)}`,
+        why: `its user id there is ${visibleLine(output)}`,
         next: 'log in as a user that has sudo, or as the real root',
       })
 
@@ -223,7 +176,7 @@ const noCommandsAdvice = (said: string, user: string): string => {
 
 /** The settings that all sessions of a run share. */
 export type SessionRequest = Omit<ConnectRequest, 'target' | 'dial'> &
-  Pick<OpenOptions, 'firstCommand' | 'mayLackRoot'> & { readonly jumps: JumpChain }
+  Pick<OpenOptions, 'firstCommand' | 'mayLackRoot' | 'sudoLogins'> & { readonly jumps: JumpChain }
 
 /**
  * Connects to a member's host, through any jump hosts, and checks that the login runs commands as root.
@@ -234,7 +187,7 @@ export const openSessionOver = async (
   target: SshTarget,
   request: SessionRequest,
 ): Promise<HostSession> => {
-  const { jumps, firstCommand, mayLackRoot, ...how } = request
+  const { jumps, firstCommand, mayLackRoot, sudoLogins, ...how } = request
   const name = formatTarget(target)
   const where = `${member} (${name}${jumps.words === '' ? '' : ` ${jumps.words}`})`
   const hostKeys = pinFirstHostKey(how.hostKeys)
@@ -248,6 +201,7 @@ export const openSessionOver = async (
     pool: createConnectionPool(connection, logIn),
     where: `${member} (${name})`,
     sudo: target.user !== 'root',
+    sudoLogin: sudoLogins?.(target),
   }
   const close = (): Promise<void> => {
     isClosed = true
@@ -308,6 +262,8 @@ export interface SshAuth {
 
 export interface OpenOptions {
   readonly auth: SshAuth
+  /** The password for sudo. Without it, sudo must not ask for one. */
+  readonly sudoLogins?: SudoLogins | undefined
   /** known_hosts text. */
   readonly knownHosts: string
   readonly hostKeyChecking: HostKeyChecking
@@ -351,9 +307,11 @@ export const openReachable = async (
   }
   const dial = options.proxy ? dialByCommand(options.proxy) : dialDirect
   const jumps = await openJumpChain(options.jumps, { ...how, dial })
-  const { firstCommand, mayLackRoot = false } = options
+  const { firstCommand, mayLackRoot = false, sudoLogins } = options
   const outcomes = await Promise.allSettled(
-    members.map(({ name, ssh }) => openSessionOver(name, ssh, { ...how, jumps, firstCommand, mayLackRoot })),
+    members.map(({ name, ssh }) =>
+      openSessionOver(name, ssh, { ...how, jumps, firstCommand, mayLackRoot, sudoLogins }),
+    ),
   )
   const sessions = outcomes.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []))
   const failures = outcomes.flatMap((outcome) =>

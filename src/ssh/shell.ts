@@ -80,6 +80,41 @@ export const BOOT: Readonly<Record<FrameKind, string>> = {
   live: `${UNPACK}eval "$_c"`,
 }
 
+/**
+ * Runs its arguments, a call of `sudo -S`, with a relay in front of its stdin. The relay passes on the
+ * password line. An empty line means that the command has started, and that the rest is its input.
+ *
+ * If the channel closes before that, the relay kills sudo, which must never read the end of its input at a
+ * prompt: pam_faillock counts that as a failure, and sudo-rs 0.2.5 spends all its remaining tries on an empty
+ * password. `read` and `printf` are built in, so the password is in no argument list.
+ *
+ * Only this shell can know sudo's process ID in advance, by replacing itself with sudo. It therefore starts
+ * with an empty pipe as stdin, which it reopens for writing, and with the channel as descriptor 3.
+ */
+const SUDO_RELAY =
+  'exec 4>/proc/self/fd/0; ({ while IFS= read -r _l; do [ "$_l" ] || exec cat; printf %s "$_l"; echo; done; ' +
+  'kill -9 $$; } <&3 >&4 2>/dev/null &); exec "$@" 3<&- 4>&-'
+
+/** A clean environment keeps sudo's messages in English, and a login's TMOUT or xtrace from the relay. */
+const START_SUDO_RELAY = 'exec 3<&0; : | env -i PATH="$PATH" sh -c "$0" sh "$@"'
+
+/** What sudo prints on stderr to ask for the password, and what the command prints there when it starts. */
+export const sudoSignals = ({ halves }: Mark): { readonly prompt: string; readonly started: string } => ({
+  prompt: halves.join('%'),
+  started: halves.join('='),
+})
+
+const PRINT_STARTED = 'printf %s=%s $1 $2 >&2; '
+
+/**
+ * `-k` neither uses nor leaves cached credentials, so a wrong password fails at the first command and not in
+ * the middle of a run. sudo prints `%%` as `%`, so an echo of the command line is not taken for the prompt.
+ */
+const sudoPrefix = (sudo: LineOptions['sudo'], { halves }: Mark): string => {
+  if (sudo !== 'password') return sudo ? 'sudo -n -- ' : ''
+  return `sh -c '${START_SUDO_RELAY}' '${SUDO_RELAY}' sudo -S -k -p '${halves.join('%%')}' -- `
+}
+
 /** Longest piece of encoded words, in characters. */
 const MAX_PIECE_LENGTH = 900
 
@@ -154,7 +189,8 @@ export const quote = (text: string): string => {
 }
 
 export interface LineOptions {
-  readonly sudo: boolean
+  /** `password` if sudo may ask for one, which sudo-password.ts then sends. */
+  readonly sudo: boolean | 'password'
   readonly mark: Mark
   readonly kind: FrameKind
   /** Milliseconds after which the host itself ends the command; undefined: never. */
@@ -165,7 +201,7 @@ export interface LineOptions {
  * Builds the line for a host's login shell: `env -i ... sh -c BOOT 'etcd-deploy: LABEL' MARK MARK WORDS...`.
  * WORDS are the encoded script and arguments. This is the only place that quotes them.
  *
- * `sudo -n --` comes first if the login is not root. `timeout` enforces the limit, so that a command cannot
+ * sudo comes first if the login is not root. `timeout` enforces the limit, so that a command cannot
  * act long after the run has given up or died: sshd delivers no signals to root's sessions. No program is
  * named by its path, because a restricted shell would reject that.
  *
@@ -177,12 +213,13 @@ export const commandLine = (
 ): string => {
   const scripts = kind === 'live' ? [ATTENDANT, command.script] : [command.script]
   const packed = packShellWords([...scripts, ...(command.args ?? [])].map(quote).join(' '))
-  const words = [BOOT[kind], processName(command.label), ...mark.halves, ...packed]
+  const boot = `${sudo === 'password' ? PRINT_STARTED : ''}${BOOT[kind]}`
+  const words = [boot, processName(command.label), ...mark.halves, ...packed]
   const environment = Object.entries(ENVIRONMENT).map(([name, value]) => `${name}=${value}`)
   const limit =
     limitMs === undefined ? '' : `timeout -k ${REMOTE_KILL_S} ${Math.ceil(limitMs / 1000) + REMOTE_GRACE_S} `
   const line =
-    `${sudo ? 'sudo -n -- ' : ''}${limit}env -i ${environment.join(' ')} sh -c ` +
+    `${sudoPrefix(sudo, mark)}${limit}env -i ${environment.join(' ')} sh -c ` +
     words.map((word) => `'${word}'`).join(' ')
   const bytes = Buffer.byteLength(line)
   if (bytes > MAX_COMMAND_LINE_BYTES) {

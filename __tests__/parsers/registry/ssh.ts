@@ -12,7 +12,7 @@ import {
 } from '../../../src/ssh/known-hosts.js'
 import { explainLogin } from '../../../src/ssh/login.js'
 import { checkPrivateKey } from '../../../src/ssh/private-key.js'
-import { explainSudo } from '../../../src/ssh/session.js'
+import { explainSudo } from '../../../src/ssh/sudo-failure.js'
 import { commandLine, packShellWords, quote, unpackShellWords } from '../../../src/ssh/shell.js'
 import {
   describeCertificate,
@@ -177,7 +177,7 @@ export const SSH: readonly Parser[] = [
   },
   {
     name: 'explainSudo, explainLogin',
-    files: ['ssh/session.ts', 'ssh/login.ts'],
+    files: ['ssh/session.ts', 'ssh/sudo-failure.ts', 'ssh/login.ts'],
     read: (text) => [
       explainSudo(text, 'admin'),
       ...(['refused', 'closed', 'too-many'] as const).map((ending) => explainLogin(ATTEMPT, ending, text)),

@@ -1,0 +1,18 @@
+import type { ClientChannel } from 'ssh2'
+import type { Mark } from './frame.js'
+import type { Ending } from './session-channel.js'
+
+/** A command that is running on a host. */
+export interface Execution {
+  readonly channel: ClientChannel
+  /** The mark that frames its answer. */
+  readonly mark: Mark
+  /** True if its input was sent with it. */
+  readonly hasInput: boolean
+  /** Resolves when the command ends. Rejects with Failure if the connection is lost or its input fails. */
+  readonly ended: Promise<Ending>
+  /** Passes all of the command's output to these functions. Call it once. */
+  read(onStdout: (chunk: Buffer) => void, onStderr: (chunk: Buffer) => void): void
+  /** Closes the command's pipes. If it keeps running, the host ends it at its limit (see `commandLine`). */
+  abandon(): void
+}

@@ -1,0 +1,85 @@
+/** The messages for a login that cannot become root with sudo. */
+import { Failure } from '../failure.js'
+import { visibleLine } from '../text.js'
+
+export const sudoFailure = (user: string, where: string, facts: { why: string; next: string }): Failure =>
+  new Failure({ what: `${user} cannot become root with sudo`, where, ...facts })
+
+class PasswordRejected extends Error {}
+
+export const rejectedPasswordFailure = (user: string, where: string): Failure =>
+  sudoFailure(user, where, {
+    why: 'sudo rejected sudo-password, which was tried only once to avoid locking the account',
+    next:
+      `set sudo-password to the password of ${user}; if it is correct, check that it has not expired, that sudo ` +
+      `needs no second factor, and that the account is not locked: faillock --user ${user}`,
+  }).withFacts({ cause: new PasswordRejected() })
+
+export const isSudoPasswordRejected = (error: unknown): boolean =>
+  error instanceof Failure && error.facts.cause instanceof PasswordRejected
+
+export const stalledSudoFailure = (user: string, where: string, why: string, output: string): Failure =>
+  sudoFailure(user, where, {
+    why: `${why} (${visibleLine(output) || 'no message'})`,
+    next: `log in as ${user}, and check that "sudo -k true" asks for nothing but the password`,
+  })
+
+/** No message of sudo is longer than this. */
+const MAX_SUDO_OUTPUT = 4096
+
+/**
+ * Returns the reason and the advice for a failed sudo, from its output. For output that is not recognised,
+ * such as another language, the advice is the usual sudoers line.
+ */
+export const explainSudo = (
+  output: string,
+  user: string,
+  hasPassword = false,
+): { why: string; next: string } => {
+  const text = output.slice(0, MAX_SUDO_OUTPUT)
+  const quoted = visibleLine(sudoLines(text)) || 'no message'
+  const rule = `${user} ALL=(root) ${hasPassword ? '' : 'NOPASSWD: '}ALL`
+  const line = `put "${rule}" in /etc/sudoers.d/${user.replace(/[^\w-]/g, '_')} there`
+  if (/sudo:? (command )?not found|no such file/i.test(text) || zshSaysSudoNotFound(text)) {
+    return {
+      why: `sudo is not installed there (${quoted})`,
+      next: `install sudo and ${line}, or log in as root`,
+    }
+  }
+  if (/must have a tty|askpass|terminal is required/i.test(text) && !/password/i.test(text)) {
+    return {
+      why: `sudo requires a terminal (${quoted})`,
+      next: `add "Defaults:${user} !requiretty" to sudoers there`,
+    }
+  }
+  if (/not in the sudoers|not allowed|may not run|afraid I can't do that/i.test(text)) {
+    return { why: `sudo does not allow it (${quoted})`, next: line }
+  }
+  if (hasPassword) {
+    return {
+      why: `sudo failed (${quoted})`,
+      next: `check sudo-password, and that ${user} can run "sudo -k true" there`,
+    }
+  }
+  if (/password|interactive authentication is required/i.test(text)) {
+    return { why: `sudo asks for a password (${quoted})`, next: `set sudo-password, or ${line}` }
+  }
+  return {
+    why: `sudo failed (${quoted})`,
+    next: `set sudo-password if sudo asks for one, or ${line}, or log in as root`,
+  }
+}
+
+/** Checks for zsh's wording, "command not found: sudo". */
+const zshSaysSudoNotFound = (output: string): boolean =>
+  output
+    .toLowerCase()
+    .split('\n')
+    .some((line) => line.includes('not found') && line.lastIndexOf('sudo') > line.indexOf('not found'))
+
+/** Returns the lines that mention sudo, without the login's own output. Returns all lines if none does. */
+const sudoLines = (output: string): string => {
+  const lines = output.split('\n')
+  const own = lines.filter((line) => /\bsudo(ers)?\b/.test(line))
+  return (own.length > 0 ? own : lines).join('\n')
+}
