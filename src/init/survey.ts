@@ -7,12 +7,12 @@ import { Failure, withoutStop } from '../failure.js'
 import { readFacts } from '../host/facts.js'
 import type { Inputs } from '../inputs/read.js'
 import { parseVersionInput } from '../inputs/parse-release.js'
-import { defaultOf } from '../inputs/table.js'
+import { defaultOf, type InputName } from '../inputs/table.js'
 import { createCa } from '../pki/new-ca.js'
 import { runsWithoutCa } from '../plan/adopted/start.js'
 import { blockedFailure } from '../plan/blocked.js'
 import { makePlan } from '../plan/make-plan.js'
-import type { ReadyPlan } from '../plan/plan.js'
+import type { Plan, ReadyPlan } from '../plan/plan.js'
 import { servedVersion } from '../plan/unset-inputs/release-and-token.js'
 import { newMemberFinder } from '../run/locate/for-changes.js'
 import { makeSite, withEtcdLogin } from '../run/locate/sites.js'
@@ -36,6 +36,15 @@ export const NEW_CLUSTER: InputTexts = {
   'ca-dir': '/etc/etcd/pki',
   'certificate-subject': 'CN=etcd',
 }
+
+/**
+ * Returns the directories of NEW_CLUSTER to omit because another cluster on the hosts uses them, so that the
+ * planner chooses free ones. A directory that the user has set is never omitted.
+ */
+export const directoriesToOmit = (plan: Plan, wanted: InputTexts): readonly InputName[] =>
+  plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'place-of-other-cluster')
+    ? (['bin-dir', 'ca-dir'] as const).filter((name) => wanted[name] === undefined)
+    : []
 
 /** The inputs with which `defaults` could change a running cluster, and without which it stays as it is. */
 const SHAPING = [...KEPT_INPUTS, 'etcd-args', 'layout'] as const
@@ -63,12 +72,15 @@ export const surveyHosts = async (
     ? { ...inherited, ...(found.version && { version: found.version }), ...found.inputs }
     : { ...NEW_CLUSTER, ...wanted, ...(await caForNewCluster(wanted, around)), ...found.inputs }
   let result = await planWith(preferred)
+  const planWithout = (names: readonly InputName[]) =>
+    planWith({ ...result.inputs, ...Object.fromEntries(names.map((name) => [name, ''])) })
+  const taken = found.isRunning ? [] : directoriesToOmit(result.plan, wanted)
+  if (taken.length > 0) result = await planWithout(taken)
   // Neither `defaults` nor the version, which may be that of a distribution's build, may cause a change.
   for (const names of found.isRunning ? [SHAPING, ['version'] as const] : []) {
     const unasked = names.filter((name) => preferred[name] && !(name in found.inputs))
     const isEmpty = result.plan.kind === 'ready' && result.plan.stages.length === 0
-    if (!isEmpty && unasked.length > 0)
-      result = await planWith({ ...result.inputs, ...Object.fromEntries(unasked.map((name) => [name, ''])) })
+    if (!isEmpty && unasked.length > 0) result = await planWithout(unasked)
   }
   const { inputs, desired, plan, warnings, clusterId } = result
   if (plan.kind === 'blocked') throw blockedFailure(plan, 'a deploy would be refused')
