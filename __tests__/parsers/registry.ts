@@ -5,6 +5,7 @@ import { FACTS_OF_HOSTS } from './registry/facts.js'
 import { FILES } from './registry/files.js'
 import { HOST } from './registry/host.js'
 import { INPUTS } from './registry/inputs.js'
+import { INVENTORY } from './registry/inventory.js'
 import { PKI } from './registry/pki.js'
 import { REPORT } from './registry/report.js'
 import { SNAPSHOTS } from './registry/snapshots.js'
@@ -23,5 +24,6 @@ export const PARSERS: readonly Parser[] = [
   ...PKI,
   ...INPUTS,
   ...WHOLE_INPUTS,
+  ...INVENTORY,
   ...REPORT,
 ]

@@ -200,6 +200,17 @@ const PADDING = /[\s\p{Cf},;，；、]/u
 /** No cluster has this many of anything, and parsing more would only take long. */
 export const MAX_ITEMS = 10_000
 
+/** Checks whether `parseList` would refuse a list for its length. Stops counting at the limit. */
+export const hasTooManyItems = (text: string): boolean => {
+  const plain = unpackList(text)
+  let count = 0
+  for (const [line] of (plain.ok ? plain.value : text).matchAll(/[^\r\n]+/g)) {
+    count += splitItems(withoutComment(nonEmptyLines(line)[0] ?? ''), BETWEEN_ITEMS).length
+    if (count > MAX_ITEMS) return true
+  }
+  return false
+}
+
 /** The valid items of a list, and the faults of the others. */
 export interface ParsedList<T> {
   readonly values: readonly T[]

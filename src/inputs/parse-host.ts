@@ -135,6 +135,12 @@ export const parseHostLine = (text: string): Parsed<HostLine> => {
   const [addressText = '', ...attributes] = text.split(/\s+/)
   if (/^(?:name|ssh|listen|peer)=/.test(addressText))
     return bad(text, 'does not begin with the address', EXAMPLE)
+  if (text.startsWith('@'))
+    return bad(
+      text,
+      'refers to a file, which works only in a flag, or in etcd-clusters.yml if every item is a file',
+      "hosts: '@inventory.ini'",
+    )
   const address = parseMemberAddress(addressText)
   const faults: Fault[] = address.ok ? [] : [...address.faults]
   const valueOrRecordFaults = <T>(parsed: Parsed<T> | undefined): T | undefined => {

@@ -21,7 +21,9 @@ export const refusalOfInputs = (form: Form, { problems, from, origins }: HandedO
   const found = [...form.problems, ...doubts].filter(
     ({ input, value }) =>
       value !== '' ||
-      !problems.some((problem) => problem.input === `--${input}` || problem.input.endsWith(`: ${input}`)),
+      !problems.some(
+        (problem) => [input, `--${input}`].includes(problem.input) || problem.input.endsWith(`: ${input}`),
+      ),
   )
   const hasNoSource = !form.isSet('hosts') && problems.length === 0 && Object.keys(origins).length === 0
   return inputFailure(

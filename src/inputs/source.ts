@@ -9,14 +9,14 @@ import {
   openClustersFile,
 } from './chosen-cluster.js'
 import { type ClustersFile, type DescribedCluster, DISCOURAGED_IN_FILE } from './clusters-file.js'
-import { looksSecret } from './looks-secret.js'
+import { hostsAsList, type HostsPart } from './hosts-text.js'
+import { looksLikePath, pathWithoutAt, secretOnCommandLine } from './misplaced-values.js'
 import {
   DEFAULTED_BY_RUNNER,
   DEFAULTS,
   type GivenFlags,
   didYouMean,
   closestWord,
-  SECRET,
   type InputProblem,
   HIDDEN_INPUTS,
   INPUT_NAMES,
@@ -43,6 +43,8 @@ export interface Source {
   readonly empty: readonly InputName[]
   /** Warnings about empty flags and files, single-run inputs in the cluster file, and unknown variables. */
   readonly warnings: readonly string[]
+  /** Warnings about what is ignored in an Ansible inventory. They are in `warnings` too. */
+  readonly inventoryWarnings: readonly string[]
   /** The file that describes the cluster, if the run uses one. Its problems are in `problems` too. */
   readonly file: ClustersFile | undefined
   /** The cluster of that file. Undefined also if the run names none, or one that the file lacks. */
@@ -55,8 +57,8 @@ export interface Source {
 
 /** Returns a reader of inputs from a record: trimmed, as in CI systems, and empty if missing. */
 export const inputReaderFor =
-  (texts: Readonly<Partial<Record<string, string>>>): ReadInput =>
-  (name) =>
+  (texts: Readonly<Partial<Record<string, string>>>) =>
+  (name: string): string =>
     (Object.hasOwn(texts, name) ? (texts[name] ?? '') : '').trim()
 
 /** A file on this machine that supplies an input that is not set. */
@@ -117,6 +119,8 @@ interface Noticed {
   readonly problems: InputProblem[]
   /** What was to fill a file or a shell's variable may have failed, which would silently drop a setting. */
   readonly blanks: { readonly name: InputName; readonly warning: string }[]
+  /** The flags and files that `hosts` consists of. */
+  readonly hostsParts: HostsPart[]
   /** Returns the text of a file for an input, or an empty string after recording why it cannot be read. */
   readonly fileText: (name: InputName, label: string, path: string) => string
 }
@@ -128,11 +132,20 @@ interface Noticed {
 export const collectInputTexts = (options: SourceOptions): Source => {
   const { env, fallbacks = {} } = options
   const noticed = startNoticing(options)
-  const { problems, blanks } = noticed
+  const { problems, blanks, hostsParts } = noticed
   const { texts: given, variables } = textsOfRun(options, noticed)
   const { file, cluster } = fileAndCluster(options, inputReaderFor(given), problems)
   const { texts: described, origins } = textsOfCluster({ file, cluster, given, env }, noticed)
-  const known = { read: inputReaderFor({ ...described, ...given }), cluster }
+  const written = { ...described, ...given }
+  const flagOrInput = options.commandLine.flags.has('hosts') ? '--hosts' : 'hosts'
+  const hosts = hostsAsList(hostsParts.length > 0 ? hostsParts : [{ text: written.hosts ?? '' }], {
+    label: origins.hosts === undefined ? flagOrInput : `${origins.hosts}: hosts`,
+    given: inputReaderFor(written),
+    readFile: options.readFile,
+  })
+  problems.push(...hosts.problems)
+  written.hosts = hosts.text
+  const known = { read: inputReaderFor(written), cluster }
   const from: Partial<Record<string, string>> = {}
   const foundText = (name: InputName): string | undefined => {
     const found = fallbacks[name]?.(known)
@@ -141,7 +154,7 @@ export const collectInputTexts = (options: SourceOptions): Source => {
   }
   const texts = Object.fromEntries(
     INPUT_NAMES.map((name) => {
-      const text = given[name] ?? described[name] ?? foundText(name) ?? DEFAULTS.get(name) ?? ''
+      const text = written[name] ?? foundText(name) ?? DEFAULTS.get(name) ?? ''
       return [name, RUNNER_PATHS.has(name) ? expandTilde(text.trim(), env) : text]
     }),
   )
@@ -152,7 +165,9 @@ export const collectInputTexts = (options: SourceOptions): Source => {
     from,
     variables,
     empty: blanks.map(({ name }) => name).filter((name) => read(name) === ''),
+    inventoryWarnings: hosts.warnings,
     warnings: [
+      ...hosts.warnings,
       ...blanks.map(({ warning }) => warning),
       ...singleRunWarnings(origins, read),
       ...unknownVariables(env, VARIABLE_PREFIX, variableOf)
@@ -180,10 +195,12 @@ const startNoticing = ({ commandLine, readFile }: SourceOptions): Noticed => {
     problemWithoutValue(word || 'the command line', rule),
   )
   const blanks: Noticed['blanks'] = []
+  const hostsParts: HostsPart[] = []
   const fileText: Noticed['fileText'] = (name, label, path) => {
     try {
       const text = readFile(path)
       if (text.trim() === '') blanks.push({ name, warning: `${label} names a file that is empty: ${path}` })
+      if (name === 'hosts' && text !== '') hostsParts.push({ text, path })
       return text
     } catch (error) {
       const { code = String(error) } = error as NodeJS.ErrnoException
@@ -196,7 +213,7 @@ const startNoticing = ({ commandLine, readFile }: SourceOptions): Noticed => {
       return ''
     }
   }
-  return { problems, blanks, fileText }
+  return { problems, blanks, hostsParts, fileText }
 }
 
 /**
@@ -204,7 +221,8 @@ const startNoticing = ({ commandLine, readFile }: SourceOptions): Noticed => {
  * PLUGIN_NAME (Woodpecker, Drone) or ETCD_DEPLOY_NAME. An empty variable counts as not set. A runner sets
  * every INPUT_NAME, so behind an empty one no other variable is read.
  */
-const textsOfRun = ({ env, commandLine, plugin }: SourceOptions, { problems, blanks, fileText }: Noticed) => {
+const textsOfRun = ({ env, commandLine, plugin }: SourceOptions, noticed: Noticed) => {
+  const { problems, blanks, hostsParts, fileText } = noticed
   const flagText = (name: InputName, value: string): string => {
     if (value.startsWith('@')) return fileText(name, `--${name}`, expandTilde(value.slice(1), env))
     if (WHOLE_FILES.has(name) && looksLikePath(value)) {
@@ -213,6 +231,7 @@ const textsOfRun = ({ env, commandLine, plugin }: SourceOptions, { problems, bla
     }
     if (value.trim() === '') blanks.push({ name, warning: `--${name} is given, but empty` })
     if (HIDDEN_INPUTS.has(name) && value !== '') problems.push(secretOnCommandLine(name))
+    if (name === 'hosts') hostsParts.push({ text: value })
     return value
   }
   const variableText = (name: InputName, variable = variableOf(name)): string | undefined => {
@@ -362,31 +381,6 @@ const WHOLE_FILES: ReadonlySet<InputName> = new Set<InputName>([
   'client-key',
   'snapshot-identity',
 ])
-
-/** Checks whether a value is a file's name or path, and not a key or certificate on one line. */
-const looksLikePath = (value: string): boolean =>
-  /^[\w~./-]{1,200}$/.test(value) &&
-  /[./_-]/.test(value) &&
-  !looksSecret(value) &&
-  !/^AGE-SECRET-KEY-/i.test(value)
-
-/** Returns the problem for a path that lacks its `@`. It is not shown, in case it is a password. */
-const pathWithoutAt = (input: string, example: string): InputProblem => ({
-  input,
-  value: '',
-  rule: 'needs the text of a file, not its path: put @ in front of the path',
-  example,
-})
-
-/** Returns the problem for a secret that was passed as an argument, where other users can read it. */
-const secretOnCommandLine = (name: InputName): InputProblem => ({
-  input: name,
-  value: SECRET,
-  rule:
-    'must not be given on the command line, which every user of the machine can read: ' +
-    `put it into the environment variable ${variableOf(name)}, or into a file of your own that only you can read`,
-  example: `--${name}=@/run/secrets/${name}`,
-})
 
 /** No input is this large. A device or a disk image that is named by mistake is rejected at once. */
 const MAX_BYTES = 4 * 1024 * 1024

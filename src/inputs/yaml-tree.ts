@@ -29,6 +29,7 @@ export const MAX_EXPANDED = 16 * 1024 * 1024
 const COST_OF_VALUE = 16
 
 const MAX_DEPTH = 20
+const MAX_LENIENT_DEPTH = 100
 
 /** YAML's own words for these would quote the text, which may be a secret, or not tell what to do. */
 const RULES: Readonly<Partial<Record<YAMLError['code'], string>>> = {
@@ -60,16 +61,20 @@ const slipsIn = (text: string): readonly LineFault[] =>
 /**
  * Reads one YAML document with its aliases and `<<` resolved. The tree is undefined if the text is not YAML
  * or exceeds a limit. Time grows linearly with the text, which the library's own checks of keys and aliases
- * would not give.
+ * would not give. `isLenient` is for other tools' files: tags are ignored, the last of repeated keys takes
+ * precedence, and values can be nested more deeply.
  */
-export const readYamlTree = (text: string): { tree: Tree | undefined; faults: readonly LineFault[] } => {
+export const readYamlTree = (
+  text: string,
+  { isLenient = false } = {},
+): { tree: Tree | undefined; faults: readonly LineFault[] } => {
   const { LineCounter, parseDocument } = yaml()
   const lineCounter = new LineCounter()
   const options = { schema: 'failsafe', uniqueKeys: false, prettyErrors: false, lineCounter } as const
   const plain = text.replace(/^\ufeff+/, '').replace(/\r\n?/g, '\n')
   const document = parseDocument(plain, options)
   const lineAt = (offset: number): number => Math.max(1, lineCounter.linePos(offset).line)
-  const tags = document.warnings.filter(({ code }) => code === 'TAG_RESOLVE_FAILED')
+  const tags = document.warnings.filter(({ code }) => code === 'TAG_RESOLVE_FAILED' && !isLenient)
   // One slip often gives several errors, and the first in a line is the telling one.
   const errors = new Map(
     [...document.errors, ...tags].reverse().map((error) => [lineAt(error.pos[0]), error]),
@@ -79,7 +84,7 @@ export const readYamlTree = (text: string): { tree: Tree | undefined; faults: re
     const faults = [...errors].map(([line, error]) => ({ line, rule: describeYamlError(error) }))
     return { tree: undefined, faults: slips.length > 0 ? slips : faults }
   }
-  const walk: Walk = { lineAt, anchors: new Map(), faults: [], size: 0 }
+  const walk: Walk = { lineAt, isLenient, anchors: new Map(), faults: [], size: 0 }
   const tree = treeOfNode(document.contents, 1, 0, walk)
   return { tree: walk.size > MAX_EXPANDED ? undefined : tree, faults: walk.faults }
 }
@@ -90,6 +95,7 @@ const describeYamlError = ({ code, message }: YAMLError): string =>
 /** The state of one pass through a document. */
 interface Walk {
   readonly lineAt: (offset: number) => number
+  readonly isLenient: boolean
   /** The anchors so far, each with the size that an alias of it adds. */
   readonly anchors: Map<string, { readonly tree: Tree; readonly size: number }>
   readonly faults: LineFault[]
@@ -105,8 +111,9 @@ const treeOfNode = (node: Node | null, lineAbove: number, depth: number, walk: W
   const sizeBefore = walk.size
   walk.size += COST_OF_VALUE
   let tree: Tree = { kind: 'nothing', line }
-  if (depth > MAX_DEPTH) {
-    walk.faults.push({ line, rule: `is nested more than ${MAX_DEPTH} deep` })
+  const maxDepth = walk.isLenient ? MAX_LENIENT_DEPTH : MAX_DEPTH
+  if (depth > maxDepth) {
+    walk.faults.push({ line, rule: `is nested more than ${maxDepth} deep` })
   } else if (isMap(node)) {
     tree = { kind: 'mapping', line, entries: entriesOfMap(node, line, depth, walk) }
   } else if (isSeq(node)) {
@@ -146,7 +153,7 @@ const entriesOfMap = (map: YAMLMap, lineAbove: number, depth: number, walk: Walk
     const key = treeOfNode(pair.key as Node | null, lineAbove, depth + 1, walk)
     const { line } = key
     const value = treeOfNode(pair.value as Node | null, line, depth + 1, walk)
-    const earlier = key.kind === 'text' ? entries.get(key.text) : undefined
+    const earlier = key.kind === 'text' && !walk.isLenient ? entries.get(key.text) : undefined
     if (key.kind !== 'text') {
       if (walk.size <= MAX_EXPANDED) walk.faults.push({ line, rule: 'has a key that is not a word' })
     } else if (key.text === '<<') merged.push(...(value.kind === 'list' ? value.items : [value]))

@@ -1,0 +1,55 @@
+/**
+ * Reduces `hosts` to a list of bounded length as soon as it is read. An inventory's other variables, which
+ * may be passwords, therefore never reach the code that logs, reports or writes inputs.
+ */
+import { convertInventory, isAnsibleInventory } from './inventory/inventory.js'
+import type { GivenInput } from './inventory/member-line.js'
+import { hasTooManyItems, MAX_ITEMS } from './list.js'
+import type { InputProblem } from './table.js'
+import type { LineFault } from './yaml-tree.js'
+
+/** One flag or file. Each is converted on its own, so that a host cannot end up in another file's group. */
+export interface HostsPart {
+  readonly text: string
+  readonly path?: string
+}
+
+interface HostsContext {
+  /** Where `hosts` was set, for messages. */
+  readonly label: string
+  readonly given: GivenInput
+  readonly readFile: (path: string) => string
+}
+
+export interface HostsText {
+  readonly text: string
+  readonly problems: readonly InputProblem[]
+  readonly warnings: readonly string[]
+}
+
+/** Lists no host but keeps `hosts` set, so that the other inputs are still validated for a run over SSH. */
+const REJECTED = '# rejected'
+
+export const hostsAsList = (
+  parts: readonly HostsPart[],
+  { label, given, readFile }: HostsContext,
+): HostsText => {
+  const rules: string[] = []
+  const warnings: string[] = []
+  const lists = parts.map(({ text, path }) => {
+    if (!isAnsibleInventory(text)) return text
+    const converted = convertInventory(text, given, path === undefined ? undefined : { path, readFile })
+    const located = ({ line, rule }: LineFault): string =>
+      `(${path ?? 'Ansible inventory'}${line > 0 ? `, line ${line}` : ''}) ${rule}`
+    rules.push(...converted.faults.map(located))
+    warnings.push(...converted.warnings.map((warning) => `${label} ${located(warning)}`))
+    return converted.text
+  })
+  const text = lists.join('\n')
+  if (hasTooManyItems(text)) rules.push(`has more than ${MAX_ITEMS} items, the limit for a list`)
+  return {
+    text: rules.length > 0 ? REJECTED : text,
+    problems: rules.map((rule) => ({ input: label, value: '', rule, example: '' })),
+    warnings,
+  }
+}

@@ -1,0 +1,121 @@
+/** Recognizes an Ansible inventory, and converts its group `etcd` to lines of `hosts`. */
+import { hasTooManyItems, parseList, withoutComment } from '../list.js'
+import { parseHostLine } from '../parse-host.js'
+import type { LineFault } from '../yaml-tree.js'
+import {
+  ignoredVariableWarnings,
+  type InventoryFile,
+  overriddenInputWarnings,
+  variableFileWarnings,
+} from './ignored.js'
+import { parseIniInventory } from './ini.js'
+import { type GivenInput, inventoryMemberLine } from './member-line.js'
+import { emptyInventory, type Inventory, INVENTORY_LIMITS } from './model.js'
+import { type EtcdHost, resolveEtcdHosts } from './resolve.js'
+import { EXPORT_ADVICE, parseYamlInventory } from './yaml.js'
+
+/** The errors of a list quote its items, so even a broken inventory must be recognized. */
+const SIGNS: readonly RegExp[] = [
+  /^\[ ?[\p{L}_][\p{L}\d_-]*(?:[:：]\w+)? ?(?:\]|$)/u,
+  /^(?:all|children|vars|plugin):(?:\s|$)/,
+  /[{,] ?["']?(?:hosts|children|_meta)["']?: ?\{|^"(?:all|etcd|_meta)": ?\{/,
+  /\bansible_\w{1,40}["']? ?[=:]|(?:pass|secret|token)\w{0,40} ?(?:=|: )/i,
+  /^\$ANSIBLE_VAULT;/,
+]
+
+/** A valid list is never an inventory: `[etcd]` on its own is a YAML list with one host. */
+export const isAnsibleInventory = (text: string): boolean =>
+  hasInventorySign(text) && (hasTooManyItems(text) || parseList(text, parseHostLine).faults.length > 0)
+
+const hasInventorySign = (text: string): boolean => {
+  if (text.startsWith('#!/')) return true
+  let isFirst = true
+  for (const [line] of text.matchAll(/[^\r\n]+/g)) {
+    const content = withoutComment(line)
+    // On the first line, `hosts:` is the title of a pasted list.
+    if (SIGNS.some((sign) => sign.test(content)) || (!isFirst && content.startsWith('hosts:'))) return true
+    isFirst &&= content === '' || content === '---'
+  }
+  return false
+}
+
+export const parseInventory = (given: string): Inventory => {
+  const refuse = (rule: string): Inventory => ({ ...emptyInventory(), faults: [{ line: 0, rule }] })
+  if (Buffer.byteLength(given) > INVENTORY_LIMITS.bytes)
+    return refuse('is larger than 1 MiB, the limit for an inventory')
+  const text = given.replace(/\r\n?/g, '\n')
+  const first =
+    text
+      .split('\n')
+      .map((line) => line.trim())
+      .find((line) => /^[^#;]/.test(line)) ?? ''
+  if (first.startsWith('$ANSIBLE_VAULT;')) return refuse(`is encrypted with Ansible Vault; ${EXPORT_ADVICE}`)
+  const isYaml = /^(?:---|%YAML|\{|[^\s:=]+ *:(?:\s|$))/.test(first)
+  const inventory = isYaml ? parseYamlInventory(text) : parseIniInventory(text)
+  return text.startsWith('#!/') && inventory.faults.length > 0
+    ? refuse(`is a script, which etcd-deploy does not run; ${EXPORT_ADVICE}`)
+    : inventory
+}
+
+export interface ConvertedInventory {
+  /** One line of `hosts` for each member. Empty if there are faults. */
+  readonly text: string
+  readonly faults: readonly LineFault[]
+  readonly warnings: readonly LineFault[]
+}
+
+export const convertInventory = (
+  text: string,
+  given: GivenInput,
+  file?: InventoryFile,
+): ConvertedInventory => {
+  const inventory = parseInventory(text)
+  const hosts = inventory.faults.length === 0 ? resolveEtcdHosts(inventory) : []
+  const members = hosts.map((host) => inventoryMemberLine(host, given))
+  const faults = [...inventory.faults, ...members.flatMap((member) => member.faults)]
+  const warnings = [
+    ...structureWarnings(inventory, hosts, given),
+    ...ignoredVariableWarnings(hosts, given),
+    ...overriddenInputWarnings(hosts, given),
+    ...(file ? variableFileWarnings(hosts, given, file) : []),
+  ]
+  return {
+    text: faults.length > 0 ? '' : members.map((member) => member.text).join('\n'),
+    faults: firstDistinctFaults(faults),
+    warnings: firstDistinctFaults(warnings),
+  }
+}
+
+const structureWarnings = (
+  inventory: Inventory,
+  hosts: readonly EtcdHost[],
+  given: GivenInput,
+): readonly LineFault[] => {
+  const warnings = [...new Set(hosts.flatMap(({ groups }) => groups))].flatMap(({ skippedLine: line }) =>
+    line
+      ? { line, rule: 'is ignored, because a group has only hosts, children and vars; check its indentation' }
+      : [],
+  )
+  // kubespray connects through the host with this name (roles/bastion-ssh-config).
+  const bastion = inventory.hosts.get('bastion')
+  if (bastion && given('ssh-jump') + given('ssh-proxy-command') === '')
+    warnings.push({
+      line: bastion.line,
+      rule: 'has a bastion host, which is ignored; to use it, set ssh-jump',
+    })
+  return warnings
+}
+
+const MAX_FAULTS = 20
+
+/** A group variable or a range causes the same fault for each of its hosts. */
+const firstDistinctFaults = (faults: readonly LineFault[]): readonly LineFault[] => {
+  const distinct = new Map<string, LineFault>()
+  for (const fault of faults) {
+    const key = `${fault.line} ${fault.rule}`
+    if (distinct.size === MAX_FAULTS && !distinct.has(key))
+      return [...distinct.values(), { line: 0, rule: `has more problems than these ${MAX_FAULTS}` }]
+    distinct.set(key, fault)
+  }
+  return [...distinct.values()]
+}

@@ -1,0 +1,74 @@
+/** Ansible's YAML format (ansible/plugins/inventory/yaml.py). */
+import { readYamlTree, type TreeEntry } from '../yaml-tree.js'
+import { addHostEntry } from './host-pattern.js'
+import {
+  addChildGroup,
+  emptyInventory,
+  ensureGroup,
+  type Group,
+  type Inventory,
+  isOverLimit,
+  type Variables,
+} from './model.js'
+
+export const EXPORT_ADVICE = 'use the output of: ansible-inventory -i FILE --list --yaml'
+
+export const parseYamlInventory = (text: string): Inventory => {
+  const inventory = emptyInventory()
+  const { tree, faults } = readYamlTree(text, { isLenient: true })
+  if (tree === undefined || faults.length > 0)
+    return { ...inventory, faults: faults.toSorted((a, b) => a.line - b.line) }
+  const groups = mappingEntries(inventory, { key: '', line: tree.line, value: tree })
+  if (groups.some(({ key, value }) => key === '_meta' || (key === 'plugin' && value.kind === 'text')))
+    return { ...inventory, faults: [{ line: 0, rule: `is a dynamic inventory; ${EXPORT_ADVICE}` }] }
+  for (const entry of groups) addYamlGroup(inventory, entry)
+  return inventory
+}
+
+const mappingEntries = (inventory: Inventory, { line, value }: TreeEntry): readonly TreeEntry[] => {
+  if (value.kind === 'mapping') return value.entries
+  if (value.kind !== 'nothing')
+    inventory.faults.push({ line, rule: 'must be a mapping, with "NAME:" on each line below it' })
+  return []
+}
+
+/** Ansible reads `hosts: node1` as a mapping with that one key. */
+const sectionEntries = (inventory: Inventory, section: TreeEntry): readonly TreeEntry[] => {
+  const { line, value } = section
+  return value.kind === 'text' && /^\S+$/.test(value.text)
+    ? [{ key: value.text, line, value: { kind: 'nothing', line } }]
+    : mappingEntries(inventory, section)
+}
+
+const yamlVariables = (entries: readonly TreeEntry[]): Variables =>
+  new Map(
+    entries.map(({ key: name, line, value }) => {
+      const text = value.kind === 'text' ? value.text : value.kind === 'nothing' ? '' : undefined
+      return [name, { name, text, line }]
+    }),
+  )
+
+const addYamlGroup = (inventory: Inventory, entry: TreeEntry, parent?: Group): void => {
+  // Ansible skips these, and they often only hold an anchor.
+  if (
+    isOverLimit(inventory) ||
+    (!parent && entry.key !== 'etcd' && ['text', 'list'].includes(entry.value.kind))
+  )
+    return
+  const group = ensureGroup(inventory, entry.key, entry.line)
+  if (parent) addChildGroup(parent, group)
+  for (const section of mappingEntries(inventory, entry)) {
+    if (section.key === 'vars') {
+      for (const [name, variable] of yamlVariables(sectionEntries(inventory, section)))
+        group.variables.set(name, variable)
+    } else if (section.key === 'children') {
+      for (const child of sectionEntries(inventory, section)) addYamlGroup(inventory, child, group)
+    } else if (section.key === 'hosts') {
+      for (const host of sectionEntries(inventory, section)) {
+        if (isOverLimit(inventory)) return
+        const variables = yamlVariables(mappingEntries(inventory, host))
+        addHostEntry(inventory, group, { pattern: host.key, line: host.line, variables })
+      }
+    } else group.skippedLine ??= section.line
+  }
+}

@@ -1,0 +1,28 @@
+/** Values that should have been passed as `@FILE`. */
+import { looksSecret } from './looks-secret.js'
+import { type InputName, type InputProblem, SECRET, variableOf } from './table.js'
+
+/** Checks whether a value is a file's name or path, and not a key or certificate on one line. */
+export const looksLikePath = (value: string): boolean =>
+  /^[\w~./-]{1,200}$/.test(value) &&
+  /[./_-]/.test(value) &&
+  !looksSecret(value) &&
+  !/^AGE-SECRET-KEY-/i.test(value)
+
+/** Returns the problem for a path that lacks its `@`. It is not shown, in case it is a password. */
+export const pathWithoutAt = (input: string, example: string): InputProblem => ({
+  input,
+  value: '',
+  rule: 'needs the text of a file, not its path: put @ in front of the path',
+  example,
+})
+
+/** Returns the problem for a secret that was passed as an argument, where other users can read it. */
+export const secretOnCommandLine = (name: InputName): InputProblem => ({
+  input: name,
+  value: SECRET,
+  rule:
+    'must not be given on the command line, which every user of the machine can read: ' +
+    `put it into the environment variable ${variableOf(name)}, or into a file of your own that only you can read`,
+  example: `--${name}=@/run/secrets/${name}`,
+})
