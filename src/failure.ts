@@ -34,8 +34,18 @@ export interface FailureFacts {
    * True if the failure describes the cluster itself, so that a diagnosis adds nothing about other members.
    */
   readonly isDiagnosed?: boolean
+  /** The independent reasons that `why` joins with semicolons. The log gives each its own line. */
+  readonly causes?: readonly string[] | undefined
+  /** The facts behind the texts in `each`, by text. The log lays them out and merges them. */
+  readonly problems?: ReadonlyMap<string, Problem> | undefined
   readonly cause?: unknown
 }
+
+/** One of several things that have failed. */
+export type Problem = Pick<FailureFacts, 'what' | 'where' | 'why' | 'state' | 'next' | 'advice'>
+
+/** The next step of a failure whose items each have their own. */
+export const FIX_LISTED_PROBLEMS = 'fix the problems listed here, then run again'
 
 /** An expected failure, carrying its facts; its message is one readable sentence. Never holds a secret. */
 export class Failure extends Error {
@@ -89,7 +99,7 @@ export const errorClause = (error: unknown): string => {
 }
 
 /** The facts of a failure that are shown and reported. */
-export type ReportedFailure = Omit<FailureFacts, 'cause' | 'isDiagnosed'>
+export type ReportedFailure = Omit<FailureFacts, 'cause' | 'causes' | 'problems' | 'isDiagnosed'>
 
 /** Returns the reportable facts of any thrown value. */
 export const failureFacts = (error: unknown): ReportedFailure => {

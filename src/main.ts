@@ -10,6 +10,7 @@ import { userKnownHosts, collectInputTexts, type ReadInput, readTextFile } from 
 import { BY_VARIABLE, BY_WORKFLOW, inputFailure, isFleetWord, PLANS_FOR } from './inputs/table.js'
 import { detectPlace } from './place.js'
 import { planKind } from './plan/plan-kind.js'
+import { layOutError } from './report/error-layout.js'
 import { renderReportJson } from './report/json.js'
 import type { Outcome } from './report/outcome.js'
 import { makeSecretRegistry, maskableLines, redactAll } from './report/redact.js'
@@ -21,6 +22,7 @@ import { newRun, outcomeOf, type Run } from './run/run.js'
 import { PARTIAL } from './runner/archive.js'
 import type { Keyring } from './ssh/keyring.js'
 import { performDescribed } from './terminal/described-run.js'
+import { commandBuilder } from './terminal/next-command.js'
 import { askYesOrNo, promptOfProcess } from './terminal/question.js'
 import { visible } from './text.js'
 
@@ -53,7 +55,16 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
     clusterName: source.cluster?.name,
   })
   const redacted = redactAll(outcome, job.keeper)
-  await publishOutcome(ci, redacted, { folder: place.resultsDir, withSummary: wantsSummary(source.read) })
+  const { redact } = job.keeper
+  const invocation = { flags: commandLine.flags, source, env: process.env, redact }
+  // Without a run, the arguments were not validated, and one of them may be a misplaced secret.
+  const commandFor = system === 'command-line' && run ? commandBuilder(invocation) : undefined
+  await publishOutcome(ci, redacted, {
+    folder: place.resultsDir,
+    withSummary: wantsSummary(source.read),
+    errorText: failure === undefined ? undefined : layOutError(failure, redact, commandFor),
+    commandFor,
+  })
   annotations.end()
   if (commandLine.json) stdout.write(visible(renderReportJson(redacted)))
   if ((run === undefined || run.progress.hasInvalidInput) && system !== 'github' && !commandLine.exitCode)

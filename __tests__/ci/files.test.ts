@@ -69,13 +69,13 @@ describe('a system that is told by files', () => {
     const ci = open(Infinity, join(folder, 'file'))
     ci.output('healthy', '')
     ci.output('leader', '')
-    expect(log).toEqual([expect.stringMatching(/^warning: the outputs could not be written: E/)])
+    expect(log).toEqual([expect.stringMatching(/^Warning: the outputs could not be written: E/)])
     await expect(ci.summary('')).rejects.toThrow('EEXIST')
   })
 
   it('hears the failure sentence and fails', () => {
     open().fail('no hunter22')
-    expect(log).toEqual(['error: no ***'])
+    expect(log).toEqual(['Error: no ***'])
     expect(failed).toBe(true)
   })
 })

@@ -31,7 +31,7 @@ describe('the heading of a section', () => {
       log.warning('careful')
     })
     log.info('after')
-    expect(lines).toEqual(['warning: careful', 'after'])
+    expect(lines).toEqual(['Warning: careful', 'after'])
   })
 
   it('comes at once with debug output, or on request', async () => {

@@ -30,7 +30,7 @@ describe('a plain log', () => {
     const out = capture()
     await speak(plainLog({ ...out, debugging: true }))
     expect(out.text()).toBe(
-      '== Plan ***\none ***\ngoing ***\ndebug: deep ***\nnote: chosen ***\nwarning: odd ***\n',
+      '== Plan ***\none ***\ngoing ***\ndebug: deep ***\nnote: chosen ***\nWarning: odd ***\n',
     )
   })
 
@@ -51,7 +51,7 @@ describe("GitLab's log", () => {
       '\x1b[0Ksection_start:1700000000:etcd_deploy_1\r\x1b[0KPlan ***\n' +
         'one ***\ngoing ***\n' +
         '\x1b[0Ksection_end:1700000000:etcd_deploy_1\r\x1b[0K\n' +
-        'note: chosen ***\nwarning: odd ***\n' +
+        'note: chosen ***\nWarning: odd ***\n' +
         '\x1b[0Ksection_start:1700000000:etcd_deploy_2\r\x1b[0KNext\n' +
         '\x1b[0Ksection_end:1700000000:etcd_deploy_2\r\x1b[0K\n',
     )

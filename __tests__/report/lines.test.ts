@@ -44,9 +44,8 @@ describe('planLines', () => {
 describe('finalSentence', () => {
   const cases: readonly [name: string, of: Parameters<typeof outcome>[0], expected: string][] = [
     ['nothing to change', {}, '3 of 3 endpoints healthy, nothing was changed (2.0 s).'],
-    ['changes made', { changed: true }, '3 of 3 endpoints healthy, hosts were changed (2.0 s).'],
+    ['changes made', { changed: true }, 'Applied the plan; 3 of 3 endpoints healthy (2.0 s).'],
     ['health', { operation: 'health' }, '3 of 3 endpoints healthy (2.0 s).'],
-    ['a failure', { failure: { what: 'cannot connect', where: 'etcd-1' } }, 'etcd-1: cannot connect.'],
     [
       'endpoints well, cluster not',
       { operation: 'health', healthy: false },
@@ -55,7 +54,7 @@ describe('finalSentence', () => {
     [
       'no verdict',
       { healthy: false, verdict: undefined },
-      'the health of the cluster is unknown, nothing was changed (2.0 s).',
+      'The health of the cluster is unknown, nothing was changed (2.0 s).',
     ],
   ]
   it.each(cases)('%s', (_, of, expected) => {

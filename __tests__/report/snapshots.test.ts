@@ -26,15 +26,15 @@ describe('the result of', () => {
       'only 2 of 3 hosts read, 1 snapshot found, the newest is 3 h 2 min old',
       { operation: 'snapshots', snapshots: { found: [stored], hosts: 3, hostsRead: 2 } },
     ],
-    [`revision 42 restored from ${name}, 3 of 3 endpoints healthy`, { restored }],
-    [`2 keys restored from ${name}, 3 of 3 endpoints healthy`, { restored: { ...restored, keysWritten: 2 } }],
+    [`restored revision 42 from ${name}; 3 of 3 endpoints healthy`, { restored }],
+    [`restored 2 keys from ${name}; 3 of 3 endpoints healthy`, { restored: { ...restored, keysWritten: 2 } }],
     ['3 of 3 endpoints healthy, nothing was changed', { restored, changed: false }],
     [
-      'cluster c1 was destroyed, and its data was set aside',
+      'destroyed cluster c1 and kept its data',
       { operation: 'destroy', destroy: { confirm: 'c1', gone: [], removeData: false } },
     ],
     [
-      'cluster c1 was destroyed, and its data was deleted',
+      'destroyed cluster c1 and deleted its data',
       { operation: 'destroy', destroy: { confirm: 'c1', gone: [], removeData: true } },
     ],
   ])('a run: %s', (line, more) => expect(headline(after(more))).toBe(line))

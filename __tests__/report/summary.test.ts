@@ -41,7 +41,7 @@ describe('the first line', () => {
   })
 
   it('does not deny restarts outside a roll, such as those that move data', () =>
-    expect(first(pageOf(outcome({ changed: true })))).toMatch(/healthy, hosts were changed$/))
+    expect(first(pageOf(outcome({ changed: true })))).toMatch(/applied the plan; 3 of 3 endpoints healthy$/))
 
   it('claims no version change for a cluster that still has several versions', () => {
     const mixed = verdict({ version: '3.5.16', endpoints: [endpoint(1, { version: '3.5.16' }), endpoint(2)] })

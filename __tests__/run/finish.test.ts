@@ -24,7 +24,7 @@ describe("a run says how it ended where the runner's files cannot be written", (
     await publishOutcome(
       githubCi((text) => text),
       ended,
-      { folder: undefined, withSummary: true },
+      { folder: undefined, withSummary: true, errorText: ended.failure?.what },
     )
     return log
   }

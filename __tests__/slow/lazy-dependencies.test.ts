@@ -104,8 +104,17 @@ const downloadsAndRunsEtcdctl: Scenario = (directory) => {
   )
 }
 
+const wrapsAtTerminal: Scenario = async (cwd) => {
+  const line = `stty cols 40; '${process.execPath}' '${BUNDLE}' clusters; true`
+  const env = { PATH: process.env['PATH'], HOME: cwd, NO_COLOR: '1' }
+  writeFileSync(join(cwd, 'etcd-clusters.yml'), 'clusters: { blue: { versoin: 3.6.15 } }')
+  const screen = execFileSync('script', ['-qec', line, '/dev/null'], { cwd, env, encoding: 'utf8' })
+  expect(screen).toContain('  State: no host was contacted and\r\n         nothing was changed.')
+}
+
 const SCENARIOS: readonly (readonly [modules: readonly string[], Scenario])[] = [
   [['xz-decompress'], unpacks('xz -c')],
+  [['fast-wrap-ansi'], wrapsAtTerminal],
   [['fzstd'], unpacks('zstd -c')],
   [['tar-stream'], unpacks('tar -cz')],
   [['yauzl'], unpacks('zip -q -')],

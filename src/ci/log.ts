@@ -1,4 +1,5 @@
 import { inert, type Toned } from '../text.js'
+import type { Wrapper } from '../wrap.js'
 import type { ErrorLog } from './port.js'
 
 const EVERY_MS = 10_000
@@ -25,6 +26,9 @@ export interface PlainLog {
   readonly print: (text: string) => void
   /** Prints warnings and errors; default `print`. */
   readonly printError?: (text: string) => void
+  /** Wrap the text of `print` and of `printError`; default none. */
+  readonly wrap?: Wrapper
+  readonly wrapError?: Wrapper
   /** The colours; default none. */
   readonly style?: Style
   readonly redact: (text: string) => string
@@ -52,15 +56,17 @@ const PLAIN: Style = { title: unstyled, line: unstyled, warning: unstyled, error
 export const plainLog = ({
   print,
   printError = print,
+  wrap = unstyled,
+  wrapError = unstyled,
   style = PLAIN,
   redact,
   debugging,
 }: PlainLog): ErrorLog => {
   const sanitize = (line: string): string => inert(redact(line))
-  const info = (line: string): void => print(style.line(sanitize(line)))
+  const info = (line: string): void => print(style.line(wrap(sanitize(line))))
   return {
     group: (title, work) => {
-      print(style.title(sanitize(`== ${title}`)))
+      print(style.title(wrap(sanitize(`== ${title}`))))
       return work()
     },
     info,
@@ -74,8 +80,11 @@ export const plainLog = ({
       if (debugging) info(`debug: ${line}`)
     },
     notice: (message) => info(`note: ${message}`),
-    warning: (message) => printError(style.warning(sanitize(`warning: ${message}`))),
-    error: (sentence) => printError(style.error(sanitize(`error: ${sentence}`))),
+    warning: (message) => printError(style.warning(wrapError(sanitize(`Warning: ${message}`)))),
+    error: (text) => {
+      const [title = '', ...details] = sanitize(`Error: ${text}`).split('\n').map(wrapError)
+      printError([style.error(title), ...details].join('\n'))
+    },
   }
 }
 

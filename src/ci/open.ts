@@ -1,5 +1,6 @@
 import type { Writable } from 'node:stream'
 import { waitAtMost } from '../time/abort.js'
+import { wrapperFor } from '../wrap.js'
 import { GITLAB, SHELL, fileCi, type FileResults } from './files.js'
 import { withLateHeadings } from './headings.js'
 import { gitlabLog, plainLog, type PlainLog, COLOURS, supportsColour, terminalLog } from './log.js'
@@ -26,11 +27,13 @@ const OPENERS: Readonly<Record<System, (settings: CiSettings) => Ci | Promise<Ci
   gitlab: (settings) =>
     fileCi(gitlabLog(logSettings(settings)), { ...resultSettings(settings), form: GITLAB }),
   woodpecker: (settings) => fileCi(plainLog(logSettings(settings)), resultSettings(settings)),
-  'command-line': (settings) => {
+  'command-line': async (settings) => {
     const { stdout, stderr, env } = settings
     const lines = {
       ...logSettings(settings),
       printError: (text: string) => void stderr.write(`${text}\n`),
+      wrap: await wrapperFor(stdout, env),
+      wrapError: await wrapperFor(stderr, env),
       ...(supportsColour(stdout, env) ? { style: COLOURS } : {}),
     }
     const log =

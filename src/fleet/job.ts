@@ -38,6 +38,8 @@ export interface FleetEnd {
   /** The last line of the log if there is no failure. */
   readonly sentence: string
   readonly failure?: string | undefined
+  /** The error behind `failure`. */
+  readonly error?: unknown
   readonly page: string
   readonly outputs?: Partial<Record<OutputName, string>>
   /** What `--json` prints, besides the operation and the failure. */
@@ -137,11 +139,13 @@ export const showOverview = (job: FleetJob): FleetEnd => {
 /** Prints the table of an overview, and returns the end of a run that it decides. */
 export const endWithOverview = ({ ci }: FleetJob, overview: Overview): FleetEnd => {
   for (const line of overviewLines(overview)) ci.info(line)
-  const failure = overviewFailure(overview)?.message
+  const error = overviewFailure(overview)
+  const failure = error?.message
   const isAllSeen = overview.clusters.every(({ health }) => health?.healthy)
   return {
     sentence: `${overviewHeadline(overview)}.`,
     failure,
+    error,
     page: overviewPage(overview),
     outputs: { healthy: failure ? 'false' : isAllSeen ? 'true' : '' },
     document: overview,

@@ -1,5 +1,6 @@
 import { errorSentence, Failure } from '../failure.js'
 import { wantsSummary } from '../inputs/read.js'
+import { layOutError } from '../report/error-layout.js'
 import { block, escapeMarkdown, layOut, list } from '../report/markdown.js'
 import { renderOutputs } from '../report/outputs.js'
 import { visible } from '../text.js'
@@ -31,7 +32,7 @@ export const runFleet = async (job: AllJob): Promise<FleetEnd> => {
     ci.warning(`the results could not be written: ${errorSentence(error)}`)
   }
   if (failure === undefined) ci.info(end.sentence)
-  else ci.fail(failure)
+  else ci.fail(layOutError(end.error, job.redact))
   const document = { operation: source.read('operation'), failure: failure ?? null, ...end.document }
   if (commandLine.json) process.stdout.write(visible(`${JSON.stringify(document, undefined, 2)}\n`))
   return end
@@ -50,6 +51,7 @@ const endOfFailure = ({ ci, redact }: FleetJob, error: unknown): FleetEnd => {
   return {
     sentence: '',
     failure,
+    error,
     page: layOut([block(`## ❌ etcd: ${escapeMarkdown(head)}`), list(items)], MAX_PAGE_BYTES),
     hasInvalidInput: error instanceof InvalidFleetInput,
   }

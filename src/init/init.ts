@@ -3,8 +3,10 @@ import { relative } from 'node:path'
 import type { CommandLine } from '../command-line/words.js'
 import { Failure } from '../failure.js'
 import { planLines } from '../report/lines.js'
+import { layOutError } from '../report/error-layout.js'
 import { makeSecretRegistry } from '../report/redact.js'
 import { count, inert } from '../text.js'
+import { wrapperFor } from '../wrap.js'
 import { Cancelled, terminalPrompt } from './dialog.js'
 import { writeNewFiles } from './files.js'
 import { writeKeyNote } from './key-notes.js'
@@ -42,7 +44,8 @@ export const init = async (
   } catch (error) {
     if (!(error instanceof Failure)) throw error
     const failure = request ? error.withState('no file was written and no host was changed') : error
-    dialog.print(`error: ${failure.message}`)
+    const wrap = await wrapperFor(stderr, env)
+    dialog.print(wrap(`Error: ${layOutError(failure, keeper.redact)}`))
     if (error instanceof Cancelled) return EXIT.cancelled
     return request ? EXIT.failed : EXIT.badInput
   }

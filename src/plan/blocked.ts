@@ -3,7 +3,7 @@ import { describeDivergence, DIVERGED, DIVERGED_NEXT } from '../cluster/divergen
 import { firstDestroyedMember } from '../cluster/history.js'
 import type { Observed } from '../cluster/observed.js'
 import { type Operation, operationWord } from '../cluster/operations.js'
-import { kindsAndAdviceOf, Failure } from '../failure.js'
+import { kindsAndAdviceOf, Failure, FIX_LISTED_PROBLEMS, type Problem } from '../failure.js'
 import { visibleLine } from '../text.js'
 import type { Evidence } from './bootstrap/evidence.js'
 import {
@@ -82,8 +82,9 @@ export const blockedFailure = (plan: BlockedPlan, state = describeStateBeforeSte
   new Failure({
     what: plan.summary,
     state,
-    next: plan.differences.length > 0 ? FINISH_FIRST : 'fix the problems listed here, then run again',
+    next: plan.differences.length > 0 ? FINISH_FIRST : FIX_LISTED_PROBLEMS,
     each: [...plan.differences.map(describeDifference), ...plan.findings.map(describeFinding)],
+    problems: findingsAsProblems(plan.findings),
     ...kindsAndAdviceOf(plan.findings),
     member: firstMemberName(plan.findings.find(({ down }) => down === true)?.about),
   })
@@ -111,6 +112,18 @@ export const describeDifference = ({ member, aspect, detail }: Difference): stri
 /** Formats a finding: `etcd-1: problem (remedy)`. */
 export const describeFinding = ({ about, problem, next }: Finding): string =>
   `${subjectName(about)}: ${problem} (${next})`
+
+/** Returns the `problems` of a failure that lists these findings. */
+export const findingsAsProblems = (findings: readonly Finding[]): ReadonlyMap<string, Problem> =>
+  new Map(
+    findings.map((finding) => {
+      const { about, problem, next, advice } = finding
+      return [
+        describeFinding(finding),
+        { where: subjectName(about), what: problem, next, advice: advice && [advice] },
+      ]
+    }),
+  )
 
 /**
  * Refuses every change if the members are known to hold different data. Any member that would be restarted or

@@ -1,7 +1,6 @@
 import { isLockedOut } from '../cluster/answers.js'
 import { groupBy } from '../cluster/group-by.js'
 import { operationAndMode, isPlanOnly, OPERATIONS } from '../cluster/operations.js'
-import { failureText } from '../failure.js'
 import { isUnasked } from '../health/metrics-port.js'
 import type { SignalSource } from '../health/signals.js'
 import { type HealthVerdict, uncheckedItems } from '../health/verdict.js'
@@ -9,9 +8,11 @@ import { allStages, type BlockedPlan, type ShownPlan, stepsIn } from '../plan/pl
 import { membersIn } from '../plan/stage.js'
 import { count } from '../text.js'
 import { formatDuration } from '../time/format.js'
+import { describeChangesMade, hasCreatedCluster } from './changes.js'
 import { diagnosisHeadline } from './diagnosis.js'
+import type { CommandFor } from './next-run.js'
 import type { CommitLatency, Outcome, SnapshotTaken } from './outcome.js'
-import { undoOrDeleteSentence, snapshotListingLine, restoredLine } from './snapshots.js'
+import { undoOrDeleteLines, snapshotListingLine, restoredLine } from './snapshots.js'
 import {
   allMemberNames,
   describeImpact,
@@ -111,11 +112,26 @@ export const healthLines = ({ endpoints }: HealthVerdict, from?: SignalSource): 
   )
 }
 
-/** Returns the last line of the log: the failure, or the result. */
+/** Returns the last line of a successful run's log. */
 export const finalSentence = (outcome: Outcome): string => {
-  if (outcome.failure !== undefined) return failureText(outcome.failure)
   const total = outcome.timings.reduce((sum, { ms }) => sum + ms, 0)
-  return `${headline(outcome)} (${formatDuration(total)}).${uncheckedSnapshotSentence(outcome)}${howToApplySentence(outcome)}${undoOrDeleteSentence(outcome)}`
+  const text = headline(outcome)
+  // A plan's summary is quoted exactly, and a diagnosis may start with the name of a member.
+  const keepsCase = isPlanOnly(outcome.operation) || outcome.operation === 'diagnose'
+  const result = keepsCase ? text : text.charAt(0).toUpperCase() + text.slice(1)
+  return `${result} (${formatDuration(total)}).${uncheckedSnapshotSentence(outcome)}${howToApplySentence(outcome)}`
+}
+
+const FIRST_CLIENT = 'app=~/etcd-app'
+
+/** Returns what the user may want to do after a successful run. These lines precede the last one. */
+export const followUpLines = (outcome: Outcome, commandFor?: CommandFor): readonly string[] => {
+  if (outcome.operation !== 'deploy' || !hasCreatedCluster(outcome))
+    return undoOrDeleteLines(outcome, commandFor)
+  const command = commandFor?.({ set: { operation: 'health', 'client-certificates': FIRST_CLIENT } })
+  return command
+    ? ['To get a client certificate for an application, run:', `  ${command}`]
+    : ['To get a client certificate for an application, run health with client-certificates: NAME=DIRECTORY.']
 }
 
 /** Returns the sentence on what could not be checked about the snapshot; empty if there is nothing. */
@@ -137,10 +153,11 @@ export const headline = (outcome: Outcome): string => {
   if (operation === 'snapshots') return snapshotListingLine(outcome)
   if (operation === 'destroy') return destroyedLine(outcome)
   if (outcome.restored && outcome.changed && !outcome.failure)
-    return `${restoredLine(outcome.restored)}${outcome.verdict ? `, ${healthLine(outcome)}` : ''}`
+    return `${restoredLine(outcome.restored)}${outcome.verdict ? `; ${healthLine(outcome)}` : ''}`
   // The snapshots are listed only after a healthy verdict.
   if (outcome.snapshots)
     return `${healthLine({ ...outcome, healthy: true })}; ${snapshotListingLine(outcome)}`
+  if (outcome.changed && !outcome.failure) return `${describeChangesMade(outcome)}; ${healthLine(outcome)}`
   const change = outcome.changed ? ', hosts were changed' : ', nothing was changed'
   return `${healthLine(outcome)}${OPERATIONS[operation].reportsChange ? change : ''}`
 }
@@ -151,14 +168,14 @@ export const headline = (outcome: Outcome): string => {
  */
 const destroyedLine = ({ destroy, changed, oldData = [] }: Outcome): string =>
   destroy && changed
-    ? `cluster ${destroy.confirm} was destroyed, ${destroy.removeData && oldData.length > 0 ? 'but older copies of its data stay' : `and its data was ${destroy.removeData ? 'deleted' : 'set aside'}`}`
+    ? `destroyed cluster ${destroy.confirm}${destroy.removeData && oldData.length > 0 ? ', but older copies of its data remain' : ` and ${destroy.removeData ? 'deleted' : 'kept'} its data`}`
     : 'there is nothing to destroy, nothing was changed'
 
-/** Describes a backup: "a snapshot of revision 42 is on etcd-1: /var/backups/etcd/...". */
+/** Describes a backup: "saved a snapshot of revision 42 on etcd-1: /var/backups/etcd/...". */
 const snapshotLine = ({ snapshot }: Outcome): string =>
   snapshot === undefined
     ? 'no snapshot was taken'
-    : `a snapshot of revision ${snapshot.revision} is on ${snapshotPlace(snapshot)}`
+    : `saved a snapshot of revision ${snapshot.revision} on ${snapshotPlace(snapshot)}`
 
 /** Names where a snapshot is kept: "etcd-1: PATH", or else "the runner, from etcd-1: PATH". */
 export const snapshotPlace = ({ member, path, copy }: SnapshotTaken): string =>

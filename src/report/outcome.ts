@@ -10,6 +10,7 @@ import type { Readings } from '../health/status.js'
 import type { HealthVerdict } from '../health/verdict.js'
 import type { ShownPlan } from '../plan/plan.js'
 import type { Recorded } from '../plan/record.js'
+import type { Stage } from '../plan/stage.js'
 
 /** The duration of one part of the run. */
 export interface Timing {
@@ -93,6 +94,8 @@ export interface RunResults {
   readonly findings?: HealthVerdict['findings'] | undefined
   /** The plan; absent for `health`, and if the run stopped before planning. */
   readonly plan?: ShownPlan | undefined
+  /** The stages that `deploy` or `defrag` has applied. After planning again, `plan` lacks the earlier ones. */
+  readonly applied?: readonly Stage[] | undefined
   /** The data that the plan was made from. */
   readonly recorded?: Recorded | undefined
   /** The plan's digest; absent if there is no plan or it is blocked. */

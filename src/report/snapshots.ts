@@ -1,4 +1,5 @@
 /** Renders stored snapshots and the result of a restore, for the log and the summary page. */
+import { groupBy } from '../cluster/group-by.js'
 import { clusterNamed } from '../cluster/observed.js'
 import type { OldData } from '../cluster/old-data.js'
 import { inMebibytes } from '../cluster/sizes.js'
@@ -6,6 +7,7 @@ import { ageAt, type ChosenSnapshot, type StoredSnapshot } from '../cluster/snap
 import { count, visibleLine, singleQuoted } from '../text.js'
 import { formatAge } from '../time/format.js'
 import { block, list, type Piece, table } from './markdown.js'
+import type { CommandFor } from './next-run.js'
 import type { Outcome } from './outcome.js'
 
 const MAX_PATH = 4096
@@ -50,21 +52,25 @@ export const snapshotLines = (snapshots: readonly StoredSnapshot[]): readonly st
 export const oldDataLines = (oldData: readonly OldData[]): readonly string[] =>
   alignedColumns(OLD_DATA_COLUMNS, oldData.map(oldDataRow))
 
-/**
- * Returns a sentence, with a leading blank, on how to undo a restore or destroy, or on how to delete the old
- * data that a destroy has left. Empty if neither applies.
- */
-export const undoOrDeleteSentence = ({ wayBack, destroy, oldData = [] }: Outcome): string => {
-  if (wayBack)
-    return ` To undo this, run restore with restore-from: ${wayBack.name}${wayBack.confirm ? ` and confirm: ${wayBack.confirm}` : ''}.`
-  if (destroy === undefined || oldData.length === 0) return ''
-  const commands = [...new Set(oldData.map(({ member }) => member))].map((name) => {
-    const paths = oldData
-      .filter(({ member }) => member === name)
-      .map(({ path }) => visibleLine(path, MAX_PATH))
-    return `on ${name}: rm -r ${paths.map(singleQuoted).join(' ')}`
-  })
-  return ` To delete the data that earlier runs set aside, run as root ${commands.join('; ')}`
+/** Returns how to undo a restore or destroy, or how to delete the old data that a destroy has left. */
+export const undoOrDeleteLines = (
+  { wayBack, destroy, oldData = [] }: Outcome,
+  commandFor?: CommandFor,
+): readonly string[] => {
+  if (wayBack) {
+    const { name, confirm = '' } = wayBack
+    const command = commandFor?.({
+      set: { operation: 'restore', 'restore-from': name, confirm, 'expect-plan': '' },
+    })
+    return command
+      ? ['To undo this, run:', `  ${command}`]
+      : [`To undo this, run restore with restore-from: ${name}${confirm && ` and confirm: ${confirm}`}.`]
+  }
+  if (destroy === undefined) return []
+  return groupBy(oldData, ({ member }) => member).flatMap((group) => [
+    `To delete the old data on ${group[0].member}, run as root on its host:`,
+    `  rm -r ${group.map(({ path }) => singleQuoted(visibleLine(path, MAX_PATH))).join(' ')}`,
+  ])
 }
 
 /** Renders a heading and rows as lines of padded columns. Returns no line if there are no rows. */
@@ -109,14 +115,14 @@ export const describeChosenSnapshot = (snapshot: ChosenSnapshot, now: string): r
   ]
 }
 
-/** Sums up a restore: "revision 42 restored from NAME", or "3 keys restored from NAME". */
+/** Sums up a restore: "restored revision 42 from NAME", or "restored 3 keys from NAME". */
 export const restoredLine = ({
   snapshot,
   revision,
   keysWritten,
 }: NonNullable<Outcome['restored']>): string => {
   const data = revision === undefined ? 'data' : `revision ${revision}`
-  return `${keysWritten === undefined ? data : count(keysWritten, 'key')} restored from ${snapshot.name}`
+  return `restored ${keysWritten === undefined ? data : count(keysWritten, 'key')} from ${snapshot.name}`
 }
 
 /** Renders the snapshots on the hosts: folded, unless they are the result of the run. */
@@ -128,10 +134,10 @@ export const snapshotListingSection = ({ operation, snapshots }: Outcome): reado
 
 /** Renders the data that was set aside and, unless the run failed, how to undo it or delete that data. */
 export const oldDataSection = (outcome: Outcome): readonly Piece[] => {
-  const advice = undoOrDeleteSentence(outcome).trim()
+  const advice = undoOrDeleteLines(outcome).join('\n').replaceAll('\n  ', ' ')
   return [
     ...(outcome.oldData?.length ? [table(OLD_DATA_COLUMNS, outcome.oldData.map(oldDataRow))] : []),
-    ...(advice === '' || outcome.failure ? [] : [list([advice])]),
+    ...(advice === '' || outcome.failure ? [] : [list(advice.split('\n'))]),
   ]
 }
 

@@ -3,12 +3,13 @@ import { carryOut, removeAbandonedFiles } from '../apply/carry-out.js'
 import { withState } from '../apply/context.js'
 import type { Target } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
-import { Failure, kindsOf } from '../failure.js'
+import { Failure, kindsOf, FIX_LISTED_PROBLEMS } from '../failure.js'
 import type { Site } from '../host/site.js'
 import { releaseWarning } from '../inputs/etcd.js'
 import { runsWithoutCa } from '../plan/adopted/start.js'
 import {
   describeFinding,
+  findingsAsProblems,
   blockedFailure,
   requireExpectedDigest,
   describeStateBeforeStep,
@@ -61,8 +62,9 @@ export const mustBeWithoutAlarms = ({ cluster }: Observed, { stages }: Pick<Read
   throw new Failure({
     what: 'the cluster is not healthy, and would not be after a deploy',
     state: 'nothing was changed on any host',
-    next: 'fix the problems listed here, then run again',
+    next: FIX_LISTED_PROBLEMS,
     each: findings.map(describeFinding),
+    problems: findingsAsProblems(findings),
     kinds: kindsOf(findings),
   })
 }
@@ -340,6 +342,7 @@ export const deploy = (asked: Run, withLooks = withCluster): Promise<void> =>
       await rateSandboxes(stepRun, stages, { before: seen.sites, after: sites }, () =>
         carryOut(decided.target.operation === 'defrag' ? 'defrag' : 'deploy', stages, context),
       )
+      run.progress.applied = [...(run.progress.applied ?? []), ...stages]
       if (onlyLeftovers) continue
       if (decided.target.isFinal) {
         await end.close()

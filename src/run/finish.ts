@@ -7,17 +7,21 @@ import { limitedAnnotations } from '../report/annotations.js'
 import { diagnosisLines } from '../report/diagnosis.js'
 import { renderReportJson } from '../report/json.js'
 import { renderJunit } from '../report/junit.js'
-import { finalSentence } from '../report/lines.js'
+import { finalSentence, followUpLines } from '../report/lines.js'
+import type { CommandFor } from '../report/next-run.js'
 import type { Outcome } from '../report/outcome.js'
 import { renderOutputs } from '../report/outputs.js'
 import { statusLines } from '../report/status-table.js'
 import { renderSummary } from '../report/summary.js'
 
-/** The destinations of a run's results. */
+/** Where and how a run's results are published. */
 export interface Results {
   /** The folder for the JSON report; undefined writes none. */
   readonly folder: string | undefined
   readonly withSummary: boolean
+  /** The failure as the log shows it; undefined if the run succeeded. */
+  readonly errorText: string | undefined
+  readonly commandFor?: CommandFor | undefined
 }
 
 /**
@@ -28,7 +32,7 @@ export interface Results {
 export const publishOutcome = async (
   ci: Ci,
   outcome: Outcome,
-  { folder, withSummary }: Results,
+  { folder, withSummary, errorText, commandFor }: Results,
 ): Promise<void> => {
   const reportPath = await writeOrWarn(ci, 'the JSON report', async () => {
     if (folder === undefined) return undefined
@@ -48,8 +52,8 @@ export const publishOutcome = async (
     if (ci.toned) ci.toned(pieces)
     else ci.info(pieces.map(({ text }) => text).join(''))
   }
-  if (outcome.failure === undefined) ci.info(finalSentence(outcome))
-  else ci.fail(finalSentence(outcome))
+  if (errorText !== undefined) return ci.fail(errorText)
+  for (const line of [...followUpLines(outcome, commandFor), finalSentence(outcome)]) ci.info(line)
 }
 
 /** Returns the result of `write`, or warns and returns undefined if it throws. */

@@ -4,12 +4,12 @@ import { flushStreams, openCi } from '../ci/open.js'
 import { isInCi } from '../ci/port.js'
 import type { CommandLine } from '../command-line/words.js'
 import { readEtcdctlCall } from '../etcd/etcdctl-call.js'
-import { failureFacts, failureText } from '../failure.js'
 import { readInputs } from '../inputs/read.js'
 import { secretTexts } from '../inputs/secrets.js'
 import { collectInputTexts, readTextFile, userKnownHosts } from '../inputs/source.js'
 import { BY_VARIABLE, inputFailure } from '../inputs/table.js'
 import { detectPlace } from '../place.js'
+import { layOutError } from '../report/error-layout.js'
 import { makeSecretRegistry } from '../report/redact.js'
 import { runUsersEtcdctl } from '../run/etcdctl.js'
 import { type NewRun, newRun } from '../run/run.js'
@@ -52,7 +52,7 @@ export const etcdctlCommand = async (commandLine: CommandLine): Promise<void> =>
     abort: () => controller.abort(),
     keepSecret: keeper.keep,
   }).catch((error: unknown) => {
-    if (!signal.aborted) ci.fail(failureText(failureFacts(error)))
+    if (!signal.aborted) ci.fail(layOutError(error, keeper.redact))
     return OWN_FAILURE
   })
   const code = await Promise.race([interrupted, work])

@@ -1,6 +1,7 @@
 /** Questions to the person at the terminal. */
 import { isInCi } from '../ci/port.js'
 import { type Dialog, terminalPrompt } from '../init/dialog.js'
+import { wrapperFor } from '../wrap.js'
 
 /** Asks one question and returns the answer. Rejects with a Failure at Ctrl-C or Ctrl-D. */
 export type Prompt = NonNullable<Dialog['prompt']>
@@ -13,7 +14,11 @@ export const promptOfProcess = (): Prompt | undefined => {
   const { stdin, stdout, stderr, env } = process
   if (isInCi(env)) return undefined
   const screen = [stderr, stdout].find(({ isTTY }) => isTTY)
-  return screen && stdin.isTTY ? terminalPrompt(stdin, screen) : undefined
+  if (!screen || !stdin.isTTY) return undefined
+  return async (question, kind) => {
+    const wrap = await wrapperFor(screen, env)
+    return terminalPrompt(stdin, screen)(wrap(question), kind)
+  }
 }
 
 /** Asks a question until the answer is yes or no. Enter alone means no. */

@@ -35,7 +35,7 @@ test('the log is whole, however long it is and however slowly it is read', async
   expect(await closed).toEqual([1, null])
   expect(log.length).toBeGreaterThan(400_000)
   expect(log).toContain('hosts "bad!host!4999"')
-  expect(log).toMatch(/^::error::50\d\d invalid inputs;.*\(the rest is in the log\)$/m)
+  expect(log).toMatch(/^::error::50\d\d invalid inputs\.%0A.*\(the rest is in the log\)$/m)
 })
 
 describe('what people paste into secrets and lists', () => {

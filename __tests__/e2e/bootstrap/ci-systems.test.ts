@@ -229,7 +229,8 @@ describe('GitLab', () => {
       expect(JSON.parse(result.files['report'] ?? '')).toMatchObject({
         verdict: { endpoints: [{ healthy: false }] },
       })
-      expect(result.log).toContain(`error: ${outputs['failure']?.slice(0, 40)}`)
+      const [what, cause] = outputs['failure']!.split(': ')
+      expect(result.log).toContain(`Error: ${what}.\n  Cause: ${cause!.slice(0, 20)}`)
       expect(result.files['etcd-deploy-junit.xml']).toMatch(
         /<testsuite name="endpoints" tests="1" failures="1"/,
       )

@@ -62,7 +62,7 @@ test.each(['', 'helth', 'health', 'replay'])(
 test('checks health with defaults of action.yml, and warns of a variable that means nothing', async () => {
   const result = await startElsewhere({ words: health(), env: { ETCD_DEPLOY_HEALTH_TIMOUT: '1s' } })
   expect(result.exitCode, result.log).toBe(0)
-  expect(result.log).toContain('warning: ETCD_DEPLOY_HEALTH_TIMOUT ')
+  expect(result.log).toContain('Warning: ETCD_DEPLOY_HEALTH_TIMOUT ')
   expect((await bySourcing(result))['cluster-id']).toBe(clusterId)
 })
 
@@ -70,7 +70,7 @@ test('reports a missing ca-key as an invalid input, once the cluster turns out t
   const words = ['deploy', ...health().slice(2), `--ca-cert=@${lab.ca.certFile}`]
   const { exitCode, log } = await startElsewhere({ words })
   expect(exitCode, log).toBe(2)
-  expect(log).toContain('\n- ca-key is empty')
+  expect(log).toContain('\n  - ca-key is empty')
   expect(log).not.toContain('no host was contacted')
 })
 
@@ -95,7 +95,7 @@ test('says all that is wrong at once, with status 2, and repeats no secret', asy
     'the command line has a word',
     'ssh-port "x" is not a port',
   ])
-    expect(log).toContain(`\n- ${problem}`)
+    expect(log).toContain(`\n  - ${problem}`)
   expect(log).toContain('/nothing: ENOENT')
   expect([log, ...Object.values(files)].join('\n')).not.toMatch(/hunter/)
   expect(files['etcd-deploy-junit.xml']).toContain('<failure')
@@ -121,7 +121,7 @@ test('stops at the first signal, and tells where', async () => {
     },
   })
   expect(exitCode).toBe(1)
-  expect(log).toMatch(/error: .*cancelled.* SIGINT, during "/)
+  expect(log).toMatch(/Error: .*cancelled\.\n {2}Cause: .* SIGINT, during "/)
   expect(files['etcd-deploy-summary.md']).toContain('the run was cancelled')
 })
 
@@ -157,7 +157,7 @@ test('works on a terminal, in colour, without known_hosts of its own, and leaves
   const { exitCode, log, files } = await startElsewhere({ ...(await asPerson()), terminal: true })
   expect(exitCode, log).toBe(0)
   expect(log).toContain('\u001b[1m== Health of every endpoint\u001b[22m')
-  expect(log).toMatch(/checked against \S+\/\.ssh\/known_hosts/)
+  expect(log).toMatch(/checked against\s+\S+\/\.ssh\/known_hosts/)
   expect(files).toEqual({})
 })
 
@@ -182,8 +182,8 @@ test('--exit-code: 0 where a plan has nothing to do, 2 where it changes somethin
   expect(none.exitCode, none.log).toBe(0)
   const some = await plan(...same, '--etcd-args=--snapshot-count=40000', '--allow-downtime')
   expect(some.exitCode, some.log).toBe(2)
-  expect(some.stderr).not.toContain('error: ')
+  expect(some.stderr).not.toContain('Error: ')
   const bad = await plan('--soak=x')
   expect(bad.exitCode, bad.log).toBe(1)
-  expect(bad.stderr).toContain('error: ')
+  expect(bad.stderr).toContain('Error: ')
 })

@@ -100,7 +100,7 @@ test('asks once, and then does nothing but what it has shown', async () => {
   const unit = '/etc/systemd/system/etcd.service'
   const stale = await ask(() => lab.on(3, `echo '# edited' >>${unit}`).then(() => 'yes\r'))
   await lab.on(3, `sed -i '$d' ${unit}; systemctl daemon-reload`)
-  expect([stale.exitCode, stale.log]).toEqual([
+  expect([stale.exitCode, stale.log.replace(/\s+/g, ' ')]).toEqual([
     1,
     expect.stringContaining('c: deploy failed: the plan is not the one'),
   ])

@@ -32,7 +32,11 @@ test('from an empty repository to a restored key, each command is a word and wha
 
   const [asked = '', done = ''] = shown(day.upgrade).split('[y/N] y')
   expect(asked).toContain(VERSION)
-  expect(done).toContain('3 of 3 endpoints healthy')
+  expect(done).toContain(`\nUpgraded 3 members to ${VERSION}; 3 of 3 endpoints healthy`)
+  const [, clusterId] = /^Cluster ID +(\w+)$/m.exec(shown(day.status)) ?? []
+  expect(shown(day.create)).toContain(
+    `  etcd-deploy health production --client-certificates app=~/etcd-app\nCreated cluster ${clusterId} with 3 members`,
+  )
   for (const host of HOSTS) {
     const running = await lab.on(host, '/proc/$(systemctl show -p MainPID --value etcd)/exe --version')
     expect(running).toContain(VERSION)

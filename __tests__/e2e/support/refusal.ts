@@ -1,6 +1,7 @@
 import { expect } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
+import { expectSameFacts } from './error-layout.js'
 import { shownLog } from './shape.js'
 
 /**
@@ -42,7 +43,8 @@ export const failed = (result: RunResult): RunResult & { readonly failure: strin
   const failure = result.outputs['failure'] ?? ''
   expect(failure).not.toBe('')
   expect(result.errors).toHaveLength(1)
-  expect(result.errors[0]).toContain(failure)
+  const error = result.errors[0]!
+  expectSameFacts(error.endsWith('(the rest is in the log)') ? result.log : error, failure)
   expect(result.log).not.toMatch(/^\s+at .*\(.*:\d+:\d+\)$/m)
   if (process.env['E2E_SAY']) console.log(`${failure}\n${result.warnings.join('\n')}`)
   return { ...result, failure }

@@ -7,7 +7,7 @@ import {
   memberToBlame,
   worksWithOldMembers,
 } from '../../health/advice.js'
-import { findingMessage } from '../../health/finding.js'
+import { causeWithEvidence, findingMessage } from '../../health/finding.js'
 import { type HealthVerdict, problemTexts } from '../../health/verdict.js'
 import { count } from '../../text.js'
 import { formatDuration } from '../../time/format.js'
@@ -27,13 +27,15 @@ export const unhealthyFailure = (
   const what = isIncomplete ? 'the health check is incomplete' : 'the cluster is not healthy'
   const isOld = worksWithOldMembers(verdict)
   const hasWaited = desired.health.timeoutMs > 0 && elapsedMs >= desired.health.timeoutMs
+  const causes = problemTexts(distinctProblems(problems))
   const failure = new Failure({
     // Waiting heals neither different data nor an outdated membership.
     what:
       divergence === undefined && !isOld && hasWaited
         ? `${what} after ${formatDuration(desired.health.timeoutMs)}`
         : what,
-    why: problemTexts(distinctProblems(problems)).join('; '),
+    why: causes.join('; '),
+    causes,
     state:
       divergence !== undefined
         ? `${healthyCount}, each with its own copy: what a client reads depends on the member it asks`
@@ -58,6 +60,9 @@ export const enforceFailOn = ({ inputs: { desired }, progress }: Run): void => {
     why: 'fail-on is set to warning',
     state: 'every endpoint is healthy',
     each: findings.map(findingMessage),
+    problems: new Map(
+      findings.map((one) => [findingMessage(one), { what: causeWithEvidence(one), next: one.next }]),
+    ),
     kinds: kindsOf(findings),
   })
 }

@@ -2,7 +2,7 @@ import { Failure, type FailureFacts, kindsOf } from '../../failure.js'
 import { cannotBeJudged } from '../../health/advice.js'
 import type { Site } from '../../host/site.js'
 import { observe } from '../../observe/observe.js'
-import { describeFinding } from '../../plan/blocked.js'
+import { describeFinding, findingsAsProblems } from '../../plan/blocked.js'
 import { recoveryOptions } from '../../plan/recovery/lost-quorum.js'
 import { startedByDeploy } from '../../plan/recovery/stopped.js'
 import type { Run } from '../run.js'
@@ -45,5 +45,9 @@ const lostQuorumAdvice = async (
   }
   const options = recoveryOptions(desired, observed)
   if (options.length === 0) return {}
-  return { each: [...each, ...options.map(describeFinding)], kinds: [...kinds, ...kindsOf(options)] }
+  return {
+    each: [...each, ...options.map(describeFinding)],
+    problems: findingsAsProblems(options),
+    kinds: [...kinds, ...kindsOf(options)],
+  }
 }

@@ -1,0 +1,144 @@
+import { describe, expect, it } from 'vitest'
+import { type AdvisedRun, Failure } from '../../src/failure.js'
+import { inputFailure } from '../../src/inputs/table.js'
+import { blocked, blockedFailure } from '../../src/plan/blocked.js'
+import { aboutMembers, type Finding } from '../../src/plan/plan.js'
+import { layOutError } from '../../src/report/error-layout.js'
+import { advisedRunOf, type CommandFor } from '../../src/report/next-run.js'
+import { makeRedactor } from '../../src/report/redact.js'
+import { combineHostFailures } from '../../src/ssh/session.js'
+import { expectSameFacts } from '../e2e/support/error-layout.js'
+
+const commandFor: CommandFor = ({ set = {} }) => ['etcd-deploy', ...Object.entries(set).flat()].join(' ')
+
+/** Returns the CLI's layout, after checking that the layout for CI has lost nothing. */
+const shown = (error: unknown): string => {
+  expectSameFacts(layOutError(error, String), (error as Error).message)
+  return `Error: ${layOutError(error, String, commandFor)}`
+}
+
+const finding = (member: string, problem: string, input: string): Finding => ({
+  kind: 'any',
+  about: aboutMembers(member),
+  problem,
+  next: `set ${input} to true`,
+  advice: { set: { [input]: 'true' } },
+})
+const refusal = (...findings: Finding[]): Failure =>
+  blockedFailure(blocked('refused', { findings }), 'unchanged')
+
+const unreachable = (number: number, why = `refused by 10.0.0.${number}:22`): Failure =>
+  new Failure({
+    where: `n${number} (root@10.0.0.${number}:22)`,
+    what: 'cannot connect',
+    why,
+    next: 'start sshd',
+  })
+
+describe('the layout of an error', () => {
+  it('has a line for each fact, and one for the command', () => {
+    const facts = { where: 'n2', what: 'not healthy', why: 'etcd exited', state: 'n2 was rolled back' }
+    expect(shown(new Failure({ ...facts, next: 'run operation: backup' }))).toMatchInlineSnapshot(`
+      "Error: n2: not healthy.
+        Cause: etcd exited.
+        State: n2 was rolled back.
+        Next:  run backup.
+                 etcd-deploy operation backup"
+    `)
+  })
+
+  it('is one line for an unexpected error', () => expect(shown(new Error('boom'))).toBe('Error: boom.'))
+
+  it('lists the hosts whose problems differ only in their address', () => {
+    expect(shown(combineHostFailures([unreachable(1), unreachable(11)], 3))).toMatchInlineSnapshot(`
+      "Error: 2 of 3 hosts are unusable.
+        Cause: n1 (root@10.0.0.1:22), n11 (root@10.0.0.11:22): cannot connect.
+               refused by <host>:22.
+        Next:  start sshd."
+    `)
+  })
+
+  it('keeps different problems apart', () => {
+    const failures = [unreachable(1, 'bad key'), unreachable(2), unreachable(3, 'bad key')]
+    expect(shown(combineHostFailures(failures, 3))).toMatchInlineSnapshot(`
+      "Error: 3 of 3 hosts are unusable.
+        - n1 (root@10.0.0.1:22), n3 (root@10.0.0.3:22): cannot connect
+          Cause: bad key.
+          Next:  start sshd.
+        - n2 (root@10.0.0.2:22): cannot connect
+          Cause: refused by 10.0.0.2:22.
+          Next:  start sshd."
+    `)
+  })
+
+  it('shows the only finding of a refusal as its cause', () => {
+    expect(shown(refusal(finding('n1', 'no data', 'prune'), finding('n2', 'no data', 'prune'))))
+      .toMatchInlineSnapshot(`
+      "Error: refused.
+        Cause: n1, n2: no data.
+        State: unchanged.
+        Next:  set prune to true.
+                 etcd-deploy prune true"
+    `)
+  })
+
+  it('combines the advice of several findings in one command', () => {
+    expect(shown(refusal(finding('n1', 'no data', 'prune'), finding('n2', 'moved', 'move-data'))))
+      .toMatchInlineSnapshot(`
+      "Error: refused.
+        - n1: no data
+          Next:  set prune to true.
+        - n2: moved
+          Next:  set move-data to true.
+        State: unchanged.
+        Next:  fix the problems listed here, then run again.
+                 etcd-deploy prune true move-data true"
+    `)
+  })
+
+  it('merges health problems, and keeps a cause that was added later', () => {
+    const causes = ['n1 is unhealthy: timeout', 'n2 is unhealthy: timeout', 'there is no leader']
+    const why = `${causes.join('; ')}; n1 was stopped`
+    expect(shown(new Failure({ what: 'not healthy', causes, why }))).toMatchInlineSnapshot(`
+      "Error: not healthy.
+        Cause: n1, n2: each is unhealthy: timeout.
+               there is no leader.
+               n1 was stopped."
+    `)
+  })
+
+  it('lists invalid inputs above the state', () => {
+    const problems = ['hosts', 'ca-key'].map((input) => ({ input, value: '', rule: 'is empty', example: '' }))
+    expect(shown(inputFailure(problems))).toMatchInlineSnapshot(`
+      "Error: 2 invalid inputs.
+        - hosts is empty
+        - ca-key is empty
+        State: no host was contacted and nothing was changed."
+    `)
+  })
+
+  it.each(['ab\ncd', 'ab: cd', 'abcd.', 'x 10.0.0.1 y'])('masks the secret %j', (secret) => {
+    const redact = makeRedactor([secret])
+    expect(layOutError(new Failure({ what: 'no', why: secret, each: [secret] }), redact)).toBe(
+      'no.\n  Cause: ***.\n  - ***',
+    )
+  })
+})
+
+it.each<[string, AdvisedRun | undefined]>([
+  ['fix this problem and run again: the next run continues', {}],
+  ['run operation: backup, and then operation: deploy', { set: { operation: 'backup' } }],
+  ['run operation plan-defrag again', { set: { operation: 'plan-defrag' } }],
+  [
+    'run defrag with recover-space: true, which compacts',
+    { set: { operation: 'defrag', 'recover-space': 'true' } },
+  ],
+  ['run deploy with the version that you want', undefined],
+  ['run deploy with version: 3.5.30', undefined],
+  ['set version to 3.5.30, then run again', undefined],
+  ['run operation restore to bring it back', undefined],
+  ['do not run deploy', undefined],
+  ['start sshd', undefined],
+])('the next step "%s" asks for the run %j', (next, run) => {
+  expect(advisedRunOf({ what: '', next })).toEqual(run)
+})

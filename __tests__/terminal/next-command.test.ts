@@ -1,0 +1,56 @@
+import { execFileSync } from 'node:child_process'
+import { expect, it } from 'vitest'
+import { parseProgramArguments } from '../../src/command-line/words.js'
+import type { AdvisedRun } from '../../src/failure.js'
+import { collectInputTexts } from '../../src/inputs/source.js'
+import { makeRedactor } from '../../src/report/redact.js'
+import { commandBuilder } from '../../src/terminal/next-command.js'
+
+const commandAfter = (words: readonly string[], run: AdvisedRun): string | undefined => {
+  const commandLine = parseProgramArguments(words)
+  const readFile = (): string => 'clusters: { prod: { hosts: 127.0.0.1, layout: own } }'
+  const source = collectInputTexts({ env: {}, commandLine, plugin: false, readFile, where: 'ci' })
+  return commandBuilder({ flags: commandLine.flags, source, env: {}, redact: makeRedactor(['hunter22']) })(
+    run,
+  )
+}
+
+const DEPLOY = { set: { operation: 'deploy' } }
+
+it.each<[string, AdvisedRun, string | undefined]>([
+  ['deploy prod --yes --soak=1s', { set: { prune: 'true' } }, 'deploy prod --soak 1s --prune'],
+  ['plan prod --version 3.6.1', { set: { version: '3.5.30' } }, 'plan prod --version 3.5.30'],
+  ['deploy prod --tls on', { set: { tls: '', layout: '' } }, 'deploy prod --layout='],
+  ['health prod --version 3.6.1 --fail-on warning --ssh-user me', DEPLOY, 'deploy prod --ssh-user me'],
+  ['defrag prod --allow-downtime --expect-plan ab', DEPLOY, 'deploy prod'],
+  ['deploy prod --expect-plan ab --no-canary', {}, 'deploy prod --expect-plan ab --no-canary'],
+  ['deploy prod --ca-key @~/key.pem', {}, 'deploy prod --ca-key @~/key.pem'],
+  ['health --endpoints https://127.0.0.1:2379', DEPLOY, undefined],
+  ['deploy prod', { asBefore: ['hosts'] }, undefined],
+  ['deploy prod', { onlyHosts: ['127.0.0.1'] }, undefined],
+  ['deploy prod', { set: { 'service-user': '@/file' } }, undefined],
+])('after "%s", %j is "%s"', (typed, run, command) => {
+  expect(commandAfter(typed.split(' '), run)).toBe(command && `etcd-deploy ${command}`)
+})
+
+it.each([
+  ['etcd-password', 'abc'],
+  ['ca-key', '@/dev/fd/63'],
+  ['ssh-user', 'hunter22'],
+  ['ssh-user', 'a\u001b[2J'],
+  ['cluster-token', 'abc'],
+  ['before-member', 'notify abc'],
+  ['download-base-url', 'https://me:abc@127.0.0.1'],
+  ['etcd-args', '--initial-cluster-token=abc'],
+])('does not repeat --%s %j', (name, value) => {
+  expect(commandAfter(['deploy', 'prod', `--${name}=${value}`], {})).toBe(
+    `etcd-deploy deploy prod --${name} @FILE`,
+  )
+})
+
+it.each(["it's $(echo a) `echo b`; *", '~', '--a=1\n--b=2 3'])('a shell reads %j back', (value) => {
+  const command = commandAfter(['deploy', 'prod'], { set: { 'etcd-args': value } })
+  expect(command).not.toContain('\n')
+  const words = execFileSync('sh', ['-c', `printf '%s\\n' ${command}`], { encoding: 'utf8' }).split('\n')
+  expect(parseProgramArguments(words.slice(1, -1)).flags.get('etcd-args')?.join('\n')).toBe(value)
+})

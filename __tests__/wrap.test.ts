@@ -1,0 +1,61 @@
+import fc from 'fast-check'
+import { expect, it } from 'vitest'
+import { openCi } from '../src/ci/open.js'
+import { makeRedactor } from '../src/report/redact.js'
+import { wrapperFor } from '../src/wrap.js'
+
+const TERMINAL = { isTTY: true, columns: 30 }
+const LONG = 'one two three four five six seven eight'
+const wrapped = async (text: string): Promise<string> => (await wrapperFor(TERMINAL, {}))(text)
+
+it.each([
+  [`  Next:  ${LONG}`, '  Next:  one two three four\n         five six seven eight'],
+  [`  ~ ${LONG}`, '  ~ one two three four five\n    six seven eight'],
+  ['to fix this, run systemctl start etcd on n1', 'to fix this, run\nsystemctl start etcd on n1'],
+  [`see /${'e\u0301'.repeat(40)} now`, `see\n/${'e\u0301'.repeat(40)}\nnow`],
+  ['集群集群集群集群 集群集群集群集群', '集群集群集群集群\n集群集群集群集群'],
+  [`${'a'.repeat(29)} ::error::x`, `${'a'.repeat(29)}\n{U+003A}:error::x`],
+])('wraps %j', async (text, expected) => expect(await wrapped(text)).toBe(expected))
+
+it.each([`  etcd-deploy ${LONG}`, `  | ${LONG}`, `    +${LONG}`, '\nDo this? [y/N] ', 'a   b  c', ''])(
+  'does not change %j',
+  async (text) => expect(await wrapped(text)).toBe(text),
+)
+
+it('keeps every word, and fits the terminal', async () => {
+  const wrap = await wrapperFor(TERMINAL, {})
+  const words = fc.array(fc.stringMatching(/^[a-d/]{1,40}$/), { maxLength: 40, size: 'max' })
+  fc.assert(
+    fc.property(words, (some) => {
+      const lines = wrap(some.join(' ')).split('\n')
+      expect(lines.join(' ')).toBe(some.join(' '))
+      expect(lines.filter((line) => line.length > 30 && line.includes(' '))).toEqual([])
+    }),
+    { seed: 1 },
+  )
+})
+
+it.each([
+  ['a pipe', { columns: 30 }, {}],
+  ['a terminal in CI', TERMINAL, { CI: 'true' }],
+  ['a terminal without a width', { isTTY: true, columns: 0 }, {}],
+])('does not wrap for %s', async (_, stream, env) => expect((await wrapperFor(stream, env))(LONG)).toBe(LONG))
+
+it('masks secrets first, and decides for each stream', async () => {
+  let written = ''
+  const stream = (more: object) =>
+    ({ ...more, write: (text: string) => (written += text) }) as unknown as NodeJS.WriteStream
+  const redact = makeRedactor(['four five six'])
+  const ci = await openCi('command-line', {
+    redact,
+    env: {},
+    stdout: stream({}),
+    stderr: stream(TERMINAL),
+    folder: undefined,
+  })
+  ci.info(`${LONG} nine`)
+  ci.warning(LONG)
+  expect(written).toBe(
+    'one two three *** seven eight nine\nWarning: one two three ***\n         seven eight\n',
+  )
+})

@@ -1,0 +1,80 @@
+/** Builds a command to paste from the user's own command line and an advised run. */
+import { isOperationWord, operationAndMode, type OperationWord } from '../cluster/operations.js'
+import { inputsUsedBy } from '../command-line/inputs-used.js'
+import { INPUT_FLAGS, SWITCHES } from '../command-line/words.js'
+import { isSecretVariable, redactWords } from '../etcd/hidden.js'
+import { RUN_BESIDE_SECRETS } from '../inputs/clusters-file.js'
+import { looksSecret } from '../inputs/looks-secret.js'
+import type { Source } from '../inputs/source.js'
+import { type GivenFlags, HIDDEN_INPUTS, PLANS_FOR } from '../inputs/table.js'
+import type { CommandFor } from '../report/next-run.js'
+import { inert, singleQuoted } from '../text.js'
+
+export interface Invocation {
+  readonly flags: GivenFlags['flags']
+  readonly source: Pick<Source, 'read' | 'cluster' | 'origins' | 'variables'>
+  readonly env: NodeJS.ProcessEnv
+  readonly redact: (text: string) => string
+}
+
+/** The commands never have `--yes`, so a pasted command does not skip the confirmation. */
+export const commandBuilder =
+  ({ flags, source, env, redact }: Invocation): CommandFor =>
+  ({ set = {}, asBefore, onlyHosts }) => {
+    const current = source.read('operation')
+    const { operation = current, ...changes } = set
+    if (asBefore || onlyHosts || !isOperationWord(operation) || !isOperationWord(current)) return undefined
+    const isKept = (name: string): boolean => carriesOver(name, current, operation)
+    if (source.read('endpoints') !== '' && !isKept('endpoints')) return undefined
+    const options = new Map([...flags].filter(([name]) => isKept(name)))
+    // `--all` has added this option, not the user.
+    if (env[PLANS_FOR]) options.delete('expect-plan')
+    for (const [name, value] of Object.entries(changes)) {
+      // A value from a host must not make the command read a local file, and a masked value is useless.
+      if (!INPUT_FLAGS.includes(name) || value.startsWith('@') || value.includes('***')) return undefined
+      if (value !== '' || name in source.origins || name in source.variables) options.set(name, [value])
+      else options.delete(name)
+    }
+    const words = [...options].flatMap(([name, values]) =>
+      values.flatMap((value) => optionWords(name, canShowValue(name, value, redact) ? value : '@FILE')),
+    )
+    const cluster = source.cluster ? [source.cluster.name] : []
+    return ['etcd-deploy', operation, ...cluster, ...words]
+      .map((word) => (/^[\w@%+:,./-][\w@%+=:,./~-]*$/.test(word) ? word : singleQuoted(word)))
+      .join(' ')
+  }
+
+/** Consent is given to one operation. For `health`, `version` selects etcdctl; a deploy would upgrade. */
+const FOR_ONE_OPERATION = /^(?:allow-.*|confirm|version|gone-members|cancel-restore)$/
+
+const carriesOver = (name: string, from: OperationWord, to: OperationWord): boolean => {
+  if (name === 'operation' || name === 'cluster') return false
+  if (from === to) return true
+  const isRelated = operationAndMode(from).operation === operationAndMode(to).operation
+  if (name === 'expect-plan' || (!isRelated && FOR_ONE_OPERATION.test(name))) return false
+  const { own, access } = inputsUsedBy(to)
+  return [...own, ...access].some((used) => used === name)
+}
+
+/** Hooks are shell commands, which often contain tokens. */
+const NEVER_SHOWN: readonly string[] = [...HIDDEN_INPUTS, ...RUN_BESIDE_SECRETS, 'cluster-token']
+const MAX_VALUE_LENGTH = 1000
+
+const canShowValue = (name: string, value: string, redact: Invocation['redact']): boolean => {
+  if (value.length > MAX_VALUE_LENGTH || inert(redactWords(redact(value))) !== value) return false
+  // The pipe of `@<(command)` no longer exists.
+  if (value.startsWith('@')) return !/^@\/(?:dev|proc)\/|\n/.test(value)
+  if (name === 'etcd-args' && isSecretVariable(value.toUpperCase())) return false
+  const isDigest = name === 'expect-plan' || name === 'archive-sha256'
+  return !NEVER_SHOWN.includes(name) && !value.includes('\n@') && (isDigest || !looksSecret(value))
+}
+
+/** An option that is repeated gives one line each, which keeps the command on one line. */
+const optionWords = (name: string, value: string): readonly string[] => {
+  if (SWITCHES.has(name) && value === 'true') return [`--${name}`]
+  if (SWITCHES.has(name) && value === 'false') return [`--no-${name}`]
+  return value
+    .trim()
+    .split('\n')
+    .flatMap((line) => (line === '' || line.startsWith('-') ? `--${name}=${line}` : [`--${name}`, line]))
+}

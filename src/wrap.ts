@@ -1,0 +1,67 @@
+/** Word wrapping for terminals. Pipes and CI logs keep whole lines, so that they can be searched. */
+import { isInCi } from './ci/port.js'
+import { inert, visible } from './text.js'
+
+/** Wraps text that is already redacted. A secret that spans two lines could no longer be found. */
+export type Wrapper = (text: string) => string
+
+type BreakLines = (text: string, columns: number) => string
+
+/** Returns the wrapper for a stream. It follows the terminal's current width, if that is known. */
+export const wrapperFor = async (
+  stream: { readonly isTTY?: boolean; readonly columns?: number },
+  env: NodeJS.ProcessEnv,
+): Promise<Wrapper> => {
+  if (!stream.isTTY || isInCi(env)) return (text) => text
+  const { wrapAnsi } = await import(/* webpackMode: "eager" */ 'fast-wrap-ansi')
+  return (text) => {
+    const { columns } = stream
+    if (!columns) return text
+    const lines = visible(text)
+      .split('\n')
+      .flatMap((line) => wrapLine(line, columns, wrapAnsi))
+    // Wrapping can move a host's `::` to the start of a line, where it would be a workflow command.
+    return inert(lines.join('\n'))
+  }
+}
+
+/** A command to paste, a line of a diff, or quoted output. The terminal folds these without a line end. */
+const VERBATIM = /^ +(?:etcd-deploy |rm -r |\| )|^ {4,}[-+](?! \S)/
+
+/** The indentation and the label or bullet of a line. Its continuation lines are aligned after it. */
+const LEAD = /^ *(?:(?:Error|Warning|Cause|State|Next|note|[-+~]|\d+\.):? +)?/
+
+const MIN_TEXT_COLUMNS = 20
+
+const wrapLine = (line: string, columns: number, breakLines: BreakLines): readonly string[] => {
+  if (VERBATIM.test(line)) return [line]
+  const lead = LEAD.exec(line)![0]
+  const units = unbreakableUnits(line.slice(lead.length))
+  // The library gets stand-ins, because it would break inside a unit, and normalizes Unicode in paths.
+  const standIns = units.map((unit) => unit.replace(/\s/g, '_') || '_').join(' ')
+  const rows = breakLines(standIns, Math.max(columns - lead.length, MIN_TEXT_COLUMNS)).split('\n')
+  let end = 0
+  return rows.map((row, index) => {
+    const start = end
+    end = index === rows.length - 1 ? units.length : start + row.split(' ').length
+    return (index === 0 ? lead : ' '.repeat(lead.length)) + units.slice(start, end).join(' ')
+  })
+}
+
+/** The first two words of a shell command inside a sentence. */
+const COMMAND_START =
+  /^\(?(?:(?:systemctl|chmod|chown|ssh-keyscan) |(?:journalctl|ssh-keygen|kill|rm|mv|ss) [-/']|etcdctl (?:-|alarm|member|snapshot))/
+const PROSE_WORD = /^(?:on|there|and|or|then|as|to|in|for|if|shows|\(.*)$/
+
+/** Splits a text at single spaces, but keeps each shell command together, so that it can be copied. */
+const unbreakableUnits = (text: string): readonly string[] => {
+  const units: string[] = []
+  let isInCommand = false
+  text.split(/ (?=\S)/).forEach((word, index, words) => {
+    isInCommand &&= !PROSE_WORD.test(word)
+    units.push(isInCommand ? `${units.pop()} ${word}` : word)
+    isInCommand ||= COMMAND_START.test(`${word} ${words[index + 1]}`)
+    isInCommand &&= !/[,;:.)]$/.test(word)
+  })
+  return units
+}
