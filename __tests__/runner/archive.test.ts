@@ -109,7 +109,7 @@ describe('from a mirror', () => {
       })
       expect(archive?.sha256).toBe(made.sha256)
       expect(warnings).toEqual([
-        expect.stringMatching(/^No digest is pinned for etcd 9\.9\.9 .* not a forged release/),
+        expect.stringMatching(/^No checksum is pinned for etcd 9\.9\.9 .* not a forged release/),
       ])
     }))
 
@@ -125,14 +125,14 @@ describe('from a mirror', () => {
       files: (good) => ({ [PATH]: Buffer.concat([good, Buffer.from('x')]) }),
       release: { archiveSha256: digest('a'.repeat(64)) },
       error:
-        /is not the release it should be: its SHA-256 is [0-9a-f]{64}, expected a{64} \(archive-sha256\); it is not used; check where/,
+        /failed checksum verification: its SHA-256 is [0-9a-f]{64}, expected a{64} \(archive-sha256\); it is not used; check where/,
     },
     {
       title: 'another file than the pinned one, wherever it came from',
       files: (good) => ({ '/v3.6.14/etcd-v3.6.14-linux-amd64.tar.gz': good }),
       release: { version: '3.6.14' },
       error:
-        /expected ffe840ff9295808e88cce2794a18a5ac87f12a5203c8314d0bf6aa119b41bac5 \(the digest pinned for etcd 3\.6\.14 on amd64\)/,
+        /expected ffe840ff9295808e88cce2794a18a5ac87f12a5203c8314d0bf6aa119b41bac5 \(the checksum pinned for etcd 3\.6\.14 on amd64\)/,
     },
     {
       title: 'another file than SHA256SUMS says',
@@ -149,18 +149,19 @@ describe('from a mirror', () => {
       title: 'a version that does not exist there',
       files: () => ({}),
       release: { archiveSha256: digest('a'.repeat(64)) },
-      error: /answers 404 Not Found; check that etcd 9\.9\.9 exists for amd64, and download-base-url/,
+      error:
+        /^Failure: etcd 9\.9\.9 was not found for amd64: .* 404 Not Found; check version and download-base-url/,
     },
     {
       title: 'no SHA256SUMS where one is needed',
       files: (good) => ({ [PATH]: good }),
       error:
-        /^Failure: no digest is known for etcd-v9\.9\.9-linux-amd64\.tar\.gz: this action has none, and cannot download http\S+SHA256SUMS: the server answers 404 Not Found; give the digest as archive-sha256; or check that version is right/,
+        /^Failure: etcd 9\.9\.9 was not found: cannot download http\S+SHA256SUMS: the server answers 404 Not Found; check version; if your mirror has no SHA256SUMS, set archive-sha256/,
     },
     {
       title: 'SHA256SUMS without the file',
       files: (good) => ({ [PATH]: good, [SUMS]: `${'b'.repeat(64)}  other\n` }),
-      error: /no digest is known for etcd-v9\.9\.9-linux-amd64\.tar\.gz: .*SHA256SUMS does not list it/,
+      error: /no checksum is known for etcd-v9\.9\.9-linux-amd64\.tar\.gz: .*SHA256SUMS does not list it/,
     },
     {
       title: 'a release that nobody knows, naming one of its minor that is known on that architecture',
@@ -168,8 +169,7 @@ describe('from a mirror', () => {
       release: { version: '3.5.999' },
       arch: 'arm64',
       error: new RegExp(
-        'no digest is known for etcd-v3.5.999-linux-arm64.tar.gz: .* give the digest as archive-sha256, ' +
-          `or use etcd ${newestPinned('3.5.0', 'arm64')}, whose digest is known`,
+        `etcd 3.5.999 was not found: .* check version, or use etcd ${newestPinned('3.5.0', 'arm64')};`,
       ),
     },
   ])('refuses $title', ({ files, release, arch, error: expected }) =>
@@ -242,7 +242,7 @@ describe('from the runner', () => {
       title: "an archive of one's own under a known version, without its digest",
       prepare: (folder) => ({ version: '3.5.30', archive: makeArchive(folder, '3.5.30').path }),
       error:
-        /\(the digest pinned for etcd 3\.5\.30 on amd64\); it is not used; .* archive that you built, set archive-sha256 to its digest/,
+        /\(the checksum pinned for etcd 3\.5\.30 on amd64\); it is not used; .* archive that you built, set archive-sha256 to its checksum/,
     },
   ])('refuses $title, and leaves it alone', ({ prepare, error: expected }) =>
     withFolder(async (folder) => {
@@ -285,7 +285,7 @@ describe('withPartialFile', () => {
     withFolder(async (folder) => {
       writeFileSync(join(folder, 'file'), '')
       await expect(withPartialFile(join(folder, 'file', 'cache'), () => Promise.resolve())).rejects.toThrow(
-        /cannot create the cache folder .*: ENOTDIR; point RUNNER_TOOL_CACHE/,
+        /cannot create the cache directory .*: ENOTDIR; point RUNNER_TOOL_CACHE/,
       )
     }))
 })

@@ -17,7 +17,6 @@ describe('what is never said', () => {
             join(folder, 'f'),
             {
               limits: LIMITS,
-              ifMissing: '',
               onRetry: (sentence) => retries.push(sentence),
             },
           ).catch((thrown: unknown) => thrown)
@@ -41,7 +40,7 @@ describe('an abort', () => {
     const limits = { ...LIMITS, backoffMs: 20_000 }
     await withServer(handler, ({ url }) =>
       withFolder(async (folder) => {
-        const work = downloadFile(url, join(folder, 'f'), { limits, ifMissing: '', signal: control.signal })
+        const work = downloadFile(url, join(folder, 'f'), { limits, signal: control.signal })
         await expect(work).rejects.toBe(reason)
       }),
     )

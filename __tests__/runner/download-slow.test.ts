@@ -25,7 +25,6 @@ describe('a server that sends a little now and then', () => {
       withFolder((folder) =>
         downloadFile(`${url}/file`, join(folder, 'file'), {
           limits,
-          ifMissing: 'look for it',
           onRetry: (sentence) => void retries.push(sentence),
         }).catch((failure: unknown) => failure),
       ),

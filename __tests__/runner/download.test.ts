@@ -36,7 +36,6 @@ const download = (handler: Handler, options: Partial<DownloadOptions> = {}, path
       try {
         const done = await downloadFile(`${url}${path}`, file, {
           limits: LIMITS,
-          ifMissing: 'check the version',
           onRetry: (sentence) => retries.push(sentence),
           onProgress: (bytes, total) => progress.push([bytes, total]),
           ...options,
@@ -111,7 +110,6 @@ describe('a server that works', () => {
             withFolder((folder) =>
               downloadFile(url.replace('http://', 'http://me:s%40cret@'), join(folder, 'f'), {
                 limits: LIMITS,
-                ifMissing: '',
               }),
             ),
         ),
@@ -168,11 +166,11 @@ describe('a server that fails, then works', () => {
 })
 
 describe('a server that does not give it', () => {
-  it('404 is final, and says what to check', async () => {
+  it('404 is final', async () => {
     const { error, requests } = await download((_, response) => response.writeHead(404).end())
     expect(error).toBeInstanceOf(Failure)
     expect(String(error)).toMatch(
-      /cannot download http:\/\/127\.0\.0\.1:\d+\/file: the server answers 404 Not Found; check the version\./,
+      /cannot download http:\/\/127\.0\.0\.1:\d+\/file: the server answers 404 Not Found\./,
     )
     expect(requests).toHaveLength(1)
   })
@@ -214,7 +212,7 @@ describe('a server that does not give it', () => {
   it('a file that cannot be written is no fault of the server: no second try', () =>
     withServer(whole, async ({ url, requests }) => {
       const limits = LIMITS
-      const download = downloadFile(url, '/proc/none/file', { limits, ifMissing: '' })
+      const download = downloadFile(url, '/proc/none/file', { limits })
       await expect(download).rejects.toThrow(
         /cannot keep the download .* writing \/proc\/none\/file fails with ENOENT/,
       )
@@ -227,8 +225,6 @@ it('downloadText gives the text', () =>
     (_, response) => response.end('a  b\n'),
     ({ url }) =>
       withFolder(async (folder) => {
-        expect(await downloadText(url, join(folder, 'sums'), { limits: LIMITS, ifMissing: '' })).toBe(
-          'a  b\n',
-        )
+        expect(await downloadText(url, join(folder, 'sums'), { limits: LIMITS })).toBe('a  b\n')
       }),
   ))

@@ -14,7 +14,7 @@ import {
 } from '../etcd/release.js'
 import { Failure, errorClause } from '../failure.js'
 import { makeDownloadLogger } from '../time/live.js'
-import { downloadFile, downloadText, type DownloadLimits, publicUrl } from './download.js'
+import { downloadFile, downloadText, MissingDownload, type DownloadLimits, publicUrl } from './download.js'
 
 /** Computes the SHA-256 of a file, in lower-case hex. */
 export const sha256OfFile = async (path: string, signal?: AbortSignal): Promise<string> => {
@@ -112,9 +112,9 @@ const makeCacheFolder = async (folder: string): Promise<void> => {
     await mkdir(folder, { recursive: true, mode: 0o700 })
   } catch (cause) {
     throw new Failure({
-      what: `cannot create the cache folder ${folder} on this machine`,
+      what: `cannot create the cache directory ${folder} on this machine`,
       why: (cause as NodeJS.ErrnoException).code ?? String(cause),
-      next: 'point RUNNER_TOOL_CACHE or XDG_CACHE_HOME to a folder that this user may write',
+      next: 'point RUNNER_TOOL_CACHE or XDG_CACHE_HOME to a directory that this user may write',
       cause,
     })
   }
@@ -186,7 +186,7 @@ const verifyLocalArchive = async ({
   const sha256 = await sha256OfFile(path, signal)
   if (!expected) {
     warn(
-      `The archive ${path} is used as it is: no digest is known for etcd ${release.version} on ${arch}, so it is unknown whether ` +
+      `The archive ${path} is used as it is: no checksum is known for etcd ${release.version} on ${arch}, so it is unknown whether ` +
         `it is the published one. Its SHA-256 is ${sha256}; set archive-sha256 to that once you have compared it.`,
     )
   } else if (sha256 !== expected.sha256) {
@@ -209,7 +209,13 @@ const obtainFromMirror = async (options: ObtainOptions): Promise<ObtainedArchive
       signal,
       onProgress: onProgress && makeDownloadLogger(fileName, onProgress),
       onRetry: onProgress,
-      ifMissing: `check that etcd ${release.version} exists for ${arch}, and download-base-url`,
+    }).catch((error: unknown) => {
+      if (!(error instanceof MissingDownload)) throw error
+      throw error.withFacts({
+        what: `etcd ${release.version} was not found for ${arch}`,
+        why: errorClause(error),
+        next: 'check version and download-base-url',
+      })
     })
     if (sha256 !== expected.sha256) {
       const wrong = await whyNoArchive(partial)
@@ -226,7 +232,7 @@ const knownDigest = ({ version, archiveSha256 }: DesiredRelease, arch: Arch): Ex
   const pinned = pinnedDigest(version, arch)
   return pinned === undefined
     ? undefined
-    : { sha256: pinned, source: `the digest pinned for etcd ${version} on ${arch}` }
+    : { sha256: pinned, source: `the checksum pinned for etcd ${version} on ${arch}` }
 }
 
 /**
@@ -242,13 +248,18 @@ const fetchMirrorDigest = async ({
   const { fileName, sumsUrl } = releaseArchive(release.downloadBaseUrl, release.version, arch)
   const address = publicUrl(sumsUrl)
   const known = newestPinned(release.version, arch)
-  const what = `no digest is known for ${fileName}`
-  const next =
-    `give the digest as archive-sha256${known === undefined ? '' : `, or use etcd ${known}, whose digest is known`}; ` +
-    `or check that version is right and that etcd ${release.version} is there for ${arch}`
+  const what = `no checksum is known for ${fileName}`
+  const orKnown = known === undefined ? '' : `, or use etcd ${known}`
   const sums = await withPartialFile(options.cacheDir, (partial) =>
-    downloadText(sumsUrl, partial, { limits: options.limits, signal: options.signal, ifMissing: next }),
+    downloadText(sumsUrl, partial, { limits: options.limits, signal: options.signal }),
   ).catch((error: unknown) => {
+    if (error instanceof MissingDownload) {
+      throw error.withFacts({
+        what: `etcd ${release.version} was not found`,
+        why: errorClause(error),
+        next: `check version${orKnown}; if your mirror has no SHA256SUMS, set archive-sha256`,
+      })
+    }
     // The user asked for a release, so the message must explain why this file is needed.
     throw error instanceof Failure
       ? error.withFacts({ what, why: `this action has none, and ${errorClause(error)}` })
@@ -256,12 +267,13 @@ const fetchMirrorDigest = async ({
   })
   const sha256 = digestInSums(sums, fileName)
   if (sha256 === undefined) {
+    const next = `check that etcd ${release.version} exists for ${arch} and set archive-sha256${orKnown}`
     throw new Failure({ what, why: `this action has none, and ${address} does not list it`, next })
   }
   warn(
-    `No digest is pinned for etcd ${release.version} on ${arch}, so ${fileName} is checked against ${address} only. That finds ` +
+    `No checksum is pinned for etcd ${release.version} on ${arch}, so ${fileName} is checked against ${address} only. That finds ` +
       'damaged downloads, but not a forged release: anyone who can change the archive there can change that file too. ' +
-      `To be sure, set archive-sha256${known === undefined ? '' : `, or use etcd ${known}, whose digest is known`}.`,
+      `To be sure, set archive-sha256${known === undefined ? '' : `, or use etcd ${known}, whose checksum is known`}.`,
   )
   return { sha256, source: address }
 }
@@ -269,10 +281,10 @@ const fetchMirrorDigest = async ({
 /** Returns the Failure for an archive whose SHA-256 is not the expected one. */
 const digestFailure = (what: string, sha256: string, expected: ExpectedDigest, why?: string): Failure =>
   new Failure({
-    what: `${what} is not the release it should be`,
+    what: `${what} failed checksum verification`,
     why: `${why === undefined ? '' : `${why}; `}its SHA-256 is ${sha256}, expected ${expected.sha256} (${expected.source})`,
     state: 'it is not used',
     next:
-      'check where it comes from; for an archive that you built, set archive-sha256 to its digest (a digest ' +
+      'check where it comes from; for an archive that you built, set archive-sha256 to its checksum (a checksum ' +
       'is for one release and architecture: write several as lines of X.Y.Z/ARCH DIGEST)',
   })

@@ -111,9 +111,10 @@ export interface DownloadOptions {
   /** Receives a sentence for each failed attempt that is repeated. */
   readonly onRetry?: ((sentence: string) => void) | undefined
   readonly signal?: AbortSignal | undefined
-  /** The advice if the server does not have the file, as a clause. */
-  readonly ifMissing: string
 }
+
+/** The server does not have the file. Only the caller knows what that means, and what to advise. */
+export class MissingDownload extends Failure {}
 
 export interface Downloaded {
   readonly bytes: number
@@ -170,7 +171,7 @@ const tryDownload = async (
   url: string,
   path: string,
   limits: DownloadLimits,
-  { onProgress, signal, ifMissing }: DownloadOptions,
+  { onProgress, signal }: DownloadOptions,
 ): Promise<Downloaded> => {
   const { HttpClient } = await import(/* webpackMode: "eager" */ '@actions/http-client')
   const client = new HttpClient('etcd-deploy', [], {
@@ -196,7 +197,7 @@ const tryDownload = async (
     const response = await httpGet(client, url, stop)
     timer.refresh()
     speedCheck.refresh()
-    checkStatus(response, url, ifMissing)
+    checkStatus(response, url)
     const total = contentLength(response)
     if (total !== undefined && total > limits.maxBytes) throw oversizedDownloadFailure(url, total)
     const hash = createHash('sha256')
@@ -233,19 +234,15 @@ const slowDownloadError = (bytes: number, { windowMs, minBytes }: DownloadLimits
   new Error(`the download is too slow: ${bytes} bytes in ${windowMs} ms, and at least ${minBytes} are needed`)
 
 /** Throws unless the status is 200: a plain Error if a retry may help, otherwise Failure. */
-const checkStatus = (response: IncomingMessage, url: string, ifMissing: string): void => {
+const checkStatus = (response: IncomingMessage, url: string): void => {
   const status = response.statusCode ?? 0
   if (status === 200) return
   response.destroy()
   if (status === 429 || status >= 500) throw new Error(`the server answers ${status}`)
-  throw new Failure({
-    what: `cannot download ${publicUrl(url)}`,
-    why: `the server answers ${status}${response.statusMessage ? ` ${response.statusMessage}` : ''}`,
-    next:
-      status === 404 || status === 410
-        ? ifMissing
-        : 'check download-base-url, and that this machine may read it',
-  })
+  const what = `cannot download ${publicUrl(url)}`
+  const why = `the server answers ${status}${response.statusMessage ? ` ${response.statusMessage}` : ''}`
+  if (status === 404 || status === 410) throw new MissingDownload({ what, why })
+  throw new Failure({ what, why, next: 'check download-base-url, and that this machine may read it' })
 }
 
 /** Returns the size of the body that a response announces, or undefined if that is unknown. */
@@ -267,7 +264,7 @@ const diskFailure = (url: string, path: string, cause: NodeJS.ErrnoException): F
   new Failure({
     what: `cannot keep the download of ${publicUrl(url)} on this machine`,
     why: `writing ${path} fails with ${cause.code}`,
-    next: 'free some space there, or point RUNNER_TOOL_CACHE to another folder',
+    next: 'free some space there, or point RUNNER_TOOL_CACHE to another directory',
     cause,
   })
 

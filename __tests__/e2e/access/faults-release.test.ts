@@ -93,7 +93,7 @@ describe('releases that cannot be had or are not what they should be', () => {
     const unpinned = { 'archive-sha256': '', version: NO_RELEASE, 'download-base-url': mirror.url }
     const listed = await refused(lab, await alone(1, unpinned), [1])
     expect(listed.failure).toContain(`expected ${wrong} (${mirror.url}/v${NO_RELEASE}/SHA256SUMS)`)
-    expect(listed.warnings.join()).toContain(`No digest is pinned for etcd ${NO_RELEASE}`)
+    expect(listed.warnings.join()).toContain(`No checksum is pinned for etcd ${NO_RELEASE}`)
     expect(listed.warnings.join()).toContain('not a forged release')
   })
 

@@ -19,7 +19,7 @@ describe('the mistakes of a new user that only hosts or the mirror can show', ()
     const inputs = { ...(await lab.inputs([5], VERSION)), version: '3.6.41', 'archive-sha256': '' }
     const { failure } = await refused(lab, inputs, [5])
     for (const fact of [
-      'no digest is known',
+      'etcd 3.6.41 was not found',
       `${lab.mirror.url}/v3.6.41/SHA256SUMS`,
       '404',
       'archive-sha256',

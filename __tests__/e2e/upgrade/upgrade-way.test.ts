@@ -39,7 +39,7 @@ describe('three members of 3.4 at work', () => {
     // The second release is looked for before the first one is used.
     const wrong = digests().replace(new RegExp(`^${ASKED} .*$`, 'm'), `${ASKED} ${'ab'.repeat(32)}`)
     const mismatch = await refused({ 'archive-sha256': wrong })
-    expect(mismatch.failure).toContain('is not the release')
+    expect(mismatch.failure).toContain('failed checksum verification')
     expect(mismatch.outputs['changed']).toBe('false')
     expect(await cluster.starts()).toEqual(before)
   })

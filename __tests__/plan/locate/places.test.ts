@@ -68,9 +68,12 @@ describe('the cluster that is meant', () => {
         ],
         {},
       )
-    expect(choose()).toMatchObject({
+    expect(choose()).toEqual({
+      kind: 'none',
       facts: {
-        next: expect.stringMatching(/^if it is not created yet, run deploy; otherwise list the addresses /),
+        what: 'no cluster was found on these hosts',
+        why: 'no systemd service or container runs etcd',
+        next: 'to create the cluster, run operation: deploy',
       },
     })
     expect(choose(main)).toMatchObject({ facts: { next: expect.stringMatching(/^list the addresses /) } })

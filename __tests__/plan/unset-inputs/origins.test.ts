@@ -38,7 +38,7 @@ const planned = (asked: Desired, observed: Observed, origins?: Record<string, st
   readyOf(withOrigins(makePlan(asked, observed, { now: w.now }), { asked, observed, origins }))
 
 const named = (asked: Desired, observed: Observed, origins = ALL): readonly string[] =>
-  (planned(asked, observed, origins).notes ?? []).filter((note) => / comes from | set nowhere/.test(note))
+  (planned(asked, observed, origins).notes ?? []).filter((note) => / comes? from | is not set$/.test(note))
 
 describe('the plan says where a value came from', () => {
   const { certificates } = w.desired
@@ -53,14 +53,13 @@ describe('the plan says where a value came from', () => {
     expect(named(asked, observed)).toEqual([`${input} comes from f:1`]),
   )
 
-  it('for all that shape a new cluster and are set', () =>
-    expect(named(w.desired, w.freshWorld, { hosts: 'f:1', soak: 'f:2', version: 'V' })).toEqual([
-      'hosts comes from f:1',
-      'version comes from V',
-    ]))
+  it('in one note for a new cluster', () => {
+    const origins = { hosts: 'f:1', 'ca-cert': 'f:12', soak: 'S', version: 'V' }
+    expect(named(w.desired, w.freshWorld, origins)).toEqual(['the settings come from f and V'])
+  })
 
   it('or that it came from nowhere', () =>
-    expect(named(w.desired, deployedWith(QUOTA), {})).toEqual(['etcd-args is set nowhere']))
+    expect(named(w.desired, deployedWith(QUOTA), {})).toEqual(['etcd-args is not set']))
 
   it('for none if nothing changes', () => expect(named(w.desired, changed({}))).toEqual([]))
 

@@ -126,6 +126,11 @@ export const chooseCluster = (
   given: GivenPlaces,
   state: 'running' | 'running or stopped' = 'running',
 ): Choice => {
+  if (hosts.every(({ etcds }) => etcds.length === 0)) {
+    const what = 'no cluster was found on these hosts'
+    const why = 'no systemd service or container runs etcd'
+    return { kind: 'none', facts: { what, why, next: 'to create the cluster, run operation: deploy' } }
+  }
   const fitting = filterEtcds(
     hosts,
     (etcd, host) => advertisesHost(etcd, host) && hasGivenPlaces(etcd, given),
@@ -137,10 +142,7 @@ export const chooseCluster = (
     const next = isNowhere
       ? "an etcd that advertises 0.0.0.0 needs its host's address in advertise-client-urls and initial-advertise-peer-urls, and a restart; list that address in hosts"
       : 'list the addresses that the members advertise in hosts, as ADDRESS ssh=HOST if the login is elsewhere, and check service-name, client-port and peer-port if they are set'
-    const create = hosts.every(({ etcds }) => etcds.length === 0)
-      ? 'if it is not created yet, run deploy; otherwise '
-      : ''
-    return { kind: 'none', facts: { what, next: `${create}${next}`, each: describeHosts(hosts) } }
+    return { kind: 'none', facts: { what, next, each: describeHosts(hosts) } }
   }
   const meant = filterEtcds(fitting, (etcd) => ports.size === 1 || peerPortOf(etcd) === USUAL_PEER_PORT)
   const running = filterEtcds(meant, (etcd) => etcd.running !== undefined)
@@ -152,7 +154,7 @@ export const chooseCluster = (
   const [model] = [...running, ...(state === 'running' ? [] : meant)].flatMap(({ etcds }) => etcds)
   if (model === undefined) {
     const areServices = meant.every(({ etcds }) => etcds.every(({ serviceName }) => serviceName))
-    const next = `start its members${areServices ? ' (operation deploy does that)' : ''}, or look at their logs if they do not stay up`
+    const next = `start its members${areServices ? ' (operation deploy does that)' : ''}, or check their logs if they do not stay up`
     return { kind: 'stopped', facts: { what: 'the cluster is stopped', next, each: describeHosts(meant) } }
   }
   return {

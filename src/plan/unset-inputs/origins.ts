@@ -88,12 +88,18 @@ const inputsThatDiffer = (asked: Desired, observed: Observed): readonly string[]
 /** The place of each input that is set, such as `etcd-clusters.yml:12`. */
 export type Origins = Readonly<Partial<Record<string, string>>>
 
+/** Every input applies to a new cluster, so one note lists the sources, without line numbers. */
+const bootstrapOriginNotes = (origins: Origins): readonly string[] => {
+  const sources = new Set(SHAPING.flatMap((input) => origins[input]?.replace(/:\d+$/, '') ?? []))
+  return when(sources.size > 0, `the settings come from ${[...sources].join(' and ')}`)
+}
+
 /** Returns a sentence for each input that makes the plan change something, with its place. */
 const originNotes = (plan: ReadyPlan, asked: Desired, observed: Observed, origins: Origins) => {
-  const isNew = planKind(plan) === 'bootstrap'
-  return (isNew ? SHAPING : inputsThatDiffer(asked, observed)).flatMap((input) => {
+  if (planKind(plan) === 'bootstrap') return bootstrapOriginNotes(origins)
+  return inputsThatDiffer(asked, observed).flatMap((input) => {
     if (origins[input] !== undefined) return `${input} comes from ${origins[input]}`
-    return when(!isNew && input === 'etcd-args', `${input} is set nowhere`)
+    return when(input === 'etcd-args', `${input} is not set`)
   })
 }
 
