@@ -145,7 +145,7 @@ describe('a canary', () => {
   it.each([
     ['etcdserver: permission denied', 'denied'],
     ['etcdserver: user name is empty', 'denied'],
-    ['its JSON gateway is switched off', 'unusable'],
+    ['its JSON gateway is disabled', 'unusable'],
   ])('does not start on "%s": %s', async (error, kind) => {
     const { endpoints, state } = cluster(2)
     state.error = error

@@ -32,7 +32,7 @@ const recorded = async (
 ): Promise<readonly string[]> => {
   const plan = readyOf(planRun(desired, world, { now: w.now }).plan)
   const { ran, context } = hostsThat(
-    (_, { label }) => ({ stdout: label.startsWith('look at') ? ACTIVE : '' }),
+    (_, { label }) => ({ stdout: label.startsWith('inspect') ? ACTIVE : '' }),
     plan,
   )
   await carryOut('deploy', choose(stagesBeforeNextLook(plan.stages)), {
@@ -120,7 +120,7 @@ describe('stages that are carried out', () => {
       'Roll 3 members',
       'Renew the certificate of 1 member',
       'Correct the hosts',
-      'Confirm or revert 1 member of an earlier run',
+      'Confirm or roll back 1 member of an earlier run',
     ])
   })
 })

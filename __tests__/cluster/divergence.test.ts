@@ -62,7 +62,7 @@ describe('what statuses prove', () => {
     [
       'that one has entries that the leader does not have',
       [round(at(61, 72), at(21, 27), at(21, 27)), round(at(61, 72), at(21, 27), at(21, 27))],
-      'b has applied 72 entries of the log, a leads and has only 27 of them',
+      'b has applied 72 entries of the log, a is the leader and has only 27 of them',
     ],
     [
       'nothing by a leader of another term, which may not know yet what is committed',

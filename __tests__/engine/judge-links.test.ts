@@ -93,7 +93,7 @@ it('a cluster whose members cannot all reach each other passes no gate', () => {
   const verdict = judgeCluster(viewWith('a>bc b>a c>ab'), want)
   expect(verdict).toMatchObject({ ok: false, condition: 'links up', member: 'b' })
   expect(verdict.ok || verdict.reason).toMatchInlineSnapshot(
-    `"it has no live connection of its own to c; search its journal for "dial", then check firewalls and routes to the peer port of c, and proxy variables in its environment"`,
+    `"it has no outgoing connection to c; search its journal for "dial", then check firewalls and routes to the peer port of c, and proxy variables in its environment"`,
   )
 })
 

@@ -31,7 +31,7 @@ describe('the last look before a member is restarted', () => {
     expect(result.reverted).toBeUndefined()
     expect(state).toContain('(etcd-3: ')
     expect(state?.split(' (etcd-3: ')[0]).toMatchInlineSnapshot(
-      `"it is running and was not reverted, because that would take a second member down while another one is unhealthy"`,
+      `"it is running and was not rolled back, because that would take a second member down while another one is unhealthy"`,
     )
     expect(calls).not.toContain('revert etcd-2')
     expect(cluster.isHealthy(cluster.hosts[1]!)).toBe(true)

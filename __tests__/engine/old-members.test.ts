@@ -4,7 +4,7 @@ import type { RollTask } from '../../src/engine/port.js'
 import { rollEngine } from '../../src/engine/roll.js'
 import { failureOf, POLICY, setUp } from './rolling.fixture.js'
 
-const SAYS = 'works with old members: it leaves out etcd-3'
+const SAYS = 'uses an outdated member list: it leaves out etcd-3'
 
 describe('a member that works with old members', () => {
   it('ends the roll as soon as it comes back so, is named, and stays as it was restarted', async () => {

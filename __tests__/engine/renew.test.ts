@@ -148,7 +148,7 @@ describe('a renewal', () => {
     const failure = await failureOf(go({ world: { disarm: () => Promise.resolve('reverted') } }))
     expect(failure.facts.where).toBe('etcd-2')
     expect(failure.facts.what).toMatchInlineSnapshot(
-      `"its host reverted its certificate before the new one could be confirmed"`,
+      `"its host rolled back its certificate before the new one could be confirmed"`,
     )
   })
 

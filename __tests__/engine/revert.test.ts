@@ -61,7 +61,7 @@ describe('a pair that a killed renewal has left unconfirmed', () => {
     expect(host.files.id).toBe('old')
     expect(host.process?.pid).toBe(pid)
     expect(run.said.at(-1)).toBe(
-      'etcd-2: the new certificate was reverted because it is unknown whether the other members accept it',
+      'etcd-2: the new certificate was rolled back because it is unknown whether the other members accept it',
     )
   })
 
@@ -69,7 +69,7 @@ describe('a pair that a killed renewal has left unconfirmed', () => {
     const { go } = await killed('same-process')
     const failure = await failureOf(go(rollEngine))
     expect(failure.message).toMatch(
-      /^etcd-2: an earlier run left it unconfirmed, and this run could not confirm it either: it was reverted because its process is older/,
+      /^etcd-2: an earlier run left it unconfirmed, and this run could not confirm it either: it was rolled back because its process is older/,
     )
     expect(failure.result.reverted).toBe('etcd-2')
   })

@@ -97,7 +97,7 @@ describe('roll', () => {
     })
     expect(failure.facts.what).toMatchInlineSnapshot(`"it did not become healthy after its restart"`)
     expect(failure.facts.state?.split(', ')[0]).toMatchInlineSnapshot(
-      `"it was reverted and is healthy with 3.5.16"`,
+      `"it was rolled back and is healthy with 3.5.16"`,
     )
     expect(failure.result).toEqual({ rolled: ['etcd-2'], reverted: 'etcd-3', untouched: ['etcd-1'] })
     expect(calls().slice(-2)).toEqual(['revert etcd-3', 'audit etcd-3'])
@@ -127,7 +127,7 @@ describe('roll', () => {
     const failure = await failureOf(go({ moveLeader }))
     expect(failure.facts).toMatchObject({ where: 'etcd-1', why: 'leader transfer took too long' })
     expect(failure.facts.what).toMatchInlineSnapshot(
-      `"leadership could not be moved away from it before its restart"`,
+      `"leadership could not be transferred away from it before its restart"`,
     )
     expect(failure.result).toEqual({
       rolled: ['etcd-2', 'etcd-3'],
@@ -259,7 +259,7 @@ describe('roll', () => {
     const revert = () => Promise.reject(new Failure({ what: 'the connection is lost' }))
     const failure = await failureOf(go({ revert }))
     expect(failure.message).toMatch(
-      /could not be reverted \(the connection is lost\); its host reverts it on its own within 1 min \d+ s/,
+      /could not be rolled back \(the connection is lost\); its host rolls it back automatically within 1 min \d+ s/,
     )
     expect(failure.result.reverted).toBeUndefined()
   })
@@ -268,7 +268,7 @@ describe('roll', () => {
     const { go, calls, cluster } = setUp(['crashes', 'good', 'good'], '3.6.14')
     const failure = await failureOf(go({}, { soakMs: 10_000 }))
     expect(failure.message).toMatch(
-      /^etcd-1: it did not stay healthy: .*it was not reverted and stays on 3\.6\.14: the cluster moves to 3\.6 once/,
+      /^etcd-1: it did not stay healthy: .*it was not rolled back and stays on 3\.6\.14: the cluster moves to 3\.6 once/,
     )
     expect(calls()).not.toContain('revert etcd-1')
     expect(cluster.hosts[0]!.files.id).toBe('new')

@@ -38,7 +38,7 @@ describe('what a roll that stopped says of its members', () => {
     const { facts, result } = rollFailure(work, { what: 'it failed', member: 'etcd-2', inHand: true })
     expect(facts.state?.match(/etcd-\d/g)).toEqual(['etcd-1'])
     expect(facts.state).toMatchInlineSnapshot(
-      `"no member was updated, reverted because an earlier run left it unconfirmed: etcd-1"`,
+      `"no member was updated, rolled back because an earlier run left it unconfirmed: etcd-1"`,
     )
     expect(result.untouched).toEqual([])
   })

@@ -156,6 +156,6 @@ describe('the phases of a roll', () => {
 
   it('tell who leads now where leadership was moved', async () => {
     const { decided } = await heard(['good', 'good', 'good'])
-    expect(decided).toEqual(['leadership moved from etcd-1 to etcd-2'])
+    expect(decided).toEqual(['leadership transferred from etcd-1 to etcd-2'])
   })
 })

@@ -191,7 +191,7 @@ describe('etcdutl check v2store', () => {
     [ended(0, 'No custom content found in both v2store and WAL records.\n'), { kind: 'none', reason: '' }],
     [
       ended(0, 'No custom content found in v2store.\n'),
-      { kind: 'unread-log', reason: 'its etcdutl looks at the store only, not at the log' },
+      { kind: 'unread-log', reason: 'its etcdutl checks only the store, not the log' },
     ],
     [
       ended(1, '', 'Error: detected custom v2 content in WAL records\n'),

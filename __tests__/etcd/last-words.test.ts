@@ -125,7 +125,7 @@ describe('exitReasonInJournal', () => {
         'etcd.service: Failed at step EXEC spawning /opt/kube/bin/etcd: No such file or directory',
         ...exited('203/EXEC'),
       ],
-      'could not be started by systemd (203/EXEC: its program is missing or may not be executed: is it in bin-dir, on a file system without noexec, allowed by SELinux, and made for this machine)',
+      'could not be started by systemd (203/EXEC: its binary is missing or may not be executed: is it in bin-dir, on a file system without noexec, allowed by SELinux, and made for this machine)',
       'Failed to locate executable /opt/kube/bin/etcd: No such file or directory',
     ],
     [
@@ -141,7 +141,7 @@ describe('exitReasonInJournal', () => {
     [
       'a command before it that is not there',
       ['etcd.service: Control process exited, code=exited, status=203/EXEC'],
-      'could not be started by systemd (203/EXEC: its program is missing or may not be executed: is it in bin-dir, on a file system without noexec, allowed by SELinux, and made for this machine)',
+      'could not be started by systemd (203/EXEC: its binary is missing or may not be executed: is it in bin-dir, on a file system without noexec, allowed by SELinux, and made for this machine)',
       '',
     ],
     [

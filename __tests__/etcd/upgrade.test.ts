@@ -20,30 +20,30 @@ describe('an upgrade that etcd allows', () => {
   it.each<[from: string[], to: string, minor: boolean, notes: RegExp[]]>([
     [['3.6.14'], '3.6.14', false, []],
     [['3.5.16', '3.5.16', '3.5.16'], '3.5.30', false, []],
-    [['3.4.23'], '3.5.16', true, [/none can go back to 3\.4/, /authentication/]],
-    [['3.4.10'], '3.5.16', true, [/none can go back/, /3\.4\.22 or later/, /authentication/]],
-    [['3.5.33'], '3.6.14', true, [/none can go back to 3\.5/, /v2 API/]],
-    [['3.5.26'], '3.6.5', true, [/none can go back/, /3\.5\.32 or later on all/, /v2 API/]],
-    [['3.6.11'], '3.7.0', true, [/none can go back to 3\.6/, /--snapshot-count/]],
+    [['3.4.23'], '3.5.16', true, [/none can downgrade to 3\.4/, /authentication/]],
+    [['3.4.10'], '3.5.16', true, [/none can downgrade/, /3\.4\.22 or later/, /authentication/]],
+    [['3.5.33'], '3.6.14', true, [/none can downgrade to 3\.5/, /v2 API/]],
+    [['3.5.26'], '3.6.5', true, [/none can downgrade/, /3\.5\.32 or later on all/, /v2 API/]],
+    [['3.6.11'], '3.7.0', true, [/none can downgrade to 3\.6/, /--snapshot-count/]],
     [
       ['3.6.14'],
       '3.7.1',
       true,
-      [/none can go back to 3\.6/, /not start on 3\.7 before it has taken a raft snapshot/],
+      [/none can downgrade to 3\.6/, /not start on 3\.7 before it has taken a raft snapshot/],
     ],
-    [['3.6.14'], '3.7.3', true, [/none can go back to 3\.6/, /deploy 3\.6 with a low --snapshot-count/]],
+    [['3.6.14'], '3.7.3', true, [/none can downgrade to 3\.6/, /deploy 3\.6 with a low --snapshot-count/]],
     // These read what 3.5 has left in the log.
-    [['3.6.14'], '3.7.4', true, [/none can go back to 3\.6/]],
-    [['3.6.11'], '3.7.10', true, [/none can go back to 3\.6/]],
+    [['3.6.14'], '3.7.4', true, [/none can downgrade to 3\.6/]],
+    [['3.6.11'], '3.7.10', true, [/none can downgrade to 3\.6/]],
     // Interrupted: goes on.
-    [['3.6.14', '3.5.33', '3.5.33'], '3.6.14', true, [/none can go back/, /v2 API/]],
+    [['3.6.14', '3.5.33', '3.5.33'], '3.6.14', true, [/none can downgrade/, /v2 API/]],
     [['3.5.30', '3.5.16'], '3.5.30', false, []],
     // Interrupted: taken back while one never left.
-    [['3.6.14', '3.5.33'], '3.5.33', false, [/^m1 goes back from 3\.6\.14, .* still runs 3\.5/]],
-    [['3.6.14'], '3.6.13', false, [/^m1 goes back from 3\.6\.14 to 3\.6\.13: fixes/]],
-    [['3.5.16'], '3.5.5', false, [/goes back/, /3\.5\.5 has .* bugs/]],
+    [['3.6.14', '3.5.33'], '3.5.33', false, [/^m1 is downgraded from 3\.6\.14, .* still runs 3\.5/]],
+    [['3.6.14'], '3.6.13', false, [/^m1 is downgraded from 3\.6\.14 to 3\.6\.13: fixes/]],
+    [['3.5.16'], '3.5.5', false, [/is downgraded/, /3\.5\.5 has .* bugs/]],
     // One whose version is not known does not hide the others.
-    [['', '3.5.33'], '3.6.14', true, [/none can go back/, /v2 API/]],
+    [['', '3.5.33'], '3.6.14', true, [/none can downgrade/, /v2 API/]],
   ])('%j to %s', (from, to, minor, notes) => {
     const judgement = judge(from, to)
     expect(judgement).toMatchObject({ ok: true, minor })
@@ -53,7 +53,7 @@ describe('an upgrade that etcd allows', () => {
   })
 
   it('says less where more is known', () => {
-    const one = [expect.stringContaining('none can go back')]
+    const one = [expect.stringContaining('none can downgrade')]
     expect(judge(['3.4.45'], '3.5.33', { facts: { authentication: false } })).toMatchObject({ notes: one })
     expect(judge(['3.5.33'], '3.6.14', { facts: { v2: [v2('m1', 'none')] } })).toMatchObject({ notes: one })
   })
@@ -83,8 +83,8 @@ describe('an upgrade that is refused', () => {
     [['3.5.16'], '3.5.1', /3\.5\.1 can end up with different data/, '3.5.16 3.5.33'],
     [['3.5.33'], '3.6.4', /3\.6\.4 may not start/, '3.5.33 3.6.15'],
     [['3.6.14'], '3.5.33', /changes the format of the data, and allow-downgrade is not set/, ''],
-    [['3.7.1'], '3.5.33', /goes back one minor version at a time, and 3\.7 to 3\.5 skips 3\.6/, ''],
-    [['3.5.33'], '3.4.45', /cannot go back from 3\.5 to 3\.4/, ''],
+    [['3.7.1'], '3.5.33', /is downgraded one minor version at a time, and 3\.7 to 3\.5 skips 3\.6/, ''],
+    [['3.5.33'], '3.4.45', /cannot downgrade from 3\.5 to 3\.4/, ''],
     [['3.7.1'], '3.8.0', /no rule is known for an upgrade from 3\.7\.1 to 3\.8\.0/, ''],
     [['3.3.27'], '3.4.45', /no rule is known/, ''],
     [['', ''], '3.6.14', /no member reports/, ''],
@@ -105,7 +105,7 @@ describe('an upgrade that is refused', () => {
     const facts = { authentication: true }
     expect(judge(['3.4.45'], '3.5.33', { facts })).toEqual({
       ok: false,
-      reason: expect.stringContaining('authentication is switched on'),
+      reason: expect.stringContaining('authentication is enabled'),
       path: [],
       next: expect.stringMatching(/authentication: false, .* authentication: true/),
     })
@@ -136,7 +136,7 @@ describe('an upgrade that is refused', () => {
     expect(judge(['3.5.30', '3.5.30', '3.5.30'], '3.6.14', { facts })).toMatchObject({
       ok: true,
       notes: [
-        expect.stringContaining('none can go back'),
+        expect.stringContaining('none can downgrade'),
         expect.stringContaining('3.5.32 or later on all members'),
         expect.stringMatching(/^m1: no data .* in the store, but only etcdutl of 3\.5\.32 .* the log/),
         expect.stringMatching(/^m2, m3: could not check .* \(its disk is away; nothing was checked\)/),

@@ -103,7 +103,7 @@ describe('advice on an unhealthy cluster', () => {
         { ...verdict([], ill(DOWN)), problems: texts.map((text) => ({ kind: 'down', text })) },
         hosts,
       )
-    const off = `etcd-2 is unhealthy: ${DOWN} (its own host could not ask it; ${HOST_MAY_BE_OFF})`
+    const off = `etcd-2 is unhealthy: ${DOWN} (its own host could not query it; ${HOST_MAY_BE_OFF})`
     expect(adviceOn(off)).toBe('check that each host that could not ask is switched on, and can be reached')
     expect(adviceOn(off, DOWN)).toBe(
       `${adviceOn(off)}; look at systemctl status and journalctl of the other members named here`,

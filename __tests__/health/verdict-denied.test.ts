@@ -45,7 +45,7 @@ describe('a verdict without the statuses, which etcd denies', () => {
 
   it.each([
     ['an endpoint of another cluster', withLast(denied(2, 'abc')), ANY, 'cluster'],
-    ['another cluster than the expected one', all, { ...ANY, clusterId: 'abc' }, 'cluster'],
+    ['a different cluster than expected', all, { ...ANY, clusterId: 'abc' }, 'cluster'],
     ['an alarm', { ...all, alarms: ok([{ memberId: IDS[0]!, alarm: 'NOSPACE' }]) }, ANY, 'alarm'],
     ['alarms that cannot be read', { ...all, alarms: failed('context deadline exceeded') }, ANY, 'unread'],
     [

@@ -31,7 +31,7 @@ describe('how the members that a member works with differ from the list', () => 
   ])('%o', (now, says) => {
     const mismatch = findRaftMismatch(nameOf(0), { now: { learners: [], ...now } }, LISTED)
     expect(mismatch).toMatchObject({ member: nameOf(0), works: 'no' })
-    expect(mismatch?.says.replace('works with old members: ', '')).toMatch(says)
+    expect(mismatch?.says.replace('uses an outdated member list: ', '')).toMatch(says)
   })
 
   it('names a learner that has a vote', () => {
@@ -54,7 +54,7 @@ describe('a verdict with the members that each member works with', () => {
     expect(verdict.problems).toEqual([
       {
         kind: 'raft',
-        text: expect.stringMatching(/^etcd-10\.0\.0\.2 works with old members: it leaves out /),
+        text: expect.stringMatching(/^etcd-10\.0\.0\.2 uses an outdated member list: it leaves out /),
       },
     ])
     expect(healthAdvice(verdict, { askedFrom: 'hosts' })).toMatch(

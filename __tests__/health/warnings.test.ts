@@ -39,7 +39,7 @@ it('a full database is reported once, as its alarm', () => {
 it.each([
   ['NOSPACE', /has raised the alarm NOSPACE: .* accepts no writes; .*compact.*defrag.*disarm/],
   ['CORRUPT', /alarm CORRUPT: .*do not restart, remove or replace any member/],
-  ['alarm 7', /alarm alarm 7; look at the journal/],
+  ['alarm 7', /alarm alarm 7; check the journal/],
 ])('explains the alarm %s', (alarm, warning) => {
   expect(alarmWarnings(verdictOn({}, withAlarms({ memberId: IDS[0]!, alarm })), '')).toEqual([
     expect.stringMatching(warning),
@@ -78,7 +78,7 @@ it('names a cluster version below the releases, unless the run may just have cha
 it('names a member whose next restart brings old members back, and a downgrade that was left enabled', () => {
   const atOdds = [
     { member: 'etcd-1', works: 'until-restart', says: 'would come back with old members' },
-    { member: 'etcd-2', works: 'no', says: 'works with old members' },
+    { member: 'etcd-2', works: 'no', says: 'uses an outdated member list' },
   ] as const
   expect(warnings({ atOdds }, withStatus(0, { downgradeTo: '3.5.0' }))).toEqual([
     'etcd-1 would come back with old members: to prevent that, run deploy before you restart it',

@@ -23,7 +23,7 @@ it.skipIf(process.getuid?.() !== 0).each([
   writeFileSync(dropIn, `${request}\n`)
   writeFileSync(join(folder, 'systemctl'), SYSTEMCTL, { mode: 0o755 })
   const { code, stderr } = await localSession().run({
-    label: 'set the data aside',
+    label: 'rename the data directory',
     script: `PATH=${folder}:$PATH\n${sh['destroy-data']}`,
     args: [`${folder}/state`, `${folder}/units`, 'etcd', `${folder}/data`, '', 'c1', 'now', 'set-aside', ''],
     timeoutMs: 30_000,

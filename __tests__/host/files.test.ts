@@ -70,7 +70,7 @@ describe.each(SHELLS)('putFiles under $name', ({ argv }) => {
 
   it('names the folder that is missing', async () => {
     await expect(putFiles(session, [fileOf('no/such', 'x')])).rejects.toThrow(
-      /its folder .*\/no does not exist/,
+      /its directory .*\/no does not exist/,
     )
   })
 

@@ -32,7 +32,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('an unconfirmed change un
     expect(readdirSync(host.state)).toEqual(['outcome'])
     expect(host.leftovers()).toEqual([])
     expect(await host.confirm()).toBe('reverted')
-    await expect(host.swap()).rejects.toThrow(/the timer .* is not running/)
+    await expect(host.swap()).rejects.toThrow(/the rollback timer is not running/)
   })
 
   test('leaves alone what it did not touch: a CA that is put there anew passes for one that no process has read', async () => {
@@ -119,8 +119,8 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('an unconfirmed change un
     writeFileSync(join(host.state, 'outcome'), 'reverting\n')
     put(host.unit, 'half\n')
     expect(await host.where()).toBe('reverting')
-    await expect(host.confirm()).rejects.toThrow(/the host is already reverting it/)
-    await expect(host.arm()).rejects.toThrow(/still being reverted/)
+    await expect(host.confirm()).rejects.toThrow(/the host is already rolling it back/)
+    await expect(host.arm()).rejects.toThrow(/still being rolled back/)
     expect(await host.revert()).toBe('reverted')
     expect(host.world()).toEqual(before)
   })
@@ -172,7 +172,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('an unconfirmed change un
     )
     expect(await host.where()).toBe('none')
     expect(host.world()).toEqual(before)
-    await expect(host.swap()).rejects.toThrow(/the timer .* is not running/)
+    await expect(host.swap()).rejects.toThrow(/the rollback timer is not running/)
     expect(existsSync(join(host.systemd.units, 'etcd-deploy-revert-etcd.service'))).toBe(false)
   })
 

@@ -147,7 +147,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('snapshots under $name', 
     ['empty', Buffer.alloc(0)],
   ])('does not keep one that is %s', async (_name, bytes) => {
     await expect(keep(folder, 'etcd-c1-20260101T000000Z-rev7.db', [], bytes)).rejects.toThrow(
-      /cannot keep the snapshot: the file does not match the digest that etcd sent with it/,
+      /cannot keep the snapshot: the file does not match the checksum that etcd sent with it/,
     )
     expect(readdirSync(folder).filter((name) => !name.startsWith('.'))).toEqual([])
   })
@@ -170,7 +170,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('snapshots under $name', 
           const other = Buffer.from(cut ? whole.subarray(0, place) : whole)
           if (!cut) other[place]! ^= by
           writeFileSync(saved, other)
-          await expect(checkSnapshot(session, saved)).rejects.toThrow(/the digest that etcd sent with it/)
+          await expect(checkSnapshot(session, saved)).rejects.toThrow(/the checksum that etcd sent with it/)
         },
       ),
       { numRuns: IS_LONG_RUN ? 10 : 4 },

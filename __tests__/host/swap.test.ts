@@ -60,7 +60,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('a prepared change under 
     expect(host.leftovers()).toEqual([])
     expect(readdirSync(join(host.systemd.units, 'multi-user.target.wants'))).toEqual([])
     await host.confirm()
-    await expect(host.revert()).rejects.toThrow(/cannot revert the change: it was already confirmed/)
+    await expect(host.revert()).rejects.toThrow(/cannot roll back the change: it was already confirmed/)
   })
 
   test.each([

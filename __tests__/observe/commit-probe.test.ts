@@ -91,7 +91,7 @@ describe('measureCommitLatency', () => {
   })
 
   it.each([
-    ['is switched off', [404, {}], /switched off/],
+    ['is disabled', [404, {}], /disabled/],
     ['refuses (3.5)', [503, { error: 'tls: bad certificate', message: 'x' }], /^tls: bad certificate$/],
     ['refuses (3.6)', [403, { message: 'permission denied', code: 7 }], /^permission denied$/],
     ['says nothing of a lease', [200, { hello: 1 }], /names no lease/],

@@ -140,7 +140,7 @@ describe('compareData', () => {
     [
       'a member with entries that the leader does not have',
       [{}, { statuses: [{ raftAppliedIndex: '600', raftIndex: '600', revision: '180' }] }],
-      'b has applied 600 entries of the log, a leads and has only 500 of them',
+      'b has applied 600 entries of the log, a is the leader and has only 500 of them',
     ],
     [
       'a revision read too early once',

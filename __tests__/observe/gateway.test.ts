@@ -144,7 +144,7 @@ describe('gatewayReader', () => {
 
   it.each([
     ['a refusal', '{"error":"auth: user name is empty", "code":3}', 400, /^auth: user name is empty$/],
-    ['no gateway', '404 page not found', 404, /^its JSON gateway is switched off$/],
+    ['no gateway', '404 page not found', 404, /^its JSON gateway is disabled$/],
     ['something else that answers', '<html>', 200, /^cannot read the answer of etcdctl endpoint status/],
     ['an object that is none of its own', '{}', 200, /^cannot read the answer of etcdctl endpoint status/],
     ['silence', undefined, 200, /^no answer within 0\.05 s$/],

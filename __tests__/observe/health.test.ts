@@ -167,7 +167,7 @@ describe('probeHealth', () => {
     const answers = await probeHealth({ endpoints: atHome, from: [first!.run, lost, place().run] })
     expect(answers.endpoints.map(({ health }) => health.ok && health.value.cause)).toEqual([
       '',
-      `${REFUSED}; its own host could not ask it: the connection is lost; a firewall may close its client port to the other hosts, or the host is off`,
+      `${REFUSED}; its own host could not query it: the connection is lost; a firewall may close its client port to the other hosts, or the host is off`,
       REFUSED,
     ])
   })

@@ -22,13 +22,13 @@ describe('checkAuthority refuses', () => {
   const oldEncrypted = openssl(['rsa', '-traditional', '-aes128', '-passout', 'pass:x'], key)
 
   it.each([
-    ['an empty ca-cert', '', key, now, ['ca-cert is empty; what it comes from is probably not set']],
+    ['an empty ca-cert', '', key, now, ['ca-cert is empty; its secret or variable is probably not set']],
     [
       'an empty ca-key',
       root.certPem,
       ' \n',
       now,
-      ['ca-key is empty; what it comes from is probably not set'],
+      ['ca-key is empty; its secret or variable is probably not set'],
     ],
     ['words', 'x', 'y', now, ['ca-cert is not PEM; expected', 'ca-key is not PEM; expected']],
     [

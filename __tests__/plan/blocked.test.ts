@@ -97,7 +97,7 @@ describe('a cluster whose members hold different data', () => {
     expect(findingsOf(plan)).toMatchObject([
       { kind: 'unexpected-cluster', problem: mentioning(cluster.clusterId, 'abc') },
     ])
-    expect(plan.summary).toMatchInlineSnapshot(`"the hosts belong to another cluster than the expected one"`)
+    expect(plan.summary).toMatchInlineSnapshot(`"the hosts belong to a different cluster than expected"`)
   })
 })
 

@@ -94,7 +94,7 @@ describe('the stages of a plan', () => {
       .flatMap(({ items }) => items.map(({ reason }) => reason))
     expect(reasons).toEqual([
       'an earlier run left its change unconfirmed',
-      'an earlier run left its change unconfirmed, and a different one is planned: it is reverted',
+      'an earlier run left its change unconfirmed, and a different one is planned: it is rolled back',
     ])
   })
 

@@ -79,7 +79,7 @@ describe('replay', () => {
 
   it('makes that of a way over several minors once more', () => {
     const { same, lines } = replay(reportOf(running('3.4.23', '3.4.23', '3.4.23')))
-    expect(lines.join('\n')).toMatch(/then, in the same run: bring it from 3\.5\.33 to 3\.6\.14/)
+    expect(lines.join('\n')).toMatch(/then, in the same run: upgrade it from 3\.5\.33 to 3\.6\.14/)
     expect(lines.at(-1)).toBe(SAME)
     expect(same).toBe(true)
   })

@@ -109,7 +109,7 @@ export const reverted = (): Outcome => {
       where: second,
       what: 'it did not become healthy after its restart',
       why: 'etcd exited',
-      state: 'it was reverted',
+      state: 'it was rolled back',
       next,
     },
   }

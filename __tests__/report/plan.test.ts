@@ -80,7 +80,7 @@ describe('plans as people read them', () => {
       [
         '- delete older releases on all 3 hosts: only 3.4.23, 3.5.33',
         '- delete older releases on all 3 hosts: only 3.5.33, 3.6.14',
-        '2. then, in the same run: bring it from 3.5.33 to 3.6.14: restart all 3 members, one at a time',
+        '2. then, in the same run: upgrade it from 3.5.33 to 3.6.14: restart all 3 members, one at a time',
       ],
     ],
     ['renewal', 'change', ['Restarts: none', '~ renew certificate of all 3 members, one at a time']],
@@ -122,7 +122,7 @@ describe('plans as people read them', () => {
 
   it('show each later step under a heading', () => {
     expect(pageOf(PLANS['two minors'])).toMatch(
-      /#### Step 2: bring it from 3\.5\.33 to 3\.6\.14: restart all 3 members/,
+      /#### Step 2: upgrade it from 3\.5\.33 to 3\.6\.14: restart all 3 members/,
     )
   })
 

@@ -74,7 +74,7 @@ describe('abortedRunFailure', () => {
   controller.abort(reason)
   const { signal } = controller
   const part = { at: 'during "Bootstrap the cluster"', changed: true }
-  const again = 'run it again: it looks at the hosts first and continues from there'
+  const again = 'run it again: it inspects the hosts first and continues from there'
   const sendFailure = new Failure({ what: 'could not send etcd', where: 'etcd-1', state: 'unknown there' })
 
   it.each<[string, unknown, { at: string; changed: boolean } | undefined, string]>([

@@ -43,7 +43,7 @@ describe('a certificate that is due is warned of, with what renews it:', () => {
     const caChange = { step: 'trust', oldPem: ca.certPem } as const
     for (const days of [10, 20]) {
       expect(expiryWarning(pems(days), { ...certificates, caChange }, now)).toMatch(
-        /finish the change of the CA before that/,
+        /finish the CA rotation before that/,
       )
     }
   })

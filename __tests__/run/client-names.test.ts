@@ -22,7 +22,7 @@ const judge = (client: Omit<ClientAsked, 'folder'>, flag = '--name=a', more: Par
 it("a client gets the members' name with a warning, unless the peer port is limited to it", async () => {
   const limit = `--peer-cert-allowed-cn=${name}`
   expect(await judge({ name })).toEqual([mentioning('cannot tell that client from a member')])
-  await expect(judge({ name }, limit)).rejects.toThrow('would pass for a member')
+  await expect(judge({ name }, limit)).rejects.toThrow('would impersonate a member')
   expect(await judge({ name: 'app' }, limit)).toEqual([])
 })
 

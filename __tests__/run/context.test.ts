@@ -32,9 +32,9 @@ describe('rollListener', () => {
     listener.began?.('', 'compare data')
     expect(live).toEqual([
       '',
-      'etcd-2: becoming healthy',
-      'etcd-2: becoming healthy: it sees no leader',
-      'etcd-2: becoming healthy',
+      'etcd-2: waiting for it to become healthy',
+      'etcd-2: waiting for it to become healthy: it sees no leader',
+      'etcd-2: waiting for it to become healthy',
       '',
       '',
       "comparing the members' data",
@@ -96,7 +96,7 @@ describe('rollListener', () => {
 
   it('passes decisions on as notices', () => {
     const { listener, notices } = setUp()
-    listener.decided?.('leadership moved from a to b')
-    expect(notices).toEqual([expect.stringMatching(/^leadership moved from a to b at [\d:]{8} UTC$/)])
+    listener.decided?.('leadership transferred from a to b')
+    expect(notices).toEqual([expect.stringMatching(/^leadership transferred from a to b at [\d:]{8} UTC$/)])
   })
 })

@@ -64,7 +64,7 @@ describe('decide', () => {
     // What is planned for files that may go back is not the plan of this run.
     expect(run.progress).toMatchObject({ plan: undefined, planDigest: undefined })
     expect(lines).toEqual([
-      `confirm or revert ${hosts.map(({ member }) => member).join(', ')}: an earlier run left its change unconfirmed`,
+      `confirm or roll back ${hosts.map(({ member }) => member).join(', ')}: an earlier run left its change unconfirmed`,
       'the rest is planned after that',
     ])
     expect(() => decideNextStep(run, w.convergedWorld)).toThrow('expect-plan')

@@ -6,7 +6,7 @@ it.each([
   [
     'etcdserver: authentication failed, invalid user ID or password',
     'refuses the login',
-    'the cluster does not let this action in',
+    'the cluster denies access to this action',
   ],
 ])('words a member that says %s', (reason, verb, last) =>
   expect(clusterLines({ cluster: undefined, silent: [{ member: 'a', reason }] })).toEqual([

@@ -124,13 +124,13 @@ describe('a file on the runner', async () => {
   it('names the input that is missing', async () => {
     await expect(prepare(store('a.db', SEALED))).rejects.toThrow('set snapshot-identity')
     await expect(prepare(store('db', DATABASE))).rejects.toThrow('set allow-unhashed-snapshot: true')
-    await expect(prepare(folder)).rejects.toThrow('it is a folder with 2 entries')
+    await expect(prepare(folder)).rejects.toThrow('it is a directory with 2 entries')
   })
 
   it('is accepted without a digest if that is allowed, with a warning', async () => {
     const choose = await prepare(store('db', PADDED), { 'allow-unhashed-snapshot': 'true' })
     expect((await choose([], { clusterId: '' })).snapshot).toMatchObject({ hasHash: false, minor: '3.5' })
-    expect(logged).toContain('db has no digest, so damage in it could go unnoticed')
+    expect(logged).toContain('db has no checksum, so damage in it could go unnoticed')
   })
 })
 

@@ -37,7 +37,7 @@ const siteOf = (member: string, { show, journal = '', log = 'there' }: Host): Si
     member,
     layout: w.desired.layout,
     run: ({ label, args }: { label: string; args?: readonly string[] }) => {
-      const stdout = label.startsWith('look at ')
+      const stdout = label.startsWith('inspect ')
         ? show.join('\n')
         : label.includes('log of the member')
           ? log
@@ -152,7 +152,7 @@ describe('a failed bootstrap', () => {
   })
 
   it.each([
-    ['203/EXEC', '(203/EXEC: its program is missing or may not be executed'],
+    ['203/EXEC', '(203/EXEC: its binary is missing or may not be executed'],
     ['209/STDOUT', '(209/STDOUT: its standard output could not be opened'],
     ['216/GROUP', '(216/GROUP: its group could not be set'],
     ['217/USER', '(217/USER: its user could not be set'],

@@ -199,12 +199,12 @@ describe('requireTools', () => {
     withFolder(async (folder) => {
       put(folder, 'tar', 0o644)
       await expect(requireTools(['tar', 'gzip', 'timeout'], folder)).rejects.toThrow(
-        `this machine lacks tar and gzip and timeout: no folder of its PATH (${folder}) has them; no endpoint was asked; ` +
+        `this machine lacks tar and gzip and timeout: no directory in its PATH (${folder}) has them; no endpoint was queried; ` +
           'install tar and gzip and coreutils on this machine, or correct its PATH.',
       )
     }))
 
   it('says so of a runner without PATH', async () => {
-    await expect(requireTools(['timeout'], undefined)).rejects.toThrow('no folder of its PATH () has it')
+    await expect(requireTools(['timeout'], undefined)).rejects.toThrow('no directory in its PATH () has it')
   })
 })

@@ -222,7 +222,7 @@ describe('ca-sign-command', () => {
       'fails',
       'cat >/dev/null; echo "permission denied" >&2; exit 2',
       {},
-      'exit status 2; it said: permission denied;',
+      'exit status 2; it printed: permission denied;',
     ],
     ['does not read its request', 'exit 5', { request: 'x'.repeat(1e6) }, 'it ended with exit status 5;'],
     ['answers late', 'sleep 60', { timeoutMs: 300 }, 'it did not end within 300 ms;'],

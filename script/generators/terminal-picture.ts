@@ -79,7 +79,7 @@ export const firstDayPicture = (day: Scenes): string =>
     abridged(day.status, /^(?:MEMBER|etcd-|Cluster ID|Newest|3 of 3|$)/),
     abridged(day.put, /^OK/),
     day.edit,
-    abridged(day.upgrade, /^(?:Plan for|Do this|== Roll|restarting|note: leadership|in all)|: stopped at/),
+    abridged(day.upgrade, /^(?:Plan for|Do this|== Roll|restarting|note: leadership|total)|: stopped at/),
     abridged(day.backup, /^a snapshot/),
     abridged(day.mishap, /^1$/),
     abridged(day.restore, /^(?:Plan for|Do this|1 key restored)/),

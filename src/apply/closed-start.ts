@@ -118,7 +118,7 @@ const trialStartCommand = (
 const restoreCheckFailure = (
   why: string,
   where?: string,
-  next = 'look at the disks of the hosts (dmesg), then run again',
+  next = 'check the disks of the hosts (dmesg), then run again',
 ): Failure => new Failure({ what: 'the restored members failed their check', where, why, next })
 
 /**

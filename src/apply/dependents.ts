@@ -31,7 +31,7 @@ const hostsWithDependentUnits = ({ observed, hosts }: StageContext): readonly Ho
 
 /** Returns the advice for units that a second run could not start either. */
 const adviceOnUnitsLeftDown = (serviceName: string): string =>
-  `read the journal of each unit there (journalctl -u UNIT) and start it; if they may stay down, say so there as root: rm ${STATE_DIR}/${serviceName}/dependents-down`
+  `read the journal of each unit there (journalctl -u UNIT) and start it; if they may stay down, run there as root: rm ${STATE_DIR}/${serviceName}/dependents-down`
 
 /** Checks whether a systemd `ActiveState` is that of a unit that runs. */
 const isRunningState = (state: string): boolean => state === 'active' || state === 'reloading'

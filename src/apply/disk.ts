@@ -47,7 +47,7 @@ export const startDiskCheck = (
     }
     if (measured.ok && measured.value.p99 > SLOW_MS) {
       warn(
-        `${member.name}: ${clause}: above ${SLOW_MS} ms, leaders change under load; wal-dir puts the log on a faster disk`,
+        `${member.name}: ${clause}: above ${SLOW_MS} ms, load can trigger leader elections; wal-dir puts the log on a faster disk`,
       )
     } else say(`${member.name}: ${clause}`)
   }

@@ -101,7 +101,7 @@ export const requireEtcdAcceptsKeptPair = async (
 }
 
 const KEPT_ADVICE =
-  'if the fault is in the CA, correct ca-cert; otherwise reissue the certificates first: deploy with the current version and ca-cert and another certificate-key'
+  'if the problem is in the CA, correct ca-cert; otherwise reissue the certificates first: deploy with the current version and ca-cert and another certificate-key'
 
 type Trial =
   | { readonly kind: 'accepted'; readonly took: string }

@@ -36,7 +36,7 @@ export const sendRelease = async (
   const { path, sha256, size, arch } = await materials.archiveFor(machine, release.version)
   const place = { binDir: layout.binDir, version: release.version, sha256 }
   if (!isMissing && (await releaseInstalled(site, place)))
-    debug(`${member.name}: etcd ${release.version} is already there`)
+    debug(`${member.name}: etcd ${release.version} is already installed`)
   else {
     const timeoutMs = timeForBytes(size, MIN_UPLOAD_RATE)
     const onBytes = (bytes: number): void =>

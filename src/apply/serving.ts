@@ -81,7 +81,7 @@ const exitFailure = ({ member, site }: HostContext, state: ServiceState): Failur
     what: `etcd did not start`,
     where: `${member.name} (${site.target})`,
     why: `systemd reports ${state.activeState}/${state.subState}, result ${state.result || 'unknown'}`,
-    next: `see the last lines of its journal (journalctl -u ${site.layout.serviceName}) in the log and fix what it names`,
+    next: `see the last lines of its journal (journalctl -u ${site.layout.serviceName}) in the log and fix the reported error`,
     member: member.name,
   })
 

@@ -137,11 +137,11 @@ export const requireTestRestoreMatches = async (snapshot: SnapshotToProve): Prom
   const explain = ({ why, isRejected, next }: ScratchRefusal): Failure => {
     if (!isRejected) {
       const otherwise = verify === 'restore' ? 'or set snapshot-verify to digest' : 'then run again'
-      return fail(`it could not be tried: ${why}`, next ?? `fix that, ${otherwise}`)
+      return fail(`it could not be tested: ${why}`, next ?? `fix that, ${otherwise}`)
     }
     return isDamagedSnapshotError(why)
       ? fail(`etcd does not start on it: ${why}`, DAMAGED_NEXT, [DAMAGED])
-      : fail(`etcd does not start on it: ${why}`, 'look at the disk there (dmesg), then run again')
+      : fail(`etcd does not start on it: ${why}`, 'check the disk there (dmesg), then run again')
   }
   const request = { path: saved, pair: await scratchPair(), stepMs, explain }
   const restored = await withNewSnapshotRestored(site, request, async (etcdctl) => {
@@ -331,7 +331,7 @@ export const takeSnapshot = async (
       where: site.member,
       why: withoutQuotedRecord(answer.reason),
       state: UNTOUCHED,
-      next: explainStderr(answer.reason)?.next ?? 'look at the disk and the journal there, then run again',
+      next: explainStderr(answer.reason)?.next ?? 'check the disk and the journal there, then run again',
       ...(isDamagedSnapshotError(answer.reason) && { next: DAMAGED_NEXT, kinds: [DAMAGED] }),
     })
   }

@@ -94,11 +94,11 @@ export const moveLeadership = async (
   const access = { endpoint: from.clientUrl, commandTimeoutMs: consensusTimeoutMs(requestMs) }
   const failure = (why: string): Failure =>
     new Failure({
-      what: `cannot move the leadership to ${to.name}`,
+      what: `cannot transfer leadership to ${to.name}`,
       where: from.name,
       why,
       state: 'no member was restarted for it',
-      next: adviceOnAuthenticationError(why) ?? 'look at the health of both members, then run again',
+      next: adviceOnAuthenticationError(why) ?? 'check the health of both members, then run again',
     })
 
   const moved = toAnswer(await runEtcdctl(site, moveLeader(access, to.id)), () => undefined)
@@ -195,7 +195,7 @@ const memberListChangeFailure = ({ member }: MemberAccess, why: string): Failure
     what: 'cannot change the member list',
     where: member.name,
     why,
-    next: adviceOnAuthenticationError(why) ?? 'look at the health of the members, then run again',
+    next: adviceOnAuthenticationError(why) ?? 'check the health of the members, then run again',
   })
 
 export interface SshWorld {

@@ -43,7 +43,7 @@ export const describeAlarm = (entry: AlarmEntry): string =>
 /** Returns advice on how to clear an alarm, as a clause. */
 export const alarmAdvice = (alarm: string): string =>
   ALARM_TEXTS[alarm]?.next ??
-  'look at the journal of that member, and run etcdctl alarm disarm once the cause is gone'
+  'check the journal of that member, and run etcdctl alarm disarm once the cause is gone'
 
 /**
  * Parses the alarms in the errors of members' statuses. Every member reports the alarms of all, so the result

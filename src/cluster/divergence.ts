@@ -156,7 +156,7 @@ const divergenceByLog = (rounds: readonly Round[]): Divergence | undefined => {
         members: [name],
         holds: `has applied ${status.raftAppliedIndex} entries of the log`,
       })),
-      { members: [leader.name], holds: `leads and has only ${committed} of them` },
+      { members: [leader.name], holds: `is the leader and has only ${committed} of them` },
     ],
   }
 }

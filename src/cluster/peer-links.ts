@@ -30,7 +30,7 @@ export const deadLinks = (
   })
 
 export const describeDeadLink = ({ from, to }: ReturnType<typeof deadLinks>[number]): string =>
-  `${from} has no live connection of its own to ${to.join(', ')}`
+  `${from} has no outgoing connection to ${to.join(', ')}`
 
 export const DEAD_LINK_ADVICE =
   'search its journal for "dial", then check firewalls and routes to the peer port, and proxy variables in its environment'

@@ -89,9 +89,9 @@ export const findRaftMismatch = (
 ): AtOdds | undefined => {
   const works = judgeRaftAgreement(seen, listed)
   if (works === 'no')
-    return { member, works, says: `works with old members: ${describeRaftMismatch(seen!.now!, listed)}` }
+    return { member, works, says: `uses an outdated member list: ${describeRaftMismatch(seen!.now!, listed)}` }
   if (works !== 'until-restart') return undefined
-  return { member, works, says: 'would come back from a restart with old members (a fault of etcd 3.6)' }
+  return { member, works, says: 'would restart with an outdated member list (a bug in etcd 3.6)' }
 }
 
 /** Advice on a member that works with old members. */

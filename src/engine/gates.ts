@@ -118,7 +118,7 @@ export const judgeLinks = (view: ClusterView, want: LinkRequirements): Verdict =
       return {
         ok: false,
         reason:
-          `it has no live connection of its own to ${to.name}; search its journal for "dial", then check firewalls and routes to ` +
+          `it has no outgoing connection to ${to.name}; search its journal for "dial", then check firewalls and routes to ` +
           `the peer port of ${to.name}, and proxy variables in its environment`,
         member: from.name,
         final: false,
@@ -335,7 +335,7 @@ const judgeRoomInDatabase = ({ members }: ClusterView, { task }: ClusterRequirem
 const judgeTimers = ({ members }: ClusterView, { except }: ClusterRequirements): Verdict => {
   const armed = members.find((member) => member.armed && !except.includes(member.name))
   return armed
-    ? finalRefusal('its host is about to revert it on its own: the timer is armed', armed.name)
+    ? finalRefusal('its host is about to roll it back automatically: the timer is armed', armed.name)
     : PASSED
 }
 

@@ -126,8 +126,8 @@ const requireHealthyAgain = async (work: EngineState, member: string, notPid?: n
     ...stop,
     what: `it did not become healthy after its ${wordsForTask(task).act}${late}`,
     why: await whyUnhealthy(work, member, verdict.reason, view),
-    state: 'this run changed none of its files, so it has nothing to revert',
-    next: 'look at its journal; if its settings were edited, correct them on every host, and restart its service there; once it is healthy, run again',
+    state: 'this run changed none of its files, so it has nothing to roll back',
+    next: 'check its journal; if its settings were edited, correct them on every host, and restart its service there; once it is healthy, run again',
   })
 }
 
@@ -138,12 +138,12 @@ const requireHealthyAgain = async (work: EngineState, member: string, notPid?: n
 const finishAndCloseTurn = async (work: EngineState, hosts: RestartHosts, member: string): Promise<void> => {
   await finishTurn(work, member)
   enterPhase(work, member, 'other services')
-  const stop = { what: 'the end of its turn could not be noted', member, shown: true }
+  const stop = { what: 'its progress marker could not be written', member, shown: true }
   const down = await callOrStop(work, stop, () => hosts.closeTurn(member))
   if (down === undefined) return
   throw rollFailure(work, {
     ...stop,
-    what: 'services that ran before the reboot do not run again',
+    what: 'services that ran before the reboot are still down',
     why: down.why,
     next: thenRunAgain(down.next),
     kinds: ['service-down'],
@@ -168,7 +168,7 @@ export const restartEngine = (hosts: RestartHosts): Engine<RollResult> =>
       else work.rolled.push(member)
       await finishAndCloseTurn(work, hosts, member)
     })
-    await waitForCluster(work, [], 'all members have had their turn, but the cluster is not healthy', false)
+    await waitForCluster(work, [], 'all members are done, but the cluster is not healthy', false)
     await requireSameData(work, `after the last ${act}`)
     return successResult(work)
   })
@@ -176,7 +176,7 @@ export const restartEngine = (hosts: RestartHosts): Engine<RollResult> =>
 /** Returns the engine that ends the turns of `members`, which an earlier run has restarted. */
 export const finishTurnsEngine = (hosts: RestartHosts, members: readonly string[]): Engine<void> =>
   defineEngine(async (work) => {
-    await waitForCluster(work, [], 'the cluster is not healthy, so the work of an earlier run stays open')
+    await waitForCluster(work, [], 'the cluster is not healthy, so the work of an earlier run remains unfinished')
     await requireNoEarlierRegression(work, { unfinished: members })
     for (const member of members) await finishAndCloseTurn(work, hosts, member)
   })

@@ -112,7 +112,7 @@ export const revertAndExplain = async (
     const kept = (await sendConfirmation(work, pending)) === 'confirmed'
     return rollFailure(work, {
       ...stop,
-      state: `it was not reverted because the cluster has moved to ${seen?.clusterVersion} and rejects the previous version${kept ? '' : '; the revert timer on its host could not be stopped and may still revert it'}`,
+      state: `it was not rolled back because the cluster has moved to ${seen?.clusterVersion} and rejects the previous version${kept ? '' : '; the rollback timer on its host could not be stopped and may still roll it back'}`,
     })
   }
   // Once the timer runs, a revert restarts any new process, whether this run or systemd has started it.
@@ -125,7 +125,7 @@ export const revertAndExplain = async (
     return rollFailure(work, {
       ...stop,
       blames: obstacle.member,
-      state: `it is running and was not reverted, because that would take a second member down while another one is unhealthy (${obstacle.reason})${kept ? '' : '; the revert timer on its host could not be stopped and may still revert it'}`,
+      state: `it is running and was not rolled back, because that would take a second member down while another one is unhealthy (${obstacle.reason})${kept ? '' : '; the rollback timer on its host could not be stopped and may still roll it back'}`,
     })
   }
   enterPhase(work, member, 'revert')
@@ -133,7 +133,7 @@ export const revertAndExplain = async (
   if (error !== undefined) {
     return rollFailure(work, {
       ...stop,
-      state: `it could not be reverted (${error}); ${describeTimer(work, pending)}`,
+      state: `it could not be rolled back (${error}); ${describeTimer(work, pending)}`,
     })
   }
   await pending.afterRevert?.()
@@ -144,7 +144,7 @@ export const revertAndExplain = async (
 
 /** Returns the clause that says when the host's timer will revert the member. */
 const describeTimer = ({ world }: EngineState, { armedUntil }: PendingChange): string =>
-  `its host reverts it on its own within ${formatDuration(Math.max(0, armedUntil - world.now()))}`
+  `its host rolls it back automatically within ${formatDuration(Math.max(0, armedUntil - world.now()))}`
 
 /** The reason not to revert a member. `silent`: its host does not respond, so it may be serving. */
 interface Obstacle {
@@ -198,9 +198,9 @@ export const awaitAndDescribeRevert = async (
   if (!verdict.ok) {
     const { reason, final } = verdict
     const why = work.cancelledAt === undefined ? await whyUnhealthy(work, member, reason, view) : reason
-    return `it was reverted, but ${final ? 'is still not healthy' : 'is not healthy yet'}: ${withoutStop(why)}`
+    return `it was rolled back, but ${final ? 'is still not healthy' : 'is not healthy yet'}: ${withoutStop(why)}`
   }
-  return `it was reverted and is healthy${version === undefined ? '' : ` with ${version}`}`
+  return `it was rolled back and is healthy${version === undefined ? '' : ` with ${version}`}`
 }
 
 /** Makes a call to a host up to `ATTEMPTS` times. Rejects with the last error. */
@@ -261,7 +261,7 @@ export const settleUnconfirmedMembers = async (
     const unconfirmed = work.task.members.some((member) => member.name === name && member.unconfirmed)
     if (!armed && !unconfirmed) continue
     if (work.signal.aborted)
-      throw cancelledBefore(work, `an earlier run's change of ${name} was confirmed or reverted`)
+      throw cancelledBefore(work, `an earlier run's change of ${name} was confirmed or rolled back`)
     enterPhase(work, name, 'earlier run')
     world.say(`${name} was left unconfirmed by an earlier run`)
     // The timer's real deadline is unknown here. The host's response to `disarm` decides.
@@ -275,8 +275,8 @@ export const settleUnconfirmedMembers = async (
     if (outcome === 'confirmed') continue
     const why =
       outcome === 'reverted'
-        ? 'its host has reverted it since'
-        : 'it was reverted because its process is older than the change, so the change cannot be checked'
+        ? 'its host has rolled it back since'
+        : 'it was rolled back because its process is older than the change, so the change cannot be checked'
     if (then === 'continue')
       throw rollFailure(work, { what: STILL_UNCONFIRMED, why, member: name, inHand: true, reverted: true })
     if (outcome === 'reverted') await recordRevert(work, pending)
@@ -307,7 +307,7 @@ const settleLeftover = async (
   // Without this answer, the health of an old process could confirm a certificate that it has never used.
   const change = await callWithRetries(work, async () => world.leftChange?.(member)).catch(
     (cause: unknown) => {
-      const state = 'its host reverts it on its own when its timer fires'
+      const state = 'its host rolls it back automatically when its timer fires'
       throw rollFailure(work, {
         what: STILL_UNCONFIRMED,
         why: errorClause(cause),
@@ -387,13 +387,13 @@ const revertWhenSafe = async (work: EngineState, pending: PendingChange): Promis
       ? PASSED
       : rest(view, index)
   const { verdict, cancelled } = await waitFor(work, judge, { until })
-  if (cancelled) throw cancelledBefore(work, `an earlier run's change of ${member} was reverted`)
+  if (cancelled) throw cancelledBefore(work, `an earlier run's change of ${member} was rolled back`)
   if (!verdict.ok) {
     throw rollFailure(work, {
-      what: `an earlier run left ${member} unconfirmed, and it cannot be reverted while the cluster is not healthy`,
+      what: `an earlier run left ${member} unconfirmed, and it cannot be rolled back while the cluster is not healthy`,
       ...refusalFacts(verdict),
       unsettled: member,
-      state: `the host of ${member} reverts it on its own when its timer fires`,
+      state: `the host of ${member} rolls it back automatically when its timer fires`,
     })
   }
   await revertLeftover(work, member)
@@ -404,7 +404,7 @@ const revertWhenSafe = async (work: EngineState, pending: PendingChange): Promis
 const revertLeftover = async (work: EngineState, member: string): Promise<void> => {
   const error = await tryRevert(work, member)
   if (error === undefined) return
-  const what = 'an earlier run left it unconfirmed, and it could not be reverted'
+  const what = 'an earlier run left it unconfirmed, and it could not be rolled back'
   throw rollFailure(work, { what, member, inHand: true, why: error })
 }
 
@@ -425,7 +425,7 @@ const recordCertificateRevert = async (work: EngineState, member: string): Promi
   const { world } = work
   work.revertedLeftovers.push(member)
   world.say(
-    `${member}: the new certificate was reverted because it is unknown whether the other members accept it`,
+    `${member}: the new certificate was rolled back because it is unknown whether the other members accept it`,
   )
   await world.audit(member, 'reverted').catch((error: unknown) => world.say(errorSentence(error)))
 }

@@ -203,7 +203,7 @@ const gateAndConfirm = async (
       inHand: true,
       why,
       shown: true,
-      state: `it was not reverted and stays on ${want.version}: the cluster moves to ${minorOf(want.version ?? '')} once its last member serves, and rejects the previous version`,
+      state: `it was not rolled back and stays on ${want.version}: the cluster moves to ${minorOf(want.version ?? '')} once its last member serves, and rejects the previous version`,
     })
   }
 }

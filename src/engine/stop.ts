@@ -44,7 +44,7 @@ const RENEWAL_WORDS: RollWords = {
 const RESTART_WORDS: RollWords = {
   ...ROLL_WORDS,
   done: 'restarted',
-  finished: 'healthy after their turn',
+  finished: 'done and healthy',
   none: 'this run has finished no member',
 }
 
@@ -179,7 +179,7 @@ export const rollFailure = (work: EngineState, stop: Stop): RollFailure => {
     state,
     work.rolled.length > 0 ? `${words.finished}: ${work.rolled.join(', ')}` : words.none,
     work.revertedLeftovers.length > 0
-      ? `reverted because an earlier run left it unconfirmed: ${work.revertedLeftovers.join(', ')}`
+      ? `rolled back because an earlier run left it unconfirmed: ${work.revertedLeftovers.join(', ')}`
       : undefined,
     unsettled.length > 0 ? `still unconfirmed from an earlier run: ${unsettled.join(', ')}` : undefined,
     untouched.length > 0 ? `not touched: ${untouched.join(', ')}` : undefined,

@@ -16,18 +16,18 @@ const SLACK_MS = 60_000
 const FILES_WORDS = {
   why: (cause: unknown) => causeFacts(cause).why,
   notSwapped: 'its new files could not be put in place',
-  tooLate: 'its host reverted it before it could be confirmed',
+  tooLate: 'its host rolled it back before it could be confirmed',
   notConfirmed: 'it became healthy but could not be confirmed',
   timerActs: (leftMs: number) =>
-    `reverts it on its own ${leftMs > 0 ? `within ${formatDuration(leftMs)}` : 'now'}`,
+    `rolls it back automatically ${leftMs > 0 ? `within ${formatDuration(leftMs)}` : 'now'}`,
 }
 
 const CERTIFICATE_WORDS: typeof FILES_WORDS = {
   why: errorClause,
   notSwapped: 'its new certificate could not be put in place',
-  tooLate: 'its host reverted its certificate before the new one could be confirmed',
+  tooLate: 'its host rolled back its certificate before the new one could be confirmed',
   notConfirmed: 'its new certificate is served but could not be confirmed',
-  timerActs: () => 'reverts to the old one on its own',
+  timerActs: () => 'rolls back to the old certificate automatically',
 }
 
 /**
@@ -55,7 +55,7 @@ export const armAndSwap = async (
   }
   pending.pid = await stepOrRevert(work, pending, {
     phase: 'arm',
-    what: 'the revert timer on its host could not be started',
+    what: 'the rollback timer on its host could not be started',
     call: () => world.arm(member, seconds),
   })
   if (work.cancelledAt === undefined) await beforeSwap?.(pending)

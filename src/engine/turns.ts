@@ -54,7 +54,7 @@ export const transferLeadership = async (
     const successor = successors[attempt % Math.max(1, successors.length)]
     if (successor === undefined) break
     if (work.signal.aborted)
-      throw cancelledBefore(work, `leadership was moved from ${member} to ${successor.name}`)
+      throw cancelledBefore(work, `leadership was transferred from ${member} to ${successor.name}`)
     enterPhase(work, member, 'hand over')
     try {
       await world.moveLeader(member, successor)
@@ -68,11 +68,11 @@ export const transferLeadership = async (
     if (!waited.verdict.ok) why ||= waited.verdict.reason
     const leader = findLeader(view)?.name
     if (leader !== undefined && leader !== member)
-      work.listener.decided?.(`leadership moved from ${member} to ${leader}`)
+      work.listener.decided?.(`leadership transferred from ${member} to ${leader}`)
   }
   if (findLeader(view)?.name !== member) return view
   throw rollFailure(work, {
-    what: `leadership could not be moved away from it before its ${wordsForTask(task).act}`,
+    what: `leadership could not be transferred away from it before its ${wordsForTask(task).act}`,
     member,
     why,
   })
@@ -254,7 +254,7 @@ export const finishTurn = async (work: EngineState, member: string): Promise<voi
 
 /** The facts of a failure because units that depend on etcd are down. */
 export const DEPENDENTS_DOWN = {
-  what: 'units that were stopped with etcd do not run again',
+  what: 'units that were stopped with etcd are still down',
   next: 'read the journal of each unit there (journalctl -u UNIT) and start it, then run again',
   kinds: ['dependent-unit-down'],
 } as const

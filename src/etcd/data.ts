@@ -146,7 +146,7 @@ export const parseV2Check = (result: EtcdctlResult): Omit<V2Fact, 'member'> => {
   const output = result.stdout.trim()
   if (/^No custom content found in both v2store and WAL/m.test(output)) return { kind: 'none', reason: '' }
   if (/^No custom content found/m.test(output)) {
-    return { kind: 'unread-log', reason: 'its etcdutl looks at the store only, not at the log' }
+    return { kind: 'unread-log', reason: 'its etcdutl checks only the store, not the log' }
   }
   return { kind: 'unknown', reason: output.split('\n')[0] || 'its etcdutl printed nothing' }
 }

@@ -16,7 +16,7 @@ export interface EtcdctlCall {
 export const readEtcdctlCall = (typed: readonly string[]): EtcdctlCall => {
   if (typed.length === 0)
     throw new Failure({
-      what: 'etcdctl gets only the words after --, and there are none',
+      what: 'etcdctl gets only the arguments after --, and there are none',
       next: 'write it as: etcd-deploy etcdctl [CLUSTER] -- member list',
     })
   const [endpoints, words]: [string[], string[]] = [[], []]

@@ -133,7 +133,7 @@ const judgeQuota = (settings: readonly EtcdFlag[], reported: Seen['quotaBytes'])
 
 /** Judges whether an etcd's open sockets and quota match its settings, and names what is unchecked. */
 export const judgeInForce = ({ settings, sockets, quotaBytes }: Seen): InForce => {
-  if (settings === undefined) return { faults: [], unchecked: ['whether its settings are in force'] }
+  if (settings === undefined) return { faults: [], unchecked: ['whether its settings are in effect'] }
   const parts = [judgeSockets(settings, sockets), judgeQuota(settings, quotaBytes)]
   return {
     faults: parts.flatMap(({ faults }) => faults),

@@ -107,7 +107,7 @@ const contentsRead = (reading: Reading, isSteady: boolean): DatabaseContents => 
   const leasesInUse = isSampled ? counts.leasedRevisions : table.leasesInUse()
   const estimates = [
     !isSteady &&
-      'all figures of keys, because the database changed under the reading, or a page could not be read',
+      'all key statistics, because the database changed while it was read, or a page could not be read',
     isSampled &&
       `the numbers of keys, the shares of history and the keys most often rewritten, which come from one key in ${table.oneIn()}`,
     isEstimate && 'the bytes of each prefix, which may be a little low, because there are very many prefixes',

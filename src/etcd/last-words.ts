@@ -5,7 +5,7 @@ import { jsonFields } from '../text.js'
  */
 const START_FAILURES: Readonly<Record<number, string>> = {
   200: 'it could not enter its working directory: does data-dir exist, and may its user enter it',
-  203: 'its program is missing or may not be executed: is it in bin-dir, on a file system without noexec, allowed by SELinux, and made for this machine',
+  203: 'its binary is missing or may not be executed: is it in bin-dir, on a file system without noexec, allowed by SELinux, and made for this machine',
   204: 'there was not enough memory to start it',
   205: 'a limit of the unit (Limit...=) is not allowed on this host',
   206: 'OOMScoreAdjust= could not be set',

@@ -37,7 +37,7 @@ export const allowing = (names: readonly string[]): string => [...new Set(names)
 
 /** Why a client should not have the members' common name, as a clause that follows the name. */
 export const PASSES_FOR_MEMBER =
-  "is the common name of the members' certificates, so that client would pass for a member at the peer port"
+  "is the common name of the members' certificates, so that client would impersonate a member at the peer port"
 
 /** Returns the clients whose certificate would have one of these common names. */
 export const clientsNamed = (

@@ -114,10 +114,10 @@ export const snapshotFileProblem = (
   if (size < expected && size !== expected - DIGEST_BYTES)
     return damaged(`it is cut off after ${size} of ${expected} bytes`)
   if (size % pageSize !== 0 && !digestMatches)
-    return damaged('it was altered or damaged, because it does not match the digest at its end')
+    return damaged('it was altered or damaged, because it does not match the checksum at its end')
   if (!digestMatches && !allowUnhashed) {
     return {
-      why: 'it has no digest at its end, like a database that was copied from a data directory, so damage could go unnoticed',
+      why: 'it has no checksum at its end, like a database that was copied from a data directory, so damage could go unnoticed',
       next: 'set allow-unhashed-snapshot: true if there is no better copy',
     }
   }

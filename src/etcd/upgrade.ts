@@ -67,15 +67,15 @@ const judgeDowngrade = (
   const from = minors.join(', ')
   if (target === '3.4' || target === '3.3') {
     return refuseUpgrade(
-      `this action cannot go back from ${from} to ${target}`,
+      `this action cannot downgrade from ${from} to ${target}`,
       'restore a snapshot that was taken before the upgrade into a new cluster: see docs/backup.md#restore-a-snapshot',
     )
   }
   const hop = HOPS.find((candidate) => candidate.to === minors.at(-1))
   if (hop !== undefined && hop.from !== target) {
     return refuseUpgrade(
-      `etcd goes back one minor version at a time, and ${from} to ${target} skips ${hop.from}`,
-      `go back to ${BEST_PATCH[hop.from] ?? hop.from} first${allowDowngrade ? '' : ', with allow-downgrade set to true'}`,
+      `etcd is downgraded one minor version at a time, and ${from} to ${target} skips ${hop.from}`,
+      `downgrade to ${BEST_PATCH[hop.from] ?? hop.from} first${allowDowngrade ? '' : ', with allow-downgrade set to true'}`,
     )
   }
   const ready = members.every(
@@ -102,7 +102,7 @@ const judgeDowngrade = (
   if (allowDowngrade !== true) {
     return {
       ...refuseUpgrade(
-        `going back from ${from} to ${target} changes the format of the data, and allow-downgrade is not set`,
+        `downgrading from ${from} to ${target} changes the format of the data, and allow-downgrade is not set`,
         'set allow-downgrade to true for this run',
       ),
       advice: { set: { 'allow-downgrade': 'true' } },
@@ -262,7 +262,7 @@ const judgePatch = (known: readonly MemberVersion[], to: string): UpgradeJudgeme
     return {
       ...refuseUpgrade(
         `${memberNames(early)} cannot start on ${minorOf(to)}, because the data has the format of ${minorOf(unready.version)}`,
-        `first deploy ${unready.version}, then go back with allow-downgrade set to true`,
+        `first deploy ${unready.version}, then downgrade with allow-downgrade set to true`,
       ),
       advice: { set: { version: unready.version }, isFirst: true },
     }
@@ -273,7 +273,7 @@ const judgePatch = (known: readonly MemberVersion[], to: string): UpgradeJudgeme
   const notes = [
     ...ahead.map(
       ({ member, version }) =>
-        `${member} goes back from ${version}, which etcd allows only while another member still runs ${minorOf(to)}`,
+        `${member} is downgraded from ${version}, which etcd allows only while another member still runs ${minorOf(to)}`,
     ),
     ...(newer.length === 0
       ? []
@@ -339,12 +339,12 @@ const minorUpgradeNotes = (
 ): readonly string[] => {
   const log = oldLogObstacle(hop, to)?.warning
   return [
-    `once the last member runs ${to}, none can go back to ${hop.from}${hop.from === '3.4' ? '' : ' except with allow-downgrade'}`,
+    `once the last member runs ${to}, none can downgrade to ${hop.from}${hop.from === '3.4' ? '' : ' except with allow-downgrade'}`,
     ...(old.some(({ version }) => compareReleases(version, hop.recommendedFrom) < 0) ? [hop.advice] : []),
     ...(log === undefined ? [] : [log]),
     ...(hop.from === '3.4' && authentication === undefined
       ? [
-          'no member reported whether authentication is switched on: it must be off, because 3.4 and 3.5 cannot run side by side with it',
+          'no member reported whether authentication is enabled: it must be off, because 3.4 and 3.5 cannot run side by side with it',
         ]
       : []),
   ]
@@ -370,7 +370,7 @@ const refuseWithPath = (reason: string, path: readonly string[]): UpgradeJudgeme
 })
 
 const AUTHENTICATION = refuseUpgrade(
-  'authentication is switched on, and etcd does not support 3.4 and 3.5 side by side with it, because they write it to the log differently (etcd.io docs/v3.5/upgrades/upgrade_3_5)',
+  'authentication is enabled, and etcd does not support 3.4 and 3.5 side by side with it, because they write it to the log differently (etcd.io docs/v3.5/upgrades/upgrade_3_5)',
   'deploy the running version with authentication: false, then this one with authentication: true; users, roles and permissions stay; until then every client can read all keys: block those that must not',
 )
 

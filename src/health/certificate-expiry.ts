@@ -61,7 +61,7 @@ export const expiryProblem = (
   if (caChange?.step === 'trust')
     return {
       cause: what,
-      next: 'finish the change of the CA before that (ca-rotation: finish), or the members will reject each other',
+      next: 'finish the CA rotation before that (ca-rotation: finish), or the members will reject each other',
     }
   if (ca === undefined || caChange) return { cause: what, next: 'deploy with ca-cert and ca-key renews it' }
   const hasSuccessor =

@@ -162,13 +162,13 @@ export const retireRemovedMember = async (
 ): Promise<readonly string[]> => {
   const { layout } = site
   const { stdout } = await runScript(site, {
-    label: 'set the data of a removed member aside',
+    label: 'rename the data directory of a removed member',
     script: sh['set-aside'],
     args: hasForeignDirectories(layout)
       ? [layout.serviceName, layout.dataDir, walFolder(layout), id, fileTimestamp(at), 'adopted']
       : [layout.serviceName, layout.dataDir, layout.walDir, id, fileTimestamp(at)],
     timeoutMs: 120_000,
-    what: 'cannot set the data of the removed member aside',
+    what: 'cannot rename the data directory of the removed member',
   })
   return linesIn(stdout)
 }

@@ -63,7 +63,7 @@ export interface HomeReply extends Omit<HomeState, 'isOurUnit' | 'clusterId' | '
 
 /** Reads the state of a member's service and directories. Changes nothing. Throws Failure. */
 export const inspectServiceAndData = async (session: HostSession, home: MemberHome): Promise<HomeReply> => {
-  const label = `look at ${home.serviceName} and its data`
+  const label = `inspect ${home.serviceName} and its data`
   const limits = { timeoutMs: 60_000, mostBytes: 4 * 1024 * 1024 } as const
   const { stdout } = await runScript(session, {
     label,
@@ -130,7 +130,7 @@ export const disposeOfData = async (
   session: HostSession,
   { home, clusterId, act, isOurUnit, at }: Disposal,
 ): Promise<void> => {
-  const label = act === 'delete' ? 'delete the data' : 'set the data aside'
+  const label = act === 'delete' ? 'delete the data' : 'rename the data directory'
   const args = [...destroyScriptArguments(home), clusterId, fileTimestamp(at), act, isOurUnit ? 'ours' : '']
   await runScript(session, {
     label,

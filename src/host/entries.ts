@@ -14,7 +14,7 @@ export const describePaths = async (
   questions: readonly PathQuestion[],
 ): Promise<readonly PathFact[]> => {
   const { stdout } = await runScript(session, {
-    label: 'look at the files of a member',
+    label: 'inspect the files of a member',
     script: sh['describe-paths'],
     args: questions.flatMap(({ kind, path }) => [kind, path]),
     timeoutMs: 60_000,

@@ -214,7 +214,7 @@ const REASONS: readonly {
     pattern: /permission denied|operation not permitted/i,
     why: 'the host does not permit running its etcd',
     next: (binDir) =>
-      `check that ${binDir} is not on a file system that is mounted noexec (look at /proc/mounts), and that no security policy of the host forbids it (SELinux, AppArmor, fapolicyd)`,
+      `check that ${binDir} is not on a file system that is mounted noexec (see /proc/mounts), and that no security policy of the host forbids it (SELinux, AppArmor, fapolicyd)`,
   },
   {
     // This must precede the next pattern, which the same error of the loader also matches.
@@ -231,7 +231,7 @@ const REASONS: readonly {
   {
     pattern: /cannot allocate memory|out of memory/i,
     why: 'the host has no memory left to start etcd',
-    next: () => 'look at free -m there',
+    next: () => 'check free -m there',
   },
   {
     pattern: /text file busy/i,

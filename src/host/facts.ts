@@ -74,7 +74,7 @@ export const readFacts = async (
   const trip = { sentMs, gotMs: now() }
   if (code !== 0) {
     throw new Failure({
-      what: 'cannot read the facts of the host',
+      what: 'cannot gather facts from the host',
       where: `${site.member} (${site.target})`,
       why: stderr.trim() || `exit status ${code}`,
       next: 'the host needs a POSIX sh and coreutils; log in and try them by hand',

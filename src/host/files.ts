@@ -67,7 +67,7 @@ export const putFiles = async (session: HostSession, files: readonly FileToPut[]
   const { path } = files.find(isNamedInError) ?? files[0]!
   throw commandFailure(session, `cannot write ${path}`, result, {
     21: { why: 'a directory is in its place', next: 'move that directory away', state: OLD_KEPT },
-    22: { why: `its folder ${folderOf(path)} does not exist`, state: OLD_KEPT },
+    22: { why: `its directory ${folderOf(path)} does not exist`, state: OLD_KEPT },
     23: { state: OLD_KEPT },
     24: { why: 'the transfer was cut off', state: OLD_KEPT, next: 'run again' },
     25: { state: 'files named before it may already be the new ones', next: 'run again' },

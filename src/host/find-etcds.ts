@@ -115,11 +115,11 @@ export const checkMemberFiles = async (
   serviceName = '',
 ): Promise<readonly CheckedFile[]> => {
   const { stdout } = await runScript(session, {
-    label: 'look for the programs and certificates of etcd',
+    label: 'look for the binaries and certificates of etcd',
     script: sh['member-files'],
     args: [...processArguments(process), serviceName, ...files.flatMap(({ kind, path }) => [kind, path])],
     ...LIMITS,
-    what: 'cannot work with the rights of its etcd',
+    what: 'cannot work with the permissions of its etcd',
     failures: ({ stderr }) => ({
       21: { why: `the host has no ${stderr.trim()}`, next: 'install util-linux there' },
       22: { why: 'reading its files took too long', next: 'check the load and the file systems of the host' },

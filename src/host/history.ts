@@ -124,7 +124,7 @@ export const sinceRestore = async (
   { serviceName, snapshotDir, clusterId }: Record<'serviceName' | 'snapshotDir' | 'clusterId', string>,
   stateDir = STATE_DIR,
 ): Promise<NonNullable<RestoreTraces['since']>> => {
-  const label = 'look at the time of the last restore'
+  const label = 'read the time of the last restore'
   const args = [`${stateDir}/${serviceName}/restored`, snapshotDir, clusterId]
   const { stdout } = await runScript(session, { label, script: sh['since-restore'], args, timeoutMs: 30_000 })
   const [seconds, later] = linesIn(stdout)

@@ -46,7 +46,7 @@ export const moveData = async (site: Site, move: DataMove, roots = ROOTS): Promi
   await putFiles(site, [{ path: `${state}/next/moves`, mode: '600', owner: 'root', group: 'root', content }])
   await armRevert(site, Math.ceil((timeForMove(move) + TIMER_SLACK_MS) / 1000), roots)
   const seconds = String(Math.ceil(move.startMs / 1000))
-  const next = `see the last lines of its journal (journalctl -u ${serviceName}) in the log and fix what it names`
+  const next = `see the last lines of its journal (journalctl -u ${serviceName}) in the log and fix the reported error`
   const { stdout } = await runScript(site, {
     label: 'move the data of the member',
     script: sh['move-data'],
@@ -54,7 +54,7 @@ export const moveData = async (site: Site, move: DataMove, roots = ROOTS): Promi
     timeoutMs: timeForMove(move),
     failures: {
       ...lockFailures(state),
-      21: { why: 'the timer that reverts a failed move is not running' },
+      21: { why: 'the rollback timer is not running' },
       23: { why: 'etcd did not start in the new directories', next },
       24: {
         why: `etcd did not join the cluster within ${formatDuration(move.startMs)} (health-timeout)`,
@@ -74,7 +74,7 @@ export const settleMove = async (site: Site, limits: MoveLimits, roots = ROOTS):
   const { layout } = site
   const state = rollStateDir(layout, roots)
   const { stdout } = await runScript(site, {
-    label: 'finish or undo the move of the data',
+    label: 'finish or roll back the move of the data',
     script: sh['revert-now'],
     args: [state, revertUnit(layout.serviceName), roots.unitDir, layout.serviceName],
     timeoutMs: 2 * timeForMove(limits),
@@ -83,7 +83,7 @@ export const settleMove = async (site: Site, limits: MoveLimits, roots = ROOTS):
       21: {
         why: 'the data could not be brought back to its old directory',
         next:
-          'fix what journalctl -t etcd-deploy names on that host, such as a disk that is full or not mounted; if ' +
+          'fix what journalctl -t etcd-deploy reports on that host, such as a disk that is full or not mounted; if ' +
           `the disk with the data is permanently lost, delete ${state}/previous/move-* to have the member replaced`,
       },
     },

@@ -48,7 +48,7 @@ export const listOldFolders = async (
   { serviceName, folders }: { readonly serviceName: string; readonly folders: readonly string[] },
   stateDir = STATE_DIR,
 ): Promise<readonly OldFolder[]> => {
-  const label = 'list the data that was set aside'
+  const label = 'list the old data directories'
   const { stdout } = await runScript(session, {
     label,
     script: sh['list-old-data'],
@@ -73,7 +73,7 @@ export const removeOldFolder = async (
     what: `cannot delete ${path}`,
     failures: {
       21: { why: 'a restore or a change of its member is unfinished', next: 'finish that, then run again' },
-      22: { why: 'it is a link or a mount point', next: 'look at it, and remove it manually' },
+      22: { why: 'it is a link or a mount point', next: 'inspect it, and remove it manually' },
     },
   })
 }

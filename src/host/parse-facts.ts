@@ -211,7 +211,7 @@ export const parseFacts = (input: FactsText): HostObserved => {
   const { all, first, values } = output
   if (!first('end')) {
     throw new Failure({
-      what: 'cannot read the facts of the host',
+      what: 'cannot gather facts from the host',
       where: member,
       why: 'the answer is cut off',
     })

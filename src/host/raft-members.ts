@@ -18,7 +18,7 @@ export type RaftNow =
 export const readRaftNow = async (site: Site): Promise<RaftNow> => {
   const { serviceName, dataDir } = site.layout
   const { stdout } = await site.run({
-    label: 'read which members its raft works with',
+    label: 'read its raft membership',
     script: sh['raft-now'],
     args: [serviceName, dataDir],
     timeoutMs: 30_000,

@@ -38,8 +38,8 @@ const DISK_REASONS: readonly (readonly [RegExp, string, string])[] = [
     'its disk is missing',
     'mount it, then run again; if that disk is gone, correct /etc/fstab',
   ],
-  [/input\/output error/i, 'the disk reports an input/output error', 'look at `dmesg` there'],
-  [/not found$/im, 'a program that is needed is missing', 'install it there'],
+  [/input\/output error/i, 'the disk reports an input/output error', 'check `dmesg` there'],
+  [/not found$/im, 'a required command is missing', 'install it there'],
 ]
 
 /**

@@ -89,7 +89,7 @@ export const readBootFacts = async (
 /** Has systemd read an edited unit, notes the turn's start, and returns the boot ID. Throws Failure. */
 export const openTurn = async (site: BootSite, operation: RestartOperation): Promise<string> => {
   const { stdout } = await runScript(site, {
-    label: `note the ${operation}`,
+    label: `record the ${operation}`,
     script: sh['open-turn'],
     args: bootArguments(site, operation),
     timeoutMs: 30_000,
@@ -141,7 +141,7 @@ export const closeTurn = async (
   timeoutMs: number,
 ): Promise<readonly UnitState[]> => {
   const { stdout } = await runScript(site, {
-    label: `note the end of the ${operation}`,
+    label: `record the end of the ${operation}`,
     script: sh['close-turn'],
     args: [...bootArguments(site, operation), String(Math.ceil(timeoutMs / 1000))],
     timeoutMs: timeoutMs + 60_000,
@@ -152,7 +152,7 @@ export const closeTurn = async (
 /** Deletes the note of the member's turn, so that the next run begins anew. Throws Failure. */
 export const forgetTurn = async (site: BootSite, operation: RestartOperation): Promise<void> => {
   await runScript(site, {
-    label: `delete the note of the ${operation}`,
+    label: `delete the marker file of the ${operation}`,
     script: sh['forget-turn'],
     args: bootArguments(site, operation),
     timeoutMs: 30_000,

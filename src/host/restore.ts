@@ -122,7 +122,7 @@ export const parseRestoreTraces = (member: string, stdout: string): RestoreTrace
 export const readRestoreTraces = async (site: Site): Promise<RestoreTraces> =>
   parseRestoreTraces(
     site.member,
-    await runRestoreScript(site, { label: 'look at the places for a restore', script: sh['restore-look'] }),
+    await runRestoreScript(site, { label: 'inspect the directories for a restore', script: sh['restore-look'] }),
   )
 
 /** Reads the unfinished restores of all services on a host. Throws Failure if a record is damaged. */
@@ -190,7 +190,7 @@ export const setOldDataAside = (
   workMs: number,
 ): Promise<string> =>
   runRestoreScript(site, {
-    label: 'set the old data aside',
+    label: 'rename the old data directory',
     script: sh['restore-set-aside'],
     args: [suffix, tool, wholeSecondsArgument(workMs)],
     workMs,
@@ -287,7 +287,7 @@ export const openRestored = (
  * Throws Failure.
  */
 export const discardUnrecordedData = (site: Site): Promise<unknown> =>
-  runRestoreScript(site, { label: 'delete the new data of a dead restore', script: sh['restore-discard'] })
+  runRestoreScript(site, { label: 'delete the new data of an abandoned restore', script: sh['restore-discard'] })
 
 /**
  * Undoes a restore that is not committed: deletes the new data, puts the old data back, and starts the member
@@ -299,7 +299,7 @@ export const putOldDataBack = (
   { keepsRecord = false } = {},
 ): Promise<unknown> =>
   runRestoreScript(site, {
-    label: 'put the old data back',
+    label: 'roll back to the old data',
     script: sh['restore-put-back'],
     args: [suffix, wasRunning ? 'start' : '', keepsRecord ? 'keep' : ''],
   })

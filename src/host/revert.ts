@@ -21,7 +21,7 @@ export const armRevert = async (site: Site, seconds: number, roots = ROOTS): Pro
   const { layout } = site
   const state = rollStateDir(layout, roots)
   const { stdout } = await runScript(site, {
-    ...stateFolderCommand('set the timer that reverts a failed change', sh['arm-revert'], [
+    ...stateFolderCommand('set the rollback timer', sh['arm-revert'], [
       state,
       layout.serviceName,
       revertUnit(layout.serviceName),
@@ -35,7 +35,7 @@ export const armRevert = async (site: Site, seconds: number, roots = ROOTS): Pro
     state: 'the member was not touched',
     failures: {
       ...lockFailures(state),
-      21: { why: 'an earlier change is still being reverted', next: SEE_JOURNAL },
+      21: { why: 'an earlier change is still being rolled back', next: SEE_JOURNAL },
       23: { why: 'the host has no systemd-run', next: 'install the full systemd package there' },
     },
   })
@@ -60,7 +60,7 @@ export const disarmRevert = async (
     failures: {
       ...lockFailures(rollStateDir(site.layout, roots)),
       21: {
-        why: 'it was not confirmed in time, and the host is already reverting it',
+        why: 'it was not confirmed in time, and the host is already rolling it back',
         next: SEE_JOURNAL,
       },
     },
@@ -78,7 +78,7 @@ export const revertNow = async (site: Site, roots = ROOTS): Promise<'reverted' |
   const state = rollStateDir(layout, roots)
   const args = [...revertArguments(layout, roots), layout.serviceName]
   const { stdout } = await runScript(site, {
-    ...stateFolderCommand('revert the change', sh['revert-now'], args),
+    ...stateFolderCommand('roll back the change', sh['revert-now'], args),
     timeoutMs: 180_000,
     state: `the previous files are kept in ${state}/previous`,
     failures: ({ stderr }) => ({
@@ -92,7 +92,7 @@ export const revertNow = async (site: Site, roots = ROOTS): Promise<'reverted' |
   const outcome = stdout.trim()
   if (outcome === 'confirmed') {
     throw new Failure({
-      what: 'cannot revert the change',
+      what: 'cannot roll back the change',
       where: describeHost(site),
       why: 'it was already confirmed',
       state: 'the member keeps the change',

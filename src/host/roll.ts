@@ -90,7 +90,7 @@ export interface MemberState extends ServiceState {
 export const memberState = async (site: Site, timeoutMs: number, roots = ROOTS): Promise<MemberState> => {
   const { layout } = site
   const { stdout } = await runScript(site, {
-    label: `look at ${layout.serviceName}`,
+    label: `inspect ${layout.serviceName}`,
     script: sh['member-state'],
     args: [layout.serviceName, rollStateDir(layout, roots)],
     timeoutMs,
@@ -181,7 +181,7 @@ export const lockFailures = (state: string) => ({
   },
 })
 
-const HOST_REVERTS = 'the host reverts any replaced files by itself'
+const HOST_REVERTS = 'the host rolls back any replaced files automatically'
 
 /**
  * Installs the staged files and the links to a staged release, each with one rename. Reloads systemd if the
@@ -206,7 +206,7 @@ export const swapStaged = async (site: Site, roots = ROOTS): Promise<void> => {
     failures: ({ stderr }) => ({
       ...lockFailures(state),
       21: {
-        why: 'the timer that reverts a failed change is not running',
+        why: 'the rollback timer is not running',
         state: 'the member was not touched',
         next: 'see the journal of that host (journalctl -t etcd-deploy), then run again',
       },

@@ -112,7 +112,7 @@ const withFolder = <T>(
 ): Promise<T> => {
   const folder = newScratchPath(parent)
   const command = { script: sh['scratch-folder'], args: [folder, mode], timeoutMs: 60_000 }
-  return whileScriptRuns(session, { label: 'create a temporary folder', ...command }, () => work(folder))
+  return whileScriptRuns(session, { label: 'create a temporary directory', ...command }, () => work(folder))
 }
 
 /** Runs `work` with an empty folder in `parent` that only root can enter. Throws Failure. */

@@ -57,7 +57,7 @@ export const parseServiceState = (lines: readonly string[]): ServiceState => {
 export const serviceState = async (site: Site, { awaitsStart = false } = {}): Promise<ServiceState> => {
   const { serviceName } = site.layout
   const { stdout } = await runScript(site, {
-    label: `look at ${serviceName}`,
+    label: `inspect ${serviceName}`,
     script: sh['service-state'],
     args: [serviceName, ...(awaitsStart ? ['100'] : [])],
     timeoutMs: 15_000,
@@ -72,7 +72,7 @@ export const serviceState = async (site: Site, { awaitsStart = false } = {}): Pr
  */
 export const awaitInitialCheck = (site: Site, timeoutMs: number): Promise<unknown> =>
   site.run({
-    label: 'look whether the initial check for corruption is over',
+    label: 'check whether the initial corruption check has finished',
     script: sh['await-initial-check'],
     args: [site.layout.serviceName, String(Math.ceil(timeoutMs / 1000))],
     timeoutMs: timeoutMs + 15_000,

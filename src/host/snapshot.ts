@@ -57,8 +57,8 @@ export interface CheckedSnapshot {
  */
 export const checkSnapshot = async (session: HostSession, saved: string): Promise<CheckedSnapshot> => {
   const broken = {
-    why: 'the file does not match the digest that etcd sent with it: it was damaged during or after the write to disk',
-    next: 'look at that disk (dmesg), then run again',
+    why: 'the file does not match the checksum that etcd sent with it: it was damaged during or after the write to disk',
+    next: 'check that disk (dmesg), then run again',
   }
   const { stdout } = await runScript(session, {
     label: 'check the snapshot',
@@ -224,7 +224,7 @@ export const fetchFile = async (session: HostSession, file: FileToFetch): Promis
       why,
       state: `the file on the host is untouched, and nothing is left at ${to}`,
       next: RUNNER_ERROR.test(why)
-        ? 'free some space on this machine, or choose another folder'
+        ? 'free some space on this machine, or choose another directory'
         : (explainStderr(why)?.next ?? 'run again'),
       cause: error,
     })

@@ -76,10 +76,10 @@ export const findSnapshotOnHost = async (
     where: describeHost(session),
     ...(kind === 'exposed'
       ? {
-          why: `${detail} has another owner than root, or others can write to it, so the file could be exchanged`,
+          why: `${detail} is not owned by root, or others can write to it, so the file could be replaced`,
           next: `copy ${real} to /root/etcd.db on that host, and give that path`,
         }
-      : { why: 'it is a folder, a pipe or a device', next: 'give the path of one snapshot' }),
+      : { why: 'it is a directory, a pipe or a device', next: 'give the path of one snapshot' }),
   })
 }
 

@@ -7,7 +7,7 @@ import sh from './sh.json'
  */
 export const syncDatabase = async (session: HostSession, dataDir: string): Promise<string | undefined> => {
   const { code, stderr } = await session.run({
-    label: 'sync the folder of the database',
+    label: 'sync the directory of the database',
     script: sh['sync-database'],
     args: [dataDir],
     timeoutMs: 120_000,

@@ -42,7 +42,7 @@ export const stagePairsInPlace = async (
     file('pairs', pairs.map((pair) => `${pair.role}\t${pair.keyPath}\t${pair.certificatePath}\n`).join('')),
   ])
   await runScript(site, {
-    label: 'check the places of its key and certificate',
+    label: 'check the paths of its key and certificate',
     script: sh['check-pairs'],
     args: [state, ...processArguments(rights)],
     timeoutMs: 90_000,

@@ -102,24 +102,24 @@ export const switchOnWithTimer = async (
 ): Promise<void> => {
   const state = stateOfService(site)
   await runScript(site, {
-    label: 'set the timer and switch authentication on',
-    what: 'cannot switch authentication on',
+    label: 'set the timer and enable authentication',
+    what: 'cannot enable authentication',
     script: sh['switch-on'],
     args: [state, clusterId, String(seconds), sh['switch-timer'], ...commandAt(site, etcdctlAt(endpoint))],
     stdin: passwordLine(site) || '\n',
     timeoutMs: SWITCH_MS,
     failures: {
       ...lockFailures(state),
-      22: { what: 'cannot start the timer that would switch authentication off again' },
-      23: { why: 'the host has no systemd-run, which starts the timer that would switch it off again' },
+      22: { what: 'cannot start the timer that would disable authentication again' },
+      23: { why: 'the host has no systemd-run, which starts the timer that would disable it again' },
     },
   })
 }
 
 const LABELS_OF_ENDS = {
   confirm: 'confirm the change of authentication',
-  undo: 'have the timer switch authentication off',
-  forget: 'remove the timer of authentication',
+  undo: 'have the timer disable authentication',
+  forget: 'remove the authentication rollback timer',
 }
 
 /** The exit code of sh/end-switch.sh if it was too late to confirm, or the timer did not undo. */

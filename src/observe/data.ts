@@ -290,6 +290,6 @@ const noHashFailure = (members: readonly HashSource[], answers: readonly Answer<
     what: 'cannot compare the data of the members',
     where: members[failed]?.name,
     why: reason,
-    next: adviceOnAuthenticationError(reason ?? '') ?? 'look at the health of that member, then run again',
+    next: adviceOnAuthenticationError(reason ?? '') ?? 'check the health of that member, then run again',
   })
 }

@@ -95,7 +95,7 @@ const postJson = (
       response.once('error', reject)
       response.once('end', () => {
         const { statusCode = 0 } = response
-        if (statusCode === 404) reject(new Error('its JSON gateway is switched off'))
+        if (statusCode === 404) reject(new Error('its JSON gateway is disabled'))
         else if (statusCode !== 200)
           reject(new Error(gatewayErrorMessage(answer) || `HTTP status ${statusCode}`))
         else resolve(answer)

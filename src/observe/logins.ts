@@ -34,7 +34,7 @@ const keyBelow = (prefix: string): Bytes => prefixRange(`${prefix}${TRIED}`).fro
  * not, in the keys of `all` the declared users if it can be.
  */
 export const trialsOf = (user: DeclaredUser, all: readonly DeclaredUser[]): readonly Trial[] => {
-  if (user.isRoot) return [{ what: 'do what the role root may', isAllowed: true }]
+  if (user.isRoot) return [{ what: 'use the permissions of the role root', isAllowed: true }]
   const prefixesFor = (right: 'read' | 'write'): readonly string[] =>
     user.grants.filter((grant) => includesRight(grant, right)).map(({ prefix }) => prefix)
   const elsewhere = [...[user, ...all].flatMap(({ grants }) => grants.map(({ prefix }) => prefix)), '/', '~']
@@ -52,7 +52,7 @@ export const trialsOf = (user: DeclaredUser, all: readonly DeclaredUser[]): read
 
 /** Returns what is wrong with the answer to a trial, as a clause. `error` is undefined after a success. */
 const faultOfTrial = ({ what, isAllowed }: Trial, error: string | undefined): string | undefined => {
-  if (error === undefined) return isAllowed ? undefined : `can ${what}, which it may not`
+  if (error === undefined) return isAllowed ? undefined : `can ${what}, which should be denied`
   if (isAllowed) return `cannot ${what}: ${error}`
   return authenticationRefusal(error)?.cause === 'no-role' ? undefined : `cannot try to ${what}: ${error}`
 }
@@ -98,7 +98,7 @@ const tryOverGrpc = async (
   )
   // These go through raft, so the member has applied the changes before any user tries.
   const own = [{ words: ['user', 'list'] }, { words: ['auth', 'status'] }]
-  const where = { label: 'try the logins', endpoint: member.clientUrl }
+  const where = { label: 'test the logins', endpoint: member.clientUrl }
   const [listed, status, ...rest] = await runEtcdctlCalls(site, where, [...own, ...calls])
   if (!status) return [`this action cannot log in: ${listed ? etcdctlError(listed) : 'etcdctl did not run'}`]
   const isOn = toAnswer(status, parseAuthStatus)

@@ -75,7 +75,7 @@ export const compareSnapshotSource = async (
   { voters, pauseMs = PAUSE_MS }: { readonly voters: number; readonly pauseMs?: number },
 ): Promise<Compared> => {
   if (others.length === 0)
-    return unknownComparison(voters > 1 ? 'no other member can be asked' : 'there is no other member')
+    return unknownComparison(voters > 1 ? 'no other member can be queried' : 'there is no other member')
   let differed: Compared | undefined
   for (let tries = 1, proofs = 0; ; tries++) {
     const { compared, mayPass } = await compareOnce(source, others, voters, pauseMs)
@@ -163,7 +163,7 @@ async function* otherVotersLeaderLast(others: readonly Witness[], source: Status
     }
     const status = answer.value
     if (status.clusterId !== source.clusterId || status.isLearner || seen.has(status.memberId))
-      reasons.push(`${witness.name} is no other voter of this cluster`)
+      reasons.push(`${witness.name} is not another voter of this cluster`)
     else if (status.memberId === source.leader) leaders.push({ witness, status })
     else yield { witness, status }
     seen.add(status.memberId)

@@ -50,7 +50,7 @@ export const isPrivateKeyLabel = (label: string): boolean => label.endsWith('PRI
 
 /** Reads `ca-key`: unencrypted PKCS#8, PKCS#1 or SEC1, with RSA, ECDSA on a NIST curve, or Ed25519. */
 export const readCaKey = (text: string): CaKeyRead => {
-  if (text.trim() === '') return unusableCaKeyResult('is empty; what it comes from is probably not set')
+  if (text.trim() === '') return unusableCaKeyResult('is empty; its secret or variable is probably not set')
   const blocks = readPem(text)
   const keys = blocks.filter(({ label }) => isPrivateKeyLabel(label))
   const [block] = keys
@@ -165,7 +165,7 @@ export const checkCaBundle = (certPem: string, now: Date): CaBundleCheck => {
  * is damaged, there is none, or the text has a private key.
  */
 export const readCaBundle = (text: string): CaBundleRead => {
-  if (text.trim() === '') return unusableCaBundleResult('is empty; what it comes from is probably not set')
+  if (text.trim() === '') return unusableCaBundleResult('is empty; its secret or variable is probably not set')
   const blocks = readPem(text)
   const candidates = blocks.filter(({ label }) => isCertificateLabel(label))
   const hasKey = blocks.some(({ label }) => isPrivateKeyLabel(label))

@@ -45,7 +45,7 @@ export const backupFromRunner = (run: Run): Promise<void> =>
   withRunnerTools(run, async (tools) => {
     const { mode, snapshot } = run.inputs.desired
     const readSnapshot = await findSnapshotReader(run)
-    const seen = await run.part('Look at the endpoints', () =>
+    const seen = await run.part('Inspect the endpoints', () =>
       untilAborted(lookAtEndpoints(run, tools.etcdctl), run.signal),
     )
     const observed = { hosts: [], links: [], cluster: seen.cluster }
@@ -176,7 +176,7 @@ const streamSnapshot = async (
   run.live.set('checking the snapshot')
   const { facts } = await openSnapshotFile({ path, identities: [], signal: run.signal })
   const problem = snapshotFileProblem(facts, false)
-  if (problem !== undefined) throw fail('the snapshot did not arrive whole', problem.why)
+  if (problem !== undefined) throw fail('the snapshot download is incomplete', problem.why)
   const mismatch = byteOrderMismatch(isBigEndianSnapshot(facts), machine())
   if (mismatch)
     throw fail('cannot verify the snapshot on this machine', mismatch, 'set hosts instead of endpoints')
@@ -251,7 +251,7 @@ const storeSnapshot = async (
     )
   } catch (cause) {
     signal.throwIfAborted()
-    const next = 'free some space on this machine, or set snapshot-download to another folder'
+    const next = 'free some space on this machine, or set snapshot-download to another directory'
     throw new Failure({ what: `cannot write ${to}`, why: errorClause(cause), state: NO_FILE, next, cause })
   }
 }

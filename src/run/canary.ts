@@ -33,11 +33,11 @@ export const beginCanary = async (
   const members = [...memberSites({ members: places }, sites), ...memberSites(run.inputs.desired, sites)]
   if (members.length === 0) return undefined
   const first: CanaryStart = gatewayIsOff(run.inputs.desired)
-    ? { kind: 'unusable', reason: 'the inputs switch off the JSON gateway' }
+    ? { kind: 'unusable', reason: 'the inputs disable the JSON gateway' }
     : await startGatewayCanary(members, tls, canaryInterval(run.inputs.desired))
   if (first.kind !== 'unusable') return canaryOrLogReason(run, first)
   run.ci.info(
-    `The canary writes with etcdctl on the hosts, ${1000 / BY_ETCDCTL.everyMs} times a second at most, so its gaps are coarse: ${first.reason}`,
+    `The write probe uses etcdctl on the hosts, ${1000 / BY_ETCDCTL.everyMs} times a second at most, so its gaps are coarse: ${first.reason}`,
   )
   return canaryOrLogReason(run, await startEtcdctlCanary(members))
 }
@@ -82,8 +82,8 @@ const canaryOrLogReason = (run: Run, start: CanaryStart): Canary | undefined => 
   if (start.kind === 'running') return start.canary
   run.ci.info(
     start.kind === 'denied'
-      ? `No canary: authentication is on and does not let it write (${start.reason}), so the write gap is not measured.`
-      : `No canary, so the write gap is not measured: ${start.reason}`,
+      ? `No write probe: authentication is on and does not let it write (${start.reason}), so the write gap is not measured.`
+      : `No write probe, so the write gap is not measured: ${start.reason}`,
   )
   return undefined
 }

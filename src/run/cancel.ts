@@ -24,7 +24,7 @@ export class Cancelled extends Failure {
     super({ what: 'the run was cancelled', why, next: NEXT })
   }
 }
-const NEXT = 'run it again: it looks at the hosts first and continues from there'
+const NEXT = 'run it again: it inspects the hosts first and continues from there'
 
 /** The part of `process` that signal handling needs. */
 export interface SignalSource {
@@ -73,7 +73,7 @@ export const watchSignals = (
     if (signalled) {
       say(
         `${name}: stopping now. Host locks are released with the connections, at most a minute after the network is lost; a member whose ` +
-          `change was not confirmed is reverted by its own host, which also finishes or undoes a move of data. Then ${NEXT}.`,
+          `change was not confirmed is rolled back by its own host, which also finishes or undoes a move of data. Then ${NEXT}.`,
       )
       source.exit(EXIT_AT_ONCE)
       return
@@ -94,7 +94,7 @@ export const watchSignals = (
     overdue,
     abort: (reason) => {
       if (controller.signal.aborted) return
-      say(`${reason.message} Work in progress is finished or reverted, and nothing new is started.`)
+      say(`${reason.message} Work in progress is finished or rolled back, and nothing new is started.`)
       timer = setTimeout(
         () => rejectOverdue(shutdownTimeoutFailure(WIND_UP_UNHURRIED_MS, doing())),
         WIND_UP_UNHURRIED_MS,
@@ -115,7 +115,7 @@ const shutdownTimeoutFailure = (windUpMs: number, doing: string): Failure =>
     why: doing === '' ? undefined : `still in progress: ${doing}`,
     state:
       'host locks are released with the connections, at most a minute after the network is lost, and a member whose change was not ' +
-      'confirmed is reverted by its own host, which also finishes or undoes a move of data',
+      'confirmed is rolled back by its own host, which also finishes or undoes a move of data',
   })
 
 /**

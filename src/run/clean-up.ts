@@ -30,8 +30,8 @@ export const cleanUpAfterMainStep = async (
   if (!finished) {
     ci.warning(
       `The run was killed ${at || 'before it began'}, before it could report its progress. Its host locks are released with its ` +
-        'connections, at most a minute after the network is lost, and a member whose change was not confirmed is reverted by its ' +
-        'own host, which also finishes or undoes a move of data. Run it again: it looks at the hosts first and continues from there.',
+        'connections, at most a minute after the network is lost, and a member whose change was not confirmed is rolled back by its ' +
+        'own host, which also finishes or undoes a move of data. Run it again: it inspects the hosts first and continues from there.',
     )
   }
   const removed = [

@@ -30,12 +30,12 @@ import { showLastStart } from './why-it-failed.js'
 
 /** The progress text of each phase, shown after the member's name. */
 const PHASE_DESCRIPTIONS: Readonly<Record<RollPhase, string>> = {
-  'earlier run': 'confirming or reverting what an earlier run left',
+  'earlier run': 'confirming or rolling back the change of an earlier run',
   gate: 'checking that all others are healthy before it is stopped',
   'before-member': 'running before-member',
-  'hand over': 'handing over the leadership',
-  arm: 'starting the timer that would revert it',
-  swap: 'swapping its files',
+  'hand over': 'transferring leadership',
+  arm: 'starting the rollback timer',
+  swap: 'replacing its files',
   restart: 'restarting',
   reboot: 'rebooting its host',
   defragment: 'defragmenting its database',
@@ -46,15 +46,15 @@ const PHASE_DESCRIPTIONS: Readonly<Record<RollPhase, string>> = {
   remove: 'being removed from the member list',
   move: 'being moved',
   prove: 'checking with new connections that its new certificate is accepted',
-  join: 'becoming healthy',
-  soak: 'staying healthy',
+  join: 'waiting for it to become healthy',
+  soak: 'checking that it stays healthy',
   'compare health': 'checking that its restart caused no new problem',
   confirm: 'confirming',
   'gate after': 'checking that all are healthy',
   'after-member': 'running after-member',
   'other services': 'waiting for the services that stopped with it',
-  revert: 'being reverted',
-  look: 'looking at all members',
+  revert: 'being rolled back',
+  look: 'checking all members',
   choose: 'waiting until it is safe to continue with the next member',
   'compare data': "comparing the members' data",
   'whole cluster': 'waiting until the whole cluster is healthy',
@@ -204,7 +204,7 @@ export const runEngine = async <T>(
   const { full = [] } = task
   if (writes && full.length > 0) {
     run.ci.info(
-      `No canary, so the write gap is not measured: the database of ${full.join(', ')} is near its quota, so a write could raise the NOSPACE alarm`,
+      `No write probe, so the write gap is not measured: the database of ${full.join(', ')} is near its quota, so a write could raise the NOSPACE alarm`,
     )
   }
   const canary = writes && full.length === 0 ? await beginCanary(run, cleanupSites, tls, places) : undefined
@@ -271,7 +271,7 @@ const stopCanary = async (
     turns: [...(before?.turns ?? []), ...turns()],
   }
   run.ci.info(
-    `in all: longest write gap ${formatDuration(Math.ceil(longestMs))}, ${count(failed, 'failed write')}`,
+    `total: longest write gap ${formatDuration(Math.ceil(longestMs))}, ${count(failed, 'failed write')}`,
   )
 }
 

@@ -113,7 +113,7 @@ const planAndDestroy = async (
   opened: Record<'sessions' | 'cleanupSessions', readonly HostSession[]>,
 ): Promise<void> => {
   const { desired } = run.inputs
-  const found = await run.part('Look at the hosts', () => Promise.all(homes.map(inspectMemberToDestroy)))
+  const found = await run.part('Inspect the hosts', () => Promise.all(homes.map(inspectMemberToDestroy)))
   const plan = await showPlan(run, NOTHING_OBSERVED, planDestroy(desired, found))
   if (desired.mode === 'plan') return
   const { sites } = locatedByInputs(desired, opened.sessions)

@@ -69,7 +69,7 @@ export const withCluster = (asked: Run, work: ClusterWork): Promise<void> => {
   })
 }
 
-const TITLE = 'Look at the hosts'
+const TITLE = 'Inspect the hosts'
 
 type Lockable = Pick<Look, 'run' | 'sites'>
 
@@ -112,7 +112,7 @@ const workLocked = async (
   if (better === undefined) return
   if (isFirstGuess) return workLocked(better, look, work, false)
   throw new Failure({
-    what: 'the service that runs the members changed between two looks',
+    what: 'the service that runs the members changed during this run',
     state: 'this run changed nothing',
     next: 'set service-name, then run again',
   })
@@ -160,7 +160,7 @@ export const clusterLines = ({
   silent = [],
 }: Pick<Observed, 'cluster' | 'silent'>): readonly string[] => {
   const refusing = silent.filter(({ reason }) => authenticationRefusal(reason) !== undefined)
-  const without = refusing.length > 0 ? 'the cluster does not let this action in' : 'no cluster answers'
+  const without = refusing.length > 0 ? 'the cluster denies access to this action' : 'no cluster answers'
   return [
     ...silent.map(
       (one) =>

@@ -325,7 +325,7 @@ const withStateAfterCommit = (error: unknown, { progress }: Run): unknown =>
     ? error.withFacts({
         state: progress.verdict?.healthy
           ? 'the cluster is restored and serves clients'
-          : 'the restore is unfinished: any member that runs has the new data, and the old data is kept aside',
+          : 'the restore is unfinished: any member that runs has the new data, and the old data is kept in a renamed directory',
         next: error.facts.next ?? FINISH_RESTORE,
       })
     : error

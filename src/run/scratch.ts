@@ -59,7 +59,7 @@ const installedToolkit = (site: Site): Toolkit => {
   throw new Failure({
     what: 'cannot open the snapshot in a temporary etcd',
     where: describeHost(site),
-    why: typeof toolkit === 'string' ? toolkit : 'the program etcd was not found',
+    why: typeof toolkit === 'string' ? toolkit : 'the etcd binary was not found',
     next: 'set bin-dir to the directory with etcd, etcdctl and etcdutl',
   })
 }

@@ -46,7 +46,7 @@ export const withSessions = async <T>(run: Run, work: Work<T>): Promise<T> => {
   return useAndClose(run, sessions, work)
 }
 
-const LEAVE_OUT = 'leave it out of hosts and name its member in gone-members'
+const LEAVE_OUT = 'leave it out of hosts and list its member in gone-members'
 
 /** How an operation that needs all hosts gets by without one. */
 const IF_HOST_IS_LOST: Partial<Record<Operation, string>> = {
@@ -267,7 +267,7 @@ const lostLockFailure = ({ session: { member, target }, serviceName }: ServiceLo
     where: `${member} (${target})`,
     why: 'the connection or the process that held it ended',
     next:
-      'make sure that no other run is active and that the host is reachable, then run again: it looks at the ' +
+      'make sure that no other run is active and that the host is reachable, then run again: it inspects the ' +
       'hosts first and continues from there',
   })
 

@@ -207,9 +207,9 @@ const warnAboutChosenSnapshot = (
     ci.notice(`${name} was taken ${formatAge(ageAt(snapshot, from.time))} before ${from.time}`)
   if (snapshot.isOldData)
     ci.warning(
-      `${name} is no snapshot: it has no digest, and if etcd was killed, it may lack the last writes`,
+      `${name} is not a snapshot: it has no checksum, and if etcd was killed, it may lack the last writes`,
     )
-  else if (!snapshot.hasHash) ci.warning(`${name} has no digest, so damage in it could go unnoticed`)
+  else if (!snapshot.hasHash) ci.warning(`${name} has no checksum, so damage in it could go unnoticed`)
   if (clusterId !== '' && snapshot.clusterId !== '' && snapshot.clusterId !== clusterId)
     ci.warning(`${name} is from cluster ${snapshot.clusterId}, not from cluster ${clusterId}`)
 }

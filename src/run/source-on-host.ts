@@ -27,7 +27,7 @@ export const namedHost = ({ inputs }: Run, sessions: readonly HostSession[], giv
   if (session) return session
   throw new Failure({
     what: 'cannot choose a snapshot',
-    why: `restore-from names ${given}, which is none of the hosts that were reached`,
+    why: `restore-from names ${given}, which is not one of the hosts that were reached`,
     next: `name one of ${sessions.map(({ member }) => member).join(', ')}`,
   })
 }
@@ -80,7 +80,7 @@ export const findByPath = async (
   if (copies.every(({ facts }) => facts.sha256 === first.facts.sha256)) return first
   throw unusableSnapshotFailure(path, {
     why: `${copies.length} hosts have a file there, and these differ`,
-    next: `say which one is meant, as in restore-from: ${first.holder.member}:${path}`,
+    next: `choose one, as in restore-from: ${first.holder.member}:${path}`,
   }).withFacts({
     each: copies.map(({ holder, facts }) => `${holder.member}: ${facts.size} bytes, SHA-256 ${facts.sha256}`),
   })

@@ -92,7 +92,7 @@ export const requireSettingsInForce = ({ ci, progress }: Run, effects: readonly 
   const failed = effects.filter(({ faults }) => faults.length > 0)
   if (failed.length === 0) return
   throw new Failure({
-    what: 'a setting is not in force',
+    what: 'a setting is not in effect',
     why: sentences(({ faults }) => faults.map(({ problem }) => problem)).join('; '),
     state: 'the changes were made, and every endpoint is healthy',
     next: 'find what else sets it, in systemctl cat of the service and in the first lines that etcd logs, and remove that',

@@ -51,7 +51,7 @@ const seePlainHttpEnded = async (site: Site, sockets: readonly Socket[]): Promis
     sockets.filter((_, at) => answers[at] === answer).map(({ address, port }) => `port ${port} of ${address}`)
   return {
     faults: where('answers').map((place) => `it answers plain HTTP at ${place}`),
-    unchecked: where('unknown').map((place) => `whether plain HTTP has ended at ${place}`),
+    unchecked: where('unknown').map((place) => `whether plain HTTP is disabled at ${place}`),
   }
 }
 
@@ -86,7 +86,7 @@ export const requireTlsAsAsked = async (
   const faults = seen.flatMap(({ name, faults }) => faults.map((text) => `${name}: ${text}`))
   if (faults.length > 0) {
     throw new Failure({
-      what: `tls: ${tls} is not in force`,
+      what: `tls: ${tls} is not in effect`,
       why: faults.join('; '),
       state: 'every endpoint is healthy',
       next: 'compare its URLs and TLS files with systemctl cat of the service and the first lines that etcd logs',

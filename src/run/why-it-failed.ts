@@ -194,7 +194,7 @@ const adviceForDown = (
   }
   // Started by hand, the etcd of a host that has not joined would only exit.
   if (verdict.members.length > 0 && !down.every(isListed) && wouldDeployStart(down, verdict))
-    return 'operation deploy adds the hosts that are no voters yet, and starts the members that are stopped'
+    return 'operation deploy adds the hosts that are not voters yet, and starts the members that are stopped'
   const start = systemctlOn(
     'start',
     down.map(({ site }) => site),

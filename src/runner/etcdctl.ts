@@ -145,8 +145,8 @@ export const requireTools = async (tools: readonly Tool[], searchPath: string | 
   if (missing.length === 0) return
   throw new Failure({
     what: `this machine lacks ${missing.join(' and ')}`,
-    why: `no folder of its PATH (${searchPath ?? ''}) has ${missing.length === 1 ? 'it' : 'them'}`,
-    state: 'no endpoint was asked',
+    why: `no directory in its PATH (${searchPath ?? ''}) has ${missing.length === 1 ? 'it' : 'them'}`,
+    state: 'no endpoint was queried',
     next: `install ${[...new Set(missing.map((tool) => PACKAGES[tool]))].join(' and ')} on this machine, or correct its PATH`,
   })
 }
@@ -204,6 +204,6 @@ const runTar = async (archive: string, args: readonly string[]): Promise<string>
   throw new Failure({
     what: `cannot unpack ${archive} on this machine`,
     why: stderr.trim().split('\n')[0] || `tar ended with exit code ${exitCode}`,
-    next: 'check the archive, the space in the cache folder, and that tar and gzip are there',
+    next: 'check the archive, the space in the cache directory, and that tar and gzip are there',
   })
 }

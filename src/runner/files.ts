@@ -44,7 +44,7 @@ export const writePrivately = async (
     throw new Failure({
       what: `cannot write to ${folder} on this machine`,
       why: errorClause(cause),
-      next: 'choose a folder that belongs to the user who runs this, or one that does not exist yet',
+      next: 'choose a directory that belongs to the user who runs this, or one that does not exist yet',
       cause,
     })
   } finally {

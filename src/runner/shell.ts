@@ -337,7 +337,7 @@ export const runSigner = async (command: string, signing: Signing): Promise<stri
   if (printed.length > MAX_PRINTED) throw signerFailure(name, 'it printed more than 1 MiB')
   if (failure === '') return printed
   const words = visibleLine(stderr.trim())
-  throw signerFailure(name, words === '' ? failure : `${failure}; it said: ${words}`)
+  throw signerFailure(name, words === '' ? failure : `${failure}; it printed: ${words}`)
 }
 
 /** Returns the Failure for a `ca-sign-command` that returned no usable certificate for `name`. */

@@ -61,7 +61,7 @@ export const findSnapshotFile = async (path: string): Promise<string> => {
   const names = (await readdir(path).catch(fail)).filter((name) => !name.startsWith('.'))
   if (names.length === 1) return findSnapshotFile(join(path, names[0]!))
   throw unusableSnapshotFailure(path, {
-    why: `it is a folder with ${count(names.length, 'entry', 'entries')}`,
+    why: `it is a directory with ${count(names.length, 'entry', 'entries')}`,
     next: 'give the path of one snapshot',
   })
 }

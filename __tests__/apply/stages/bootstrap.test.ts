@@ -49,7 +49,7 @@ const hosts = () => {
   let looks = 0
   return hostsThat((member, { label }) => {
     if (member === first && label.includes('have systemd read it')) return { code: 26, stderr: 'no space' }
-    if (!label.startsWith('look at')) return {}
+    if (!label.startsWith('inspect')) return {}
     const state = member === last ? (++looks > 4 ? 'failed' : 'activating') : 'active'
     return { stdout: `LoadState=loaded\nActiveState=${state}\nSubState=x\nResult=exit-code\nMainPID=7\n` }
   })

@@ -13,7 +13,7 @@ const failureWith = async (moves: readonly FolderMove[]): Promise<string> => {
   const { context } = hostsThat((_, { label }) =>
     label === 'move the data of the member'
       ? { code: 23 }
-      : label === 'look at etcd'
+      : label === 'inspect etcd'
         ? { stdout: SHOWN }
         : {},
   )
@@ -42,6 +42,6 @@ it('says where the data of a member are that does not start again', async () => 
   expect(await failureWith([['/old', '/new']])).toContain('in the old directory, but it does not serve')
   const failure = await failureWith([])
   expect(failure).toContain('its data was not moved')
-  expect(failure).toMatch(/fix what it names, then run again: [^:]+$/)
+  expect(failure).toMatch(/fix the reported error, then run again: [^:]+$/)
   expect(failure).not.toContain('not touched: etcd-2')
 })

@@ -32,7 +32,7 @@ const answersOf =
   (member: string, { label, args = [] }: Command): Answer => {
     const fate = fates[w.names.indexOf(member)]!
     if (label === 'start etcd again' && fate === 'is refused') return { code: 1, stderr: 'no such unit' }
-    if (label === 'look at etcd') return { stdout: SHOWN[fate] }
+    if (label === 'inspect etcd') return { stdout: SHOWN[fate] }
     const endpoint = args.flatMap((word) => /^--endpoints=(.*)/.exec(word)?.[1] ?? [])[0]
     return endpoint === undefined
       ? {}

@@ -50,7 +50,7 @@ test('a unit full of blanks keeps no run busy', async () => {
   )
   expect(Number(await lab.on(1, 'stat -c %s /etc/systemd/system/etcd.service'))).toBeGreaterThan(800_000)
   const result = await plan()
-  expect(partsOf(result)).toContain('Look at the hosts')
+  expect(partsOf(result)).toContain('Inspect the hosts')
   expect(result.exitCode).not.toBeNull()
   // It was more than a minute.
   expect(result.tookMs).toBeLessThan(25_000)

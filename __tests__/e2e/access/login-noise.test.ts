@@ -74,7 +74,7 @@ test('a cluster is planned, made, found as it is and healthy through logins that
 test('a change that fails is taken back there, and said to be', async () => {
   const before = await started()
   const result = failed(await go({ 'etcd-args': '--log-level=loud' }))
-  expect(result.failure).toContain('reverted and is healthy')
+  expect(result.failure).toContain('rolled back and is healthy')
   const after = await started()
   expect(after.filter((pid, index) => pid !== before[index])).toHaveLength(1)
 })

@@ -180,7 +180,7 @@ const killAtEach = async (
 }
 
 describe('the next run goes on after a kill', { tags: ['long'] }, () => {
-  const SET_ASIDE = 'set the data of a removed member aside'
+  const SET_ASIDE = 'rename the data directory of a removed member'
   const END_FIRST_START = 'remove zzz-etcd-deploy-join.conf'
 
   test('while a blank host joins and leaves', { timeout: 600_000 }, async () => {

@@ -121,7 +121,7 @@ const testForm = (name: FormName): void => {
     const before = await traces()
     const { outputs, log } = await cluster.succeed('plan', KEYLESS)
     expect(outputs['plan-kind']).toBe('none')
-    expect(log).toContain(service ? 'without a sandbox; layout: own' : 'health, backup and defrag work')
+    expect(log).toContain(service ? 'without a sandbox; layout: own' : 'health, backup and defrag still work')
     expect(log.includes('local-http-listener: false closes it')).toBe(name === 'kubeasz')
     expect((await cluster.succeed('deploy', KEYLESS)).outputs).toMatchObject({
       changed: 'false',

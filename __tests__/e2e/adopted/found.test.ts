@@ -196,13 +196,13 @@ describe('etcds that others have on the hosts', () => {
       test('that one is named and left alone, and ours stays as asked for', async () => {
         for (const host of HOSTS) {
           expect(shownLog(first)).toMatch(
-            new RegExp(`${nameOf(host)}: also here: etcd-events.service .*/var/lib/etcd-events`),
+            new RegExp(`${nameOf(host)}: also on this host: etcd-events.service .*/var/lib/etcd-events`),
           )
         }
         const again = await run(inputs, cache.options)
         passed(again)
         expect(again.outputs['changed']).toBe('false')
-        expect(again.log).toContain('also here: etcd-events.service')
+        expect(again.log).toContain('also on this host: etcd-events.service')
         expect(await eventsPids()).toEqual(pids)
       })
 

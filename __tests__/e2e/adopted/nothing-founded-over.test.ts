@@ -106,7 +106,7 @@ echo '{"process":{"args":["/usr/local/bin/etcd","--data-dir=/data"]},"mounts":[{
     const beside = { 'service-name': 'etcd-two', 'client-port': '22379', 'peer-port': '22380' }
     const plan = await run({ ...inputs, ...beside, operation: 'plan' })
     expect(plan.exitCode, shownLog(plan)).toBe(0)
-    expect(shownLog(plan)).toContain('also here: etcd-prod.service')
+    expect(shownLog(plan)).toContain('also on this host: etcd-prod.service')
   })
 
   test('a static pod at other ports, while its kubelet is stopped', async () => {

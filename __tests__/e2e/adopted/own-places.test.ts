@@ -156,7 +156,7 @@ test(
     )
     await expectEmptyPlan({ 'peer-port': '22390' })
     for (const more of [third, BY_PORT])
-      expect((await first.succeed('health', more)).log).not.toMatch(/no live connection|cannot check/)
+      expect((await first.succeed('health', more)).log).not.toMatch(/no outgoing connection|cannot check/)
 
     const before = await unit('etcd-d', 3)
     await blankHosts(lab, [3])

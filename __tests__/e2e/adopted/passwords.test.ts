@@ -211,7 +211,7 @@ describe('passwords in a cluster of this action, where the certificates of the m
     await expect((await clientOf('named')).put('/app/x')).rejects.toThrow('CommonName')
     const app = await clientOf('app')
     const { log } = await app.underWrites(() => runTo(0, { 'etcd-args': '--max-txn-ops=256' }))
-    expect(log).not.toMatch(/canary writes with etcdctl|No canary/)
+    expect(log).not.toMatch(/write probe uses etcdctl|No write probe/)
   })
 
   test('a lost quorum is rebuilt, though nobody can log in without one', async () => {

@@ -214,6 +214,6 @@ test('law 16, in a cluster of this action with its own places, ports, names and 
   const etcdctl = `cd /etc/store; /opt/store/bin/etcdctl --endpoints=https://${lab.hosts[0]?.address}:4379 --cacert=ca.pem --cert=etcd.pem --key=etcd-key.pem`
   await operate(deployed.outputs['cluster-id'] ?? '', (...args) => lab.on(1, `${etcdctl} ${args.join(' ')}`))
   expect(await lab.on(1, 'ls /run/etcd-deploy')).toBe('store.lock\n')
-  expect((await succeed('plan-defrag')).log).toContain('store-2 is left alone')
+  expect((await succeed('plan-defrag')).log).toContain('store-2 is skipped')
   expect((await succeed('plan', inputs)).outputs['plan-kind']).toBe('none')
 })

@@ -77,7 +77,7 @@ describe('a cluster with a config file', () => {
     const { failure } = await cluster.underWrites(() =>
       cluster.refusal('deploy', { ...caInputs(cluster), tls: 'both' }),
     )
-    expect(failure).toMatch(/cannot connect to it with TLS.*certificate-sans.*reverted and is healthy/is)
+    expect(failure).toMatch(/cannot connect to it with TLS.*certificate-sans.*rolled back and is healthy/is)
     expect((await listedSchemes(cluster)).slice(0, 2)).toEqual(['http http', 'http http'])
     await succeed('health')
   })

@@ -150,7 +150,7 @@ describe('three bare hosts', () => {
     expect(second.outputs['healthy']).toBe('true')
     expect(second.outputs['plan-kind']).toBe('none')
     // Its own data is nobody else's.
-    expect(second.log).not.toContain('also here')
+    expect(second.log).not.toContain('also on this host')
     expect(await worldOf(lab, [1, 2, 3])).toEqual(before)
   })
 
@@ -201,7 +201,7 @@ describe('three hosts that are far away', { retry: 1 }, () => {
       // The service is polled, and the first command comes with the login.
       commands: commands
         .map((line) => line.slice(last.length).split(/ with |: exit /)[0]!)
-        .filter((label) => !/^look (at etcd|for etcdctl)/.test(label)),
+        .filter((label) => !/^(inspect etcd|look for etcdctl)/.test(label)),
     }
   }
 

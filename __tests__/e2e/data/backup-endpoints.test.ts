@@ -156,7 +156,7 @@ test('it is not taken from the one damaged member, and not at all without a majo
     )
   await damage(first, '9')
   const result = succeeded(await backup())
-  expect(result.warnings).toContainEqual(expect.stringContaining(`passes over ${at.name(first)}`))
+  expect(result.warnings).toContainEqual(expect.stringContaining(`skips ${at.name(first)}`))
   expect([await filesWith(copies, 'CANARY-1000'), await filesWith(copies, 'CANARY-9000')]).toEqual([
     [result.outputs['snapshot-file']],
     [],

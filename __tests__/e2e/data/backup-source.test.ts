@@ -62,7 +62,7 @@ describe('a database above 128 MiB', () => {
     const result = await go('backup')
     passed(result)
     expect(reportOf(result).snapshot).toMatchObject({ member: at.name(other), unchecked: [] })
-    expect(result.warnings).toContainEqual(expect.stringContaining(`passes over ${at.name(damaged)}`))
+    expect(result.warnings).toContainEqual(expect.stringContaining(`skips ${at.name(damaged)}`))
     expect(await at.lab.on(other, `grep -ao 'CANARY-.000' ${result.outputs['snapshot']} | sort -u`)).toBe(
       'CANARY-1000\n',
     )

@@ -141,11 +141,11 @@ const mountSmall = async (size: string): Promise<void> => {
 }
 
 test.each([
-  ['cut off', 'real "$@" && truncate -s -4096 "$last"', /does not match the digest/],
+  ['cut off', 'real "$@" && truncate -s -4096 "$last"', /does not match the checksum/],
   [
     'altered',
     'real "$@" && printf x | dd of="$last" bs=1 seek=9000 conv=notrunc 2>/dev/null',
-    /does not match the digest/,
+    /does not match the checksum/,
   ],
   [
     'not written, as the disk has filled up',

@@ -68,7 +68,7 @@ describe('databases with unused room', () => {
     const result = await done()
     expect(result.outputs['changed']).toBe('false')
     expect(result.outputs['plan-kind']).toBe('none')
-    for (const host of HOSTS) expect(result.log).toContain(`${cluster.name(host)} is left alone: `)
+    for (const host of HOSTS) expect(result.log).toContain(`${cluster.name(host)} is skipped: `)
   })
 
   test('are written anew one after the other, the leader last, and no write is lost', async () => {

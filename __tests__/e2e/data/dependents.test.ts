@@ -96,7 +96,7 @@ describe('units that depend on etcd', () => {
   })
 
   test('run after an interrupted restore that the next run finishes', { tags: ['long'] }, async () => {
-    await disturb(cluster.asking(), { command: 'set the old data aside', turn: 1, act: KILL })
+    await disturb(cluster.asking(), { command: 'rename the old data directory', turn: 1, act: KILL })
     expect(await states()).toEqual([STOPPED, STOPPED, STOPPED])
     expect((await cluster.succeed(cluster.asking())).log).toContain(`${LISTED}, which an earlier run stopped`)
     expect(await states()).toEqual([AS_BEFORE, AS_BEFORE, AS_BEFORE])

@@ -71,7 +71,7 @@ describe('a restore of keys with leases', () => {
     await cluster.ctl('auth enable')
     const { warnings } = await cluster.go('', cluster.asking({ operation: 'plan-restore' }))
     await cluster.ctl('auth disable')
-    expect(warnings.join()).toContain('switches authentication off')
+    expect(warnings.join()).toContain('disables authentication')
     expect(warnings.join()).toContain('users that go: etcd, root')
   })
 

@@ -106,7 +106,7 @@ describe('a restore over a running cluster', () => {
       await started.sees('SIGINT')
       return 'run' as const
     }
-    const point = { command: 'set the old data aside', turn: 2, act }
+    const point = { command: 'rename the old data directory', turn: 2, act }
     const result = await disturbed(gates, await cluster.inputs('', cluster.asking()), point, cluster.options)
     await gates.close()
     expect(failed(result).failure).toMatch(/cancel.*back in place, and/)
@@ -197,7 +197,7 @@ describe('a restore over a running cluster', () => {
       expect(ended.signal, shownLog(ended)).toBe('SIGKILL')
     }
     await cluster.underWrites(async () => {
-      await killAt('set the old data aside')
+      await killAt('rename the old data directory')
       for (const command of ['kill', 'boot']) await lab.command(command, '1', '2', '3')
       expect(await cluster.onAll('systemctl start etcd 2>/dev/null; pgrep -x etcd; true')).toEqual([
         '',

@@ -77,7 +77,7 @@ step('health names the firewall for a member whose host allows no login', async 
   const asked = { operation: 'health', 'health-timeout': '2s' }
   await lab.on(3, `mv ${keys} ${keys}.away`)
   expect(failed(await go(asked)).failure).toContain(
-    'its own host could not ask it; a firewall may close its client port to the other hosts',
+    'its own host could not query it; a firewall may close its client port to the other hosts',
   )
   await firewall(3, 'off')
   passed(await go({ operation: 'health' }))

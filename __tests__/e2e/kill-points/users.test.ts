@@ -69,7 +69,7 @@ test('users are killed at every command, and the next run finishes or undoes tha
         await expect.poll(() => lab.on(1, LEFT_OF_SWITCH), { timeout: 60_000, interval: 1000 }).toBe('')
       }
       const healedAfterS = waits ? (performance.now() - began) / 1000 : undefined
-      const isProven = ended.log.includes('logins and rights are as declared')
+      const isProven = ended.log.includes('logins and permissions are as declared')
       if (waits && !isProven) expect(await isOn()).toBe(false)
       await succeed(next)
       if (next['authentication'] || !isProven) expect(await isOn()).toBe(next['authentication'] === 'true')

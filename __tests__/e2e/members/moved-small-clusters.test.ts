@@ -28,7 +28,7 @@ const MOMENTS: readonly (readonly [command: string, fate: Fate])[] = [
   ['restart etcd', 'orphan'],
   ['confirm the change', 'drop'],
   ['run etcdctl member update', 'drop'],
-  ['set the timer', 'orphan'],
+  ['set the rollback timer', 'orphan'],
 ]
 
 let cluster: AtWork
@@ -157,7 +157,7 @@ for (const size of [1, 2]) {
       await cluster.lab.on(1, `chmod a-x ${ip}`)
       const result = await run(inputs, cluster.options).finally(() => cluster.lab.on(1, `chmod a+x ${ip}`))
       expect(result.exitCode).toBe(1)
-      expect(result.outputs['failure'], shownLog(result)).toContain('reverted and is healthy')
+      expect(result.outputs['failure'], shownLog(result)).toContain('rolled back and is healthy')
       await expectAt('home', await go('home'))
     })
 

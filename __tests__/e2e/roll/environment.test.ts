@@ -75,11 +75,11 @@ describe('a proxy that is set for the whole host', () => {
       await expect.poll(() => linksUp(cluster), { timeout: 60_000 }).toBeLessThan(ALL_UP)
       const health = await cluster.go(VERSION, { ...current, operation: 'health' })
       passed(health)
-      expect(health.warnings.join('\n')).toMatch(/no live connection.* etcd-/)
+      expect(health.warnings.join('\n')).toMatch(/no outgoing connection.* etcd-/)
       current = {}
       const repaired = await cluster.go(VERSION)
       passed(repaired)
-      expect(repaired.log).toMatch(/HTTPS_PROXY=http:\/\/10\.255\.255\.1:3128.*no live connection/)
+      expect(repaired.log).toMatch(/HTTPS_PROXY=http:\/\/10\.255\.255\.1:3128.*no outgoing connection/)
       expect(repaired.log).not.toContain('proxy-password')
       await expectAllUp()
     },
@@ -177,7 +177,7 @@ describe('a member that cannot open connections to another one', () => {
     try {
       const inputs = { ...rolling(), 'health-timeout': '12s' }
       const stopped = reportOf(failed(await cluster.go(VERSION, inputs))).failed
-      expect(stopped?.why).toMatch(new RegExp(`no live connection.* ${cluster.name(second)}`))
+      expect(stopped?.why).toMatch(new RegExp(`no outgoing connection.* ${cluster.name(second)}`))
       const after = await cluster.starts()
       const [rolled = 0, ...others] = cluster.hosts.filter((host) => after[host - 1] !== before[host - 1])
       expect(others).toEqual([])

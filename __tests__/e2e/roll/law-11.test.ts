@@ -7,7 +7,7 @@ import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 
 /** Commands that leave nothing that lasts, but for lines in the journal. */
 const LOOKS =
-  /^(look |list |read |lock |check |have etcd |write a line into the journal|run etcdctl (member list|endpoint)|run etcdutl snapshot status)/
+  /^(look |inspect |list |read |lock |check |have etcd |write a line into the journal|run etcdctl (member list|endpoint)|run etcdutl snapshot status)/
 
 /** The stages that each command may belong to. What is in neither list is a write that nobody has thought of. */
 const WRITES: Readonly<Record<string, readonly ReportedStage['kind'][]>> = {
@@ -31,7 +31,7 @@ const WRITES: Readonly<Record<string, readonly ReportedStage['kind'][]>> = {
   'prepare the change of the member': ['certificates', 'staging'],
   'write etcd-key.pem, etcd.pem': ['certificates', 'staging'],
   'write unit, release': ['staging'],
-  'set the timer that reverts a failed change': ['certificates', 'roll'],
+  'set the rollback timer': ['certificates', 'roll'],
   'put the new files of the member in place': ['certificates', 'roll'],
   'restart etcd': ['roll'],
   'confirm the change': ['certificates', 'roll'],

@@ -73,7 +73,7 @@ describe('log and summary', () => {
 
   test('decisions are notices, and there are no more annotations than are shown', () => {
     const said = notices(rolled)
-    expect(said.join('\n')).toMatch(/^leadership moved from etcd-\S+ to etcd-\S+ at \S+ UTC$/m)
+    expect(said.join('\n')).toMatch(/^leadership transferred from etcd-\S+ to etcd-\S+ at \S+ UTC$/m)
     expect(said.join('\n')).toMatch(/^snapshot of etcd-\S+: \/var\/backups\/etcd\//m)
     for (const list of [said, rolled.warnings, rolled.errors]) expect(list.length).toBeLessThanOrEqual(10)
     expect(rolled.errors).toEqual([])

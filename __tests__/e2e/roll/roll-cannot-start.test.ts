@@ -101,13 +101,13 @@ const failsAt = async (cause: Cause, place: Place): Promise<void> => {
   // Of the start that failed, and of the one after it only where that failed too.
   expect(result.log.match(/^journalctl -u etcd on /gm)).toHaveLength(cause.stays ? 2 : 1)
   if (cause.stays) {
-    expect(state).toMatch(/was reverted.*still not healthy.*no space left on device/)
+    expect(state).toMatch(/was rolled back.*still not healthy.*no space left on device/)
     await servesOn(
       lab,
       HOSTS.filter((host) => host !== member),
     )
   } else {
-    expect(state).toMatch(/was reverted.*is healthy with/)
+    expect(state).toMatch(/was rolled back.*is healthy with/)
     await servesOn(lab, HOSTS)
     await nothingIsLost()
   }

@@ -9,7 +9,7 @@ import { makeVictims, type Victims } from '../support/roll-kill.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
 
 const HOSTS = [1, 2, 3]
-const ARM = 'set the timer that reverts a failed change'
+const ARM = 'set the rollback timer'
 const SWAP = 'put the new files of the member in place'
 const RESTART = 'restart etcd'
 const CONFIRM = 'confirm the change'

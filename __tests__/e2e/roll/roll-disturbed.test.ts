@@ -83,7 +83,7 @@ describe('a cluster that others work on too', () => {
       expectUndisturbed('the leader moved by hand', watched)
       expect(watched.restarted).toEqual(places(first, second, leader))
       expect(watched.result.log).toContain(
-        `leadership moved from ${cluster.name(second)} to ${cluster.name(first)}`,
+        `leadership transferred from ${cluster.name(second)} to ${cluster.name(first)}`,
       )
     },
   )
@@ -109,7 +109,7 @@ describe('a cluster that others work on too', () => {
     expect([member, rolled, untouched]).toEqual([second, [], cluster.hosts.filter((host) => host !== second)])
     expect(what).toContain('did not become healthy')
     expect(why).toMatch(/\.wal: permission denied/)
-    expect(state).toMatch(/was reverted.*still not healthy.*\.wal: permission denied/)
+    expect(state).toMatch(/was rolled back.*still not healthy.*\.wal: permission denied/)
     expect(result.outputs['changed']).toBe('true')
     expect(await restartedSince(before)).toEqual([second])
     await cluster.lab.on(second, 'chmod 600 /var/lib/etcd/member/wal/*.wal')

@@ -103,7 +103,7 @@ describe('a member in the middle of a change', () => {
     await world.moveLeader(leader.name, heir(other))
     const after = await world.look()
     expect(after.members.map(({ status }) => status?.leader)).toEqual(HOSTS.map(() => other.status?.memberId))
-    await expect(world.moveLeader(leader.name, heir(leader))).rejects.toThrow(/cannot move the leadership to/)
+    await expect(world.moveLeader(leader.name, heir(leader))).rejects.toThrow(/cannot transfer leadership to/)
   })
 
   test('goes back by itself when its run died, and nobody but root could see the key meanwhile', async () => {

@@ -70,7 +70,7 @@ describe('a roll that is cancelled inside the step of its second member', () => 
   }
 
   for (const [when, command, afterMs] of [
-    ['when its timer is to be set', 'set the timer that reverts a failed change', 0],
+    ['when its timer is to be set', 'set the rollback timer', 0],
     ['when its files are replaced', 'put the new files of the member in place', 0],
     ['when it restarts', 'restart etcd', 0],
     ['while it becomes healthy', 'restart etcd', 400],
@@ -99,7 +99,7 @@ describe('a roll that is cancelled inside the step of its second member', () => 
             return
           }
           expect(tookMs, shownLog(result)).toBeLessThan(CANCEL.sigtermAfterMs)
-          expect(failure, shownLog(result)).toMatch(/it was reverted|updated and confirmed: \S+, \S+/)
+          expect(failure, shownLog(result)).toMatch(/it was rolled back|updated and confirmed: \S+, \S+/)
           expect(result.post).toMatchObject({
             exitCode: 0,
             log: expect.not.stringContaining('::warning') as unknown,

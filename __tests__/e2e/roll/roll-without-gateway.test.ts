@@ -36,9 +36,9 @@ describe('a cluster whose JSON gateway is switched off', () => {
       return seen.join('')
     }
     const off = await rolls(FROM, OFF)
-    expect(off.log).toMatch(/canary writes with etcdctl.*inputs switch off/)
+    expect(off.log).toMatch(/write probe uses etcdctl.*inputs disable/)
     const on = await rolls(VERSION, ON)
-    expect(on.log).toMatch(/canary writes with etcdctl.*is switched off/)
+    expect(on.log).toMatch(/write probe uses etcdctl.*is disabled/)
     const again = await run({ ...(await inputs(VERSION)), 'etcd-args': ON })
     passed(again)
     expect(again.outputs['changed']).toBe('false')

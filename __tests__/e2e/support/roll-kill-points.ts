@@ -21,7 +21,7 @@ export interface KillPoint {
 
 /** Commands that change nothing: one point of each kind. All others, new ones too, count as changes. */
 const LOOKS =
-  /^(look |list |read |ask |run (etcdctl|etcdutl) (endpoint|member list|alarm|get|snapshot status))/
+  /^(look |inspect |check whether |list |read |ask |run (etcdctl|etcdutl) (endpoint|member list|alarm|get|snapshot status))/
 
 /** etcd refuses these for some seconds after another change, and they are sent again: how often depends on the time. */
 const SENT_AGAIN = /^run etcdctl member (add|promote|remove)/
@@ -47,7 +47,7 @@ export const restarts = ({ command }: KillPoint): boolean => RESTARTS.test(comma
 const LATE_MS = [25, 50, 80, 105, 130, 180, 250, 400, 700]
 
 /** Between these two of one member its timer is armed, and what the next run finds depends on when it begins. */
-const ARMS = /^set the timer/
+const ARMS = /^set the (?:rollback )?timer/
 const CONFIRMS = /^confirm the change/
 
 /**

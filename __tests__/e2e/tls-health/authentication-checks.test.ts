@@ -88,7 +88,7 @@ describe('a cluster whose members log in with their certificates', () => {
   test('the log explains why the canary cannot use the gateway', async () => {
     const { log } = await succeed({ 'etcd-args': '--max-txn-ops=256' })
     expect(log).toMatch(
-      /canary writes with etcdctl.*gateway rejects client certificates that have a common name/,
+      /write probe uses etcdctl.*gateway rejects client certificates that have a common name/,
     )
   })
 

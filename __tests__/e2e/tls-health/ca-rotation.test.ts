@@ -114,7 +114,7 @@ const expectPause = async (): Promise<void> => {
   expect(health.log).not.toContain('measured with etcdctl')
   const defragmented = await go({ operation: 'defrag', 'defrag-threshold': '0% 0MiB' })
   passed(defragmented)
-  expect(defragmented.log).not.toContain('writes with etcdctl')
+  expect(defragmented.log).not.toContain('write probe uses etcdctl')
   expect(await cluster.starts()).toEqual(before)
 }
 

@@ -82,7 +82,7 @@ step('an approved upgrade loses no write', async () => {
   const plan = succeeded(await cluster.go('plan'))
   const result = await cluster.underWrites(() => cluster.go('deploy', approving(plan)))
   passed(result)
-  expect(result.log).not.toContain('writes with etcdctl')
+  expect(result.log).not.toContain('write probe uses etcdctl')
   expect((await cluster.statuses()).map(({ version }) => version)).toEqual(thrice(VERSION))
 })
 

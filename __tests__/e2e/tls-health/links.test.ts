@@ -33,7 +33,7 @@ test('a link with open streams is live although the metrics deny it, and one wit
 
   const result = await cluster.go(VERSION, { operation: 'health' })
   passed(result)
-  expect([...new Set(result.log.match(/etcd-\S+ has no live connection of its own to [^:]+/g))]).toEqual([
-    `${name(2)} has no live connection of its own to ${name(1)}`,
+  expect([...new Set(result.log.match(/etcd-\S+ has no outgoing connection to [^:]+/g))]).toEqual([
+    `${name(2)} has no outgoing connection to ${name(1)}`,
   ])
 })

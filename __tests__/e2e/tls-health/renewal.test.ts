@@ -161,7 +161,7 @@ describe('certificates of three members', () => {
     // Nobody keeps another one from leading by the time that the run looks.
     const mayBeFirst = (await cluster.leaderNow()) === leader ? [leader === 1 ? 2 : 1] : [1, 2]
     expect(mayBeFirst.map(cluster.name)).toContain(where)
-    expect(state).toMatch(/reverted and is healthy.*not touched: /)
+    expect(state).toMatch(/rolled back and is healthy.*not touched: /)
     expect(result.log).not.toContain('accepted and confirmed')
     expect(await cluster.onAll(SERIAL)).toEqual(before)
     await expectBack(processes)

@@ -22,7 +22,7 @@ import { authenticationIsOn, LEFT_OF_SWITCH, newPassword } from '../support/user
 
 type Texts = Readonly<Record<string, string>>
 
-const PROOF = 'try the logins'
+const PROOF = 'test the logins'
 const KILLED_IN_PROOF = { command: PROOF, turn: 1, act: killing({ fate: 'drop' }) }
 
 let lab: Lab
@@ -81,8 +81,8 @@ describe('a cluster of this action', () => {
     const app = await appWith(password)
     const { log } = await app.underWrites(() => succeed({ ...both, 'expect-plan': digest }))
     expect(log).toMatch(/locks out every client[^]*Clients connected now|Clients connected now[^]*locks out/)
-    expect(log).toContain('logins and rights are as declared on 3 members')
-    expect(log).not.toMatch(/not tried|lends it that name|can be evaded/)
+    expect(log).toContain('logins and permissions are as declared on 3 members')
+    expect(log).not.toMatch(/not tested|lends it that name|can be bypassed/)
     await expect(app.put('/shared/x')).rejects.toThrow('permission denied')
     await expectNothingLeft()
     const revision = () => lab.on(1, `${asRoot()} auth status`)
@@ -111,7 +111,7 @@ describe('a cluster of this action', () => {
   test("the proof notices that the members' name has become a user, and the gateway lends it", async () => {
     await lab.on(1, `${asRoot()} user add etcd --no-password && ${asRoot()} user grant-role etcd root`)
     const { log } = await succeed({ ...wish, 'etcd-args': '--max-txn-ops=256' })
-    expect(log).toMatch(/lends it that name[^]*can be evaded at the JSON gateway/)
+    expect(log).toMatch(/lends it that name[^]*can be bypassed at the JSON gateway/)
     await lab.on(1, `${asRoot()} user delete etcd`)
   })
 
@@ -139,7 +139,7 @@ describe('a cluster of this action', () => {
   test('members restart while certificates name the action, and the canary measures with etcdctl', async () => {
     await succeed({ ...noLogin, authentication: 'true', 'etcd-args': '--max-txn-ops=256' })
     const { log, outputs } = await succeed({ ...noLogin, 'etcd-args': '--max-txn-ops=512' })
-    expect(log).toContain('canary writes with etcdctl')
+    expect(log).toContain('write probe uses etcdctl')
     expect(outputs).toMatchObject({ 'max-write-gap-ms': expect.stringMatching(/^\d/), 'failed-writes': '0' })
   })
 })
@@ -212,8 +212,8 @@ describe('plain HTTP of another tool, where only passwords count', () => {
     await lab.on(1, 'systemctl stop "etcd-deploy-authentication-*"')
     const app = gatewayClient({ name: 'app', password, urls: cluster.clientUrls, tls: {} })
     const { log, report, summary } = await cluster.succeed('deploy', wish)
-    expect(log).toMatch(/authentication is off again[^]*logins and rights are as declared/)
-    expect(log).not.toContain('not tried')
+    expect(log).toMatch(/authentication is off again[^]*logins and permissions are as declared/)
+    expect(log).not.toContain('not tested')
     expect(JSON.stringify([report, summary])).not.toContain(password.slice(0, 16))
     expect((await app.underWrites(() => cluster.succeed('deploy', wish))).outputs['changed']).toBe('false')
     await expectNothingLeft()
@@ -234,7 +234,7 @@ test('a cluster with plain HTTP gets TLS, users and authentication in one approv
   }
   const { outputs } = await cluster.succeed('plan', { ...wish, 'ca-key': '' })
   const { log } = await cluster.succeed('deploy', { ...wish, 'expect-plan': outputs['plan-digest']! })
-  expect(log).toContain('logins and rights are as declared')
+  expect(log).toContain('logins and permissions are as declared')
   expect((await cluster.succeed('plan', wish)).outputs['plan-kind']).toBe('none')
 })
 
@@ -253,7 +253,7 @@ describe('a new cluster gets the users of docs/authentication.md in its first ru
     const { outputs } = await run({ ...inputs, operation: 'plan', 'ca-key': '' })
     const result = await run({ ...inputs, 'expect-plan': outputs['plan-digest']! })
     passed(result)
-    expect(result.log).not.toMatch(/not tried|lends it that name/)
+    expect(result.log).not.toMatch(/not tested|lends it that name/)
     expect(await authenticationIsOn(lab, etcdctl(lab, 1))).toBe(true)
     expect((await run(inputs)).outputs).toMatchObject({ changed: 'false', healthy: 'true' })
   }
@@ -289,7 +289,7 @@ describe('TLS of other tools', { tags: ['long'] }, () => {
     }
     expect(kindsOf(await cluster.refusal('plan', wish))).toEqual(['no-login-of-action'])
     const login = { 'etcd-user': 'admin', 'etcd-password': newPassword() }
-    expect((await cluster.succeed('deploy', { ...wish, ...login })).log).not.toContain('not tried')
+    expect((await cluster.succeed('deploy', { ...wish, ...login })).log).not.toContain('not tested')
     expect(await cluster.etcdctl(`--user=admin:${login['etcd-password']}`, 'role', 'list')).toBe('pg\n')
   })
 })

@@ -16,7 +16,7 @@ type Texts = Readonly<Record<string, string>>
 
 const [V35, V36, V37] = LATEST
 const ALLOWED = { 'allow-downgrade': 'true' }
-const ARM = 'set the timer that reverts a failed change'
+const ARM = 'set the rollback timer'
 const lab = await e2eLab()
 const missing = missingIn(lab, LATEST)
 

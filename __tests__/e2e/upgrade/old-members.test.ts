@@ -36,7 +36,7 @@ describe.skipIf(missing.length > 0)('a member of etcd 3.6 that came back with ol
     await leadBy(cluster, 1)
     const before = await cluster.starts()
     const plan = await cluster.go(VERSION, { operation: 'plan' })
-    expect(plan.outputs['plan-summary']).toMatch(/old members$/)
+    expect(plan.outputs['plan-summary']).toMatch(/uses an outdated member list$/)
     expect(plan.outputs['plan-summary']).toContain(`replace ${cluster.name(1)},`)
     const deployed = await cluster.go(VERSION)
     passed(deployed)

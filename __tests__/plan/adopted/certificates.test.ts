@@ -146,8 +146,8 @@ it('refuses a change of the CA, and a requested change that it cannot make', () 
 it.each([
   ['peerCertificate', 'content', 'it is in one file with a private key'],
   ['peerKey', 'content', 'it has no PEM key in /peer.key'],
-  ['peerKey', 'link', 'it depends on a link at /peer.key that others than root can change'],
-  ['peerKey', 'name-taken', 'is not a private folder of root; remove it'],
+  ['peerKey', 'link', 'it depends on a link at /peer.key that users other than root can change'],
+  ['peerKey', 'name-taken', 'is not a private directory owned by root; remove it'],
 ] as const)('plans no renewal that the host would refuse: %s, %s', (file, obstacle, why) => {
   const { files, ...rest } = hostWith()
   const host = { ...rest, files: { ...files, [file]: { ...files[file], obstacle } } }

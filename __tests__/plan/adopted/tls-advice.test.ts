@@ -34,7 +34,7 @@ describe('members that all run and have no quorum', () => {
 
   test('are not told to start, nor blamed for the one peer URL of an interrupted run', () =>
     expect(findings('http', ['https']).map(({ kind, next }) => [kind, next])).toEqual(
-      w.names.map(() => ['no-quorum', mentioning('its service runs, so look at its journal')]),
+      w.names.map(() => ['no-quorum', mentioning('its service runs, so check its journal')]),
     ))
 })
 

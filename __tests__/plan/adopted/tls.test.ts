@@ -188,7 +188,7 @@ test('the warning is of what is left after the run, and names the next value', (
       ?.split('; ')
       .at(-1)
   expect([{}, { tls: 'both' as const }, { tls: 'only' as const }].map(advice)).toEqual([
-    'tls: both adds TLS without locking a client out, and tls: only then ends plain HTTP',
+    'tls: both adds TLS without locking a client out, and tls: only then disables plain HTTP',
     'once every client uses TLS, tls: only ends that',
     undefined,
   ])

@@ -237,7 +237,7 @@ describe('cluster-state and expect-cluster-id', () => {
         asked({ expectClusterId: 'abc' }),
         w.freshWorld,
         'blocked',
-        'expect-cluster-id names cluster abc',
+        'expect-cluster-id is set to cluster abc',
       ],
       ['another id', asked({ expectClusterId: 'abc' }), w.convergedWorld, 'blocked', 'another cluster'],
       [

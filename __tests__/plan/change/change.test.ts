@@ -140,7 +140,7 @@ describe('an upgrade', () => {
     const plan = planOf(running('3.5.33', '3.5.33', '3.5.33'))
     expect(readyOf(plan).upgrade?.minor).toBe(true)
     expect(readyOf(plan).notes).toContain(
-      'once the last member runs 3.6.14, none can go back to 3.5 except with allow-downgrade',
+      'once the last member runs 3.6.14, none can downgrade to 3.5 except with allow-downgrade',
     )
   })
 

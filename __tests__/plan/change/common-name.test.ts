@@ -311,7 +311,7 @@ describe('the warning of an open peer port', () => {
   it('names the flag for a cluster with users', async () =>
     expect(await warningsOf('', {})).toMatchInlineSnapshot(`
       [
-        "a client's certificate passes for a member's at the peer port, where etcd's users and roles do not apply; add --peer-cert-allowed-cn=etcd to etcd-args, which restarts the members one at a time",
+        "a client's certificate is accepted as a member's at the peer port, where etcd's users and roles do not apply; add --peer-cert-allowed-cn=etcd to etcd-args, which restarts the members one at a time",
       ]
     `))
 

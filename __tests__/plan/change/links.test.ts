@@ -118,7 +118,7 @@ describe('a proxy in the environment of a process', () => {
       'roll etcd-10.0.0.1 process',
     ])
     expect(actsOf(planOf(observed)).at(-1)?.reason).toMatchInlineSnapshot(
-      `"runs with HTTPS_PROXY=http://p:1, and has no live connection of its own to etcd-10.0.0.2, etcd-10.0.0.3"`,
+      `"runs with HTTPS_PROXY=http://p:1, and has no outgoing connection to etcd-10.0.0.2, etcd-10.0.0.3"`,
     )
   })
 

@@ -56,7 +56,7 @@ describe('members of etcd 3.6 save raft snapshots', () => {
     ],
     ['if there is none, and the founders were others', three([NO_SNAPSHOT]), [ALL, 'verify: 1 2 3']],
     [
-      'only after the repair if one works with old members already',
+      'only after the repair if one already uses an outdated member list',
       three([OLD_ALREADY, UNTIL_RESTART]),
       ['snapshot: 2', 'take-out: 1', 'make-ready: 1, cleared', 'join: 1', 'late-save-snapshots: 1 2 3'],
     ],

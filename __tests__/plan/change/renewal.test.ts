@@ -127,7 +127,7 @@ describe('a certificate that somebody takes', () => {
   it('is not exchanged where no quorum is there', () => {
     const plan = planOf(changed({}, none), moreNames)
     expect(findingsOf(plan)).toContainEqual(finding('no-quorum', one))
-    expect(plan.summary).toMatchInlineSnapshot(`"exchanging certificates now is not safe"`)
+    expect(plan.summary).toMatchInlineSnapshot(`"replacing certificates now is not safe"`)
   })
 
   it('goes to followers first, and to the leader last', () => {

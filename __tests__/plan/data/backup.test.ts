@@ -70,7 +70,7 @@ describe('planBackup', () => {
       'it is a follower',
     ],
     ['none that works with old members', withOld(world({}), 1), third, 'it is a follower'],
-    ['the leader before those', withOld(world({}), 1, 2), first, 'all others work with old members'],
+    ['the leader before those', withOld(world({}), 1, 2), first, 'all others use an outdated member list'],
     ['one of those where all do', withOld(world({}), 0, 1, 2), second, 'it is a follower'],
   ])('takes it on %s', (_, observed, member, reason) => {
     expect(placeIn(observed)).toEqual(on(member, reason))
@@ -173,7 +173,7 @@ describe('planBackup', () => {
   ])('takes it from the majority, and names the other member, if %s', (_, observed, member, outvoted) => {
     expect(plan(observed)).toMatchObject({
       stages: on(member, 'it is a follower'),
-      warnings: [mentioning(`passes over ${outvoted}`)],
+      warnings: [mentioning(`skips ${outvoted}`)],
     })
   })
 
@@ -198,7 +198,7 @@ describe('planBackup', () => {
     const health = { ...desired.health, expectClusterId: 'abc' }
     expect(plan(world({}), { health })).toMatchObject({
       kind: 'blocked',
-      summary: 'the hosts belong to another cluster than the expected one',
+      summary: 'the hosts belong to a different cluster than expected',
     })
   })
 })

@@ -75,7 +75,7 @@ describe('a plan to defragment', () => {
     const plan = readyOf(planOf(holding([DENSE, DENSE, DENSE])))
     expect(plan.stages).toEqual([])
     expect(plan.summary).toMatch(/^nothing to change: .*\(defrag-threshold: 40 % and 100\.0 MiB\)$/)
-    expect(plan.notes?.[1]).toBe(`${two} is left alone: 100.0 MiB of 500.0 MiB (20 %) are unused`)
+    expect(plan.notes?.[1]).toBe(`${two} is skipped: 100.0 MiB of 500.0 MiB (20 %) are unused`)
   })
 
   const oneDown = withHost(1, down)

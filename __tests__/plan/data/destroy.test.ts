@@ -154,7 +154,7 @@ describe('the plan of destroy', () => {
         "  - remove the unit and permanently delete the data of etcd-10.0.0.2, etcd-10.0.0.3: /d/member",
         "  note: snapshots, certificates, releases and the service user stay on the hosts",
         "  note: destroy needs confirm: c1",
-        "  note: etcd-10.0.0.1: data that was set aside earlier stays, and only rm -r deletes it afterwards: /d/member.kept-1",
+        "  note: etcd-10.0.0.1: old data from earlier runs stays, and only rm -r deletes it afterwards: /d/member.kept-1",
         "  note: etcd-10.0.0.1: /etc/systemd/system/etcd.service belongs to another tool and stays; remove it before deploy bootstraps a new cluster there",
         "  note: etcd-10.0.0.1: the drop-in etcd-deploy-destroyed.conf keeps etcd.service from starting; restore and deploy remove it, but another tool does not",
       ]

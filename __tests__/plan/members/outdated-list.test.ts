@@ -43,8 +43,8 @@ describe('a member that works with old members is replaced on its host, and noth
     expect(toldBy(plan)).toEqual([...REPAIR_2, `late-save-snapshots: ${all}`])
     const { summary, openEnd, stages } = readyOf(plan)
     expect(openEnd).toBeDefined()
-    expect(summary).toMatch(/replace etcd-10\.0\.0\.2, which works with old members$/)
-    expect(stages[1]?.items[0]?.reason).toMatch(/^it works with old members: .*it still counts abc, /)
+    expect(summary).toMatch(/replace etcd-10\.0\.0\.2, which uses an outdated member list$/)
+    expect(stages[1]?.items[0]?.reason).toMatch(/^it uses an outdated member list: .*it still counts abc, /)
   })
 
   it.each([
@@ -67,7 +67,7 @@ describe('a member that works with old members is replaced on its host, and noth
   it('where no member is right, as nobody could repair them', async () => {
     const plan = planOf(withOld(THREE, 1, 2, 3))
     expect(plan.summary).toMatchInlineSnapshot(
-      `"no member works with the current member list, so none can repair the others"`,
+      `"no member uses the current member list, so none can repair the others"`,
     )
     expect(findingsOf(plan)).toEqual(w.names.map((name) => finding('only-old-members', name)))
     expect(findingsOf(plan)[0]?.next).toContain('/var/lib/etcd/member/snap')
@@ -78,7 +78,7 @@ describe('a member that works with old members is replaced on its host, and noth
     const down = stopped({ clusterId: CLUSTER, memberId: rows[2]!.id })
     const plan = planOf(withOld(worldOf(rows, down), 2))
     expect(plan.summary).toMatchInlineSnapshot(
-      `"a member works with old members, and cannot be repaired now"`,
+      `"a member uses an outdated member list, and cannot be repaired now"`,
     )
     expect(findingsOf(plan)).toMatchObject([
       finding('member-down', three.name, 'inactive'),

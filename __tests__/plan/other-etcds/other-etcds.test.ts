@@ -28,7 +28,7 @@ describe('an etcd that others left on a host where nothing of ours is', () => {
   it.each(FOUND.filter(({ facts }) => facts === undefined))('is left alone: $name', ({ name, found }) => {
     const plan = planOf(w.world(w.hostsOf(w.but(w.bareHost, found))))
     expect(planKind(plan)).toBe('bootstrap')
-    const notes = (readyOf(plan).notes ?? []).filter((note) => note.includes('also here'))
+    const notes = (readyOf(plan).notes ?? []).filter((note) => note.includes('also on this host'))
     expect(notes).toHaveLength(name.includes('backs up') ? 0 : 1)
   })
 
@@ -56,7 +56,7 @@ describe('beside a cluster of ours', () => {
       expect(plan).toMatchObject({ kind: 'ready', stages: [] })
       expect(
         (readyOf(plan).notes ?? []).some((note) =>
-          /^etcd-10\.0\.0\.1: also here: .*; left alone$/.test(note),
+          /^etcd-10\.0\.0\.1: also on this host: .*; left alone$/.test(note),
         ),
       ).toBe(!name.includes('backs up'))
     },

@@ -124,14 +124,14 @@ it('the plan of a reboot says what else goes down', () => {
       Quorum: 3 voters, 1 down at a time, quorum 2 held; each host has 15 min to come back (reboot-timeout)
       ~ reboot etcd-10.0.0.2: it has a new kernel
         check all 3 members: every endpoint is healthy, and all hold the same data
-        delete the note of the turn on etcd-10.0.0.2, etcd-10.0.0.3: the next run begins anew
+        delete the progress marker on etcd-10.0.0.2, etcd-10.0.0.3: the next run starts from the beginning
       clients will notice: etcd-10.0.0.2: these services stop with the host, and must run again before the next one: cron.service
       note: etcd-10.0.0.1: needs no reboot: nothing asks for it
       note: etcd-10.0.0.3: had its reboot 1 h ago, in a run that did not finish
       note: etcd-10.0.0.2: runs etcd 3.6.14, and will start as 3.6.15
     etcd-10.0.0.2: these services do not start at boot, so the run stops unless after-member starts them: patroni.service
     etcd-10.0.0.2: these services end with the reboot, and nothing starts them again: run-r1.service
-    etcd-10.0.0.2: another etcd stops with the host, without a check of its cluster or a hand-over: etcd-events.service"
+    etcd-10.0.0.2: another etcd stops with the host, without a check of its cluster or a leadership transfer: etcd-events.service"
   `)
 })
 

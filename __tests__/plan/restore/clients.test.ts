@@ -93,7 +93,7 @@ describe('the plan of a restore', () => {
         "other clients lose their watches, and the leases that they got after the snapshot: restart those that do not read their keys again by themselves",
         "the plan may not name all clients, locks and leader keys of the snapshot: it timed out",
         "keys with a lease, such as old locks and leader keys, become valid again: /service/pg (2 keys); set restore-leases to revoke to leave them out, or to keep if they are wanted",
-        "all leases are revoked, which deletes their keys, so clients must take locks and register anew: /service/pg (2 keys)",
+        "all leases are revoked, which deletes their keys, so clients must take locks and register again: /service/pg (2 keys)",
         "Patroni (/service/pg) gets its settings of that time, and fails over to the primary of that time if its leader key comes back. It cannot be paused while etcd has no leader: keep it running on all nodes, and restore with restore-leases: revoke, so that they elect a node with the newest data; see docs/backup.md#patroni",
       ]
     `)

@@ -100,10 +100,10 @@ describe('the plan of a restore', () => {
     const on = { isOn: true, users: accounts('root etcd app=1 new'), roles: accounts('app=1') }
     const off = { ...on, isOn: false }
     const earlier = { ...on, users: accounts('root etcd app=0 fired'), roles: accounts('app=0') }
-    const brought = 'with their passwords and rights of that time: root, etcd, app'
+    const brought = 'with their passwords and permissions of that time: root, etcd, app'
     it.each([
-      ['it goes off', on, off, ['switches authentication off', brought]],
-      ['it comes on', off, on, ['is on in the snapshot', 'switches authentication on', brought]],
+      ['it goes off', on, off, ['disables authentication', brought]],
+      ['it comes on', off, on, ['is on in the snapshot', 'enables authentication', brought]],
       ['it stays as it is', on, on, ['is on in the snapshot', brought]],
       ['it stays off', off, { ...earlier, isOn: false }, [`${brought}, fired`]],
       ['there are no users', off, { ...off, users: new Map() }, []],
@@ -154,7 +154,7 @@ describe('the plan of a restore', () => {
         "the restore needs confirm: cdf818194e3a8c32",
         "existing members keep their settings: only a deploy changes those",
         "the cluster gets a new ID from a random token: update expect-cluster-id wherever it is set",
-        "the snapshot comes from other hosts: this cluster will hold all their secrets, and programs that use it act on the same real systems; give a clone its own CA",
+        "the snapshot comes from other hosts: this cluster will hold all their secrets, and applications that use it act on the same real systems; give a clone its own CA",
         "authentication is on in the snapshot: users, passwords and roles will be those of that time",
         "the snapshot has the alarm NOSPACE: the new data is compacted and defragmented, and the alarm disarmed",
         "the snapshot has the alarm CORRUPT, which is disarmed: it may come from the member whose data was wrong",

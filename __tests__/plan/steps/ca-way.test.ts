@@ -30,7 +30,7 @@ describe('a new CA', () => {
     expect(planJson(ready).later).toBeUndefined()
     expect(ready.warnings).toEqual([mentioning('CN=plan', 'CN=other', 'ca-rotation', 'finish')])
     expect(ready.warnings?.[0]).toMatchInlineSnapshot(
-      `"the change of the CA pauses once every member trusts both the old CA (CN=plan) and the new CA (CN=other); members' certificates are from the old one. Have every client trust the new CA too, and give it a certificate from it: then set ca-rotation to finish, which locks out all other clients"`,
+      `"the CA rotation pauses once every member trusts both the old CA (CN=plan) and the new CA (CN=other); members' certificates are from the old one. Have every client trust the new CA too, and give it a certificate from it: then set ca-rotation to finish, which locks out all other clients"`,
     )
   })
 
@@ -139,7 +139,7 @@ describe('in one step', () => {
     expect(acts(once).slice(3)).toEqual(rolled('ca'))
     const paused = readyOf(planned(asking('pause'), at({ ca: both })).plan)
     expect(planKind(paused)).toBe('none')
-    expect(paused.warnings?.[0]).toContain('the change of the CA pauses')
+    expect(paused.warnings?.[0]).toContain('the CA rotation pauses')
   })
 
   it('a CA goes that one host alone has, and is spread to no other', () => {

@@ -108,7 +108,7 @@ describe('the plan of a way', () => {
     expect(plan.upgrade).toMatchObject({ to: '3.5.33', minor: true })
     expect(planJson(plan).later).toEqual([{ version: '3.6.14', summary: mentioning('3.5.33', '3.6.14') }])
     expect(planJson(plan).later?.[0]?.summary).toMatchInlineSnapshot(
-      `"bring it from 3.5.33 to 3.6.14: restart all 3 members, one at a time, then save raft snapshots"`,
+      `"upgrade it from 3.5.33 to 3.6.14: restart all 3 members, one at a time, then save raft snapshots"`,
     )
     expect(first.target.release.version).toBe('3.5.33')
   })
@@ -117,7 +117,7 @@ describe('the plan of a way', () => {
     const members = w.members.slice(0, 1)
     const target = { ...to('3.6.14', { members }), waypoints: [], isFinal: true }
     expect(describeWaypoint(to('3.5.33', { members }), target)).toMatchInlineSnapshot(
-      `"bring it from 3.5.33 to 3.6.14: restart its member, then save raft snapshots"`,
+      `"upgrade it from 3.5.33 to 3.6.14: restart its member, then save raft snapshots"`,
     )
   })
 

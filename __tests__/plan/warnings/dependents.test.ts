@@ -79,7 +79,9 @@ describe('units that depend on etcd', () => {
   it('are warned of while an earlier run has left them down, and hold up no plan', () => {
     const { stages, warnings } = shown(changed({ 1: service({ downDependents: ['patroni.service'] }) }))
     expect(stages).toEqual([])
-    expect(warnings).toContainEqual(expect.stringMatching(`^${w.names[1]}: .* are down .*: patroni.service$`))
+    expect(warnings).toContainEqual(
+      expect.stringMatching(`^${w.names[1]}: .* have been down .*: patroni.service$`),
+    )
   })
 
   it('are started first if an earlier run has stopped them', () => {

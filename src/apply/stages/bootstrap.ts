@@ -233,7 +233,7 @@ const PREPARATIONS: Readonly<Record<Exclude<Preparation, 'install-release'>, Act
   },
 
   'place-certificates': withDurationLogged(
-    'place certificates',
+    'install certificates',
     async ({ desired, materials }, { member, site }) => {
       const { serviceUser } = site.layout
       const paths = tlsFilePaths(site.layout)

@@ -190,7 +190,7 @@ export const disbandOtherMembers = async (
 ): Promise<void> => {
   const { startedAt, say, signal } = context
   const disbanding = itemsWithHosts(context, items)
-  const state = 'the cluster was not rebuilt yet; the other hosts still have their data, possibly set aside'
+  const state = 'the cluster was not rebuilt yet; the other hosts still have their data, possibly in a renamed directory'
   await onAllHosts(
     disbanding.map(({ host }) => host),
     state,

@@ -35,7 +35,7 @@ export const relocate = async (
   })
 }
 
-const HOST_GOES_ON = 'its host keeps trying to finish or undo the move, and the next run waits for that'
+const HOST_GOES_ON = 'its host keeps trying to finish or roll back the move, and the next run waits for that'
 
 /**
  * Moves one member's data to other directories and starts it there with its new unit. First checks the disk
@@ -87,7 +87,7 @@ export const settleLeftovers = async (
   if (moving.length === 0) return revertLeftovers(items, context)
   for (const { host } of moving) {
     const { name } = host.member
-    live.set(`waiting for the host of ${name} to finish or undo the move of its data`)
+    live.set(`waiting for the host of ${name} to finish or roll back the move of its data`)
     if (await finishOrUndoDataMove(context, host)) {
       say(`${name}: the move of an earlier run is finished, and it serves from the new directory`)
       continue
@@ -95,7 +95,7 @@ export const settleLeftovers = async (
     context.keep.putBack([name])
     const serves = await waitForMemberAfterUndo(context, host)
     say(
-      `${name}: the move of an earlier run is undone, ${serves ? 'and it serves' : 'but it does not serve'}`,
+      `${name}: the move of an earlier run is rolled back, ${serves ? 'and it serves' : 'but it does not serve'}`,
     )
   }
   live.clear()

@@ -117,7 +117,7 @@ const restartHosts = (context: RestartContext, items: readonly Turn[], spared: S
       if (spared.has(member) || context.signal.aborted) return undefined
       const units = await closeTurn(siteOf(member), operation, desired.health.timeoutMs)
       const ended = units.flatMap(({ unit, state }) => (state === 'ended' ? unit : []))
-      if (ended.length > 0) context.warn(`${member}: ran before the reboot, and not now: ${listUnits(ended)}`)
+      if (ended.length > 0) context.warn(`${member}: no longer running after the reboot: ${listUnits(ended)}`)
       const down = units.flatMap(({ unit, state }) => (state === 'ended' ? [] : `${unit} is ${state}`))
       const next = adviceOnServicesDown(siteOf(member).layout.serviceName)
       return down.length > 0 ? { why: down.join(', '), next } : undefined
@@ -150,7 +150,7 @@ export const restartInTurn = async (items: readonly Turn[], context: RestartCont
 export const forgetTurns = (items: readonly Item[], context: RestartContext): Promise<void> =>
   onAllHosts(
     hostsOfItems(context, items),
-    'all members have had their turn, and the cluster is healthy',
+    'all members are done, and the cluster is healthy',
     ({ site }) => forgetTurn(site, context.operation),
     context.signal,
   )

@@ -145,7 +145,7 @@ export const waitForEachMember = async (
   throw raftSnapshotFailure({
     where: namesOf(late),
     why: `${why}, after ${formatDuration(patience.timeoutMs)}`,
-    next: adviceOnAuthenticationError(why) ?? 'look at the journals of all members, then run again',
+    next: adviceOnAuthenticationError(why) ?? 'check the journals of all members, then run again',
     member: late[0]?.name,
   }).withFacts(what === undefined ? {} : { what })
 }

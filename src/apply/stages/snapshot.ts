@@ -77,7 +77,7 @@ const takeAndLogSnapshot = async (
       where: member.name,
       why: answer.reason,
       state: 'no member was touched',
-      next: 'look at that member, then run again',
+      next: 'check that member, then run again',
       member: member.name,
     })
   }

@@ -152,12 +152,12 @@ export const servingHosts = async (
 /** Returns the Failure for members that exited, and are needed for the quorum or for the next step. */
 const startFailure = (ended: readonly Started[], hasQuorum: boolean): Failure =>
   new Failure({
-    what: `etcd did not start, and the ${hasQuorum ? 'run cannot go on' : 'cluster cannot serve'} without it`,
+    what: `etcd did not start, and the ${hasQuorum ? 'run cannot continue' : 'cluster cannot serve'} without it`,
     where: namesOfHosts(ended.map(({ host }) => host)),
     why: ended[0]?.why,
     state: KEEP_RUNNING,
     next: thenRunAgain(
-      `read the last lines of its journal in the log (journalctl -u ${ended[0]?.host.site.layout.serviceName}) and fix what they name`,
+      `read the last lines of its journal in the log (journalctl -u ${ended[0]?.host.site.layout.serviceName}) and fix the reported error`,
     ),
     member: ended[0]?.host.member.name,
   })

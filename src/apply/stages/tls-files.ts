@@ -51,7 +51,7 @@ export const placeTlsFiles = (
   return onAllHosts(
     hostsOfItems(context, items),
     'the members run as before',
-    (host) => logDuration(context, host, 'certificates placed', () => place(host)),
+    (host) => logDuration(context, host, 'certificates installed', () => place(host)),
     context.signal,
   )
 }

@@ -90,7 +90,7 @@ export const changeUsers = async (items: readonly UserChange[], context: UsersCo
       items.flatMap((item) => callsOfChange(item, passwordOf(item))),
     )
   } catch (error) {
-    throw withState(error, 'some users may be changed already, and the next run goes on from there')
+    throw withState(error, 'some users may be changed already, and the next run continues from there')
   }
   const names = items.map(({ user }) => user).join(', ')
   context.say(`${count(items.length, 'user')} set up: ${names}`)
@@ -114,7 +114,7 @@ export const switchAuthentication = async (
     { item: AuthenticationSwitch; host: HostContext },
   ]
   if (!item.isOn) {
-    await changeThrough(host, 'switch authentication off', [DISABLE])
+    await changeThrough(host, 'disable authentication', [DISABLE])
     context.say('authentication is off')
     return context.audit(host, 'switched authentication off')
   }
@@ -126,7 +126,7 @@ export const switchAuthentication = async (
     throw withState(error, await undoAndDescribe(context, host))
   }
   const time = formatDuration(seconds * 1000)
-  context.say(`authentication is on; ${item.member} switches it off in ${time} unless all logins work`)
+  context.say(`authentication is on; ${item.member} disables it in ${time} unless all logins work`)
 }
 
 /** Asks a member of a cluster that this step has bootstrapped for its ID. Throws Failure. */
@@ -148,11 +148,11 @@ const undoSwitch = async (context: UsersContext, host: HostContext): Promise<voi
   if (await endSwitch(site, 'undo')) return
   await Promise.any(
     context.hosts.map((any) =>
-      changeThrough(despiteCancel(context, any), 'switch authentication off', [DISABLE]),
+      changeThrough(despiteCancel(context, any), 'disable authentication', [DISABLE]),
     ),
   ).catch(({ errors }: AggregateError) => {
     const next =
-      'bring the members back if they are down, and give etcd-user and etcd-password as the earlier run did'
+      'bring the members back if they are down, and set etcd-user and etcd-password as the earlier run did'
     throw errors[0] instanceof Failure ? errors[0].withFacts({ next }) : (errors[0] as unknown)
   })
   await endSwitch(site, 'forget')
@@ -163,7 +163,7 @@ const undoAndDescribe = (context: UsersContext, host: HostContext): Promise<stri
   undoSwitch(context, host).then(
     () => 'authentication is off again, and the users stay',
     (error: unknown) =>
-      `authentication may still be on (${errorClause(error)}), until the timer on ${host.member.name} or the next deploy switches it off`,
+      `authentication may still be on (${errorClause(error)}), until the timer on ${host.member.name} or the next deploy disables it`,
   )
 
 /** Undoes the switches that earlier runs did not prove. */
@@ -174,7 +174,7 @@ export const revertUnprovenSwitches = async (
   for (const { item, host } of itemsWithHosts(context, items)) {
     await (item.isOutdated ? endSwitch(host.site, 'forget') : undoSwitch(context, host))
     if (!item.isOutdated)
-      context.notice('authentication is off again: an earlier run did not prove the logins')
+      context.notice('authentication is off again: an earlier run did not verify the logins')
   }
 }
 
@@ -216,13 +216,13 @@ const requireLogins = async (hosts: readonly HostContext[], context: UsersContex
   if (untried.length > 0) {
     const names = untried.map(({ name }) => name).join(', ')
     context.warn(
-      `passwords were not tried at the JSON gateway of ${names}, only over gRPC: ${untried[0]!.gatewayUntried}`,
+      `passwords were not tested at the JSON gateway of ${names}, only over gRPC: ${untried[0]!.gatewayUntried}`,
     )
   }
   const who = [...credentials.map(({ user }) => user.name), 'this action'].join(', ')
   for (const warning of lending) context.warn(warning)
-  const but = lending.length > 0 ? '; but they can be evaded at the JSON gateway' : ''
-  context.say(`logins and rights are as declared on ${count(hosts.length, 'member')}: ${who}${but}`)
+  const but = lending.length > 0 ? '; but they can be bypassed at the JSON gateway' : ''
+  context.say(`logins and permissions are as declared on ${count(hosts.length, 'member')}: ${who}${but}`)
 }
 
 /**
@@ -236,7 +236,7 @@ export const proveLogins = async (items: readonly Item[], context: UsersContext)
   try {
     await requireLogins(hostsOfItems(context, items), context)
   } catch (error) {
-    const stays = 'the users are changed, authentication stays on, and the next deploy tries the logins again'
+    const stays = 'the users are changed, authentication stays on, and the next deploy tests the logins again'
     throw withState(error, timer ? await undoAndDescribe(context, timer) : stays)
   }
   if (timer) await confirmSwitch(context, timer)
@@ -250,11 +250,11 @@ export const proveLogins = async (items: readonly Item[], context: UsersContext)
 /** Ends the timer of a switch that is proven. Throws Failure if it has fired, or cannot be reached. */
 const confirmSwitch = async (context: UsersContext, host: HostContext): Promise<void> => {
   const isInTime = await endSwitch(despiteCancel(context, host).site, 'confirm').catch((error: unknown) => {
-    throw withState(error, 'all logins work, but the timer may still switch authentication off')
+    throw withState(error, 'all logins work, but the timer may still disable authentication')
   })
   if (isInTime) return context.audit(host, 'switched authentication on')
   throw new Failure({
-    what: `the logins were not proven within ${formatDuration(timerSeconds(context) * 1000)}`,
+    what: `the logins were not verified within ${formatDuration(timerSeconds(context) * 1000)}`,
     where: describeHost(host.site),
     state: await undoAndDescribe(context, host),
     next: 'raise health-timeout, then run again',

@@ -193,7 +193,7 @@ const writeFailure = (probe: CommitProbe, cause: unknown): Failure =>
     where: describeEndpoint(probe),
     why: withoutStop(errorSentence(cause)),
     state: 'the keys written so far expire with their lease',
-    next: 'look at the health of the cluster, its alarms and its disks',
+    next: 'check the health of the cluster, its alarms and its disks',
     ...(probe.name === '' ? {} : { member: probe.name }),
     cause,
   })

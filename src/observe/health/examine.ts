@@ -42,7 +42,7 @@ const examinedByMetrics = ({
 const examinedByStatus = (status: Answer<StatusEntry>) => {
   if (!status.ok) {
     if (authenticationRefusal(status.reason)) return { role: 'running' } as const
-    return { role: 'unknown', why: `it tells neither metrics nor status: ${status.reason}` } as const
+    return { role: 'unknown', why: `it reports neither metrics nor status: ${status.reason}` } as const
   }
   const { leader, memberId, isLearner, version, dbSize, dbSizeInUse } = status.value
   const role =
@@ -93,5 +93,5 @@ export const measureDatabase = async (
     return { ok: false, reason: (error instanceof Failure && error.facts.why) || errorClause(error) }
   }
   const value = reader.contents()
-  return value ? { ok: true, value } : { ok: false, reason: 'the reading broke off' }
+  return value ? { ok: true, value } : { ok: false, reason: 'the read was interrupted' }
 }

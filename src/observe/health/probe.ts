@@ -156,7 +156,7 @@ const askIfReached = async <T>(
 
 /** Adds to what another host found of an unhealthy endpoint that a firewall may be all that it has met. */
 const withFirewallNamed = (entry: HealthEntry, ownReason: string | undefined): Answer<HealthEntry> => {
-  const own = `its own host could not ask it${ownReason === undefined ? '' : `: ${ownReason}`}`
+  const own = `its own host could not query it${ownReason === undefined ? '' : `: ${ownReason}`}`
   const causes = [entry.cause, own, HOST_MAY_BE_OFF]
   return { ok: true, value: { ...entry, cause: causes.filter((cause) => cause !== '').join('; ') } }
 }

@@ -106,7 +106,7 @@ const whyPairNotReplaceable = (
   if (certificate.obstacle === 'content') return 'is in one file with a private key'
   if (key.obstacle === 'content') return `has no PEM key in ${key.path}`
   const linked = [certificate, key].find(({ obstacle }) => obstacle === 'link')
-  if (linked) return `depends on a link at ${linked.path} that others than root can change`
+  if (linked) return `depends on a link at ${linked.path} that users other than root can change`
   const sharesKey = keyPairsOf(host).some(
     (other) => other.leaf.pem !== leaf.pem && other.leaf.x509.publicKey.equals(leaf.x509.publicKey),
   )
@@ -123,7 +123,7 @@ const renewalObstacle = (desired: Desired, pair: FoundPair, host: HostObserved, 
   const blocked = [pair.certificate, pair.key].find(({ obstacle }) => obstacle === 'name-taken')
   if (blocked) {
     const name = `.etcd-deploy-${desired.layout.serviceName}`
-    return { why: `${name} beside ${blocked.path} is not a private folder of root`, next: 'remove it' }
+    return { why: `${name} beside ${blocked.path} is not a private directory owned by root`, next: 'remove it' }
   }
   // A plan needs no key to show what an input asks for.
   if (desired.certificates.issuerPem === undefined && !(isAsked && desired.mode === 'plan')) {
@@ -157,8 +157,8 @@ const unrelatedCaFindings = (
   )
   return (present.length === 0 ? [] : unknown).map(({ subject }) => ({
     kind: 'adopted-ca-differs',
-    problem: `it does not trust ${formatName(subject)} from ca-cert, and the CA files of another tool are never changed`,
-    next: 'set ca-cert to the CA that it trusts; to change the CA, first deploy with that one and layout set to own',
+    problem: `it does not trust ${formatName(subject)} from ca-cert, and the CA files of an adopted cluster are never changed`,
+    next: 'set ca-cert to the CA that it trusts; to rotate the CA, first deploy with that one and layout set to own',
   }))
 }
 

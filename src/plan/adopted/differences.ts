@@ -116,7 +116,7 @@ const restartParts = (
   }
   if (activeState !== 'active') parts.set('process', [`${unitName(layout)} is ${activeState} (${subState})`])
   else if (installed === version && runs !== version)
-    parts.set('process', [`its program is ${version}, which it does not run yet`])
+    parts.set('process', [`its binary is ${version}, which it does not run yet`])
   return parts
 }
 

@@ -32,7 +32,7 @@ const hiddenEditFindings = (host: AdoptedMember, { cluster }: Observed): readonl
     {
       kind: 'edit-hidden',
       about: aboutMembers(host.member),
-      problem: `${dropIn} hides later edits of its settings (${changes.join(', ')}), so they do not count here`,
+      problem: `${dropIn} hides later edits of its settings (${changes.join(', ')}), so they have no effect`,
       next: `if they are meant to solve another of these problems, ${hiddenEditAdvice(host)}`,
     },
   ]

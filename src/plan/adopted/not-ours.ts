@@ -20,7 +20,7 @@ import { listMismatches } from '../locate/places.js'
 import { aboutInput, aboutMembers, type Finding, type Plan, OWN_LAYOUT_FIRST } from '../plan.js'
 import { allFitOwnLayout } from './start.js'
 
-const STILL_WORKS = 'health, backup and defrag work all the same'
+const STILL_WORKS = 'health, backup and defrag still work'
 
 /** Says for a message whether `runBy` names a static pod or a plain container, and what starts it. */
 const describeContainerKind = (runBy: string): string =>
@@ -142,5 +142,5 @@ export const refusalOfIncompleteAdopted = (desired: Desired, observed: Observed)
           }),
     }
   })
-  return blockedIfAny('the cluster of another tool is not complete', findings)
+  return blockedIfAny('the adopted cluster is incomplete', findings)
 }

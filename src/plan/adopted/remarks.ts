@@ -34,7 +34,7 @@ export const rootInOpenDataFindings = ({
   return [...new Set([...open, ...owned])].map((path) => ({
     kind: 'unsafe-directory',
     problem: `runs etcd as root, but another user can write to ${path}, so a restore cannot safely work there`,
-    next: `unless another program needs that right, run chown root ${path} and chmod go-w ${path}; etcd need not be restarted`,
+    next: `unless another program needs that permission, run chown root ${path} and chmod go-w ${path}; etcd need not be restarted`,
   }))
 }
 
@@ -127,7 +127,7 @@ const ownerNote = (host: AdoptedMember): string => {
     startLine(startOf(host).units).program === ''
       ? 'it starts etcd through a script, so no drop-in can apply version or etcd-args'
       : 'version and etcd-args go into a drop-in, which outlasts a rewrite of that unit'
-  return `${path} looks like the work of ${tool}, and stays as it is; ${changes}`
+  return `${path} appears to be managed by ${tool}, and is left unchanged; ${changes}`
 }
 
 /**

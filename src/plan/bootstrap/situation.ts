@@ -135,7 +135,7 @@ const adviceToHostWithoutData = (
       : 'do not stop it, because its data is lost when the process exits: take a snapshot of it now (etcdctl snapshot save), and restore it: see docs/backup.md#restore-a-snapshot'
   }
   if (runs)
-    return 'leave it running and look at its journal: it may be about to create its log; then run again'
+    return 'leave it running and check its journal: it may be about to create its log; then run again'
   const mayBeNew = evidence.kind !== 'lost' && listed === undefined
   const back = `bring its disk back (is it mounted?) and run systemctl start ${serviceName} there${mayBeNew ? ', or leave it out of hosts if it was never a member' : ''}`
   if (remaining === 'none') {
@@ -295,7 +295,7 @@ const adviceOnFormerMember = (layout: Desired['layout']): string => {
   // With such a name it counts as old data, which `snapshots` lists and `restore-from` accepts.
   const ending = 'old=removed-0-$(date -u +%Y%m%dT%H%M%SZ)'
   const renames = [ending, ...folders.map((path) => `mv ${path} ${path}.$old`)].join(' && ')
-  return `leave it out of hosts if that data is in use; if its member was removed, or a restore has replaced its cluster, set the data aside there, and the host joins: systemctl disable --now ${layout.serviceName} && ${renames}`
+  return `leave it out of hosts if that data is in use; if its member was removed, or a restore has replaced its cluster, rename the data directory there, and the host joins: systemctl disable --now ${layout.serviceName} && ${renames}`
 }
 
 const OTHER_ETCD_SUMMARY = 'another etcd is on the hosts'

@@ -81,7 +81,7 @@ const planWithoutChanges = (
         ? `cancel the downgrade that an earlier run left enabled: ${asAsked}`
         : stages[0]?.kind === 'resume'
           ? `start the units that an earlier run stopped with etcd: ${asAsked}`
-          : `confirm or revert what an earlier run left unconfirmed: ${asAsked}`
+          : `confirm or roll back what an earlier run left unconfirmed: ${asAsked}`
   return { kind: 'ready', stages, units, summary }
 }
 
@@ -262,7 +262,7 @@ const refusalOfUnsafe = ({
   raftSnapshots,
 }: Assessment): BlockedPlan | undefined => {
   if (rolling.length === 0 && changes.every(({ renew }) => renew.length === 0)) return undefined
-  const what = rolling.length > 0 ? 'restarting members' : 'exchanging certificates'
+  const what = rolling.length > 0 ? 'restarting members' : 'replacing certificates'
   return blockedIfAny(`${what} now is not safe`, [
     ...voters.findings,
     ...deadLinks,

@@ -136,7 +136,7 @@ export const explainNameStep = (plan: Plan, { kind }: NameStep, asked: Desired):
   if (plan.kind === 'blocked') return plan
   const name = describeName(commonNameIn(asked.certificates.subject))
   if (kind === 'admit' && plan.stages.length === 0) {
-    const problem = `has ${name}, which members turn away because of a --${ALLOWED_CN} that is not in their units`
+    const problem = `has ${name}, which members reject because of a --${ALLOWED_CN} that is not in their units`
     const next = 'remove that setting (see systemctl cat of the service), or keep the present common name'
     return blocked(NAMES_REFUSED, {
       findings: [
@@ -146,14 +146,14 @@ export const explainNameStep = (plan: Plan, { kind }: NameStep, asked: Desired):
   }
   const note =
     kind === 'admit'
-      ? `members get certificates with ${name} once all of them admit those at their peer port`
+      ? `members get certificates with ${name} once all of them allow those at their peer port`
       : `the peer port is limited to ${allowedBy(asked)} once all members have certificates with ${name}`
   return { ...plan, notes: [...(plan.notes ?? []), note] }
 }
 
 const describeName = (name: string): string => (name === '' ? 'no common name' : `the common name ${name}`)
 
-export const NAMES_REFUSED = 'the names in certificates do not fit those that the peer port admits'
+export const NAMES_REFUSED = 'the names in certificates do not match those that the peer port allows'
 
 /** Advises to set `ALLOWED_CN` in `etcd-args` to this value. */
 const toAllow = (desired: Desired, value: string, purpose = ''): Remedy => ({
@@ -167,7 +167,7 @@ const toAllow = (desired: Desired, value: string, purpose = ''): Remedy => ({
   },
 })
 
-const OPENS = ', with nothing after the =, which lets every certificate of the CA pass for a member'
+const OPENS = ', with nothing after the =, which lets every certificate of the CA impersonate a member'
 
 /**
  * Reports inputs with which the members would turn each other away, or their peer port would silently open to
@@ -182,7 +182,7 @@ export const peerNameFindings = (desired: Desired, { hosts }: Observed): readonl
     ...when(!admitsName(allowed, name), {
       kind: 'peer-name-not-allowed',
       about: aboutInput('etcd-args'),
-      problem: `with --${ALLOWED_CN}=${allowed} the members would turn each other away, because their certificates have ${describeName(name)}`,
+      problem: `with --${ALLOWED_CN}=${allowed} the members would reject each other, because their certificates have ${describeName(name)}`,
       ...(canBeWritten ? toAllow(desired, name) : toAllow(desired, '', OPENS)),
     }),
     ...when(desired.etcd.membersOnly === true && isLeftToUs && allowed === '', {
@@ -206,13 +206,13 @@ const theirPeerNameFindings = (desired: Desired, members: readonly HostObserved[
     ...when(refused.length > 0, {
       kind: 'peer-name-not-allowed',
       about: aboutInput('etcd-args'),
-      problem: `with --${ALLOWED_CN}=${given} the members would turn each other away, because their certificates have ${refused.map(describeName).join(' and ')}`,
+      problem: `with --${ALLOWED_CN}=${given} the members would reject each other, because their certificates have ${refused.map(describeName).join(' and ')}`,
       next: `name every member's common name there, with commas between them (etcd ${NAME_LISTS_SINCE} or later), or leave the flag out`,
     }),
     ...when(isRenamed && limit !== undefined, {
       kind: 'peer-name-not-allowed',
       about: aboutInput('certificate-subject'),
-      problem: `has ${describeName(next)}, which members with --${ALLOWED_CN}=${limit} turn away`,
+      problem: `has ${describeName(next)}, which members with --${ALLOWED_CN}=${limit} reject`,
       next: `first deploy without certificate-subject, and with the old and the new name in that flag in etcd-args (etcd ${NAME_LISTS_SINCE} or later)`,
     }),
   ]
@@ -226,7 +226,7 @@ export const nameListFindings = (asked: Desired, target: Desired): readonly Find
   return when(isList && !takesNameList(version), {
     kind: 'peer-name-list',
     about: aboutInput('version'),
-    problem: `the peer port must admit several common names (${allowed}), and etcd ${version} takes only one`,
+    problem: `the peer port must allow several common names (${allowed}), and etcd ${version} takes only one`,
     ...toAllow(
       asked,
       '',

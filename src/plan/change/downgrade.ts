@@ -61,7 +61,7 @@ export const enablingFindings = (changes: readonly MemberChange[]): readonly Fin
       kind: 'member-down',
       about: aboutMembers(...down),
       problem: 'does not answer, and etcd prepares its data for an older minor only while all members are up',
-      next: `first deploy ${runs}, which starts it, then go back`,
+      next: `first deploy ${runs}, which starts it, then downgrade`,
       advice: { set: { version: runs }, isFirst: true as const },
       down: true,
     }),

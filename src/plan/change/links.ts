@@ -99,7 +99,7 @@ export const proxyReasons = (desired: Desired, observed: Observed, member: Membe
   const proxy = peerProxyVariable(observed, member, cut)
   return proxy === undefined
     ? []
-    : [`runs with ${formatVariable(proxy)}, and has no live connection of its own to ${namesWithCommas(cut)}`]
+    : [`runs with ${formatVariable(proxy)}, and has no outgoing connection to ${namesWithCommas(cut)}`]
 }
 
 /**
@@ -168,7 +168,7 @@ export const linkFindings = (
     return {
       kind: 'peer-link-missing',
       about: aboutMembers(name),
-      problem: `has no live connection of its own to ${namesWithCommas(others)}`,
+      problem: `has no outgoing connection to ${namesWithCommas(others)}`,
       next: LINK_ADVICE,
       ...rejectedSourceCause(hostOf(observed, { name })),
     }
@@ -193,6 +193,6 @@ export const rejectedSourceCause = (
 }
 
 const LINK_ADVICE =
-  'look in its journal for "dial"; check firewalls and routes to their peer port, and whether its environment sets a proxy'
+  'search its journal for "dial"; check firewalls and routes to their peer port, and whether its environment sets a proxy'
 
 const namesWithCommas = (members: readonly Member[]): string => members.map(({ name }) => name).join(', ')

@@ -73,7 +73,7 @@ const peerSchemeCause = (
 /** Returns advice on a member that is missing from the quorum. Starting one that runs would do nothing. */
 const adviceToBringBack = (desired: Desired, { member, host: { service, process } }: MemberChange): string =>
   process !== undefined && ['active', 'activating'].includes(service.activeState)
-    ? 'its service runs, so look at its journal for why it does not reach the others, and start those that are stopped'
+    ? 'its service runs, so check its journal for why it does not reach the others, and start those that are stopped'
     : `bring the members back first (systemctl start ${layoutOf(desired, member).serviceName})`
 
 export interface QuorumJudgement {
@@ -136,7 +136,7 @@ export const judgeQuorum = (
             kind: 'restart-while-member-down',
             about: aboutMembers(change.member.name),
             problem: `${downClause(change)}, and no member is restarted while another one is down`,
-            next: 'look at its journal and bring it back first',
+            next: 'check its journal and bring it back first',
             down: true,
           }))
         : []),
@@ -147,7 +147,7 @@ export const judgeQuorum = (
               kind: 'renewal-while-member-down',
               about: aboutMembers(change.member.name),
               problem: `${downClause(change)}, and no certificate is replaced while another member is down`,
-              next: 'look at its journal and bring it back first',
+              next: 'check its journal and bring it back first',
               down: true,
             }))
         : []),
@@ -176,7 +176,7 @@ const describeDowntime = (
   const times = restarts === 1 ? 'once, for' : `${restarts} times, each time for`
   return (
     `${count(voters, 'voter')}, quorum ${quorum}: writes stop ${times} as long as a restart takes: some seconds, more if the ` +
-    `database is large, and up to ${formatDuration(timeoutMs)} (health-timeout) more if the member does not come up and is reverted`
+    `database is large, and up to ${formatDuration(timeoutMs)} (health-timeout) more if the member does not come up and is rolled back`
   )
 }
 

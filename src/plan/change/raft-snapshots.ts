@@ -49,14 +49,14 @@ export const raftSnapshotsNeeded = ({ hosts, cluster }: Observed): OwedSnapshots
     const names = next.map(({ member }) => member)
     return {
       next: names,
-      reason: `after its next restart ${names.join(', ')} would work with the members from before a change (a fault of etcd 3.6)`,
+      reason: `after its next restart ${names.join(', ')} would use the member list from before a change (a bug in etcd 3.6)`,
     }
   }
   return seen.some((host) => beginsBeforeChange(host, cluster))
     ? {
         next: [],
         reason:
-          'members were changed since the last raft snapshot, and restarts could bring the old ones back (a fault of etcd 3.6)',
+          'members were changed since the last raft snapshot, and restarts could bring the old ones back (a bug in etcd 3.6)',
       }
     : undefined
 }
@@ -98,7 +98,7 @@ export const snapshotObstacle = (desired: Desired, observed: Observed): Finding 
     return {
       kind: 'old-members',
       about: aboutMembers(...old.map(({ member }) => member)),
-      problem: 'works with old members already, and would save them in its raft snapshot',
+      problem: 'already uses an outdated member list, and would save it in its raft snapshot',
       next: 'repair that first',
     }
   }

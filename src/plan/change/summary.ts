@@ -109,7 +109,7 @@ export const caWarnings = (
   if (caChange?.step !== 'trust' || later.some(({ certificates }) => certificates.caChange?.step === 'renew'))
     return []
   return [
-    `the change of the CA pauses once every member trusts both ${describeOldCa(desired)} and ${describeNewCa(desired)}; ` +
+    `the CA rotation pauses once every member trusts both ${describeOldCa(desired)} and ${describeNewCa(desired)}; ` +
       `members' certificates are from ${describeIssuers(hosts, caChange.oldPem)}. Have every client trust the new CA too, and give it a certificate ` +
       `from it: then set ca-rotation to finish${stillAccepted.length === 0 ? ', which locks out all other clients' : ''}`,
   ]

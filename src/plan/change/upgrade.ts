@@ -87,7 +87,7 @@ export const describeWaypoint = (previous: Desired, target: Target): string => {
   const saves = target.waypoints.length === 0 && canLoseMembers(to) && minorOf(from) !== minorOf(to)
   return (
     caSummary(target) ??
-    `bring it from ${from} to ${to}: ${describeRestartOfAll(target)}${saves ? ', then save raft snapshots' : ''}`
+    `upgrade it from ${from} to ${to}: ${describeRestartOfAll(target)}${saves ? ', then save raft snapshots' : ''}`
   )
 }
 

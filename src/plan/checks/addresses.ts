@@ -56,7 +56,7 @@ export const unbindableFindings = (
       problem: `must listen at ${missing.join(' and ')}, which its host does not have (it has ${routableAddresses(host).join(', ') || 'only loopback'})`,
       next:
         missing.includes(canonicalAddress(member.address)) && !isForMetrics
-          ? `if NAT leads ${member.address} to that host, write listen= with the address that it leads to; otherwise correct its line in hosts`
+          ? `if NAT maps ${member.address} to that host, write listen= with the address that it maps to; otherwise correct its line in hosts`
           : `correct ${isForMetrics ? 'metrics-urls' : 'listen= or peer= in its line of hosts'}, or give the host that address`,
     },
   ]

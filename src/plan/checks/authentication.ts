@@ -36,7 +36,7 @@ export const authenticationFindings = (
       {
         kind: 'authentication',
         about: aboutMembers(...members),
-        problem: `etcd's authentication is switched on and rejects ${who}: ${refusal.said}; it needs the role root to ${purpose}`,
+        problem: `etcd's authentication is enabled and rejects ${who}: ${refusal.said}; it needs the role root to ${purpose}`,
         next: authenticationAdvice(refusal, user),
       },
     ]
@@ -78,6 +78,6 @@ export const certificateNameWarnings = ({ etcd }: Desired, { hosts }: Observed):
   namesUsersByCertificate(etcd.args) && hosts.some((host) => host.adopted && ignoresCertificateNames(host))
     ? [
         'with --client-cert-auth and authentication, the JSON gateway, which Patroni and APISIX use, rejects every client whose certificate has a name (CN); first give those a certificate from client-certificates with login=password',
-        "with --client-cert-auth and authentication, a gRPC client with a password may be denied until it restarts, and the members' name (CN) must be no user, because the JSON gateway lends it to certificates without one (docs/authentication.md)",
+        "with --client-cert-auth and authentication, a gRPC client with a password may be denied until it restarts, and the members' name (CN) must not be an etcd user, because the JSON gateway lends it to certificates without one (docs/authentication.md)",
       ]
     : []

@@ -282,8 +282,8 @@ const sharedCaFileCheck: Check = {
     const [present, wanted] = [files.ca.text, certificates.caPem]
     return when(casMissingFrom(present, wanted).length + casMissingFrom(wanted, present).length > 0, {
       kind: 'ca-file-shared',
-      problem: `${files.ca.path} would get other CAs from ca-cert, but it lies beside ${theirs}: Kubernetes reads it too, and would fail`,
-      next: `set ca-dir to a folder that only etcd uses, such as ${separateCaDir(layout.serviceName)}; for a running cluster, deploy that before you change ca-cert`,
+      problem: `${files.ca.path} would get other CAs from ca-cert, but it is next to ${theirs}: Kubernetes reads it too, and would fail`,
+      next: `set ca-dir to a directory that only etcd uses, such as ${separateCaDir(layout.serviceName)}; for a running cluster, deploy that before you change ca-cert`,
     })
   },
 }

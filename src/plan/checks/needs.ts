@@ -61,7 +61,7 @@ export const PROGRAM_NEEDS: readonly ProgramNeed[] = [
     works: ['install'],
   },
   { programs: ['gzip'], inPackage: 'gzip', purpose: 'unpack a release', works: ['install'] },
-  { programs: ['systemd-run'], inPackage: 'systemd', purpose: 'revert a failed restart', works: ['restart'] },
+  { programs: ['systemd-run'], inPackage: 'systemd', purpose: 'roll back a failed restart', works: ['restart'] },
   {
     programs: ['useradd', 'adduser'],
     inPackage: 'shadow-utils (passwd on Debian)',
@@ -76,8 +76,8 @@ export const PROGRAM_NEEDS: readonly ProgramNeed[] = [
     works: ['bootstrap', 'restart', 'correct', 'restore', 'rework'],
     only: (planned) => hasServiceUser(planned) && runsAsServiceUser(planned),
   },
-  { programs: ['setsid'], inPackage: 'util-linux', purpose: 'try the restored data', works: ['restore'] },
-  { programs: ['mountpoint'], inPackage: 'util-linux', purpose: 'set old data aside', works: ['restore'] },
+  { programs: ['setsid'], inPackage: 'util-linux', purpose: 'test the restored data', works: ['restore'] },
+  { programs: ['mountpoint'], inPackage: 'util-linux', purpose: 'rename old data', works: ['restore'] },
 ]
 
 const programsCheck: Check = {
@@ -245,7 +245,7 @@ const selinuxCheck: Check = {
     const [type = '', { binDir }] = [host.offers?.selinuxType, desired.layout]
     return when(NOT_FOR_PROGRAMS.has(type) && !runsFromBinDir(desired, host), {
       kind: 'selinux-type',
-      problem: `SELinux is enforcing, and systemd may not start programs in ${binDir}, whose place has the type ${type}`,
+      problem: `SELinux is enforcing, and systemd may not start binaries in ${binDir}, whose path has the type ${type}`,
       next: `choose a bin-dir below /opt or /usr/local, or run there: install -d ${binDir} && semanage fcontext -a -t bin_t '${binDir}(/.*)?' && restorecon -R ${binDir}`,
     })
   },
@@ -266,12 +266,12 @@ const fapolicydCheck: Check = {
     return [
       ...when(works.has('install') && !allows(binDir), {
         kind: 'fapolicyd-denies',
-        problem: `fapolicyd is running, and has no rule that allows programs in ${binDir}`,
+        problem: `fapolicyd is running, and has no rule that allows binaries in ${binDir}`,
         next: `run there: ${create} && echo 'allow perm=any all : dir=${binDir}/' >>/etc/fapolicyd/rules.d/29-etcd.rules && fagenrules && systemctl restart fapolicyd`,
       }),
       ...when(works.has('restore') && !desired.layout.adopted && allows(binDir) && !allows(nearest), {
         kind: 'fapolicyd-denies',
-        problem: `${binDir} does not exist, so the snapshot would be tested in ${nearest}, where fapolicyd allows no programs`,
+        problem: `${binDir} does not exist, so the snapshot would be tested in ${nearest}, where fapolicyd allows no binaries`,
         next: `run there: ${create}`,
       }),
     ]

@@ -15,5 +15,5 @@ export const oldDataAdvice = (
   const paths = oldData.filter((path) => directoryOf(path)?.mount?.device === full?.mount?.device)
   return paths.length === 0
     ? ''
-    : `; that disk has data that was set aside (${visibleLine(paths.join(', '), 600)}): backup with remove-old-data deletes it, or remove it manually if no backup can run`
+    : `; that disk has old data directories (${visibleLine(paths.join(', '), 600)}): backup with remove-old-data deletes them, or remove them manually if no backup can run`
 }

@@ -287,7 +287,7 @@ export const noexecCheck: Check = {
   find: ({ desired: { layout }, host: { binDir } }) =>
     when(binDir.mount?.noexec, {
       kind: 'noexec',
-      problem: `${layout.binDir} is on a file system that is mounted noexec (${binDir.mount?.point}), and no program can be started there`,
+      problem: `${layout.binDir} is on a file system that is mounted noexec (${binDir.mount?.point}), and no binary can be started there`,
       next: `mount it without noexec (mount -o remount,exec ${binDir.mount?.point}, and in /etc/fstab), or choose another bin-dir`,
     }),
 }

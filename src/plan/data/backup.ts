@@ -71,7 +71,7 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
     reason: !source.leads
       ? 'it is a follower'
       : sources.length > 1
-        ? 'all others work with old members'
+        ? 'all others use an outdated member list'
         : 'no other member is healthy',
   }
   const { removals, ...kept } = planOldDataRemoval(desired, observed)
@@ -132,7 +132,7 @@ export const divergenceWarnings = (
     .flatMap(({ members }) => members)
     .filter((name) => !agreeing.includes(name))
   return [
-    `${DIVERGED}: ${describeDivergence(divergence)}; the backup passes over ${outvoted.join(', ')} and has the data of the majority, and no older snapshot is deleted until the members agree; see docs/troubleshooting.md, "The members hold different data"`,
+    `${DIVERGED}: ${describeDivergence(divergence)}; the backup skips ${outvoted.join(', ')} and has the data of the majority, and no older snapshot is deleted until the members agree; see docs/troubleshooting.md, "The members hold different data"`,
   ]
 }
 

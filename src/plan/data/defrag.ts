@@ -46,7 +46,7 @@ export const wholeClusterFindings = (
   const { cluster } = observed
   const denied = authenticationFindings(observed, work)
   if (cluster === undefined) {
-    const next = 'look at the services on the hosts (operation: health shows more), or check hosts'
+    const next = 'check the services on the hosts (operation: health shows more), or check hosts'
     const mute = { kind: 'no-member-answers', about: ABOUT_CLUSTER, problem: 'no member answers', next }
     return [...(denied.length > 0 ? denied : [mute]), ...silentFindings(desired, observed, done)]
   }
@@ -143,7 +143,7 @@ const silentFindings = (
           state === 'active'
             ? `does not answer${why === undefined ? '' : ` (${why})`}`
             : `its service is ${state}`,
-        next: `look at its journal and bring it back first: no member is ${done} while another one is down${isFull({ cluster }) ? BY_HAND : ''}`,
+        next: `check its journal and bring it back first: no member is ${done} while another one is down${isFull({ cluster }) ? BY_HAND : ''}`,
         down: true,
       }
     })
@@ -253,7 +253,7 @@ export const planDefrag = (desired: Desired, observed: Observed): Plan => {
     .filter(({ member }) => !members.includes(member))
     .map(
       (status) =>
-        `${status.member} is left alone: ${estimateDefragGain(desired.defrag.threshold, status).clause}`,
+        `${status.member} is skipped: ${estimateDefragGain(desired.defrag.threshold, status).clause}`,
     )
   const warnings = recoversFromNoSpace(desired, observed)
     ? tightDiskWarnings(desired, observed)

@@ -115,7 +115,7 @@ export const planDestroy = (desired: Desired, found: readonly MemberToDestroy[])
       paths.length > 0 || isOurUnit || canStart || state.isActive || state.isEnabled || state.hasOurFiles
     return isLeft ? { member, home, act, isOurUnit, reason: listPaths(paths) || 'no data is left' } : []
   })
-  const fate = removeData ? 'delete the data permanently' : 'set the data aside'
+  const fate = removeData ? 'delete the data permanently' : 'rename and keep the data'
   const stages = stagesFor({
     ...NO_WORK,
     desired,
@@ -259,7 +259,7 @@ const destroyNotesForHost = (
   return [
     ...when(
       kept.length > 0,
-      `data that was set aside earlier stays, and only rm -r deletes it afterwards: ${listPaths(kept)}`,
+      `old data from earlier runs stays, and only rm -r deletes it afterwards: ${listPaths(kept)}`,
     ),
     ...(one.unit !== '' && !one.isOurUnit
       ? [

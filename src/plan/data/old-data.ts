@@ -36,7 +36,7 @@ export const chooseOldData = (
   if (copies.some(({ clusterId }) => clusterId !== '' && clusterId !== first.clusterId))
     refuse(
       'the hosts have data of several clusters under this name',
-      `say which: ${first.member}:${first.path}`,
+      `choose one: ${first.member}:${first.path}`,
     )
   const [chosen, ...others] = copies.toSorted((a, b) => Number(BigInt(b.index) - BigInt(a.index)))
   return chosen
@@ -54,7 +54,7 @@ const whyOldDataMustStay = ({ hosts, cluster, source, oldData }: Observed): stri
     return `${unfinished.restoring ? 'a restore' : 'a change'} is unfinished on ${unfinished.member}`
   const down = hosts.find(({ service }) => service.activeState !== 'active')
   if (down) return `${down.member} is down`
-  if (oldData?.unread.length) return `${oldData.unread.join(', ')} could not be looked at`
+  if (oldData?.unread.length) return `${oldData.unread.join(', ')} could not be inspected`
   if (cluster?.divergence) return 'the members hold different data'
   const isAlone = cluster?.members.length === 1
   return isAlone || source?.kind === 'same' ? undefined : 'the data of the members could not be compared'
@@ -73,7 +73,7 @@ export const planOldDataRemoval = (
   const removals = Object.entries(services).flatMap(([member, serviceName]) => {
     const own = expired.filter((one) => one.member === member && !one.isShared)
     const size = inMebibytes(own.reduce((sum, one) => sum + one.size, 0))
-    const reason = `${count(own.length, 'folder')} with ${size}, set aside more than ${formatAge(maxAgeMs)} ago`
+    const reason = `${count(own.length, 'folder')} with ${size}, renamed more than ${formatAge(maxAgeMs)} ago`
     return own.length === 0 ? [] : { member, serviceName, paths: own.map(({ path }) => path).sort(), reason }
   })
   const warnings = expired

@@ -38,13 +38,13 @@ export const planRetention = (
   const rule = !snapshot.isKeepOmitted
     ? { keep: snapshot.keep, among: own, reason: `snapshot-keep is ${snapshot.keep}` }
     : keeps
-      ? { keep: keeps.count, among: own, reason: `snapshot-keep was last given as ${keeps.count}` }
+      ? { keep: keeps.count, among: own, reason: `snapshot-keep was last set to ${keeps.count}` }
       : operation === 'backup'
         ? { among: own, ...defaultKeepForBackup(snapshots.found, own, snapshot.keep) }
         : {
             keep: snapshot.keep,
             among: own.filter(({ takenBy }) => takenBy === 'deploy'),
-            reason: `snapshot-keep was never given, so ${snapshot.keep} of those that deploys took are kept`,
+            reason: `snapshot-keep was never set, so ${snapshot.keep} of those that deploys took are kept`,
           }
   // The new snapshot always stays, even if the clock of another runner was ahead.
   const surplus = rule.among
@@ -85,9 +85,9 @@ const defaultKeepForBackup = (
   return former !== undefined && former.count > usual
     ? {
         keep: former.count,
-        reason: `snapshot-keep was last given as ${former.count}, for a former cluster ID`,
+        reason: `snapshot-keep was last set to ${former.count}, for a former cluster ID`,
       }
-    : { keep: usual, reason: `snapshot-keep was never given, so ${usual} are kept` }
+    : { keep: usual, reason: `snapshot-keep was never set, so ${usual} are kept` }
 }
 
 /** Returns a note if the hosts have snapshots that no backup of this cluster will ever delete. */

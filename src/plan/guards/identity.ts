@@ -24,7 +24,7 @@ export const refusalOfOtherCluster = (desired: Desired, state: GuardedState): Bl
   const [summary, next] = isRestoredFrom(state.hosts, found, expected)
     ? ['a restore has given the expected cluster a new ID', `set expect-cluster-id to ${found}`]
     : [
-        'the hosts belong to another cluster than the expected one',
+        'the hosts belong to a different cluster than expected',
         'check hosts, or correct expect-cluster-id',
       ]
   return blocked(summary, {

@@ -104,7 +104,7 @@ const missingUserFindings = (
   const name = commonNameIn(pair?.request.subject ?? [])
   return when(users?.isOn && etcdUser === undefined && name !== '' && !users.names.includes(name), {
     kind: 'new-name-without-root',
-    problem: `would get a certificate for ${showName(name)}, which is no user, so this action would be locked out there`,
+    problem: `would get a certificate for ${showName(name)}, which is not an etcd user, so this action would be locked out there`,
     next: `first deploy without this host, and with ${showName(name)}: { root: true } in users; or set etcd-user and etcd-password`,
   })
 }
@@ -192,7 +192,7 @@ const whyFilesCannotJoin = (
       namesOnlyItself(settings, member))
   const address = bareHost(new URL(member.peerUrl).hostname)
   const reasons = [
-    ...when(!isOfCluster, `it names no member of ${clusterNamed(cluster?.clusterId)}`),
+    ...when(!isOfCluster, `it lists no member of ${clusterNamed(cluster?.clusterId)}`),
     ...when(
       version === '' || minorOf(version) !== minorOf(release.version),
       `it starts ${version ? `etcd ${version}` : 'no etcd that works'}, and the others run ${release.version}`,
@@ -305,7 +305,7 @@ const wildcardWarnings = ({ hosts }: Observed, { joining }: MembershipChange): r
     if (!isBlank || isIpAddress(member.address) || reachableAddresses(member, host).length > 0) return []
     const narrower = hosts.find((one) => boundAddresses(one).length > 0)
     const why = host.addressesOfName
-      ? `${member.address} is none of the network addresses of its host there (see /etc/hosts)`
+      ? `${member.address} is not one of the network addresses of its host there (see /etc/hosts)`
       : 'hosts gives it by a name, and etcd listens only at IP addresses'
     return narrower
       ? `${member.name} will listen on every interface (0.0.0.0), unlike ${narrower.member}, because ${why}: change that first, or let a firewall guard its ports`

@@ -16,7 +16,7 @@ import { whyNotForceable } from '../recovery/lost-quorum.js'
 import { changesOnlyScheme, findMovedMembers } from './new-address.js'
 
 const OWN_FIRST = 'deploy with the old address and ports and with layout set to own, then change them'
-const NOT_IN_THEIR_LAYOUT = "this cannot be done in another tool's layout"
+const NOT_IN_THEIR_LAYOUT = "this cannot be done in the layout of an adopted cluster"
 
 /**
  * Says where another tool's service runs on a member's host, as a phrase, if that is not where the inputs ask
@@ -90,7 +90,7 @@ export const refusalInOtherLayout = (desired: Desired, observed: Observed): Plan
           {
             kind: 'adopted-not-forceable',
             about: aboutMembers(survivor.member),
-            problem: `cannot be started with force-new-cluster under the unit of another tool, because ${why}`,
+            problem: `cannot be started with force-new-cluster under its adopted unit, because ${why}`,
             next: 'rebuild it by hand (docs/existing-clusters.md#rebuild-from-one-member), or restore a snapshot',
           },
         ]

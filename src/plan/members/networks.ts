@@ -243,7 +243,7 @@ export const joinSourceFindings = (
     return [
       unasked ?? {
         ...finding,
-        next: 'first deploy with only the present members, and finish any change of the CA (ca-rotation: finish)',
+        next: 'first deploy with only the present members, and finish any CA rotation (ca-rotation: finish)',
         advice: {
           onlyHosts: old.map(({ address }) => address),
           set: { 'ca-rotation': 'finish' },

@@ -137,7 +137,7 @@ export const refusalOfMoving = (
     ...oldAddressFindings(desired, observed, moved),
     ...leavingAtOtherUrlFindings(desired, observed),
   ]
-  return blockedIfAny('members cannot get other addresses now', findings)
+  return blockedIfAny('member addresses cannot be changed now', findings)
 }
 
 /**
@@ -241,12 +241,12 @@ export const movedWithoutCertificate = (observed: Observed, moved: readonly Move
 
 /** Refuses to move members whose certificates cannot be renewed for that now. */
 export const refusalWithoutCertificate = (moved: readonly Moved[]): Plan =>
-  blocked('members cannot get other addresses now', {
+  blocked('member addresses cannot be changed now', {
     findings: moved.map(({ member }) => ({
       kind: 'new-address-not-in-certificate',
       about: aboutMembers(member.name),
-      problem: `needs a certificate for ${peerAddressOf(member)} first, and none is renewed while the CA changes`,
-      next: 'first finish the change of the CA (ca-rotation: finish), with the earlier addresses',
+      problem: `needs a certificate for ${peerAddressOf(member)} first, and none is renewed during a CA rotation`,
+      next: 'first finish the CA rotation (ca-rotation: finish), with the earlier addresses',
       advice: { asBefore: ['hosts'], set: { 'ca-rotation': 'finish' }, isFirst: true },
     })),
   })

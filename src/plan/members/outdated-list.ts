@@ -83,16 +83,16 @@ export const planOutdatedListRepair = (
     ...planned,
     plan: {
       ...planned.plan,
-      summary: `${clusterNamed(cluster.clusterId)}: replace ${joining.member.name}, which ${begun ? 'an earlier run began to repair' : 'works with old members'}`,
+      summary: `${clusterNamed(cluster.clusterId)}: replace ${joining.member.name}, which ${begun ? 'an earlier run began to repair' : 'uses an outdated member list'}`,
       notes: [
-        `a restart would not repair it; nothing else is changed until all members work with the current member list${rest}`,
+        `a restart would not repair it; nothing else is changed until all members use the current member list${rest}`,
       ],
     },
   }
 }
 
-const CANNOT_REPAIR = 'a member works with old members, and cannot be repaired now'
-const ALL_AFFECTED = 'no member works with the current member list, so none can repair the others'
+const CANNOT_REPAIR = 'a member uses an outdated member list, and cannot be repaired now'
+const ALL_AFFECTED = 'no member uses the current member list, so none can repair the others'
 
 /** Returns the finding for an affected member whose repair has to wait. */
 const waitingFinding = ({ member, says }: AtOdds): Finding => ({
@@ -151,6 +151,6 @@ const manualRepairFindings = (desired: Desired, old: readonly AtOdds[]): readonl
       problem: says,
       next:
         `on one of them, run systemctl stop ${serviceName}, move the newest file in ${dataDir}/member/snap that ends in .snap elsewhere, and start it again ` +
-        '(if it does not start, put that file back); once it works with the right members, deploy repairs the others',
+        '(if it does not start, put that file back); once it uses the current member list, deploy repairs the others',
     }
   })

@@ -176,7 +176,7 @@ const stayingMemberFindings = (desired: Desired, observed: Observed, member: Mem
       kind: 'member-down',
       about,
       problem: `${activeState === 'active' ? 'does not answer at its client URL' : `its service is ${activeState}`}, and members are changed only while all that stay are healthy`,
-      next: `look at its journal and start it (systemctl start ${layoutOf(desired, member).serviceName}); if its disk is permanently lost, empty its data directory to have the member replaced`,
+      next: `check its journal and start it (systemctl start ${layoutOf(desired, member).serviceName}); if its disk is permanently lost, empty its data directory to have the member replaced`,
       ...differentCaCause(desiredFor(desired, member), host, observed.hosts),
       down: true,
     },
@@ -220,7 +220,7 @@ const adviceOnNewCa = (old: readonly Member[], joining: readonly Joining[]): Rem
     ...when(old.length <= 2, 'allow-downtime'),
   ]
   const next =
-    `deploy once with the previous ca-cert and its key, which brings ${names} into the cluster, and change the CA after that; ` +
+    `deploy once with the previous ca-cert and its key, which brings ${names} into the cluster, and rotate the CA after that; ` +
     `if that key is gone, deploy the new CA with only ${old.map(({ name }) => name).join(' and ')} in hosts and with ${consents.join(', ')} set to true, then add ${names} again`
   return { next, advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } }
 }

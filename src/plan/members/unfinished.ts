@@ -24,7 +24,7 @@ export const planUnfinishedMoves = (desired: Desired, observed: Observed): Plan 
     kind: 'ready',
     units: [],
     stages: stagesFor({ ...NO_WORK, desired, observed, skipsVerdict: false }),
-    summary: `finish or undo the move of the data of ${names.join(' and ')}, which an earlier run began`,
+    summary: `finish or roll back the move of the data of ${names.join(' and ')}, which an earlier run began`,
     notes: ['a move is kept if the member serves from its new directory; otherwise the data is moved back'],
   }
 }

@@ -366,7 +366,7 @@ export const describeMembershipChange = (
       leaving.filter((entry) => entry.listed),
     ),
     ...describeAction(
-      'clear the host of',
+      'clean up the host of',
       leaving.filter((entry) => !entry.listed),
     ),
   ]

@@ -81,7 +81,7 @@ const planLeftovers = (desired: Desired, observed: Observed): Plan => ({
   kind: 'ready',
   units: [],
   stages: stagesFor({ ...NO_WORK, desired, observed, skipsVerdict: false }),
-  summary: 'confirm or revert what an earlier run left unconfirmed',
+  summary: 'confirm or roll back what an earlier run left unconfirmed',
 })
 
 /** The change of one member, and what its new places lack. */

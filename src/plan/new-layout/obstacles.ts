@@ -249,7 +249,7 @@ const trustObstacles = (
       ...(isOurs
         ? SEPARATELY
         : {
-            next: 'set ca-cert to the CA file of the members, and change the CA in another run; separate CAs for clients and peers need the present layout',
+            next: 'set ca-cert to the CA file of the members, and rotate the CA in another run; separate CAs for clients and peers need the present layout',
           }),
     }),
     ...when(!keepsTlsFiles(target, host) && (overwrites || hasOtherCa(target, destination)), {

@@ -52,7 +52,7 @@ export const survivorFindings = (
       {
         kind: 'confirm-mismatch',
         about: aboutInput('confirm'),
-        problem: `names cluster ${clusterId}, but the data on these hosts belongs to ${clusterNamed(standing.clusterId)}`,
+        problem: `is set to cluster ${clusterId}, but the data on these hosts belongs to ${clusterNamed(standing.clusterId)}`,
         next: 'check hosts and confirm',
       },
     ]
@@ -156,7 +156,7 @@ export const otherMemberFindings = (
       kind: 'member-may-return',
       about: aboutMembers(name),
       problem: 'is a member, and its host is not listed in hosts: it could come back with its data',
-      next: 'add its host to hosts; if it is permanently lost, name it in gone-members',
+      next: 'add its host to hosts; if it is permanently lost, list it in gone-members',
     })),
   ...others.map(({ member, of }) => ({
     kind: 'data-of-other-cluster',
@@ -224,7 +224,7 @@ export const planForceNewCluster = (
         skipsVerdict: true,
         force: { survivor: force.member, reason: `it holds the most recent data (${extent})` },
       }),
-      summary: `${clusterNamed(standing.clusterId)}: rebuild it from ${force.member}, and set aside the data of the other members`,
+      summary: `${clusterNamed(standing.clusterId)}: rebuild it from ${force.member}, and rename and keep the data of the other members`,
       notes: [describeLostWrites(standing.missing), 'the other hosts then rejoin with empty data'],
     },
   }

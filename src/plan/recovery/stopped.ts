@@ -45,7 +45,7 @@ export const unsafeStartFindings = (
       about: aboutMembers(name),
       problem:
         'is a member of this cluster, is not in hosts, and its peer address answers: it may serve with others that have replaced the members in hosts',
-      next: 'add its host to hosts, so that it can be asked; if something else answers there, stop that',
+      next: 'add its host to hosts, so that it can be queried; if something else answers there, stop that',
     })),
     ...unknown.map((name) => ({
       kind: 'data-of-unstarted-member',
@@ -405,7 +405,7 @@ const decideStartWithoutRoll = (desired: Desired, observed: Observed, now: Date)
   if (stopped.length === 0) return undefined
   const mismatches = membershipChange(desired, observed)?.findings ?? membershipDifferences(desired, cluster)
   const members = mismatches.length > 0 ? [] : startableMembers(desired, observed, stopped, now)
-  const reason = 'stopped, with its data; it is started with the files that it has'
+  const reason = 'stopped, with its data; it is started with its current configuration'
   return members.length > 0 ? { kind: 'start', clusterId: cluster.clusterId, members, reason } : undefined
 }
 

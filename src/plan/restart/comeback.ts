@@ -85,7 +85,7 @@ const missingPathFindings = (
     .map((path) => ({
       kind: 'file-missing',
       problem: `there is no ${path}, which it needs to start`,
-      next: 'put it back, or correct the input that names its directory',
+      next: 'restore it, or correct the input that sets its directory',
     })),
 ]
 
@@ -97,14 +97,14 @@ const programFindings = (observed: Observed, host: HostObserved): readonly HostF
       {
         kind: 'program-changed',
         problem: `runs etcd ${change.from}, and would start as ${change.to}`,
-        next: 'run deploy with the version that you want, which checks that change and can revert it',
+        next: 'run deploy with the version that you want, which checks that change and can roll it back',
       },
     ]
   }
   // The program of another tool may be a script that tells no version.
   return when(!host.adopted && host.binaries.etcd?.version === '', {
     kind: 'program-broken',
-    problem: 'its etcd program does not run any more',
+    problem: 'its etcd binary does not run any more',
     next: 'run deploy with version, which installs it again',
   })
 }
@@ -132,7 +132,7 @@ const unusableTlsFindings = (
   }
   return when(isCutOff(host, hosts, now), {
     kind: 'certificate-unusable',
-    problem: 'its certificate has expired, does not fit its key, or is trusted by no member',
+    problem: 'its certificate has expired, does not match its key, or is trusted by no member',
     next: 'run deploy, which renews it without a restart',
   })
 }
@@ -160,7 +160,7 @@ const FLEETING_WORDS: Readonly<Record<FleetingPath['kind'], (place: string) => r
     'correct that line (findmnt --verify)',
   ],
   passphrase: (place) => [
-    `${place}, which is encrypted, and is not opened at boot without a person`,
+    `${place}, which is encrypted, and is not unlocked automatically at boot`,
     'give it a key file, a TPM or clevis, or reboot that host by hand',
   ],
   unknown: () => ['a mount that findmnt does not show', 'install util-linux there'],
@@ -181,7 +181,7 @@ const routeFindings = (
   { route, runsAction }: BootFacts,
 ): readonly HostFinding[] => {
   if (runsAction) {
-    const problem = 'is the machine on which this runs, so nothing would see it come back'
+    const problem = 'is the machine that runs etcd-deploy, so nothing would see it come back'
     return [{ kind: 'runs-the-action', problem, next: 'run this from another machine' }]
   }
   const isNamed = jumps.some(({ host, port }) => [ssh.host, address].includes(host) && port === ssh.port)
@@ -192,6 +192,6 @@ const routeFindings = (
   return when(isNamed || isFromItself, {
     kind: 'is-jump-host',
     problem: 'is the jump host of this run, whose connections and locks would all end with its reboot',
-    next: 'reach the hosts through a machine that is no member, or directly',
+    next: 'reach the hosts through a machine that is not a member, or directly',
   })
 }

@@ -42,7 +42,7 @@ export const neighbourFindings = (
           kind: 'other-cluster-member-down',
           about: aboutMembers(member),
           problem: `${listUnits([name])} is down there, and its cluster would lose a further member with a reboot`,
-          next: 'start it, or disable it if it is no member any more',
+          next: 'start it, or disable it if it is no longer a member',
         })),
     ),
   ]
@@ -54,7 +54,7 @@ export const unwantedServicesFile = (serviceName: string): string =>
 
 /** Returns the advice for services that a reboot has taken down. */
 export const adviceOnServicesDown = (serviceName: string): string =>
-  `read the journal of each there (journalctl -b -u UNIT) and start it, and enable it if it is not; if one is not wanted any more, say so there as root: echo UNIT >>${unwantedServicesFile(serviceName)}`
+  `read the journal of each there (journalctl -b -u UNIT) and start it, and enable it if it is not; if one is not wanted any more, run there as root: echo UNIT >>${unwantedServicesFile(serviceName)}`
 
 /** Checks whether a unit depends on the member's etcd, so that the run starts it. */
 const isStartedByRun = ({ service }: HostObserved, unit: string): boolean =>
@@ -94,7 +94,7 @@ export const downServiceFindings = (desired: Desired, observed: Observed): reado
     return when(down.length > 0, {
       kind: 'service-down',
       about: aboutMembers(host.member),
-      problem: `these services ran before its reboot, and still do not run again: ${listUnits(down.map(({ unit }) => unit))}`,
+      problem: `these services ran before its reboot, and are still down: ${listUnits(down.map(({ unit }) => unit))}`,
       next: adviceOnServicesDown(layoutOf(desired, { name: host.member }).serviceName),
     })
   })
@@ -121,7 +121,7 @@ export const neighbourRemarks = (host: HostObserved, { services }: BootFacts) =>
       ...say('transient', 'these services end with the reboot, and nothing starts them again'),
       ...when(
         etcds.length > 0,
-        `${member}: another etcd stops with the host, without a check of its cluster or a hand-over: ${listUnits(etcds)}`,
+        `${member}: another etcd stops with the host, without a check of its cluster or a leadership transfer: ${listUnits(etcds)}`,
       ),
     ],
   }

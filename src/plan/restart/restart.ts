@@ -214,7 +214,7 @@ const restartRemarks = (desired: Desired, observed: Observed, turns: readonly Re
         .map(({ member }) => bootFactsOf(observed, member))
         .flatMap(({ member, stillDown }) =>
           stillDown
-            ? `${member}: these services do not run since its reboot, and must before the run goes on: ${listUnits(stillDown.map(({ unit }) => unit))}`
+            ? `${member}: these services have been down since its reboot, and must be running before the run continues: ${listUnits(stillDown.map(({ unit }) => unit))}`
             : [],
         ),
       ...neighbours.flatMap(({ warnings }) => warnings),
@@ -246,7 +246,7 @@ const summariseRestart = (
     return `${operation} ${turns[0]?.ifNeeded ? 'up to ' : ''}${share} of ${named}, one at a time${doubt}`
   }
   return stages.length === 0
-    ? `nothing to change: no host of ${named} asks for a reboot${doubt}`
+    ? `nothing to change: no host of ${named} needs a reboot${doubt}`
     : `finish ${membersIn(stages, 'forget-turns').length > 0 ? `the ${operation}` : 'the work'} of an earlier run in ${named}: no member is left${doubt}`
 }
 

@@ -32,11 +32,11 @@ export const recentNote = ({ note }: BootFacts): TurnNote | undefined =>
 
 /** Returns the warning for a host that is not rebooted because it cannot tell whether it needs that. */
 export const unknownNeedWarning = ({ member, need }: BootFacts): string =>
-  `${member}: cannot tell whether it needs a reboot, so it gets none: ${need?.reason ?? 'it did not say'}; install needs-restarting there, or set reboot-when to always`
+  `${member}: cannot tell whether it needs a reboot, so it gets none: ${need?.reason ?? 'no reason was reported'}; install needs-restarting there, or set reboot-when to always`
 
 /** Returns the sentence on the edits that a member gets with its turn. */
 export const describeEdits = (member: string, edits: readonly string[]): string =>
-  `${member}: will start with edited settings, which no run can revert: ${edits.join(', ')}`
+  `${member}: will start with edited settings, which no run can roll back: ${edits.join(', ')}`
 
 /** Returns the release that a member serves and the one that its next start runs, if they differ. */
 export const pendingRelease = ({ cluster }: Observed, { member, binaries }: HostObserved) => {
@@ -73,7 +73,7 @@ const turnOf = (
     recentNote(facts)?.hadEffect === true &&
     (reboot !== undefined || !hasNewerFiles(desired, observed, member))
   if (reboot?.when !== 'needed')
-    return isDone ? undefined : { reason: reboot ? 'reboot-when is always' : 'with the files that it has' }
+    return isDone ? undefined : { reason: reboot ? 'reboot-when is always' : 'with its current configuration' }
   if (isDone && need?.answer !== 'yes') return undefined
   // The hook may install what makes a reboot needed.
   if (roll.beforeMember !== '')

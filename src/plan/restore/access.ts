@@ -32,7 +32,7 @@ const accountChanges = (noun: string, now: Accounts, then: Accounts): readonly s
 }
 
 const SWITCHED_OFF =
-  'the restore switches authentication off, because it is off in the snapshot: every certificate of the CA can then read and write all keys; ' +
+  'the restore disables authentication, because it is off in the snapshot: every certificate of the CA can then read and write all keys; ' +
   'restore a later snapshot, or deploy with authentication set to true at once'
 
 const STAYS_ON = 'authentication is on in the snapshot: users, passwords and roles will be those of that time'
@@ -46,7 +46,7 @@ export const accessWarnings = (old: readonly Access[], snapshot: Access): readon
   const names = listSample([...(snapshot.users?.keys() ?? [])].reduce(sampleWithKey, NO_KEYS))
   const users = when(
     names !== '',
-    `the snapshot brings these users, with their passwords and rights of that time: ${names}`,
+    `the snapshot brings these users, with their passwords and permissions of that time: ${names}`,
   )
   if (!snapshot.isOn && !now?.isOn) return users
   const changes = now && [
@@ -57,7 +57,7 @@ export const accessWarnings = (old: readonly Access[], snapshot: Access): readon
     snapshot.isOn ? STAYS_ON : SWITCHED_OFF,
     ...when(
       now?.isOn === false,
-      'the restore switches authentication on: clients without a user are locked out',
+      'the restore enables authentication: clients without a user are locked out',
     ),
     ...(changes?.length ? [changes.join('; ')] : []),
     ...users,

@@ -88,7 +88,7 @@ export const chooseSnapshot = (
     if (copies.length > 1 && copies[0]!.clusterId === '')
       refuse(
         `${copies.length} hosts have a file ${from.name}, and these may differ`,
-        `say which one is meant, as in restore-from: ${copies[0]!.member}:${copies[0]!.path}`,
+        `choose one, as in restore-from: ${copies[0]!.member}:${copies[0]!.path}`,
       )
     const found = copies.find(({ complete }) => complete) ?? copies[0]
     return found ?? refuse(`${from.name} is neither a file on this machine nor in ${dir} on any host`)

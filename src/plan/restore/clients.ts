@@ -15,7 +15,7 @@ const listLeasedPrefixes = ({ leased }: Clients): string =>
  */
 const leaseEffect = (clients: Clients, leases: RestoreAsked['leases']): string =>
   leases === 'revoke'
-    ? `all leases are revoked, which deletes their keys, so clients must take locks and register anew: ${listLeasedPrefixes(clients)}`
+    ? `all leases are revoked, which deletes their keys, so clients must take locks and register again: ${listLeasedPrefixes(clients)}`
     : `keys with a lease come back, so locks and leader keys belong to their holders of that time until the lease runs out: ${listLeasedPrefixes(clients)}`
 
 const MAX_SHOWN_SCOPES = 10

@@ -223,7 +223,7 @@ export const unchangeableFindings = ({
       }),
       ...when(adopted && !layoutOf(desired, { name: member }).adopted, {
         kind: 'restore-keeps-layout',
-        problem: 'has the layout of another tool, which a restore does not change',
+        problem: 'has an adopted layout, which a restore does not change',
         next: 'leave layout out, and deploy with it afterwards',
       }),
     ])
@@ -320,11 +320,11 @@ const restoreFolderFindings = (
       problem: `its unit has another ${moved.map((key) => inputs[key]).join(' and ')}, which a restore does not change`,
       next: haveSameDirectories(observed.hosts)
         ? 'restore with the values in the unit, and deploy the new ones afterwards'
-        : 'the members have different directories: first deploy with move-data; if the cluster cannot run, stop etcd on this host, leave it out of hosts and name its member in gone-members',
+        : 'the members have different directories: first deploy with move-data; if the cluster cannot run, stop etcd on this host, leave it out of hosts and list its member in gone-members',
     }),
     ...fixed.map((path) => ({
       kind: 'data-not-renamable',
-      problem: `${path} is a link or a mount point, so it cannot be set aside`,
+      problem: `${path} is a link or a mount point, so it cannot be renamed`,
       next: `mount or link that disk at ${folderOf(path)} instead, or restore to other hosts`,
     })),
     // A restore creates and corrects the directories of our own layout.
@@ -399,7 +399,7 @@ const adoptedRestoreFindings = (
     }),
     ...when(has !== wanted, {
       kind: 'restore-keeps-release',
-      problem: `has ${has ? `etcd ${has}` : 'no working etcd'} instead of ${wanted}, and a restore does not change the release of another tool's cluster`,
+      problem: `has ${has ? `etcd ${has}` : 'no working etcd'} instead of ${wanted}, and a restore does not change the release of an adopted cluster`,
       next: 'leave version out and deploy it afterwards, or replace etcd and its tools on that host with that release',
     }),
   ]

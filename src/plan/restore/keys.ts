@@ -58,7 +58,7 @@ export const confirmFindings = (confirm: string, clusterId: string): readonly Fi
   when(confirm !== '' && confirm !== clusterId, {
     kind: 'confirm-mismatch',
     about: aboutInput('confirm'),
-    problem: `names cluster ${confirm}, but the hosts have cluster ${clusterId}`,
+    problem: `is set to cluster ${confirm}, but the hosts have cluster ${clusterId}`,
     next: 'check hosts, and set service-name if they have several clusters',
   })
 

@@ -159,11 +159,11 @@ export const identityFindings = (situation: RestoreSituation): readonly Finding[
       about: aboutInput(input),
       ...(isRestoredFrom(situation.observed.hosts, id, given)
         ? {
-            problem: `names cluster ${given}, which an earlier restore has replaced with cluster ${id}`,
+            problem: `is set to cluster ${given}, which an earlier restore has replaced with cluster ${id}`,
             next: `to restore again, which loses all writes since then, set ${input} to ${id}`,
           }
         : {
-            problem: `names cluster ${given}, but the data on these hosts belongs to cluster ${id}`,
+            problem: `is set to cluster ${given}, but the data on these hosts belongs to cluster ${id}`,
             next: `check hosts and ${input}`,
           }),
     }))
@@ -180,7 +180,7 @@ export const continuedIdentityFindings = (
   return when(!['', clusterId, ...oldIds].includes(expected), {
     kind: 'unexpected-cluster',
     about: aboutInput('expect-cluster-id'),
-    problem: `names cluster ${expected}, but the restore on these hosts creates cluster ${clusterId}${oldId && ` in place of ${oldId}`}`,
+    problem: `is set to cluster ${expected}, but the restore on these hosts creates cluster ${clusterId}${oldId && ` in place of ${oldId}`}`,
     next: 'check hosts and expect-cluster-id',
   })
 }
@@ -270,5 +270,5 @@ export const outsiderFindings = (
       kind: answers ? 'unlisted-member-answers' : 'member-may-return',
       about: aboutMembers(name),
       problem: `is an old member whose host is not listed in hosts, and ${answers ? 'something answers at its peer address' : 'it could come back with the old data'}`,
-      next: `add its host to hosts, marked leave if it is not to be a member${answers ? '' : '; if it is permanently lost, name it in gone-members'}`,
+      next: `add its host to hosts, marked leave if it is not to be a member${answers ? '' : '; if it is permanently lost, list it in gone-members'}`,
     }))

@@ -292,7 +292,7 @@ const restoreWarnings = (situation: RestoreSituation, proven: ProvenSnapshot): r
     ...v2RestoreWarnings(situation.observed),
     ...when(
       isClone,
-      'the snapshot comes from other hosts: this cluster will hold all their secrets, and programs that use it act on the same real systems; give a clone its own CA',
+      'the snapshot comes from other hosts: this cluster will hold all their secrets, and applications that use it act on the same real systems; give a clone its own CA',
     ),
     ...accessWarnings(
       situation.traces.flatMap(({ access }) => access ?? []),
@@ -317,11 +317,11 @@ const restoreWarnings = (situation: RestoreSituation, proven: ProvenSnapshot): r
     ),
     ...when(
       !isClone && hostsWithMember(situation).length === 0 && oldRevision(situation) === '',
-      'no old data shows how far the revision had got: it is raised by a billion or more, but restart all clients if they may have seen a higher one',
+      'no old data shows the last revision: it is raised by a billion or more, but restart all clients if they may have seen a higher one',
     ),
     ...unlinked.map(
       ({ member }) =>
-        `${member} runs on deleted files: its data is lost when it stops, and cannot be put back`,
+        `${member} runs on deleted files: its data is lost when it stops, and cannot be recovered`,
     ),
   ]
 }

@@ -35,7 +35,7 @@ export const fetch: StageRecord<'fetch'> = {
     return [
       ...getting.map(({ member }) => ({ member: member.name, version: desired.release.version })),
       ...following,
-    ].map((item) => ({ ...item, reason: 'to this machine, where it is checked before anything is changed' }))
+    ].map((item) => ({ ...item, reason: 'to this machine, where it is verified before anything is changed' }))
   },
 }
 
@@ -46,9 +46,9 @@ export const PREPARATION_WORDS: { readonly [K in Preparation]: string } = {
   'create-user': 'create user on',
   'make-directories': 'create directories on',
   'note-bootstrap': 'write bootstrap marker on',
-  'clear-failed-start': 'set the files of a failed start aside on',
+  'clear-failed-start': 'rename the files of a failed start on',
   'install-release': 'install release on',
-  'place-certificates': 'place certificates on',
+  'place-certificates': 'install certificates on',
   'write-unit': 'write unit on',
 }
 
@@ -73,7 +73,7 @@ export const prepare: StageRecord<'prepare'> = {
       const note: Prepared = {
         member: host.member.name,
         act: 'note-bootstrap',
-        reason: `${bootstrapMarkerPath(layout.serviceName)} marks the bootstrap as unfinished for later runs`,
+        reason: `${bootstrapMarkerPath(layout.serviceName)} lets the next run resume an interrupted bootstrap`,
       }
       return preparations(layout, host, [note, ...failedStartCleanup(host)])
     }),
@@ -146,7 +146,7 @@ const startReason = ({ host, differences }: FirstStartHost): string => {
     return host.hasMemberData
       ? 'members that stopped'
       : 'all at once, since no member becomes ready without a quorum'
-  return differences.some(({ removedBy }) => removedBy === 'start') ? 'members that run on older files' : ''
+  return differences.some(({ removedBy }) => removedBy === 'start') ? 'members that run with outdated files' : ''
 }
 
 /** An active member has had a quorum, so clients may have written to it. */
@@ -158,7 +158,7 @@ export const guard: StageRecord<'guard'> = {
   plan: ({ firstStarts }) =>
     firstStarts.map(({ member }) => ({
       member: member.name,
-      reason: 'once it is active, its unit does not start without its data',
+      reason: 'until etcd has started and joined the cluster',
     })),
 }
 

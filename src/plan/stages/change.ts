@@ -26,7 +26,7 @@ declare module '../stage.js' {
 export const revertLeftovers: StageRecord<'revert-leftovers'> = {
   kind: 'revert-leftovers',
   description: 'Confirms or rolls back a change that an earlier run left unconfirmed.',
-  words: { mark: '~', action: 'confirm or revert', noun: 'member' },
+  words: { mark: '~', action: 'confirm or roll back', noun: 'member' },
   writes: true,
   stagesFiles: true,
   closes: true,
@@ -37,7 +37,7 @@ export const revertLeftovers: StageRecord<'revert-leftovers'> = {
       .map(({ member }) => ({
         member,
         reason: changesWithRestart(facts).some((change) => change.member.name === member)
-          ? 'an earlier run left its change unconfirmed, and a different one is planned: it is reverted'
+          ? 'an earlier run left its change unconfirmed, and a different one is planned: it is rolled back'
           : 'an earlier run left its change unconfirmed',
       })),
 }

@@ -21,6 +21,6 @@ export const resume: StageRecord<'resume'> = {
       .filter(({ unconfirmed }) => cluster !== undefined && !unconfirmed)
       .map(({ member }) => ({
         member,
-        reason: 'an earlier run stopped them, and did not see them run again',
+        reason: 'an earlier run stopped them, and ended before they were running again',
       })),
 }

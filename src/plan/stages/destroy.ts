@@ -42,7 +42,7 @@ export const dispose: StageRecord<'dispose'> = {
   words: {
     mark: '-',
     action: ({ act, isOurUnit }) =>
-      `${isOurUnit ? 'remove the unit and ' : ''}${act === 'delete' ? 'permanently delete' : 'set aside'} the data of`,
+      `${isOurUnit ? 'remove the unit and ' : ''}${act === 'delete' ? 'permanently delete' : 'rename and keep'} the data of`,
     noun: 'member',
   },
   writes: true,

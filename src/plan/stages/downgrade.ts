@@ -29,7 +29,7 @@ export const cancelDowngrade: StageRecord<'cancel-downgrade'> = {
           .filter(({ downgradeNote }) => downgradeNote)
           .map(({ member }) => ({
             member,
-            reason: 'an earlier run enabled it, and was stopped before its end',
+            reason: 'an earlier run enabled it, and was stopped before it finished',
           })),
 }
 

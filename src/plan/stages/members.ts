@@ -23,7 +23,7 @@ declare module '../stage.js' {
 export const disband: StageRecord<'disband'> = {
   kind: 'disband',
   description: 'After a loss of quorum, stops and disables all members but one, and renames their data.',
-  words: { mark: '-', action: 'stop and disable etcd, and set its data aside, on', noun: 'host' },
+  words: { mark: '-', action: 'stop and disable etcd, and rename its data directory, on', noun: 'host' },
   writes: true,
   plan: ({ observed, force }) =>
     force === undefined
@@ -39,7 +39,7 @@ export const disband: StageRecord<'disband'> = {
               member,
               id: id ?? UNKNOWN_MEMBER_ID,
               reason:
-                'it must not come back as a member of the old cluster: its service is stopped and disabled, and its data is set aside',
+                'it must not come back as a member of the old cluster: its service is stopped and disabled, and its data is renamed and kept',
             }
           }),
 }
@@ -98,7 +98,7 @@ export const makeReady: StageRecord<'make-ready'> = {
   description: 'Prepares the hosts of new members, and renames any old data.',
   words: {
     mark: '+',
-    action: ({ act }) => (act === 'clear' ? 'set old data aside on' : PREPARATION_WORDS[act]),
+    action: ({ act }) => (act === 'clear' ? 'rename and keep old data on' : PREPARATION_WORDS[act]),
     noun: 'host',
   },
   writes: true,
@@ -144,7 +144,7 @@ export const retire: StageRecord<'retire'> = {
       .map(({ member, id }) => ({
         member: member.name,
         id,
-        reason: 'its service is stopped and disabled; its data is set aside on the host',
+        reason: 'its service is stopped and disabled; its data is renamed and kept on the host',
       })),
 }
 

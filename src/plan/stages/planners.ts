@@ -48,11 +48,11 @@ const CONTENTS = {
   deploy: [
     { title: () => 'Cancel the restore', stages: [restore.cancel] },
     {
-      title: (n) => `Confirm or revert ${count(n, 'member')} of an earlier run`,
+      title: (n) => `Confirm or roll back ${count(n, 'member')} of an earlier run`,
       stages: [change.revertLeftovers],
     },
     { stages: [resume] },
-    { title: () => 'Undo the switch of an earlier run', stages: [users.revertAuthentication] },
+    { title: () => 'Roll back the authentication change of an earlier run', stages: [users.revertAuthentication] },
     { title: () => 'Rebuild the cluster from one member', stages: [members.disband, members.force] },
     { title: () => 'Fetch the release', stages: [bootstrap.fetch] },
     {
@@ -79,7 +79,7 @@ const CONTENTS = {
     { title: (n) => `Stop etcd on ${count(n, 'host')} without a member`, stages: [members.retire] },
     { title: (n) => `Correct the address of ${count(n, 'member')}`, stages: [members.readdress] },
     { title: (n) => `Move the data of ${count(n, 'member')}`, stages: [members.relocate] },
-    { title: () => 'Prepare the data for the older minor', stages: [downgrade.enableDowngrade] },
+    { title: () => 'Prepare the data for the downgrade', stages: [downgrade.enableDowngrade] },
     { title: (n) => `Roll ${count(n, 'member')}`, stages: [change.roll, change.prune] },
     { title: () => 'End the downgrade', stages: [downgrade.endDowngrade] },
     { title: raftSnapshotTitle, stages: [raft.lateSaveSnapshots] },

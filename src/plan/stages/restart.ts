@@ -25,13 +25,13 @@ export const thaw: StageRecord<'thaw'> = {
 export const finishTurns: StageRecord<'finish-turns'> = {
   kind: 'finish-turns',
   description: 'Runs the `after-member` hooks and unit checks that an interrupted run did not reach.',
-  words: { mark: '~', action: 'finish the turn of', noun: 'member' },
+  words: { mark: '~', action: 'finish the remaining steps for', noun: 'member' },
   writes: true,
   closes: true,
   plan: ({ desired, observed }) =>
     desired.members.flatMap(({ name: member }) => {
       const note = recentNote(bootFactsOf(observed, member))
-      const reason = `an earlier run did not see the end of its ${desired.operation}`
+      const reason = `an earlier run was interrupted during its ${desired.operation}`
       return note?.hadEffect && note.isOpen ? { member, reason } : []
     }),
 }
@@ -55,7 +55,7 @@ export const reboot: StageRecord<'reboot'> = {
 export const forgetTurns: StageRecord<'forget-turns'> = {
   kind: 'forget-turns',
   description: 'Deletes the marker files that record which members have been restarted.',
-  words: { mark: ' ', action: 'delete the note of the turn on', noun: 'host' },
+  words: { mark: ' ', action: 'delete the progress marker on', noun: 'host' },
   writes: false,
   closes: true,
   digest: 'nothing',
@@ -63,6 +63,6 @@ export const forgetTurns: StageRecord<'forget-turns'> = {
     const turns = restartTurns(desired, observed).map(({ member }) => member)
     return desired.members
       .filter(({ name }) => turns.includes(name) || recentNote(bootFactsOf(observed, name)))
-      .map(({ name }) => ({ member: name, reason: 'the next run begins anew' }))
+      .map(({ name }) => ({ member: name, reason: 'the next run starts from the beginning' }))
   },
 }

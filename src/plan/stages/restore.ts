@@ -75,7 +75,7 @@ export const setAside: StageRecord<'restore-set-aside'> = {
   kind: 'restore-set-aside',
   description:
     'Renames the old data and reads its revision. Rebuilds the new data if the revision bump was too small.',
-  words: { mark: '~', action: 'set old data aside on', noun: 'host' },
+  words: { mark: '~', action: 'rename and keep old data on', noun: 'host' },
   writes: true,
   plan: itemsForGroup(
     'stopping',
@@ -91,7 +91,7 @@ export const prove: StageRecord<'restore-prove'> = {
   plan: (facts) =>
     itemsForGroup(
       'building',
-      'if anything fails up to here, the old data is put back',
+      'if anything fails up to here, the restore is rolled back',
     )(facts).map((item) =>
       facts.restore?.revokesLeases
         ? { ...item, leases: 'revoke', reason: `the snapshot's leases are revoked; ${item.reason}` }
@@ -104,7 +104,7 @@ export const commit: StageRecord<'restore-commit'> = {
   description: 'Commits the restore on each host. After this point, it can no longer be cancelled.',
   words: { mark: '~', action: 'commit the restore on', noun: 'host' },
   writes: true,
-  plan: itemsForGroup('closed', 'from here on, the old data is not put back'),
+  plan: itemsForGroup('closed', 'from here on, the restore cannot be rolled back'),
 }
 
 export const install: StageRecord<'restore-install'> = {

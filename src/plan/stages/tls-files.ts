@@ -13,7 +13,7 @@ declare module '../stage.js' {
 export const tlsFiles: StageRecord<'tls-files'> = {
   kind: 'tls-files',
   description: 'Gives members that serve plain HTTP their first CA file, key and certificate.',
-  words: { mark: '+', action: 'place certificates on', noun: 'host' },
+  words: { mark: '+', action: 'install certificates on', noun: 'host' },
   writes: true,
   certifies: true,
   plan: ({ desired, changes }) =>

@@ -58,7 +58,7 @@ export const revertAuthentication: StageRecord<'revert-authentication'> = {
   words: {
     mark: '~',
     action: ({ isOutdated }) =>
-      isOutdated ? 'remove a timer of an earlier run' : 'switch authentication off',
+      isOutdated ? 'remove a timer of an earlier run' : 'disable authentication',
   },
   writes: true,
   plan: ({ usersWork }) => usersWork?.unproven ?? [],
@@ -79,7 +79,7 @@ export const authentication: StageRecord<'authentication'> = {
   kind: 'authentication',
   description:
     'Enables or disables authentication. After enabling, a timer on a host disables it again unless the logins are verified.',
-  words: { mark: '~', action: ({ isOn }) => `switch authentication ${isOn ? 'on' : 'off'}` },
+  words: { mark: '~', action: ({ isOn }) => `${isOn ? 'enable' : 'disable'} authentication` },
   writes: true,
   plan: ({ usersWork }) => usersWork?.switches ?? [],
 }
@@ -87,7 +87,7 @@ export const authentication: StageRecord<'authentication'> = {
 export const logins: StageRecord<'logins'> = {
   kind: 'logins',
   description: 'Logs in as each declared user on each member and tests allowed and forbidden requests.',
-  words: { mark: ' ', action: 'try the logins on', noun: 'member' },
+  words: { mark: ' ', action: 'test the logins on', noun: 'member' },
   writes: false,
   closes: true,
   digest: 'nothing',

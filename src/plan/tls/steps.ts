@@ -54,7 +54,7 @@ export const refusalOfTls = (desired: Desired, observed: Observed, now: Date): P
       kind: 'tls-with-ca-dir',
       about: aboutInput('ca-dir'),
       problem:
-        "names the files with which another tool's members are queried, and they have yet to get theirs",
+        "selects the TLS files for querying adopted members, but these members have none yet",
       next: 'leave it out',
       advice: { set: { 'ca-dir': '' } },
     }),
@@ -63,7 +63,7 @@ export const refusalOfTls = (desired: Desired, observed: Observed, now: Date): P
 const PURPOSES: Readonly<Record<TlsStep, string>> = {
   listen: 'to have certificates, and to accept clients with TLS',
   peers: 'to use TLS between members',
-  close: 'to end plain HTTP',
+  close: 'to disable plain HTTP',
 }
 
 /** Returns what the clients of a member will notice of a step. */

@@ -180,7 +180,7 @@ const whyReleaseNotKept = ({ layout }: Desired, host: HostObserved, runs: string
     return [`does not report its version, and runs a different binary than ${path} (${etcd.version})`]
   return [
     ...when(etcd.version !== runs, `${path} is ${etcd.version}, which it would run after a restart`),
-    ...when(etcdctl === undefined, `there is no ${path}ctl to ask it with`),
+    ...when(etcdctl === undefined, `there is no ${path}ctl to query it with`),
   ]
 }
 

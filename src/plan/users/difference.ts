@@ -75,13 +75,13 @@ const passwordChange = (
   if (!usesPassword) return undefined
   // etcd ignores a new password for a user that was added without one, and does not say which users were.
   // Nobody has a token yet, so it does no harm to add the user again.
-  if (switchesOn) return ['replace', 'its password is set, because etcd cannot compare it before the switch']
+  if (switchesOn) return ['replace', 'its password is set, because etcd cannot compare it while authentication is off']
   if (!seen.isOn || password === 'same' || name === etcdUser) return undefined
   if (password === 'none')
     return ['replace', 'it was added without a password, so it is added again, and denied for that moment']
   return password === 'different'
-    ? ['password', 'it gets its new password, which ends its tokens']
-    : ['password', 'its password is set if it differs, which cannot be told without user-passwords']
+    ? ['password', 'it gets its new password, which invalidates its tokens']
+    : ['password', 'its password is set if it differs, which cannot be checked without user-passwords']
 }
 
 /** Makes the name of a user or a role of the cluster safe to show. */
@@ -145,7 +145,7 @@ export const userChange = (
     ? (passwordChange(user, existing, question) ?? [])
     : usesPassword
       ? (['add-with-password', 'it logs in with a password'] as const)
-      : (['add', 'a certificate names it'] as const)
+      : (['add', 'it logs in with a certificate'] as const)
   if (account === undefined && rights === undefined) return undefined
   const { gains, loses, ...ofRole } = rights ?? SAME_RIGHTS
   const kept = has.filter((role) => !loses.includes(role))

@@ -25,9 +25,9 @@ const remedyForLentNames = (
       etcdUser === undefined,
       seen.isOn
         ? 'deploy only a further user with root: true and login: password, then make it etcd-user and etcd-password'
-        : 'set etcd-user to root, and etcd-password to the password that it is to get',
+        : 'set etcd-user to root, and etcd-password to the password that you want root to have',
     ),
-    ...when(lent.includes(etcdUser ?? ''), 'make a user of another name etcd-user'),
+    ...when(lent.includes(etcdUser ?? ''), 'set etcd-user to a different user'),
     ...when(
       users.some(({ name }) => lent.includes(name)),
       `take ${names} out of users`,

@@ -39,15 +39,15 @@ export const planUnprovenSwitch = (observed: Observed): Plan | undefined => {
   const unproven = hosts.flatMap(({ member, unprovenSwitch, dataOf }) => {
     if (unprovenSwitch === undefined) return []
     const isOutdated = unprovenSwitch !== (cluster ?? dataOf)?.clusterId
-    const what = isOutdated ? 'it was set for another cluster' : 'an earlier run switched it on'
-    return { member, isOutdated, reason: `${what}, and ended before it had proven the logins` }
+    const what = isOutdated ? 'it was set for another cluster' : 'an earlier run enabled it'
+    return { member, isOutdated, reason: `${what}, and ended before it had verified the logins` }
   })
   const answers = cluster !== undefined || silent.some(({ reason }) => authenticationRefusal(reason))
   if (unproven.length === 0 || !answers) return undefined
   return {
     kind: 'ready',
     stages: [{ kind: 'revert-authentication', items: unproven }],
-    summary: 'undo the switch to authentication that an earlier run did not prove',
+    summary: 'disable authentication, which an earlier run enabled but did not verify',
     clusterId: cluster?.clusterId,
     units: [],
   }
@@ -169,12 +169,12 @@ const missingProgramFindings = (
     return withSubject(aboutMembers(member), [
       ...when(hasTimer && offers?.lacks.includes('systemd-run'), {
         kind: 'program-missing',
-        problem: 'it has no systemd-run, which is needed to undo a failed switch to authentication',
+        problem: 'it has no systemd-run, which is needed to roll back if enabling authentication fails',
         next: 'install the package systemd there',
       }),
       ...when(adopted && !binaries.etcdctl && logins.some((item) => item.member === member), {
         kind: 'program-missing',
-        problem: 'it has no etcdctl, which is needed to try the logins on its member',
+        problem: 'it has no etcdctl, which is needed to test the logins on its member',
         next: 'copy the etcdctl of another member beside its etcd',
       }),
     ])
@@ -213,15 +213,15 @@ const usersWorkOf = (
   })
   const isOwed = managesUsers(desired) && hosts.some(({ unprovenUsers }) => unprovenUsers)
   const who = [...users.map(({ name }) => name), 'this action'].join(', ')
-  const reason = `${who}: each can do what it may, and no more`
+  const reason = `${who}: each has its declared permissions, and no more`
   return {
     changes,
     switches: when(endsOn !== seen.isOn, {
       member,
       isOn: endsOn,
       reason: endsOn
-        ? `a timer on ${member} switches it off again, unless all logins work`
-        : 'users and roles stay, and count again when it is switched on',
+        ? `a timer on ${member} disables it again, unless all logins work`
+        : 'users and roles stay, and apply again when it is enabled',
     }),
     logins:
       endsOn && (switchesOn || changes.length > 0 || isOwed)
@@ -236,9 +236,9 @@ const summariseUsersWork = ({ changes = [], switches = [] }: UsersWork): string 
   const parts = [
     ...when(added > 0, `add ${count(added, 'user')}`),
     ...when(changes.length > added, `change ${count(changes.length - added, 'user')}`),
-    ...switches.map(({ isOn }) => `switch authentication ${isOn ? 'on' : 'off'}`),
+    ...switches.map(({ isOn }) => `${isOn ? 'enable' : 'disable'} authentication`),
   ]
-  return parts.join(', ') || 'try the logins, which an earlier run did not see work'
+  return parts.join(', ') || 'test the logins, which an earlier run did not verify'
 }
 
 /** Returns what a plan says of users: who is left alone, what is not known, and who will be locked out. */
@@ -265,13 +265,13 @@ const remarksOnUsers = (
       ),
       ...when(
         !endsOn && !seen.isOn && uncompared.length > 0,
-        `etcd compares no password while authentication is off; those of ${uncompared.join(', ')} are set again at the switch`,
+        `etcd compares no password while authentication is off; those of ${uncompared.join(', ')} are set again when it is enabled`,
       ),
     ],
     warnings: [
       ...when(
         switchesOn,
-        'authentication locks out every client that has no user, or does not log in yet; this action can try only the users that are declared',
+        'authentication locks out every client that has no user, or does not log in yet; this action can test only the users that are declared',
       ),
       ...when(
         switchesOn && doors.some(({ readsNames }) => readsNames),
@@ -281,7 +281,7 @@ const remarksOnUsers = (
       // is told that it has no user (client/v3/retry_interceptor.go, shouldRefreshToken; seen with 3.6.15).
       ...when(
         switchesOn && withPassword.length > 0 && doors.some(({ readsNames }) => readsNames),
-        'a gRPC client with a password that runs during the switch is denied everything until it restarts, because the members take its certificate for the login; give such a client login: certificate, and its new certificate, first',
+        'a gRPC client with a password that is running when authentication is enabled is denied everything until it restarts, because the members take its certificate for the login; give such a client login: certificate, and its new certificate, first',
       ),
       ...when(
         switchesOn && withPassword.length > 0,
@@ -294,7 +294,7 @@ const remarksOnUsers = (
     ],
     clientEffects: when(
       switchesOn,
-      'from the switch on, only users are served; a client with a password must log in, and a call that is under way may fail once',
+      'once authentication is enabled, only users are served; a client with a password must log in, and a call that is under way may fail once',
     ),
   }
 }

@@ -129,8 +129,8 @@ export const lockOutFindings = (desired: Desired, entrance: Entrance): readonly 
     ...when(endsOn && !seen.isOn && etcdUser === undefined && nameless.length > 0, {
       kind: 'no-login-of-action',
       about: aboutMembers(...nameless),
-      problem: 'would not know this action by a certificate, so authentication would lock it out',
-      next: 'set etcd-user to root, and etcd-password to the password that it is to get',
+      problem: 'would not identify this action by a certificate, so authentication would lock it out',
+      next: 'set etcd-user to root, and etcd-password to the password that you want root to have',
     }),
     ...when(endsOn && byCertificate.length > 0 && deaf.length > 0, {
       kind: 'certificates-name-nobody',
@@ -170,7 +170,7 @@ const newNameFindings = (doors: readonly Door[], { users }: UsersSeen): readonly
             next: 'keep the CN in certificate-subject, or set etcd-user and etcd-password',
           }
         : {
-            problem: `would get a certificate for ${showName(ownName)}, which is no user with the role root, so this action would be locked out`,
+            problem: `would get a certificate for ${showName(ownName)}, which is not an etcd user with the role root, so this action would be locked out`,
             next: `first deploy with the earlier certificate-subject, and with ${showName(ownName)}: { root: true } in users`,
           }),
     }),

@@ -120,7 +120,7 @@ export const idleDependentWarnings = (
 const leftDownWarnings = (hosts: readonly HostWithDependents[]): readonly string[] =>
   hosts.flatMap(({ member, service: { downDependents } }) =>
     downDependents
-      ? `${member}: these units are down since an earlier run stopped them with etcd; a run that restarts a healthy member tries to start them, and restarts no other while they stay down: ${listUnits(downDependents)}`
+      ? `${member}: these units have been down since an earlier run stopped them with etcd; a run that restarts a healthy member tries to start them, and restarts no other while they stay down: ${listUnits(downDependents)}`
       : [],
   )
 

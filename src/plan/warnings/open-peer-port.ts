@@ -31,7 +31,7 @@ export const openPeerPortWarnings = (desired: Desired, observed: Observed): read
   // `etcd-args` takes no blanks.
   return when(
     canBeAllowed(name) && !/\s/.test(name),
-    `a client's certificate passes for a member's at the peer port, where etcd's users and roles do not apply; add --${ALLOWED_CN}=${name} to etcd-args, which restarts the members one at a time`,
+    `a client's certificate is accepted as a member's at the peer port, where etcd's users and roles do not apply; add --${ALLOWED_CN}=${name} to etcd-args, which restarts the members one at a time`,
   )
 }
 

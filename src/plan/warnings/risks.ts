@@ -101,7 +101,7 @@ export const otherEtcdNotes = (desired: Desired, observed: Observed): readonly s
       ...dormantOthers(desired, member, host),
     ]
     return [
-      ...others.map(({ name }) => `also here: ${name}; left alone`),
+      ...others.map(({ name }) => `also on this host: ${name}; left alone`),
       ...(host.unsearched ?? []).map(
         (what) => `another etcd may be here, because reading its ${what} took too long`,
       ),

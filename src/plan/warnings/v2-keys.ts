@@ -76,7 +76,7 @@ export const v2RestoreWarnings = (observed: Observed): readonly string[] => {
   return keys === undefined
     ? []
     : [
-        `the restore drops ${keys}: they remain only in the old data, which is set aside as member.removed-* in each member's data directory`,
+        `the restore drops ${keys}: they remain only in the old data, which is kept as member.removed-* in each member's data directory`,
       ]
 }
 
@@ -124,7 +124,7 @@ const withV2SwitchOffChecked = (plan: ReadyPlan, target: Desired, observed: Obse
     problem: `would no longer serve ${keys}`,
     next: `keep --${ENABLE_V2}=true in etcd-args until their clients use the v3 API and the keys are deleted, or set allow-v2-loss: true; etcd 3.6 does not start while they exist (${MANUAL})`,
   }
-  return blocked('the v2 API would be switched off while it may be in use', { findings: [finding] })
+  return blocked('the v2 API would be disabled while it may be in use', { findings: [finding] })
 }
 
 /**

@@ -41,7 +41,7 @@ export const settingWarnings = (settings: readonly EtcdFlag[], isInContainer = f
     isInContainer || hasAutoTls
       ? `no input changes that ${isInContainer ? 'in a container' : 'beside auto-tls'}`
       : !canClose
-        ? 'tls: both adds TLS without locking a client out, and tls: only then ends plain HTTP'
+        ? 'tls: both adds TLS without locking a client out, and tls: only then disables plain HTTP'
         : onNetwork('listen-peer-urls').length > 0
           ? 'other members still reach it by plain HTTP, and tls: both ends that'
           : 'once every client uses TLS, tls: only ends that'
@@ -58,7 +58,7 @@ export const settingWarnings = (settings: readonly EtcdFlag[], isInContainer = f
         : []),
     ...when(
       usesAutoTls(settings, 'auto-tls') || usesAutoTls(settings, 'peer-auto-tls'),
-      'etcd makes its own certificates (auto-tls), which encrypt but prove nothing, so unless authentication is on, anyone who can reach it can read and write all data; no input changes that in a running cluster',
+      'etcd makes its own certificates (auto-tls), which encrypt but authenticate nobody, so unless authentication is on, anyone who can reach it can read and write all data; no input changes that in a running cluster',
     ),
     ...metricsPorts.map(
       (port) =>
@@ -85,7 +85,7 @@ export const sandboxWarning = (isOurs: boolean, settings: readonly EtcdFlag[] = 
 
 /** Returns the warning about a host on which a switch to authentication waits for its proof. */
 export const unprovenSwitchWarning = (timer: 'runs' | 'gone'): string =>
-  `a deploy has switched authentication on, and has not proven the logins; ${timer === 'runs' ? 'unless it is still at work, a timer on this host switches it off again' : 'its timer is gone, so the next deploy switches it off'}; deploy with authentication set to true to finish that`
+  `a deploy has enabled authentication, and has not verified the logins; ${timer === 'runs' ? 'unless that deploy is still running, a timer on this host disables it again' : 'its timer is gone, so the next deploy disables it'}; deploy with authentication set to true to finish that`
 
 /**
  * Returns warnings on the weak settings and the missing or weakened sandbox that a member will have under

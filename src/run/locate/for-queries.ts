@@ -152,7 +152,7 @@ const searchHosts = async (
   for (const site of sites)
     run.ci.info(`${site.member}: ${describeQueryAccess(site.discovery!, memberOn(found, site))}`)
   if ('serviceUser' in givenPlaces)
-    run.ci.info('service-user is not used: the programs run as the user of etcd')
+    run.ci.info('service-user is not used: the binaries run as the user of etcd')
   return { desired: found, sites }
 }
 

@@ -109,7 +109,7 @@ export const requireToolkits = ({ ci, inputs: { desired } }: Looking, sites: rea
   )
   const needsAll = desired.operation === 'defrag' || isRestartOperation(desired.operation)
   if (each.length > 0 && (needsAll || !sites.some(canQuery))) {
-    const what = 'etcd is running, but a program or certificate to query it is missing'
+    const what = 'etcd is running, but a binary or certificate to query it is missing'
     throw failureBeforeAnyChange({ what, next: 'fix the problems listed here, then run again', each })
   }
   for (const line of each) ci.warning(`${line}; the other hosts are used`)
