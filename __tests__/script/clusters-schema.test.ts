@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import { Ajv } from 'ajv'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { WORDS_OF_INPUTS } from '../../script/generators/clusters-schema.js'
 import { FILE_KEYS, parseClustersFile } from '../../src/inputs/clusters-file.js'
+import { choicesOf } from '../../src/inputs/table.js'
 import { deploy, problemsIn } from '../inputs/setting.js'
 
 const schema = JSON.parse(readFileSync('docs/clusters.schema.json', 'utf8')) as object
@@ -37,6 +37,8 @@ describe('the schema of etcd-clusters.yml', () => {
       const [, words] = /"zzzzzz" is not one of (.*?) \(example/.exec(problems) ?? []
       return words === undefined ? [] : [[name, words.split(', ')]]
     })
-    expect(Object.fromEntries(offered)).toEqual(WORDS_OF_INPUTS)
+    expect(Object.fromEntries(offered)).toEqual(
+      Object.fromEntries(FILE_KEYS.map((name) => [name, choicesOf(name)])),
+    )
   })
 })

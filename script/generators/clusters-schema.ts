@@ -1,23 +1,7 @@
 import { FILE_KEYS, MAX_CLUSTERS, MAX_WAVE } from '../../src/inputs/clusters-file.js'
-import { CLUSTER_NAME, DEFAULT_PLACES, type InputName } from '../../src/inputs/table.js'
+import { choicesOf, CLUSTER_NAME, type InputName, specOf } from '../../src/inputs/table.js'
 import { MAX_PREFIXES, MAX_USERS } from '../../src/inputs/users.js'
 import { type Described, readAction } from './action-tables.js'
-
-/** The inputs that take one of a few words. A test holds these against the program's parsers. */
-export const WORDS_OF_INPUTS: Readonly<Partial<Record<InputName, readonly string[]>>> = {
-  'ssh-host-key-checking': ['strict', 'accept-new'],
-  'ca-rotation': ['pause', 'finish'],
-  'certificate-mode': ['per-member', 'shared'],
-  'certificate-key': ['rsa-2048', 'rsa-3072', 'rsa-4096', 'ecdsa-p256', 'ecdsa-p384'],
-  layout: ['own'],
-  tls: ['both', 'only'],
-  'cluster-state': ['auto', 'new', 'existing'],
-  snapshot: ['auto', 'always', 'never'],
-  'snapshot-verify': ['digest', 'restore'],
-  'fail-on': ['error', 'warning'],
-  'reboot-when': ['needed', 'always'],
-  'restore-leases': ['keep', 'revoke'],
-}
 
 /** docs/clusters.schema.json: what an editor needs to complete and check etcd-clusters.yml. */
 export const clustersSchema = (yaml: string): string => {
@@ -104,8 +88,8 @@ const USERS = {
 /** An empty text is always allowed, because it drops the value of `defaults`. */
 const schemaOfInput = (name: InputName, { description, default: text }: Described): object => {
   if (name === 'users') return { description, ...USERS }
-  const isSwitch = name === 'authentication' || ['true', 'false'].includes(text ?? DEFAULT_PLACES[name] ?? '')
-  const words = isSwitch ? [true, false, 'true', 'false'] : WORDS_OF_INPUTS[name]
+  const isSwitch = specOf(name).type === 'boolean'
+  const words = isSwitch ? [true, false, 'true', 'false'] : choicesOf(name)
   return {
     description,
     ...(words ? { enum: [...words, ''] } : { allOf: [{ $ref: '#/definitions/value' }] }),

@@ -1,5 +1,11 @@
 import { stringify } from 'yaml'
-import { HIDDEN_INPUTS, SECRET_INPUTS, type InputName, variableOf } from '../../src/inputs/table.js'
+import {
+  CREDENTIAL_INPUTS,
+  HIDDEN_INPUTS,
+  type InputName,
+  inputsWhere,
+  variableOf,
+} from '../../src/inputs/table.js'
 import { type Described, readActionAsRunner } from './action-tables.js'
 
 /** Inputs of a job in GitLab that no other system has. `image` has no default: it has to be given. */
@@ -18,22 +24,13 @@ const JOB: Readonly<Record<string, Described>> = {
   },
 }
 
-/** Of several lines, which an input of a component cannot hold: these come from variables of the project, of type File. */
-const FROM_VARIABLES: readonly InputName[] = [...SECRET_INPUTS, 'ssh-known-hosts']
-
-/** A `$` in these belongs to a command or a key, and is not for GitLab to fill in. */
-const VERBATIM: readonly string[] = [
-  'restore-keys',
-  'before-member',
-  'after-member',
-  'ssh-proxy-command',
-  'ca-sign-command',
-] satisfies InputName[]
+const VERBATIM: readonly string[] = inputsWhere(({ type, verbatim }) => type === 'command' || verbatim)
 
 /** templates/etcd-deploy.yml: the GitLab component, with the inputs of action.yml. */
 export const gitlabTemplate = (yaml: string): string => {
   const { inputs } = readActionAsRunner(yaml)
-  const handed = Object.entries(inputs).filter(([name]) => !FROM_VARIABLES.includes(name as InputName))
+  // A component's input cannot hold several lines, so credentials come from the project's variables.
+  const handed = Object.entries(inputs).filter(([name]) => !CREDENTIAL_INPUTS.includes(name as InputName))
   // GitLab before 18.10 rejects a `description` beside the inputs.
   const spec = {
     inputs: { ...JOB, ...Object.fromEntries(handed.map(([name, input]) => [name, optional(input)])) },
@@ -45,7 +42,9 @@ export const gitlabTemplate = (yaml: string): string => {
   return [
     '# Made from action.yml by script/generate. How to use it: docs/other-ci.md',
     '# Set these as CI/CD variables of the project, either masked (base64-encoded) or of type File:',
-    ...FROM_VARIABLES.map((name) => `#   ${variableOf(name)}${HIDDEN_INPUTS.has(name) ? ' (secret)' : ''}`),
+    ...CREDENTIAL_INPUTS.map(
+      (name) => `#   ${variableOf(name)}${HIDDEN_INPUTS.has(name) ? ' (secret)' : ''}`,
+    ),
     stringify({ spec }, { lineWidth: 120 }).trimEnd(),
     '---',
     ...job(variables),

@@ -26,7 +26,7 @@ interface Entry {
   readonly examples: readonly string[]
 }
 
-/** The operations in the order of the main help. Their inputs are in inputs-used.ts. */
+/** The operations in the order of the main help. Their inputs are in inputs/spec.ts. */
 const ENTRIES: Readonly<Record<Operation, Entry>> = {
   status: { does: 'shows the members in a table, without waiting for them', examples: ['', 'production'] },
   health: {
@@ -119,7 +119,7 @@ const operationHelp = (word: OperationWord): string => {
   const plan = OPERATION_WORDS.find(
     (other) => isPlanOnly(other) && operationAndMode(other).operation === operation,
   )
-  const { own, access } = inputsUsedBy(word)
+  const { featured, others } = inputsUsedBy(word)
   const unusedFlags = [
     ...(isPlanOnly(word) ? ['yes'] : plan ? ['exit-code'] : ['exit-code', 'yes']),
     ...(NEVER_FOR_ALL.includes(operation) ? ['all', 'parallel'] : []),
@@ -129,10 +129,10 @@ const operationHelp = (word: OperationWord): string => {
     [`Usage: etcd-deploy ${word} [CLUSTER] [--INPUT VALUE]...`],
     wrapText(`${operation} ${does}.${preview}`),
     ['Examples:', ...examples.map((words) => `  etcd-deploy ${word} ${words}`.trimEnd())],
-    own.length > 0 ? ['Inputs:', ...inputsNamed(own).flatMap(inputLines)] : [],
+    featured.length > 0 ? ['Inputs:', ...inputsNamed(featured).flatMap(inputLines)] : [],
     [
-      `It ${own.length > 0 ? 'also uses these' : 'uses these inputs'}; etcd-deploy help INPUT explains each:`,
-      ...wrapText(access.map((name) => `--${name}`).join(' '), 2),
+      `It ${featured.length > 0 ? 'also uses these' : 'uses these inputs'}; etcd-deploy help INPUT explains each:`,
+      ...wrapText(others.map((name) => `--${name}`).join(' '), 2),
     ],
     ownFlagLines(Object.keys(OWN_FLAGS).filter((name) => !unusedFlags.includes(name))),
   )

@@ -13,7 +13,7 @@ import { NEVER_FOR_ALL } from '../command-line/words.js'
 import { Failure } from '../failure.js'
 import type { DescribedCluster } from '../inputs/clusters-file.js'
 import { readTextFile } from '../inputs/source.js'
-import { type InputName, type InputProblem, PLANS_FOR, variableOf } from '../inputs/table.js'
+import { inputsWhere, type InputName, type InputProblem, PLANS_FOR, variableOf } from '../inputs/table.js'
 import { count, jsonFields } from '../text.js'
 import { checkClusters, inWaves } from './check.js'
 import { endWithOverview, type FleetEnd, type FleetJob, openFleet, requireNoProblems } from './job.js'
@@ -30,18 +30,7 @@ export interface AllJob extends FleetJob {
   readonly confirm: ((question: string) => Promise<boolean>) | undefined
 }
 
-/** Inputs whose value can be right for only one cluster. */
-const OF_ONE_CLUSTER: readonly InputName[] = [
-  'cluster',
-  'hosts',
-  'endpoints',
-  'expect-cluster-id',
-  'expect-plan',
-  'confirm',
-  'force-new-cluster',
-  'gone-members',
-  'client-certificates',
-]
+const OF_ONE_CLUSTER = inputsWhere(({ oneCluster }) => oneCluster)
 
 /** Checks whether an operation may disturb a cluster, and so is approved first and stops at a failed wave. */
 const goesByWaves = (word: OperationWord): boolean =>

@@ -14,7 +14,7 @@ import {
   type InputName,
   type InputProblem,
   renderProblem,
-  SECRET_INPUTS,
+  CREDENTIAL_INPUTS,
 } from '../inputs/table.js'
 import { knownHostsName, knownKeyTypes, parseKnownHosts } from '../ssh/known-hosts.js'
 import { someClusters } from './overview.js'
@@ -116,7 +116,7 @@ const NEEDED_VARIABLE = /^(?:HOME$|CHANGE_ID$|GITHUB_EVENT_NAME$|CI_|DRONE_)/
 
 /** Checks whether the file leaves out an input that usually comes with the secrets. */
 const isLeftToTheRun = (input: InputName, read: ReadInput): boolean =>
-  (SECRET_INPUTS.has(input) || input === 'ssh-known-hosts') && read(input) === ''
+  CREDENTIAL_INPUTS.includes(input) && read(input) === ''
 
 /** Something on a host that only one cluster can have. */
 interface Place {

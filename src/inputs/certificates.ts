@@ -17,7 +17,7 @@ import { rejectShellVariable, type WorkspaceEnvironment, workspacesOf } from './
 import { type Form, ifComplete } from './form.js'
 import { withoutPaddingAndQuotes } from './list.js'
 import { saysNone } from './layout.js'
-import { oneOf, integerParser, durationUpTo, parseSan, parseSubject } from './parse.js'
+import { choiceParser, integerParser, durationUpTo, parseSan, parseSubject } from './parse.js'
 import { whyNoPem, cleanPem } from './secret-text.js'
 import { expandTilde } from './tilde.js'
 import { bad, good, type Parsed, emptySecretFault } from './table.js'
@@ -131,11 +131,11 @@ export const readCertificateInputs = (form: Form, needs: CertificateNeeds): Cert
   const clients = readClientCertificateRequests(form, needs)
   const certificates = ifComplete<Omit<DesiredCertificates, 'issuerPem' | 'clients' | 'caChange'>>({
     caPem,
-    rotation: form.ask('ca-rotation', oneOf(['pause', 'finish'])),
-    mode: form.ask('certificate-mode', oneOf(['per-member', 'shared'])),
+    rotation: form.ask('ca-rotation', choiceParser('ca-rotation')),
+    mode: form.ask('certificate-mode', choiceParser('certificate-mode')),
     subject: form.ask('certificate-subject', parseSubject),
     sans: saysNone(form, 'certificate-sans') ? [] : distinct(form.askList('certificate-sans', parseSan)),
-    key: form.ask('certificate-key', oneOf(['rsa-2048', 'rsa-3072', 'rsa-4096', 'ecdsa-p256', 'ecdsa-p384'])),
+    key: form.ask('certificate-key', choiceParser('certificate-key')),
     days,
     renewBeforeMs,
   })

@@ -6,7 +6,11 @@ import {
   INPUT_NAMES,
   type InputName,
   type InputProblem,
+  inputsOfType,
+  inputsWhere,
+  isInputName,
   quoted,
+  specOf,
   variableOf,
 } from './table.js'
 import { readYamlTree, type Tree, type TreeEntry } from './yaml-tree.js'
@@ -38,41 +42,19 @@ export interface ClustersFile {
   readonly problems: readonly InputProblem[]
 }
 
-/** The inputs that say what one run does, or agree to a loss in it. */
-const FOR_ONE_RUN: readonly string[] = [
-  'operation',
-  'cluster',
-  'config',
-  'reports',
-  'confirm',
-  'force-new-cluster',
-  'restore-from',
-  'remove-data',
-  'allow-downgrade',
-  'expect-plan',
-] satisfies InputName[]
-
-/** These also belong to one run, but released versions accept them in the file, so they get a warning. */
-export const DISCOURAGED_IN_FILE: ReadonlyMap<InputName, string> = new Map([
-  ['allow-v2-loss', 'lets every run discard v2 keys'],
-  ['cancel-restore', 'lets every deploy cancel an unfinished restore'],
-  ['gone-members', 'declares those members permanently lost in every run'],
-  ['restore-overwrite', 'lets every restore of keys overwrite current values'],
-  ['restore-keys', 'limits every restore to those keys'],
-] as const)
+/** The single-run inputs that the file accepts with a warning, and the effect of setting each there. */
+export const DISCOURAGED_IN_FILE: ReadonlyMap<InputName, string> = new Map(
+  INPUT_NAMES.flatMap((name) => {
+    const { file } = specOf(name)
+    return typeof file === 'object' ? [[name, file.warning] as const] : []
+  }),
+)
 
 /** The inputs that are run on the runner, where the secrets are. */
-export const RUN_BESIDE_SECRETS: readonly InputName[] = [
-  'before-member',
-  'after-member',
-  'ca-sign-command',
-  'ssh-proxy-command',
-]
+export const RUN_BESIDE_SECRETS: readonly InputName[] = [...inputsOfType('command')]
 
-/** The inputs that may stand in the file. */
-export const FILE_KEYS: readonly InputName[] = INPUT_NAMES.filter(
-  (name) => !HIDDEN_INPUTS.has(name) && !FOR_ONE_RUN.includes(name),
-)
+/** The inputs that the file may set. */
+export const FILE_KEYS = inputsWhere(({ file }) => file !== false)
 
 /** Checks whether a name is that of an input that may stand in the file. */
 export const isFileKey = (name: string): name is InputName => FILE_KEYS.includes(name as InputName)
@@ -210,7 +192,7 @@ const readSection = (section: TreeEntry | undefined, inDefaults: boolean, contex
 const whyNotInFile = ({ key, value }: TreeEntry, isPullRequest: boolean): string | undefined => {
   if (HIDDEN_INPUTS.has(key as InputName))
     return `must not be in this file, which others can read; give it as an input, or as ${variableOf(key)}`
-  if (FOR_ONE_RUN.includes(key))
+  if (isInputName(key) && specOf(key).file === false)
     return 'is for one run, and this file is for all of them; give it as an input'
   if (isPullRequest && RUN_BESIDE_SECRETS.includes(key as InputName))
     return 'is a command, which a pull or merge request must not be able to change; give it as an input'
@@ -232,7 +214,7 @@ const jsonOfTree = (tree: Tree): string => {
  * after a problem is recorded.
  */
 const textOfEntry = ({ key, line, value }: TreeEntry, complain: Complain): string | undefined => {
-  if (key === 'users' && value.kind === 'mapping') return jsonOfTree(value)
+  if (isInputName(key) && specOf(key).type === 'mapping' && value.kind === 'mapping') return jsonOfTree(value)
   const items: string[] = []
   // Lists nest where one includes another by its alias.
   const left = [value]

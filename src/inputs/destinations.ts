@@ -3,7 +3,7 @@ import { resolve } from 'node:path'
 import type { Asked } from '../cluster/operations.js'
 import { isWithin } from '../cluster/places.js'
 import type { Form } from './form.js'
-import type { InputName } from './table.js'
+import { type InputName, specOf } from './table.js'
 
 /** The variables that name a job's workspace, from which CI systems show, keep or upload files. */
 export interface WorkspaceEnvironment {
@@ -33,7 +33,7 @@ export const checkSnapshotDownload = (
   env: WorkspaceEnvironment,
 ): void => {
   const path = form.text('snapshot-download')
-  if (path === '' || (asked && !['backup', 'deploy', 'restore'].includes(asked.operation))) return
+  if (path === '' || (asked && !specOf('snapshot-download').usedBy.includes(asked.operation))) return
   // A pipeline that uploads the `snapshot-file` output works with such a path, and must not lose its backups.
   if (workspacesOf(env).length === 0) rejectShellVariable(form, 'snapshot-download', path)
   else if (SHELL_VARIABLE.test(path)) form.warn(`snapshot-download ${NOT_EXPANDED}`)

@@ -13,6 +13,8 @@ import {
   SECRET_INPUTS,
   type InputName,
   DEFAULT_PLACES,
+  specOf,
+  WHOLE_FILES,
 } from './table.js'
 
 /** A reader of inputs that collects every problem, so that all of them are reported together. */
@@ -139,29 +141,9 @@ export const openForm = (
   }
 }
 
-/** Inputs that hold digests, which look like keys in hexadecimal but are public. */
-const PUBLIC_DIGESTS: ReadonlySet<InputName> = new Set(['archive-sha256', 'expect-plan'])
-
 /** Checks whether an input is meant for a digest and contains only hexadecimal digits. */
 const isDigest = (input: InputName, text: string): boolean =>
-  PUBLIC_DIGESTS.has(input) && /^[0-9a-f]*$/i.test(text)
-
-/** Inputs that may have long arbitrary words: commands, tokens and paths. */
-const FREE_WORDS: ReadonlySet<InputName> = new Set<InputName>([
-  'ssh-known-hosts',
-  'ssh-proxy-command',
-  'ca-sign-command',
-  'cluster-token',
-  'etcd-args',
-  'download-base-url',
-  'archive',
-  'snapshot-download',
-  'restore-from',
-  'restore-keys',
-  'users',
-  'before-member',
-  'after-member',
-])
+  specOf(input).type === 'digest' && /^[0-9a-f]*$/i.test(text)
 
 /**
  * Reports each input that is not meant for secrets, but holds PEM, a private key or a line of a key. Such a
@@ -171,7 +153,7 @@ export const rejectMisplacedSecrets = (form: Form): void => {
   for (const input of INPUT_NAMES) {
     if (SECRET_INPUTS.has(input)) continue
     const text = form.text(input)
-    const words = FREE_WORDS.has(input) ? [] : text.split(/[\s,;:@="']+/)
+    const words = specOf(input).freeText ? [] : text.split(/[\s,;:@="']+/)
     if (holdsPem(text) || words.some(looksLikeKeyLine)) {
       form.fault(input, { value: text, rule: STRAYED, example: '', secret: true })
     }
@@ -181,20 +163,14 @@ export const rejectMisplacedSecrets = (form: Form): void => {
 /** Node.js puts this character in place of bytes that are not valid UTF-8. */
 const REPLACEMENT_CHARACTER = '\ufffd'
 
-/** Inputs that may contain arbitrary unused text: comments in known_hosts, or words around PEM. */
-const WITH_REMARKS: ReadonlySet<InputName> = new Set<InputName>([
-  'ssh-known-hosts',
-  ...[...SECRET_INPUTS].filter((input) => !input.includes('-pass')),
-])
-
 /**
  * Reports each input that has invalid UTF-8 outside of `#` comments, as from a Latin-1 or GBK file: a name or
- * path would silently lose characters. Skips PEM and known_hosts.
+ * path would silently lose characters. Skips PEM and known_hosts, which may contain unused text.
  */
 export const rejectInvalidUtf8 = (form: Form): void => {
   for (const input of INPUT_NAMES) {
     const text = form.text(input)
-    if (WITH_REMARKS.has(input) || !text.includes(REPLACEMENT_CHARACTER)) continue
+    if (WHOLE_FILES.has(input) || !text.includes(REPLACEMENT_CHARACTER)) continue
     const line = text.split(/[\r\n]+/).find((each) => withoutComment(each).includes(REPLACEMENT_CHARACTER))
     if (line !== undefined) form.fault(input, { value: line, rule: NO_UTF8, example: '' })
   }

@@ -2,7 +2,7 @@ import { type Desired, KEPT_INPUTS, type KeptInput, type Layout } from '../clust
 import { type Asked, operationNeeds } from '../cluster/operations.js'
 import { type GivenPlaces, isWithin } from '../cluster/places.js'
 import { ifComplete, type Form } from './form.js'
-import { oneOf, parseServiceName, parseServiceUser, parseDirectory } from './parse.js'
+import { choiceParser, parseServiceName, parseServiceUser, parseDirectory } from './parse.js'
 
 export type DirectoryInput = 'bin-dir' | 'ca-dir' | 'data-dir' | 'wal-dir'
 /** Inputs that name a directory on the hosts. The same rules apply to snapshots. */
@@ -133,7 +133,7 @@ export const readInputsLeftToCluster = (
   asked: Asked | undefined,
 ): Pick<Desired, 'leftOut' | 'ownLayout'> => {
   const leftOut = KEPT_INPUTS.filter((input) => !form.isSet(input))
-  if (form.askOr('layout', oneOf(['own']), '') !== 'own') return { leftOut }
+  if (form.askOr('layout', choiceParser('layout'), '') !== 'own') return { leftOut }
   if (asked === undefined || asked.operation === 'deploy') return { leftOut, ownLayout: true }
   form.warnUnused('layout', 'only operation deploy changes the layout of members')
   return { leftOut }
@@ -141,7 +141,7 @@ export const readInputsLeftToCluster = (
 
 /** Reads `tls`. Warns of it in an operation other than deploy. */
 export const readTlsWish = (form: Form, asked: Asked | undefined): Pick<Desired, 'tls'> => {
-  const tls = form.askOr('tls', oneOf(['both', 'only']), '')
+  const tls = form.askOr('tls', choiceParser('tls'), '')
   if (!tls) return {}
   if (asked === undefined || asked.operation === 'deploy') return { tls }
   form.warnUnused('tls', 'only operation deploy moves members to TLS')

@@ -4,6 +4,8 @@ import type { EtcdFlag, DefragThreshold } from '../cluster/desired.js'
 import { withoutEndingSlashes } from '../cluster/places.js'
 import { checkSubject } from '../pki/der.js'
 import { parseDuration } from '../time/format.js'
+import type { Choices } from './spec-types.js'
+import { INPUTS } from './spec.js'
 import { bad, good, type Parsed, badSecret, didYouMean, type Parser, type Fault } from './table.js'
 
 /** An address in its normal form: IPv6 compressed and without brackets, names in lower case. */
@@ -123,13 +125,20 @@ export const parseBoolean = (text: string): Parsed<boolean> => {
 
 /** Returns a parser that accepts only these words. */
 export const oneOf =
-  <const Words extends readonly [string, ...string[]]>(words: Words): Parser<Words[number]> =>
+  <const Words extends Choices>(words: Words): Parser<Words[number]> =>
   (text) => {
     const word = words.find((one) => one === text)
     return word === undefined
       ? bad(text, `is not one of ${words.join(', ')}${didYouMean(text, words)}`, words[0])
       : good(word)
   }
+
+type Rows = typeof INPUTS
+type ChoiceInput = { [Name in keyof Rows]: Rows[Name]['type'] extends Choices ? Name : never }[keyof Rows]
+
+/** Returns a parser for the choices that the input table lists for an input. */
+export const choiceParser = <Name extends ChoiceInput>(name: Name): Parser<Rows[Name]['type'][number]> =>
+  oneOf(INPUTS[name].type)
 
 /** Returns a parser for a whole number from `min` to `max`, inclusive. */
 export const integerParser =

@@ -29,6 +29,7 @@ import { placeProblem, readLayout, readInputsLeftToCluster, readTlsWish, givenPl
 import { listRows } from './list.js'
 import { readMembers, type SshDefaults } from './members.js'
 import {
+  choiceParser,
   parseBoolean,
   parseDefragThreshold,
   parseMemberName,
@@ -107,7 +108,7 @@ const HOUR_MS = 3_600_000
 /** Returns undefined if an input is invalid. */
 export const readHealthPolicy = (form: Form): HealthPolicy | undefined => {
   const maxLatency = form.askOr('max-latency', durationUpTo(HOUR_MS, '100ms'), 'none' as const)
-  const failOn = form.ask('fail-on', oneOf(['error', 'warning']))
+  const failOn = form.ask('fail-on', choiceParser('fail-on'))
   const policy = ifComplete<Omit<HealthPolicy, 'maxLatencyMs' | 'failsOnWarning'>>({
     timeoutMs: form.ask('health-timeout', durationUpTo(24 * HOUR_MS, '60s')),
     commitProbe: form.ask('commit-probe', integerParser(0, 10_000, '100')),
@@ -175,13 +176,13 @@ export const readSnapshotPolicy = (form: Form): SnapshotPolicy | undefined => {
     form.fault('snapshot-encrypt-to', { value: '', rule, example: 'snapshot-download: backups' })
   }
   return ifComplete<SnapshotPolicy>({
-    when: form.ask('snapshot', oneOf(['auto', 'always', 'never'])),
+    when: form.ask('snapshot', choiceParser('snapshot')),
     dir,
     keep: form.askOr('snapshot-keep', integerParser(1, 1000, '5'), DEFAULT_KEEP),
     ...(!form.isSet('snapshot-keep') && { isKeepOmitted: true }),
     download: form.askOr('snapshot-download', good, ''),
     encryptTo,
-    verify: form.ask('snapshot-verify', oneOf(['digest', 'restore'])),
+    verify: form.ask('snapshot-verify', choiceParser('snapshot-verify')),
   })
 }
 

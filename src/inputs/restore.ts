@@ -8,11 +8,11 @@ import { withoutEndingSlashes } from '../cluster/places.js'
 import type { RebootAsked } from '../cluster/restarts.js'
 import type { DestroyAsked, RestoreAsked } from '../cluster/snapshots.js'
 import { type Form, ifComplete } from './form.js'
-import { durationUpTo, parseBoolean, parseClusterId, parseMemberName, oneOf } from './parse.js'
+import { durationUpTo, parseBoolean, parseClusterId, parseMemberName, choiceParser } from './parse.js'
 import { parsePrefixes, PREFIX_EXAMPLE } from './prefixes.js'
 import { parseRestoreFrom } from './restore-from.js'
 import { decodeLayers } from './secret-text.js'
-import { defaultOf, bad, good, type InputName, type Parsed, quoted } from './table.js'
+import { defaultOf, bad, good, type Parsed, inputsWhere, quoted, specOf } from './table.js'
 
 const IDENTITY = /AGE-SECRET-KEY-(?:PQ-)?1[A-Z0-9]{1,58}/gi
 
@@ -81,7 +81,7 @@ const readRestore = (form: Form, asked: Asked, members: readonly Member[]): Rest
   }
   const dir = withoutEndingSlashes(form.text('snapshot-dir'))
   const overwrite = form.ask('restore-overwrite', parseBoolean)
-  const leases = form.askOr('restore-leases', oneOf(['keep', 'revoke']), undefined)
+  const leases = form.askOr('restore-leases', choiceParser('restore-leases'), undefined)
   form.askOr('snapshot-identity', parseAgeIdentities, [])
   return ifComplete<RestoreAsked>({
     from: form.askOr('restore-from', (text) => parseRestoreFrom(text, dir, existsSync), undefined),
@@ -141,29 +141,22 @@ const checkBackupByEndpoints = (form: Form): void => {
 /** Reads `reboot-when` and `reboot-timeout`. Returns undefined if one is malformed. */
 const readReboot = (form: Form): RebootAsked | undefined =>
   ifComplete<RebootAsked>({
-    when: form.ask('reboot-when', oneOf(['needed', 'always'])),
+    when: form.ask('reboot-when', choiceParser('reboot-when')),
     timeoutMs: form.ask('reboot-timeout', durationUpTo(24 * 3_600_000, '15m')),
   })
 
 /** The operations that take the inputs of another one. */
 const SAME_INPUTS_AS: Partial<Record<Operation, Operation>> = { 'restore-keys': 'restore', status: 'health' }
 
-/** The inputs that only one operation uses. */
-const USED_BY: readonly (readonly [InputName, Operation, 'switch'?])[] = [
-  ['restore-from', 'restore'],
-  ['snapshot-identity', 'restore'],
-  ['restore-keys', 'restore-keys'],
-  ['restore-overwrite', 'restore-keys', 'switch'],
-  ['restore-leases', 'restore'],
-  ['allow-unhashed-snapshot', 'restore', 'switch'],
-  ['cancel-restore', 'deploy', 'switch'],
-  ['allow-downgrade', 'deploy', 'switch'],
-  ['reboot-when', 'reboot'],
-  ['reboot-timeout', 'reboot'],
-  ['remove-data', 'destroy', 'switch'],
-  ['remove-old-data', 'backup'],
-  ['max-snapshot-age', 'health'],
-]
+const warnOfUnusedInputs = (form: Form, operation: Operation): void => {
+  for (const input of inputsWhere(({ warnIfUnused }) => warnIfUnused)) {
+    const { type, usedBy } = specOf(input)
+    if (usedBy.some((user) => (SAME_INPUTS_AS[user] ?? user) === operation)) continue
+    const isSet =
+      type === 'boolean' ? form.ask(input, parseBoolean) : !['', defaultOf(input)].includes(form.text(input))
+    if (isSet) form.warnUnused(input, `only operation ${usedBy[0]} uses it`)
+  }
+}
 
 /**
  * Reads `allow-v2-loss`, and the inputs that belong to one operation only, such as `restore-from` or
@@ -186,14 +179,7 @@ export const readOperationSpecificInputs = (
 > => {
   if (asked === undefined) return {}
   const operation = SAME_INPUTS_AS[asked.operation] ?? asked.operation
-  for (const [input, user, isSwitch] of USED_BY) {
-    const isUsed = user === operation || (user === 'restore-keys' && operation === 'restore')
-    if (
-      !isUsed &&
-      (isSwitch ? form.ask(input, parseBoolean) : !['', defaultOf(input)].includes(form.text(input)))
-    )
-      form.warnUnused(input, `only operation ${user} uses it`)
-  }
+  warnOfUnusedInputs(form, operation)
   if (operation === 'backup' && form.isSet('endpoints')) checkBackupByEndpoints(form)
   const restore = operation === 'restore' && readRestore(form, asked, members)
   const destroy = operation === 'destroy' && readDestroy(form, asked, members)

@@ -20,10 +20,13 @@ import {
   type InputProblem,
   HIDDEN_INPUTS,
   INPUT_NAMES,
+  inputsOfType,
   isFleetWord,
+  isInputName,
   type InputName,
   VARIABLE_PREFIX,
   variableOf,
+  WHOLE_FILES,
 } from './table.js'
 import { expandTilde } from './tilde.js'
 
@@ -90,13 +93,7 @@ export interface KnownInputs {
   readonly cluster: DescribedCluster | undefined
 }
 
-/** The inputs whose whole text may be a path on the runner. */
-const RUNNER_PATHS: ReadonlySet<InputName> = new Set([
-  'archive',
-  'snapshot-download',
-  'restore-from',
-  'config',
-] as const)
+const RUNNER_PATHS = inputsOfType('local-path')
 
 /** The prefix of the variables that hold a plugin's settings. */
 const PLUGIN = 'PLUGIN_'
@@ -349,8 +346,6 @@ const unknownVariables = (
   return Object.keys(env).filter((name) => name.startsWith(prefix) && !known.includes(name))
 }
 
-const isInputName = (name: string): boolean => DEFAULTS.has(name)
-
 /** Returns `: did you mean ETCD_DEPLOY_SSH_PORT?` for a misspelled variable, or an empty string. */
 const suggestVariable = (variable: string): string => {
   const name = variable.slice(VARIABLE_PREFIX.length).toLowerCase().replaceAll('_', '-')
@@ -369,18 +364,6 @@ const problemWithoutValue = (input: string, rule: string): InputProblem => ({
   rule,
   example: '',
 })
-
-/** The inputs that hold the whole text of a file, which is never one short word. */
-const WHOLE_FILES: ReadonlySet<InputName> = new Set<InputName>([
-  'ssh-private-key',
-  'ssh-certificate',
-  'ssh-known-hosts',
-  'ca-cert',
-  'ca-key',
-  'client-cert',
-  'client-key',
-  'snapshot-identity',
-])
 
 /** No input is this large. A device or a disk image that is named by mistake is rejected at once. */
 const MAX_BYTES = 4 * 1024 * 1024

@@ -14,7 +14,7 @@ import { ifComplete, type Form } from './form.js'
 import { listLines } from './list.js'
 import { resolveTarget, type SshDefaults } from './members.js'
 import { parseLoginName, parseSshTarget } from './parse-host.js'
-import { oneOf, portParser } from './parse.js'
+import { choiceParser, portParser } from './parse.js'
 import { decodeLayers, whyNoPem, cleanPem } from './secret-text.js'
 import { emptySecretFault } from './table.js'
 
@@ -88,7 +88,7 @@ export const readSshDefaults = (form: Form): SshDefaults => ({
  * of the private key, without returning it.
  */
 export const readSsh = (form: Form, defaults: SshDefaults, needs: SshNeeds): DesiredSsh | undefined => {
-  const hostKeyChecking = form.ask('ssh-host-key-checking', oneOf(['strict', 'accept-new']))
+  const hostKeyChecking = form.ask('ssh-host-key-checking', choiceParser('ssh-host-key-checking'))
   const partial = form.askList('ssh-jump', parseSshTarget)
   const jumps = partial?.map((jump) => resolveTarget(jump, defaults)).filter((jump) => jump !== undefined)
   if (jumps !== undefined) reportRepeatedJumpHost(form, jumps)

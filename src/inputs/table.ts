@@ -1,30 +1,40 @@
 import { distance } from 'fastest-levenshtein'
 import { Failure } from '../failure.js'
 import action from './action.json'
+import type { Choices, InputName, InputSpec, InputType } from './spec-types.js'
+import { INPUTS } from './spec.js'
 
-export type InputName = keyof typeof action.names
+export type { InputName }
 
 /** The names of all inputs, in the order of action.yml. `script/generate` makes action.json from it. */
 export const INPUT_NAMES = Object.keys(action.names) as readonly InputName[]
 
-/** Inputs whose text is never shown, not even in part and not even when it is wrong. */
-export const SECRET_INPUTS: ReadonlySet<InputName> = new Set<InputName>([
-  'ssh-private-key',
-  'ssh-passphrase',
-  'ssh-certificate',
-  'ca-cert',
-  'ca-key',
-  'client-cert',
-  'client-key',
-  'etcd-password',
-  'user-passwords',
-  'snapshot-identity',
-])
+export const isInputName = (name: string): name is InputName => Object.hasOwn(INPUTS, name)
 
-/** The inputs that are masked in logs. Certificates are not quoted in messages, but they are public. */
-export const HIDDEN_INPUTS: ReadonlySet<InputName> = new Set(
-  [...SECRET_INPUTS].filter((input) => !/-cert(?:ificate)?$/.test(input)),
-)
+export const specOf = (name: InputName): InputSpec => INPUTS[name]
+
+export const inputsWhere = (matches: (spec: InputSpec) => boolean | undefined): readonly InputName[] =>
+  INPUT_NAMES.filter((name) => matches(specOf(name)))
+
+export const inputsOfType = (...types: readonly InputType[]): ReadonlySet<InputName> =>
+  new Set(inputsWhere((spec) => types.some((type) => type === spec.type)))
+
+export const choicesOf = (name: InputName): Choices | undefined => {
+  const { type } = specOf(name)
+  return typeof type === 'string' ? undefined : type
+}
+
+/** The inputs that are masked in logs. */
+export const HIDDEN_INPUTS = inputsOfType('private-key', 'password')
+
+/** Inputs whose text is never shown, not even in part and not even when it is wrong. */
+export const SECRET_INPUTS = inputsOfType('private-key', 'password', 'certificate')
+
+/** The inputs that CI systems usually supply from their secret store. */
+export const CREDENTIAL_INPUTS: readonly InputName[] = [...SECRET_INPUTS, ...inputsOfType('known-hosts')]
+
+/** The inputs that hold the contents of a file, which is never one short word. */
+export const WHOLE_FILES = inputsOfType('private-key', 'certificate', 'known-hosts')
 
 /** The prefix of the variables that hold inputs outside of GitHub. */
 export const VARIABLE_PREFIX = 'ETCD_DEPLOY_'
@@ -48,21 +58,9 @@ export const DEFAULTS: ReadonlyMap<string, string> = new Map(
 export const DEFAULTED_BY_RUNNER: ReadonlySet<string> = new Set(action.defaultedByRunner)
 
 /** The places and settings of a new cluster. An existing cluster keeps those that were left out. */
-export const DEFAULT_PLACES: Readonly<Partial<Record<InputName, string>>> = {
-  'bin-dir': '/opt/kube/bin',
-  'ca-dir': '/etc/kubernetes/ssl',
-  'data-dir': '/var/lib/etcd',
-  'service-name': 'etcd',
-  'service-user': 'etcd',
-  'client-port': '2379',
-  'peer-port': '2380',
-  hardening: 'true',
-  'local-http-listener': 'false',
-  'metrics-urls': 'http://127.0.0.1:2381',
-  'certificate-mode': 'per-member',
-  'certificate-subject': 'C=CN,ST=HangZhou,L=XS,O=k8s,OU=System,CN=etcd',
-  'certificate-key': 'rsa-2048',
-}
+export const DEFAULT_PLACES: Readonly<Partial<Record<InputName, string>>> = Object.fromEntries(
+  inputsWhere(({ kept }) => kept?.initial !== undefined).map((name) => [name, specOf(name).kept?.initial]),
+)
 
 /** Returns the default of an input, or an empty string if it has none. */
 export const defaultOf = (name: InputName): string => DEFAULT_PLACES[name] ?? DEFAULTS.get(name) ?? ''

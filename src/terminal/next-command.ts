@@ -52,8 +52,8 @@ const carriesOver = (name: string, from: OperationWord, to: OperationWord): bool
   if (from === to) return true
   const isRelated = operationAndMode(from).operation === operationAndMode(to).operation
   if (name === 'expect-plan' || (!isRelated && FOR_ONE_OPERATION.test(name))) return false
-  const { own, access } = inputsUsedBy(to)
-  return [...own, ...access].some((used) => used === name)
+  const { featured, others } = inputsUsedBy(to)
+  return [...featured, ...others].some((used) => used === name)
 }
 
 /** Hooks are shell commands, which often contain tokens. */
