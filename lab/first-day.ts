@@ -90,6 +90,7 @@ export const playFirstDay = async (day: FirstDay) => {
     ['Addresses', hosts.map((host) => lab.hosts[host - 1]?.address).join(', ')],
     ['SSH user', ''],
     ['private key', ''],
+    ['Workflows', ''],
     ['this action', ''],
     ['Label of a runner', ''],
     ['Folder for keys', ''],

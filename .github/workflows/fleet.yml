@@ -171,7 +171,9 @@ jobs:
     runs-on: *runner
     timeout-minutes: ${{ inputs.timeout-minutes }}
     permissions: *read
-    environment: etcd-${{ matrix.cluster }}-read
+    environment:
+      name: etcd-${{ matrix.cluster }}-read
+      deployment: false
     strategy:
       fail-fast: false
       matrix:

@@ -7,7 +7,7 @@ import { checkAuthority } from '../../src/pki/authority.js'
 import { defaults, knownHost, problemsIn } from '../inputs/setting.js'
 import { newRepository } from '../init/setting.js'
 import { describedInputs } from '../workflows/described.js'
-import { type Context, example, inputsOf, namesUsed, ourSteps } from '../workflows/workflow.js'
+import { environmentOf, type Context, example, inputsOf, namesUsed, ourSteps } from '../workflows/workflow.js'
 import { projectPages, textOf } from './pages.js'
 import { addFiles, commandsOf, firstCluster, firstFile, setupCommandsOf, workflowsOn } from './quick-start.js'
 
@@ -70,7 +70,7 @@ describe.each(cases)(
 
     it.each(['plan', 'deploy'])('set all that the job %s uses, in the environment that it names', (id) => {
       const job = example('deploy').jobs[id]!
-      const there = join(github, job.environment ?? '.repository')
+      const there = join(github, environmentOf(job) ?? '.repository')
       const names = namesUsed(job, 'secrets')
       expect(readdirSync(there).sort()).toEqual(names.toSorted())
       const context: Context = {

@@ -90,6 +90,12 @@ it.each([
   await expect(request(word)).rejects.toThrow(message)
 })
 
+it('puts each further cluster in the next wave, up to the limit of the fleet workflow', async () => {
+  const { init, read } = newRepository()
+  for (const words of [[], [], ['--wave=1'], [], [], [], []]) await init(words)
+  expect(read(FILE).match(/(?<=wave: ).*/g)).toEqual(['2', '1', '3', '4', '5', '5'])
+})
+
 it('finds a name without a terminal', async () => {
   const { init, request } = newRepository()
   await init([])
@@ -100,7 +106,7 @@ it('finds a name without a terminal', async () => {
 it('leaves the file as it was if another file is in the way', async () => {
   const text = 'clusters:\n  a: {}\n'
   const { root, init, read } = newRepository({ [FILE]: text, 'b/ca.pem': 'older' })
-  await expect(init(['b'])).rejects.toThrow('overwrites no file')
+  await expect(init(['b'])).rejects.toThrow('does not overwrite files')
   expect([read(FILE), read('b/ca.pem'), existsSync(join(root, 'b/known_hosts'))]).toEqual([
     text,
     'older',

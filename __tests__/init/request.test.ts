@@ -75,6 +75,7 @@ describe('readInitRequest', () => {
     ])
     const flags = [
       '--ssh-user=root',
+      '--ci=github',
       '--uses=a/b@v1',
       '--runs-on=x',
       '--environment',
@@ -90,11 +91,21 @@ describe('readInitRequest', () => {
     })
   })
 
+  it('asks for the wave of a second cluster, and nothing about skipped workflows', async () => {
+    writeFileSync(join(home, 'repo/sub/two.yml'), 'clusters:\n  staging: {}\n')
+    const dialog = answering(['0', '', 'none', ''])
+    expect(await request(['eu', ...FLAGS, '--ssh-user=root', '--config=two.yml'], dialog)).toMatchObject({
+      wave: 2,
+      ci: 'none',
+    })
+    expect(dialog.shown).toContain('  wave 1: staging')
+  })
+
   it('takes answers as a terminal gives them', async () => {
     writeFileSync(join(home, 'my key'), openSshKey('ed25519'))
     const hosts = ['192.0.2.1-3', '192.0.2.1, 192.0.2.1', '192.0.2.1\n192.0.2.2\n192.0.2.3']
     for (const dragged of [`'${home}/my key'`, `${home}/my\\ key`]) {
-      const answers = ['staging', ...hosts, 'root\nroot', '', dragged, '', 'self-hosted, linux', '']
+      const answers = ['staging', ...hosts, 'root\nroot', '', dragged, '', '', 'self-hosted, linux', '']
       expect(await request([], answering(answers))).toMatchObject({
         given: { hosts: hosts[2], 'ssh-user': 'root' },
         inputFiles: { 'ssh-private-key': join(home, 'my key') },
@@ -109,11 +120,14 @@ describe('readInitRequest', () => {
     ['--keys-dir=~/link/keys', 'inside the repository'],
     ['--keys-dir=~/new/keys --workflow=~/new/.github/workflows/a.yml', 'inside the repository'],
     ['--keys-dir', 'has no value'],
-    ['--workflow=~/key', 'overwrites no file'],
-    ['--workflow=~/dangling', 'overwrites no file'],
+    ['--workflow=~/key', 'does not overwrite files'],
+    ['--workflow=~/dangling', 'does not overwrite files'],
     ["--environment=it's", 'one word'],
     ['--uses=etcd-deploy', 'OWNER/REPO@REF'],
     ['--ssh-host-key-checking=accept-new', 'does not apply to init'],
+    ['--ci=jenkins', 'github, github-review or none'],
+    ['--ci=github-review --uses=https://git.example.org/a/b@v1', 'not available on Gitea'],
+    ['--wave=1001', 'from 1 to 1000'],
     ['--json', 'does not apply to init'],
     ['--client-port=x', 'client-port'],
     ['--data-dri=/srv', '--data-dir'],
@@ -127,7 +141,9 @@ describe('writeNewFiles', () => {
 
   it.each(['key', 'dangling'])('leaves no file if %s is in the way', (name) => {
     const key = readFileSync(join(home, 'key'), 'utf8')
-    expect(() => writeNewFiles([file('first'), file('key', key), file(name)])).toThrow('overwrites no file')
+    expect(() => writeNewFiles([file('first'), file('key', key), file(name)])).toThrow(
+      'does not overwrite files',
+    )
     expect(['first', 'nowhere'].filter((other) => existsSync(join(home, other)))).toEqual([])
     expect(readFileSync(join(home, 'key'), 'utf8')).toBe(key)
   })

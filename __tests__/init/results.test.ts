@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { writeNewFiles } from '../../src/init/files.js'
-import type { InputTexts } from '../../src/init/decisions.js'
+import type { InitRequest, InputTexts } from '../../src/init/decisions.js'
 import { parseForLook } from '../../src/init/request.js'
 import { keyFiles, nextSteps, terminalSteps } from '../../src/init/results.js'
 import { NEW_CLUSTER } from '../../src/init/survey.js'
@@ -16,7 +16,10 @@ afterAll(() => rmSync(keysDir, { recursive: true }))
 
 const ca = await createCa(new Date())
 const given = { hosts: '192.168.1.1, 192.168.1.2, 192.168.1.3', 'ssh-private-key': userKey }
-const request = {
+const request: InitRequest = {
+  ci: 'github',
+  server: 'github.com',
+  wave: undefined,
   given,
   inputFiles: {},
   keysDir,
@@ -51,13 +54,13 @@ it('stores only secrets, and the key of the CA in one environment', () => {
   ])
 })
 
-it('ends with what to type, and says what deleting the keys costs', () => {
+it('starts with what to type, and says where the CLI reads its keys', () => {
   expect(terminalSteps(request, findings(), 1)).toMatch(
-    /If you delete them, you have to pass them with flags\.[^]*\n {2}etcd-deploy deploy\n {2}etcd-deploy status$/,
+    /^.*\n {2}etcd-deploy deploy\n {2}etcd-deploy status\n[^]*pass them with flags\.$/,
   )
   const elsewhere = { ...request, configPath: '/repo/all.yml', given: { 'ssh-proxy-command': 'nc %h %p' } }
   expect(terminalSteps(elsewhere, { ...findings(), isNewCluster: false }, 2)).toBe(
-    "To see how the cluster is:\n  etcd-deploy status eu --config=../all.yml '--ssh-proxy-command=nc %h %p'",
+    "To check the cluster:\n  etcd-deploy status eu --config=../all.yml '--ssh-proxy-command=nc %h %p'",
   )
 })
 

@@ -6,7 +6,7 @@ import type { NewFile } from '../../src/init/files.js'
 import { findTool } from '../e2e/support/tools.js'
 import { ca, defaults, problemsIn, sshKey } from '../inputs/setting.js'
 import { describedInputs } from '../workflows/described.js'
-import { inputsOf, namesUsed, ourSteps, pathOf, type Workflow } from '../workflows/workflow.js'
+import { environmentOf, inputsOf, namesUsed, ourSteps, pathOf, type Workflow } from '../workflows/workflow.js'
 import { newRepository } from './setting.js'
 
 const parsed = (files: readonly NewFile[]) => files.map(({ text }) => parse(text) as Workflow)
@@ -20,8 +20,8 @@ describe('the workflows that init writes', () => {
     expect(
       jobs.map((job) => [
         ourSteps(job)[0]?.with?.['operation'],
-        job.environment,
-        ...namesUsed(job, 'secrets'),
+        environmentOf(job),
+        ...namesUsed(ourSteps(job), 'secrets'),
       ]),
     ).toEqual([
       ['plan', ...looks],
@@ -62,9 +62,10 @@ describe('the workflows that init writes', () => {
     expect(
       job.steps.map((step) => [step.with?.['ref'], step.with?.['path'] ?? step.with?.['config']]),
     ).toEqual([
+      ['${{ github.event.repository.default_branch }}', undefined],
       [undefined, undefined],
-      ['${{ github.event.pull_request.head.sha }}', 'proposed'],
       [undefined, 'proposed/etcd/all.yml'],
+      [undefined, undefined],
     ])
   })
 
@@ -73,7 +74,28 @@ describe('the workflows that init writes', () => {
     const jobs = jobsOf(await init([], { 'ca-key': '', 'ca-sign-command': 'sign: #1\nagain' }))
     expect(read('etcd-clusters.yml')).not.toContain('ca-sign-command')
     for (const job of jobs) expect(ourSteps(job)[0]?.with?.['ca-sign-command']).toBe('sign: #1\nagain')
-    expect(namesUsed(jobs, 'secrets')).toEqual(['secrets.SSH_PRIVATE_KEY'])
+    expect(namesUsed(jobs.map(ourSteps), 'secrets')).toEqual(['secrets.SSH_PRIVATE_KEY'])
+  })
+
+  it.each([
+    ['git@github.com:a/b', 'a/b@v1', ['deployment: false', 'gh api']],
+    ['git@git.example.org:a/b', 'a/b@v1', ['gh api', 'GH_ENTERPRISE_TOKEN']],
+    ['git@git.example.org:a/b', 'https://git.example.org/a/b@v1', []],
+  ])('use only what the server of %s with %s supports', async (url, uses, expected) => {
+    const files = await newRepository({ '.git/config': `[remote "origin"]\n\turl = ${url}\n` }).init([
+      `--uses=${uses}`,
+    ])
+    const features = ['deployment: false', 'gh api', 'GH_ENTERPRISE_TOKEN']
+    expect(features.filter((feature) => files.some(({ text }) => text.includes(feature)))).toEqual(expected)
+  })
+
+  it("do not override the cluster file's max-snapshot-age", async () => {
+    const [, , health] = await newRepository().init([], { 'max-snapshot-age': '2h' })
+    expect(health?.text).not.toContain('max-snapshot-age')
+  })
+
+  it('are skipped with --ci none, even if their names are taken', async () => {
+    expect(await newRepository({ '.github/workflows/etcd-main.yml': '' }).init(['--ci=none'])).toEqual([])
   })
 
   it('follow the flags', async () => {
@@ -85,7 +107,7 @@ describe('the workflows that init writes', () => {
       'kv-backup.yml',
     ])
     expect(jobsOf(files).slice(0, 2)).toMatchObject([
-      { environment: 'vault-read', 'runs-on': ['a', 'b'] },
+      { environment: { name: 'vault-read' }, 'runs-on': ['a', 'b'] },
       { environment: 'vault', 'runs-on': ['a', 'b'] },
     ])
   })
@@ -109,7 +131,7 @@ describe.each([
     const { root, init } = newRepository()
     const files = [
       ...(await init(['production'])),
-      ...(await init(['123', '--runs-on=self-hosted, linux', '--config=etcd/all.yml'], {
+      ...(await init(['123', '--ci=github-review', '--runs-on=self-hosted, linux', '--config=etcd/all.yml'], {
         'etcd-password': 'secret',
         'ssh-proxy-command': 'nc %h %p',
       })),

@@ -6,6 +6,7 @@ import { parse } from 'yaml'
 import { newRepository } from '../init/setting.js'
 import { deploy, problemsIn } from '../inputs/setting.js'
 import {
+  environmentOf,
   evaluate,
   expand,
   type Job,
@@ -23,6 +24,7 @@ const emptyValues =
   (job: Job) =>
   (name: string): string => {
     if (name === 'inputs.operation') return 'deploy'
+    if (name === 'github.run_attempt') return '1'
     if (name === 'env.STAGE') return job.env?.['STAGE'] ?? ''
     return name.endsWith('.snapshot-file') ? 'etcd-backup/snapshot.db' : ''
   }
@@ -70,7 +72,8 @@ const checkUpload = (step: Step, job: Job): readonly Check[] => {
 }
 
 /** GitHub runs a job whose environment name is empty without asking any reviewer. */
-const checkEnvironment = ({ environment = '' }: Job, { jobs }: Workflow): readonly Check[] => {
+const checkEnvironment = (job: Job, { jobs }: Workflow): readonly Check[] => {
+  const environment = environmentOf(job) ?? ''
   if (!environment.startsWith('${{')) return []
   const first = Object.values(jobs)[0]!
   const guards = first.steps.filter(({ env = {} }) => Object.values(env).includes(environment))

@@ -6,6 +6,7 @@ import { newRepository } from '../init/setting.js'
 import { ACTION_YML, anyHost, ca, client, defaults, problemsIn, sshKey } from '../inputs/setting.js'
 import { describedInputs } from './described.js'
 import {
+  environmentOf,
   type Context,
   example,
   inputsOf,
@@ -56,16 +57,28 @@ const PINNED = /^(?:actions|aws-actions|google-github-actions|azure)\/[\w-]+@[0-
 describe('the examples', () => {
   it('are those that the documentation names', () => {
     const names =
-      'azure backup defrag deploy drill gcs health nightly plan renovate restore s3 two-runs'.split(' ')
+      'azure backup-on-host backup defrag deploy-reviewed deploy drill gcs health-without-root health nightly plan restore s3 two-runs'.split(
+        ' ',
+      )
     expect(examples.map(([path]) => path).sort()).toEqual(names.map((name) => `docs/examples/${name}.yml`))
   })
 
-  it('deploy and plan are what init writes', async () => {
-    const [deploy, plan] = await newRepository().init(['production'])
-    expect([deploy?.text, plan?.text]).toEqual(
-      ['deploy', 'plan'].map((name) => textOf(`docs/examples/${name}.yml`)),
+  it.each([
+    ['github', 'deploy'],
+    ['github-review', 'deploy-reviewed'],
+  ])('include what init --ci %s writes', async (ci, deploy) => {
+    const files = await newRepository().init(['production', `--ci=${ci}`])
+    expect(files.map(({ text }) => text)).toEqual(
+      [deploy, 'plan', 'health', 'backup-on-host'].map((name) => textOf(`docs/examples/${name}.yml`)),
     )
   })
+
+  it.each(jobs.filter(([, job]) => environmentOf(job)?.endsWith('-read')))(
+    '%s is not recorded as a deployment',
+    (_, job) => {
+      expect(job.environment).toMatchObject({ deployment: false })
+    },
+  )
 
   it.each(jobs)('%s checks the file out first, and repeats nothing of it', (_, job) => {
     expect(job.steps[0]?.uses).toMatch(/^actions\/checkout@/)
@@ -125,7 +138,7 @@ describe('the examples', () => {
     '%s ends by itself, waits for its turn, and is not broken off by the next run',
     (_, job, workflow) => {
       expect(job['timeout-minutes']).toBeGreaterThan(0)
-      expect(job.environment).toMatch(/^etcd-(?:production|production-read|drill)$/)
+      expect(environmentOf(job)).toMatch(/^etcd-(?:production|production-read|drill)$/)
       const concurrency = job.concurrency ?? workflow.concurrency
       expect(concurrency).toMatchObject({ 'cancel-in-progress': false })
     },
@@ -154,7 +167,7 @@ describe('the examples', () => {
     )
   })
 
-  it.each(['deploy', 'plan', 'renovate', 'restore'])(
+  it.each(['deploy', 'plan', 'deploy-reviewed', 'restore'])(
     '%s keeps the key of the CA from whatever runs before the approval',
     (name) => {
       expect(namesUsed(example(name).jobs['plan'], 'secrets')).toEqual([
@@ -165,7 +178,9 @@ describe('the examples', () => {
   )
 
   it('the scheduled health check and backup have no root on a host', () => {
-    expect(ourSteps(example('health').jobs['health']!)[0]?.with).toMatchObject({ 'ssh-user': 'etcd-health' })
+    expect(ourSteps(example('health-without-root').jobs['health']!)[0]?.with).toMatchObject({
+      'ssh-user': 'etcd-health',
+    })
     expect(namesUsed(example('backup'), 'secrets')).not.toContain('secrets.SSH_PRIVATE_KEY')
   })
 
@@ -175,12 +190,8 @@ describe('the examples', () => {
     expect(destroy?.if).toBe(`always() && steps.${restore?.id}.outcome == 'success'`)
   })
 
-  it('renovate starts nothing for forks, and runs nothing that a pull request brings', () => {
-    const { plan } = example('renovate').jobs
-    expect(plan?.if).toContain('github.event.pull_request.head.repo.full_name == github.repository')
-    expect(plan?.steps[0]?.with).toMatchObject({ path: 'proposed' })
-    // Text of others reaches a shell in variables alone.
-    for (const { run = '' } of plan?.steps ?? []) expect(run).not.toMatch(/\$\{\{|proposed/)
+  it.each(jobs)('%s passes values to its scripts only in variables', (_, { steps }) => {
+    for (const { run = '' } of steps) expect(run).not.toContain('${{')
   })
 })
 
@@ -240,9 +251,9 @@ function usedBy(job: Job): Readonly<Record<string, string>> {
     ...(/role-to-assume|workload_identity_provider|azure\/login/.test(commands)
       ? { 'id-token': 'write' }
       : {}),
-    ...(commands.includes('gh issue') ? { issues: 'write' } : {}),
+    ...(commands.includes('/issues?') ? { issues: 'write' } : {}),
     ...(commands.includes('actions/checkout') ? { contents: 'read' } : {}),
-    ...(commands.includes('/comments')
+    ...(/issues\/\$number\/comments/i.test(commands)
       ? { 'pull-requests': commands.includes('--method') ? 'write' : 'read' }
       : {}),
   }
@@ -276,9 +287,10 @@ function outputsNotThere(job: Job, workflow: Workflow): readonly string[] {
     ...namesUsed(job, 'steps').filter((name) => {
       const [, id, kind, output = ''] = name.split('.')
       const step = job.steps.find((candidate) => candidate.id === id)
+      if (step && kind === 'outcome') return false
       if (step?.run !== undefined) return kind !== 'outputs' || !step.run.includes(`${output}=$`)
       if (step?.uses !== OUR_ACTION) return true
-      return kind === 'outputs' ? !(output in action.outputs) : kind !== 'outcome'
+      return kind !== 'outputs' || !(output in action.outputs)
     }),
   ]
 }

@@ -10,6 +10,7 @@ export interface Step {
   readonly uses?: string
   readonly with?: Readonly<Record<string, string>>
   readonly env?: Readonly<Record<string, string>>
+  readonly shell?: string
   readonly run?: string
 }
 
@@ -20,7 +21,7 @@ export interface Job {
   readonly outputs?: Readonly<Record<string, string>>
   readonly permissions?: Readonly<Record<string, string>>
   readonly concurrency?: { readonly group: string; readonly 'cancel-in-progress': boolean }
-  readonly environment?: string
+  readonly environment?: string | { readonly name: string; readonly deployment: boolean }
   readonly env?: Readonly<Record<string, string>>
   readonly 'timeout-minutes'?: number
   readonly strategy?: {
@@ -55,6 +56,9 @@ export const workflowsIn = (folder: string): Readonly<Record<string, Workflow>> 
   )
 
 export const example = (name: string): Workflow => parse(textOf(`docs/examples/${name}.yml`)) as Workflow
+
+export const environmentOf = ({ environment }: Job): string | undefined =>
+  typeof environment === 'object' ? environment.name : environment
 
 /** The steps of a job that use this action. */
 export const ourSteps = (job: Job): readonly Step[] => job.steps.filter(({ uses }) => uses === OUR_ACTION)

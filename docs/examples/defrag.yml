@@ -25,7 +25,9 @@ jobs:
     # Needs access to the hosts. GitHub-hosted runners can only reach public addresses.
     runs-on: self-hosted
     timeout-minutes: 120
-    environment: etcd-production-read
+    environment:
+      name: etcd-production-read
+      deployment: false
     permissions:
       contents: read # to check out etcd-clusters.yml
     steps:

@@ -7,8 +7,7 @@ on:
     branches: [main]
     paths: [etcd-clusters.yml, production/**]
   workflow_dispatch:
-permissions:
-  contents: read # to check out the cluster file
+permissions: {}
 concurrency:
   group: etcd-production/deploy
   cancel-in-progress: false
@@ -20,7 +19,11 @@ jobs:
       digest: ${{ steps.etcd.outputs.plan-digest }}
     runs-on: self-hosted
     timeout-minutes: 10
-    environment: etcd-production-read
+    environment:
+      name: etcd-production-read
+      deployment: false
+    permissions:
+      contents: read # to check out the cluster file
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -38,10 +41,17 @@ jobs:
     runs-on: self-hosted
     timeout-minutes: 120
     environment: etcd-production
+    permissions:
+      contents: read # to check out the cluster file
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+      - name: Refuse a re-run
+        if: github.run_attempt != 1
+        run: |
+          echo '::error::A re-run would deploy its original commit, which may be outdated. Use "Run workflow" instead.'
+          exit 1
       - id: etcd
         uses: your-org/etcd-deploy@v1
         with:

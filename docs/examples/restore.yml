@@ -33,7 +33,9 @@ jobs:
     # Needs gh and access to the hosts. GitHub-hosted runners can only reach public addresses.
     runs-on: self-hosted
     timeout-minutes: 60
-    environment: etcd-production-read
+    environment:
+      name: etcd-production-read
+      deployment: false
     concurrency:
       group: etcd-production/plan
       cancel-in-progress: false

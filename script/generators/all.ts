@@ -5,6 +5,7 @@ import { actionJson } from './action-json.js'
 import { readTranslation, withTables } from './action-tables.js'
 import { clustersSchema } from './clusters-schema.js'
 import { withContents } from './contents-table.js'
+import { EXAMPLE_WORKFLOWS } from './example-workflows.js'
 import { withFaultTable } from './fault-table.js'
 import { gitlabTemplate } from './gitlab-template.js'
 import { node24Action } from './node24.js'
@@ -25,6 +26,7 @@ const MADE: Readonly<Record<string, (present: string) => string>> = {
   'docs/clusters.schema.json': () => clustersSchema(yaml),
   'docs/develop/architecture.md': withContents,
   'docs/develop/upgrade-rules.md': withUpgradeRules,
+  ...EXAMPLE_WORKFLOWS,
   'docs/health.md': withFaultTable,
   'docs/inputs.md': (page) => withTables(page, yaml),
   'docs/inputs.zh-CN.md': (page) => withTables(page, yaml, chinese),

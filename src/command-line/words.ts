@@ -44,6 +44,15 @@ export const OWN_FLAGS = {
 
 /** Flags that only `init` has. Each takes a value. */
 export const INIT_FLAGS = {
+  ci: {
+    description:
+      "The workflows to write: github (an environment's required reviewers approve deploys), github-review (a pull request review approves them) or none.",
+    default: 'github',
+  },
+  wave: {
+    description: 'The order for deploy --all. Clusters in the same wave change at the same time.',
+    default: 'the next wave',
+  },
   workflow: {
     description: 'The workflow that deploys. Those for plan, health and backup are named after it.',
     default: '.github/workflows/etcd-NAME.yml',

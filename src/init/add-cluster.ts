@@ -18,6 +18,7 @@ export const addCluster = (
   file: { readonly path: string; readonly text: string },
   name: string,
   values: InputTexts,
+  wave?: number,
 ): { readonly text: string; readonly cluster: DescribedCluster } => {
   const entry = Object.fromEntries(
     Object.entries(values).map(([key, text]) => {
@@ -26,9 +27,9 @@ export const addCluster = (
     }),
   )
   const before = parseClustersFile(file.path, file.text)
-  const text = withEntry(file.text, name, entry)
+  const text = withEntry(file.text, name, { wave, ...entry })
   const after = parseClustersFile(file.path, text)
-  // A file without clusters has a problem that the new one mends.
+  // A file without clusters has a problem that the new one fixes.
   if (after.problems.length > 0 && before.problems.length > 0) throw inputFailure(before.problems)
   const cluster = after.clusters.at(-1)
   const isSame =
@@ -38,7 +39,7 @@ export const addCluster = (
   if (cluster?.name === name && isSame) return { text, cluster }
   throw new Failure({
     what: `cannot add ${name} to ${file.path}`,
-    why: 'the file would not read back as it should',
+    why: 'the entry cannot be inserted without changing the meaning of the file',
     next: 'write another file with --config, and copy the cluster from there',
   })
 }

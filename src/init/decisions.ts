@@ -18,6 +18,12 @@ export interface InitRequest {
   /** The branches whose pushes deploy. */
   readonly branches: readonly string[]
   readonly configPath: string
+  /** Undefined leaves `wave` out of the cluster file. */
+  readonly wave: number | undefined
+  /** Which workflows to write: with approval by an environment, by a pull request review, or none. */
+  readonly ci: 'github' | 'github-review' | 'none'
+  /** Where the workflows run. `enterprise` is GitHub Enterprise Server, and `gitea` includes Forgejo. */
+  readonly server: 'github.com' | 'enterprise' | 'gitea'
   /** The workflow that deploys. The others are named after it. */
   readonly workflowPath: string
   readonly keysDir: string

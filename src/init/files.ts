@@ -67,9 +67,9 @@ export const writeNewFiles = (files: readonly NewFile[], changed?: ChangedFile):
       create(path, text, isPrivate ? 0o600 : 0o666)
     } catch (cause) {
       const isInTheWay = isTaken(path) && !created.includes(path)
-      const why = isInTheWay ? 'it exists, and init overwrites no file' : errorSentence(cause)
+      const why = isInTheWay ? 'it already exists, and init does not overwrite files' : errorSentence(cause)
       const flags = isPrivate ? '--keys-dir' : '--cluster or --workflow'
-      throw undo(path, why, `choose another place with ${flags}`, cause)
+      throw undo(path, why, `choose another path with ${flags}`, cause)
     }
   }
   if (changed === undefined) return

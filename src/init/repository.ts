@@ -2,7 +2,13 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path'
 import { Failure, errorSentence } from '../failure.js'
-import { CLUSTERS_FILE, FILE_KEYS, parseClustersFile, RUN_BESIDE_SECRETS } from '../inputs/clusters-file.js'
+import {
+  CLUSTERS_FILE,
+  type DescribedCluster,
+  FILE_KEYS,
+  parseClustersFile,
+  RUN_BESIDE_SECRETS,
+} from '../inputs/clusters-file.js'
 import { collectInputTexts, readTextFile } from '../inputs/source.js'
 import { CLUSTER_NAME, DEFAULTS, inputFailure, type InputName } from '../inputs/table.js'
 import { addCluster } from './add-cluster.js'
@@ -23,6 +29,13 @@ export const defaultBranches = (root: string): readonly string[] => {
     existsSync(path) ? readFileSync(path, 'utf8') : '',
   )?.[1]
   return name === undefined ? ['main', 'master'] : [name]
+}
+
+/** Checks whether the repository has remotes, but none on github.com. */
+export const hasOnlyOtherRemotes = (root: string): boolean => {
+  const path = join(root, '.git/config')
+  const urls = (existsSync(path) ? readFileSync(path, 'utf8') : '').match(/^[ \t]*url *=.*/gm)
+  return urls !== null && !urls.some((url) => /\bgithub\.com[:/]/i.test(url))
 }
 
 /**
@@ -46,9 +59,12 @@ const readConfig = (path: string): Pick<ChangedFile, 'path' | 'text' | 'encoding
   throw new Failure({ what: `cannot extend ${path} in the encoding that it has`, next: 'save it as UTF-8' })
 }
 
-/** Returns the names of the clusters in a file that need not exist. Throws Failure if it cannot be read. */
+/** Returns the clusters in a file that need not exist. Throws Failure if it cannot be read. */
+export const existingClusters = (path: string): readonly DescribedCluster[] =>
+  parseClustersFile(path, readConfig(path).text).clusters
+
 export const clusterNamesIn = (path: string): readonly string[] =>
-  parseClustersFile(path, readConfig(path).text).clusters.map(({ name }) => name)
+  existingClusters(path).map(({ name }) => name)
 
 /** Throws Failure unless a new cluster can have this name beside the others. GitHub ignores letter case. */
 export const checkNewName = (name: string, others: readonly string[]): void => {
@@ -140,5 +156,5 @@ export const describeInRepository = (
   }
   const old = readConfig(configPath)
   const text = old.text || `# yaml-language-server: $schema=${schemaAddress(request)}\n`
-  return { config: { ...old, text: addCluster({ ...old, text }, cluster, values).text }, files }
+  return { config: { ...old, text: addCluster({ ...old, text }, cluster, values, request.wave).text }, files }
 }

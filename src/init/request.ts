@@ -40,9 +40,11 @@ import {
   checkNewName,
   clusterNamesIn,
   defaultBranches,
+  existingClusters,
   inheritedInputs,
   usualConfigPath,
 } from './repository.js'
+import { askJobSettings, askWave } from './workflow-questions.js'
 import { workflowPaths } from './workflows.js'
 
 /** The machine and the terminal that `init` runs on. */
@@ -97,7 +99,7 @@ export const readInitRequest = async (
   const { cluster: name, config, ...flagged } = readGivenInputs(commandLine, around)
   if (dialog.prompt === undefined) requireFlags(flagged, env)
   const place = await askCluster(commandLine, { name, config }, around)
-  const { cluster, inherited } = place
+  const { inherited } = place
   const hosts = await askQuestion(dialog, {
     text: 'Addresses of the hosts, with commas',
     kind: 'list',
@@ -139,12 +141,15 @@ export const readInitRequest = async (
       ? [[name, resolve(cwd, expandTilde(value.slice(1), env))] as const]
       : [],
   )
+  const wave = await askWave(commandLine, existingClusters(place.configPath), dialog)
+  const jobs = await askJobSettings(commandLine, place, dialog)
   return {
     given,
     inputFiles: { ...Object.fromEntries(flaggedFiles), ...(keyFile && { 'ssh-private-key': keyFile }) },
     ...place,
-    ...(await askJobSettings(commandLine, cluster, dialog)),
-    ...(await askPaths(commandLine, { ...place, address: first?.address ?? '' }, around)),
+    wave,
+    ...jobs,
+    ...(await askPaths(commandLine, { ...place, ...jobs, address: first?.address ?? '' }, around)),
   }
 }
 
@@ -350,42 +355,13 @@ const askPassphrase = async (key: string, dialog: Dialog): Promise<string> => {
   })
 }
 
-/** Asks for the jobs' `uses` and `runs-on`, unless flags give them. `environment` follows from the name. */
-const askJobSettings = async ({ flags }: CommandLine, cluster: string, dialog: Dialog) => {
-  const askFor = (flag: keyof typeof INIT_FLAGS, text: string, pattern: RegExp, form: string) =>
-    askQuestion(dialog, {
-      text,
-      given: flags.get(flag)?.at(-1) ?? (flag === 'environment' ? `etcd-${cluster}` : undefined),
-      suggested: INIT_FLAGS[flag].default,
-      check: (answer) => {
-        if (!pattern.test(answer)) throw new Failure({ what: `${flag} must be ${form}` })
-      },
-    })
-  const word = [/^\w[\w.-]*$/, 'one word of letters, digits, dots and dashes'] as const
-  return {
-    uses: await askFor(
-      'uses',
-      'Repository and version of this action',
-      /^(?:[\w.:-]+\/[\w./:-]+@[\w./-]+|\.\/[\w./-]*)$/,
-      'OWNER/REPO@REF',
-    ),
-    runsOn: await askFor(
-      'runs-on',
-      'Label of a runner that reaches the hosts',
-      /^\w[\w.-]*(?:, *\w[\w.-]*)*$/,
-      'a label of letters, digits, dots and dashes, or several with commas',
-    ),
-    environment: await askFor('environment', 'GitHub environment for the secrets', ...word),
-  }
-}
-
 /**
  * Asks where the keys go, and where the workflows go if their usual names are taken. The suggested folder for
  * keys is named after `address`.
  */
 const askPaths = async (
   { flags }: CommandLine,
-  { root, cluster, address }: { readonly root: string; readonly cluster: string; readonly address: string },
+  { root, cluster, ci, address }: Pick<InitRequest, 'root' | 'cluster' | 'ci'> & { readonly address: string },
   around: Surroundings,
 ) => {
   const { dialog, cwd, env } = around
@@ -393,7 +369,8 @@ const askPaths = async (
   // GitHub runs only YAML files in its own folder, so a bare name means a file there.
   const workflowAt = (path: string): string =>
     /^[\w-]+$/.test(path) ? join(dirname(usual), `${path}.yml`) : absolutePath(path, around)
-  const inTheWay = (path: string) => Object.values(workflowPaths(workflowAt(path))).find(isTaken)
+  const inTheWay = (path: string) =>
+    ci === 'none' ? undefined : Object.values(workflowPaths(workflowAt(path))).find(isTaken)
   const suggested = relative(realPath(cwd), usual)
   const workflow = await askQuestion(dialog, {
     text: `${basename(inTheWay(usual) ?? usual)} exists. Another name for the workflow that deploys`,
@@ -403,7 +380,7 @@ const askPaths = async (
       const taken = inTheWay(path)
       if (taken)
         throw new Failure({
-          what: `${taken} exists, and init overwrites no file`,
+          what: `${taken} exists, and init does not overwrite files`,
           next: 'choose another name (--workflow)',
         })
     },

@@ -1,5 +1,5 @@
 /** The results of `init`, as texts: the key files, and the commands to run next. */
-import { dirname, join, relative, resolve } from 'node:path'
+import { basename, dirname, join, relative, resolve } from 'node:path'
 import type { SshTarget } from '../cluster/member.js'
 import { CLUSTERS_FILE, RUN_BESIDE_SECRETS } from '../inputs/clusters-file.js'
 import { type InputName, variableOf } from '../inputs/table.js'
@@ -10,7 +10,7 @@ import type { NewFile } from './files.js'
 import type { InitRequest, InputTexts } from './decisions.js'
 import { KEY_FILE_NAMES } from './key-notes.js'
 import type { Survey } from './survey.js'
-import { environmentForLooking, secretInputs } from './workflows.js'
+import { environmentForLooking, secretInputs, workflowPaths } from './workflows.js'
 
 type Findings = Omit<Survey, 'plan'>
 
@@ -40,18 +40,18 @@ const shellWord = (word: string): string => (/^[\w@=:,./-]+$/.test(word) ? word 
 
 /** Returns the numbered steps that the workflows still need, with commands to paste. */
 export const nextSteps = (request: InitRequest, findings: Findings, written: readonly NewFile[]): string => {
-  const { environment, branches, uses } = request
-  const both = `${environment} and ${environmentForLooking(environment)}`
+  const { environment, branches, uses, ci, server } = request
+  const isReviewed = ci === 'github-review'
   const store = storeSecretsCommands(request, findings.inputs, written)
   const step = (text: readonly string[], commands: readonly string[] = []): string =>
     [text.join('\n   '), ...commands.map((command) => `     ${command}`)].join('\n')
   const steps = [
     ...(findings.isNewCluster
-      ? [step(['Let the new SSH key log in:'], authorizeKeyCommands(request, findings))]
+      ? [step(['Authorize the new SSH key on the hosts:'], authorizeKeyCommands(request, findings))]
       : []),
     step(
       [
-        `Store the secrets. This replaces any that ${both} have under these names.`,
+        'Store the secrets. This replaces existing secrets with the same names.',
         ...(store.some((command) => command.includes(PLACEHOLDER))
           ? [`Replace ${PLACEHOLDER}... with your own files; see docs/secrets.md.`]
           : []),
@@ -59,21 +59,41 @@ export const nextSteps = (request: InitRequest, findings: Findings, written: rea
       store,
     ),
     step([
-      `On GitHub, under Settings, Environments, limit ${both} to your default branch.`,
-      `To approve each change, give ${environment} required reviewers.`,
+      'In Settings > Environments, restrict both to your default branch.',
+      ...(isReviewed
+        ? ['Protect that branch, and require an approving review for pull requests.']
+        : [
+            `Add required reviewers to ${environment}, or deploys need no approval.`,
+            'If your GitHub plan lacks that setting, see docs/workflows.md.',
+          ]),
     ]),
+    ...(server === 'gitea'
+      ? []
+      : [
+          step([
+            'Install git, gh and jq on the runner, and enable issues for alerts.',
+            'In a public repository, allow pull_request_target in an Actions policy.',
+          ]),
+        ]),
     ...(uses.startsWith('your-org/')
-      ? [step(['In the files to commit, replace your-org with the organisation that has this action.'])]
+      ? [step(['In the files to commit, replace your-org with the owner of this action.'])]
       : []),
     step([
-      `Commit those files, also any that .gitignore hides. A push to ${branches.join(' or ')} then deploys.`,
+      'Commit the files, including any that .gitignore excludes.',
+      ...(isReviewed
+        ? ['Deploy from this terminal first. Later changes need an approved pull request.']
+        : [`A push to ${branches.join(' or ')} then deploys.`]),
+    ]),
+    step([
+      `When the cluster is up, run ${basename(workflowPaths(request.workflowPath).backup)} once.`,
+      'The health check fails until there is a backup.',
     ]),
   ]
   return steps.map((text, index) => `${index + 1}. ${text}`).join('\n')
 }
 
 /**
- * Returns the last words of `init`: what to type at a terminal, and what to do with new keys. `clusters` is
+ * Returns the CLI commands to run next, and the advice on where to keep any newly made keys. `clusters` is
  * the number of clusters in the file.
  */
 export const terminalSteps = (request: InitRequest, findings: Findings, clusters: number): string => {
@@ -87,17 +107,14 @@ export const terminalSteps = (request: InitRequest, findings: Findings, clusters
   ]
   const command = (operation: string): string =>
     `  ${['etcd-deploy', operation, ...words].map(shellWord).join(' ')}`
+  if (!findings.isNewCluster) return `To check the cluster:\n${command('status')}`
   return [
-    ...(findings.isNewCluster
-      ? [
-          `Copy ${keysDir} into your password manager or vault: GitHub never shows a secret again.`,
-          'Commands at this terminal use the keys in that folder. If you delete them, you have to pass them with flags.',
-          '',
-          'To create the cluster from this terminal, and then to see how it is:',
-          command('deploy'),
-        ]
-      : ['To see how the cluster is:']),
+    'To create the cluster from this terminal and check it:',
+    command('deploy'),
     command('status'),
+    '',
+    `Copy ${keysDir} to your password manager or vault.`,
+    'The CLI reads its keys from there. If you move them, pass them with flags.',
   ].join('\n')
 }
 

@@ -1,17 +1,29 @@
-/** The four workflows that `init` writes for a cluster. docs/secrets.md explains their design. */
+/** The four workflows that `init` writes for a cluster. docs/workflows.md explains their design. */
 import { format, join, parse, posix, relative } from 'node:path'
 import { yaml } from '../etcd/yaml.js'
 import { CLUSTERS_FILE, RUN_BESIDE_SECRETS } from '../inputs/clusters-file.js'
 import { BY_WORKFLOW, type InputName } from '../inputs/table.js'
 import type { NewFile } from './files.js'
 import type { InitRequest, InputTexts } from './decisions.js'
+import {
+  alertStep,
+  approvedPlanStep,
+  heartbeatSecret,
+  heartbeatStep,
+  MERGE_STEP,
+  planCommentStep,
+  PROPOSED,
+  REFUSE_RERUN_STEP,
+} from './workflow-steps.js'
+
+export type WorkflowSettings = Pick<
+  InitRequest,
+  'ci' | 'server' | 'cluster' | 'root' | 'configPath' | 'branches' | 'environment' | 'runsOn' | 'uses'
+>
 
 const CHECKOUT = 'actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1'
 
 const FALLBACK_COMMENT = '# An empty digest would allow any plan. The fallback makes the step fail instead.'
-
-/** The folder that a pull request's files are checked out to. */
-const PROPOSED = 'proposed'
 
 /** Returns the name of the environment for read-only jobs, which has no required reviewers. */
 export const environmentForLooking = (environment: string): string => `${environment}-read`
@@ -40,21 +52,35 @@ const toYaml = (value: unknown, collectionStyle: 'flow' | 'block' = 'flow'): str
 /** Writes a word or a list of words as YAML on one line. */
 const inline = (value: string | readonly string[]): string => toYaml(value).trimEnd()
 
+const indented = (texts: readonly string[]): readonly string[] =>
+  texts.map((text) => text.replace(/^/gm, '  '))
+
 interface JobSpec {
   readonly id: 'plan' | 'deploy' | 'health' | 'backup'
   readonly minutes: number
-  /** Additional YAML lines for the job. */
+  /** Additional YAML lines for the job, its permissions and its checkout. */
   readonly lines?: readonly string[]
+  readonly permissions?: readonly string[]
+  readonly checkout?: readonly string[]
   readonly inputs?: InputTexts
-  /** The job reads the files of a pull request, and not those of the commit that it runs for. */
-  readonly isForProposal?: boolean
+  /** The steps before and after the action. */
+  readonly before?: readonly string[]
+  readonly after?: readonly string[]
+}
+
+const environmentLines = ({ environment, server }: WorkflowSettings, { id }: JobSpec): readonly string[] => {
+  const name = inline(id === 'deploy' ? environment : environmentForLooking(environment))
+  // A server that does not know `deployment` rejects the whole workflow.
+  return id === 'deploy' || server !== 'github.com'
+    ? [`environment: ${name}`]
+    : ['environment:', `  name: ${name}`, '  deployment: false']
 }
 
 /** Returns a job that checks the repository out and runs the operation that it is named after. */
-const renderJob = (request: InitRequest, all: InputTexts, spec: JobSpec): string => {
-  const { cluster, environment, runsOn, uses } = request
-  const { id, minutes, lines = [], isForProposal = false } = spec
-  const config = posix.join(isForProposal ? PROPOSED : '', fromRoot(request, request.configPath))
+const renderJob = (settings: WorkflowSettings, all: InputTexts, spec: JobSpec): string => {
+  const { cluster, runsOn, uses, server } = settings
+  const { id, minutes, lines = [], permissions = [], checkout = [], before = [], after = [] } = spec
+  const config = fromRoot(settings, settings.configPath)
   const secrets = secretInputs(all, id === 'deploy' ? 'changes' : 'looks')
   const inputs = {
     operation: id,
@@ -65,35 +91,38 @@ const renderJob = (request: InitRequest, all: InputTexts, spec: JobSpec): string
     ...Object.fromEntries(RUN_BESIDE_SECRETS.flatMap((name) => (all[name] ? [[name, all[name]]] : []))),
     ...Object.fromEntries(secrets.map((name) => [name, BY_WORKFLOW.example(name)])),
   }
-  const checkout = (...more: readonly string[]): readonly string[] => [
-    `  - uses: ${CHECKOUT}`,
-    '    with:',
-    ...['persist-credentials: false', ...more].map((line) => `      ${line}`),
+  const inputLines = toYaml(inputs, 'block')
+    .trimEnd()
+    .replace(/^expect-plan:/m, `${FALLBACK_COMMENT}\n$&`)
+  const steps = [
+    `- uses: ${CHECKOUT}`,
+    ...indented(['with:', ...indented(['persist-credentials: false', ...checkout])]),
+    ...before,
+    '- id: etcd',
+    ...indented([`uses: ${uses}`, 'with:', ...indented([inputLines])]),
+    ...after,
   ]
   const body = [
     `name: ${id}`,
     ...lines,
     `runs-on: ${inline(runsOn.includes(',') ? runsOn.split(/, */) : runsOn)}`,
     `timeout-minutes: ${minutes}`,
-    `environment: ${inline(id === 'deploy' ? environment : environmentForLooking(environment))}`,
+    ...environmentLines(settings, spec),
+    'permissions:',
+    ...indented(['contents: read # to check out the cluster file', ...permissions]),
     'steps:',
-    // An action in the repository itself must come from the default branch too.
-    ...(isForProposal && !uses.startsWith('./') ? [] : checkout()),
-    ...(isForProposal ? checkout('ref: ${{ github.event.pull_request.head.sha }}', `path: ${PROPOSED}`) : []),
-    '  - id: etcd',
-    `    uses: ${uses}`,
-    '    with:',
-    ...toYaml(inputs, 'block')
-      .trimEnd()
-      .split('\n')
-      .flatMap((line) => (line.startsWith('expect-plan:') ? [FALLBACK_COMMENT, line] : line))
-      .map((line) => `      ${line}`),
+    ...indented(server === 'enterprise' ? steps.map(withEnterpriseToken) : steps),
   ]
-  return [`  ${id}:`, ...body.map((line) => `    ${line}`)].join('\n')
+  return [`${id}:`, ...indented(body)].join('\n')
 }
 
+/** gh does not send GH_TOKEN to GitHub Enterprise Server. Both are set, because the server is a guess. */
+const withEnterpriseToken = (step: string): string =>
+  step.replace(/^( +)GH_TOKEN(: .*)/m, '$&\n$1GH_ENTERPRISE_TOKEN$2')
+
 /** Returns a path as a workflow names it: from the root of the repository, with slashes. */
-const fromRoot = ({ root }: InitRequest, path: string): string => relative(root, path).replaceAll('\\', '/')
+const fromRoot = ({ root }: WorkflowSettings, path: string): string =>
+  relative(root, path).replaceAll('\\', '/')
 
 /** Returns a line that says how to pin the action, if `uses` has a tag that moves with each release. */
 const howToPin = (uses: string): readonly string[] => {
@@ -103,92 +132,184 @@ const howToPin = (uses: string): readonly string[] => {
     : []
 }
 
-/** Returns the workflows for a cluster with these inputs. They name the cluster and its secrets. */
-export const workflowFiles = (request: InitRequest, inputs: InputTexts): readonly NewFile[] => {
-  const { cluster, configPath, branches } = request
-  const paths = workflowPaths(request.workflowPath)
-  const job = (spec: JobSpec): string => renderJob(request, inputs, spec)
-  const filters = [
-    `    branches: ${inline(branches)}`,
-    `    paths: ${inline([configPath, join(configPath, '..', cluster, '**')].map((path) => fromRoot(request, path)))}`,
-  ]
-  const scheduled = (cron: string) => ['  schedule:', `    - cron: '${cron}'`, '  workflow_dispatch:']
-  const workflow = (
-    purpose: keyof typeof paths,
-    parts: { readonly about: readonly string[]; readonly on: readonly string[]; readonly jobs: string[] },
-  ): NewFile => ({
-    path: paths[purpose],
-    isPrivate: false,
-    text: [
-      ...[...parts.about, ...howToPin(request.uses)].map((line) => `# ${line}`),
+interface WorkflowSpec {
+  /** The lines of the comment at the top. */
+  readonly about: readonly string[]
+  readonly on: readonly string[]
+  /** The end of the concurrency group's name. Default: the workflow's purpose. */
+  readonly group?: string
+  readonly jobs: readonly JobSpec[]
+}
+
+const changeFilters = (settings: WorkflowSettings): readonly string[] => {
+  const { branches, configPath, cluster } = settings
+  const paths = [configPath, join(configPath, '..', cluster, '**')].map((path) => fromRoot(settings, path))
+  return indented([`branches: ${inline(branches)}`, `paths: ${inline(paths)}`])
+}
+
+/** gh cannot talk to Gitea or Forgejo, so their workflows have no comments or issues. */
+const ifGitHub = ({ server }: WorkflowSettings, text: string): readonly string[] =>
+  server === 'gitea' ? [] : [text]
+
+const deployWorkflow = (settings: WorkflowSettings): WorkflowSpec => {
+  const isReviewed = settings.ci === 'github-review'
+  return {
+    about: isReviewed
+      ? [
+          'After a merge, applies the plan that the plan workflow posted on the pull request. Needs gh and jq on the runner.',
+          'Fails if the plan is stale, or if no reviewer with write access approved the pull request after it was posted.',
+        ]
+      : [
+          'Creates a plan after each merge. If there are changes, a second job applies them, or fails if the plan is stale.',
+          "That job waits for the environment's required reviewers, if any. A pending approval blocks only this workflow.",
+        ],
+    group: isReviewed ? 'deploy-reviewed' : 'deploy',
+    on: ['push:', ...changeFilters(settings), 'workflow_dispatch:'],
+    jobs: [
+      {
+        id: 'plan',
+        minutes: 10,
+        lines: [
+          'outputs:',
+          '  kind: ${{ steps.etcd.outputs.plan-kind }}',
+          ...(isReviewed ? [] : ['  digest: ${{ steps.etcd.outputs.plan-digest }}']),
+        ],
+      },
+      {
+        id: 'deploy',
+        minutes: 120,
+        lines: ['needs: plan', "if: needs.plan.outputs.kind != 'none'"],
+        permissions: isReviewed ? ['pull-requests: read # to read the plan comment and the reviews'] : [],
+        before: isReviewed ? [approvedPlanStep(settings.cluster)] : ifGitHub(settings, REFUSE_RERUN_STEP),
+        inputs: {
+          'expect-plan': `\${{ ${isReviewed ? 'steps.approved' : 'needs.plan'}.outputs.digest || 'missing' }}`,
+        },
+      },
+    ],
+  }
+}
+
+const planWorkflow = (settings: WorkflowSettings): WorkflowSpec => ({
+  about: [
+    'Plans the result of merging a pull request. Pull requests from forks are skipped.',
+    ...ifGitHub(
+      settings,
+      'Posts the plan as one comment, and updates it on each push. Needs gh on the runner.',
+    ),
+    `GitHub runs this workflow from the default branch, with access to secrets, so never execute files in ${PROPOSED}/.`,
+    ...ifGitHub(
+      settings,
+      'In a public repository, an Actions policy must allow the pull_request_target event.',
+    ),
+  ],
+  group: 'plan/${{ github.event.pull_request.number }}',
+  on: [
+    'pull_request_target: # zizmor: ignore[dangerous-triggers] runs no pull request code',
+    ...changeFilters(settings),
+  ],
+  jobs: [
+    {
+      id: 'plan',
+      minutes: 10,
+      lines: ['if: github.event.pull_request.head.repo.full_name == github.repository'],
+      permissions: ifGitHub(settings, 'pull-requests: write # to post the plan'),
+      checkout: [
+        'ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run',
+        "fetch-depth: 0 # includes the pull request's branch",
+      ],
+      before: [MERGE_STEP],
+      inputs: { config: posix.join(PROPOSED, fromRoot(settings, settings.configPath)) },
+      after: ifGitHub(settings, planCommentStep(settings.cluster)),
+    },
+  ],
+})
+
+const SCHEDULES = {
+  health: {
+    name: 'health check',
+    about: 'Runs a read-only health check every 15 minutes. The check also fails if backups have stopped.',
+    // GitHub drops the most runs at the start of an hour.
+    cron: '7,22,37,52 * * * *',
+    minutes: 10,
+  },
+  backup: {
+    name: 'backup',
+    about:
+      "Stores a verified snapshot on one of the hosts every night. For an off-site copy, see the action's docs/backup.md.",
+    cron: '47 1 * * *',
+    minutes: 60,
+  },
+} as const
+
+/** One day, plus the hours by which GitHub may delay the nightly backup. */
+const MAX_SNAPSHOT_AGE = '30h'
+
+const scheduledWorkflow = (
+  settings: WorkflowSettings,
+  id: keyof typeof SCHEDULES,
+  inputs: InputTexts,
+): WorkflowSpec => {
+  const { name, about, cron, minutes } = SCHEDULES[id]
+  return {
+    about: [
+      about,
+      ...ifGitHub(
+        settings,
+        'A failure opens one issue, and the next successful run closes it. Needs gh and jq on the runner.',
+      ),
+      `GitHub may delay or drop scheduled runs. To detect that, set the secret ${heartbeatSecret(id)} to a monitor's URL.`,
+    ],
+    on: ['schedule:', `  - cron: '${cron}'`, 'workflow_dispatch:'],
+    jobs: [
+      {
+        id,
+        minutes,
+        inputs,
+        permissions: ifGitHub(settings, 'issues: write # to open, update and close the issue'),
+        after: [...ifGitHub(settings, alertStep(`${settings.cluster} ${name}`)), heartbeatStep(id)],
+      },
+    ],
+  }
+}
+
+type Purpose = JobSpec['id']
+
+/** Returns the text of each workflow for a cluster with these inputs. */
+export const renderWorkflows = (
+  settings: WorkflowSettings,
+  inputs: InputTexts,
+): Readonly<Record<Purpose, string>> => {
+  const { cluster, uses } = settings
+  const render = (purpose: Purpose, { about, on, jobs, group = purpose }: WorkflowSpec): string =>
+    [
+      ...[...about, ...howToPin(uses)].map((line) => `# ${line}`),
       `name: etcd ${cluster} ${purpose}`,
       'on:',
-      ...parts.on,
-      'permissions:',
-      '  contents: read # to check out the cluster file',
+      ...indented(on),
+      'permissions: {}',
       'concurrency:',
-      `  group: etcd-${cluster}/${purpose}${purpose === 'plan' ? '/${{ github.event.pull_request.number }}' : ''}`,
+      `  group: etcd-${cluster}/${group}`,
       '  cancel-in-progress: false',
       'jobs:',
-      ...parts.jobs,
+      ...indented(jobs.map((job) => renderJob(settings, inputs, job))),
       '',
-    ].join('\n'),
-  })
-  return [
-    workflow('deploy', {
-      about: [
-        'Creates a plan after each merge. If there are changes, a second job applies them, or fails if the plan is stale.',
-        "That job waits for the environment's required reviewers, if any. A pending approval blocks only this workflow.",
-      ],
-      on: ['  push:', ...filters, '  workflow_dispatch:'],
-      jobs: [
-        job({
-          id: 'plan',
-          minutes: 10,
-          lines: [
-            'outputs:',
-            '  kind: ${{ steps.etcd.outputs.plan-kind }}',
-            '  digest: ${{ steps.etcd.outputs.plan-digest }}',
-          ],
-        }),
-        job({
-          id: 'deploy',
-          minutes: 120,
-          lines: ['needs: plan', "if: needs.plan.outputs.kind != 'none'"],
-          inputs: { 'expect-plan': "${{ needs.plan.outputs.digest || 'missing' }}" },
-        }),
-      ],
-    }),
-    workflow('plan', {
-      about: [
-        'Shows the plan for a pull request in the job summary. Pull requests from forks are skipped.',
-        `GitHub runs this workflow from the default branch, with access to secrets, so never execute files in ${PROPOSED}/.`,
-      ],
-      on: [
-        '  pull_request_target: # zizmor: ignore[dangerous-triggers] runs no pull request code',
-        ...filters,
-      ],
-      jobs: [
-        job({
-          id: 'plan',
-          minutes: 10,
-          lines: ['if: github.event.pull_request.head.repo.full_name == github.repository'],
-          isForProposal: true,
-        }),
-      ],
-    }),
-    workflow('health', {
-      about: ['Runs a read-only health check every 15 minutes. GitHub may delay or skip scheduled runs.'],
-      on: scheduled('*/15 * * * *'),
-      jobs: [job({ id: 'health', minutes: 10 })],
-    }),
-    workflow('backup', {
-      about: [
-        'Takes and verifies a snapshot every night. The snapshot is stored on one of the cluster hosts.',
-        "To keep an off-site copy, see docs/backup.md in the action's repository.",
-      ],
-      on: scheduled('47 1 * * *'),
-      jobs: [job({ id: 'backup', minutes: 60 })],
-    }),
-  ]
+    ].join('\n')
+  // An input of the step would override the user's own limit in the cluster file.
+  const age = inputs['max-snapshot-age'] ? {} : { 'max-snapshot-age': MAX_SNAPSHOT_AGE }
+  return {
+    deploy: render('deploy', deployWorkflow(settings)),
+    plan: render('plan', planWorkflow(settings)),
+    health: render('health', scheduledWorkflow(settings, 'health', age)),
+    backup: render('backup', scheduledWorkflow(settings, 'backup', {})),
+  }
+}
+
+export const workflowFiles = (request: InitRequest, inputs: InputTexts): readonly NewFile[] => {
+  if (request.ci === 'none') return []
+  const paths = workflowPaths(request.workflowPath)
+  return Object.entries(renderWorkflows(request, inputs)).map(([purpose, text]) => ({
+    path: paths[purpose as Purpose],
+    text,
+    isPrivate: false,
+  }))
 }

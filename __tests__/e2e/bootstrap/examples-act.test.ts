@@ -1,160 +1,144 @@
 /** @module-tag long */
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
-import { ACT, type ActRepository, actRepository, type ActRun } from './act.js'
-import { addHealthLogin, exampleSettings, type ExampleSettings } from '../support/example-settings.js'
+import { approvalOf } from '../../workflows/recording-github.js'
+import { textOf } from '../../workflows/workflow.js'
+import {
+  describeOnAct,
+  pullRequestEvent,
+  type Repository,
+  repositoryOnAct,
+  type WorkflowRun,
+} from '../fleet/runner.js'
+import {
+  addHealthLogin,
+  clustersText,
+  exampleSettings,
+  type ExampleSettings,
+} from '../support/example-settings.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 
 const OLDER = '3.5.16'
 const HOSTS = [1, 2, 3]
+const COMMENTS = 'issues/5/comments'
+const EXAMPLES = ['deploy', 'deploy-reviewed', 'plan', 'health', 'health-without-root', 'backup-on-host']
 
-/** What is not shown: act knows no environments, so nobody approves, and it ignores concurrency groups. */
-const TITLE = 'the examples on nektos/act, a runner that is not ours'
+// docs/workflows.md lists what act cannot show.
+describeOnAct('the examples on nektos/act', () => {
+  let lab: Lab
+  let repository: Repository
+  let older: ExampleSettings
+  let newer: ExampleSettings
 
-// On GitHub it can be had, so that there it is missed.
-describe.skipIf('missing' in ACT && process.env['GITHUB_ACTIONS'] !== 'true')(
-  'missing' in ACT ? `${TITLE} (skipped: ${ACT.missing})` : TITLE,
-  () => {
-    let lab: Lab
-    let repository: ActRepository
-    let settings: ExampleSettings
+  beforeAll(async () => {
+    lab = await e2eLab()
+    await resetHosts(lab, HOSTS)
+    repository = await repositoryOnAct()
+    for (const name of EXAMPLES)
+      await repository.write({ [`.github/workflows/${name}.yml`]: textOf(`docs/examples/${name}.yml`) })
+    older = await exampleSettings(lab, HOSTS, OLDER)
+    newer = await exampleSettings(lab, HOSTS, VERSION)
+  })
 
-    beforeAll(async () => {
-      lab = await e2eLab()
-      await resetHosts(lab)
-      repository = await actRepository()
-      settings = await exampleSettings(lab, HOSTS, OLDER)
+  afterAll(() => repository.remove())
+
+  const commit = (branch: string, settings: ExampleSettings, more = {}): Promise<string> =>
+    repository.commit(branch, {
+      'etcd-clusters.yml': clustersText({ ...settings, described: { ...settings.described, ...more } }),
     })
 
-    afterAll(() => repository.remove())
+  /** Runs an example, and checks its result and what it wrote to GitHub. */
+  const run = async (
+    name: string,
+    event: string,
+    { passed = true, writes = [] as readonly string[], payload = {} } = {},
+  ): Promise<WorkflowRun> => {
+    const result = await repository.run(`.github/workflows/${name}.yml`, event, payload, older.secrets)
+    expect({ passed: result.passed, writes: repository.github.takeWrites() }, result.log).toEqual({
+      passed,
+      writes,
+    })
+    return result
+  }
 
-    /** No line of a secret is in the log, whichever step wrote it. */
-    const keepsSecrets = ({ log }: ActRun): void => {
-      const lines = Object.entries(settings.secrets).flatMap(([name, text]) =>
-        name.endsWith('_CERT')
-          ? []
-          : text.split('\n').filter((line) => line !== '' && !line.startsWith('-----')),
-      )
-      expect(lines.length).toBeGreaterThan(10)
-      expect(lines.filter((line) => log.includes(line))).toEqual([])
-    }
+  /** Leaves the branch `topic` behind main, which has upgraded the cluster. */
+  const deployAndUpgrade = async (): Promise<void> => {
+    await commit('main', older)
+    const first = await run('deploy', 'push')
+    expect(first.summaryOf('deploy')).toMatch(/^#+ \S/)
+    expect(first.log).toContain('Success - Post your-org/etcd-deploy@v1')
+    repository.git('branch', 'topic')
+    await commit('main', newer)
+    expect((await run('deploy', 'push')).log).toContain(`from ${OLDER} to ${VERSION}`)
+  }
 
-    /** deploy.yml: three members, and the summary. */
-    const deployThree = async (): Promise<void> => {
-      const run = await repository.run('deploy', settings)
-      expect(run.passed, run.log).toBe(true)
-      expect(run.log).toMatch(/::set-output:: cluster-id=[0-9a-f]{10,16}/)
-      const endpoints = HOSTS.map((host) => `https://${lab.hosts[host - 1]!.address}:2379`)
-      for (const endpoint of endpoints)
-        expect(run.log).toContain(`${endpoint} is healthy: successfully committed proposal`)
-      // The summary page, and the post step that every runner owes us.
-      expect(run.log).toMatch(/Summary - #+ \S/)
-      expect(run.log).toContain('Success - Post your-org/etcd-deploy@v1')
-      keepsSecrets(run)
-    }
+  /** Pushes to the pull request, and returns its head commit. */
+  const push = async (count: string, write: string): Promise<string> => {
+    const head = await commit('topic', older, { 'etcd-args': `--snapshot-count=${count}` })
+    await run('plan', 'pull_request_target', { payload: pullRequestEvent(head), writes: [write] })
+    const bodies = repository.github.get(COMMENTS).map(({ body }) => body)
+    expect(bodies).toEqual([expect.stringContaining(`--snapshot-count=${count}`)])
+    expect(bodies[0]).not.toContain(OLDER)
+    return head
+  }
 
-    /** health.yml: one issue, opened by the first bad check, closed by the next good one. */
-    const watchHealth = async (): Promise<void> => {
-      const check = async (
-        more: Readonly<Record<string, string>> = {},
-      ): Promise<ActRun & { calls: readonly string[] }> => {
-        const run = await repository.run('health', {
-          ...settings,
-          described: { ...settings.described, ...more },
-        })
-        keepsSecrets(run)
-        return { ...run, calls: await repository.ghCalls() }
-      }
-      await addHealthLogin(lab, HOSTS)
-      // What is known to be bad need not be waited for.
-      const impatient = { 'health-timeout': '1s' }
-      expect(await check()).toMatchObject({ passed: true, calls: ['issue list'] })
-
-      await lab.on(3, 'systemctl stop etcd')
-      const bad = await check(impatient)
-      expect(bad).toMatchObject({ passed: false, calls: ['issue list', 'issue create'] })
-      const failure = /::set-output:: failure=(.+)/.exec(bad.log)?.[1] ?? ''
-      expect(failure).toContain(`on ${lab.hosts[2]!.address}) is unhealthy`)
-      expect(await repository.issueText()).toBe(
-        `${failure}\n\nhttps://github.com/octo/cluster/actions/runs/1`,
-      )
-      // The same once more is no news; another reason is.
-      expect(await check(impatient)).toMatchObject({ passed: false, calls: ['issue list', 'issue view'] })
-      await lab.on(2, 'systemctl stop etcd')
-      expect(await check(impatient)).toMatchObject({
-        passed: false,
-        calls: ['issue list', 'issue view', 'issue comment'],
-      })
-
-      for (const host of [2, 3]) await lab.on(host, 'systemctl start --no-block etcd')
-      expect(await check()).toMatchObject({ passed: true, calls: ['issue list', 'issue close'] })
-      expect(await repository.issueText()).toContain('Healthy again')
-    }
-
-    /** deploy.yml with a newer release: the second job does what the first one showed; once more there is nothing to approve. */
-    const upgrade = async (): Promise<void> => {
-      const newer = await exampleSettings(lab, HOSTS, VERSION)
-      const run = await repository.run('deploy', newer)
-      expect(run.passed, run.log).toBe(true)
-      const digest = /::set-output:: plan-digest=([0-9a-f]{64})/.exec(run.log)?.[1]
-      expect(run.log.split(`plan digest: ${digest}`)).toHaveLength(3)
-      expect(run.log).toContain(`from ${OLDER} to ${VERSION}`)
-      keepsSecrets(run)
-
-      const again = await repository.run('deploy', newer)
-      expect(again.passed, again.log).toBe(true)
-      expect(again.log).toContain('[etcd production deploy/plan]')
-      expect(again.log).not.toContain('[etcd production deploy/deploy]')
-    }
-
-    /** renovate.yml: a pull request shows the plan in one comment, and its merge does that plan or nothing. */
-    const renovate = async (): Promise<void> => {
-      let newer = await exampleSettings(lab, HOSTS, OLDER)
-      const proposed = (fork = 'octo/cluster'): Promise<ActRun> =>
-        repository.run(
-          'renovate',
-          newer,
-          {},
-          {
-            name: 'pull_request_target',
-            payload: { pull_request: { number: 5, head: { sha: 'abc', repo: { full_name: fork } } } },
-          },
-        )
-      const merged = (): Promise<ActRun> =>
-        repository.run('renovate', newer, {}, { name: 'push', payload: {} })
-      expect((await merged()).log).toContain('No approved plan was found for this commit.')
-
-      expect((await proposed('somebody/cluster')).log).not.toContain('Plan the change')
-      for (const version of [OLDER, VERSION]) {
-        newer = await exampleSettings(lab, HOSTS, version)
-        const run = await proposed()
-        expect(run.passed, run.log).toBe(true)
-        keepsSecrets(run)
-      }
-      const [, comment, ...others] = await repository.comments()
-      expect(others).toEqual([])
-      expect(comment?.body).toMatch(/^## ✅ etcd plan: /)
-      expect(comment?.body).toMatch(/<!-- etcd-production-plan:[0-9a-f]{64} -->$/)
-
-      const done = await merged()
-      expect(done.passed, done.log).toBe(true)
-      keepsSecrets(done)
-      // What is on the hosts is another cluster than the one that was planned for.
-      newer = await exampleSettings(lab, HOSTS, OLDER)
-      const other = await merged()
-      expect([other.passed, other.log.includes('expect-plan')]).toEqual([false, true])
-    }
-
-    // Each workflow goes on with the cluster and the repository that the one before has left.
-    it(
-      'deploy, health, upgrade and renovate take one cluster through its life',
-      { timeout: 3_600_000 },
-      async () => {
-        await deployThree()
-        await watchHealth()
-        await upgrade()
-        await renovate()
-      },
+  const merge = async (head: string): Promise<void> => {
+    const { git, github } = repository
+    git('merge', '--no-edit', 'topic')
+    github.set({
+      [`commits/${git('rev-parse', 'HEAD')}/pulls`]: [{ number: 5, merged_at: 'now', head: { sha: head } }],
+      'collaborators/maintainer/permission': { permission: 'write' },
+    })
+    expect((await run('deploy-reviewed', 'push', { passed: false })).log).toContain(
+      'Nobody with write access approved #5',
     )
-  },
-)
+    github.set({ 'pulls/5/reviews': [approvalOf(head)] })
+    await run('deploy-reviewed', 'push')
+    for (const host of HOSTS)
+      expect(await lab.on(host, 'systemctl cat etcd')).toContain('--snapshot-count=30000')
+    expect(await lab.on(1, '/usr/local/bin/etcd --version')).toContain(VERSION)
+  }
+
+  const updateOf = (issue: number): readonly string[] => [
+    `POST issues/${issue}/comments`,
+    `PATCH issues/${issue}`,
+  ]
+
+  const missBackup = async (): Promise<void> => {
+    // The upgrade took a snapshot.
+    for (const host of HOSTS) await lab.on(host, 'rm -rf /var/backups/etcd')
+    await run('health', 'schedule', { passed: false, writes: ['POST issues'] })
+    expect(repository.github.get('issues')[0]?.body).toContain('no recent snapshot')
+    await run('backup-on-host', 'schedule')
+    await run('health', 'schedule', { writes: updateOf(1) })
+  }
+
+  const failAndRecover = async (): Promise<void> => {
+    await commit('main', newer, { 'health-timeout': '1s' })
+    await lab.on(3, 'systemctl stop etcd')
+    await run('health', 'schedule', { passed: false, writes: ['POST issues'] })
+    expect(repository.github.get('issues')[1]?.body).toContain(lab.hosts[2]!.address)
+    await run('health', 'schedule', { passed: false, writes: [] })
+    await lab.on(2, 'systemctl stop etcd')
+    await run('health', 'schedule', { passed: false, writes: updateOf(2) })
+
+    await commit('main', newer)
+    for (const host of [2, 3]) await lab.on(host, 'systemctl start --no-block etcd')
+    await run('health', 'schedule', { writes: updateOf(2) })
+    expect(repository.github.get('issues').map(({ state }) => state)).toEqual(['closed', 'closed'])
+  }
+
+  it(
+    'plan and merge a pull request that is behind main, then report a missed backup and an outage',
+    { timeout: 3_600_000 },
+    async () => {
+      await deployAndUpgrade()
+      await push('20000', `POST ${COMMENTS}`)
+      await merge(await push('30000', `PATCH ${COMMENTS}/1`))
+      await missBackup()
+      await failAndRecover()
+      await addHealthLogin(lab, HOSTS)
+      await run('health-without-root', 'schedule')
+    },
+  )
+})

@@ -24,12 +24,12 @@ const AGE_KEY = 'age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p'
 const ONE_JOB = [
   ['plan', 'plan', 'false'],
   ['nightly', 'deploy', 'false'],
-  ['health', 'health', 'false'],
+  ['health-without-root', 'health', 'false'],
   ['defrag', 'defrag', 'false'],
   ['backup', 'backup', 'false'],
 ] as const
 /** Examples with the jobs `plan` and `deploy`. */
-const WITH_APPROVAL = ['deploy', 'renovate']
+const WITH_APPROVAL = ['deploy', 'deploy-reviewed']
 
 describe('the examples, with the inputs that they give the action', () => {
   let lab: Lab
@@ -74,6 +74,8 @@ describe('the examples, with the inputs that they give the action', () => {
       )
     const tested = [
       ...ONE_JOB.map(([name, id]) => `${name} ${id}`),
+      'health health',
+      'backup-on-host backup',
       // examples-restore.test.ts runs these.
       ...['s3', 'gcs', 'azure'].flatMap((name) => [`${name} backup`, `${name} restore`]),
       'restore plan',
@@ -93,6 +95,12 @@ describe('the examples, with the inputs that they give the action', () => {
     const done = await runJob(jobOf(name, job), { version: OLDER, more })
     expect(done.outputs, shownLog(done)).toMatchObject({ failure: '', changed })
     expect(done.exitCode).toBe(0)
+  })
+
+  it('health: passes after backup-on-host', async () => {
+    const backup = await runJob(jobOf('backup-on-host', 'backup'), { version: OLDER })
+    expect(backup.exitCode, shownLog(backup)).toBe(0)
+    passed(await runJob(jobOf('health', 'health'), { version: OLDER }))
   })
 
   it.each(WITH_APPROVAL)('%s: has nothing to approve for the release that runs', async (name) => {

@@ -11,7 +11,7 @@ import { KEPT_INPUTS } from '../../../src/cluster/desired.js'
 import { quote } from '../../../src/ssh/shell.js'
 import { textOf } from '../../docs/pages.js'
 import { describedInputs } from '../../workflows/described.js'
-import { inputsOf, namesUsed, ourSteps, type Workflow } from '../../workflows/workflow.js'
+import { environmentOf, inputsOf, namesUsed, ourSteps, type Workflow } from '../../workflows/workflow.js'
 import { adopt } from '../support/adopted.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { passed, shownLog } from '../support/shape.js'
@@ -83,8 +83,8 @@ const init = (flags: Readonly<Record<string, string>>, answers?: [question: stri
 const runJob = (file: string, id: string, more = {}) => {
   const workflow = parse(readFileSync(join(repository, '.github/workflows', file), 'utf8')) as Workflow
   const job = workflow.jobs[id]!
-  const stored = (name: string): string => readFileSync(join(env.STUB_GH, job.environment!, name), 'utf8')
-  const secrets = Object.fromEntries(namesUsed(job, 'secrets').map((name) => [name, stored(name)]))
+  const stored = (name: string): string => readFileSync(join(env.STUB_GH, environmentOf(job)!, name), 'utf8')
+  const secrets = Object.fromEntries(namesUsed(ourSteps(job), 'secrets').map((name) => [name, stored(name)]))
   return run({ ...inputsOf(ourSteps(job)[0]!, { ...secrets, ...more }), config })
 }
 
@@ -100,13 +100,14 @@ const initAgain = (cluster: string, hosts = addresses, more = {}) =>
 test('hides a passphrase, and ends at Ctrl-C', async () => {
   const flags = {
     cluster: 'a',
+    wave: '1',
     hosts: addresses[0]!,
     'ssh-user': 'root',
     'ssh-private-key': `@${lab.ssh.encryptedKeyFile}`,
   }
   const { code, log } = await init(flags, [
     ['Passphrase', `${lab.ssh.passphrase}\r`],
-    ['this action', '\x03'],
+    ['Workflows', '\x03'],
   ])
   expect(code, log).toBe(130)
   expect(log).not.toContain(lab.ssh.passphrase)
@@ -128,6 +129,7 @@ const setUpAtTerminal = async (): Promise<void> => {
     ['Addresses', `${addresses.map((address, index) => `${address} name=kv${index}`).join(', ')}\r`],
     ['SSH user', '\r'],
     ['private key', `${lab.ssh.keyFile}\r`],
+    ['Workflows', '\r'],
     ['this action', '\r'],
     ['runner', '\r'],
     ['Folder for keys', '~/my keys\r'],
@@ -154,9 +156,9 @@ const ensureSetUp = (): Promise<void> => (setUp ??= setUpAtTerminal())
 test('at a terminal, for blank hosts: its commands and its workflows end in a healthy cluster with a backup', async () => {
   await ensureSetUp()
   expect((await runJob('etcd-production-plan.yml', 'plan')).outputs['plan-kind']).toBe('none')
-  passed(await runJob('etcd-production-health.yml', 'health'))
   const backup = await runJob('etcd-production-backup.yml', 'backup')
   expect(backup.outputs['snapshot'], shownLog(backup)).toContain('/var/backups/etcd/')
+  passed(await runJob('etcd-production-health.yml', 'health'))
 })
 
 test('without a terminal, from addresses only: adds the inputs whose plan is empty', async () => {

@@ -1,13 +1,13 @@
 /** @module-tag long */
 import { execFile } from 'node:child_process'
-import { cp, readFile, writeFile } from 'node:fs/promises'
+import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect, it, onTestFinished } from 'vitest'
 import { parseDocument } from 'yaml'
 import { BUNDLE } from '../../../lab/runner.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
-import { describeOnAct, repositoryOnAct } from './runner.js'
+import { describeOnAct, pullRequestEvent, repositoryOnAct } from './runner.js'
 
 /** One member each, and each has a CA of its own. */
 const HOST_OF = { canary: 1, staging: 2, production: 3 } as const
@@ -69,12 +69,11 @@ describeOnAct('the workflows that init writes, on nektos/act', () => {
       file.setIn(['clusters', 'staging', 'etcd-args'], ['--snapshot-count=20000'])
       file.setIn(['clusters', 'staging', 'allow-downtime'], true)
       file.setIn(['clusters', 'canary', 'health-timeout'], '1s')
-      await cp(path, join(home, 'proposed'), { recursive: true })
-      await writeFile(join(home, 'proposed/etcd-clusters.yml'), String(file))
+      await repository.commit('main', {})
+      repository.git('branch', 'topic')
+      const head = await repository.commit('topic', { 'etcd-clusters.yml': String(file) })
       const propose = (from: string) =>
-        start('staging', '-plan', 'pull_request_target', {
-          pull_request: { number: 5, head: { sha: 'abc', repo: { full_name: from } } },
-        })
+        start('staging', '-plan', 'pull_request_target', pullRequestEvent(head, from))
       expect((await propose('somebody/clusters')).jobs).toEqual({})
       const proposed = await propose('octo/clusters')
       expect(proposed.jobs, proposed.log).toEqual({ plan: 'success' })
@@ -86,14 +85,20 @@ describeOnAct('the workflows that init writes, on nektos/act', () => {
       expect(merged.jobs, merged.log).toEqual({ plan: 'success', deploy: 'success' })
       expect(await isTuned()).toBe(true)
 
-      await lab.on(HOST_OF.canary, 'systemctl stop etcd')
-      const checks = []
-      for (const name of NAMES) checks.push((await start(name, '-health', 'schedule')).jobs['health'])
-      expect(checks).toEqual(['failure', 'success', 'success'])
-
       const backup = await start('production', '-backup', 'schedule')
       expect(backup.jobs, backup.log).toEqual({ backup: 'success' })
       expect(await lab.on(HOST_OF.production, 'ls /var/backups/etcd')).toMatch(/\.db$/m)
+
+      // staging has no backup, and the success of production closes neither issue.
+      await lab.on(HOST_OF.staging, 'rm -rf /var/backups/etcd')
+      await lab.on(HOST_OF.canary, 'systemctl stop etcd')
+      const checks = []
+      for (const name of NAMES) checks.push((await start(name, '-health', 'schedule')).jobs['health'])
+      expect(checks).toEqual(['failure', 'failure', 'success'])
+      expect(repository.github.get('issues').map(({ title, state }) => state ?? title)).toEqual([
+        'etcd canary health check failed',
+        'etcd staging health check failed',
+      ])
     },
   )
 })

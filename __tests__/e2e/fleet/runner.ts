@@ -1,12 +1,14 @@
-import { execFile, spawnSync } from 'node:child_process'
+import { execFile } from 'node:child_process'
 import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { describe, expect } from 'vitest'
 import { stringify } from 'yaml'
+import { gitIn, recordingGitHub } from '../../workflows/recording-github.js'
 import { OUR_ACTION, pathOf, textOf } from '../../workflows/workflow.js'
-import { ACT } from '../bootstrap/act.js'
+import { findTool } from '../support/tools.js'
 
+const ACT = findTool('act')
 const FLEET = '.github/workflows/fleet.yml'
 
 /**
@@ -16,11 +18,14 @@ const FLEET = '.github/workflows/fleet.yml'
 const STAND_INS: Readonly<Record<string, { inputs: readonly string[]; script: string }>> = {
   // act checks out the repository by itself, and calls this only for another repository or commit.
   checkout: {
-    inputs: ['path'],
+    inputs: ['path', 'ref', 'fetch-depth'],
     script: `
-      from=$HOME/proposed
-      [ "$IN_path" != .etcd-deploy ] || from=$HOME/action
-      mkdir -p "$IN_path" && cp -R "$from/." "$IN_path"`,
+      if [ "$IN_path" = .etcd-deploy ]; then
+        mkdir -p "$IN_path" && cp -R "$HOME/action/." "$IN_path"
+      else
+        [ "$IN_fetch_depth" = 0 ] || depth=--depth=1
+        git clone --quiet $depth --branch "$IN_ref" "file://$HOME/repository" .
+      fi`,
   },
   'upload-artifact': {
     inputs: ['name', 'path'],
@@ -55,9 +60,13 @@ type Secrets = Readonly<Record<string, string>>
 /** A user's repository, whose workflows act runs on this machine. */
 export interface Repository {
   readonly path: string
-  /** The user's home folder, with `artifacts` of the last run and the files that a pull request has `proposed`. */
+  /** The user's home folder, with `artifacts` of the last run. */
   readonly home: string
   write(files: Readonly<Record<string, string>>): Promise<void>
+  readonly git: ReturnType<typeof gitIn>
+  readonly github: ReturnType<typeof recordingGitHub>
+  /** Commits the work tree with these files to an existing branch, goes back to main, and returns the SHA. */
+  commit(branch: string, files: Readonly<Record<string, string>>): Promise<string>
   /** act knows no environments, so every job gets all of `secrets`. */
   run(workflow: string, event: string, payload: object, secrets: Secrets): Promise<WorkflowRun>
   remove(): Promise<void>
@@ -68,6 +77,14 @@ export const describeOnAct = (title: string, tests: () => void): void => {
   const isSkipped = 'missing' in ACT && process.env['GITHUB_ACTIONS'] !== 'true'
   describe.skipIf(isSkipped)('missing' in ACT ? `${title} (skipped: ${ACT.missing})` : title, tests)
 }
+
+export const pullRequestEvent = (sha: string, from = 'octo/clusters'): object => ({
+  repository: { default_branch: 'main' },
+  pull_request: { number: 5, base: { ref: 'main' }, head: { sha, repo: { full_name: from } } },
+})
+
+/** act ignores environments, and its schema lacks this key: https://github.com/nektos/act/issues/6086 */
+const withoutDeploymentKey = (workflow: string): string => workflow.replace(/^ +deployment: false\n/gm, '')
 
 /** A line of act's log as JSON. */
 interface Logged {
@@ -95,32 +112,41 @@ export const repositoryOnAct = async (): Promise<Repository> => {
     // Without a settings file of its own act asks which image to use.
     '.actrc': '',
     'action/action.yml': textOf('action.yml'),
-    [`action/${FLEET}`]: textOf(FLEET),
+    [`action/${FLEET}`]: withoutDeploymentKey(textOf(FLEET)),
     ...Object.fromEntries(Object.keys(STAND_INS).map((name) => [`${name}/action.yml`, standInFor(name)])),
   })
   await cp(process.env['E2E_DIST'] ?? pathOf('dist'), join(home, 'action/dist'), { recursive: true })
   await mkdir(path)
-  for (const command of [
-    'init --quiet --initial-branch main',
-    'remote add origin https://github.com/octo/clusters.git',
-    'commit --quiet --allow-empty --message first',
-  ])
-    spawnSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.org', ...command.split(' ')], {
-      cwd: path,
-    })
+  const git = gitIn(path)
+  git('init', '--initial-branch', 'main')
+  git('remote', 'add', 'origin', 'https://github.com/octo/clusters.git')
+  git('commit', '--allow-empty', '--message', 'first')
+  const github = recordingGitHub(join(home, 'github'))
   return {
     path,
     home,
+    git,
+    github,
+    commit: async (branch, files) => {
+      git('switch', branch)
+      await writeBelow(path, files)
+      git('add', '--all')
+      git('commit', '--message', 'change')
+      git('switch', 'main')
+      return git('rev-parse', branch)
+    },
     write: (files) => writeBelow(path, files),
     remove: () => rm(home, { recursive: true, force: true }),
     run: async (workflow, event, payload, secrets) => {
       await rm(join(home, 'artifacts'), { recursive: true, force: true })
       await mkdir(join(home, 'artifacts'))
+      const text = await readFile(join(path, workflow), 'utf8')
       await writeBelow(home, {
+        'workflow.yml': withoutDeploymentKey(text),
         'secrets.yml': stringify({ ...secrets, GITHUB_TOKEN: 'a token' }),
         'event.json': JSON.stringify(payload),
       })
-      const texts = textOf(FLEET) + (await readFile(join(path, workflow), 'utf8'))
+      const texts = textOf(FLEET) + text
       const foreign = new Set(texts.match(/(?<=uses: actions\/)\S+/g))
       const folders = [
         `${OUR_ACTION}=${join(home, 'action')}`,
@@ -128,7 +154,7 @@ export const repositoryOnAct = async (): Promise<Repository> => {
       ]
       const argv = [
         event,
-        `--workflows=${workflow}`,
+        `--workflows=${join(home, 'workflow.yml')}`,
         '--platform=self-hosted=-self-hosted',
         ...folders.map((folder) => `--local-repository=${folder}`),
         `--secret-file=${join(home, 'secrets.yml')}`,
@@ -139,7 +165,7 @@ export const repositoryOnAct = async (): Promise<Repository> => {
         '--container-daemon-socket=-',
       ]
       const env = {
-        PATH: process.env['PATH'],
+        ...github.env,
         HOME: home,
         ACT_DISABLE_VERSION_CHECK: '1',
       }
@@ -160,7 +186,9 @@ export const repositoryOnAct = async (): Promise<Repository> => {
 
 const standInFor = (name: string): string => {
   const { inputs, script } = STAND_INS[name]!
-  const env = Object.fromEntries(inputs.map((input) => [`IN_${input}`, `\${{ inputs.${input} }}`]))
+  const env = Object.fromEntries(
+    inputs.map((input) => [`IN_${input.replace('-', '_')}`, `\${{ inputs.${input} }}`]),
+  )
   return stringify({
     name,
     description: 'A stand-in',

@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { run, type RunResult } from '../../../lab/runner.js'
 import {
+  environmentOf,
   type Context,
   filledIn,
   inputsOf,
@@ -24,7 +25,7 @@ export interface JobResult {
 export const secretsOf = (job: Job, github: string): Context =>
   Object.fromEntries(
     namesUsed(job, 'secrets').map((name) => {
-      const inEnvironment = join(github, job.environment ?? '', name)
+      const inEnvironment = join(github, environmentOf(job) ?? '', name)
       const path = existsSync(inEnvironment) ? inEnvironment : join(github, '.repository', name)
       return [name, readFileSync(path, 'utf8')]
     }),

@@ -1,0 +1,114 @@
+/** The questions of `init` about how a cluster is deployed: its workflows and its wave. */
+import { type CommandLine, INIT_FLAGS } from '../command-line/words.js'
+import { Failure } from '../failure.js'
+import { type DescribedCluster, MAX_WAVE } from '../inputs/clusters-file.js'
+import type { InitRequest } from './decisions.js'
+import { askQuestion, type Dialog } from './dialog.js'
+import { hasOnlyOtherRemotes } from './repository.js'
+
+const CI_CHOICES: Readonly<Record<InitRequest['ci'], string>> = {
+  github: "an environment's required reviewers approve each deploy",
+  'github-review': 'a pull request review approves it (needs no GitHub Enterprise)',
+  none: 'no workflows; you deploy with the CLI',
+}
+
+const askCi = async (given: string | undefined, dialog: Dialog): Promise<InitRequest['ci']> => {
+  if (given === undefined && dialog.prompt) {
+    const choices = Object.entries(CI_CHOICES).map(([name, meaning]) => `  ${name.padEnd(15)}${meaning}`)
+    dialog.print(
+      ['init can write workflows to plan, deploy, check health and back up:', ...choices].join('\n'),
+    )
+  }
+  const check = (answer: string): void => {
+    if (!Object.hasOwn(CI_CHOICES, answer))
+      throw new Failure({ what: 'ci must be github, github-review or none' })
+  }
+  const question = { text: 'Workflows', given, suggested: INIT_FLAGS.ci.default, check }
+  return (await askQuestion(dialog, question)) as InitRequest['ci']
+}
+
+/** Asks which workflows to write and how their jobs run, unless flags answer that. Throws Failure. */
+export const askJobSettings = async (
+  { flags }: CommandLine,
+  { cluster, root }: Pick<InitRequest, 'cluster' | 'root'>,
+  dialog: Dialog,
+): Promise<Pick<InitRequest, 'ci' | 'server' | 'uses' | 'runsOn' | 'environment'>> => {
+  const ci = await askCi(flags.get('ci')?.at(-1), dialog)
+  const askFor = (
+    flag: keyof typeof INIT_FLAGS,
+    text: string,
+    pattern: RegExp,
+    form: string,
+  ): Promise<string> =>
+    askQuestion(ci === 'none' ? { ...dialog, prompt: undefined } : dialog, {
+      text,
+      given: flags.get(flag)?.at(-1) ?? (flag === 'environment' ? `etcd-${cluster}` : undefined),
+      suggested: INIT_FLAGS[flag].default,
+      check: (answer) => {
+        if (!pattern.test(answer)) throw new Failure({ what: `${flag} must be ${form}` })
+      },
+    })
+  const uses = await askFor(
+    'uses',
+    'Repository and version of this action',
+    /^(?:[\w.:-]+\/[\w./:-]+@[\w./-]+|\.\/[\w./-]*)$/,
+    'OWNER/REPO@REF',
+  )
+  // GitHub does not accept a URL in `uses`.
+  const server = uses.includes('://') ? 'gitea' : hasOnlyOtherRemotes(root) ? 'enterprise' : 'github.com'
+  if (server === 'gitea' && ci === 'github-review')
+    throw new Failure({
+      what: 'approval by pull request review is not available on Gitea or Forgejo',
+      next: 'use --ci github',
+    })
+  return {
+    ci,
+    server,
+    uses,
+    runsOn: await askFor(
+      'runs-on',
+      'Label of a runner that reaches the hosts',
+      /^\w[\w.-]*(?:, *\w[\w.-]*)*$/,
+      'a label of letters, digits, dots and dashes, or several with commas',
+    ),
+    environment: await askFor(
+      'environment',
+      'GitHub environment for the secrets',
+      /^\w[\w.-]*$/,
+      'one word of letters, digits, dots and dashes',
+    ),
+  }
+}
+
+/** .github/workflows/fleet.yml refuses to deploy a file with more waves. */
+const FLEET_WAVES = 5
+
+/** Asks for the new cluster's wave. Returns undefined for the first cluster, unless `--wave` is given. */
+export const askWave = async (
+  { flags }: CommandLine,
+  others: readonly DescribedCluster[],
+  dialog: Dialog,
+): Promise<number | undefined> => {
+  const given = flags.get('wave')?.at(-1)
+  if (given === undefined && others.length === 0) return undefined
+  const waves = [...new Set(others.map(({ wave }) => wave))].sort((a, b) => a - b)
+  if (given === undefined && dialog.prompt) {
+    dialog.print('deploy --all starts with the lowest wave, and changes the clusters of a wave')
+    dialog.print('at the same time. You can reorder the waves in the cluster file later.')
+    for (const wave of waves)
+      dialog.print(
+        `  wave ${wave}: ${others.flatMap((one) => (one.wave === wave ? one.name : [])).join(', ')}`,
+      )
+  }
+  const next = (waves.at(-1) ?? 0) + (waves.length < FLEET_WAVES ? 1 : 0)
+  const answer = await askQuestion(dialog, {
+    text: 'Wave of this cluster',
+    given,
+    suggested: String(Math.min(next, MAX_WAVE)),
+    check: (text) => {
+      if (!/^[1-9]\d*$/.test(text) || Number(text) > MAX_WAVE)
+        throw new Failure({ what: `wave must be a whole number from 1 to ${MAX_WAVE}` })
+    },
+  })
+  return Number(answer)
+}
