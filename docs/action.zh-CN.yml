@@ -38,7 +38,7 @@ inputs:
   hosts: >-
     集群成员，每行一个：`ADDRESS [name=NAME] [ssh=[USER@]HOST[:PORT]] [listen=IP[+IP…]] [peer=ADDRESS] [leave]`。ADDRESS 是 etcd 监听并对外通告（advertise）的地址（IPv4、IPv6
     或域名）。NAME 默认为 `etcd-ADDRESS`。只有 SSH 的地址、用户或端口不同时才需要 `ssh=`。`listen=` 指定 etcd 改在哪些地址上监听客户端（如位于 NAT 之后），`peer=` 指定供其他成员使用的地址；不写时成员保持现状。对运行中的集群，新增一行即增加一个成员；行尾写 `leave`
-    则移除该成员，并停止该主机上的 etcd。`#` 之后是注释。
+    则移除该成员，并停止该主机上的 etcd。`#` 之后是注释。也可以是 INI 或 YAML 格式的 Ansible inventory，此时使用其中的 `etcd` 组。
   endpoints: >-
     仅用于不经 SSH 的 `health`、`status` 和 `backup`，代替 `hosts`：客户端 URL，如 `https://192.168.1.1:2379`，每行一个，由 runner 使用
     `ca-cert`、`client-cert` 和 `client-key` 直接访问。

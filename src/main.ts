@@ -189,7 +189,7 @@ const runOperation = async (job: Job, { yes }: CommandLine) => {
 
 /** Parses the inputs, and logs warnings and any fallback known_hosts. Throws Failure with all problems. */
 const readJobInputs = ({ system, source, startedAt, ci, onlyPlans }: Job, keyring?: Keyring): Inputs => {
-  if (system !== 'github') for (const warning of source.warnings) ci.warning(warning)
+  for (const warning of system === 'github' ? source.inventoryWarnings : source.warnings) ci.warning(warning)
   // Without its cluster, every input that the file was to give would be reported as missing.
   if (source.file && !source.cluster) throw inputFailure(source.problems)
   const inputs = readInputs(source.read, process.env, startedAt, {

@@ -58,7 +58,8 @@ spec:
         advertises. NAME defaults to `etcd-ADDRESS`. Use `ssh=` if SSH needs a different address, user or port.
         `listen=` overrides the client listen addresses, for example behind NAT, and `peer=` sets a separate address for
         peer traffic. An existing member keeps both settings if you omit them. Add a line to add a member to a running
-        cluster. Append `leave` to remove a member and stop etcd on its host. `#` starts a comment."
+        cluster. Append `leave` to remove a member and stop etcd on its host. `#` starts a comment. Also accepts an
+        Ansible inventory in INI or YAML format, and uses its group `etcd`."
       default: ""
     endpoints:
       description: Client URLs such as `https://192.168.1.1:2379`, one per line. Set them instead of `hosts` to run `health`,

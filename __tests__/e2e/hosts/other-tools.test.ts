@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
 import { adopt, type Adopted } from '../support/adopted.js'
+import { initFor } from '../support/init.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { passed, shownLog } from '../support/shape.js'
 import { systemdOf, TOOLS_OF_CENTOS_7, TOOLS_OF_UUTILS } from './stand-ins.js'
@@ -23,6 +24,21 @@ describe("kubeasz's cluster with the tools of CentOS 7", { timeout: 400_000 }, (
     cluster = await adopt(lab, 'kubeasz', HOSTS)
     await Promise.all(HOSTS.map((host) => lab.on(host, TOOLS_OF_CENTOS_7 + systemdOf(219))))
     await cluster.etcdctl('put', 'key', 'kept')
+  })
+
+  test('is matched by its Ansible inventory, whose password is never shown', async () => {
+    const addresses = HOSTS.map((host) => lab.hosts[host - 1]!.address)
+    const hosts = [
+      '[etcd:children]\nkube_master\n[kube_master]',
+      ...addresses,
+      '[all:vars]\ncluster_dir="{{ base_dir }}/clusters/a"\nansible_become_pass=hunter2',
+    ].join('\n')
+    const planned = await cluster.succeed('plan', { hosts })
+    expect(planned.outputs['plan-kind']).toBe('none')
+    expect(shownLog(planned)).toContain('sets ansible_become_pass, which is ignored')
+    const written = await initFor(lab, hosts)
+    expect(written.file).toContain(cluster.clusterId)
+    expect(JSON.stringify([planned, written])).not.toContain('hunter2')
   })
 
   test('is checked, backed up, restored and upgraded', { tags: ['long'] }, async () => {
