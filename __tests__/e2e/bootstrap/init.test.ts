@@ -188,6 +188,16 @@ test('lets no default of the file change a running cluster', async () => {
   expect(describedInputs(other)).toMatchObject({ version: VERSION, 'data-dir': '', soak: '9s' })
 })
 
+test('gives a second cluster on the same hosts its own directories', async () => {
+  await ensureSetUp()
+  const other = join(repository, 'events.yml')
+  const second = { 'service-name': 'etcd-events', 'client-port': '2479', 'peer-port': '2480' }
+  const { code, log } = await initAgain('events', addresses, { ...second, config: other, version: VERSION })
+  expect(code, log).toBe(0)
+  expect(describedInputs(other)).toMatchObject(second)
+  expect(readFileSync(other, 'utf8')).not.toMatch(/bin-dir|ca-dir/)
+})
+
 test('writes nothing if a deploy would be refused', async () => {
   await ensureSetUp()
   const { code, log } = await initAgain('part', addresses.slice(0, 1))
