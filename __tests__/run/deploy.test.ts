@@ -116,7 +116,7 @@ describe('decide, on a way over several minors', () => {
       service: { ...host.service, unitFileState: 'disabled' },
     }))
     expect(() => decideNextStep(run, { ...all('3.5.33'), hosts: disabled }, done)).toThrow(
-      /not in the plan that expect-plan names.*every member runs etcd 3\.5\.33; nothing was changed since/,
+      /not in the plan approved by expect-plan.*every member runs etcd 3\.5\.33; nothing was changed since/,
     )
   })
 

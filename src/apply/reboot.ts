@@ -46,7 +46,7 @@ export const rebootAndWait = async (site: Site, reboot: Reboot): Promise<void> =
       await site.reconnect?.()
       return readBootState(site)
     })
-    if (state.bootId === bootId) return 'it has not gone down: its boot ID is the same'
+    if (state.bootId === bootId) return 'it has not rebooted: its boot ID is the same'
     await lockAgain(locks, signal)
     return state.isBooting ? 'it is still booting, and etcd does not serve yet' : undefined
   }
@@ -70,7 +70,7 @@ export const rebootAndWait = async (site: Site, reboot: Reboot): Promise<void> =
   throw new Failure({
     what: 'it is not back',
     why: `it is not back after ${formatAge(timeoutMs)} (${missing})`,
-    next: 'look at its console, and raise reboot-timeout if it only needs longer; wait until its member is healthy, then run again',
+    next: 'check its console, and raise reboot-timeout if it only needs longer; wait until its member is healthy, then run again',
     kinds: ['host-not-back'],
   })
 }
@@ -94,7 +94,7 @@ const lockAgain = async (locks: readonly RunLock[], signal: AbortSignal): Promis
     if (!isHeldByOther(error)) throw error
     throw error.withFacts({
       why: `it is back, but another run has locked it first (${error.facts.why})`,
-      next: 'wait for that one, then run again',
+      next: 'wait for that run, then run again',
       kinds: ['lock-taken'],
     })
   }

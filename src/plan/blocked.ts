@@ -58,7 +58,7 @@ export const requireExpectedDigest = (
 /** Returns the failure of an approved run whose next step would do more than its plan showed. */
 export const unapprovedStepFailure = (differences: readonly string[], done: ReadyPlan): Failure =>
   new Failure({
-    what: 'the next step has changes that are not in the plan that expect-plan names',
+    what: 'the next step has changes that are not in the plan approved by expect-plan',
     state: describeStateBeforeStep(done),
     next: adviceToPlanAgain('deploy'),
     each: differences,
@@ -179,11 +179,11 @@ export const refusalOfClusterState = (
   const destroyed = firstDestroyedMember(observed.hosts)
   return destroyed?.clusterId === health.expectClusterId
     ? refuse(
-        `expect-cluster-id names cluster ${destroyed.clusterId}, which was destroyed`,
+        `expect-cluster-id is set to cluster ${destroyed.clusterId}, which was destroyed`,
         `run operation restore to bring it back, or leave expect-cluster-id out to bootstrap an empty cluster; unless it was deleted, its last data is in ${visibleLine(destroyed.dataDir)}/member.removed-${destroyed.clusterId}-*`,
       )
     : refuse(
-        `expect-cluster-id names cluster ${health.expectClusterId}, but ${there}`,
+        `expect-cluster-id is set to cluster ${health.expectClusterId}, but ${there}`,
         'leave expect-cluster-id out to bootstrap, or check hosts',
       )
 }

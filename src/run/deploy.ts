@@ -214,7 +214,7 @@ const lookUntilSettled = async (look: () => Promise<Look>): Promise<Look> => {
     last.observed,
     (seen) => planRun(last.run.inputs.desired, seen, { now }).plan.kind === 'blocked',
     async () => {
-      ci.info('the change of an earlier run is unconfirmed, and the obstacle may be temporary: looking again')
+      ci.info('the change of an earlier run is unconfirmed, and the obstacle may be temporary: checking again')
       await pause(LOOK_AGAIN_MS, signal)
       last = await look()
       return last.observed

@@ -75,14 +75,14 @@ describe.each<[string, FormName, string]>([
     async (operation) => {
       const refused = await cluster.refusal(operation)
       expect(kindsOf(refused)).toEqual(['authentication'])
-      expect(refused.failure).toMatch(/cannot be judged.*set etcd-user and etcd-password/s)
+      expect(refused.failure).toMatch(/cannot be checked.*set etcd-user and etcd-password/s)
       expect(refused.log).not.toMatch(/is unhealthy|with --client-cert-auth|waiting up to/)
     },
   )
 
   test.for(['health', 'plan'])('%s says that a password is wrong', async (operation) => {
     const { failure } = await cluster.refusal(operation, { ...LOGIN, 'etcd-password': 'another one' })
-    expect(failure).toMatch(/cannot be judged.*invalid user ID or password.*etcd-password its password/s)
+    expect(failure).toMatch(/cannot be checked.*invalid user ID or password.*etcd-password its password/s)
   })
 
   test('the first plan is empty, and the password is in no argument list, log or report', async () => {

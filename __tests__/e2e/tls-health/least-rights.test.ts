@@ -111,7 +111,7 @@ describe('health over SSH without root', () => {
     )
     const port = { ...second, 'metrics-urls': 'http://127.0.0.1:2382', ...HURRIED }
     const mute = failed(await health('plain', port))
-    expect(mute.failure).toMatch(/serves no metrics at http:\/\/127.0.0.1:2382.*cannot be judged/s)
+    expect(mute.failure).toMatch(/serves no metrics at http:\/\/127.0.0.1:2382.*cannot be checked/s)
     expect(mute.log).not.toContain('is unhealthy')
   })
 
@@ -146,7 +146,7 @@ describe('health over SSH without root', () => {
     await at.lab.on(2, `echo 'AllowTcpForwarding no' >${file}; ${SSHD_ANEW}`)
     const result = failed(await health('plain'))
     expect(kindsOf(result)).toEqual(['no-forwarding'])
-    expect(result.failure).toMatch(/cannot be judged.*AllowTcpForwarding/)
+    expect(result.failure).toMatch(/cannot be checked.*AllowTcpForwarding/)
     expect(shownLog(result)).not.toContain('unhealthy')
     await allow()
     passed(await health('plain'))

@@ -77,7 +77,7 @@ describe('a running cluster', () => {
     ['authentication failed, invalid user ID or password', { 0: restart }, 'etcd-password its password'],
   ])('cannot be judged, whatever is to do, if etcd says: %s', (said, changes, next) => {
     const plan = planOf(changed(changes, { refused: refusedWith(said) }), 'plan')
-    expect(plan.summary).toContain('cannot be judged')
+    expect(plan.summary).toContain('cannot be checked')
     expect(findingsOf(plan)).toMatchObject([{ kind: 'authentication', next: expect.stringContaining(next) }])
   })
 

@@ -237,7 +237,7 @@ describe('law 15', () => {
   it('an approved run stops before a step that differs, and names the difference', async () => {
     const { next } = await interfere(true, editUnit)
     expect(next).toThrow(
-      /not in the plan that expect-plan names.*etcd-10.0.0.1: .*--snapshot-count: 7 -> 50000/s,
+      /not in the plan approved by expect-plan.*etcd-10.0.0.1: .*--snapshot-count: 7 -> 50000/s,
     )
   })
 

@@ -80,7 +80,7 @@ const adviceOnFailedQuery = ({ kind, text }: HealthProblem, from: RuleInput['fro
 }
 
 const selfCheckProblems = (health: EndpointHealth): readonly HealthProblem[] => {
-  const state = isUnasked(health.error) ? 'cannot be judged' : 'is unhealthy'
+  const state = isUnasked(health.error) ? 'cannot be checked' : 'is unhealthy'
   return health.down ? [{ kind: 'down', text: `${describeEndpoint(health)} ${state}: ${health.error}` }] : []
 }
 

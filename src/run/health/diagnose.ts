@@ -170,7 +170,7 @@ export const diagnose = (asked: Run): Promise<void> =>
       throw new Failure({
         what: 'there is nothing to diagnose',
         why: 'no member answers, and no database could be read',
-        next: 'check hosts, and run operation: health, which says what brings the members back',
+        next: 'check hosts, and run operation: health, which shows how to recover the members',
         each: [
           ...members.map(({ name, why }) => `${name}: ${why || 'its service is not active'}`),
           ...unchecked,

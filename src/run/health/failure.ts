@@ -46,8 +46,20 @@ export const unhealthyFailure = (
     kinds: kindsOf(problems),
     member: memberToBlame(verdict),
   })
+  const [found, expected] = [verdict.clusterId, desired.health.expectClusterId]
+  if (found && expected && found !== expected) {
+    // Advice on repairs would be about a cluster that the user did not mean.
+    const others = problemTexts(distinctProblems(problems.filter(({ kind }) => kind !== 'cluster')))
+    return failure.withFacts({
+      what: `wrong cluster: found ${found}, expected ${expected}`,
+      why: others.join('; ') || undefined,
+      causes: others,
+      state: undefined,
+      next: `check ${desired.endpoints.length > 0 ? 'endpoints' : 'hosts'}, or correct expect-cluster-id`,
+    })
+  }
   return cannotBeJudged(verdict)
-    ? failure.withFacts({ what: CANNOT_BE_JUDGED, state: 'it may well serve its own clients' })
+    ? failure.withFacts({ what: CANNOT_BE_JUDGED, state: 'it may still serve its own clients' })
     : failure
 }
 

@@ -25,7 +25,7 @@ export const healthWithoutRoot = async (run: Run, sessions: readonly HostSession
   const refusals = sessions.map(({ whyNotRoot }) => errorSentence(whyNotRoot))
   requireNoNeedOfRoot(run, sites, refusals)
   for (const { member, whyNotRoot } of sessions)
-    run.ci.info(`${member}: ${whyNotRoot?.facts.what}, so only its metrics port is asked`)
+    run.ci.info(`${member}: ${whyNotRoot?.facts.what}, so only its metrics port is queried`)
   const collector = metricsPortCollector(run, sites, metricsUrl)
   run.progress.readings = { from: 'metrics', members: [] }
   try {
@@ -104,11 +104,11 @@ const failureByMetrics = (
   if (unasked.some(({ error }) => error !== NO_LISTENER)) {
     const isForbidden = unasked.some(({ error }) => error === NO_FORWARDING)
     return failure.withFacts({
-      what: 'the health of the cluster cannot be judged',
-      state: `${verdict.endpoints.length - unasked.length} of ${verdict.endpoints.length} members could be asked`,
+      what: 'the health of the cluster cannot be checked',
+      state: `${verdict.endpoints.length - unasked.length} of ${verdict.endpoints.length} members could be queried`,
       next: isForbidden
         ? `let the login forward to ${host} (AllowTcpForwarding and PermitOpen in sshd_config, port-forwarding and permitopen="${host}" in authorized_keys), or let it become root`
-        : 'look at the hosts named here: without root, a member can be asked only on its own host',
+        : 'check the hosts named here: without root, a member can be queried only on its own host',
       ...(isForbidden && { each: refusals }),
       kinds: [isForbidden ? 'no-forwarding' : 'down'],
     })
@@ -117,7 +117,7 @@ const failureByMetrics = (
   const advice = healthAdvice(verdict, { askedFrom: 'hosts' })
   return failure.withFacts({
     what: `the cluster is stopped, or serves no metrics at ${metricsUrl}`,
-    state: 'its health cannot be judged',
+    state: 'its health cannot be checked',
     next: `${advice}; if they run, set metrics-urls to the URL on 127.0.0.1 in their --listen-metrics-urls, add one by a deploy with metrics-urls: ${METRICS_URL}, or use a login that becomes root`,
     each: refusals,
   })
