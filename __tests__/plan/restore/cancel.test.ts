@@ -61,6 +61,19 @@ describe('cancel-restore', () => {
     expect([...new Set(findingsIn(planFor(hosts)).map((one) => one.kind))]).toEqual([kind]),
   )
 
+  it('needs setpriv or runuser only on the hosts where it works as the service user', () => {
+    const without = (host: Host, lacks = ['runuser', 'setpriv']) =>
+      w.but(host, { offers: { lacks, closed: [] } })
+    const refusal = [{ kind: 'program-missing', problem: expect.stringContaining('setpriv') as unknown }]
+    const hosts = [ASIDE, ASIDE, without(ASIDE)]
+    expect(findingsIn(planFor(hosts))).toMatchObject(refusal)
+    // The unit's user takes precedence over the input.
+    const layout = { ...w.desired.layout, serviceUser: 'root' }
+    expect(findingsIn(planFor(hosts, { cancelRestore: true, layout }))).toMatchObject(refusal)
+    for (const third of [without(ASIDE, ['setpriv']), without(OLD), without(recording(BLANK, 'begun'))])
+      expect(planFor([ASIDE, ASIDE, third]).kind).toBe('ready')
+  })
+
   describe('with another peer= than the restore', () => {
     const inSecondNetwork = (text: string): string => text.replace('10.0.0.', '10.9.0.')
     const members = w.members.map((one) => ({

@@ -2,15 +2,13 @@
  * Cancels a restore that an earlier run has left uncommitted. The records are removed last, so a run that
  * dies in between leaves the same work to the next one.
  */
-import type { Layout } from '../../cluster/desired.js'
-import type { HostObserved } from '../../cluster/observed-host.js'
 import { FINISH_COMMITTED_RESTORE, isRestoreUnfinished } from '../../cluster/restore-record.js'
-import { inputsFromUnit } from '../../etcd/read-unit.js'
 import { errorSentence, Failure } from '../../failure.js'
 import { putOldDataBack, readRestoreTraces } from '../../host/restore.js'
 import { serviceState } from '../../host/service.js'
 import { unprotectSnapshots } from '../../host/stored-snapshots.js'
-import { hostOf, layoutInUnit } from '../../plan/bootstrap/evidence.js'
+import { hostOf } from '../../plan/bootstrap/evidence.js'
+import { layoutOfRestore } from '../../plan/restore/cancel.js'
 import type { StageItems } from '../../plan/stage.js'
 import { pollEach } from '../../time/poll.js'
 import { type ApplyContext, awaitAll, type HostContext, itemsWithHosts, namesOfHosts } from '../context.js'
@@ -35,7 +33,10 @@ export const cancelRestore = async (
     const former = observed.unfinishedRestore ?? { suffix: '', wasRunning: false }
     return {
       ...host,
-      site: { ...host.site, layout: layoutOfRestore(context, observed) ?? host.site.layout },
+      site: {
+        ...host.site,
+        layout: layoutOfRestore(context.desired, context.observed, observed) ?? host.site.layout,
+      },
       former,
     }
   })
@@ -47,18 +48,6 @@ export const cancelRestore = async (
       next: error.facts.next ?? 'run deploy with cancel-restore: true again, which continues from here',
     })
   })
-}
-
-/**
- * Returns the layout that an unfinished restore has used, which may differ from the inputs: this host's if it
- * has a unit, else that of the first host with one. Undefined if none has a unit.
- */
-const layoutOfRestore = ({ desired, observed }: ApplyContext, host: HostObserved): Layout | undefined => {
-  const model = [host, ...observed.hosts].find(({ service }) => service.unit)
-  if (model === undefined) return undefined
-  if (model.adopted) return model.adopted.layout
-  const { serviceUser } = inputsFromUnit(model.service.unit?.text ?? '')
-  return { ...layoutInUnit(desired, model), serviceUser }
 }
 
 /**

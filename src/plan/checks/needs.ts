@@ -34,7 +34,7 @@ const hasServiceUser = ({ desired }: WorkOnHost): boolean => desired.layout.serv
  * here, because sh/member-files.sh requires setpriv before anything is planned.
  */
 const runsAsServiceUser = ({ desired: { layout, maxFsyncMs }, host, works }: WorkOnHost): boolean => {
-  if (works.has('restore') || works.has('rework')) return true
+  if (works.has('restore') || works.has('cancel-restore') || works.has('rework')) return true
   // sh/sync-times.sh. Without a limit, the measurement is optional.
   if (works.has('bootstrap') && maxFsyncMs !== undefined) return true
   if (layout.adopted) return false
@@ -61,7 +61,12 @@ export const PROGRAM_NEEDS: readonly ProgramNeed[] = [
     works: ['install'],
   },
   { programs: ['gzip'], inPackage: 'gzip', purpose: 'unpack a release', works: ['install'] },
-  { programs: ['systemd-run'], inPackage: 'systemd', purpose: 'roll back a failed restart', works: ['restart'] },
+  {
+    programs: ['systemd-run'],
+    inPackage: 'systemd',
+    purpose: 'roll back a failed restart',
+    works: ['restart'],
+  },
   {
     programs: ['useradd', 'adduser'],
     inPackage: 'shadow-utils (passwd on Debian)',
@@ -73,7 +78,7 @@ export const PROGRAM_NEEDS: readonly ProgramNeed[] = [
     programs: ['setpriv', 'runuser'],
     inPackage: 'util-linux',
     purpose: 'work as the service user',
-    works: ['bootstrap', 'restart', 'correct', 'restore', 'rework'],
+    works: ['bootstrap', 'restart', 'correct', 'restore', 'cancel-restore', 'rework'],
     only: (planned) => hasServiceUser(planned) && runsAsServiceUser(planned),
   },
   { programs: ['setsid'], inPackage: 'util-linux', purpose: 'test the restored data', works: ['restore'] },
@@ -82,7 +87,7 @@ export const PROGRAM_NEEDS: readonly ProgramNeed[] = [
 
 const programsCheck: Check = {
   name: 'programs',
-  stops: [...CHANGES, 'backup', 'restore', 'rework'],
+  stops: [...CHANGES, 'backup', 'restore', 'cancel-restore', 'rework'],
   find: (planned) =>
     PROGRAM_NEEDS.filter(
       ({ programs, works, only }) =>

@@ -15,10 +15,20 @@ import { oldDataAdvice } from './old-data-advice.js'
  * - `correct`: fix modes, owners, the start at boot or the unit's text, without a restart.
  * - `backup`: only take a snapshot.
  * - `restore`: build its member's data from a snapshot. The start that follows is other work.
+ * - `cancel-restore`: delete the data of an unfinished restore, and rename the old data back.
  * - `rework`: move its member's data, or rewrite it for `force-new-cluster`.
  */
 export type Work =
-  'bootstrap' | 'restart' | 'start' | 'install' | 'renew' | 'correct' | 'backup' | 'restore' | 'rework'
+  | 'bootstrap'
+  | 'restart'
+  | 'start'
+  | 'install'
+  | 'renew'
+  | 'correct'
+  | 'backup'
+  | 'restore'
+  | 'cancel-restore'
+  | 'rework'
 
 /** One host, and what is about to be done there. */
 export interface WorkOnHost {

@@ -2,12 +2,16 @@
  * Plans `deploy` with `cancel-restore`. A restore can be cancelled only if no host can have committed it:
  * otherwise the hosts would hold two clusters.
  */
-import type { Desired } from '../../cluster/desired.js'
+import type { Desired, Layout } from '../../cluster/desired.js'
 import { quorumOf, urlHostname } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { FINISH_COMMITTED_RESTORE, RESTORE_PAGE } from '../../cluster/restore-record.js'
+import { inputsFromUnit } from '../../etcd/read-unit.js'
 import { blocked } from '../blocked.js'
+import { hostOf, layoutInUnit } from '../bootstrap/evidence.js'
+import { checkHost } from '../checks/checks.js'
+import { withSubject } from '../findings.js'
 import {
   committedHosts,
   refusalOfUnfinishedRestore,
@@ -25,7 +29,10 @@ import { recordedMembersWithHosts } from './old-cluster.js'
 export const planUnfinishedRestore = (desired: Desired, observed: Observed): Plan | undefined => {
   const items = cancel.plan({ ...NO_WORK, desired, observed, skipsVerdict: true })
   if (items.length === 0) return refusalOfUnfinishedRestore(observed.hosts)
-  const findings = cancelRestoreFindings(desired, observed)
+  const findings = [
+    ...cancelRestoreFindings(desired, observed),
+    ...items.flatMap(({ member }) => cancelPreflightFindings(desired, observed, member)),
+  ]
   if (findings.length > 0) return blocked('the restore cannot be cancelled', { findings })
   const clusterId = unfinishedRestoresOn(observed.hosts).find(
     ({ oldClusterId }) => oldClusterId,
@@ -117,4 +124,32 @@ const unlistedRestoreHostFindings = (desired: Desired, observed: Observed): read
         'add its host to hosts, with that address or peer=; if it is permanently lost, list a blank host at its address, or finish ' +
         'the restore, which loses all writes since the snapshot: run operation: restore again without that host, and list it in gone-members',
     }))
+}
+
+/**
+ * Returns the layout that an unfinished restore has used, which may differ from the inputs: this host's if it
+ * has a unit, else that of the first host with one. Undefined if none has a unit.
+ */
+export const layoutOfRestore = (
+  desired: Desired,
+  observed: Observed,
+  host: HostObserved,
+): Layout | undefined => {
+  const model = [host, ...observed.hosts].find(({ service }) => service.unit)
+  if (model === undefined) return undefined
+  if (model.adopted) return model.adopted.layout
+  const { serviceUser } = inputsFromUnit(model.service.unit?.text ?? '')
+  return { ...layoutInUnit(desired, model), serviceUser }
+}
+
+const cancelPreflightFindings = (desired: Desired, observed: Observed, name: string): readonly Finding[] => {
+  const host = hostOf(observed, { name })
+  const layout = layoutOfRestore(desired, observed, host) ?? desired.layout
+  // sh/lib/restore.sh does not switch to a user that a blank host does not have yet.
+  if (!host.userExists && !host.service.unit) return []
+  const works = new Set(['cancel-restore'] as const)
+  return withSubject(
+    aboutMembers(name),
+    checkHost({ desired: { ...desired, layout }, observed, host, works }),
+  )
 }
