@@ -1,6 +1,7 @@
 /** Everything that can be the next thing that happens to a cluster. */
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
+import { FAILS_AT_START, START_FAILURE } from '../lab/start-failure.js'
 import type { Backup, Cluster } from './cluster.js'
 import { below, headerOf } from './etcd.js'
 import { Harm } from './harm.js'
@@ -153,7 +154,7 @@ const EVENTS = {
   },
   'bad-setting': {
     runs: ['deploy'],
-    begin: () => [{ ...DEPLOY, inputs: { 'etcd-args': '--log-level=loud' }, mustFail: /loud/ }],
+    begin: () => [{ ...DEPLOY, inputs: FAILS_AT_START, mustFail: START_FAILURE }],
   },
   'new-ca': {
     runs: ['deploy'],

@@ -91,8 +91,8 @@ describe.each([
   })
 
   it('returns to its own value if etcd-args no longer has the flag', () => {
-    const after = applied(applied(start, COUNT), args({ 'auth-token': 'a "$b" %c\\' }))
-    expect(settings(after)).toEqual({ name: 'a', 'snapshot-count': '5', 'auth-token': 'a "$b" %c\\' })
+    const after = applied(applied(start, COUNT), args({ 'auth-token': 'simple,a= "$b" %c\\' }))
+    expect(settings(after)).toEqual({ name: 'a', 'snapshot-count': '5', 'auth-token': 'simple,a= "$b" %c\\' })
     expectEmpty(after)
   })
 
@@ -155,12 +155,12 @@ it.each<[string, ForeignStart, Wish, Texts]>([
   ],
   [
     'variables',
-    started('/bin/etcd --feature-gates=A=true', {
+    started('/bin/etcd --feature-gates=CompactHashCheck=true', {
       ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK: 'True',
       ETCD_EXPERIMENTAL_TXN_MODE_WRITE_WITH_SHARED_BUFFER: '0',
     }),
     TO_37,
-    { 'feature-gates': 'A=true,InitialCorruptCheck=true,TxnModeWriteWithSharedBuffer=false' },
+    { 'feature-gates': 'CompactHashCheck=true,InitialCorruptCheck=true,TxnModeWriteWithSharedBuffer=false' },
   ],
   [
     'keys',
@@ -280,12 +280,16 @@ it('leaves an older drop-in alone whose list of URLs is in effect', () => {
 })
 
 it('knows that $ARGS overrides the flags before it, and that feature gates add up', () => {
-  const running = '/bin/etcd --max-wals 3 --max-wals 4 --feature-gates=A=true'
+  const running = '/bin/etcd --max-wals 3 --max-wals 4 --feature-gates=CompactHashCheck=true'
   const start = started('/bin/etcd --max-wals 3 $ARGS', {}, running)
-  const wish = { runs: '3.6.14', version: '3.6.14', ...args({ 'max-wals': '3', 'feature-gates': 'B=true' }) }
+  const wish = {
+    runs: '3.6.14',
+    version: '3.6.14',
+    ...args({ 'max-wals': '3', 'feature-gates': 'LeaseCheckpoint=true' }),
+  }
   expect(plan(start, wish).changes).toEqual([
     '--max-wals: 4 -> 3',
-    '--feature-gates: A=true -> A=true,B=true',
+    '--feature-gates: CompactHashCheck=true -> CompactHashCheck=true,LeaseCheckpoint=true',
   ])
   expectEmpty(applied(start, wish), wish)
 })

@@ -74,7 +74,6 @@ describe('a flag of the user', () => {
     // What etcd does not start with.
     'log-outputs=default,/var/log/etcd.log',
     'log-outputs=stderr,systemd/journal',
-    'enable-log-rotation',
   ])('--%s is refused, of whatever release', (flag) => {
     expect(say('', flag)).toMatch(/^refused: /)
     for (const release of TABLED_RELEASES) expect(say(release, flag)).toMatch(/^refused: /)
@@ -95,16 +94,6 @@ describe('a flag of the user', () => {
   ])('--%s stays with members that run with it, and no other gets it', (flag) =>
     expect(say('', flag)).toMatch(/^kept: /),
   )
-
-  it('rotates the log where it is written to one file', () => {
-    const beside = (outputs: string) =>
-      judgeFlag('3.6.14', { name: 'enable-log-rotation', value: 'true' }, [
-        { name: 'log-outputs', value: outputs },
-      ])?.verdict
-    expect(beside('stderr,/var/lib/etcd/etcd.log')).toBeUndefined()
-    expect(beside('stderr')).toBe('refused')
-    expect(beside('/a,/b,stderr')).toBe('refused')
-  })
 
   it.each([
     'auth-token=simple',

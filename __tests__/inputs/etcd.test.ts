@@ -78,10 +78,10 @@ describe('inputs of etcd that are wrong', () => {
 
 describe('inputs of etcd that are right', () => {
   it('takes flags line by line, values with commas and equals signs, and bare flags', () => {
-    const args = '# tuning\n--heartbeat-interval=200\n--cipher-suites=A,B # two\n--pre-vote\n--cors='
+    const args = '# tuning\n--heartbeat-interval=200\n--host-whitelist=A,B # two\n--pre-vote\n--cors='
     expect(readWith({ ...deploy, 'etcd-args': args }).desired.etcd.args).toEqual([
       { name: 'heartbeat-interval', value: '200' },
-      { name: 'cipher-suites', value: 'A,B' },
+      { name: 'host-whitelist', value: 'A,B' },
       { name: 'pre-vote', value: 'true' },
       { name: 'cors', value: '' },
     ])

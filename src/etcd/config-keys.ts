@@ -6,6 +6,7 @@ import type { Scalar, YAMLSeq } from 'yaml'
 import type { EtcdFlag } from '../cluster/desired.js'
 import { configFile, isNestedTooDeeply, YAML_OPTIONS } from './config-file.js'
 import { FLAG_CATALOGUE, isGoFalse } from './flag-catalogue.js'
+import { DURATION_UNITS, parseGoBoolean, parseDurationNs } from './go-syntax.js'
 import { ALLOWED_CN, NAME_LISTS_SINCE, takesNameList } from './peer-names.js'
 import { yaml } from './yaml.js'
 
@@ -39,34 +40,27 @@ const IRREGULAR_KEYS: ReadonlyMap<string, string> = new Map([
 const configKeyForFlag = (flag: string): string => IRREGULAR_KEYS.get(flag) ?? configFile.nameOf(flag)
 
 const TYPES = {
-  duration: /-(?:time|duration)$|(?:batch|sleep|notify|keepalive)-interval$|keepalive-timeout$/,
+  duration:
+    /-(?:time|duration)$|(?:batch|sleep|notify|keepalive)-interval$|^(?:grpc|raft|discovery)-.*timeout$/,
   number:
-    /^max-|-(?:entries|count|limit|rate|ttl|cost|megabytes|bytes|validity|timeout)$|^heartbeat-interval$/,
+    /^(?:max|proxy)-|-(?:entries|count|limit|rate|ttl|cost|megabytes|bytes|validity|timeout)$|^heartbeat-interval$/,
   list: /^(?:cipher-suites|log-outputs?)$|-allowed-/,
   boolean:
-    /enable(?!-v2v3)|^(?:debug|pre-vote|force-new-cluster)$|-(?:check|advance|mlock|defrag|buffer|fsync|auth|tls|verification|compatible)$|^socket-/,
+    /enable(?!-v2v3)|^(?:debug|pre-vote|force-new-cluster)$|-(?:check|advance|mlock|defrag|buffer|fsync|auth|tls|verification|compatible)$|^(?:socket|discovery-insecure)-/,
 } as const
 
 /**
- * Returns the type that a flag's value has in a config file, judged by the flag's name. The first pattern
- * that matches counts, and the default is `string`.
+ * Returns the type that a flag's value has, judged by the flag's name. The first pattern that matches
+ * counts, and the default is `string`.
  */
-const flagValueType = (flag: string) =>
+export const flagValueType = (flag: string) =>
   (['duration', 'number', 'list', 'boolean'] as const).find((type) => TYPES[type].test(flag)) ?? 'string'
 
 /** Checks by its name whether a flag of etcd is a boolean, which needs no value on a command line. */
 export const isBooleanFlag = (flag: string): boolean => flagValueType(flag) === 'boolean'
 
-/** Nanoseconds in the units of Go's time.ParseDuration, largest first. */
-const UNITS = new Map(Object.entries({ h: 36e11, m: 6e10, s: 1e9, ms: 1e6, us: 1e3, µs: 1e3, ns: 1 }))
-
 /** Converts a Go duration such as `1m30s` to nanoseconds, which a config file needs. NaN if it is invalid. */
-const parseNanoseconds = (text: string): number => {
-  if (text === '0') return 0
-  const parts = [...text.matchAll(/([\d.]+)([a-zµ]+)/gy)]
-  if (text === '' || parts.map(([all]) => all).join('') !== text) return NaN
-  return Math.round(parts.reduce((sum, [, n, unit = '']) => sum + Number(n) * (UNITS.get(unit) ?? NaN), 0))
-}
+const parseNanoseconds = (text: string): number => Number(parseDurationNs(text))
 
 /**
  * Normalises the value of a boolean or duration flag, so that equal values compare equal: `True` and `1`
@@ -74,11 +68,10 @@ const parseNanoseconds = (text: string): number => {
  */
 export const canonicalValue = ({ name, value }: EtcdFlag): string => {
   const type = flagValueType(name)
-  if (type === 'boolean' && isGoFalse(value)) return 'false'
-  if (type === 'boolean' && /^(?:1|t|T|true|TRUE|True)$/.test(value)) return 'true'
+  if (type === 'boolean') return String(parseGoBoolean(value) ?? value)
   const time = type === 'duration' ? parseNanoseconds(value) : NaN
   if (time === 0) return '0s'
-  const unit = [...UNITS].find(([, size]) => time % size === 0)
+  const unit = [...DURATION_UNITS].find(([, size]) => time % size === 0)
   return unit === undefined ? value : `${time / unit[1]}${unit[0]}`
 }
 

@@ -7,7 +7,7 @@ import { firstMinorWith, TABLED_FLAGS } from './judge-flag.js'
 import { GATES, gateName, successorOf, UNUSED_BY_MEMBERS } from './upgrade-flags.js'
 
 /** Feature gates that came after 3.6, with their first minor (server/features/etcd_features.go). */
-const LATER_GATES: ReadonlyMap<string, string> = new Map([
+export const LATER_GATES: ReadonlyMap<string, string> = new Map([
   ['FastLeaseKeepAlive', '3.7'],
   ['PriorityRequest', '3.7'],
 ])

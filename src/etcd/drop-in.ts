@@ -47,6 +47,7 @@ import {
   successorOf,
   translateFlag,
 } from './upgrade-flags.js'
+import { rejectedSettingFindings } from './validation/validate.js'
 
 export interface DropInWish extends DropInRequests {
   /** The path of `NAME.service.d`. */
@@ -399,6 +400,10 @@ export const planDropIn = (start: ForeignStart, wish: DropInWish): DropInPlan =>
           theirs,
         ),
         ...certificateNameFindings(wish.args ?? [], now.known, next.known),
+        ...rejectedSettingFindings(
+          { version: wish.version, settings: next },
+          { version: wish.runs, settings: start.argv && now },
+        ),
       ]
   const changes = [
     ...(isCopyLost ? [`${CONFIG_COPY} is missing`] : changed.map(({ clause }) => clause)),

@@ -108,9 +108,6 @@ const V2_PROXY = kept('is for a proxy of the v2 API, which keeps no data: this a
 
 /** Checks whether an entry of `--log-outputs` ends up in systemd's journal. */
 const isInJournal = (output: string): boolean => /^(?:default|stderr|stdout|systemd\/journal)$/.test(output)
-/** Returns the entries of `--log-outputs` that are files. */
-const logFiles = (outputs: string): readonly string[] =>
-  outputs.split(',').filter((output) => output !== '' && !isInJournal(output))
 
 const OUTPUTS = [
   // embed/config_logging.go setupLogging, in 3.4 to 3.7.
@@ -123,10 +120,6 @@ const OUTPUTS = [
     (value) => value !== '' && !value.split(',').some(isInJournal),
   ),
 ]
-const ROTATION = refused(
-  'keeps etcd from starting unless --log-outputs has exactly one file to rotate, as in stderr,FILE',
-  (value, flagValue) => isOnValue(value) && logFiles(flagValue('log-outputs') ?? '').length !== 1,
-)
 const V2_API = weakeningRule(
   'serves the v2 API, which has separate users, and which no release from 3.6 on has',
   isOnValue,
@@ -146,7 +139,7 @@ const KEEPS_ALL = weakeningRule('keeps all old files until the disk is full', (v
 const TRACES = weakeningRule('sends traces of requests to a collector without TLS', isOnValue)
 const LOCKED = warned('needs LimitMEMLOCK= in the unit, which this action does not set', isOnValue)
 
-/** A tuning flag that may have any value: it exposes, hides and loses nothing. */
+/** A tuning flag that may have any valid value (see validation/): it exposes, hides and loses nothing. */
 const FREE: FlagRecord = {}
 
 const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatible', FlagRecord> = {
@@ -234,7 +227,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'election-timeout': FREE,
   'enable-distributed-tracing': { rules: [TRACES] },
   'enable-grpc-gateway': FREE,
-  'enable-log-rotation': { rules: [ROTATION] },
+  'enable-log-rotation': FREE,
   'enable-pprof': {
     rules: [
       weakeningRule(

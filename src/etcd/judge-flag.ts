@@ -64,16 +64,21 @@ const removalFor = ({ name, value }: EtcdFlag): FlagRemoval | undefined => {
  */
 export const whyNoFlag = (version: string, name: string): string | undefined => {
   const minor = minorOf(version)
-  const tabled = TABLED_RELEASES.filter((release) => minorOf(release) === minor)
   const minors = minorsWith(name)
-  if (minors.includes(minor) || tabled.every((release) => isOlderRelease(release, version))) return undefined
+  if (minors.includes(minor) || isNewerThanTable(version)) return undefined
   return minors.length === 0
     ? `is not a flag of etcd ${minor}, nor of any other minor that this action knows`
     : `is not a flag of etcd ${minor} (it exists in ${minors.join(', ')})`
 }
 
+/** Checks whether the table has neither this release nor a later patch of its minor. */
+export const isNewerThanTable = (version: string): boolean =>
+  TABLED_RELEASES.every(
+    (release) => minorOf(release) !== minorOf(version) || isOlderRelease(release, version),
+  )
+
 /** Checks whether release `one` is older than `other`. False if either is not a version. */
-const isOlderRelease = (one: string, other: string): boolean => {
+export const isOlderRelease = (one: string, other: string): boolean => {
   const [a, b] = [parseVersion(one), parseVersion(other)]
   return a !== undefined && b !== undefined && compareVersions(a, b) < 0
 }

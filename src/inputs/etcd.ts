@@ -20,6 +20,7 @@ import {
 import { judgeFlag } from '../etcd/judge-flag.js'
 import { ARCHITECTURES, RECOMMENDED } from '../etcd/release.js'
 import { missingFixes, BEST_PATCH, type Fix } from '../etcd/upgrade-rules.js'
+import { rejectedArgs } from '../etcd/validation/validate.js'
 import { type Form, ifComplete } from './form.js'
 import { saysNone } from './layout.js'
 import { parseList, BETWEEN_FLAGS } from './list.js'
@@ -190,12 +191,16 @@ const readEtcdArgs = (
   const values = goesBack ? given.flatMap((flag) => argsForOlderMinor(form, version, flag)) : given
   for (const fault of faults) form.fault('etcd-args', fault)
   const names = new Set<string>()
+  const refused = new Set<string>()
   const wrong = values.flatMap((flag) => {
     const judgement = writesUnits ? judgeFlag(version, flag, values) : undefined
     // A weakness is named by the plan, for each member that will have it.
     if (judgement?.verdict === 'warned' && weaknessOf(flag) === undefined)
       form.warn(`etcd-args: ${judgement.flag} ${judgement.clause}`)
-    if (judgement?.verdict === 'refused') return [{ value: judgement.flag, rule: judgement.clause }]
+    if (judgement?.verdict === 'refused') {
+      refused.add(flag.name)
+      return [{ value: judgement.flag, rule: judgement.clause }]
+    }
     if (judgement?.verdict === 'kept') {
       const rule = `${judgement.clause}; only a cluster that runs with it already keeps it`
       form.doubt('etcd-args', { value: judgement.flag, rule, example: EXAMPLE })
@@ -205,7 +210,11 @@ const readEtcdArgs = (
     return again ? [{ value: `--${flag.name}`, rule: 'is set more than once' }] : []
   })
   for (const fault of wrong) form.fault('etcd-args', { ...fault, example: EXAMPLE })
-  return faults.length + wrong.length === 0 ? values : undefined
+  const allowed = writesUnits ? values.filter(({ name }) => !refused.has(name)) : []
+  const rejected = rejectedArgs(version, allowed)
+  for (const { shown, problem, next } of rejected)
+    form.fault('etcd-args', { value: shown, rule: `${problem}; ${next}`, example: '' })
+  return faults.length + wrong.length + rejected.length === 0 ? values : undefined
 }
 
 /**

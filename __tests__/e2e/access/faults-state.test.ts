@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, start } from '../../../lab/runner.js'
+import { FAILS_AT_START, START_FAILURE } from '../../../lab/start-failure.js'
 import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { type Mirror, serveArchive } from './mirror.js'
@@ -123,14 +124,12 @@ describe('bootstraps that stop half way', () => {
   test('members that do not start: status and journal in the log, the others left alone, and the next run goes on', async () => {
     await blankHosts(lab, [1, 2, 3])
     // What only etcd itself knows to be wrong stops all of them.
-    const flag = failed(await run({ ...inputs, 'etcd-args': '--election-timeout=120' }))
+    const flag = failed(await run({ ...inputs, ...FAILS_AT_START }))
     expect(flag.failure).toContain('etcd did not start')
     expect(flag.failure).toContain('journalctl -u etcd')
     expect(flag.outputs['changed']).toBe('true')
     expect(flag.log).toMatch(/systemctl status etcd on etcd-/)
-    expect(flag.log).toMatch(
-      /\| .*election-timeout\[120ms\] should be at least as 5 times as --heartbeat-interval/,
-    )
+    expect(flag.log).toMatch(new RegExp(`\\| .*${START_FAILURE.source}`))
 
     // What is wrong on one host stops that one; the flag is right now.
     await lab.on(
@@ -148,7 +147,7 @@ describe('bootstraps that stop half way', () => {
     await lab.on(2, 'rm -r /etc/systemd/system/etcd.service.d')
     passed(await run(inputs))
     expect([await processOf(1), await processOf(3)]).toEqual(others)
-    expect(await lab.on(1, 'cat /etc/systemd/system/etcd.service')).not.toContain('election-timeout')
+    expect(await lab.on(1, 'cat /etc/systemd/system/etcd.service')).not.toContain('log-outputs')
   })
 
   test(

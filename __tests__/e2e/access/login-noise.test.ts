@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
+import { FAILS_AT_START } from '../../../lab/start-failure.js'
 import { reportOf } from '../support/findings.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
@@ -73,7 +74,7 @@ test('a cluster is planned, made, found as it is and healthy through logins that
 
 test('a change that fails is taken back there, and said to be', async () => {
   const before = await started()
-  const result = failed(await go({ 'etcd-args': '--log-level=loud' }))
+  const result = failed(await go(FAILS_AT_START))
   expect(result.failure).toContain('rolled back and is healthy')
   const after = await started()
   expect(after.filter((pid, index) => pid !== before[index])).toHaveLength(1)

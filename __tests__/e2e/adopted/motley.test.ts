@@ -6,6 +6,7 @@ import { afterAll, beforeAll, expect, test, type TestContext } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { LAYOUT_VERSION } from '../../../lab/layouts/lay-out.js'
 import { motley } from '../../../lab/layouts/motley.js'
+import { FAILS_AT_START, START_FAILURE } from '../../../lab/start-failure.js'
 import { approving, changingNothing, HOSTS, onAll, type Texts, thrice } from '../smoke/runs.js'
 import { adopt, type Adopted } from '../support/adopted.js'
 import { finding, findingsOf, reportOf } from '../support/findings.js'
@@ -180,13 +181,13 @@ test("a flag that etcd refuses is reverted, and the journal is that of the membe
   await cluster.etcdctl('move-leader', (await memberIds())[0]!)
   const units = () => onEach('systemctl cat $service')
   const [pidsBefore, unitsBefore] = await Promise.all([pids(), units()])
-  const result = await cluster.refusal('deploy', { 'etcd-args': '--log-level=loud', snapshot: 'never' })
+  const result = await cluster.refusal('deploy', { ...FAILS_AT_START, snapshot: 'never' })
   const now = await pids()
   const restarted = HOSTS.filter((host) => now[host - 1] !== pidsBefore[host - 1])
   expect(restarted, shownLog(result)).toHaveLength(1)
   const host = restarted[0]!
   expect(reportOf(result).roll).toMatchObject({ rolled: [], reverted: NAMES[host - 1] })
-  expect(result.failure).toContain('loud')
+  expect(result.failure).toMatch(START_FAILURE)
   expect(result.log).toContain(`${serviceOn(host)}.service - etcd`)
   expect(result.log).not.toMatch(/etcd1\.service could not be found|-u etcd1\b/)
   expect(await units()).toEqual(unitsBefore)

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { openGates } from '../../../lab/gate.js'
 import type { Lab } from '../../../lab/lab.js'
+import { FAILS_AT_START } from '../../../lab/start-failure.js'
 import { longUnless } from '../../long.js'
 import { adopt, type Adopted, CHANGEABLE, underWrites } from '../support/adopted.js'
 import { kindsOf, reportOf } from '../support/findings.js'
@@ -110,7 +111,7 @@ test(
     await cluster.underWrites(async () => {
       const refusal = await cluster.refusal('deploy', {
         ...OWN,
-        'etcd-args': '--log-outputs=stderr,/var/log/etcd.log',
+        ...FAILS_AT_START,
       })
       expect(reportOf(refusal).roll?.reverted).toBeDefined()
       expect(await state()).toEqual(before)

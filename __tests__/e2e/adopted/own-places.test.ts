@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { openGates } from '../../../lab/gate.js'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
+import { FAILS_AT_START } from '../../../lab/start-failure.js'
 import { adopt, type Adopted, underWrites } from '../support/adopted.js'
 import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { disturbed, killing } from '../support/kill-at.js'
@@ -92,7 +93,7 @@ test(
     await whileWriting(async () => {
       const refusal = await first.refusal('deploy', {
         ...moving,
-        'etcd-args': '--log-outputs=stderr,/var/log/etcd.log',
+        ...FAILS_AT_START,
       })
       expect(reportOf(refusal).roll?.reverted).toBeDefined()
       expect(await state()).toEqual(before)

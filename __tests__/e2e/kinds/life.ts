@@ -5,6 +5,7 @@ import { basename, join } from 'node:path'
 import { afterAll, beforeAll, expect } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { start } from '../../../lab/runner.js'
+import { FAILS_AT_START } from '../../../lab/start-failure.js'
 import { initCluster, type OwnCluster, release } from '../smoke/own-cluster.js'
 import { approving, HOSTS, onAll, succeeded, thrice } from '../smoke/runs.js'
 import { story } from '../smoke/story.js'
@@ -88,7 +89,7 @@ const renewsCertificates = async (): Promise<void> => {
 const reverts = async (): Promise<void> => {
   const units = () => onAll(lab, 'systemctl cat etcd')
   const [pidsBefore, unitsBefore] = await Promise.all([pids(), units()])
-  const result = failed(await cluster.go('deploy', { 'etcd-args': '--log-level=loud' }))
+  const result = failed(await cluster.go('deploy', FAILS_AT_START))
   const restarted = (await pids()).flatMap((pid, at) => (pid === pidsBefore[at] ? [] : cluster.name(at + 1)))
   expect(restarted, shownLog(result)).toHaveLength(1)
   expect(reportOf(result).roll).toMatchObject({ rolled: [], reverted: restarted[0] })

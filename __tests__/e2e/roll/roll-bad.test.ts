@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
+import { FAILS_AT_START, START_FAILURE } from '../../../lab/start-failure.js'
 import { VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
 import { changedSince, saidOf } from './roll-said.js'
@@ -31,10 +32,11 @@ describe('a member that cannot start as asked is reverted, and those after it ar
 
   test('the first one: a value that only etcd itself refuses', async () => {
     const before = await mainPids(lab)
-    const result = failed(await run({ ...base, 'etcd-args': '--log-level=loud' }))
+    const result = failed(await run({ ...base, ...FAILS_AT_START }))
     const { member, what, why, state, rolled, reverted, untouched } = saidOf(cluster, result)
     expect(what).toContain('did not become healthy')
-    expect(why).toMatch(/status 2 .*panic: unrecognized level: "loud"/)
+    expect(why).toContain('status 1')
+    expect(why).toMatch(START_FAILURE)
     expect(reverted).toBe(member)
     expect(state).toContain(`is healthy with ${FROM}`)
     expect(rolled).toEqual([])
@@ -42,7 +44,7 @@ describe('a member that cannot start as asked is reverted, and those after it ar
     expect(await changedSince(lab, before)).toEqual([member])
     expect(result.outputs).toMatchObject({ changed: 'true', 'failed-writes': '0' })
     expect(Number(result.outputs['max-write-gap-ms'])).toBeGreaterThan(0)
-    expect(result.log).toMatch(/^ {2}\| .*unrecognized level: \\*"loud/m)
+    expect(result.log).toMatch(new RegExp(`^ {2}\\| .*${START_FAILURE.source}`, 'm'))
     await servesOn(lab, HOSTS)
     const again = await run(base)
     expect(again.outputs).toMatchObject({ changed: 'false', healthy: 'true' })

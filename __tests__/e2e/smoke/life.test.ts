@@ -6,6 +6,7 @@ import { basename, join } from 'node:path'
 import { afterAll, beforeAll, expect } from 'vitest'
 import { openGates } from '../../../lab/gate.js'
 import type { Lab } from '../../../lab/lab.js'
+import { FAILS_AT_START } from '../../../lab/start-failure.js'
 import { OPERATION_WORDS } from '../../../src/cluster/operations.js'
 import { diagnosisOf, lastingCausesIn } from '../support/diagnosis.js'
 import { fill } from '../support/fill.js'
@@ -169,9 +170,7 @@ step('certificates are renewed without a restart', async () => {
 step('a flag that etcd refuses is reverted on the first member, and reaches no other', async () => {
   const units = () => onAll(lab, 'systemctl cat etcd')
   const [pidsBefore, unitsBefore] = await Promise.all([pids(), units()])
-  const result = failed(
-    await cluster.underWrites(() => cluster.go('deploy', { 'etcd-args': '--log-level=loud' })),
-  )
+  const result = failed(await cluster.underWrites(() => cluster.go('deploy', FAILS_AT_START)))
   const restarted = (await pids()).flatMap((pid, at) => (pid === pidsBefore[at] ? [] : cluster.name(at + 1)))
   expect(restarted, shownLog(result)).toHaveLength(1)
   expect(reportOf(result).roll).toMatchObject({ rolled: [], reverted: restarted[0] })

@@ -93,9 +93,11 @@ describe('a cluster of three, from 3.4 on', () => {
     const goWith = async (flag: string) =>
       failed(await go(VERSION, { 'etcd-args': `${TLS12['etcd-args']}\n${flag}` })).failure
     expect(await goWith('--no-such-flag=1')).toMatch(/etcd-args "--no-such-flag" is not a flag.* 3\.5/)
-    const failure = await goWith('--max-wals=many')
+    expect(await goWith('--max-wals=many')).toContain('"--max-wals=many" is not a whole number')
+    // Only etcd's own URL parser finds the invalid character.
+    const failure = await goWith('--cors=http://a^b:80')
     expect(failure).toContain(`${VERSION} rejects the flags`)
-    expect(failure).toContain('invalid value "many" for flag --max-wals: parse error')
+    expect(failure).toContain('invalid value "http://a^b:80" for flag --cors')
     expect(failure).toContain('no member was restarted')
     expect(await mainPids(lab)).toEqual(before)
     expect(await onAll('ls -A /var/lib/etcd-deploy/etcd/next 2>/dev/null || true')).toEqual(['', '', ''])

@@ -2,6 +2,7 @@ import { parseAlarms } from '../../../src/cluster/alarms.js'
 import { adviceOnAuthenticationError } from '../../../src/cluster/answers.js'
 import { lowestVersion, minorOf, parseVersion } from '../../../src/cluster/version.js'
 import { showsDamagedData, parseSnapshotStatus, parseV2Check } from '../../../src/etcd/data.js'
+import { parseGoBoolean, parseDurationNs, parseGoInteger } from '../../../src/etcd/go-syntax.js'
 import { whyVariableIgnored } from '../../../src/etcd/judge-flag.js'
 import { exitReasonInJournal, whyKeyPairRejected } from '../../../src/etcd/last-words.js'
 import { digestInSums } from '../../../src/etcd/release.js'
@@ -22,6 +23,8 @@ import {
 } from '../../../src/etcd/replies.js'
 import { parseLeases, parsePages, parseWritten } from '../../../src/etcd/transactions.js'
 import { parseAuthStatus, parsePermissions, parseRoleNames, parseUserNames } from '../../../src/etcd/users.js'
+import { STRING_CHECKS } from '../../../src/etcd/validation/strings.js'
+import { rejectedArgs } from '../../../src/etcd/validation/validate.js'
 import { parseDuration } from '../../../src/time/format.js'
 import { RECORDED_ENDS } from '../../etcd/last-words.fixture.js'
 import { RECORDED } from '../../etcd/recorded.fixture.js'
@@ -204,6 +207,34 @@ export const ETCD: readonly Parser[] = [
       whyVariableIgnored('3.6.14', `ETCD_${text}`, text),
     ],
     samples: ['3.6.14', 'v3.4.0\n3.5.1', 'ENABLE_V2'],
+  },
+  {
+    name: 'parseGoBoolean, parseDurationNs, parseGoInteger',
+    files: ['etcd/go-syntax.ts'],
+    read: (text) => [parseGoBoolean(text), parseDurationNs(text), parseGoInteger(text)].map(String),
+    samples: ['True', '-1h2.5m', '0x1_f', '017'],
+    attacks: [
+      ['', '1', ''],
+      ['', '1s', '1'],
+      ['0.', '0', 's'],
+    ],
+  },
+  {
+    name: 'rejectedArgs',
+    files: ['combinations', 'scalars', 'strings', 'validate'].map((name) => `etcd/validation/${name}.ts`),
+    read: (value) =>
+      rejectedArgs('3.6.14', [
+        { name: 'enable-log-rotation', value: 'true' },
+        ...[...STRING_CHECKS.keys(), 'quota-backend-bytes', 'log-rotation-config-json'].map((name) => ({
+          name,
+          value,
+        })),
+      ]),
+    samples: ['8GB', 'AllBeta=true,A=0', 'https://a:1,*', 'jwt,ttl=1d,sign-method=RS256', '{"maxsize":1}'],
+    attacks: [
+      ['http://', ':1', '/'],
+      ['', '1', 'x'],
+    ],
   },
 ]
 

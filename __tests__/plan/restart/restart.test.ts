@@ -250,6 +250,8 @@ const FAULTS: readonly (readonly [string, Change, Partial<BootFacts>, string, 'r
   ['it was given a config file', adding('--config-file=/etc/a.yml'), {}, 'edit-refused'],
   ['a URL was taken away', unit('--listen-peer-urls=https', '--listen-peer-urls=http'), {}, 'edit-refused'],
   ['syncs were switched off', adding('--unsafe-no-fsync'), {}, 'edit-refused'],
+  ['a value is invalid', variable('ETCD_MAX_WALS=many'), {}, 'edit-refused'],
+  ['flags conflict', adding('--heartbeat-interval=500'), {}, 'edit-refused'],
   ['a flag is misspelt', adding('--max-walls=9'), {}, 'edit-refused'],
   ['a flag is a variable too', variable('ETCD_ADVERTISE_CLIENT_URLS=https://a:1'), {}, 'edit-refused'],
   ['the unit is masked', service({ loadState: 'masked', unitFileState: 'masked' }), {}, 'unit-masked'],

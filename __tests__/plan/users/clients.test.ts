@@ -125,9 +125,9 @@ describe('connected clients', () => {
   )
 
   it.each<[string, UsersSeen, boolean]>([
-    ['jwt,priv-key=/a', seen(true), true],
-    ['jwt,priv-key=/a', withApp(true), false],
-    ['jwt,priv-key=/a', seen(false), false],
+    ['jwt,priv-key=/a,sign-method=RS256', seen(true), true],
+    ['jwt,priv-key=/a,sign-method=RS256', withApp(true), false],
+    ['jwt,priv-key=/a,sign-method=RS256', seen(false), false],
     ['simple', seen(true), false],
   ])('only JWT tokens are invalidated by a new user (%#)', (value, users, isInvalidated) => {
     const etcd = { ...w.desired.etcd, args: [{ name: 'auth-token', value }] }

@@ -4,6 +4,7 @@ import type { EnvironmentFact, HostObserved } from '../../cluster/observed-host.
 import type { Observed } from '../../cluster/observed.js'
 import { unitPath } from '../../cluster/places.js'
 import { isTooNew } from '../../etcd/downgrade-flags.js'
+import { flagAsArgument } from '../../etcd/drop-in-text.js'
 import {
   PROXY_VARIABLES,
   nextStartVariables,
@@ -13,9 +14,11 @@ import {
   processVariables,
   flagForVariable,
 } from '../../etcd/environment.js'
+import { memberFlags } from '../../etcd/flags.js'
 import { whyVariableIgnored } from '../../etcd/judge-flag.js'
 import { parseExecStart } from '../../etcd/parse-unit.js'
-import { resolveSettings, type Settings, unitSettings } from '../../etcd/settings.js'
+import { resolveSettings, runningSettings, type Settings, unitSettings } from '../../etcd/settings.js'
+import { rejectedSettingFindings } from '../../etcd/validation/validate.js'
 import { readCertificate } from '../../pki/certificate.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { flagChanges, ONLY_AT_BOOTSTRAP, wantedUnit } from '../differences/unit.js'
@@ -79,8 +82,8 @@ const isContinuation = (rows: readonly { readonly text: string }[], index: numbe
   rows[index - 1]?.text.endsWith('\\') ?? false
 
 /**
- * Reports inherited settings that would keep etcd from starting, or from running as requested. They are
- * outside the unit, so neither a restart nor its revert changes them.
+ * Reports settings that would keep etcd from starting, or from running as requested. Inherited ones are
+ * outside the unit, so neither a restart nor its rollback changes them.
  */
 export const environmentFindings = (
   desired: Desired,
@@ -88,8 +91,10 @@ export const environmentFindings = (
   host: HostObserved,
 ): readonly HostFinding[] => {
   const start = nextStartOf(desired, host)
-  if (start === undefined) return []
+  const rejected = flagValueFindings(desired, member, host)
+  if (start === undefined) return rejected
   return [
+    ...rejected,
     ...configFileFindings(start),
     ...variableConflictFindings(start, wantedFlags(desired, member)),
     ...dropInCommandFindings(start, wantedUnit(desired, member), host),
@@ -97,6 +102,22 @@ export const environmentFindings = (
     ...forceFlagFindingsIn(resolveSettings({ argv: start.replaced?.argv ?? [], variables: start.variables })),
     ...droppedVariableFindings(desired, host, start),
   ]
+}
+
+/** Reports values that etcd rejects among the planned flags of a member and its inherited variables. */
+export const flagValueFindings = (
+  desired: Desired,
+  member: Member,
+  host: HostObserved,
+): readonly HostFinding[] => {
+  const settings = resolveSettings({
+    argv: ['etcd', ...memberFlags(desired, member).map(flagAsArgument)],
+    variables: nextStartOf(desired, host)?.variables ?? [],
+  })
+  return rejectedSettingFindings(
+    { version: desired.release.version, settings },
+    { version: host.binaries.etcd?.version ?? '', settings: runningSettings(host) },
+  )
 }
 
 /** Reports a member whose next start would use `force-new-cluster`, as left over from a repair. */

@@ -12,9 +12,10 @@ import { hostOf } from '../bootstrap/evidence.js'
 import { foreignDataFindings, memberIdentityFindings } from '../change/identity.js'
 import { linksMendedBy } from '../change/links.js'
 import { reworkFindings } from '../checks/checks.js'
+import { flagValueFindings } from '../checks/environment.js'
 import { unitChange } from '../differences/text-diff.js'
 import { unitForExistingMember } from '../differences/unit.js'
-import { when } from '../findings.js'
+import { when, withSubject } from '../findings.js'
 import { aboutMembers, type Finding, type Plan, type Remedy } from '../plan.js'
 import { NO_WORK, type Relocated } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
@@ -139,6 +140,12 @@ export const planDataMoves = (
     ...(runs === ''
       ? []
       : unknownFlagFindings(desired, runs, 'move the data first, and set it in a run after that')),
+    ...relocated.flatMap(({ member }) =>
+      withSubject(
+        aboutMembers(member.name),
+        flagValueFindings(withRunningRelease(desired, observed), member, hostOf(observed, member)),
+      ),
+    ),
     ...memberChangeFindings(desired, observed, {
       staying,
       joining: [],

@@ -15,7 +15,15 @@ import { foreignSettings } from '../../etcd/foreign-start.js'
 import { whyFlagUnknown } from '../../etcd/judge-flag.js'
 import { parseExecStart } from '../../etcd/parse-unit.js'
 import { QUOTA_FLAG, quotaFor } from '../../etcd/quota.js'
-import { flagsIn, isAtAddressesOf, isStray } from '../../etcd/settings.js'
+import {
+  flagsIn,
+  isAtAddressesOf,
+  isStray,
+  resolveSettings,
+  type Settings,
+  unitSettings,
+} from '../../etcd/settings.js'
+import { rejectedSettings } from '../../etcd/validation/validate.js'
 import { type Edit, editedVariables, isAdopted, pendingEditsOfAdopted, startOf } from '../adopted/start.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { nextStartOf } from '../checks/environment.js'
@@ -110,6 +118,12 @@ const whyConfigIsRefused = (member: Member, host: HostObserved, { holdsData }: B
   return skipsSyncs(settings.value('unsafe-no-fsync')) ? NO_SYNC : undefined
 }
 
+const editedSettings = (desired: Desired, host: HostObserved): Settings | undefined => {
+  if (isAdopted(host)) return foreignSettings(startOf(host))
+  const start = nextStartOf(desired, host)
+  return start?.replaced ? resolveSettings({ ...start, argv: start.replaced.argv }) : unitSettings(host)
+}
+
 /** Reports each edit that a restart must not apply. */
 export const refusedEditFindings = (
   desired: Desired,
@@ -120,13 +134,25 @@ export const refusedEditFindings = (
   const [host, edits] = [hostOf(observed, member), pendingEdits(desired, observed, member)]
   const { version = '', dbSize = 0 } =
     observed.cluster?.statuses?.find((status) => status.member === member.name) ?? {}
+  const installed = host.binaries.etcd?.version || version
+  const rejected = rejectedSettings({
+    version: installed,
+    settings: editedSettings(desiredFor(desired, member), host),
+  })
   return edits.flatMap((edit) => {
+    const invalid = rejected.find(({ flags }) => edit.kind === 'config file' || flags.includes(edit.name))
+    if (invalid)
+      return {
+        kind: 'edit-refused',
+        problem: `its settings were edited after it started (${edit.shown}), and ${invalid.shown} ${invalid.problem}`,
+        next: invalid.next,
+      }
     const why =
       edit.kind === 'config file'
         ? whyConfigIsRefused(member, host, facts)
         : isSetTwice(host, edits, edit.name)
           ? 'etcd does not start with both a flag and its variable'
-          : whyEditIsRefused(edit, { version: host.binaries.etcd?.version || version, dbSize })
+          : whyEditIsRefused(edit, { version: installed, dbSize })
     if (why === undefined) return []
     return {
       kind: 'edit-refused',
