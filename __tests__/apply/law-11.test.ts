@@ -138,6 +138,7 @@ const READS = [
   'serviceStatus',
   'measureSyncTimes',
   'tryFlags',
+  'unresolvedNamesOn',
   'listV2Keys',
   'readOldRevisionSources',
   'sinceRestore',

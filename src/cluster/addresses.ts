@@ -100,3 +100,10 @@ export interface HostNetwork {
   /** For each IP address of a peer, the address from which the host connects to it. */
   readonly routes: readonly { readonly to: string; readonly from: string }[]
 }
+
+/** A name that the host of `member` cannot resolve. */
+export interface UnresolvedName {
+  readonly member: string
+  readonly name: string
+  readonly timedOut: boolean
+}

@@ -1,4 +1,4 @@
-import type { HostNetwork } from './addresses.js'
+import type { HostNetwork, UnresolvedName } from './addresses.js'
 import type { MemberListed } from './answers.js'
 import type { Divergence } from './divergence.js'
 import type { DataIdentity, HostObserved } from './observed-host.js'
@@ -151,6 +151,8 @@ export interface Observed {
   readonly hasUsers?: true
   /** The hosts' routes; read only if a member has `listen=` or `peer=`. */
   readonly networks?: readonly HostNetwork[]
+  /** Failed lookups of the names of new and moving members; absent if there are none. */
+  readonly unresolvedNames?: readonly UnresolvedName[]
   /** Read by a deploy that manages users, or whose cluster may have some. `usersUnread` has the error. */
   readonly users?: UsersSeen
   readonly usersUnread?: string

@@ -74,7 +74,7 @@ const surveyAndWriteFiles = async (request: InitRequest, around: Surroundings): 
   const toCommit = [...publicFiles, ...workflowFiles(request, survey.inputs)]
   const keys = keyFiles(request, survey, keyType)
   writeNewFiles([...toCommit, ...keys], config)
-  const hosts = inputs.desired.members.map(({ address }) => address)
+  const hosts = survey.desired.members.map(({ address }) => address)
   writeKeyNote(
     { hosts, user: request.given['ssh-user'], folder: request.keysDir, files: request.inputFiles },
     env,

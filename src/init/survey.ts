@@ -17,6 +17,7 @@ import { servedVersion } from '../plan/unset-inputs/release-and-token.js'
 import { newMemberFinder } from '../run/locate/for-changes.js'
 import { makeSite, withEtcdLogin } from '../run/locate/sites.js'
 import type { HostSession } from '../ssh/port.js'
+import { withoutSshAlias } from './aliases.js'
 import { inputsForMembers, otherEtcdServices } from './describe.js'
 import { askQuestion, type Dialog } from './dialog.js'
 import type { InitRequest, InputTexts } from './decisions.js'
@@ -143,13 +144,19 @@ const detectClusterInputs = async (
   const service = given['service-name'] ?? (isNamedByHost ? undefined : await chooseService(services, dialog))
   const atService = { ...given, ...(service && { 'service-name': service }) }
   const running = await look((index) => service ?? byHost[index]?.[0])
-  const hosts = inputsForMembers(asked, running, login).inputs.hosts ?? ''
+  const hostsInput = (members: Desired['members']): string =>
+    inputsForMembers({ ...asked, members }, running, login).inputs.hosts ?? ''
   const { desired, sites, observed } = await lookAsDeploy(
-    parseAfterLogin(() => parseForLook({ ...atService, hosts }, env)),
+    parseAfterLogin(() => parseForLook({ ...atService, hosts: hostsInput(asked.members) }, env)),
     sessions,
     around,
   )
-  const member = observed.hosts.find((host) => host.runBy ?? serviceSettings(host))
+  const hasEtcd = (host: HostObserved | undefined) => host && (host.runBy ?? serviceSettings(host))
+  const advertised = asked.members.map(async (one, index) =>
+    hasEtcd(observed.hosts[index]) ? one : withoutSshAlias(one, asked.members, around),
+  )
+  const hosts = hostsInput(await Promise.all(advertised))
+  const member = observed.hosts.find(hasEtcd)
   if (member === undefined) return { isRunning: false, inputs: { hosts } }
   const { inputs, gaps } = inputsForMembers(desired, observed.hosts, login)
   dialog.print(`Found etcd as ${member.runBy ?? unitName(sites[observed.hosts.indexOf(member)]!.layout)}.`)

@@ -41,6 +41,7 @@ import {
   waitForPeerLinks,
   withoutDeadPeers,
 } from './links.js'
+import { observeUnresolvedNames } from './names.js'
 import { movesToUntriedAddress, observeNetworks } from './networks.js'
 import { observeOfflineData } from './offline-data.js'
 import { memberRowsOn, observeRejected, observeRaftMembers } from './raft-members.js'
@@ -248,6 +249,7 @@ const completeLook = async (
   const users = metrics.then((read) => observeUnmanagedUsers(desired, { hosts, serving, metrics: read }))
   const [
     networks,
+    unresolvedNames,
     { data },
     answering,
     refused,
@@ -259,6 +261,7 @@ const completeLook = async (
     raftMembers,
   ] = await Promise.all([
     observeNetworks(desired, hosts, reported),
+    observeUnresolvedNames(desired, hosts, reported),
     comparing,
     observeMembersOutsideHosts(hosts, { cluster: reported, serving }),
     comparing.then(({ granted }) => observeAccess(hosts, granted)),
@@ -312,6 +315,7 @@ const completeLook = async (
     ...((await metrics).some((one) => one?.hasUsers) && { hasUsers: true as const }),
     ...(await users),
     ...(networks && { networks }),
+    ...(unresolvedNames.length > 0 && { unresolvedNames }),
     ...(upgrade === undefined ? {} : { upgrade }),
     ...(offlineData === undefined ? {} : { offlineData }),
     ...(v2Keys && { v2Keys }),

@@ -30,6 +30,7 @@ import { isAdopted, orOwnLayout } from '../adopted/start.js'
 import { reachabilityFindings } from '../bootstrap/bootstrap.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { unbindableFindings } from '../checks/addresses.js'
+import { unresolvedNameFindings } from '../checks/names.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
 import { namesOfCertificate } from '../steps/foreseen-certificate.js'
@@ -81,6 +82,7 @@ export const networkFindings = (desired: Desired, observed: Observed): readonly 
   const about = (members: readonly Member[], find: (member: Member) => readonly HostFinding[]) =>
     members.flatMap((member) => withSubject(aboutMembers(member.name), find(member)))
   const ofHosts = [
+    ...unresolvedNameFindings(desired, observed),
     ...about(desired.members.filter(isTheirs), (member) =>
       theirAddressFindings(member, hostOf(observed, member)),
     ),

@@ -1,0 +1,44 @@
+/** Checks that the hosts can resolve the names that new and moving members will advertise. */
+import { peerAddressOf, throughDetours, type UnresolvedName } from '../cluster/addresses.js'
+import type { Desired } from '../cluster/desired.js'
+import { hasPeerUrl, isIpAddress, urlHostname } from '../cluster/member.js'
+import type { ClusterObserved } from '../cluster/observed.js'
+import { operationNeeds } from '../cluster/operations.js'
+import { serviceSettings } from '../etcd/settings.js'
+import { unresolvedNamesOn } from '../host/resolve-names.js'
+import type { SeenHost } from './links.js'
+
+const isNewOrMoving = ({ member, host }: SeenHost, cluster: ClusterObserved | undefined): boolean => {
+  if (host.runBy !== undefined) return false
+  if (!host.hasMemberData) return true
+  if (cluster?.members.some((row) => hasPeerUrl(row, member.peerUrl)) === false) return true
+  // An adopted member keeps its client URLs, whatever `hosts` calls it.
+  const advertised = host.adopted ? undefined : serviceSettings(host)?.urls('advertise-client-urls')
+  return advertised?.every((url) => urlHostname(url) !== urlHostname(member.clientUrl)) ?? false
+}
+
+/**
+ * Returns the failed lookups. Every host that stays needs a member's peer name, but only the member's own
+ * host needs its client name. No host is asked about IP addresses, or about members that stay where they are.
+ */
+export const observeUnresolvedNames = async (
+  desired: Desired,
+  hosts: readonly SeenHost[],
+  cluster: ClusterObserved | undefined,
+): Promise<readonly UnresolvedName[]> => {
+  if (operationNeeds(desired)?.configuresMembers === false) return []
+  // `hosts` has the URLs at which members answer now, instead of the requested ones.
+  const staying = desired.members.flatMap((member) =>
+    hosts.filter((seen) => seen.member.name === member.name).map((seen) => ({ ...seen, member })),
+  )
+  const changing = staying.filter((seen) => isNewOrMoving(seen, cluster))
+  const peers = changing.map(({ member }) => peerAddressOf(member))
+  const lookups = staying.map((seen) => {
+    const own = changing.includes(seen) ? [throughDetours(seen.site.detours, seen.member.address)] : []
+    return unresolvedNamesOn(
+      seen.site,
+      [...new Set([...peers, ...own])].filter((name) => !isIpAddress(name)),
+    )
+  })
+  return (await Promise.all(lookups)).flat()
+}
