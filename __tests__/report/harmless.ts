@@ -27,11 +27,13 @@ export const expectHarmless = (page: string): void => {
   const html = tokens.filter(({ type }) => type === 'html').map(({ raw }) => raw.trim())
   for (const raw of html) {
     const tags = raw.match(/<[^>]*>/g) ?? []
-    expect(tags.filter((tag) => !/^<\/?(?:details|summary|b)>$/.test(tag))).toEqual([])
+    expect(tags.filter((tag) => !/^<(?:\/?(?:details|summary|b)|!-- --)>$/.test(tag))).toEqual([])
   }
   const opened = html.join('\n').match(/<details>/g)?.length ?? 0
   expect(html.join('\n').match(/<\/details>/g)?.length ?? 0).toBe(opened)
   expect(tokens.filter(({ type }) => type === 'link' || type === 'image')).toEqual([])
+  const texts = tokens.filter(({ type }) => type === 'text').map(({ raw }) => raw)
+  expect([...texts, ...html].filter((raw) => /(?<!\w)(?:@|&#64;)\w/.test(raw))).toEqual([])
   const headings = tokens.filter(({ type }) => type === 'heading') as Tokens.Heading[]
   expect(headings[0]?.depth).toBe(2)
   for (const { text } of headings.slice(1)) expect(text).toMatch(HEADINGS)

@@ -123,12 +123,18 @@ describe('table', () => {
 })
 
 describe('escaped', () => {
+  it('splits mentions and issue numbers, which GitHub finds even in character references', () => {
+    expect(escapeMarkdown('@octocat a/b#1 GH-2 root@host')).toBe(
+      '&#64;<!-- -->octocat a/b&#35;<!-- -->1 GH-<!-- -->2 root&#64;host',
+    )
+  })
+
   it('gives back the same text once references are read', () => {
     fc.assert(
       fc.property(fc.oneof(fc.string(), hostile), (text) => {
-        const read = escapeMarkdown(text).replace(/&#(\d+);/g, (_, code: string) =>
-          String.fromCodePoint(Number(code)),
-        )
+        const read = escapeMarkdown(text)
+          .replaceAll('<!-- -->', '')
+          .replace(/&#(\d+);/g, (_, code: string) => String.fromCodePoint(Number(code)))
         expect(read).toBe(text.replace(/\s+/gu, ' ').trim())
       }),
     )

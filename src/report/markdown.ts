@@ -95,6 +95,9 @@ export const escapeMarkdown = (text: string): string =>
     .replace(/[&<>|`*_[\]~#\\@$]|:(?=\S)|(?<=\bwww)\.|^[-+=](?=\s|$|[-=])|^\d+(?=[.)](?:\s|$))/giu, (sign) =>
       [...sign].map((letter) => `&#${letter.codePointAt(0)};`).join(''),
     )
+    // GitHub finds mentions and issue numbers after it has decoded references, but not across an HTML
+    // comment: https://github.com/github/cmark-gfm/issues/181
+    .replace(/(?<!\w)&#64;(?=\w)|(?:&#35;|\bGH-)(?=\d)/gi, '$&<!-- -->')
 
 /** Shortens a text with an ellipsis, without splitting a surrogate pair. */
 const truncateWithEllipsis = (text: string, max: number): string =>

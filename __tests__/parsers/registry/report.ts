@@ -115,7 +115,9 @@ export const REPORT: readonly Parser[] = [
       const fence = after[0] ?? ''
       if (before[0] !== fence || rows.some((row) => /[\n\r\u2028\u2029]/.test(row) || row.includes(fence)))
         return 'a fence that its text can close'
-      return /[\n|<>]/.test(escapeMarkdown(text)) ? 'a cell that its text can close' : undefined
+      return /[\n|<>]/.test(escapeMarkdown(text).replaceAll('<!-- -->', ''))
+        ? 'a cell that its text can close'
+        : undefined
     },
   },
   {
