@@ -119,9 +119,12 @@ const changeWaveByWave = async (
   await ci.group('The plans', async () => {
     for (const { name, wave } of clusters) ci.info(`wave ${wave}, ${name}: ${plans.get(name)?.plan?.summary}`)
   })
-  const changing = fleet.told.filter(hasWork).length
-  const question = `Change ${changing} of ${count(clusters.length, 'cluster')}, wave by wave?`
-  if (changing > 0 && !commandLine.yes && !(await confirm?.(question)))
+  const changing = new Set(fleet.told.filter(hasWork).map(({ cluster }) => cluster))
+  const sizes = inWaves(clusters).map((wave) => wave.filter(({ name }) => changing.has(name)).length)
+  const atOnce = Math.min(Math.max(...sizes), commandLine.parallel)
+  const pace = atOnce > 1 ? `up to ${atOnce} at the same time` : 'wave by wave'
+  const question = `Change ${changing.size} of ${count(clusters.length, 'cluster')}, ${pace}?`
+  if (changing.size > 0 && !commandLine.yes && !(await confirm?.(question)))
     throw new Failure({ what: `${word} was not approved`, state: 'nothing was changed on any host' })
   // A cluster without work is run too: its health check decides whether the next wave starts.
   const approval = (name: string): readonly string[] => [
