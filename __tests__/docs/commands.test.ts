@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parseProgramArguments } from '../../src/command-line/words.js'
+import { INIT_FLAGS, parseProgramArguments } from '../../src/command-line/words.js'
 import { INPUT_NAMES } from '../../src/inputs/table.js'
 import { readPage } from './markdown.js'
 import { projectFiles, projectPages, textOf } from './pages.js'
@@ -18,10 +18,11 @@ const wordsOf = (command: string): readonly string[] =>
 /** What the program would complain of, but for values. */
 const problemsOf = (command: string): readonly string[] => {
   const { asksFor, faults, flags } = parseProgramArguments(wordsOf(command))
+  const known = [...INPUT_NAMES, ...(asksFor === 'init' ? Object.keys(INIT_FLAGS) : [])]
   return [
     ...(asksFor === 'unknown' ? ['unknown operation'] : []),
     ...faults.map(({ word, rule }) => `${word} ${rule}`),
-    ...[...flags.keys()].filter((name) => !(INPUT_NAMES as readonly string[]).includes(name)),
+    ...[...flags.keys()].filter((name) => !known.includes(name)),
   ]
 }
 

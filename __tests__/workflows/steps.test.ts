@@ -1,5 +1,5 @@
 /** Runs the shell steps of the generated workflows with real bash, git, jq and curl. */
-import { execFile } from 'node:child_process'
+import { execFile, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
@@ -21,6 +21,9 @@ const CONTEXT: Context = {
   'github.event.pull_request.number': '5',
   'github.event.pull_request.head.sha': HEAD,
 }
+
+/** script/setup installs jq and curl only where the lab can run. */
+const lacks = (program: string): boolean => spawnSync(program, ['--version']).status !== 0
 
 let cwd: string
 let github: ReturnType<typeof recordingGitHub>
@@ -92,7 +95,7 @@ describe('the merge step', () => {
   })
 })
 
-describe('the plan comment', () => {
+describe.skipIf(lacks('jq'))('the plan comment', () => {
   const step = stepOf('plan', 'Post')
   const planned = (text: string): Context => ({
     'steps.etcd.outputs.plan-markdown': text,
@@ -127,7 +130,7 @@ describe('the plan comment', () => {
   })
 })
 
-describe('approval by review', () => {
+describe.skipIf(lacks('jq'))('approval by review', () => {
   const step = stepOf('deploy-reviewed', 'Find')
   const reviews = (...changes: readonly object[]) => ({
     'pulls/5/reviews': changes.map((change) => ({ ...approvalOf(HEAD), ...change })),
@@ -193,7 +196,7 @@ describe('approval by review', () => {
   })
 })
 
-describe('the issue', () => {
+describe.skipIf(lacks('jq'))('the issue', () => {
   const step = stepOf('health', 'Open')
   const UPDATED = ['POST issues/1/comments', 'PATCH issues/1']
   const PASSED = { 'job.status': 'success' }
@@ -264,20 +267,23 @@ describe('the issue', () => {
   })
 })
 
-it('sends a heartbeat if its secret is set, and fails if the monitor rejects it', async () => {
-  const paths: unknown[] = []
-  const server = createServer(({ url }, response) => {
-    paths.push(url)
-    response.writeHead(url === '/gone' ? 404 : 200).end()
-  })
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  onTestFinished(() => void server.close())
-  const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
-  const results = []
-  for (const url of ['', `${origin}/ping?a=1&b=2\n`, `${origin}/gone`])
-    results.push((await runStep(stepOf('health', 'Send'), { 'secrets.HEALTH_HEARTBEAT_URL': url })).passed)
-  expect({ results, paths }).toEqual({ results: [true, true, false], paths: ['/ping?a=1&b=2', '/gone'] })
-})
+it.skipIf(lacks('curl'))(
+  'sends a heartbeat if its secret is set, and fails if the monitor rejects it',
+  async () => {
+    const paths: unknown[] = []
+    const server = createServer(({ url }, response) => {
+      paths.push(url)
+      response.writeHead(url === '/gone' ? 404 : 200).end()
+    })
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    onTestFinished(() => void server.close())
+    const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+    const results = []
+    for (const url of ['', `${origin}/ping?a=1&b=2\n`, `${origin}/gone`])
+      results.push((await runStep(stepOf('health', 'Send'), { 'secrets.HEALTH_HEARTBEAT_URL': url })).passed)
+    expect({ results, paths }).toEqual({ results: [true, true, false], paths: ['/ping?a=1&b=2', '/gone'] })
+  },
+)
 
 it('refuses to deploy in a re-run', async () => {
   const step = stepOf('deploy', 'Refuse')

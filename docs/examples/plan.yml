@@ -32,6 +32,7 @@ jobs:
           fetch-depth: 0 # includes the pull request's branch
       - name: Merge the pull request into proposed/
         id: merge
+        shell: bash
         env:
           HEAD_SHA: ${{ github.event.pull_request.head.sha }}
           GIT_LFS_SKIP_SMUDGE: '1'

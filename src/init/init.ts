@@ -89,10 +89,8 @@ const surveyAndWriteFiles = async (request: InitRequest, around: Surroundings): 
     'Files that stay on this machine:',
     ...keys.map(({ path }) => `  ${path}`),
     '',
-    'For the workflows:',
-    nextSteps(request, survey, keys),
-    '',
     terminalSteps(request, survey, clusterNamesIn(config.path).length),
+    ...(request.ci === 'none' ? [] : ['', 'To set up the workflows:', nextSteps(request, survey, keys)]),
   ].join('\n')
 }
 

@@ -12,6 +12,7 @@ export const PROPOSED = 'proposed'
  */
 export const MERGE_STEP = `- name: Merge the pull request into ${PROPOSED}/
   id: merge
+  shell: bash
   env:
     HEAD_SHA: \${{ github.event.pull_request.head.sha }}
     GIT_LFS_SKIP_SMUDGE: '1'
