@@ -168,7 +168,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('an unconfirmed change un
     const before = host.world()
     await host.stage()
     await expect(host.arm()).rejects.toThrow(
-      /cannot set the timer .*Failed to start.*the member was not touched/,
+      /cannot set the rollback timer: .*Failed to start.*the member was not touched/,
     )
     expect(await host.where()).toBe('none')
     expect(host.world()).toEqual(before)
