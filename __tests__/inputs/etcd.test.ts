@@ -329,19 +329,12 @@ describe('releases that are right', () => {
     ['3.6.18', undefined],
     ['3.7.3', undefined],
     ['3.8.0', undefined],
-    ['3.6.14', expect.stringMatching(/^etcd 3.6.14 lacks .* 3.6.15 has.*just received.*; further fixes/)],
-    [
-      '3.7.4',
-      'etcd 3.7.4 lacks fixes that are in later patches, which docs/develop/upgrade-rules.md lists, and which this action does not ' +
-        'install by itself yet: a power failure after a defragmentation can bring the old database back; ' +
-        'a read with an empty range end can show keys that its user may not read',
-    ],
+    ['3.6.14', expect.stringMatching(/^etcd 3.6.14 lacks .*; use 3.6.15 or later: https:/)],
+    ['3.7.4', expect.stringMatching(/^etcd 3.7.4 lacks .*; later patches have them: https:/)],
     [
       '3.5.2',
-      'etcd 3.5.2 lacks fixes for security and data safety that 3.5.33 has; use that or later: ' +
-        'members can end up with different data after a crash; defragmenting a member while it receives a snapshot can damage its data; ' +
-        'a part of a failed transaction can stay written; and 3 more; ' +
-        'further fixes are only in later patches, which docs/develop/upgrade-rules.md lists',
+      'etcd 3.5.2 lacks fixes for security or data safety; use 3.5.33 or later: ' +
+        'https://github.com/etcd-io/etcd/tree/main/CHANGELOG',
     ],
     ['3.4.45', 'etcd 3.4 is at its end of life and gets no more security fixes; 3.5 and later do'],
   ])('says of %s: %s', (version, warning) => {

@@ -19,7 +19,7 @@ import {
 } from '../etcd/flags.js'
 import { judgeFlag } from '../etcd/judge-flag.js'
 import { ARCHITECTURES, RECOMMENDED } from '../etcd/release.js'
-import { missingFixes, BEST_PATCH, type Fix } from '../etcd/upgrade-rules.js'
+import { missingFixes, BEST_PATCH } from '../etcd/upgrade-rules.js'
 import { rejectedArgs } from '../etcd/validation/validate.js'
 import { type Form, ifComplete } from './form.js'
 import { saysNone } from './layout.js'
@@ -247,8 +247,7 @@ const checkLowPorts = (form: Form, ports: Ports, user: string): void => {
   }
 }
 
-/** A warning names only the most serious bugs, which are reason enough. */
-const MAX_FAULTS_NAMED = 3
+const ETCD_CHANGELOGS = 'https://github.com/etcd-io/etcd/tree/main/CHANGELOG'
 
 /**
  * Returns a warning if a release is at its end of life, or if a later patch has important fixes. Advises only
@@ -264,25 +263,11 @@ export const releaseWarning = (text: string): string | undefined => {
   // This action installs these by itself, and has no digest of a better one. The manual lists what they lack.
   if (best === undefined || (text === best && compareMinors(text, RECOMMENDED) >= 0)) return undefined
   const lacking = missingFixes(text)
-  const beyondBest = lacking.filter((fix) => missingFixes(best).includes(fix))
-  const inBest = lacking.filter((fix) => !beyondBest.includes(fix))
-  const later = 'in later patches, which docs/develop/upgrade-rules.md lists'
-  if (inBest.length === 0) {
-    return beyondBest.length === 0
-      ? undefined
-      : `etcd ${text} lacks fixes that are ${later}, and which this action does not install by itself yet: ${nameFaults(beyondBest)}`
-  }
-  return (
-    `etcd ${text} lacks fixes for security and data safety that ${best} has; use that or later: ${nameFaults(inBest)}` +
-    (beyondBest.length === 0 ? '' : `; further fixes are only ${later}`)
-  )
-}
-
-/** Lists the first few bugs, and counts the rest. */
-const nameFaults = (fixes: readonly Fix[]): string => {
-  const more = fixes.length - MAX_FAULTS_NAMED
-  const named = fixes.slice(0, MAX_FAULTS_NAMED).map(({ fault }) => fault)
-  return [...named, ...(more > 0 ? [`and ${more} more`] : [])].join('; ')
+  if (lacking.length === 0) return undefined
+  const advice = lacking.every((fix) => missingFixes(best).includes(fix))
+    ? 'later patches have them'
+    : `use ${best} or later`
+  return `etcd ${text} lacks fixes for security or data safety; ${advice}: ${ETCD_CHANGELOGS}`
 }
 
 /**
