@@ -143,9 +143,9 @@ describe('a flag of the user', () => {
       'constructor=1',
       'refused: is not a flag of etcd 3.6, nor of any other minor that this action knows',
     ],
-    ['3.6.14', 'enable-v2', 'refused: is not known to etcd 3.6.14 (gone since 3.6): leave it out'],
-    ['3.5.33', 'debug', 'refused: is not known to etcd 3.5.33 (gone since 3.5): use --log-level=debug'],
-    ['3.5.33', 'max-learners=2', 'refused: is not known to etcd 3.5.33 (it came with 3.6)'],
+    ['3.6.14', 'enable-v2', 'refused: is not known to etcd 3.6.14 (removed in 3.6): leave it out'],
+    ['3.5.33', 'debug', 'refused: is not known to etcd 3.5.33 (removed in 3.5): use --log-level=debug'],
+    ['3.5.33', 'max-learners=2', 'refused: is not known to etcd 3.5.33 (it was added in 3.6)'],
     [
       '3.5.33',
       'corrupt-check-time=1h',
@@ -155,7 +155,7 @@ describe('a flag of the user', () => {
     [
       '3.7.1',
       'experimental-corrupt-check-time=1h',
-      'refused: is not known to etcd 3.7.1 (gone since 3.7): use --corrupt-check-time',
+      'refused: is not known to etcd 3.7.1 (removed in 3.7): use --corrupt-check-time',
     ],
     [
       '3.6.14',

@@ -8,18 +8,18 @@ describe('flags that a release does not take', () => {
     return { name, value }
   }
   it.each<[from: string, to: string, flag: string, says: string | undefined]>([
-    ['3.4.45', '3.5.33', 'debug=true', 'does not know --debug (gone since 3.5): use --log-level=debug'],
+    ['3.4.45', '3.5.33', 'debug=true', 'does not know --debug (removed in 3.5): use --log-level=debug'],
     ['3.4.45', '3.5.33', 'log-output=stderr', 'use --log-outputs'],
     ['3.4.45', '3.5.33', 'log-outputs=stderr', undefined],
     [
       '3.4.45',
       '3.5.33',
       'logger=capnslog',
-      'does not know --logger=capnslog (gone since 3.5): use --logger=zap',
+      'does not know --logger=capnslog (removed in 3.5): use --logger=zap',
     ],
     ['3.4.45', '3.5.33', 'logger=zap', undefined],
-    ['3.5.33', '3.6.14', 'enable-v2=true', 'does not know --enable-v2 (gone since 3.6): leave it out'],
-    ['3.5.33', '3.6.14', 'proxy=on', '--proxy (gone since 3.6): use etcd grpc-proxy'],
+    ['3.5.33', '3.6.14', 'enable-v2=true', 'does not know --enable-v2 (removed in 3.6): leave it out'],
+    ['3.5.33', '3.6.14', 'proxy=on', '--proxy (removed in 3.6): use etcd grpc-proxy'],
     ['3.5.33', '3.6.14', 'experimental-initial-corrupt-check=true', undefined],
     [
       '3.6.14',
@@ -32,7 +32,7 @@ describe('flags that a release does not take', () => {
     ['3.6.14', '3.7.1', 'discovery-proxy=x', 'leave it out'],
     ['3.6.14', '3.7.1', 'max-snapshots=5', undefined],
     ['3.7.1', '3.7.1', 'experimental-max-learners=2', 'use --max-learners'],
-    ['3.5.33', '3.5.33', 'feature-gates=X=true', 'does not know --feature-gates yet (it came with 3.6)'],
+    ['3.5.33', '3.5.33', 'feature-gates=X=true', 'does not know --feature-gates yet (it was added in 3.6)'],
     ['3.6.14', '3.6.14', 'feature-gates=X=true', undefined],
     ['3.6.14', '3.6.14', 'constructor=1', undefined],
   ])('%s to %s with --%s', (from, to, text, says) => {

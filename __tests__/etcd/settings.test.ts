@@ -133,19 +133,19 @@ it.each([
 describe('whyVariableIgnored', () => {
   it.each([
     ['3.5.33', 'ETCD_ENABLE_V2', 'true', undefined],
-    ['3.6.14', 'ETCD_ENABLE_V2', 'true', 'gone since 3.6: leave it out'],
+    ['3.6.14', 'ETCD_ENABLE_V2', 'true', 'removed in 3.6: leave it out'],
     ['3.6.14', 'ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK', 'true', undefined],
     [
       '3.7.1',
       'ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK',
       'true',
-      'gone since 3.7: use --feature-gates=InitialCorruptCheck=true',
+      'removed in 3.7: use --feature-gates=InitialCorruptCheck=true',
     ],
     [
       '3.7.1',
       'ETCD_EXPERIMENTAL_WATCH_PROGRESS_NOTIFY_INTERVAL',
       '5s',
-      'gone since 3.7: use --watch-progress-notify-interval',
+      'removed in 3.7: use --watch-progress-notify-interval',
     ],
     ['3.7.1', 'ETCD_HEARTBEAT_INTERVAL', '100', undefined],
     ['3.7.1', 'GODEBUG', 'x', undefined],

@@ -89,7 +89,7 @@ const NO_CERTIFICATE = markRisky(
 const PEER_CERTIFICATE_AUTH = [
   NO_CERTIFICATE,
   refused(
-    'is always true in the layout of this action, and in that of another tool it can lock members out; leave it out',
+    'is always true in the layout of this action, and in an adopted cluster it can lock members out; leave it out',
   ),
 ]
 const OTHER_PAIR = kept(
@@ -128,7 +128,7 @@ const DEBUG = weakeningRule(
   'logs each request with its key, which fills the journal and shows what is stored',
 )
 const REVOKED = warned(
-  'names a file that this action neither places nor renews: without it on every host, readable by service-user, each handshake fails',
+  'names a file that this action neither installs nor renews: without it on every host, readable by service-user, each handshake fails',
   (value) => value !== '',
 )
 const NAMES_ALLOWED = warned(
@@ -190,7 +190,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   cors: {
     rules: [
       weakeningRule(
-        'lets web pages of these origins ask etcd with the certificate that a browser holds',
+        'lets web pages of these origins query etcd with the certificate that a browser holds',
         (value) => value !== '',
       ),
     ],
@@ -266,7 +266,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'experimental-watch-progress-notify-interval': FREE,
   'feature-gates': {
     rules: [
-      weakeningRule('switches on all unfinished features, now and in each later release', (value) =>
+      weakeningRule('enables all unfinished features, now and in each later release', (value) =>
         /(?:^|,)All(?:Alpha|Beta)=(?:true|1|t)\b/i.test(value),
       ),
     ],

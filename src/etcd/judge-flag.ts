@@ -87,7 +87,7 @@ export const isOlderRelease = (one: string, other: string): boolean => {
 export interface UnknownFlag {
   /** The flag for a message: `--debug`, or `--logger=capnslog` if only that value is unknown. */
   readonly flag: string
-  /** The reason: "gone since 3.5" or "it came with 3.6". */
+  /** The reason: "removed in 3.5" or "it was added in 3.6". */
   readonly why: string
   /** The advice, as a clause. Empty for a flag that comes only with a later minor. */
   readonly use: string
@@ -103,13 +103,13 @@ export const explainUnknownFlag = (version: string, flag: EtcdFlag): UnknownFlag
   if (removal !== undefined && !isBeforeMinor(version, removal.since)) {
     return {
       flag: `--${flag.name}${removal.value === undefined ? '' : `=${removal.value}`}`,
-      why: `gone since ${removal.since}`,
+      why: `removed in ${removal.since}`,
       use: removal.instead === '' ? 'leave it out' : `use ${removal.instead}`,
     }
   }
   const since = FLAG_CATALOGUE.get(flag.name)?.neverBackported && firstMinorWith(flag.name)
   return since !== undefined && isBeforeMinor(version, since)
-    ? { flag: `--${flag.name}`, why: `it came with ${since}`, use: '' }
+    ? { flag: `--${flag.name}`, why: `it was added in ${since}`, use: '' }
     : undefined
 }
 

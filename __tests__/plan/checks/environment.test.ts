@@ -220,7 +220,7 @@ describe('what members take from their environment', () => {
   it('is noted where the release takes no notice of it', () => {
     const host = both('ETCD_ENABLE_V2=true')
     expect(said(host, host, host).notes.at(-1)).toBe(
-      `etcd-10.0.0.3: etcd 3.6.14 ignores ETCD_ENABLE_V2=true in ${DROP_IN}, line 2 (gone since 3.6: leave it out)`,
+      `etcd-10.0.0.3: etcd 3.6.14 ignores ETCD_ENABLE_V2=true in ${DROP_IN}, line 2 (removed in 3.6: leave it out)`,
     )
   })
 

@@ -242,7 +242,7 @@ const droppedVariableFindings = (
 const whyIgnored = ({ name, value = '' }: Variable, version: string): string | undefined => {
   if (/^(?:|0|f|false|off)$/i.test(value)) return undefined
   const isNew = isTooNew(version, { name: flagForVariable(name) ?? '', value })
-  return whyVariableIgnored(version, name, value) ?? (isNew ? 'it came with a later minor' : undefined)
+  return whyVariableIgnored(version, name, value) ?? (isNew ? 'it was added in a later minor' : undefined)
 }
 
 /**
@@ -285,7 +285,7 @@ export const tlsPolicyWarnings = (
     ),
     ...when(
       REJECTED_KEY_TYPES.includes(ca),
-      `${refuses} all certificates of a CA whose key is of type ${ca}; change the CA to one with ecdsa-p384, or unset it there, then run systemctl daemon-reload`,
+      `${refuses} all certificates of a CA whose key is of type ${ca}; rotate the CA to one with ecdsa-p384, or unset it there, then run systemctl daemon-reload`,
     ),
   ]
 }

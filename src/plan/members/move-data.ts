@@ -82,7 +82,7 @@ export const refusalWithoutMoveData = (desired: Desired, observed: Observed): Pl
       ...(isSplit && finding.next.includes('move-data') && { next }),
     })),
   )
-  return blockedIfAny('members keep their data in other directories than the inputs name', findings)
+  return blockedIfAny('members keep their data in directories that differ from the inputs', findings)
 }
 
 /** Checks that a host has the complete data of its own member, so that it may be started. */
