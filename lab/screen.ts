@@ -1,6 +1,6 @@
 /** What a terminal shows after a program has written to it. It knows only the sequences that ours writes. */
 
-export const COLUMNS = 128
+export const COLUMNS = 80
 
 /** A piece of a line in one style. */
 export interface Span {

@@ -210,10 +210,10 @@ describe('a folder of reports', () => {
       - cut.json cannot be used: it is not JSON, or is cut off
       - empty.json cannot be used: it is empty
       - huge.json cannot be used: it is larger than 16 MiB, the limit for a report
-      - nameless.json cannot be used: it names no cluster, because its run took none from a file of clusters
+      - nameless.json cannot be used: it has no cluster name, because its run did not use a cluster file
       - newer.json cannot be used: its schema is not 3
       - package.json cannot be used: it is not a report of etcd-deploy
-      - undecided.json cannot be used: it does not say whether its run failed"
+      - undecided.json cannot be used: it has no valid failure field"
     `)
   })
 

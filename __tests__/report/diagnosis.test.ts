@@ -87,7 +87,7 @@ it('keeps members with long names within 80 columns', () => {
 
 it.each<[Illness, string]>([
   [{}, 'nothing is wrong'],
-  [{ unchecked: ['the speed of c'] }, 'nothing is wrong in what could be checked, 1 check left out'],
+  [{ unchecked: ['the speed of c'] }, 'nothing is wrong in what could be checked, 1 check skipped'],
   [{ ...ILL, one: { role: 'down' } }, 'there is no answer from c; 1 more finding'],
 ])('sums up %#', (illness, expected) => expect(headline(diagnosed(illness))).toBe(expected))
 

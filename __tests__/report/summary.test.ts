@@ -22,11 +22,11 @@ describe('the first line', () => {
     ['a roll of 3', '✅ etcd 3.5.16 → 3.6.14, 3 of 3 endpoints healthy'],
     [
       'a member reverted',
-      '❌ etcd deploy failed: etcd-192.168.1.2 was reverted, 1 member updated, 1 not touched',
+      '❌ etcd deploy failed: etcd-192.168.1.2 was rolled back, 1 member updated, 1 not touched',
     ],
     [
       'a cancelled roll',
-      '🛑 etcd deploy was cancelled: etcd-192.168.1.2 was reverted, 1 member updated, 1 not touched',
+      '🛑 etcd deploy was cancelled: etcd-192.168.1.2 was rolled back, 1 member updated, 1 not touched',
     ],
   ]
   it.each(cases)('of %s', (name, line) => expect(first(pageOf(OUTCOMES[name]!))).toBe(`## ${line}`))
@@ -120,7 +120,7 @@ describe('members', () => {
     expect(pageOf(reverted())).toContain(
       [
         '| etcd-192.168.1.1 | ✅ healthy | 3.5.16 → 3.6.14 | follower | updated: release, unit |',
-        '| etcd-192.168.1.2 | ✅ healthy | 3.5.16 | leader → follower | ⏪ reverted: release, unit |',
+        '| etcd-192.168.1.2 | ✅ healthy | 3.5.16 | leader → follower | ⏪ rolled back: release, unit |',
         '| etcd-192.168.1.3 | ✅ healthy | 3.5.16 | follower → leader | not touched (planned: release, unit) |',
       ].join('\n'),
     )
@@ -156,8 +156,7 @@ describe('checks', () => {
     const page = pageOf(reverted())
     expect(page).toContain('| etcd-192.168.1.2 | ✅ 120 ms | ❌ 3.7 s: "service runs" failed | – | – | – |')
     expect(page).toContain(
-      '- etcd-192.168.1.2, healthy after its restart: condition "service runs" failed: etcd exited\n' +
-        '- Passed before that: host answers, restarted\n- Not checked after that: same process, answers,',
+      '- etcd-192.168.1.2, healthy after its restart: condition "service runs" failed: etcd exited\n\n',
     )
   })
 })

@@ -28,6 +28,12 @@ const touchedIn = (plan: ReadyPlan, more: Partial<Outcome> = {}): readonly strin
   })
 }
 
+it('the members table of a backup has no health column', () => {
+  const before = [{ member: one, version: '3.6.14', storageVersion: '', isLeader: true }]
+  const page = layOut(membersTable(outcome({ operation: 'backup', verdict: undefined, before })), 100_000)
+  expect(page).toContain('| Member | Version | Role |')
+})
+
 describe('the members table calls touched', () => {
   it.each<readonly [string, ReadyPlan, readonly string[]]>([
     [
@@ -62,6 +68,14 @@ describe('the members table calls touched', () => {
   ])('%s', (_, plan, touched) => {
     expect(touchedIn(plan)).toEqual(touched)
   })
+
+  it.each(['backup', 'deploy'] as const)(
+    'the source of a snapshot in a %s, without calling it corrected',
+    (operation) => {
+      const plan = planOf({ kind: 'snapshot', items: [item(one)] } as Stage)
+      expect(touchedIn(plan, { operation })).toEqual([`${one}: snapshot taken`])
+    },
+  )
 
   it('begun, not done, where the run failed', () => {
     const plan = planOf({ kind: 'correct', items: [item(one)] })

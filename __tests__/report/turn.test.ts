@@ -36,19 +36,19 @@ const CASES: readonly (readonly [string, readonly Phase[], Partial<EndedTurn>, s
     'a restart that is reverted',
     ['restart', ['join', REFUSED], ['revert', PASSED]],
     {},
-    'stopped at 12:00:00 UTC, not seen healthy, reverted at 12:00:02 UTC, seen healthy at 12:00:03 UTC',
+    'stopped at 12:00:00 UTC, not seen healthy, rolled back at 12:00:02 UTC, seen healthy at 12:00:03 UTC',
   ],
   [
     'a revert that does not help',
     ['restart', 'join', ['soak', REFUSED], ['revert', { ...REFUSED, ok: false }]],
     {},
-    'stopped at 12:00:00 UTC, healthy again at 12:00:02 UTC (after 2.0 s), but not for long, reverted at 12:00:03 UTC, not healthy after that',
+    'stopped at 12:00:00 UTC, healthy again at 12:00:02 UTC (after 2.0 s), but not for long, rolled back at 12:00:03 UTC, not healthy after that',
   ],
   [
     'a host that does not answer',
     ['restart', ['revert', { ok: false }]],
     {},
-    'asked to restart at 12:00:00 UTC, not seen healthy, revert tried at 12:00:01 UTC',
+    'asked to restart at 12:00:00 UTC, not seen healthy, rollback attempted at 12:00:01 UTC',
   ],
   [
     'a lost confirmation',
@@ -66,7 +66,7 @@ const CASES: readonly (readonly [string, readonly Phase[], Partial<EndedTurn>, s
     'a rejected certificate',
     ['swap', 'prove', ['revert', PASSED]],
     { isRenewal: true },
-    'new certificate in place at 12:00:01 UTC, reverted at 12:00:02 UTC, seen healthy at 12:00:03 UTC',
+    'new certificate in place at 12:00:01 UTC, rolled back at 12:00:02 UTC, seen healthy at 12:00:03 UTC',
   ],
   [
     'a defragmentation',

@@ -53,7 +53,7 @@ describe('the question', () => {
   it('is a refusal with the flags to add, without a terminal', async () => {
     expect((await ask(destroy(), ID))[1]).toBe(
       `destroy asks before it changes staging, and there is no terminal: its plan is: do it; ${UNCHANGED}; ` +
-        `to do that without a question, add --yes --confirm ${ID}.`,
+        `to skip the confirmation, add --yes --confirm ${ID}.`,
     )
   })
 })

@@ -81,7 +81,7 @@ describe('the way to the hosts', () => {
 
   it.each([
     ['Host 192.0.2.1\n ProxyJump gate', 'it reaches 192.0.2.1 through gate, 192.0.2.2 directly'],
-    ['Host 192.* b\n ProxyJump a\nHost a\n ProxyJump b', 'leads in a circle'],
+    ['Host 192.* b\n ProxyJump a\nHost a\n ProxyJump b', 'forms a loop'],
     ['HostName %h.example.com\nProxyCommand gate %n', 'has %n, which is not supported with HostName'],
     ['ProxyCommand gate %k\nHost 192.0.2.1\n HostKeyAlias one', 'has %k, which is not supported'],
     ['ProxyCommand gate %k\nHostKeyAlias a;b', 'has %k, which is not supported'],

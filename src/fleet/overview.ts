@@ -1,9 +1,10 @@
 /** One verdict, one page and one table from what the reports tell about many clusters. Has no effects. */
 import { isPlanOnly, operationAndMode, OPERATIONS } from '../cluster/operations.js'
-import { inMebibytes, isNearQuota } from '../cluster/sizes.js'
+import { inMebibytes, isNearQuota, shortSize } from '../cluster/sizes.js'
 import { Failure } from '../failure.js'
 import { RENEWAL_DUE_DAYS } from '../health/status.js'
 import { when } from '../plan/findings.js'
+import { alignedColumns } from '../report/columns.js'
 import { block, escapeMarkdown, layOut, list, type Piece, table } from '../report/markdown.js'
 import { count, visibleLine } from '../text.js'
 import { formatAge, formatTimestamp } from '../time/format.js'
@@ -121,7 +122,7 @@ const judgeByReports = (
     ...(days !== undefined && days >= 0 && days < RENEWAL_DUE_DAYS
       ? [`a certificate expires in ${count(days, 'day')}`]
       : []),
-    ...when(backup === 'none', 'its hosts hold no snapshot of it'),
+    ...when(backup === 'none', 'there is no snapshot on its hosts'),
     ...when(size !== undefined && isNearQuota(size.bytes, size.quota), 'its database is near the quota'),
     ...(current('causes')?.causes ?? []).map((cause) => `diagnose found that ${cause}`),
   ]
@@ -211,10 +212,12 @@ export const sharedSentences = (
 const HEAD = ['Cluster', 'Wave', 'Version', 'Health', 'Drift', 'Certificate', 'Backup', 'Size', 'Reported']
 const UNTOLD = 'unknown'
 
+const quotaShare = (size: ClusterRow['size']): string =>
+  size?.quota ? ` (${Math.floor((100 * size.bytes) / size.quota)} %)` : ''
+
 const overviewCells = (row: ClusterRow, now: string): readonly string[] => {
   const { health, certificateDaysLeft: days, backup, size } = row
   const ago = (time: string): string => `${formatAge(Math.max(0, Date.parse(now) - Date.parse(time)))} ago`
-  const share = size?.quota ? ` (${Math.floor((100 * size.bytes) / size.quota)} %)` : ''
   return [
     row.name,
     String(row.wave),
@@ -223,21 +226,43 @@ const overviewCells = (row: ClusterRow, now: string): readonly string[] => {
     row.drift ?? UNTOLD,
     days === null ? UNTOLD : days < 0 ? 'expired' : count(days, 'day'),
     backup === null ? UNTOLD : backup === 'none' ? backup : ago(backup),
-    size ? `${inMebibytes(size.bytes)}${share}` : UNTOLD,
+    size ? `${inMebibytes(size.bytes)}${quotaShare(size)}` : UNTOLD,
     row.reportedAt === null ? 'never' : ago(row.reportedAt),
   ]
 }
 
+/** Runs that are more recent than this, like those of `--all`, need no column for their age. */
+const RECENT_MS = 600_000
+
+/** Returns the cells for a terminal by their headings, shorter than on the page. Unknown ones are null. */
+const compactCells = (row: ClusterRow, now: string): Readonly<Record<string, string | null>> => {
+  const { health, certificateDaysLeft: days, backup, size, reportedAt } = row
+  const age = (time: string): number => Math.max(0, Date.parse(now) - Date.parse(time))
+  const ago = (time: string): string => `${formatAge(age(time)).split(' ', 2).join(' ')} ago`
+  return {
+    State: row.state,
+    Cluster: row.name,
+    Wave: String(row.wave),
+    Version: row.versions?.join(', ') ?? null,
+    Health: health && `${health.healthy ? 'ok' : 'bad'} ${health.well}/${health.all}`,
+    Drift: row.drift,
+    Cert: days === null ? null : days < 0 ? 'expired' : `${days} d`,
+    Backup: backup === null || backup === 'none' ? backup : ago(backup),
+    Size: size && `${shortSize(size.bytes)}${quotaShare(size)}`,
+    Reported: reportedAt === null ? 'never' : age(reportedAt) < RECENT_MS ? 'recently' : ago(reportedAt),
+  }
+}
+
 /** Renders the table for a log, and below it why clusters are yellow. The failure says why they are red. */
 export const overviewLines = ({ clusters, at }: Overview): readonly string[] => {
-  const rows = [['State', ...HEAD], ...clusters.map((row) => [row.state, ...overviewCells(row, at)])]
-  const widths = rows[0]!.map((_, column) => rows.reduce((max, row) => Math.max(max, row[column]!.length), 0))
+  const rows = clusters.map((row) => compactCells(row, at))
+  const heading = Object.keys(rows[0] ?? {}).filter((title) =>
+    rows.some((row) => row[title] !== (title === 'Reported' ? 'recently' : null)),
+  )
   return [
-    ...rows.map((row) =>
-      row
-        .map((cell, column) => cell.padEnd(widths[column]!))
-        .join('  ')
-        .trimEnd(),
+    ...alignedColumns(
+      heading,
+      rows.map((row) => heading.map((title) => row[title] ?? '?')),
     ),
     ...sharedSentences(clusters, 'concerns').map((sentence) => `note: ${visibleLine(sentence)}`),
   ]
@@ -262,7 +287,7 @@ export const overviewPage = (overview: Overview): string => {
       ...section('Problems', problems),
       ...section('Needs attention', sharedSentences(clusters, 'concerns')),
       { title: 'Warnings of the runs', pieces: section('Warnings', sharedSentences(clusters, 'warnings')) },
-      block(`<sub>As of ${at}. A cell says "${UNTOLD}" if no report tells it.</sub>`),
+      block(`<sub>As of ${at}. A value is "${UNTOLD}" if no report contains it.</sub>`),
     ],
     MAX_PAGE_BYTES,
   )

@@ -84,9 +84,9 @@ const jsonFilesBelow = (top: string, refuse: (path: string, why: string) => void
       if ((error as NodeJS.ErrnoException).code !== 'ENOENT') refuse(folder, whyUnread(error))
     }
     if (entries > MAX_ENTRIES) {
-      const why = `it holds more than ${MAX_ENTRIES} files and folders`
-      const next = 'set reports to a folder that holds only reports'
-      throw new Failure({ what: `the folder ${visibleLine(top)} is not read`, why, next })
+      const why = `it contains more than ${MAX_ENTRIES} files and directories`
+      const next = 'set reports to a directory that contains only reports'
+      throw new Failure({ what: `the directory ${visibleLine(top)} is not read`, why, next })
     }
   }
   return files.sort()
@@ -127,10 +127,10 @@ export const parseTold = (text: string): Told | string => {
   if (report['schema'] !== REPORT_SCHEMA) return `its schema is not ${REPORT_SCHEMA}`
   const [cluster, operation] = [asLine(report['clusterName']), asLine(report['operation'])]
   const [at, failure] = [asTime(report['startedAt']), report['failure']]
-  if (cluster === '') return 'it names no cluster, because its run took none from a file of clusters'
+  if (cluster === '') return 'it has no cluster name, because its run did not use a cluster file'
   if (!isOperationWord(operation)) return 'its operation is unknown'
-  if (at === undefined) return 'it does not say when its run started'
-  if (failure !== null && asLine(failure) === '') return 'it does not say whether its run failed'
+  if (at === undefined) return 'it has no start time'
+  if (failure !== null && asLine(failure) === '') return 'it has no valid failure field'
   const verdict = asRecord(report['verdict'])
   const plan = asRecord(report['plan'])
   const diagnosis = asRecord(report['diagnosis'])

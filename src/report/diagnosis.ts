@@ -12,6 +12,7 @@ import { describeCompaction, describePrefix } from '../health/causes.js'
 import { shortMs, withCommas } from '../health/wording.js'
 import { count, type Toned } from '../text.js'
 import { formatAge } from '../time/format.js'
+import { TABLE_WIDTH } from './columns.js'
 import { block, escapeMarkdown, list, type Piece, table } from './markdown.js'
 import type { Outcome } from './outcome.js'
 import { labelled } from './status-table.js'
@@ -20,7 +21,7 @@ import { labelled } from './status-table.js'
 type Grid = readonly (readonly string[])[]
 
 const BEFORE_SHARING =
-  'The JSON report has all of this, and no value. It has names of keys, which may hold secrets: read it before you attach it to a question.'
+  'The JSON report contains key names, but no values. Key names can be sensitive, so review the report before you share it.'
 
 /** Sums up a diagnosis: its first finding, or that there is none. */
 export const diagnosisHeadline = ({ diagnosis }: Outcome): string => {
@@ -30,7 +31,7 @@ export const diagnosisHeadline = ({ diagnosis }: Outcome): string => {
   const gaps = diagnosis.unchecked.length
   return gaps === 0
     ? 'nothing is wrong'
-    : `nothing is wrong in what could be checked, ${count(gaps, 'check')} left out`
+    : `nothing is wrong in what could be checked, ${count(gaps, 'check')} skipped`
 }
 
 const BAR_WIDTH = 20
@@ -179,8 +180,6 @@ const gridLines = (grid: Grid, isNumber: (column: number) => boolean): Lines => 
   ]
 }
 
-const TERMINAL_WIDTH = 80
-
 /** Renders the members for a terminal, in as many tables as its width needs. */
 const memberGridLines = (diagnosis: Diagnosis): Lines => {
   const { members } = diagnosis
@@ -189,8 +188,7 @@ const memberGridLines = (diagnosis: Diagnosis): Lines => {
   const groups: MemberExamined[][] = []
   for (const member of members) {
     const last = groups.at(-1)
-    const fits =
-      last && drawn([...last, member]).every(([piece]) => (piece?.text.length ?? 0) <= TERMINAL_WIDTH)
+    const fits = last && drawn([...last, member]).every(([piece]) => (piece?.text.length ?? 0) <= TABLE_WIDTH)
     if (fits) last.push(member)
     else groups.push([member])
   }

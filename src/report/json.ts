@@ -308,7 +308,8 @@ const parseReport = (text: string): Report => {
     throw new Failure({ what: 'this is not a report', why: 'it is not JSON', next: GIVE_A_REPORT, cause })
   }
   if (report.schema !== REPORT_SCHEMA) {
-    const why = report.schema === undefined ? 'it names no schema' : `its schema is ${String(report.schema)}`
+    const why =
+      report.schema === undefined ? 'it has no schema field' : `its schema is ${String(report.schema)}`
     throw new Failure({ what: 'this report cannot be replayed', why, next: GIVE_A_REPORT })
   }
   if (!report.recorded || !report.plan) {

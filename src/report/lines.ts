@@ -108,7 +108,7 @@ export const healthLines = ({ endpoints }: HealthVerdict, from?: SignalSource): 
   return endpoints.map(({ endpoint, healthy, took, error }) =>
     healthy
       ? `${endpoint} is healthy: ${took === '' ? 'it sees a leader' : `${success}: took = ${took}`}`
-      : `${endpoint} ${isLockedOut(error) || isUnasked(error) ? 'cannot be judged' : `is unhealthy: ${failure}`}: ${error}`,
+      : `${endpoint} ${isLockedOut(error) || isUnasked(error) ? 'cannot be checked' : `is unhealthy: ${failure}`}: ${error}`,
   )
 }
 
@@ -186,7 +186,7 @@ export const healthLine = ({ healthy, verdict }: Pick<Outcome, 'healthy' | 'verd
   if (verdict === undefined) return 'the health of the cluster is unknown'
   const well = verdict.endpoints.filter((endpoint) => endpoint.healthy).length
   const agreed = healthy || well < verdict.endpoints.length ? '' : ', but the cluster is not healthy'
-  const gaps = healthy && verdict.unchecked ? `, ${count(verdict.unchecked.length, 'check')} left out` : ''
+  const gaps = healthy && verdict.unchecked ? `, ${count(verdict.unchecked.length, 'check')} skipped` : ''
   return `${well} of ${verdict.endpoints.length} endpoints healthy${agreed}${gaps}`
 }
 

@@ -6,13 +6,14 @@ import { inMebibytes } from '../cluster/sizes.js'
 import { ageAt, type ChosenSnapshot, type StoredSnapshot } from '../cluster/snapshots.js'
 import { count, visibleLine, singleQuoted } from '../text.js'
 import { formatAge } from '../time/format.js'
+import { alignedColumns } from './columns.js'
 import { block, list, type Piece, table } from './markdown.js'
 import type { CommandFor } from './next-run.js'
 import type { Outcome } from './outcome.js'
 
 const MAX_PATH = 4096
 
-const COLUMNS = ['Name', 'Host', 'Cluster', 'Revision', 'Time', 'Size', 'Release', 'Proven']
+const COLUMNS = ['Name', 'Host', 'Cluster', 'Revision', 'Time', 'Size', 'Version', 'Test restore']
 
 /** Returns the table cells of a stored snapshot, in the order of `COLUMNS`. */
 const snapshotRow = (snapshot: StoredSnapshot): readonly string[] => [
@@ -22,17 +23,14 @@ const snapshotRow = (snapshot: StoredSnapshot): readonly string[] => [
   snapshot.revision,
   snapshot.time,
   `${inMebibytes(snapshot.size)}${snapshot.complete ? '' : ' (damaged)'}`,
-  ...(snapshot.release === '' ? ['unknown', 'unknown'] : [snapshot.release, describeProof(snapshot)]),
+  ...(snapshot.release === '' ? ['unknown', 'unknown'] : [snapshot.release, describeTestRestore(snapshot)]),
 ]
 
-/**
- * Returns whether a test restore has proven a snapshot, as a table cell: "no", "yes", or "only against its
- * source" if no other member was seen to have the same data.
- */
-const describeProof = ({ proven, compared }: StoredSnapshot): string =>
-  !proven ? 'no' : compared === false ? 'only against its source' : 'yes'
+/** "Source only" means that no other member was seen to have the same data. */
+const describeTestRestore = ({ proven, compared }: StoredSnapshot): string =>
+  !proven ? 'not run' : compared === false ? 'passed (source only)' : 'passed'
 
-const OLD_DATA_COLUMNS = ['Old data', 'Host', 'Cluster', 'Revision', 'Set aside', 'Size']
+const OLD_DATA_COLUMNS = ['Old data', 'Host', 'Cluster', 'Revision', 'Kept since', 'Size']
 
 /** Returns the table cells of a folder of data that was set aside, in the order of `OLD_DATA_COLUMNS`. */
 const oldDataRow = ({ path, member, clusterId, revision, time, size }: OldData): readonly string[] => [
@@ -44,9 +42,11 @@ const oldDataRow = ({ path, member, clusterId, revision, time, size }: OldData):
   inMebibytes(size),
 ]
 
-/** Renders snapshots as aligned columns. */
-export const snapshotLines = (snapshots: readonly StoredSnapshot[]): readonly string[] =>
-  alignedColumns(COLUMNS, snapshots.map(snapshotRow))
+/** Renders snapshots as aligned columns. The cluster ID is omitted, because it is part of the name. */
+export const snapshotLines = (snapshots: readonly StoredSnapshot[]): readonly string[] => {
+  const shown = (row: readonly string[]): readonly string[] => row.toSpliced(COLUMNS.indexOf('Cluster'), 1)
+  return alignedColumns(shown(COLUMNS), snapshots.map(snapshotRow).map(shown))
+}
 
 /** Renders the data that was set aside as aligned columns. */
 export const oldDataLines = (oldData: readonly OldData[]): readonly string[] =>
@@ -73,29 +73,13 @@ export const undoOrDeleteLines = (
   ])
 }
 
-/** Renders a heading and rows as lines of padded columns. Returns no line if there are no rows. */
-const alignedColumns = (
-  columns: readonly string[],
-  cells: readonly (readonly string[])[],
-): readonly string[] => {
-  if (cells.length === 0) return []
-  const rows = [columns, ...cells]
-  const widths = columns.map((_, at) => rows.reduce((width, row) => Math.max(width, row[at]!.length), 0))
-  return rows.map((row) =>
-    row
-      .map((cell, at) => cell.padEnd(widths[at]!))
-      .join('  ')
-      .trimEnd(),
-  )
-}
-
 /** Sums up the snapshots on the hosts: "3 hosts read, 5 snapshots found, the newest is 3 h 2 min old". */
 export const snapshotListingLine = ({ snapshots, startedAt, oldData = [] }: Outcome): string => {
   if (snapshots === undefined) return 'no host was read'
   const { found, hostsRead, hosts } = snapshots
   const read = `${hostsRead < hosts ? `only ${hostsRead} of ` : ''}${count(hosts, 'host')} read`
   const age = found[0] ? `, the newest is ${formatAge(ageAt(found[0], startedAt))} old` : ''
-  return `${read}, ${count(found.length, 'snapshot')} found${age}${oldData.length > 0 ? `; ${count(oldData.length, 'folder')} of old data` : ''}`
+  return `${read}, ${count(found.length, 'snapshot')} found${age}${oldData.length > 0 ? `; ${count(oldData.length, 'directory', 'directories')} of old data` : ''}`
 }
 
 /**
@@ -108,7 +92,7 @@ export const describeChosenSnapshot = (snapshot: ChosenSnapshot, now: string): r
   return [
     `${path} on ${member || 'this machine'}: ${inMebibytes(size)}${version && `, etcd ${version}`}, SHA-256 ${sha256}`,
     snapshot.isOldData
-      ? `Data of ${clusterNamed(clusterId)} at revision ${snapshot.revision}, set aside at ${time}, ${formatAge(ageAt(snapshot, now))} ago`
+      ? `Data of ${clusterNamed(clusterId)} at revision ${snapshot.revision}, kept since ${time}, ${formatAge(ageAt(snapshot, now))} ago`
       : time === ''
         ? 'Its name does not show when it was taken, or from which cluster'
         : `Taken from cluster ${clusterId} at ${time}, ${formatAge(ageAt(snapshot, now))} ago`,

@@ -9,9 +9,8 @@ import {
 } from '../health/status.js'
 import { count, type Toned } from '../text.js'
 import { formatAge } from '../time/format.js'
+import { TABLE_WIDTH } from './columns.js'
 import type { Outcome } from './outcome.js'
-
-const WIDTH = 80
 
 /** Returns the cluster at a glance; undefined unless the run is a health check that has reached a verdict. */
 export const statusAtAGlance = ({ verdict, readings }: Outcome): ClusterStatus | undefined =>
@@ -108,7 +107,8 @@ const memberLines = (members: readonly MemberAtAGlance[]): readonly (readonly To
   const [longestName = 0, ...widths] = COLUMNS.map((_, at) =>
     Math.max(...rows.map((row) => row[at]!.text.length)),
   )
-  const roomForNames = (gap: number): number => widths.reduce((left, width) => left - gap - width, WIDTH)
+  const roomForNames = (gap: number): number =>
+    widths.reduce((left, width) => left - gap - width, TABLE_WIDTH)
   const gap = longestName > roomForNames(2) && longestName <= roomForNames(1) ? 1 : 2
   const nameWidth = Math.min(longestName, roomForNames(gap))
   return rows.flatMap(([name = UNKNOWN, ...cells]) => {
@@ -130,7 +130,7 @@ export const labelled = (label: string, { text, ...look }: Toned): readonly (rea
   for (const word of text.split(' ')) {
     const last = lines.at(-1)
     if (last === undefined) lines.push(word)
-    else if (LABEL_WIDTH + last.length + 1 + word.length > WIDTH) lines.push(`  ${word}`)
+    else if (LABEL_WIDTH + last.length + 1 + word.length > TABLE_WIDTH) lines.push(`  ${word}`)
     else lines[lines.length - 1] = `${last} ${word}`
   }
   return lines.map((line, at) => [
@@ -164,15 +164,15 @@ const reasonsForUnknowns = ({ from, members, snapshots, clusterId }: ClusterStat
   return [
     ...about(
       ({ health }) => health === null,
-      (names) => `This run could not ask ${names}.`,
+      (names) => `This run could not query ${names}.`,
     ),
     ...about(
       ({ health, version }) => health !== null && health !== 'down' && version === null,
-      (names) => `etcd did not tell the status of ${names}.`,
+      (names) => `etcd did not report the status of ${names}.`,
     ),
     ...about(
       ({ dbSize, quota }) => dbSize !== null && quota === null,
-      (names) => `The quota of ${names} could not be read: etcd tells it since 3.6.`,
+      (names) => `The quota of ${names} could not be read: etcd reports it since 3.6.`,
     ),
     ...about(
       ({ health, latencyMs }) => health === 'ok' && latencyMs === null,
@@ -183,7 +183,7 @@ const reasonsForUnknowns = ({ from, members, snapshots, clusterId }: ClusterStat
       (names) => `The certificate of ${names} could not be read.`,
     ),
     ...(from === 'metrics' ? ["Certificates, snapshots and the cluster's ID need root."] : []),
-    ...(from !== 'metrics' && clusterId === null ? ['The members named no cluster, or several.'] : []),
+    ...(from !== 'metrics' && clusterId === null ? ['The members reported no cluster ID, or several.'] : []),
     ...(from === 'endpoints' ? ['Snapshots are on the hosts, which endpoints do not reach.'] : []),
     ...(snapshots?.hostsRead === 0 ? [`No host listed its snapshots in ${snapshots.dir}.`] : []),
   ]

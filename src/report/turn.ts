@@ -111,9 +111,9 @@ const revertClauses = ({ span, at }: Course): readonly string[] => {
   const revert = span('revert')
   if (revert === undefined) return []
   // Only a revert that has worked is followed by a health check.
-  if (revert.verdict === undefined) return [`revert tried ${at(revert.from)}`]
+  if (revert.verdict === undefined) return [`rollback attempted ${at(revert.from)}`]
   return [
-    `reverted ${at(revert.from)}`,
+    `rolled back ${at(revert.from)}`,
     revert.ok ? `seen healthy ${at(revert.to)}` : 'not healthy after that',
   ]
 }

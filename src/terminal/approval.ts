@@ -111,7 +111,7 @@ export const requireApproval = async (
       what: `${asked.operation} asks before it changes ${clusterName}, and there is no terminal`,
       why: `its plan is: ${summary}`,
       state,
-      next: `to do that without a question, add --yes${toType ? ` --confirm ${needsConfirm ?? ANY_CLUSTER_ID}` : ''}`,
+      next: `to skip the confirmation, add --yes${toType ? ` --confirm ${needsConfirm ?? ANY_CLUSTER_ID}` : ''}`,
     })
   }
   const refusal = (why: string): Failure =>
@@ -134,7 +134,7 @@ export const requireApproval = async (
 const inWordsOfApproval = (error: unknown): unknown =>
   error instanceof Failure && error.facts.what.includes('expect-plan')
     ? error.withFacts({
-        what: 'what is to be done now is not in the plan that was shown',
+        what: 'the required change is not in the plan that was shown',
         why: error.facts.why && 'the hosts or the cluster have changed since',
         next: 'run the command again, to see the new plan',
       })

@@ -109,7 +109,7 @@ const usableLogin = (parsed: Parsed<PartialTarget>, what: string): PartialTarget
 const cannotFollow = (why: string, next: string): Failure =>
   new Failure({ what: `cannot follow ${SSH_CONFIG}`, why, state: 'no host was contacted', next })
 
-const SAY_THE_WAY = 'set ssh-jump or ssh-proxy-command, which then counts instead'
+const SAY_THE_WAY = 'set ssh-jump or ssh-proxy-command, which takes precedence'
 
 /** Returns the approach that these hosts share. Throws Failure if they differ, because a run has only one. */
 const commonApproach = async (hosts: readonly Stop[], env: NodeJS.ProcessEnv): Promise<Approach> => {
@@ -121,7 +121,7 @@ const commonApproach = async (hosts: readonly Stop[], env: NodeJS.ProcessEnv): P
         : 'directly'
   if (new Set(hosts.map(wayOf)).size > 1) {
     const ways = hosts.map((host) => `${host.alias} ${wayOf(host)}`).join(', ')
-    throw cannotFollow(`a run reaches all hosts in one way, and it reaches ${ways}`, SAY_THE_WAY)
+    throw cannotFollow(`all hosts must use the same route, but it reaches ${ways}`, SAY_THE_WAY)
   }
   return approachTo(hosts, env, 0)
 }
@@ -151,8 +151,7 @@ const approachTo = async (
 ): Promise<Approach> => {
   const { proxyJump, alias } = hosts[0]!
   if (proxyJump.length === 0) return { jumps: [], command: sharedProxyCommand(hosts) }
-  if (depth === MAX_JUMPS)
-    throw cannotFollow(`the ProxyJump for ${alias} leads in a circle`, 'correct it there')
+  if (depth === MAX_JUMPS) throw cannotFollow(`the ProxyJump for ${alias} forms a loop`, 'correct it there')
   const jumps = await Promise.all(
     proxyJump.map(async (text, index): Promise<Stop> => {
       const login = usableLogin(parseSshTarget(text), `the ProxyJump ${text}`)

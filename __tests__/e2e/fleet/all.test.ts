@@ -157,7 +157,8 @@ test('backs up and reads the other clusters while one is down', async () => {
       'green b',
       'green c',
     ])
-    expect(stdout).toMatch(/^green +c +2 +3\.5\.30 +healthy 1\/1 +unknown +\d+ days +\d+ s ago +\d/m)
+    expect(stdout).toMatch(/^green +c +2 +3\.5\.30 +ok 1\/1 +\d+ d +\d+ s ago +\d/m)
+    expect(stdout).toMatch(/^State +Cluster +Wave +Version +Health +Cert +Backup +Size$/m)
   } finally {
     await lab.on(1, 'systemctl start etcd')
   }

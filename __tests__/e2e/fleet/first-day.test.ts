@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { playFirstDay, type Scene } from '../../../lab/first-day.js'
 import { BUNDLE } from '../../../lab/runner.js'
-import { textOfLine } from '../../../lab/screen.js'
+import { COLUMNS, textOfLine } from '../../../lab/screen.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 
 const HOSTS = [1, 2, 3]
@@ -52,6 +52,10 @@ test('from an empty repository to a restored key, each command is a word and wha
 
   for (const scene of Object.values(day))
     expect(shown(scene)).not.toMatch(/\b(?:job|workflow|runner|secret)s?\b/)
+  // Only a single word, a command or a line of a diff may be left for the terminal to break.
+  const lines = Object.values(day).flatMap(({ screen }) => screen.map(textOfLine))
+  const prose = lines.filter((line) => !/^ *\S*$|^ +etcd-deploy |^ {4,}[-+]/.test(line))
+  expect(prose.filter((line) => line.length > COLUMNS)).toEqual([])
   const repository = join(home, 'infra')
   const files = execFileSync('git', ['ls-files', '--others'], { cwd: repository, encoding: 'utf8' })
   for (const file of files.trim().split('\n'))

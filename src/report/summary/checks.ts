@@ -15,22 +15,20 @@ interface Check {
   /** The phases before it whose time counts too. */
   readonly after?: readonly RollPhase[]
   readonly title: string
-  readonly conditions: readonly string[]
 }
 
 /** The health checks around the change of one member, in order. */
 const CHECKS: readonly Check[] = [
-  { phase: 'gate', title: 'Others healthy before', conditions: CLUSTER_CONDITIONS },
+  { phase: 'gate', title: 'Others healthy before' },
   // A member is often healthy by the time that its restart or reboot returns.
   {
     phase: 'join',
-    after: ['restart', 'reboot', 'defragment'],
+    after: ['restart', 'reboot', 'defragment', 'start', 'catch up', 'promote', 'move', 'prove'],
     title: 'Healthy after its restart',
-    conditions: MEMBER_CONDITIONS,
   },
-  { phase: 'soak', title: 'Stayed healthy', conditions: MEMBER_CONDITIONS },
-  { phase: 'compare health', title: 'No new problem', conditions: [] },
-  { phase: 'gate after', title: 'All healthy after', conditions: CLUSTER_CONDITIONS },
+  { phase: 'soak', title: 'Stayed healthy' },
+  { phase: 'compare health', title: 'No new problem' },
+  { phase: 'gate after', title: 'All healthy after' },
 ]
 
 const CONDITIONS: Piece = {
@@ -51,7 +49,7 @@ export const checksSection = ({ phases = [], verdict }: Outcome): readonly Piece
   const failed = phases.filter((span) => !span.ok && span.verdict?.ok === false)
   const ofMembers = [
     ...memberChecksTable(phases),
-    ...(failed.length === 0 ? [] : [list(failed.flatMap(explainFailedCheck))]),
+    ...(failed.length === 0 ? [] : [list(failed.map(explainFailedCheck))]),
   ]
   const pieces = [
     ...ofMembers,
@@ -92,19 +90,11 @@ const checkCell = ({ phase, after = [] }: Check, spans: readonly PhaseSpan[]): s
   return `❌ ${formatDuration(ms)}${condition ? `: "${condition}" failed` : ''}`
 }
 
-/** Returns lines that name the failed condition, its reason, and the conditions before and after it. */
-const explainFailedCheck = ({ member, phase, verdict }: PhaseSpan): readonly string[] => {
+/** Returns the condition that failed, and the reason. */
+const explainFailedCheck = ({ member, phase, verdict }: PhaseSpan): string => {
   const check = CHECKS.find((candidate) => candidate.phase === phase)
-  const conditions = check?.conditions ?? []
-  const at = conditions.indexOf(verdict?.condition ?? '')
   const where = `${member === '' ? 'The cluster' : member}, ${(check?.title ?? phase).toLowerCase()}`
-  return [
-    `${where}: ${verdict?.condition ? `condition "${verdict.condition}" failed: ` : ''}${verdict?.reason ?? ''}`,
-    ...(at > 0 ? [`Passed before that: ${conditions.slice(0, at).join(', ')}`] : []),
-    ...(at >= 0 && at < conditions.length - 1
-      ? [`Not checked after that: ${conditions.slice(at + 1).join(', ')}`]
-      : []),
-  ]
+  return `${where}: ${verdict?.condition ? `condition "${verdict.condition}" failed: ` : ''}${verdict?.reason ?? ''}`
 }
 
 const RESULT_MARKS = { passed: '✅', warning: '⚠️', error: '❌', 'not checked': '–' } as const

@@ -70,7 +70,7 @@ const describeProgress = ({ operation, changed, roll }: Outcome): string => {
     return changed ? 'hosts were changed, but the change is not complete' : 'nothing was changed'
   const { rolled, reverted, untouched } = roll
   return [
-    ...(reverted === undefined ? [] : [`${reverted} was reverted`]),
+    ...(reverted === undefined ? [] : [`${reverted} was rolled back`]),
     `${count(rolled.length, 'member')} ${operation === 'restart' || operation === 'reboot' ? `${operation}ed` : 'updated'}`,
     ...(untouched.length === 0 ? [] : [`${untouched.length} not touched`]),
   ].join(', ')

@@ -1,11 +1,16 @@
-import { isRestartOperation, operationAndMode, type RestartOperation } from '../../cluster/operations.js'
+import {
+  isRestartOperation,
+  judgesHealth,
+  operationAndMode,
+  type RestartOperation,
+} from '../../cluster/operations.js'
 import type { MemberSeen } from '../../cluster/roll-phase.js'
 import { inMebibytes } from '../../cluster/sizes.js'
 import { hasServedRead, latencyOverhead, upperBoundNotes } from '../../health/latency.js'
 import type { EndpointHealth } from '../../health/verdict.js'
 import { planKind } from '../../plan/plan-kind.js'
 import { allStages } from '../../plan/plan.js'
-import { membersIn } from '../../plan/stage.js'
+import { membersIn, type StageKind } from '../../plan/stage.js'
 import { touchedBy } from '../../plan/stages/planners.js'
 import { formatDuration } from '../../time/format.js'
 import { block, escapeMarkdown, type Piece, table } from '../markdown.js'
@@ -69,13 +74,13 @@ const tableByMember = (outcome: Outcome, columns: Columns): readonly Piece[] => 
  * Returns the latest known state of each member as table cells: from the health verdict, else from the last
  * look of a rolling restart, else from before the run.
  */
-const latestMemberStates = ({ verdict, lastSeen, before = [] }: Outcome): readonly MemberRow[] => {
+const latestMemberStates = ({ operation, verdict, lastSeen, before = [] }: Outcome): readonly MemberRow[] => {
   if (verdict !== undefined && verdict.endpoints.length > 0) return verdict.endpoints.map(rowFromVerdict)
   if (lastSeen !== undefined) return lastSeen.map(rowFromLastLook)
   return before.map(({ member, version, isLeader }) => ({
     name: member,
     version,
-    health: 'not checked at the end',
+    health: judgesHealth(operation) ? 'not checked at the end' : '',
     role: isLeader ? 'leader' : 'follower',
   }))
 }
@@ -158,17 +163,31 @@ const describeChange = (outcome: Outcome, name: string): string => {
   // Unused releases are pruned on all hosts, which changes no member.
   const isTouched = stages.some((stage) => stage.kind !== 'prune' && touchedBy(stage).includes(name))
   if (roll?.rolled.includes(name)) return `updated: ${parts}`
-  if (roll?.reverted === name) return `⏪ reverted: ${parts}`
+  if (roll?.reverted === name) return `⏪ rolled back: ${parts}`
   if (roll?.untouched.includes(name)) return `not touched (planned: ${parts})`
   if (!isTouched) return ''
   const isComplete = changed && failure === undefined
   if (!changed) return parts === '' ? '' : `planned: ${parts}`
   if (rolling.length > 0) return `${isComplete ? 'updated' : 'may be incomplete'}: ${parts}`
-  const isIn = (kind: string): boolean =>
-    stages.some((stage) => stage.kind === kind && stage.items.some(({ member }) => member === name))
-  if (isComplete && isIn('join')) return 'added'
-  if (isComplete && isIn('relocate')) return 'data moved'
-  const other =
-    plan !== undefined && planKind(plan) === 'bootstrap' ? 'created' : 'corrected without a restart'
-  return isComplete ? other : 'may be incomplete'
+  if (!isComplete) return 'may be incomplete'
+  if (plan !== undefined && planKind(plan) === 'bootstrap') return 'created'
+  const done = MEMBER_CHANGES.filter(([kinds]) => membersIn(stages, ...kinds).includes(name))
+  return done.map(([, text]) => text).join(', ')
 }
+
+/** Stages that are not listed either prepare another one, or change the whole cluster through this member. */
+const MEMBER_CHANGES: readonly (readonly [kinds: readonly StageKind[], text: string])[] = [
+  [['take-out', 'remove'], 'removed'],
+  [['join'], 'added'],
+  [['relocate'], 'data moved'],
+  [['readdress'], 'address changed'],
+  [['force'], 'cluster rebuilt from its data'],
+  [['start'], 'started'],
+  [['restore-open'], 'restored'],
+  [['restore-cancel'], 'restore cancelled'],
+  [['shut-down', 'dispose'], 'destroyed'],
+  [['certificates', 'late-certificates'], 'certificate renewed'],
+  [['correct', 'tools'], 'corrected without a restart'],
+  [['snapshot'], 'snapshot taken'],
+  [['remove-old-data'], 'old data deleted'],
+]

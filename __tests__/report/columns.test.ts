@@ -1,0 +1,25 @@
+import fc from 'fast-check'
+import { expect, it } from 'vitest'
+import { alignedColumns } from '../../src/report/columns.js'
+
+it('fits every cell into 80 columns, in order', () => {
+  const row = fc.array(fc.integer({ min: 1, max: 78 }), { minLength: 6, maxLength: 6 })
+  fc.assert(
+    fc.property(fc.array(row, { minLength: 2 }), (widths) => {
+      const rows = widths.map((some) => some.map((width, at) => String(at).repeat(width)))
+      const lines = alignedColumns(rows[0]!, rows.slice(1))
+      expect(lines.filter((line) => line.length > 80)).toEqual([])
+      expect(lines.join(' ').split(/ +/)).toEqual(rows.flat())
+    }),
+    { seed: 1 },
+  )
+})
+
+it.each([
+  [77, '  '],
+  [78, ' '],
+  [79, '\n  '],
+])('after a cell of %i characters comes %j', (width, gap) => {
+  const cell = 'x'.repeat(width)
+  expect(alignedColumns(['A', 'B'], [[cell, 'y']]).join('\n')).toContain(`${cell}${gap}y`)
+})

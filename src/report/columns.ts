@@ -1,0 +1,39 @@
+/** Plain-text tables that fit a standard terminal. */
+
+export const TABLE_WIDTH = 80
+const INDENT = '  '
+
+/**
+ * Aligns rows below a heading. If the table is too wide, the columns move closer. If that is not enough, the
+ * heading and each row continue on indented lines. No cell is ever cut, because names get copied.
+ */
+export const alignedColumns = (
+  heading: readonly string[],
+  cells: readonly (readonly string[])[],
+): readonly string[] => {
+  if (cells.length === 0) return []
+  const rows = [heading, ...cells]
+  const widths = heading.map((_, at) => rows.reduce((width, row) => Math.max(width, row[at]!.length), 0))
+  const gap = columnsByLine(widths, 1).length < columnsByLine(widths, 2).length ? 1 : 2
+  const lines = columnsByLine(widths, gap)
+  return rows.flatMap((row) =>
+    lines.map((columns, index) => {
+      const text = columns.map((at) => row[at]!.padEnd(widths[at]!)).join(' '.repeat(gap))
+      return (index === 0 ? text : INDENT + text).trimEnd()
+    }),
+  )
+}
+
+const columnsByLine = (widths: readonly number[], gap: number): readonly (readonly number[])[] => {
+  const lines: number[][] = []
+  let used = Infinity
+  widths.forEach((width, at) => {
+    used += gap + width
+    if (used > TABLE_WIDTH) {
+      used = (at === 0 ? 0 : INDENT.length) + width
+      lines.push([])
+    }
+    lines.at(-1)!.push(at)
+  })
+  return lines
+}
