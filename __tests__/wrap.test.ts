@@ -11,6 +11,7 @@ const wrapped = async (text: string): Promise<string> => (await wrapperFor(TERMI
 it.each([
   [`  Next:  ${LONG}`, '  Next:  one two three four\n         five six seven eight'],
   [`  ~ ${LONG}`, '  ~ one two three four five\n    six seven eight'],
+  [`  ${LONG}`, '  one two three four five\n    six seven eight'],
   ['to fix this, run systemctl start etcd on n1', 'to fix this, run\nsystemctl start etcd on n1'],
   [`see /${'e\u0301'.repeat(40)} now`, `see\n/${'e\u0301'.repeat(40)}\nnow`],
   ['集群集群集群集群 集群集群集群集群', '集群集群集群集群\n集群集群集群集群'],

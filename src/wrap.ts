@@ -39,12 +39,17 @@ const wrapLine = (line: string, columns: number, breakLines: BreakLines): readon
   const units = unbreakableUnits(line.slice(lead.length))
   // The library gets stand-ins, because it would break inside a unit, and normalizes Unicode in paths.
   const standIns = units.map((unit) => unit.replace(/\s/g, '_') || '_').join(' ')
-  const rows = breakLines(standIns, Math.max(columns - lead.length, MIN_TEXT_COLUMNS)).split('\n')
+  const rowsAfter = (indent: number): readonly string[] =>
+    breakLines(standIns, Math.max(columns - indent, MIN_TEXT_COLUMNS)).split('\n')
+  if (rowsAfter(lead.length).length === 1) return [line]
+  // In a plan, the continuation of an entry without a bullet would look like the next entry.
+  const indent = lead.length + (/^ {1,7}$/.test(lead) ? 2 : 0)
+  const rows = rowsAfter(indent)
   let end = 0
   return rows.map((row, index) => {
     const start = end
     end = index === rows.length - 1 ? units.length : start + row.split(' ').length
-    return (index === 0 ? lead : ' '.repeat(lead.length)) + units.slice(start, end).join(' ')
+    return (index === 0 ? lead : ' '.repeat(indent)) + units.slice(start, end).join(' ')
   })
 }
 

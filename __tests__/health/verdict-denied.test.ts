@@ -36,7 +36,7 @@ describe('a verdict without the statuses, which etcd denies', () => {
 
   it('shows them on the page as left out, not as passed or failed', () => {
     const ended = { ...outcome(), operation: 'health', healthy: true, verdict } as const
-    expect(headline(ended)).toBe('3 of 3 endpoints healthy, 3 checks left out')
+    expect(headline(ended)).toBe('3 of 3 endpoints healthy, 3 checks skipped')
     const page = renderSummary(ended)
     expect(page).toContain('### Not checked')
     expect(page).toContain('| All agree on one leader | – | not checked |')

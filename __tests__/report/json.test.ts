@@ -158,7 +158,7 @@ describe('replay', () => {
 
   it.each([
     ['no JSON', 'etcd', 'this is not a report: it is not JSON'],
-    ['nothing', 'null', 'this report cannot be replayed: it names no schema'],
+    ['nothing', 'null', 'this report cannot be replayed: it has no schema field'],
     ['another schema', '{"schema":99}', 'this report cannot be replayed: its schema is 99'],
     [
       'a run without a plan',

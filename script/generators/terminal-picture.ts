@@ -3,9 +3,9 @@ import type { Scene, Scenes } from '../../lab/first-day.js'
 import { COLUMNS, type ScreenLine, type Span, textOfLine } from '../../lab/screen.js'
 
 /** Sizes in pixels. A character of a monospaced font is about 0.6 of the font's size wide. */
-const FONT = 11
-const CELL = 6.65
-const LINE = 15
+const FONT = 13
+const CELL = 7.86
+const LINE = 17
 const MARGIN = 16
 
 const FOREGROUND = '#e6edf3'
@@ -40,10 +40,16 @@ const drawSpan = ({ text, weight, colour }: Span): string => {
   return style === '' ? escaped : `<tspan${style}>${escaped}</tspan>`
 }
 
-/** Keeps the lines of a scene that match, and marks each place where others are left out. */
-const abridged = ({ typed, screen }: Scene, kept: RegExp): Scene => {
-  const isKept = screen.map((line) => kept.test(textOfLine(line)))
-  if (!isKept.includes(true)) throw new Error(`${typed} has printed no line with ${String(kept)}`)
+/** Keeps the lines that the patterns match, which may span several, and marks each gap. */
+const abridged = ({ typed, screen }: Scene, ...patterns: readonly RegExp[]): Scene => {
+  const text = screen.map(textOfLine).join('\n')
+  const lineAt = (offset: number): number => text.slice(0, offset).split('\n').length - 1
+  const isKept = screen.map(() => false)
+  for (const pattern of patterns) {
+    const matches = [...text.matchAll(new RegExp(pattern, 'gm'))]
+    if (matches.length === 0) throw new Error(`${typed} has printed nothing like ${String(pattern)}`)
+    for (const { 0: match, index } of matches) isKept.fill(true, lineAt(index), lineAt(index + match.length) + 1)
+  }
   const mark = [{ text: '…', weight: 2, colour: 0 }]
   return {
     typed,
@@ -71,17 +77,21 @@ const terminalPicture = (scenes: readonly Scene[]): string => {
   ].join('\n')
 }
 
+const PLAN_STEPS = /^== Plan|^ {2}(?:Restarts|Quorum|\d\. |(?: {3})?[-+~] ).*(?:\n {4,}[^-+\s].*)*/
+const QUESTION = /^Plan for[^]*?\[y\/N\]/
+const RESTARTS = /^\S+: stopped at[^]*?\)(?:;[^]*?\d\sm?s$)?/
+
 /** Returns the README's picture: the commands of the first day, with the main lines of their answers. */
 export const firstDayPicture = (day: Scenes): string =>
   terminalPicture([
     abridged(day.init, /^(?:Name of|Addresses|Files to commit| {2}etcd-clusters)/),
-    abridged(day.create, /^(?:Plan for|Do this)/),
+    abridged(day.create, QUESTION, /^To get a client[^]*/),
     abridged(day.status, /^(?:MEMBER|etcd-|Cluster ID|Newest|3 of 3|$)/),
     abridged(day.put, /^OK/),
     day.edit,
-    abridged(day.upgrade, /^(?:Plan for|Do this|== Roll|restarting|note: leadership|total)|: stopped at/),
-    abridged(day.backup, /^a snapshot/),
+    abridged(day.upgrade, PLAN_STEPS, QUESTION, RESTARTS, /^Upgraded[^]*/),
+    abridged(day.backup, /^Saved a snapshot[^]*/),
     abridged(day.mishap, /^1$/),
-    abridged(day.restore, /^(?:Plan for|Do this|1 key restored)/),
+    abridged(day.restore, QUESTION, /^Restored 1 key[^]*/),
     abridged(day.get, /^(?:\/shop|42)/),
   ])

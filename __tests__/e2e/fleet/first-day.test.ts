@@ -6,6 +6,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { playFirstDay, type Scene } from '../../../lab/first-day.js'
 import { BUNDLE } from '../../../lab/runner.js'
 import { COLUMNS, textOfLine } from '../../../lab/screen.js'
+import { firstDayPicture } from '../../../script/generators/terminal-picture.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 
 const HOSTS = [1, 2, 3]
@@ -56,6 +57,7 @@ test('from an empty repository to a restored key, each command is a word and wha
   const lines = Object.values(day).flatMap(({ screen }) => screen.map(textOfLine))
   const prose = lines.filter((line) => !/^ *\S*$|^ +etcd-deploy |^ {4,}[-+]/.test(line))
   expect(prose.filter((line) => line.length > COLUMNS)).toEqual([])
+  expect(firstDayPicture({ init, ...day })).toContain('~ restart ')
   const repository = join(home, 'infra')
   const files = execFileSync('git', ['ls-files', '--others'], { cwd: repository, encoding: 'utf8' })
   for (const file of files.trim().split('\n'))
