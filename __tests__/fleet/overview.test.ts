@@ -76,11 +76,11 @@ describe('the overview', () => {
       ],
     )
     expect(overviewLines(overview).join('\n')).toMatchInlineSnapshot(`
-      "State   Cluster  Wave  Version  Health         Drift    Certificate  Backup   Size     Reported
-      red     down     1     3.6.14   unhealthy 2/3  unknown  unknown      unknown  0.0 MiB  1 h ago
-      red     silent   1     unknown  unknown        unknown  unknown      unknown  unknown  never
-      yellow  drifted  1     unknown  unknown        changes  unknown      unknown  unknown  1 h ago
-      green   fine     1     3.6.14   healthy 3/3    none     300 days     5 h ago  0.0 MiB  1 h ago
+      "State  Cluster Wave Version Health  Drift   Cert  Backup  Size   Reported
+      red    down    1    3.6.14  bad 2/3 ?       ?     ?       20 KiB 1 h ago
+      red    silent  1    ?       ?       ?       ?     ?       ?      never
+      yellow drifted 1    ?       ?       changes ?     ?       ?      1 h ago
+      green  fine    1    3.6.14  ok 3/3  none    300 d 5 h ago 20 KiB 1 h ago
       note: drifted: no run has checked its health
       note: drifted: deploy would change it: change cluster abc: restart 1 of 3 members"
     `)

@@ -63,9 +63,8 @@ it('prints the figures, and ends with the findings', () =>
     Note             Now is a window of 5 s. A time with ≤ is the p99 of one of
                        etcd's histograms, with the number of samples. Of round
                        trips, the slowest is shown.
-    Note             The JSON report has all of this, and no value. It has names of
-                       keys, which may hold secrets: read it before you attach it to
-                       a question.
+    Note             The JSON report contains key names, but no values. Key names
+                       can be sensitive, so review the report before you share it.
 
     Cause            old revisions fill the database, because nothing compacts them
     Evidence         500 MiB are history and 100 MiB are live; 500 MiB of the

@@ -43,8 +43,8 @@ describe('diagrams of the summary, read by mermaid', () => {
   it('show a failure in red, and the revert', async () => {
     const [gantt = ''] = diagramsIn(renderSummary(reverted()))
     expect(gantt).toContain('become healthy (failed) · 3.0 s :crit, ')
-    expect(gantt).toContain('revert · 2.5 s :done, ')
-    expect((await parseDiagram(gantt)).tasks.at(-1)?.name).toBe('revert · 2.5 s')
+    expect(gantt).toContain('roll back · 2.5 s :done, ')
+    expect((await parseDiagram(gantt)).tasks.at(-1)?.name).toBe('roll back · 2.5 s')
   })
 
   it('keep failures among the rows where there are more than a person reads', () => {

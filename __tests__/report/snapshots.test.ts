@@ -42,9 +42,12 @@ describe('the result of', () => {
   it('a listing shows what is damaged or was not recorded', () => {
     expect(snapshotLines([stored, { ...stored, release: '', complete: false }])).toMatchInlineSnapshot(`
       [
-        "Name                               Host  Cluster  Revision  Time                  Size               Release  Proven",
-        "etcd-c1-20260101T000000Z-rev42.db  a     c1       42        2026-01-01T00:00:00Z  2.0 MiB            3.6.15   yes",
-        "etcd-c1-20260101T000000Z-rev42.db  a     c1       42        2026-01-01T00:00:00Z  2.0 MiB (damaged)  unknown  unknown",
+        "Name                               Host  Revision  Time",
+        "  Size               Version  Test restore",
+        "etcd-c1-20260101T000000Z-rev42.db  a     42        2026-01-01T00:00:00Z",
+        "  2.0 MiB            3.6.15   passed",
+        "etcd-c1-20260101T000000Z-rev42.db  a     42        2026-01-01T00:00:00Z",
+        "  2.0 MiB (damaged)  unknown  unknown",
       ]
     `)
   })

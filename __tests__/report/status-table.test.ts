@@ -80,7 +80,7 @@ describe('the table', () => {
 
       Cluster ID       c1
       Newest snapshot  none in /b; 1 host could not be read
-      Unknown (?)      This run could not ask etcd-192.168.1.5.
+      Unknown (?)      This run could not query etcd-192.168.1.5.
                        The certificate of etcd-192.168.1.4 could not be read.
       "
     `)
@@ -105,9 +105,9 @@ describe('the table', () => {
 
       Cluster ID       c1
       Newest snapshot  ?
-      Unknown (?)      etcd did not tell the status of etcd-192.168.1.3.
-                       The quota of etcd-192.168.1.1 could not be read: etcd tells it
-                         since 3.6.
+      Unknown (?)      etcd did not report the status of etcd-192.168.1.3.
+                       The quota of etcd-192.168.1.1 could not be read: etcd reports
+                         it since 3.6.
                        The certificate of etcd-192.168.1.2 could not be read.
                        Snapshots are on the hosts, which endpoints do not reach.
       "
@@ -134,7 +134,7 @@ describe('the table', () => {
 
       Cluster ID       ?
       Newest snapshot  ?
-      Unknown (?)      This run could not ask etcd-192.168.1.2.
+      Unknown (?)      This run could not query etcd-192.168.1.2.
                        Certificates, snapshots and the cluster's ID need root.
       Not checked      whether the members hold the same data
       "

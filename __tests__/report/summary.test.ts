@@ -59,7 +59,7 @@ describe('a failure', () => {
   it('is told without what to do, which follows by itself', () => {
     const page = pageOf(reverted())
     expect(page).toContain(
-      '**Failed:** etcd-192.168.1.2: it did not become healthy after its restart: etcd exited; it was reverted.\n\n' +
+      '**Failed:** etcd-192.168.1.2: it did not become healthy after its restart: etcd exited; it was rolled back.\n\n' +
         '**Next:** fix this problem and run again: the next run continues from here.\n',
     )
   })
