@@ -96,7 +96,7 @@ it('draws a page on which names of keys stay text', () => {
   expect(page).toMatch(/^## ⚠️ etcd diagnose: the keys under /)
   expect(page).toContain('| █████████████████░░░ | 500 MiB | 100 MiB | 1,000 |')
   expect(page).toContain('| Member | a | b | c | Limit |')
-  expect(page).toContain('may hold secrets')
+  expect(page).toContain('Key names can be sensitive')
 })
 
 it('is in the report and in the output', () => {

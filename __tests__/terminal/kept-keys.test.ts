@@ -71,7 +71,7 @@ describe("init's keys", () => {
     expect(source.read('ca-key')).toBe(other.privateKeyPem().trim())
     const unsure = (await find({ hosts }, DEPLOY)).source
     expect([unsure.read('ca-cert'), unsure.read('ca-key')]).toEqual(['', ''])
-    expect(unsure.warnings.join()).toContain('init has saved several CAs for these hosts')
+    expect(unsure.warnings.join()).toContain('init has left several CAs for these hosts')
   })
 
   it("include the person's own files", async () => {
@@ -98,7 +98,7 @@ describe("init's keys", () => {
   it('are not lost to a damaged note, which is named', async () => {
     const { source } = await afterInit({ '.config/etcd-deploy/x.json': '{"hosts":' }).find({ hosts })
     expect(source.read('ca-cert')).not.toBe('')
-    expect(source.warnings.join()).toContain('x.json was not written by init')
+    expect(source.warnings.join()).toContain('x.json is not a note that init has written')
   })
 })
 

@@ -48,7 +48,8 @@ const abridged = ({ typed, screen }: Scene, ...patterns: readonly RegExp[]): Sce
   for (const pattern of patterns) {
     const matches = [...text.matchAll(new RegExp(pattern, 'gm'))]
     if (matches.length === 0) throw new Error(`${typed} has printed nothing like ${String(pattern)}`)
-    for (const { 0: match, index } of matches) isKept.fill(true, lineAt(index), lineAt(index + match.length) + 1)
+    for (const { 0: match, index } of matches)
+      isKept.fill(true, lineAt(index), lineAt(index + match.length) + 1)
   }
   const mark = [{ text: '…', weight: 2, colour: 0 }]
   return {

@@ -4,8 +4,8 @@ import { advisedRunOf, type CommandFor, withoutOperationLabels } from './next-ru
 import { errorParts, mergeCauses, mergeProblems } from './problems.js'
 
 /**
- * Returns what failed, followed by lines for the cause, the state and the next step. The caller adds "Error:",
- * as GitHub does by itself. `commandFor` is given in the CLI only.
+ * Returns what failed, followed by lines for the cause, the state and the next step. The caller adds
+ * "Error:", as GitHub does by itself. `commandFor` is given in the CLI only.
  */
 export const layOutError = (
   error: unknown,

@@ -32,10 +32,7 @@ const TRIES = 3
 /** Asks for a key's passphrase until it fits. Undefined after an empty answer, or three wrong ones. */
 export const askPassphraseOf = async (prompt: Prompt, name: string, text: string) => {
   for (let tries = 0; tries < TRIES; tries++) {
-    const passphrase = await prompt(
-      `${tries > 0 ? 'Incorrect passphrase. ' : ''}Passphrase of ${name}: `,
-      'secret',
-    )
+    const passphrase = await prompt(`${tries > 0 ? 'That was wrong. ' : ''}Passphrase of ${name}: `, 'secret')
     if (passphrase === '') break
     const check = checkPrivateKey(text, passphrase)
     if (check.ok) return { passphrase, key: check.key }

@@ -174,7 +174,9 @@ step('a flag that etcd refuses is reverted on the first member, and reaches no o
   const restarted = (await pids()).flatMap((pid, at) => (pid === pidsBefore[at] ? [] : cluster.name(at + 1)))
   expect(restarted, shownLog(result)).toHaveLength(1)
   expect(reportOf(result).roll).toMatchObject({ rolled: [], reverted: restarted[0] })
-  expect(turnsIn(result)[0]?.said).toMatch(/^stopped at .* not seen healthy, reverted at .* seen healthy at /)
+  expect(turnsIn(result)[0]?.said).toMatch(
+    /^stopped at .* not seen healthy, rolled back at .* seen healthy at /,
+  )
   expect(await units()).toEqual(unitsBefore)
   await expectNothingLeft()
 })
