@@ -94,7 +94,7 @@ export interface RunResults {
   readonly findings?: HealthVerdict['findings'] | undefined
   /** The plan; absent for `health`, and if the run stopped before planning. */
   readonly plan?: ShownPlan | undefined
-  /** The stages that `deploy` or `defrag` has applied. After planning again, `plan` lacks the earlier ones. */
+  /** The stages that `deploy` or `defrag` has applied. A second `plan` lacks the earlier ones. */
   readonly applied?: readonly Stage[] | undefined
   /** The data that the plan was made from. */
   readonly recorded?: Recorded | undefined
