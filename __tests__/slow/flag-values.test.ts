@@ -116,7 +116,7 @@ afterAll(() => void collector.close())
 
 for (const version of TABLED_RELEASES) {
   const archive = archivesHere().get(version)
-  const options = { ...longUnless(['3.5.33', '3.6.14'].includes(version)), timeout: 900_000 }
+  const options = { ...longUnless(['3.5.33', '3.6.15'].includes(version)), timeout: 900_000 }
 
   describe.skipIf(archive === undefined)(`etcd ${version}`, options, () => {
     let binary = ''

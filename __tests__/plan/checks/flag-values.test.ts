@@ -15,7 +15,7 @@ describe('in the layout of this action', () => {
     ['a restart', changed({})],
   ])("refuses %s with a flag that conflicts with etcd's default", (_, observed) =>
     expect(findingsOf(makePlan({ ...w.desired, etcd }, observed, options))).toEqual(
-      forAll('1000 ms', '2500'),
+      forAll('=500', '1000 ms'),
     ),
   )
 
@@ -49,7 +49,7 @@ describe.each(['flags', 'variables', 'config file'] as const)('an adopted cluste
     const { release } = w.desired
     const plan = makePlan(...situation({ release }, { form, more: { 'v2-deprecation': 'not-yet' } }), options)
     expect(findingsOf(plan).filter(({ kind }) => kind === 'flag-value-rejected')).toEqual(
-      form === 'config file' ? [] : forAll('not-yet', 'write-only'),
+      form === 'config file' ? [] : forAll('not-yet', 'removed'),
     )
   })
 })
