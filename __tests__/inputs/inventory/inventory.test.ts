@@ -51,7 +51,7 @@ const lines = (length: number, line: (index: number) => string): string =>
 describe('an inventory', () => {
   it.each(Object.entries(LOGINS))('%s has the logins that Ansible uses', (name, logins) => {
     const text = fixtureText(name)
-    for (const saved of [text, `\ufeff${text.replaceAll('\n', '\r\n')}`])
+    for (const saved of [text, ['```yaml', text, '```'].join('\n'), `\ufeff${text.replaceAll('\n', '\r\n')}`])
       expect(loginsIn(read(saved).hosts)).toEqual(logins)
   })
 

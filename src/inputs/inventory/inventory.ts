@@ -43,7 +43,8 @@ export const parseInventory = (given: string): Inventory => {
   const refuse = (rule: string): Inventory => ({ ...emptyInventory(), faults: [{ line: 0, rule }] })
   if (Buffer.byteLength(given) > INVENTORY_LIMITS.bytes)
     return refuse('is larger than 1 MiB, the limit for an inventory')
-  const text = given.replace(/\r\n?/g, '\n')
+  // As in a list, the fences of a pasted Markdown block are ignored.
+  const text = given.replace(/\r\n?/g, '\n').replace(/^```\w*$/gm, '')
   const first =
     text
       .split('\n')
