@@ -158,6 +158,8 @@ describe('an invalid inventory', () => {
     ['more than 255 characters', `[etcd]\n${'a'.repeat(256)}`],
     ['is larger than 1 MiB', `[etcd]\na\n#${'x'.repeat(1024 * 1024)}`],
     ['more than 16 MiB', bomb],
+    ['line 2) is nested more than 100 deep', `all:\n ${'['.repeat(500_000)}`],
+    ['line 2) is nested more than 100 deep', `all:\n ${'- '.repeat(250_000)}`],
   ])('%s (%#)', (message, text) => expect(read(text).problems).toEqual([expect.stringContaining(message)]))
 
   it('lists only its first problems', () => {

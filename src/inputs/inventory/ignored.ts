@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import type { LineFault } from '../yaml-tree.js'
 import {
   describeComputedValue,
-  firstVariableSet,
+  findHostVariable,
   type GivenInput,
   type Setting,
   SETTINGS,
@@ -77,7 +77,7 @@ export const overriddenInputWarnings = (
   given: GivenInput,
 ): readonly LineFault[] =>
   [SETTINGS.user, SETTINGS.port].flatMap(({ variables, input }) => {
-    const found = hosts.map((host) => firstVariableSet(host, variables))
+    const found = hosts.map((host) => findHostVariable(host, variables))
     const isUnused = found.every(
       (one) => one?.text && one.text !== given(input) && !describeComputedValue(one.text),
     )

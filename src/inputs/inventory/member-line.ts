@@ -78,7 +78,7 @@ export const SETTINGS = {
   listen6: listenSetting('etcd_address', 'ip6'),
 } as const satisfies Record<string, Setting>
 
-export const firstVariableSet = (host: EtcdHost, names: readonly string[]): Variable | undefined =>
+export const findHostVariable = (host: EtcdHost, names: readonly string[]): Variable | undefined =>
   names.map(host.variable).find((variable) => variable !== undefined && variable.text !== '')
 
 /** Describes a value that only Ansible can compute. Returns undefined for a plain value. */
@@ -94,7 +94,7 @@ export const inventoryMemberLine = (
 ): { readonly text: string; readonly faults: readonly LineFault[] } => {
   const faults: LineFault[] = []
   const read = ({ variables, expected, normalize, input }: Setting): string | undefined => {
-    const variable = firstVariableSet(host, variables)
+    const variable = findHostVariable(host, variables)
     if (variable === undefined) return undefined
     const { name, text = '', line } = variable
     const computed = describeComputedValue(text)

@@ -1,4 +1,5 @@
 /** Ansible's YAML format (ansible/plugins/inventory/yaml.py). */
+import { yaml } from '../../etcd/yaml.js'
 import { readYamlTree, type TreeEntry } from '../yaml-tree.js'
 import { addHostEntry } from './host-pattern.js'
 import {
@@ -15,6 +16,8 @@ export const EXPORT_ADVICE = 'use the output of: ansible-inventory -i FILE --lis
 
 export const parseYamlInventory = (text: string): Inventory => {
   const inventory = emptyInventory()
+  const line = findRunawayNesting(text)
+  if (line) return { ...inventory, faults: [{ line, rule: `is nested more than ${MAX_NESTING} deep` }] }
   const { tree, faults } = readYamlTree(text, { isLenient: true })
   if (tree === undefined || faults.length > 0)
     return { ...inventory, faults: faults.toSorted((a, b) => a.line - b.line) }
@@ -23,6 +26,26 @@ export const parseYamlInventory = (text: string): Inventory => {
     return { ...inventory, faults: [{ line: 0, rule: `is a dynamic inventory; ${EXPORT_ADVICE}` }] }
   for (const entry of groups) addYamlGroup(inventory, entry)
   return inventory
+}
+
+const MAX_NESTING = 100
+
+/**
+ * Returns the line where brackets or dashes exceed the nesting limit. The library's parser needs about
+ * 1 KB for each level before it gives up, whereas its lexer needs no memory.
+ */
+const findRunawayNesting = (text: string): number | undefined => {
+  const { CST, Lexer } = yaml()
+  let [line, brackets, dashes] = [1, 0, 0]
+  for (const token of new Lexer().lex(text)) {
+    if (token === '[' || token === '{') brackets++
+    else if (token === ']' || token === '}') brackets = Math.max(0, brackets - 1)
+    else if (token === CST.FLOW_END) brackets = 0
+    else if (brackets === 0 && (token === '-' || token === '?')) dashes++
+    else if (token.includes('\n')) [line, dashes] = [line + token.split('\n').length - 1, 0]
+    if (brackets + dashes > MAX_NESTING) return line
+  }
+  return undefined
 }
 
 const mappingEntries = (inventory: Inventory, { line, value }: TreeEntry): readonly TreeEntry[] => {
