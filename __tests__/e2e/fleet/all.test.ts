@@ -91,6 +91,11 @@ test('changes nothing if one cluster has no plan', async () => {
   expect(await processes()).toEqual(before)
 })
 
+test('says that the clusters of a wave change at the same time', async () => {
+  const { log } = await all('deploy', { defaults: CHANGE }, { terminal: true, answer: async () => 'no\r' })
+  expect(log).toContain('Change 3 of 3 clusters, up to 2 at the same time? [y/N]')
+})
+
 test('asks once, and then does nothing but what it has shown', async () => {
   const before = await processes()
   const ask = (answer: () => Promise<string>) => all('deploy', { c: CHANGE }, { terminal: true, answer })
