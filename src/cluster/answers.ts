@@ -174,7 +174,8 @@ export const authenticationRefusal = (text: string): AuthenticationRefusal | und
 }
 
 /** The start of a message about a cluster that refuses the action's login, and may well be healthy. */
-export const CANNOT_BE_JUDGED = 'the cluster cannot be checked, because its authentication rejects this action'
+export const CANNOT_BE_JUDGED =
+  'the cluster cannot be checked, because its authentication rejects this action'
 
 /**
  * Checks for an error with which etcd refuses every call of the action, until the inputs or etcd's users

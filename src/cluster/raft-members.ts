@@ -89,7 +89,11 @@ export const findRaftMismatch = (
 ): AtOdds | undefined => {
   const works = judgeRaftAgreement(seen, listed)
   if (works === 'no')
-    return { member, works, says: `uses an outdated member list: ${describeRaftMismatch(seen!.now!, listed)}` }
+    return {
+      member,
+      works,
+      says: `uses an outdated member list: ${describeRaftMismatch(seen!.now!, listed)}`,
+    }
   if (works !== 'until-restart') return undefined
   return { member, works, says: 'would restart with an outdated member list (a bug in etcd 3.6)' }
 }

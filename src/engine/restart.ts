@@ -176,7 +176,11 @@ export const restartEngine = (hosts: RestartHosts): Engine<RollResult> =>
 /** Returns the engine that ends the turns of `members`, which an earlier run has restarted. */
 export const finishTurnsEngine = (hosts: RestartHosts, members: readonly string[]): Engine<void> =>
   defineEngine(async (work) => {
-    await waitForCluster(work, [], 'the cluster is not healthy, so the work of an earlier run remains unfinished')
+    await waitForCluster(
+      work,
+      [],
+      'the cluster is not healthy, so the work of an earlier run remains unfinished',
+    )
     await requireNoEarlierRegression(work, { unfinished: members })
     for (const member of members) await finishAndCloseTurn(work, hosts, member)
   })

@@ -122,7 +122,10 @@ export const parseRestoreTraces = (member: string, stdout: string): RestoreTrace
 export const readRestoreTraces = async (site: Site): Promise<RestoreTraces> =>
   parseRestoreTraces(
     site.member,
-    await runRestoreScript(site, { label: 'inspect the directories for a restore', script: sh['restore-look'] }),
+    await runRestoreScript(site, {
+      label: 'inspect the directories for a restore',
+      script: sh['restore-look'],
+    }),
   )
 
 /** Reads the unfinished restores of all services on a host. Throws Failure if a record is damaged. */
@@ -287,7 +290,10 @@ export const openRestored = (
  * Throws Failure.
  */
 export const discardUnrecordedData = (site: Site): Promise<unknown> =>
-  runRestoreScript(site, { label: 'delete the new data of an abandoned restore', script: sh['restore-discard'] })
+  runRestoreScript(site, {
+    label: 'delete the new data of an abandoned restore',
+    script: sh['restore-discard'],
+  })
 
 /**
  * Undoes a restore that is not committed: deletes the new data, puts the old data back, and starts the member

@@ -165,7 +165,8 @@ export const checkCaBundle = (certPem: string, now: Date): CaBundleCheck => {
  * is damaged, there is none, or the text has a private key.
  */
 export const readCaBundle = (text: string): CaBundleRead => {
-  if (text.trim() === '') return unusableCaBundleResult('is empty; its secret or variable is probably not set')
+  if (text.trim() === '')
+    return unusableCaBundleResult('is empty; its secret or variable is probably not set')
   const blocks = readPem(text)
   const candidates = blocks.filter(({ label }) => isCertificateLabel(label))
   const hasKey = blocks.some(({ label }) => isPrivateKeyLabel(label))

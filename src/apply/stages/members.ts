@@ -190,7 +190,8 @@ export const disbandOtherMembers = async (
 ): Promise<void> => {
   const { startedAt, say, signal } = context
   const disbanding = itemsWithHosts(context, items)
-  const state = 'the cluster was not rebuilt yet; the other hosts still have their data, possibly in a renamed directory'
+  const state =
+    'the cluster was not rebuilt yet; the other hosts still have their data, possibly in a renamed directory'
   await onAllHosts(
     disbanding.map(({ host }) => host),
     state,

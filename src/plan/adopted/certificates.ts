@@ -123,7 +123,10 @@ const renewalObstacle = (desired: Desired, pair: FoundPair, host: HostObserved, 
   const blocked = [pair.certificate, pair.key].find(({ obstacle }) => obstacle === 'name-taken')
   if (blocked) {
     const name = `.etcd-deploy-${desired.layout.serviceName}`
-    return { why: `${name} beside ${blocked.path} is not a private directory owned by root`, next: 'remove it' }
+    return {
+      why: `${name} beside ${blocked.path} is not a private directory owned by root`,
+      next: 'remove it',
+    }
   }
   // A plan needs no key to show what an input asks for.
   if (desired.certificates.issuerPem === undefined && !(isAsked && desired.mode === 'plan')) {

@@ -134,8 +134,7 @@ const adviceToHostWithoutData = (
       ? `take a snapshot of the cluster first (etcdctl snapshot save); then, while all others are healthy, run systemctl stop ${serviceName} there, and run again: the member is replaced`
       : 'do not stop it, because its data is lost when the process exits: take a snapshot of it now (etcdctl snapshot save), and restore it: see docs/backup.md#restore-a-snapshot'
   }
-  if (runs)
-    return 'leave it running and check its journal: it may be about to create its log; then run again'
+  if (runs) return 'leave it running and check its journal: it may be about to create its log; then run again'
   const mayBeNew = evidence.kind !== 'lost' && listed === undefined
   const back = `bring its disk back (is it mounted?) and run systemctl start ${serviceName} there${mayBeNew ? ', or leave it out of hosts if it was never a member' : ''}`
   if (remaining === 'none') {

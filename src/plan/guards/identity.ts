@@ -23,10 +23,7 @@ export const refusalOfOtherCluster = (desired: Desired, state: GuardedState): Bl
   const problem = `${found || 'unknown'}, expected ${expected}`
   const [summary, next] = isRestoredFrom(state.hosts, found, expected)
     ? ['a restore has given the expected cluster a new ID', `set expect-cluster-id to ${found}`]
-    : [
-        'the hosts belong to a different cluster than expected',
-        'check hosts, or correct expect-cluster-id',
-      ]
+    : ['the hosts belong to a different cluster than expected', 'check hosts, or correct expect-cluster-id']
   return blocked(summary, {
     findings: [{ kind: 'unexpected-cluster', about: { kind: 'cluster-id' }, problem, next }],
   })

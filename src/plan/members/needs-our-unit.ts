@@ -16,7 +16,7 @@ import { whyNotForceable } from '../recovery/lost-quorum.js'
 import { changesOnlyScheme, findMovedMembers } from './new-address.js'
 
 const OWN_FIRST = 'deploy with the old address and ports and with layout set to own, then change them'
-const NOT_IN_THEIR_LAYOUT = "this cannot be done in the layout of an adopted cluster"
+const NOT_IN_THEIR_LAYOUT = 'this cannot be done in the layout of an adopted cluster'
 
 /**
  * Says where another tool's service runs on a member's host, as a phrase, if that is not where the inputs ask

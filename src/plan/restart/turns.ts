@@ -73,7 +73,9 @@ const turnOf = (
     recentNote(facts)?.hadEffect === true &&
     (reboot !== undefined || !hasNewerFiles(desired, observed, member))
   if (reboot?.when !== 'needed')
-    return isDone ? undefined : { reason: reboot ? 'reboot-when is always' : 'with its current configuration' }
+    return isDone
+      ? undefined
+      : { reason: reboot ? 'reboot-when is always' : 'with its current configuration' }
   if (isDone && need?.answer !== 'yes') return undefined
   // The hook may install what makes a reboot needed.
   if (roll.beforeMember !== '')

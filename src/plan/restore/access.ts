@@ -55,10 +55,7 @@ export const accessWarnings = (old: readonly Access[], snapshot: Access): readon
   ]
   return [
     snapshot.isOn ? STAYS_ON : SWITCHED_OFF,
-    ...when(
-      now?.isOn === false,
-      'the restore enables authentication: clients without a user are locked out',
-    ),
+    ...when(now?.isOn === false, 'the restore enables authentication: clients without a user are locked out'),
     ...(changes?.length ? [changes.join('; ')] : []),
     ...users,
   ]

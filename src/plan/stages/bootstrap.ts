@@ -146,7 +146,9 @@ const startReason = ({ host, differences }: FirstStartHost): string => {
     return host.hasMemberData
       ? 'members that stopped'
       : 'all at once, since no member becomes ready without a quorum'
-  return differences.some(({ removedBy }) => removedBy === 'start') ? 'members that run with outdated files' : ''
+  return differences.some(({ removedBy }) => removedBy === 'start')
+    ? 'members that run with outdated files'
+    : ''
 }
 
 /** An active member has had a quorum, so clients may have written to it. */

@@ -52,7 +52,10 @@ const CONTENTS = {
       stages: [change.revertLeftovers],
     },
     { stages: [resume] },
-    { title: () => 'Roll back the authentication change of an earlier run', stages: [users.revertAuthentication] },
+    {
+      title: () => 'Roll back the authentication change of an earlier run',
+      stages: [users.revertAuthentication],
+    },
     { title: () => 'Rebuild the cluster from one member', stages: [members.disband, members.force] },
     { title: () => 'Fetch the release', stages: [bootstrap.fetch] },
     {

@@ -57,8 +57,7 @@ export const revertAuthentication: StageRecord<'revert-authentication'> = {
   description: 'Disables authentication if an earlier run enabled it without verifying the logins.',
   words: {
     mark: '~',
-    action: ({ isOutdated }) =>
-      isOutdated ? 'remove a timer of an earlier run' : 'disable authentication',
+    action: ({ isOutdated }) => (isOutdated ? 'remove a timer of an earlier run' : 'disable authentication'),
   },
   writes: true,
   plan: ({ usersWork }) => usersWork?.unproven ?? [],

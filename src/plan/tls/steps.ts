@@ -53,8 +53,7 @@ export const refusalOfTls = (desired: Desired, observed: Observed, now: Date): P
     ...when(desired.givenLayout?.caDir !== undefined && openTlsSteps(desired, observed).includes('listen'), {
       kind: 'tls-with-ca-dir',
       about: aboutInput('ca-dir'),
-      problem:
-        "selects the TLS files for querying adopted members, but these members have none yet",
+      problem: 'selects the TLS files for querying adopted members, but these members have none yet',
       next: 'leave it out',
       advice: { set: { 'ca-dir': '' } },
     }),

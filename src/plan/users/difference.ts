@@ -75,7 +75,8 @@ const passwordChange = (
   if (!usesPassword) return undefined
   // etcd ignores a new password for a user that was added without one, and does not say which users were.
   // Nobody has a token yet, so it does no harm to add the user again.
-  if (switchesOn) return ['replace', 'its password is set, because etcd cannot compare it while authentication is off']
+  if (switchesOn)
+    return ['replace', 'its password is set, because etcd cannot compare it while authentication is off']
   if (!seen.isOn || password === 'same' || name === etcdUser) return undefined
   if (password === 'none')
     return ['replace', 'it was added without a password, so it is added again, and denied for that moment']
