@@ -14,8 +14,8 @@ const hashed = 'has a line 1 that cannot be read: the hashed host name is damage
 describe('SSH inputs that are wrong', () => {
   it.each<[string, Record<string, string>, string[]]>([
     [
-      'a key that is not set',
-      { 'ssh-private-key': '' },
+      'a passphrase whose key is not set',
+      { 'ssh-private-key': '', 'ssh-passphrase': 'open sesame' },
       [
         'ssh-private-key is empty, and there is no SSH agent either (SSH_AUTH_SOCK is not set): the secret it comes ' +
           'from is probably not set, or not visible to this workflow (forks and other environments do not see it) ' +
@@ -194,6 +194,14 @@ describe('SSH inputs that are right', () => {
     ['a marker before the second key of a line', `@revoked ${knownHost('a')} ${knownHost('b')}`],
   ])('leaves known_hosts as it is: %s', (_, given) => {
     expect(cleanKnownHosts(given)).toBe(given)
+  })
+
+  it('reports a missing key only along with other problems, and still requires host keys', () => {
+    expect(problemsIn({ ...deploy, 'ssh-private-key': '' })).toEqual([])
+    expect(problemsIn({ ...deploy, 'ssh-private-key': '', 'ssh-known-hosts': '' })).toEqual([
+      expect.stringMatching(/^ssh-known-hosts is empty/),
+      expect.stringMatching(/^ssh-private-key is empty.*ignore this if the hosts need no key/),
+    ])
   })
 
   it('needs no key where there is an agent, and nothing at all where nobody logs in', () => {

@@ -93,7 +93,7 @@ describe('connectFailure', () => {
     [
       'no key at all',
       login({ source: 'nothing', keys: [] }),
-      /neither a private key nor an agent.*is it empty by mistake/,
+      /neither a private key nor an agent.*its secret is empty/,
     ],
     ['passwords only', login({ offered: ['password'] }), /does not accept public keys.*PubkeyAuthentication/],
     [

@@ -27,6 +27,8 @@ export interface TestServerOptions {
   readonly refuseExec?: true
   /** No key is taken, and who comes without one is let in: a network knows them, as Tailscale does. */
   readonly keyless?: true
+  /** Answers every login with a partial success and no further method, as Tailscale SSH denies access. */
+  readonly deniesAll?: true
   /** What the server asks for once the key was taken; it lets nobody in. */
   readonly secondFactor?: readonly AuthenticationType[]
   /** Said before the login, and what is said once the key was shown, before the connection is closed. */
@@ -82,6 +84,7 @@ export const startServer = async (options: TestServerOptions = {}): Promise<Test
     client.on('error', () => {})
     client.on('authentication', (context) => {
       attempts.push(context.method === 'publickey' && context.signature ? 'signature' : context.method)
+      if (options.deniesAll) return context.reject([], true)
       if (options.keyless) return context.method === 'none' ? context.accept() : context.reject(['publickey'])
       const allowed = users[context.username]
       if (context.method !== 'publickey' || !allowed) return context.reject(['publickey'])

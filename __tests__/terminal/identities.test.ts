@@ -102,13 +102,18 @@ describe('a login', () => {
   })
 
   it('says where it looked if there is no key', async () => {
-    const { find } = await serverFor(right, { '.ssh/id_rsa': 'rubbish' })
-    expect((await find()).source.problems.map(({ input, rule }) => `${input} ${rule}`))
-      .toMatchInlineSnapshot(`
-      [
-        "ssh-private-key is not set, and no key was found for 127.0.0.1: init has left no key in ~/.config/etcd-deploy; ~/.ssh/id_rsa cannot be used (it is not a private key: there is no line "-----BEGIN ... PRIVATE KEY-----"); there is no SSH agent (SSH_AUTH_SOCK); there is no ~/.ssh/id_ed25519, ~/.ssh/id_ecdsa",
-      ]
-    `)
+    const { logIn } = await serverFor(right, { '.ssh/id_rsa': 'rubbish' })
+    expect((await failureOf(logIn())).facts.why).toMatchInlineSnapshot(
+      `"login as root was refused: ssh-private-key is not set, and no key was found: init has left no key in ~/.config/etcd-deploy; ~/.ssh/id_rsa cannot be used (it is not a private key: there is no line "-----BEGIN ... PRIVATE KEY-----"); there is no SSH agent (SSH_AUTH_SOCK); there is no ~/.ssh/id_ed25519, ~/.ssh/id_ecdsa"`,
+    )
+  })
+
+  it('needs no key if the server needs none', async () => {
+    const server = await startServer({ keyless: true })
+    onTestFinished(() => server.close())
+    const { source, keyring } = await homeWith({}).find({ hosts: '127.0.0.1', 'ssh-port': server.port })
+    await (await open(server, { auth: { keyring } })).close()
+    expect([source.problems, server.attempts]).toEqual([[], ['none']])
   })
 })
 

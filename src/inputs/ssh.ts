@@ -113,20 +113,19 @@ const reportRepeatedJumpHost = (form: Form, jumps: readonly SshTarget[]): void =
   form.fault('ssh-jump', { value: twice, rule, example: 'admin@bastion.example.com' })
 }
 
-/** Reports an `ssh-private-key` that is unusable, or that is needed and missing without an agent. */
+/**
+ * Reports an `ssh-private-key` that is unusable. A missing key does not stop a run by itself, because the
+ * hosts may need none (Tailscale SSH), unless a passphrase or a certificate shows that a key was intended.
+ */
 const checkLoginKey = (form: Form, { needed, agent, hasKeyring }: SshNeeds): void => {
   const text = form.text('ssh-private-key')
   const example = form.secrets.example('ssh-private-key')
   if (text === '') {
     if (!needed || hasKeyring || (agent !== undefined && agent !== '')) return
-    form.fault(
-      'ssh-private-key',
-      emptySecretFault(
-        form.secrets,
-        'ssh-private-key',
-        ', and there is no SSH agent either (SSH_AUTH_SOCK is not set)',
-      ),
-    )
+    const noAgent = ', and there is no SSH agent either (SSH_AUTH_SOCK is not set)'
+    const fault = emptySecretFault(form.secrets, 'ssh-private-key', noAgent)
+    if (form.isSet('ssh-passphrase') || form.isSet('ssh-certificate')) form.fault('ssh-private-key', fault)
+    else form.doubt('ssh-private-key', { ...fault, rule: `${fault.rule}; ignore this if the hosts need no key` })
     return
   }
   const key = cleanPem(text)

@@ -156,7 +156,7 @@ const explainNoAnswer = (address: string, after: string) => ({
 
 /** Returns the reason and the advice for a timeout, by the stage that was reached. */
 const explainTimeout = (
-  { stage, afterMs }: Extract<ConnectTrouble, { kind: 'timeout' }>,
+  { stage, afterMs, banner }: Extract<ConnectTrouble, { kind: 'timeout' }>,
   address: string,
 ) => {
   const after = ` within ${formatDuration(afterMs)}`
@@ -170,8 +170,10 @@ const explainTimeout = (
       }
     case 'login':
       return {
-        why: `${address} did not finish the login${after}`,
-        next: 'check name resolution (UseDNS), PAM and directory services on that host: they delay logins',
+        why: `${address} did not finish the login${after}${banner ? `; the host said: ${banner}` : ''}`,
+        next:
+          'check name resolution (UseDNS), PAM and directory services on that host: they delay logins' +
+          (banner ? '; also check that the login needs no interactive approval' : ''),
       }
   }
 }

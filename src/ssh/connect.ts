@@ -145,7 +145,6 @@ const handshake = async (
   const { host, port, user } = request.target
   let stage: Stage = 'handshake'
   let refusedKey: ConnectTrouble | undefined
-  let banner = ''
   let reportAccepted = (): void => {}
 
   const verifyHostKey = (blob: Buffer): boolean => {
@@ -176,10 +175,7 @@ const handshake = async (
   // node-ssh removes its error listener on success, and an unhandled error event ends the process.
   const connection = client ? watchClient(client, sock) : undefined
   const greeting = recordGreeting(sock)
-  // A banner before the key is offered is a general notice, and explains no rejection.
-  client?.on('banner', (text: string) => {
-    if (login.keyShown()) banner = `${banner}${text}\n`.slice(0, MAX_BANNER_LENGTH)
-  })
+  client?.on('banner', login.recordBanner)
   client?.once('handshake', () => {
     stage = 'login'
     greeting.stop()
@@ -196,7 +192,7 @@ const handshake = async (
       kind: 'login',
       attempt: { ...(await login.attempt()), lacksEd25519: lacksEd25519(greeting.words()) },
       ending,
-      said: visibleLine(banner),
+      said: login.banner(),
     })
     throw new TroubleError(
       await classifyHandshakeError(
@@ -204,7 +200,7 @@ const handshake = async (
         { stage, first: greeting.words() },
         request.timeoutMs,
         refused,
-        login.keyShown() && banner.trim() !== '',
+        login.banner(),
       ),
     )
   }
@@ -215,24 +211,20 @@ const handshake = async (
   return connection
 }
 
-/** The number of characters that are kept of a server's banners. */
-const MAX_BANNER_LENGTH = 4096
-
 /**
  * Returns why a handshake or login failed, from the `level`, `code` and message of ssh2's error. `refused`
- * builds the result for a rejected login, and `answered` is true if the server sent a banner in response to
- * our key.
+ * builds the result for a rejected login, and `banner` is the server's response to it.
  */
 const classifyHandshakeError = async (
   error: unknown,
   { stage, first }: { readonly stage: Stage; readonly first: Greeting },
   timeoutMs: number,
   refused: (ending: LoginEnding) => Promise<ConnectTrouble>,
-  answered: boolean,
+  banner: string,
 ): Promise<ConnectTrouble> => {
   if (error instanceof TroubleError) return error.trouble
   const { message, level, code } = error as Error & { level?: string; code?: string | number }
-  if (level === 'client-timeout') return { kind: 'timeout', stage, afterMs: timeoutMs }
+  if (level === 'client-timeout') return { kind: 'timeout', stage, afterMs: timeoutMs, banner }
   if (level === 'client-authentication') return refused('refused')
   if (level === 'agent') return { kind: 'agent', message }
   if (/no matching/.test(message))
@@ -244,7 +236,7 @@ const classifyHandshakeError = async (
     }
   if (stage === 'login' && /too many authentication failures/i.test(message)) return refused('too-many')
   // With PAM, sshd sends the reason why an account may not log in, and closes the connection.
-  if (stage === 'login' && answered) return refused('closed')
+  if (stage === 'login' && banner !== '') return refused('closed')
   return {
     kind: 'closed',
     stage,

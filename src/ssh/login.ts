@@ -1,4 +1,5 @@
 import type { AuthHandlerMiddleware, Client, ParsedKey } from 'ssh2'
+import { visibleLine } from '../text.js'
 import { certifiedKeys, identityAgent, type CertifiedKey, type Credentials } from './agent.js'
 import { ssh2 } from './library.js'
 import type { LoginAttempt, LoginEnding } from './trouble.js'
@@ -42,10 +43,14 @@ const certificateAdvice = ({ principals, authority }: SshCertificate, user: stri
 /** ssh2's callback that picks the next login method, and a record of the server's responses. */
 export interface LoginRecorder {
   readonly handler: AuthHandlerMiddleware
-  /** Returns true once a key has been offered. Later banners are the server's response to it. */
-  keyShown(): boolean
+  readonly recordBanner: (text: string) => void
+  /** Returns the banners that may explain a failed login, as one line. */
+  banner(): string
   attempt(): Promise<LoginAttempt>
 }
+
+/** The number of characters that are kept of a server's banners. */
+const MAX_BANNER_LENGTH = 4096
 
 /**
  * Creates ssh2's login handler, which tries the method "none", certificates and keys in turn, and records the
@@ -62,6 +67,7 @@ export const createLoginRecorder = (
   let acceptedKeys = false
   let partial = false
   let shown = false
+  let banner = ''
   // "none" first: it makes the server list its methods, and some (Tailscale's) log in by it.
   const methods: object[] = [{ type: 'none', username: user }]
   if (key ? certificate : agentSocket) {
@@ -81,6 +87,10 @@ export const createLoginRecorder = (
 
   const handler = (left: readonly string[] | null, partialSuccess?: boolean | null): object | false => {
     if (left) {
+      // Tailscale SSH denies access with a banner and no method.
+      if (!shown && left.length === 0) return false
+      // A banner before the first list of methods is a general notice, and explains no rejection.
+      if (!shown) banner = ''
       // ssh2 loses the partial success of an RSA key, which it offers again. The server then no longer lists
       // publickey, which shows it too.
       if (shown && (partialSuccess || (acceptedKeys && left.length > 0 && !left.includes('publickey'))))
@@ -96,7 +106,8 @@ export const createLoginRecorder = (
     // The typings know only the callback form; ssh2 takes the next method as return value too, `false` for
     // "no more".
     handler: handler as unknown as AuthHandlerMiddleware,
-    keyShown: () => shown,
+    recordBanner: (text) => void (banner = `${banner}${text}\n`.slice(0, MAX_BANNER_LENGTH)),
+    banner: () => visibleLine(banner),
     attempt: async () => ({
       user,
       partial,
@@ -171,6 +182,12 @@ export const explainLogin = (
       next: 'set ssh-private-key to the one key for these hosts (the agent is then not asked), or keep only that key in the agent',
     }
   }
+  if (banner !== '' && offered.length === 0) {
+    return {
+      why: refused('the server offered no authentication method'),
+      next: `allow this machine to log in as ${user} in the server's access policy (docs/ssh.md#log-in-without-a-key)`,
+    }
+  }
   // sshd checks the account only after it has accepted a key.
   if (banner !== '' && ending === 'closed') {
     return { why: refused('the account may not log in now'), next: accountAdvice(banner, user) }
@@ -187,7 +204,9 @@ export const explainLogin = (
   if (source === 'nothing') {
     return {
       why: refused('there is neither a private key nor an agent to log in with', acceptedMethods),
-      next: 'set ssh-private-key (is it empty by mistake?), or start an ssh-agent and set SSH_AUTH_SOCK',
+      next:
+        'set ssh-private-key, or start an ssh-agent and set SSH_AUTH_SOCK; if you did set ssh-private-key, its secret ' +
+        'is empty or not visible to this job (forks and other environments do not see it)',
     }
   }
   // The host may also simply have no such key, so the usual advice follows.

@@ -10,7 +10,7 @@ export type ConnectTrouble =
   | { readonly kind: 'forward'; readonly failure: OpenFailure; readonly hop: string }
   /** The proxy command failed. `how` describes its end, and `said` is its stderr. */
   | { readonly kind: 'proxy'; readonly how: string; readonly said: string }
-  | { readonly kind: 'timeout'; readonly stage: Stage; readonly afterMs: number }
+  | { readonly kind: 'timeout'; readonly stage: Stage; readonly afterMs: number; readonly banner?: string }
   | {
       readonly kind: 'host-key'
       readonly verdict: HostKeyVerdict

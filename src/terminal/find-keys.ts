@@ -13,7 +13,7 @@ import { cleanPem } from '../inputs/secret-text.js'
 import { secretTexts } from '../inputs/secrets.js'
 import { type ReadInput, type Source } from '../inputs/source.js'
 import { cleanKnownHosts, cleanSshCertificate } from '../inputs/ssh.js'
-import { defaultOf, type InputName, type InputProblem } from '../inputs/table.js'
+import { defaultOf, type InputName } from '../inputs/table.js'
 import { expandTilde } from '../inputs/tilde.js'
 import type { Keyring } from '../ssh/keyring.js'
 import { formatTarget, parseKnownHosts } from '../ssh/known-hosts.js'
@@ -32,7 +32,7 @@ import { DEFAULT_KEY_FILES, SSH_CONFIG, withTilde } from './ssh-config.js'
 import { findRoute, hostKeyLines, type Route, type Stop } from './ssh-route.js'
 
 export interface FoundKeys {
-  /** The inputs with all that was found, and with a problem for what is needed and was not. */
+  /** The inputs with all that was found. */
   readonly source: Source
   /** The SSH keys for each host; undefined if the run logs in nowhere. */
   readonly keyring: Keyring | undefined
@@ -55,7 +55,6 @@ interface Search extends Omit<KeyFinder, 'passphrase'> {
   readonly from: Partial<Record<InputName, string>>
   /** The parts of the line. */
   readonly told: string[]
-  readonly problems: InputProblem[]
   readonly warnings: string[]
 }
 
@@ -81,7 +80,6 @@ export const findKeys = async (source: Source, around: Omit<KeyFinder, 'passphra
     texts: {},
     from: {},
     told: [],
-    problems: [],
     warnings,
   }
   const keyring = await findLogins(search)
@@ -93,7 +91,6 @@ export const findKeys = async (source: Source, around: Omit<KeyFinder, 'passphra
       ...source,
       read,
       from: { ...source.from, ...search.from },
-      problems: [...source.problems, ...search.problems],
       warnings: [...source.warnings, ...warnings],
     },
     keyring,
@@ -199,8 +196,8 @@ const tellRoute = ({ told }: Search, { stops, texts }: Route): void => {
 }
 
 /**
- * Finds the keys for each stop, and reports those for which there is none. A given `ssh-private-key` is the
- * only one for every stop that the inputs name.
+ * Finds the keys for each stop. A stop without any is still tried, because it may need none. A given
+ * `ssh-private-key` is the only one for every stop that the inputs name.
  */
 const findSshKeys = async (search: Search, stops: readonly Stop[]): Promise<Keyring> => {
   const { said, notes, env } = search
@@ -228,21 +225,18 @@ const findSshKeys = async (search: Search, stops: readonly Stop[]): Promise<Keyr
   )
   const places = [...new Set(found.flatMap((one) => one.places))]
   if (places.length > 0) search.told.push(`SSH keys of ${places.join(', ')}`)
-  const keyless = found.filter((one) => one.places.length === 0)
-  if (keyless.length === 0) search.warnings.push(...new Set(found.flatMap(({ unusable }) => unusable)))
-  else {
-    const hosts = open.filter((_, at) => keyless.includes(found[at]!)).map(({ alias }) => alias)
-    const ofInit =
-      kept.length > 0
-        ? []
-        : [`init has left no key in ${withTilde(notes[0]?.folder ?? keyNotesFolder(env), env)}`]
-    const lacks = [...ofInit, ...new Set(keyless.flatMap((one) => one.lacks))]
-    const rule = `is not set, and no key was found for ${hosts.join(', ')}: ${lacks.join('; ')}`
-    const example = `--ssh-private-key @FILE, or IdentityFile in ${SSH_CONFIG}`
-    search.problems.push({ input: 'ssh-private-key', value: '', rule, example })
-  }
+  search.warnings.push(...new Set(found.flatMap(({ unusable }) => unusable)))
+  const ofInit =
+    kept.length > 0
+      ? []
+      : [`init has left no key in ${withTilde(notes[0]?.folder ?? keyNotesFolder(env), env)}`]
   const byLogin = new Map(open.map(({ target }, at) => [formatTarget(target), found[at]!]))
-  return (target) => byLogin.get(formatTarget(target))?.current()
+  return (target) => {
+    const keys = byLogin.get(formatTarget(target))
+    if (keys?.places.length !== 0) return keys?.current()
+    const lacks = [...ofInit, ...keys.lacks].join('; ')
+    return { identities: [], account: `ssh-private-key is not set, and no key was found: ${lacks}` }
+  }
 }
 
 /** Asks for the passphrase of a given `ssh-private-key` that is encrypted, unless that is given too. */

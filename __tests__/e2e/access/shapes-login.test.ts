@@ -9,6 +9,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { deployTwice, makeToolCache, shownLog } from '../support/shape.js'
+import { SSHD_ANEW } from './sshd.js'
 
 const call = promisify(execFile)
 
@@ -53,6 +54,20 @@ test('a user with sudo, a key with a passphrase, a login per line', async () => 
   expect(logins).toContain('Accepted publickey for deployer')
   expect(logins).not.toContain('for root')
   expect(shownLog(result)).not.toContain(lab.ssh.passphrase)
+})
+
+test('no key at all, if sshd accepts the method "none"', async () => {
+  const file = '/etc/ssh/sshd_config.d/00-keyless.conf'
+  try {
+    await deploys({ 'ssh-user': 'keyless', 'ssh-private-key': '' }, async () => {
+      await lab.command('sudoer', '1', 'keyless')
+      const allow = `printf '%s yes\\n' PasswordAuthentication PermitEmptyPasswords >${file}`
+      await lab.on(1, `passwd -d keyless && ${allow} && ${SSHD_ANEW}`)
+    })
+    expect(await lab.on(1, 'journalctl -u ssh -o cat --no-pager')).toContain('Accepted none for keyless')
+  } finally {
+    await lab.on(1, `rm -f ${file}; ${SSHD_ANEW}`)
+  }
 })
 
 test('one jump host, and the keys of an ssh-agent', { tags: ['long'] }, async () => {
