@@ -49,11 +49,12 @@ inputs:
   expect-cluster-id: 集群 ID（十六进制），见输出 `cluster-id`。拒绝修改或检查其他集群。`snapshots` 忽略此输入，列出所有集群的文件及其 ID。
 
   # SSH
-  ssh-user: '`hosts` 和 `ssh-jump` 中未指定用户时使用的 SSH 用户。非 root 用户通过 `sudo -n` 执行，需要配置免密 sudo。只有 `health` 没有 sudo 也能运行，此时通过 metrics 端口检查。'
+  ssh-user: '`hosts` 和 `ssh-jump` 中未指定用户时使用的 SSH 用户。非 root 用户需要 sudo 权限，参见 `sudo-password`。只有 `health` 没有 sudo 也能运行，此时通过 metrics 端口检查。'
   ssh-port: '`hosts` 和 `ssh-jump` 中未指定端口时使用的 SSH 端口。'
   ssh-private-key: >-
-    Secret。SSH 登录私钥：整个文件的内容，包括 BEGIN 和 END 行（也接受 base64 编码）。不填时使用 `SSH_AUTH_SOCK` 指向的 ssh-agent。
+    Secret。SSH 登录私钥：整个文件的内容，包括 BEGIN 和 END 行（也接受 base64 编码）。不填时使用 `SSH_AUTH_SOCK` 指向的 ssh-agent。使用 Tailscale SSH 的主机两者都不需要。
   ssh-passphrase: Secret。`ssh-private-key` 的口令（如果有）。
+  sudo-password: Secret。SSH 用户不是 root 且 sudo 要求输入密码时使用的密码。错误的密码在每台主机上只尝试一次。
   ssh-certificate: >-
     与 `ssh-private-key`（或 ssh-agent 中的私钥）配套的 OpenSSH 用户证书，即 `*-cert.pub` 文件的内容。ssh-agent 中已有的证书无需填写即可使用。
   ssh-known-hosts: >-

@@ -64,17 +64,21 @@ inputs:
   # SSH
   ssh-user:
     description: >-
-      SSH user for entries in `hosts` and `ssh-jump` that do not specify a user. A non-root user needs passwordless sudo
-      (`sudo -n`). Only `health` works without sudo, by using etcd's metrics port. Default: `root`.
+      SSH user for entries in `hosts` and `ssh-jump` that do not specify a user. A non-root user needs sudo; see
+      `sudo-password`. Only `health` works without sudo, by using etcd's metrics port. Default: `root`.
   ssh-port:
     description: >-
       SSH port for entries in `hosts` and `ssh-jump` that do not specify a port. Default: `22`.
   ssh-private-key:
     description: >-
       Secret. Private key for the SSH login: the whole file, including its BEGIN and END lines (base64-encoded is also
-      accepted). If omitted, the agent at `SSH_AUTH_SOCK` is used.
+      accepted). If omitted, the agent at `SSH_AUTH_SOCK` is used. Hosts with Tailscale SSH need neither.
   ssh-passphrase:
     description: Secret. Passphrase of `ssh-private-key`, if it has one.
+  sudo-password:
+    description: >-
+      Secret. Password for sudo, if the SSH user is not root and sudo asks for one. A wrong password is tried only once
+      on each host.
   ssh-certificate:
     description: >-
       OpenSSH user certificate for `ssh-private-key` or for a key in the agent: the contents of the `*-cert.pub` file.

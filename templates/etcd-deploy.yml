@@ -79,11 +79,15 @@ spec:
         cluster. `snapshots` ignores this input and lists the files of all clusters with their IDs.
       default: ""
     ssh-user:
-      description: "SSH user for entries in `hosts` and `ssh-jump` that do not specify a user. A non-root user needs
-        passwordless sudo (`sudo -n`). Only `health` works without sudo, by using etcd's metrics port. Default: `root`."
+      description: "SSH user for entries in `hosts` and `ssh-jump` that do not specify a user. A non-root user needs sudo; see
+        `sudo-password`. Only `health` works without sudo, by using etcd's metrics port. Default: `root`."
       default: ""
     ssh-port:
       description: "SSH port for entries in `hosts` and `ssh-jump` that do not specify a port. Default: `22`."
+      default: ""
+    sudo-password:
+      description: Secret. Password for sudo, if the SSH user is not root and sudo asks for one. A wrong password is tried
+        only once on each host.
       default: ""
     ssh-host-key-checking:
       description: "How host keys are verified. `strict` accepts only the keys in `ssh-known-hosts`. `accept-new` also accepts
@@ -448,6 +452,7 @@ spec:
     ETCD_DEPLOY_EXPECT_CLUSTER_ID: '$[[ inputs.expect-cluster-id ]]'
     ETCD_DEPLOY_SSH_USER: '$[[ inputs.ssh-user ]]'
     ETCD_DEPLOY_SSH_PORT: '$[[ inputs.ssh-port ]]'
+    ETCD_DEPLOY_SUDO_PASSWORD: '$[[ inputs.sudo-password ]]'
     ETCD_DEPLOY_SSH_HOST_KEY_CHECKING: '$[[ inputs.ssh-host-key-checking ]]'
     ETCD_DEPLOY_SSH_JUMP: '$[[ inputs.ssh-jump ]]'
     ETCD_DEPLOY_SSH_PROXY_COMMAND: { value: '$[[ inputs.ssh-proxy-command ]]', expand: false }

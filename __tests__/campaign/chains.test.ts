@@ -18,7 +18,7 @@ const first = (number: number, seed = 'a', only: readonly string[] = []): readon
 /** The inputs that no operation of the campaign changes in a workflow, by the reason. */
 const UNCHANGED = {
   'say how hosts are reached, or where files come from':
-    'cluster config reports endpoints ssh-user ssh-port ssh-private-key ssh-passphrase ssh-certificate ssh-known-hosts ssh-host-key-checking ssh-jump ' +
+    'cluster config reports endpoints ssh-user ssh-port ssh-private-key ssh-passphrase sudo-password ssh-certificate ssh-known-hosts ssh-host-key-checking ssh-jump ' +
     'ssh-proxy-command ca-sign-command client-cert client-key etcd-user etcd-password download-base-url archive archive-sha256',
   'are about one run, and stay on no host':
     'operation allow-even-members expect-cluster-id client-certificates move-data health-timeout max-latency fail-on commit-probe max-fsync ' +

@@ -49,6 +49,12 @@ describe('readInitRequest', () => {
     })
   })
 
+  it('needs no key, with or without a terminal', async () => {
+    const flags = ['--hosts=192.0.2.1', '--cluster=main', '--ssh-user=root']
+    for (const dialog of [answering(), answering(['none', ...Array<string>(9).fill('')])])
+      expect((await request(flags, dialog)).given['ssh-private-key']).toBe('')
+  })
+
   it('names all missing flags if there is no terminal', async () => {
     await expect(request([])).rejects.toThrow(/- --hosts .*\n- --ssh-private-key/)
   })

@@ -22,6 +22,8 @@ describe('SSH inputs that are wrong', () => {
           KEY,
       ],
     ],
+    ['a sudo password of two lines', { 'sudo-password': 'one\rtwo' }, ['sudo-password (secret) has more than one line, or a control character']],
+    ['a sudo password that sudo would truncate', { 'sudo-password': '密'.repeat(85) }, ['sudo-password (secret) is longer than 254 bytes']],
     [
       'an encrypted key without passphrase',
       { 'ssh-private-key': locked },
@@ -202,6 +204,13 @@ describe('SSH inputs that are right', () => {
       expect.stringMatching(/^ssh-known-hosts is empty/),
       expect.stringMatching(/^ssh-private-key is empty.*ignore this if the hosts need no key/),
     ])
+  })
+
+  it('takes a sudo password literally, even if it is the name of the user', () => {
+    for (const password of ['vagrant', '"a\\n%41 b"', 'x'.repeat(254)]) {
+      const { secrets } = readWith({ ...deploy, 'ssh-user': 'vagrant', 'sudo-password': `${password}\r\n` })
+      expect(secrets.sudoPassword).toBe(password)
+    }
   })
 
   it('needs no key where there is an agent, and nothing at all where nobody logs in', () => {

@@ -14,6 +14,7 @@ export const KEY_FILE_NAMES = {
   'ssh-private-key': 'etcd-deploy',
   'ssh-certificate': 'etcd-deploy-cert.pub',
   'ssh-known-hosts': 'known_hosts',
+  'sudo-password': 'sudo-password',
   'ca-cert': 'ca.pem',
   'ca-key': 'ca-key.pem',
   'client-cert': 'client.pem',
@@ -26,6 +27,7 @@ export const KEY_FILE_NAMES = {
 export const NOTED_INPUTS = [
   'ssh-private-key',
   'ssh-certificate',
+  'sudo-password',
   'ca-key',
   'client-cert',
   'client-key',

@@ -7,6 +7,7 @@ import { checkHostKey, knownHostsLine, knownHostsName, parseKnownHosts } from '.
 import type { NewKeyType } from '../ssh/new-key.js'
 import type { HostSession } from '../ssh/port.js'
 import { openAll } from '../ssh/session.js'
+import { createSudoLogins } from '../ssh/sudo-password.js'
 import { type ConnectTrouble, TroubleError } from '../ssh/trouble.js'
 import { askQuestion, type Dialog } from './dialog.js'
 
@@ -40,12 +41,15 @@ export const logInConfirmingHostKeys = async (
   }
   const start = (line: string) => startLocalCommand(line, { env: environmentWithCredentials(env) })
   const proxy = commands.sshProxy === '' ? undefined : { command: commands.sshProxy, start }
+  // Created outside the loop, so that no host gets a wrong password twice.
+  const sudoLogins = createSudoLogins(secrets.sudoPassword)
   let { knownHosts } = ssh
   let keyType: NewKeyType = 'ed25519'
   for (;;) {
     try {
       const sessions = await openAll(members, {
         auth,
+        sudoLogins,
         proxy,
         knownHosts,
         hostKeyChecking: 'strict',

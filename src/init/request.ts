@@ -111,7 +111,7 @@ export const readInitRequest = async (
     around.findRoute?.(inputReaderFor({ ...inherited, ...flagged, hosts, ...more }))
   const usual = (await routeWith({}))?.stops.at(-1)
   const user = await askQuestion(dialog, {
-    text: 'SSH user (root, or one with passwordless sudo)',
+    text: 'SSH user (root, or one with sudo)',
     given: flagged['ssh-user'],
     suggested: inherited['ssh-user'] ?? usual?.target.user ?? defaultOf('ssh-user'),
     check: (answer) => {
@@ -238,17 +238,17 @@ const readGivenInputs = (commandLine: CommandLine, { env, dialog, keepSecret }: 
 }
 
 /**
- * Throws Failure if the hosts or a way to log in are missing, and names the flags to add. Without a terminal,
+ * Throws Failure if the hosts are missing, and names the flags to add. Without a terminal,
  * nobody can be asked for them.
  */
 const requireFlags = (given: InputTexts, env: NodeJS.ProcessEnv): void => {
+  if (given.hosts) return
   const missing = [
-    ...(given.hosts ? [] : ['--hosts ADDRESS,ADDRESS,ADDRESS']),
+    '--hosts ADDRESS,ADDRESS,ADDRESS',
     ...(given['ssh-private-key'] || env['SSH_AUTH_SOCK']
       ? []
-      : ['--ssh-private-key @FILE, or an SSH agent, to log in to the hosts']),
+      : ['--ssh-private-key @FILE, or an SSH agent, unless the hosts need no key']),
   ]
-  if (missing.length > 0)
     throw new Failure({
       what: 'init cannot ask questions without a terminal',
       next: 'add these flags',
@@ -298,9 +298,10 @@ const absolutePath = (path: string, { env, cwd }: Surroundings): string =>
   resolve(cwd, expandTilde(/^(['"])(.+)\1$/.exec(path)?.[2] ?? path.replaceAll('\\ ', ' '), env))
 
 const AGENT = 'agent'
+const NO_KEY = 'none'
 
 /**
- * Asks which private key logs in to the hosts today. Returns its path, or undefined for the SSH agent.
+ * Asks which private key logs in to the hosts today. Returns its path, or undefined for the agent or no key.
  * `named` are the keys that ~/.ssh/config has for them.
  */
 const askKeyFile = async (
@@ -308,17 +309,18 @@ const askKeyFile = async (
   named: readonly string[] = [],
 ): Promise<string | undefined> => {
   const hasAgent = Boolean(around.env['SSH_AUTH_SOCK'])
+  const isPath = (answer: string): boolean => answer !== NO_KEY && !(hasAgent && answer === AGENT)
   const usual = [...named, ...['ed25519', 'ecdsa', 'rsa'].map((type) => `~/.ssh/id_${type}`)].find((path) =>
     existsSync(absolutePath(path, around)),
   )
   const answer = await askQuestion(around.dialog, {
-    text: 'File of the private key that you log in with',
+    text: 'File of the private key that you log in with, or none',
     suggested: hasAgent ? AGENT : (usual ?? ''),
     check: (path) => {
-      if (!hasAgent || path !== AGENT) checkKeyFile(absolutePath(path, around))
+      if (isPath(path)) checkKeyFile(absolutePath(path, around))
     },
   })
-  return hasAgent && answer === AGENT ? undefined : absolutePath(answer, around)
+  return isPath(answer) ? absolutePath(answer, around) : undefined
 }
 
 /**

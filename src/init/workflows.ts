@@ -42,6 +42,7 @@ export const workflowPaths = (deploy: string) => {
 export const secretInputs = (inputs: InputTexts, job: 'changes' | 'looks'): readonly InputName[] => [
   'ssh-private-key',
   ...(job === 'changes' && inputs['ca-cert'] && !inputs['ca-sign-command'] ? (['ca-key'] as const) : []),
+  ...(inputs['sudo-password'] ? (['sudo-password'] as const) : []),
   ...(inputs['client-key'] ? (['client-key'] as const) : []),
   ...(inputs['etcd-password'] ? (['etcd-password'] as const) : []),
 ]

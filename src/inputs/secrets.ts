@@ -15,6 +15,7 @@ export interface Secrets {
   /** The decoded key. Empty if the agent is used. */
   readonly sshPrivateKey: string
   readonly sshPassphrase: string
+  readonly sudoPassword: string
   /** The public certificate for `sshPrivateKey`, or for a key in the agent. */
   readonly sshCertificate: string
   /** The client's certificate and key in PEM. Both are empty if they are not set. */
@@ -36,6 +37,7 @@ export const gatherSecrets = (read: (input: InputName) => string, client: Client
   makeUnprintable({
     sshPrivateKey: cleanPem(read('ssh-private-key')),
     sshPassphrase: read('ssh-passphrase'),
+    sudoPassword: read('sudo-password'),
     sshCertificate: cleanSshCertificate(read('ssh-certificate')),
     clientCert: client?.certificatePem ?? '',
     clientKey: client?.keyPem ?? '',

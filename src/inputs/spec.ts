@@ -39,6 +39,7 @@ export const INPUTS = {
   'ssh-port': { type: 'number', usedBy: ALL, file: true },
   'ssh-private-key': { type: 'private-key', usedBy: ALL, file: false },
   'ssh-passphrase': { type: 'password', usedBy: ALL, file: false },
+  'sudo-password': { type: 'password', usedBy: ALL, file: false },
   'ssh-certificate': { type: 'certificate', usedBy: ALL, file: true },
   'ssh-known-hosts': { type: 'known-hosts', usedBy: ALL, file: true, freeText: true },
   'ssh-host-key-checking': { type: ['strict', 'accept-new'], usedBy: ALL, file: true },

@@ -93,6 +93,7 @@ export const readSsh = (form: Form, defaults: SshDefaults, needs: SshNeeds): Des
   const jumps = partial?.map((jump) => resolveTarget(jump, defaults)).filter((jump) => jump !== undefined)
   if (jumps !== undefined) reportRepeatedJumpHost(form, jumps)
   checkLoginKey(form, needs)
+  checkSudoPassword(form)
   if (hostKeyChecking === 'accept-new' && needs.needed) {
     form.warn(
       'ssh-host-key-checking is accept-new: the key of a host that is not in ssh-known-hosts is accepted unchecked, ' +
@@ -134,6 +135,17 @@ const checkLoginKey = (form: Form, { needed, agent, hasKeyring }: SshNeeds): voi
   const mistake = check.kind === 'no-key' ? whyNoPem(key) : undefined
   const rule = mistake ?? `cannot be used: ${check.problem}; ${check.next}`
   form.fault('ssh-private-key', { value: text, rule, example })
+}
+
+/** Older releases of sudo read 255 bytes, including the line end (SUDO_CONV_REPL_MAX). */
+const MAX_SUDO_PASSWORD_BYTES = 254
+
+/** Reports a password that sudo would read only in part, and whose rest would count as a second attempt. */
+const checkSudoPassword = (form: Form): void => {
+  const value = form.text('sudo-password')
+  const reject = (rule: string): void => form.fault('sudo-password', { value, rule, example: '' })
+  if (Buffer.byteLength(value) > MAX_SUDO_PASSWORD_BYTES) reject(`is longer than ${MAX_SUDO_PASSWORD_BYTES} bytes`)
+  else if (/\p{Cc}/u.test(value)) reject('has more than one line, or a control character')
 }
 
 const KNOWN_HOSTS_EXAMPLE = '192.168.1.1 ssh-ed25519 AAAAC3Nza...'

@@ -10,6 +10,7 @@ import { isUnreachable } from '../ssh/connect-failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { combineHostFailures, type OpenOptions, openReachable } from '../ssh/session.js'
 import { sudoLogWarning } from '../ssh/sudo-log.js'
+import { createSudoLogins } from '../ssh/sudo-password.js'
 import { withCancellation, withTranscript } from '../ssh/wrappers.js'
 import { count } from '../text.js'
 import { untilAborted } from '../time/abort.js'
@@ -104,6 +105,7 @@ const warnOfSudoLogs = ({ ci, inputs }: Run, sessions: readonly HostSession[]): 
         alike.map(({ name }) => name),
         user,
         streams,
+        inputs.secrets.sudoPassword !== '',
       ),
     )
   }
@@ -185,6 +187,7 @@ const sshOptions = ({ ci, inputs: { desired, secrets, commands, keyring }, place
     agentSocket: place.agentSocket,
     keyring,
   },
+  sudoLogins: createSudoLogins(secrets.sudoPassword),
   knownHosts: desired.ssh.knownHosts,
   hostKeyChecking: desired.ssh.hostKeyChecking,
   jumps: desired.ssh.jumps,

@@ -100,7 +100,7 @@ export const findKeys = async (source: Source, around: Omit<KeyFinder, 'passphra
 }
 
 /**
- * Finds the CA, the client's pair and the password. The CA's key is read only if the operation signs. Returns
+ * Finds the CA, the client's pair and the passwords. The CA's key is read only if the operation signs. Returns
  * where that key was looked for, if in vain.
  */
 const findCertificates = (search: Search, signs: boolean): string | undefined => {
@@ -133,6 +133,7 @@ const findCertificates = (search: Search, signs: boolean): string | undefined =>
     clientCerts.find(({ text }) => keyFor(text) ?? isKeyOf(text, said('client-key'))),
   )
   if (known('client-cert') !== '') take('client-key', keyFor(known('client-cert')))
+  if (said('hosts') !== '') take('sudo-password', candidates('sudo-password')[0])
   if (said('etcd-user') !== '') take('etcd-password', candidates('etcd-password')[0])
   if (said('users') !== '') take('user-passwords', candidates('user-passwords')[0])
   for (const folder of new Set(taken.map(dirname))) {

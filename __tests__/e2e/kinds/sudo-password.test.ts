@@ -1,0 +1,3 @@
+import { lifeWithSudoPassword } from './sudo-life.js'
+
+lifeWithSudoPassword('cis', /^Sudo version /)
