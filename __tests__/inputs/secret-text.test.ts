@@ -90,7 +90,7 @@ describe('cleanPem', () => {
       expect(print(mangle(ppk), ''), whole).toBe(fingerprint(ppk))
     }
     expect(print(ppk.replaceAll('\n', ' '), '')).toBe(
-      'it is a PuTTY key (.ppk) that lost its line ends or its end',
+      'it is a PuTTY key (.ppk) that is truncated or has lost its line breaks',
     )
   })
 

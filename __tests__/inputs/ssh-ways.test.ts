@@ -97,7 +97,7 @@ describe('ssh-certificate', () => {
       `ssh-certificate (secret) expired at 2021-01-01T00:00:00Z; have a new one signed ${EXAMPLE}`,
     ])
     expect(told(ca.sign('rsa', ['-h', '-n', 'a']).certificate, ...agent)[0]).toContain(
-      'is the certificate of a host; a login needs that of a user',
+      'is a host certificate; a login needs a user certificate',
     )
   })
 })

@@ -42,7 +42,7 @@ describe('SSH inputs that are wrong', () => {
       'a public key',
       { 'ssh-private-key': knownHost('h').slice(2) },
       [
-        `ssh-private-key (secret) cannot be used: it is a public key; give the private half, the file without ".pub" ${KEY}`,
+        `ssh-private-key (secret) cannot be used: it is a public key; use the private key, the file without ".pub" ${KEY}`,
       ],
     ],
     [
@@ -83,7 +83,7 @@ describe('SSH inputs that are wrong', () => {
       'two keys in one',
       { 'ssh-private-key': sshKey + openSshKey('ed25519') },
       [
-        `ssh-private-key (secret) cannot be used: it contains 2 private keys; keep the one that the hosts know and remove the others ${KEY}`,
+        `ssh-private-key (secret) cannot be used: it contains 2 private keys; keep the key that the hosts accept and remove the others ${KEY}`,
       ],
     ],
     ...(

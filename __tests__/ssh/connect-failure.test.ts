@@ -65,7 +65,7 @@ describe('connectFailure', () => {
     [
       'refused behind jump',
       forward('refused'),
-      /refused by \[fd00::7\]:2222, asked from jump host ops@bastion:22/,
+      /refused by \[fd00::7\]:2222, when connecting from jump host ops@bastion:22/,
     ],
     ['silent behind jump', forward('timeout'), /ops@bastion:22 could not reach \[fd00::7\]:2222 in time/],
     [
@@ -99,7 +99,7 @@ describe('connectFailure', () => {
     [
       'PAM while it boots',
       login({}, 'System is booting up. Unprivileged users are not permitted to log in yet.', 'closed'),
-      /as ops was refused: the account may not log in now; the host said: System is booting up\..*yet\.; wait until/,
+      /as ops was refused: the account may not log in now; the host printed: System is booting up\..*yet\.; wait until/,
     ],
     [
       'a maintenance',
@@ -219,7 +219,7 @@ it.each([
     /in a few minutes/,
   ],
   ['Exceeded MaxStartups', /accepts no more connections for now/, /raise MaxStartups/],
-  ['HTTP/1.1 400 Bad\u001b Request', /\(it said: HTTP\/1\.1 400 Bad{U\+001B} Request\)/, /this port is sshd/],
+  ['HTTP/1.1 400 Bad\u001b Request', /\(it printed: HTTP\/1\.1 400 Bad{U\+001B} Request\)/, /this port is sshd/],
 ])('a connection that is hung up is explained by the words that came: %s', async (said, why, next) => {
   const facts = await factsOf((socket) => socket.end(`${said}\r\n`))
   expect(facts.why).toMatch(why)
@@ -237,7 +237,7 @@ it.each([
       socket.write('Authorized use only\r\nSSH-2.0-OpenSSH_10.3\r')
       setImmediate(() => socket.write(Buffer.concat([Buffer.from('\n'), kexInit(exchanges)])))
     })
-    expect(facts.why).toContain(`does not know (${named})`)
+    expect(facts.why).toContain(`does not support (${named})`)
     expect(facts.next).toMatch(/^add curve25519-sha256, .* to KexAlgorithms in the sshd_config of that host/)
   },
 )

@@ -47,7 +47,7 @@ describe('host keys', () => {
     const failure = await failureOf(open(server, { knownHosts: elsewhere }))
     expect(failure.message).toContain(`etcd-a (root@127.0.0.1:${server.port}): cannot connect over SSH`)
     expect(failure.facts.why).toBe(
-      `the host is not in ssh-known-hosts; it showed the ssh-ed25519 key ${fingerprint(key)}`,
+      `the host is not in ssh-known-hosts; it presented the ssh-ed25519 key ${fingerprint(key)}`,
     )
     const line = failure.facts.next?.split(': ').at(-1) ?? ''
     await opened(server, { knownHosts: line })

@@ -78,10 +78,10 @@ describe('ssh-proxy-command', () => {
     [
       'ends with an error',
       'echo "no credentials" >&2; printf "\\033[2J" >&2; exit 3',
-      /: ssh-proxy-command failed: it ended with exit status 3; it said: .*no credentials.*\{U\+001B\}/,
+      /: ssh-proxy-command failed: it ended with exit status 3; it printed: .*no credentials.*\{U\+001B\}/,
     ],
     ['ends well and is none', 'true', /failed: it ended before an SSH server answered/],
-    ['is not there', 'no-such-tool %h', /exit status 127; it said: .*no-such-tool/],
+    ['is not there', 'no-such-tool %h', /exit status 127; it printed: .*no-such-tool/],
     ['is silent', 'sleep 60', /failed: no SSH server answered through it within 2\.0 s/],
     ['speaks of something else', 'echo hello; sleep 60', /did not answer as an SSH server|no SSH handshake/],
   ])('that %s is told with its own words, and left', async (_, command, says) => {

@@ -31,7 +31,7 @@ describe('a login that runs no commands', () => {
     [
       'of a cloud image',
       `echo 'Please login as the user "ubuntu" rather than the user "root".'; echo; exit 142`,
-      /^its session ended with exit status 142 and no answer; the host said: Please login as the user "ubuntu" rather than the user "root"$/,
+      /^its session ended with exit status 142 and no result; the host printed: Please login as the user "ubuntu" rather than the user "root"$/,
       /^set ssh-user to ubuntu, .*~root\/\.ssh\/authorized_keys$/,
     ],
     [
@@ -55,13 +55,13 @@ describe('a login that runs no commands', () => {
     [
       'without a shell',
       'echo "sh: not found" >&2; exit 127',
-      /exit status 127 and no answer; .* sh: not found/,
+      /exit status 127 and no result; .* sh: not found/,
       /ChrootDirectory/,
     ],
     [
       'that says nothing',
       'exit 0',
-      /exit status 0 and no answer, and the host said nothing/,
+      /exit status 0 and no result, and the host printed nothing/,
       /startup files/,
     ],
     [
@@ -73,7 +73,7 @@ describe('a login that runs no commands', () => {
     [
       'that shows the command',
       'printf "%s\\n" "$2"',
-      /no answer; the host said: timeout -k 5 17 env -i/,
+      /no answer; the host printed: timeout -k 5 17 env -i/,
       /ForceCommand/,
     ],
   ])('%s is told with its words', async (_name, script, why, next) => {
@@ -141,7 +141,7 @@ describe('a login that is refused', () => {
       open(await serve({ banner: 'Authorised use only. Passwords expire.', farewell }, 'ops'), {}, 'ops'),
     )
     expect(failure.facts.why).toMatch(
-      /^login as ops was refused: the account may not log in now; the host said: /,
+      /^login as ops was refused: the account may not log in now; the host printed: /,
     )
     // eslint-disable-next-line no-control-regex -- that there is none
     expect(failure.message).not.toMatch(/Authorised|[\r\u001b]/)

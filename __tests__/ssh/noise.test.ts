@@ -135,7 +135,7 @@ describe('an answer', () => {
     )
     const right = { code: 0, stdout: spawnSync('seq', ['30000']).stdout.toString(), stderr: '1\n2\n3\n' }
     for (const outcome of outcomes) {
-      if (typeof outcome === 'string') expect(outcome).toContain('its answer was mixed up with other output')
+      if (typeof outcome === 'string') expect(outcome).toContain('its output was mixed with other output')
       else expect(outcome).toEqual(right)
     }
   })
@@ -148,7 +148,7 @@ describe('an answer', () => {
   it('that a startup file says is none: a held command is not ready by it', async () => {
     const host = await session({ loginShell: shellThat('printf "ready\\nready\\n"') })
     const failure = await failureOf(host.hold({ label: 'x', script: 'sleep 60', timeoutMs: 3000 }))
-    expect(failure.facts.why).toBe('it was not ready within 3.0 s; the host said: ready / ready')
+    expect(failure.facts.why).toBe('it was not ready within 3.0 s; the host printed: ready / ready')
   })
 
   it('that does not come is a failure that quotes the host, with nothing in it that steers', async () => {
@@ -159,7 +159,7 @@ describe('an answer', () => {
     writeFileSync(flag, '')
     const failure = await failureOf(host.run({ label: 'x', script: SCRIPT, timeoutMs: 20_000 }))
     expect(failure.facts.why).toBe(
-      'its session ended with exit status 9 and no answer; the host said: Disk{U+000D}::error::{U+001B}[2Jfull',
+      'its session ended with exit status 9 and no result; the host printed: Disk{U+000D}::error::{U+001B}[2Jfull',
     )
     expect(failure.facts.state).toBe('it is not known whether it took effect')
   })

@@ -89,7 +89,7 @@ it('says why a further login failed, does not repeat it, and still takes a sessi
   users.root = parsed(openSshKey('ed25519'))
   const held = await hold(session)
   const { why, state } = (await failureOf(echo(session, 'x', 1500))).facts
-  expect(why).toMatch(/^sshd kept refusing .*, and a further connection failed: login as root was refused/)
+  expect(why).toMatch(/^sshd kept refusing .*, and an additional connection failed: login as root was refused/)
   expect(state).toBe('it was not started')
   const waiting = echo(session, 'ok')
   await held.release()
@@ -103,7 +103,7 @@ it('does not log in to another machine behind the same address, even if its key 
   const session = await logIn(listing(one, other))
   await hold(session)
   const { why } = (await failureOf(echo(session, 'x', 1500))).facts
-  expect(why).toMatch(/it showed the ssh-ed25519 key \S+, and the ssh-ed25519 key \S+ earlier in this run/)
+  expect(why).toMatch(/it presented the ssh-ed25519 key \S+, and the ssh-ed25519 key \S+ earlier in this run/)
   expect(other.attempts).toEqual([])
 })
 

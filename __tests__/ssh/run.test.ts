@@ -52,7 +52,7 @@ describe('run', () => {
     const session = await open(quick)
     const work = { label: 'try something', script: ':', timeoutMs: 20_000 }
     const failure = await failureOf(session.run(work))
-    expect(failure.facts.why).toBe('its session ended with exit status 6 and no answer')
+    expect(failure.facts.why).toBe('its session ended with exit status 6 and no result')
     await session.close()
     await quick.close()
   })
@@ -152,7 +152,7 @@ describe('run', () => {
     const failure = await failureOf(run('echo doing it >&2; kill -9 $$'))
     expect(failure.facts.why).toBe('it was killed by SIGKILL')
     const inner = await failureOf(run(`echo doing it >&2; exec sh -c 'kill -9 $$'`))
-    expect(inner.facts.why).toMatch(/^it was killed by SIGKILL; the host said: doing it/)
+    expect(inner.facts.why).toMatch(/^it was killed by SIGKILL; the host printed: doing it/)
   })
 
   it.each([

@@ -75,7 +75,7 @@ describe('jump hosts', () => {
       openAll(members(a), { ...options, jumps: [targetOf(open, 'ops')], knownHosts: together(open, a) }),
     )
     expect(failure.facts.why).toBe(
-      `connection refused by 127.0.0.1:${a.port}, asked from jump host ops@127.0.0.1:${open.port}`,
+      `connection refused by 127.0.0.1:${a.port}, when connecting from jump host ops@127.0.0.1:${open.port}`,
     )
     expect(failure.facts.where).toContain(`through ops@127.0.0.1:${open.port}`)
     await none(open)

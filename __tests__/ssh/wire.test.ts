@@ -78,7 +78,7 @@ describe('what is said of a certificate that was refused', () => {
     [
       'the CA may not be trusted',
       ['-n', 'root'],
-      /^check that TrustedUserCAKeys .* names a file with the CA SHA256:/,
+      /^check that TrustedUserCAKeys .* points to a file with the CA SHA256:/,
     ],
     [
       'it is for others',

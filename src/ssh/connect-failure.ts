@@ -77,7 +77,7 @@ const explainFailedConnection = (
     case 'agent':
       return {
         why: `the ssh-agent did not answer (${trouble.message})`,
-        next: 'check that SSH_AUTH_SOCK names the socket of a running ssh-agent, or set ssh-private-key',
+        next: 'check that SSH_AUTH_SOCK is the socket of a running ssh-agent, or set ssh-private-key',
       }
     case 'algorithms':
       return explainAlgorithms(trouble)
@@ -129,7 +129,7 @@ const explainForwardFailure = (
       }
     case 'refused':
       return {
-        why: `connection refused by ${address}, asked from jump host ${hop}`,
+        why: `connection refused by ${address}, when connecting from jump host ${hop}`,
         next: 'check that sshd runs there, and that the port is right as seen from the jump host',
       }
     case 'timeout':
@@ -170,7 +170,7 @@ const explainTimeout = (
       }
     case 'login':
       return {
-        why: `${address} did not finish the login${after}${banner ? `; the host said: ${banner}` : ''}`,
+        why: `${address} did not finish the login${after}${banner ? `; the host printed: ${banner}` : ''}`,
         next:
           'check name resolution (UseDNS), PAM and directory services on that host: they delay logins' +
           (banner ? '; also check that the login needs no interactive approval' : ''),
@@ -196,7 +196,7 @@ const explainAlgorithms = ({
   const found = exchanges.filter((name) => POST_QUANTUM.test(name))
   return /key exchange/.test(message) && found.length > 0
     ? {
-        why: `its SSH server allows only key exchanges that this action does not know (${found.join(', ')})`,
+        why: `its SSH server allows only key exchanges that etcd-deploy does not support (${found.join(', ')})`,
         next: 'add curve25519-sha256, or ecdh-sha2-nistp256, to KexAlgorithms in the sshd_config of that host, and reload sshd',
       }
     : {
@@ -219,11 +219,11 @@ const explainClosed = (trouble: Extract<ConnectTrouble, { kind: 'closed' }>, add
 const explainThrottling = (said: string, address: string) =>
   said.startsWith('Exceeded')
     ? {
-        why: `sshd at ${address} accepts no more connections for now: too many logins are pending (it said: ${said})`,
+        why: `sshd at ${address} accepts no more connections for now: too many logins are pending (it printed: ${said})`,
         next: 'run again in a minute; if it happens again, raise MaxStartups in the sshd_config of that host',
       }
     : {
-        why: `sshd at ${address} refuses connections from here for now (it said: ${said}), as it does after failed logins (PerSourcePenalties) and when too many logins are pending (MaxStartups)`,
+        why: `sshd at ${address} refuses connections from here for now (it printed: ${said}), as it does after failed logins (PerSourcePenalties) and when too many logins are pending (MaxStartups)`,
         next:
           'if logins were refused before, correct the key or the user first; then run again in a few minutes, or add the address of this machine to ' +
           'PerSourcePenaltyExemptList in the sshd_config of that host, whose log has the reason',
@@ -237,7 +237,7 @@ const explainHangUp = (
   why:
     stage === 'login'
       ? `${address} closed the connection during the login (${message})`
-      : `${address} accepted the connection but did not answer as an SSH server (${said === '' ? message : `it said: ${said}`})`,
+      : `${address} accepted the connection but did not answer as an SSH server (${said === '' ? message : `it printed: ${said}`})`,
   next:
     stage === 'login'
       ? 'check the log of sshd there (journalctl -u ssh -u sshd)'

@@ -100,7 +100,7 @@ export const unsafeTokenValues = (command: string, target: SshTarget): readonly 
  */
 export const proxyCommandFor = (command: string, target: SshTarget): string => {
   const [unsafe] = unsafeTokenValues(command, target)
-  if (unsafe !== undefined) throw new Error(`not a word for a command line: ${unsafe}`)
+  if (unsafe !== undefined) throw new Error(`not a safe command-line argument: ${unsafe}`)
   return command.replace(/%[^]?/g, (token) => TOKENS[token]?.(target) ?? token)
 }
 
@@ -174,7 +174,7 @@ export const describeProxyFailure = ({
 }: {
   readonly how: string
   readonly said: string
-}): string => `ssh-proxy-command failed: ${how}${said === '' ? '' : `; it said: ${said}`}`
+}): string => `ssh-proxy-command failed: ${how}${said === '' ? '' : `; it printed: ${said}`}`
 
 /** Joins a proxy command's pipes into a stream that fails with the command, and stops it if destroyed. */
 const proxyStream = (

@@ -31,7 +31,7 @@ export interface ExecContext {
 
 const UNKNOWN_STATE = 'it is not known whether it took effect'
 const NOT_STARTED_STATE = 'it was not started'
-const NEXT = 'check the host and its network, then run again: it looks at the host first'
+const NEXT = 'check the host and its network, then run again: every run checks the state of the host first'
 
 /** Returns the failure of a command that was started and whose outcome is unknown. */
 export const unknownOutcomeFailure = (
@@ -109,7 +109,7 @@ const sendCommandLine = async (
     if (error instanceof SessionRefused) {
       const further =
         error.connectError instanceof Failure
-          ? `, and a further connection failed: ${error.connectError.facts.why}`
+          ? `, and an additional connection failed: ${error.connectError.facts.why}`
           : ''
       throw notStarted(
         `sshd kept refusing a new session for ${formatDuration(error.waitedMs)} (${error.message})${further}`,
@@ -324,9 +324,9 @@ const explainMissingAnswer = (
   const [stdout, stderr] = [out.state(), err.state()]
   if (stdout === 'too-much') return `it printed more than ${formatBytes(mostBytes)}`
   if (stderr === 'too-much') return `it printed more than ${formatBytes(MAX_BYTES)} of errors`
-  if (stdout === 'mangled' || stderr === 'mangled') return 'its answer was mixed up with other output'
+  if (stdout === 'mangled' || stderr === 'mangled') return 'its output was mixed with other output'
   if (waited.kind === 'late') return `it did not end within ${formatDuration(timeoutMs)}`
-  if (waited.kind !== 'ended') return 'its answer came without its status'
+  if (waited.kind !== 'ended') return 'its output had no exit status'
   const { code, signal } = waited.ending
   if (stdout !== stderr && (signal === undefined || OUT_OF_MEMORY.includes(signal))) {
     // One of the two shells that collect the output has reached its memory limit (see shell.ts).
@@ -334,7 +334,7 @@ const explainMissingAnswer = (
   }
   if (signal !== undefined) return `it was killed by ${signal}`
   if (code === undefined) return 'its session ended without an exit status'
-  return `its session ended with exit status ${code} and no answer`
+  return `its session ended with exit status ${code} and no result`
 }
 
 /** The signals that end a shell without memory: dash and busybox crash, and bash aborts. */
@@ -356,6 +356,6 @@ export const runRemoteCommand = async (context: ExecContext, command: Command): 
   throw unknownOutcomeFailure(
     context,
     command.label,
-    printed === '' ? outcome.why : `${outcome.why}; the host said: ${printed}`,
+    printed === '' ? outcome.why : `${outcome.why}; the host printed: ${printed}`,
   )
 }

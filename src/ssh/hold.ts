@@ -69,13 +69,13 @@ const waitUntilReady = (context: ExecContext, command: Command, execution: Execu
     })
     const noise = (): string => {
       const text = visibleLine(`${unframedStderr}\n${lines.noise()}`)
-      return text === '' ? '' : `; the host said: ${text}`
+      return text === '' ? '' : `; the host printed: ${text}`
     }
     // Both are read to the end, ready or not: a full pipe would block the command.
     execution.read(
       (chunk) => {
         lines.take(chunk)
-        if (lines.state() === 'mangled') refuse('its answer was mixed up with other output')
+        if (lines.state() === 'mangled') refuse('its output was mixed with other output')
         if (lines.state() === 'too-much') refuse(`it printed more than ${MAX_KEPT_BYTES} bytes`)
       },
       (chunk) => {

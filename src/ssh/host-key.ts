@@ -82,12 +82,12 @@ export const explainHostKey = (trouble: HostKeyTrouble, target: SshTarget): { wh
       return explainMismatch(verdict.expected, key, target)
     case 'not-the-first':
       return {
-        why: `it showed the ${formatKey(key)}, and the ${formatKey(verdict.first)} earlier in this run`,
+        why: `it presented the ${formatKey(key)}, and the ${formatKey(verdict.first)} earlier in this run`,
         next: 'find out on its own console why its key has changed, and whether this address leads to several machines',
       }
     case 'revoked':
       return {
-        why: `it showed the ${formatKey(key)}, which ssh-known-hosts marks as @revoked`,
+        why: `it presented the ${formatKey(key)}, which ssh-known-hosts marks as @revoked`,
         next: 'do not connect to it before you know who runs this host; give it a new host key',
       }
     case 'known':
@@ -95,9 +95,9 @@ export const explainHostKey = (trouble: HostKeyTrouble, target: SshTarget): { wh
       return {
         why:
           verdict.kind === 'unknown' && verdict.authority !== undefined
-            ? `ssh-known-hosts has only a certificate authority for it (line ${verdict.authority}), and certificates of hosts are not ` +
-              `supported; it showed the ${formatKey(key)}`
-            : `the host is not in ssh-known-hosts; it showed the ${formatKey(key)}`,
+            ? `ssh-known-hosts has only a certificate authority for it (line ${verdict.authority}), and host certificates are not ` +
+              `supported; it presented the ${formatKey(key)}`
+            : `the host is not in ssh-known-hosts; it presented the ${formatKey(key)}`,
         next:
           `compare that fingerprint with "ssh-keygen -lf /etc/ssh/ssh_host_${keyFileType(key.type)}_key.pub" on the ` +
           `host's own console and, if it is the same, add this line to ssh-known-hosts: ${line}`,
@@ -111,13 +111,13 @@ const explainMismatch = (expected: readonly KeyName[], key: KeyName, target: Ssh
   const name = knownHostsName(target.host, target.port)
   if (!expected.some(({ type }) => type === key.type)) {
     return {
-      why: `it showed the ${formatKey(key)}, while ssh-known-hosts lists only the ${listed} for it`,
-      next: `find out why the host no longer shows the listed key before you trust the other one, then update the lines of ${name}`,
+      why: `it presented the ${formatKey(key)}, while ssh-known-hosts lists only the ${listed} for it`,
+      next: `find out why the host no longer presents the listed key before you trust the other one, then update the lines of ${name}`,
     }
   }
   return {
     why:
-      `DANGER: its host key has changed: it showed the ${formatKey(key)}, while ssh-known-hosts lists the ${listed}; ` +
+      `DANGER: its host key has changed: it presented the ${formatKey(key)}, while ssh-known-hosts lists the ${listed}; ` +
       `the host was reinstalled, or someone is intercepting the connection`,
     next:
       `find out which, on the host's own console; only if it was reinstalled replace the lines of ${name} ` +

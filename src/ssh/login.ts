@@ -32,12 +32,12 @@ export const explainCertificateLogin = ({
  * (AuthorizedPrincipalsFile), so they are not checked earlier.
  */
 const certificateAdvice = ({ principals, authority }: SshCertificate, user: string): string => {
-  const trusted = `check that TrustedUserCAKeys in the sshd_config there names a file with the CA ${authority.fingerprint}`
+  const trusted = `check that TrustedUserCAKeys in the sshd_config there points to a file with the CA ${authority.fingerprint}`
   if (principals.includes(user)) return trusted
   const mapped = `have the certificate signed for ${user}`
   return principals.length === 0
     ? `${mapped}, because sshd accepts none without a principal; then ${trusted}`
-    : `${mapped}, or let AuthorizedPrincipalsFile there name one of its principals for ${user}; then ${trusted}`
+    : `${mapped}, or let AuthorizedPrincipalsFile there list one of its principals for ${user}; then ${trusted}`
 }
 
 /** ssh2's callback that picks the next login method, and a record of the server's responses. */
@@ -161,7 +161,7 @@ export const explainLogin = (
   const { user, offered, source, keys, partial } = attempt
   const list = formatKeys(keys)
   const acceptedMethods = offered.length > 0 ? `the server accepts ${offered.join(', ')}` : ''
-  const quotedBanner = banner === '' ? '' : `the host said: ${banner}`
+  const quotedBanner = banner === '' ? '' : `the host printed: ${banner}`
   const refused = (tried: string, ...more: readonly string[]): string =>
     [`login as ${user} was refused: ${tried}`, ...more, quotedBanner].filter((part) => part !== '').join('; ')
 
@@ -171,7 +171,7 @@ export const explainLogin = (
       why: refused(`the server accepted the key (${list}), and the server also requires ${rest}`),
       next:
         `let ${user} log in with only a key ("AuthenticationMethods publickey" below "Match User ${user}" in its sshd_config), ` +
-        'because this program cannot answer a second prompt',
+        'because etcd-deploy cannot answer a second prompt',
     }
   }
   if (ending === 'too-many' && source === 'agent') {
@@ -179,7 +179,7 @@ export const explainLogin = (
       why: refused(
         `the server closed the connection after too many wrong keys: the ssh-agent has ${keys.length} (${list})`,
       ),
-      next: 'set ssh-private-key to the one key for these hosts (the agent is then not asked), or keep only that key in the agent',
+      next: 'set ssh-private-key to the one key for these hosts (the agent is then not used), or keep only that key in the agent',
     }
   }
   if (banner !== '' && offered.length === 0) {
@@ -197,7 +197,7 @@ export const explainLogin = (
     return {
       why: refused(attempt.account ?? '', tooMany),
       next:
-        `check that ${user} is the right user (ssh-user), and name the key: with IdentityFile in ~/.ssh/config, ` +
+        `check that ${user} is the right user (ssh-user), and specify the key: with IdentityFile in ~/.ssh/config, ` +
         'or with --ssh-private-key @FILE',
     }
   }
@@ -246,7 +246,7 @@ export const explainLogin = (
     ),
     next:
       banner === '' || !ACCOUNT.test(banner)
-        ? `${otherType}check that this key is in ~${user}/.ssh/authorized_keys there, that the file and its folders are writable for ${user} only, ` +
+        ? `${otherType}check that this key is in ~${user}/.ssh/authorized_keys there, that the file and its directories are writable by ${user} only, ` +
           'that sshd allows its type (PubkeyAcceptedAlgorithms), and that ssh-user is right' +
           (user === 'root' ? ' (sshd refuses root unless PermitRootLogin allows keys)' : '')
         : accountAdvice(banner, user),

@@ -61,13 +61,13 @@ export type PrivateKeyProblem =
  */
 export const checkPrivateKey = (given: string, passphrase = ''): PrivateKeyCheck => {
   const text = given.trim()
-  if (text === '') return unusableKeyResult('empty', 'it is empty', 'check that what it comes from is set')
+  if (text === '') return unusableKeyResult('empty', 'it is empty', 'check that its secret or variable is set')
   const keys = privateKeysIn(text)
   if (keys.length > 1) {
     return unusableKeyResult(
       'several',
       `it contains ${keys.length} private keys`,
-      'keep the one that the hosts know and remove the others',
+      'keep the key that the hosts accept and remove the others',
     )
   }
   const key = keys[0] ?? text
@@ -80,7 +80,7 @@ const decryptKey = (key: string, passphrase: string): PrivateKeyCheck => {
     const parsed = parseKeyWithSsh2(`${key}\n`, passphrase)
     if (parsed instanceof Error) return classifyKeyError(parsed.message, key, passphrase)
     if (!parsed.isPrivateKey())
-      return unusableKeyResult('public', 'it is a public key', 'give the private half')
+      return unusableKeyResult('public', 'it is a public key', 'use the private key')
     return { ok: true, key: { key: parsed, ...nameOfKey(parsed.getPublicSSH()) } }
   } catch (error) {
     return classifyKeyError(error instanceof Error ? error.message : '', key, passphrase)
@@ -100,11 +100,11 @@ const rejectOtherFormats = (text: string): PrivateKeyCheck | undefined => {
     return unusableKeyResult(
       'unsupported',
       'it is an SSH certificate',
-      'give the private key here, and the certificate in ssh-certificate',
+      'put the private key here, and the certificate in ssh-certificate',
     )
   }
   if (isPublicKeyText(text)) {
-    return unusableKeyResult('public', 'it is a public key', 'give the private half, the file without ".pub"')
+    return unusableKeyResult('public', 'it is a public key', 'use the private key, the file without ".pub"')
   }
   const [, version] = /^PuTTY-User-Key-File-(\d+)/.exec(text) ?? []
   if (version === undefined) return undefined
@@ -112,7 +112,7 @@ const rejectOtherFormats = (text: string): PrivateKeyCheck | undefined => {
   return unusableKeyResult(
     'unsupported',
     version === '2'
-      ? 'it is a PuTTY key (.ppk) that lost its line ends or its end'
+      ? 'it is a PuTTY key (.ppk) that is truncated or has lost its line breaks'
       : `it is a PuTTY key (.ppk) of version ${version}`,
     'export it in PuTTYgen with "Conversions", "Export OpenSSH key"',
   )
@@ -157,14 +157,14 @@ const classifyKeyError = (message: string, text: string, passphrase: string): Pr
   if (/^unsupported (?!key format)/i.test(message)) {
     return unusableKeyResult(
       'unsupported',
-      'it is of a kind that is not supported (a hardware token, DSA, or a rare cipher)',
+      'its type is not supported (a hardware token, DSA, or a rare cipher)',
       'use an Ed25519, ECDSA or RSA key in OpenSSH or PEM format',
     )
   }
   return unusableKeyResult(
     'no-key',
     describeDamage(text),
-    'give the whole file, from the BEGIN line to the END line',
+    'use the whole file, from the BEGIN line to the END line',
   )
 }
 

@@ -140,7 +140,7 @@ const noCommandsFailure = (
   return new Failure({
     what: 'the login works, but runs no commands',
     where: context.where,
-    why: quoted === '' ? `${why}, and the host said nothing` : `${why}; the host said: ${quoted}`,
+    why: quoted === '' ? `${why}, and the host printed nothing` : `${why}; the host printed: ${quoted}`,
     next: noCommandsAdvice(said, user),
   })
 }
@@ -152,7 +152,7 @@ const noCommandsAdvice = (said: string, user: string): string => {
   const other = /please login as the user "?([\w.-]+)"? rather than/i.exec(said)?.[1]
   if (other !== undefined) {
     return (
-      `set ssh-user to ${other}, which needs sudo without a password there, or remove the command="..." in front of the key in ` +
+      `set ssh-user to ${other}, which needs sudo there, or remove the command="..." in front of the key in ` +
       `~${user}/.ssh/authorized_keys`
     )
   }

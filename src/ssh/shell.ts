@@ -182,7 +182,7 @@ export const quote = (text: string): string => {
     throw new Failure({
       what: 'cannot pass a value to a host',
       why: 'it contains a NUL character',
-      next: 'look for stray binary data in the inputs',
+      next: 'check for stray binary data in the inputs',
     })
   }
   return `'${text.replaceAll("'", `'\\''`)}'`

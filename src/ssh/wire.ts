@@ -206,7 +206,7 @@ export const whySshCertificateUnusable = (
   { kind, validAfter, validBefore }: SshCertificate,
   now: Date,
 ): string | undefined => {
-  if (kind === 'host') return 'is the certificate of a host; a login needs that of a user'
+  if (kind === 'host') return 'is a host certificate; a login needs a user certificate'
   if (validBefore !== undefined && validBefore <= now) return `expired at ${formatTimestamp(validBefore)}`
   return validAfter > now ? `is not valid before ${formatTimestamp(validAfter)}` : undefined
 }
