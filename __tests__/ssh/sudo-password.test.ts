@@ -22,7 +22,7 @@ const asking = (tries = '1 2 3', then = 'exec "$@"'): string => `for _ in ${trie
   if [ "$given" = "$(cat password)" ]; then ${then}; fi
   echo failure >>failures
 done
-echo "sudo: 1 incorrect password attempt" >&2; exit 1`
+echo "sudo-rs: PAM error: Permission denied" >&2; exit 1`
 
 const hostWith = async (sudo: string, options: TestServerOptions = {}) => {
   const path = mkdtempSync(join(tmpdir(), 'sudo-password-'))

@@ -8,7 +8,7 @@ import type { Execution } from './execution.js'
 import { KEPT_NOISE, MAX_NOISE } from './frame.js'
 import { formatTarget } from './known-hosts.js'
 import { sudoSignals } from './shell.js'
-import { rejectedPasswordFailure, stalledSudoFailure } from './sudo-failure.js'
+import { isDeniedBySudoers, rejectedPasswordFailure, stalledSudoFailure } from './sudo-failure.js'
 
 /** The password for one login, shared by all its channels and connections. */
 export interface SudoLogin {
@@ -40,9 +40,6 @@ export const createSudoLogins = (password: string): SudoLogins | undefined => {
 
 /** Independent of the command's own limit, which can be shorter than PAM's delay after a wrong password. */
 const AUTHENTICATION_MS = 30_000
-
-/** With `passwd_tries=1`, sudo and sudo-rs print this instead of a second prompt. */
-const NO_TRIES_LEFT = /incorrect (?:password|authentication) attempt/
 
 /**
  * Waits until sudo has started the command or has exited, and sends the password if sudo asks for it. Rejects
@@ -107,9 +104,10 @@ export const authenticateToSudo = async (
     })
     const late = `sudo did not start the command within ${formatDuration(AUTHENTICATION_MS)}`
     timer = setTimeout(giveUp, AUTHENTICATION_MS, late)
-    ended.then(() => {
+    ended.then(({ code }) => {
       if (state === 'done') return
-      if (state === 'answered' && NO_TRIES_LEFT.test(messages)) return finishAsRejected()
+      // With passwd_tries=1, and for some PAM errors, sudo exits instead of asking again. The wording varies.
+      if (state === 'answered' && code === 1 && !isDeniedBySudoers(messages)) return finishAsRejected()
       // The caller explains any other refusal from sudo's output, as it does without a password.
       stderr.push(Buffer.from(messages, 'latin1'))
       finish()
