@@ -2,6 +2,7 @@
 # Set these as CI/CD variables of the project, either masked (base64-encoded) or of type File:
 #   ETCD_DEPLOY_SSH_PRIVATE_KEY (secret)
 #   ETCD_DEPLOY_SSH_PASSPHRASE (secret)
+#   ETCD_DEPLOY_SUDO_PASSWORD (secret)
 #   ETCD_DEPLOY_SSH_CERTIFICATE
 #   ETCD_DEPLOY_CA_CERT
 #   ETCD_DEPLOY_CA_KEY (secret)
@@ -84,10 +85,6 @@ spec:
       default: ""
     ssh-port:
       description: "SSH port for entries in `hosts` and `ssh-jump` that do not specify a port. Default: `22`."
-      default: ""
-    sudo-password:
-      description: Secret. Password for sudo, if the SSH user is not root and sudo asks for one. A wrong password is tried
-        only once on each host.
       default: ""
     ssh-host-key-checking:
       description: "How host keys are verified. `strict` accepts only the keys in `ssh-known-hosts`. `accept-new` also accepts
@@ -452,7 +449,6 @@ spec:
     ETCD_DEPLOY_EXPECT_CLUSTER_ID: '$[[ inputs.expect-cluster-id ]]'
     ETCD_DEPLOY_SSH_USER: '$[[ inputs.ssh-user ]]'
     ETCD_DEPLOY_SSH_PORT: '$[[ inputs.ssh-port ]]'
-    ETCD_DEPLOY_SUDO_PASSWORD: '$[[ inputs.sudo-password ]]'
     ETCD_DEPLOY_SSH_HOST_KEY_CHECKING: '$[[ inputs.ssh-host-key-checking ]]'
     ETCD_DEPLOY_SSH_JUMP: '$[[ inputs.ssh-jump ]]'
     ETCD_DEPLOY_SSH_PROXY_COMMAND: { value: '$[[ inputs.ssh-proxy-command ]]', expand: false }

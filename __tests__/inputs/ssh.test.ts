@@ -22,8 +22,16 @@ describe('SSH inputs that are wrong', () => {
           KEY,
       ],
     ],
-    ['a sudo password of two lines', { 'sudo-password': 'one\rtwo' }, ['sudo-password (secret) has more than one line, or a control character']],
-    ['a sudo password that sudo would truncate', { 'sudo-password': '密'.repeat(85) }, ['sudo-password (secret) is longer than 254 bytes']],
+    [
+      'a sudo password of two lines',
+      { 'sudo-password': 'one\rtwo' },
+      ['sudo-password (secret) has more than one line, or a control character'],
+    ],
+    [
+      'a sudo password that sudo would truncate',
+      { 'sudo-password': '密'.repeat(85) },
+      ['sudo-password (secret) is longer than 254 bytes'],
+    ],
     [
       'an encrypted key without passphrase',
       { 'ssh-private-key': locked },

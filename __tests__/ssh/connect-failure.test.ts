@@ -219,7 +219,11 @@ it.each([
     /in a few minutes/,
   ],
   ['Exceeded MaxStartups', /accepts no more connections for now/, /raise MaxStartups/],
-  ['HTTP/1.1 400 Bad\u001b Request', /\(it printed: HTTP\/1\.1 400 Bad{U\+001B} Request\)/, /this port is sshd/],
+  [
+    'HTTP/1.1 400 Bad\u001b Request',
+    /\(it printed: HTTP\/1\.1 400 Bad{U\+001B} Request\)/,
+    /this port is sshd/,
+  ],
 ])('a connection that is hung up is explained by the words that came: %s', async (said, why, next) => {
   const facts = await factsOf((socket) => socket.end(`${said}\r\n`))
   expect(facts.why).toMatch(why)

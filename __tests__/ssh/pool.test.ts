@@ -89,7 +89,9 @@ it('says why a further login failed, does not repeat it, and still takes a sessi
   users.root = parsed(openSshKey('ed25519'))
   const held = await hold(session)
   const { why, state } = (await failureOf(echo(session, 'x', 1500))).facts
-  expect(why).toMatch(/^sshd kept refusing .*, and an additional connection failed: login as root was refused/)
+  expect(why).toMatch(
+    /^sshd kept refusing .*, and an additional connection failed: login as root was refused/,
+  )
   expect(state).toBe('it was not started')
   const waiting = echo(session, 'ok')
   await held.release()

@@ -249,11 +249,11 @@ const requireFlags = (given: InputTexts, env: NodeJS.ProcessEnv): void => {
       ? []
       : ['--ssh-private-key @FILE, or an SSH agent, unless the hosts need no key']),
   ]
-    throw new Failure({
-      what: 'init cannot ask questions without a terminal',
-      next: 'add these flags',
-      each: missing,
-    })
+  throw new Failure({
+    what: 'init cannot ask questions without a terminal',
+    next: 'add these flags',
+    each: missing,
+  })
 }
 
 /** Returns the faults of one answer as a failure, without any value that may be a secret. */

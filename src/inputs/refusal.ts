@@ -14,7 +14,9 @@ interface HandedOver {
 export const refusalOfInputs = (form: Form, { problems, from, origins }: HandedOver): Failure => {
   // Whoever names hosts and nothing of a CA may have a cluster without one, which only the hosts can tell.
   // But if the SSH key is missing too, the keys have probably all failed to arrive.
-  const lacksKey = [...form.problems, ...form.doubts].some(({ input, value }) => input === 'ssh-private-key' && value === '')
+  const lacksKey = [...form.problems, ...form.doubts].some(
+    ({ input, value }) => input === 'ssh-private-key' && value === '',
+  )
   const mayHaveNoCa = form.isSet('hosts') && !lacksKey && form.doubts.some(({ input }) => input === 'ca-cert')
   const doubts = form.doubts.filter(({ input }) => !mayHaveNoCa || !['ca-cert', 'ca-key'].includes(input))
   // An input whose flag or key is at fault is empty only because of that.

@@ -126,7 +126,8 @@ const checkLoginKey = (form: Form, { needed, agent, hasKeyring }: SshNeeds): voi
     const noAgent = ', and there is no SSH agent either (SSH_AUTH_SOCK is not set)'
     const fault = emptySecretFault(form.secrets, 'ssh-private-key', noAgent)
     if (form.isSet('ssh-passphrase') || form.isSet('ssh-certificate')) form.fault('ssh-private-key', fault)
-    else form.doubt('ssh-private-key', { ...fault, rule: `${fault.rule}; ignore this if the hosts need no key` })
+    else
+      form.doubt('ssh-private-key', { ...fault, rule: `${fault.rule}; ignore this if the hosts need no key` })
     return
   }
   const key = cleanPem(text)
@@ -144,7 +145,8 @@ const MAX_SUDO_PASSWORD_BYTES = 254
 const checkSudoPassword = (form: Form): void => {
   const value = form.text('sudo-password')
   const reject = (rule: string): void => form.fault('sudo-password', { value, rule, example: '' })
-  if (Buffer.byteLength(value) > MAX_SUDO_PASSWORD_BYTES) reject(`is longer than ${MAX_SUDO_PASSWORD_BYTES} bytes`)
+  if (Buffer.byteLength(value) > MAX_SUDO_PASSWORD_BYTES)
+    reject(`is longer than ${MAX_SUDO_PASSWORD_BYTES} bytes`)
   else if (/\p{Cc}/u.test(value)) reject('has more than one line, or a control character')
 }
 

@@ -61,7 +61,8 @@ export type PrivateKeyProblem =
  */
 export const checkPrivateKey = (given: string, passphrase = ''): PrivateKeyCheck => {
   const text = given.trim()
-  if (text === '') return unusableKeyResult('empty', 'it is empty', 'check that its secret or variable is set')
+  if (text === '')
+    return unusableKeyResult('empty', 'it is empty', 'check that its secret or variable is set')
   const keys = privateKeysIn(text)
   if (keys.length > 1) {
     return unusableKeyResult(

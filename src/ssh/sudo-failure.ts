@@ -24,7 +24,8 @@ export const stalledSudoFailure = (user: string, where: string, why: string, out
     next: `log in as ${user}, and check that "sudo -k true" asks for nothing but the password`,
   })
 
-export const isDeniedBySudoers = (output: string): boolean => /not in the sudoers|not allowed|may not run|afraid I can't do that/i.test(output)
+export const isDeniedBySudoers = (output: string): boolean =>
+  /not in the sudoers|not allowed|may not run|afraid I can't do that/i.test(output)
 
 /** No message of sudo is longer than this. */
 const MAX_SUDO_OUTPUT = 4096

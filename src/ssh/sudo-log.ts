@@ -32,7 +32,12 @@ const EXPOSED: Readonly<Record<RecordedStreams[number], string>> = {
 }
 
 /** Returns the warning for hosts on which sudo records streams of the commands of `user`. */
-export const sudoLogWarning = (members: readonly string[], user: string, recorded: RecordedStreams, hasPassword: boolean): string =>
+export const sudoLogWarning = (
+  members: readonly string[],
+  user: string,
+  recorded: RecordedStreams,
+  hasPassword: boolean,
+): string =>
   `${members.join(', ')}: sudo records the ${recorded.join(' and ')} of commands, so its log gets, unencrypted, ` +
   `${recorded.map((stream) => EXPOSED[stream]).join(', and ')}; to prevent that, make ` +
   `"${user} ALL=(root) ${hasPassword ? '' : 'NOPASSWD:'}NOLOG_INPUT:NOLOG_OUTPUT: ALL" the last rule for ${user} in sudoers there, ` +

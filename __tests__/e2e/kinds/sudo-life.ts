@@ -60,6 +60,7 @@ export const lifeWithSudoPassword = (kind: string, sudo: RegExp): void => {
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-sudo-'))
     lab = await labOfKind(kind, HOSTS.length)
+    for (const host of HOSTS) await lab.command('sudoer', String(host), 'deployer')
     await onAll(lab, REQUIRE_PASSWORD)
   })
   afterAll(() => Promise.all([lab.command('down'), rm(folder, { recursive: true, force: true })]))
@@ -68,7 +69,7 @@ export const lifeWithSudoPassword = (kind: string, sudo: RegExp): void => {
     expect(await lab.on(1, 'sudo --version 2>&1')).toMatch(sudo)
     context.skip(missingIn(lab, [FIRST_VERSION, VERSION]).length > 0, 'the etcd releases are not available')
     await writeFile(join(folder, 'password'), `${PASSWORD}\n`, { mode: 0o600 })
-    const login = { 'ssh-user': lab.ssh.user, 'sudo-password': '@password' }
+    const login = { 'ssh-user': 'deployer', 'sudo-password': '@password' }
     cluster = await initCluster(lab, folder, {
       ...release(lab, FIRST_VERSION),
       ...login,

@@ -1,3 +1,3 @@
 import { lifeWithSudoPassword } from './sudo-life.js'
 
-lifeWithSudoPassword('cis', /^Sudo version /)
+lifeWithSudoPassword('debian-12', /^Sudo version /)
