@@ -9,7 +9,7 @@ import { isFileKey, parseClustersFile } from '../../src/inputs/clusters-file.js'
 import { readInputs } from '../../src/inputs/read.js'
 import { collectInputTexts, readTextFile } from '../../src/inputs/source.js'
 import { HIDDEN_INPUTS, renderProblem } from '../../src/inputs/table.js'
-import { ACTION_YML, deploy, now } from './setting.js'
+import { ACTION_YML, deploy, now, problemsIn } from './setting.js'
 
 const problemsOf = (text: string, isPullRequest = false): readonly string[] =>
   parseClustersFile('f', text, { isPullRequest }).problems.map(renderProblem)
@@ -85,7 +85,8 @@ describe('a problem of the file', () => {
     ['defaults among clusters', `${cluster('wave: 1')}  defaults: {}\n`, 'f:4: defaults would be a cluster'],
     ['no value', cluster('etcd-args:'), "f:3: etcd-args has no value; delete the line, or write ''"],
     ['an empty item', cluster('hosts:', '- a', '-'), 'f:5: hosts has an empty item'],
-    ['flags as keys', cluster('etcd-args: { pre-vote: true }'), 'f:3: etcd-args has keys in it'],
+    ['flags as keys', cluster('etcd-args: { pre-vote: true }'), 'not a mapping (example: etcd-args: [--'],
+    ['hosts as keys', cluster('hosts:', '- address: a'), 'f:4: hosts must be a list of addresses'],
     ['a wave of nothing', cluster('wave: 0'), 'f:3: wave is not a whole number from 1 to 1000'],
     ['@ without quotes', cluster('ca-cert: @ca.pem'), 'f:3 has a value that YAML accepts only in quotes'],
     ['a tab', 'clusters:\n\ta: {}\n', 'f:2 is indented with a tab'],
@@ -113,6 +114,34 @@ describe('a problem of the file', () => {
       'expect-plan',
     ].map((key) => [key, cluster(`${key}: a`), `f:3: ${key} is for one run`]),
   ])('%s', (_, text, problem) => expect(problemsOf(text)[0]).toContain(problem))
+
+  const keys = (line: string): string =>
+    `${cluster('wave: 1')}${line}\n    canary: true\n    hosts:\n      - a\n  b:\n    wave: 2\n`
+  it.each([
+    ['too little indentation', keys('   soak: 1s'), 'f:4 is not aligned'],
+    ['misalignment after a comment', keys('\n    # why\n   soak: 1s'), 'f:6 is not aligned'],
+    ['an indented cluster name', cluster('wave: 1', 'production:', 'soak: 1s'), 'if it is a cluster'],
+    ['too much indentation', keys('     soak: 1s'), 'f:4 is indented more than line 3'],
+    [
+      'a merge conflict',
+      keys('<<<<<<< HEAD\n    soak: 1s\n=======\n    soak: 2s\n>>>>>>> b'),
+      'f:4 has a merge conflict',
+    ],
+    ['a leftover conflict marker', keys('>>>>>>> b'), 'f:4 has a merge conflict'],
+    ['a no-break space that YAML accepts', cluster('soak:\u00a01s'), 'f:3 has a non-breaking'],
+    ['a no-break space in the indentation', 'clusters:\n\u00a0 a:\n    soak: 1s', 'f:2 has a non-breaking'],
+    ['a no-break space after a key', keys('    soak\u00a0: 1s'), 'f:4 has a non-breaking'],
+  ])('%s is one error', (_, text, problem) =>
+    expect(problemsOf(text)).toEqual([expect.stringContaining(problem)]),
+  )
+
+  it('is reported for each value that needs quotes', () =>
+    expect(problemsOf(cluster('ca-cert: @a', 'hosts: @b'))).toHaveLength(2))
+
+  it('points out a no-break space in an invalid value', () =>
+    expect(problemsIn({ ...deploy, ...valuesOf(cluster('ssh-port: 22\u00a0# default')) })).toEqual([
+      expect.stringContaining('non-breaking space'),
+    ]))
 
   it.each([...HIDDEN_INPUTS])('%s is refused, and not shown', (key) => {
     expect(problemsOf(cluster(`${key}: hunter22`))).toEqual([expect.stringContaining(`f:3: ${key} must not`)])
@@ -324,7 +353,7 @@ describe('a run', () => {
       'ca-cert: keys/ca.pem',
       "4: ca-cert needs the text of a file, not its path: put @ in front of the path (example: '@FILE')",
     ],
-    ['hosts: [{ address: a }]', '3: hosts has keys in it'],
+    ['hosts: [{ address: a }]', '3: hosts must be a list'],
     ['hosts: 10.0.0.[1:3]', '3: hosts "10.0.0.[1:3]" is a range'],
   ])('gets one error for %s', (line, problem) => {
     write('etcd-clusters.yml', line.startsWith('hosts') ? cluster(line) : cluster('hosts: a', line))

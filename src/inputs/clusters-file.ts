@@ -13,6 +13,7 @@ import {
   specOf,
   variableOf,
 } from './table.js'
+import { unusualSpacesIn } from './yaml-errors.js'
 import { readYamlTree, type Tree, type TreeEntry } from './yaml-tree.js'
 
 /** The usual name of the file that describes clusters. */
@@ -91,6 +92,10 @@ export const parseClustersFile = (
   const { tree, faults } = readYamlTree(text)
   for (const { line, rule } of faults) complain(line, '', rule)
   const clusters = tree === undefined ? [] : readTopLevel(tree, { complain, isPullRequest })
+  // YAML reads such a space as part of a key, so the file parses, but with misleading problems.
+  const spaces = tree !== undefined && found.size > 0 ? unusualSpacesIn(text) : []
+  if (spaces.length > 0) found.clear()
+  for (const { line, rule } of spaces) complain(line, '', rule)
   const problems: InputProblem[] = [...found.values()]
     .sort((a, b) => a.line - b.line)
     .slice(0, MAX_PROBLEMS)
@@ -197,9 +202,10 @@ const whyNotInFile = ({ key, value }: TreeEntry, isPullRequest: boolean): string
   if (isPullRequest && RUN_BESIDE_SECRETS.includes(key as InputName))
     return 'is a command, which a pull or merge request must not be able to change; give it as an input'
   if (key === 'wave' || isFileKey(key)) return undefined
-  if (value.kind === 'mapping')
+  const suggestion = didYouMean(key, ['wave', ...INPUT_NAMES])
+  if (value.kind === 'mapping' || (value.kind === 'nothing' && suggestion === ''))
     return 'is not an input; if it is a cluster, indent it like the other clusters'
-  return `is not an input${didYouMean(key, ['wave', ...INPUT_NAMES])}`
+  return `is not an input${suggestion}`
 }
 
 /** Writes a value as JSON, which is YAML too, and has every text in quotes. */
@@ -222,12 +228,31 @@ const textOfEntry = ({ key, line, value }: TreeEntry, complain: Complain): strin
     if (tree.kind === 'text') items.push(tree.text)
     else if (tree.kind === 'list') for (const item of tree.items.toReversed()) left.push(item)
     else {
-      const empty =
-        tree === value ? "has no value; delete the line, or write '' for none" : 'has an empty item'
-      const keys = 'has keys in it, and takes a text or a list; put a text with ": " in quotes'
-      complain(tree === value ? line : tree.line, key, tree.kind === 'nothing' ? empty : keys)
+      const at = tree === value ? line : tree.line
+      if (tree.kind === 'mapping') complain(at, key, ...mappingProblem(key))
+      else
+        complain(
+          at,
+          key,
+          tree === value ? "has no value; delete the line, or write '' for none" : 'has an empty item',
+        )
       return undefined
     }
   }
   return items.join('\n')
+}
+
+const mappingProblem = (key: string): readonly [rule: string, example?: string] => {
+  if (key === 'etcd-args')
+    return [
+      'must be a list of --flag=value, not a mapping',
+      'etcd-args: [--heartbeat-interval=200, --election-timeout=2000]',
+    ]
+  if (key === 'hosts')
+    return [
+      'must be a list of addresses, not a mapping',
+      'hosts: [10.0.0.1 name=etcd-1, 10.0.0.2 name=etcd-2, 10.0.0.3 name=etcd-3]',
+    ]
+  const expected = isInputName(key) && specOf(key).type === 'list' ? 'a list' : 'a single value'
+  return [`must be ${expected}, not a mapping; if a value contains ": ", put it in quotes`]
 }

@@ -208,9 +208,12 @@ export const inputFailure = (problems: readonly InputProblem[]): Failure => {
   })
 }
 
+/** The character is invisible in the quoted value, which would look correct. */
+const NO_BREAK_NOTE = '; the value contains a non-breaking space (U+00A0)'
+
 /** Formats a problem: `ssh-port "70000" is not a port, a whole number from 1 to 65535 (example: 22)`. */
 export const renderProblem = ({ input, value, rule, example }: InputProblem): string =>
-  `${input}${showValue(value)} ${rule}${example === '' ? '' : ` (example: ${example})`}`
+  `${input}${showValue(value)} ${rule}${value.includes('\u00a0') ? NO_BREAK_NOTE : ''}${example === '' ? '' : ` (example: ${example})`}`
 
 /** Formats a problem's value to follow the input's name: quoted, `(secret)`, or nothing. */
 const showValue = (value: string): string => {

@@ -1,5 +1,8 @@
-import type { Alias, Node, YAMLError, YAMLMap } from 'yaml'
+import type { Alias, Node, YAMLMap } from 'yaml'
 import { yaml } from '../etcd/yaml.js'
+import { explainYamlErrors, type LineFault, MAX_DEPTH, mergeConflictsIn } from './yaml-errors.js'
+
+export type { LineFault }
 
 /** A YAML value as it was written. Every scalar is text, so that `3.10` or `0123e4` stays what it is. */
 export type Tree = { readonly line: number } & (
@@ -16,47 +19,13 @@ export interface TreeEntry {
   readonly value: Tree
 }
 
-/** A fault of the YAML itself. `rule` is a clause that follows the line's number, and quotes no value. */
-export interface LineFault {
-  readonly line: number
-  readonly rule: string
-}
-
 /** The most that a file may stand for once its aliases are written out, in characters. */
 export const MAX_EXPANDED = 16 * 1024 * 1024
 
 /** What each value counts beside its characters, so that a flood of empty ones is bounded too. */
 const COST_OF_VALUE = 16
 
-const MAX_DEPTH = 20
 const MAX_LENIENT_DEPTH = 100
-
-/** YAML's own words for these would quote the text, which may be a secret, or not tell what to do. */
-const RULES: Readonly<Partial<Record<YAMLError['code'], string>>> = {
-  BAD_SCALAR_START: "has a value that YAML accepts only in quotes, such as '@ca.pem'",
-  MULTIPLE_DOCS: 'begins a second document; remove the line with ---',
-  TAG_RESOLVE_FAILED: 'has a tag, a word that begins with !; put the value in quotes',
-  BAD_INDENT: 'is not indented like the lines that it belongs to, or a bracket above it is not closed',
-  BLOCK_AS_IMPLICIT_KEY:
-    'has a key inside a value: check the indentation, or put a value with ": " in quotes',
-  MULTILINE_IMPLICIT_KEY: 'is not "key: value": check the indentation, the colon and the space after it',
-  BAD_DQ_ESCAPE: 'has a backslash in double quotes; use single quotes',
-  RESOURCE_EXHAUSTION: `is nested more than ${MAX_DEPTH} deep`,
-}
-
-/** What pasting or another keyboard leaves in a line. YAML often stumbles only in a later one. */
-const SLIPS: readonly (readonly [RegExp, string])[] = [
-  [/^ *\t[ \t]*[^\s#]/, 'is indented with a tab, and YAML accepts only spaces'],
-  [/^ *(?:[\w.-]+:|-)?[\u00a0\u3000]/, 'has a non-breaking or wide space, and YAML accepts only plain ones'],
-  [/^ *[\w.-]+：/, 'has a wide colon, and YAML accepts only ":"'],
-  [/^```/, 'is the fence of a Markdown block; delete it'],
-]
-
-const slipsIn = (text: string): readonly LineFault[] =>
-  text.split('\n').flatMap((line, index) => {
-    const [, rule] = SLIPS.find(([pattern]) => pattern.test(line)) ?? []
-    return rule === undefined ? [] : [{ line: index + 1, rule }]
-  })
 
 /**
  * Reads one YAML document with its aliases and `<<` resolved. The tree is undefined if the text is not YAML
@@ -72,25 +41,17 @@ export const readYamlTree = (
   const lineCounter = new LineCounter()
   const options = { schema: 'failsafe', uniqueKeys: false, prettyErrors: false, lineCounter } as const
   const plain = text.replace(/^\ufeff+/, '').replace(/\r\n?/g, '\n')
+  const conflicts = mergeConflictsIn(plain)
+  if (conflicts.length > 0) return { tree: undefined, faults: conflicts }
   const document = parseDocument(plain, options)
   const lineAt = (offset: number): number => Math.max(1, lineCounter.linePos(offset).line)
   const tags = document.warnings.filter(({ code }) => code === 'TAG_RESOLVE_FAILED' && !isLenient)
-  // One slip often gives several errors, and the first in a line is the telling one.
-  const errors = new Map(
-    [...document.errors, ...tags].reverse().map((error) => [lineAt(error.pos[0]), error]),
-  )
-  if (errors.size > 0) {
-    const slips = slipsIn(plain)
-    const faults = [...errors].map(([line, error]) => ({ line, rule: describeYamlError(error) }))
-    return { tree: undefined, faults: slips.length > 0 ? slips : faults }
-  }
+  const errors = [...document.errors, ...tags]
+  if (errors.length > 0) return { tree: undefined, faults: explainYamlErrors(plain, errors, lineAt) }
   const walk: Walk = { lineAt, isLenient, anchors: new Map(), faults: [], size: 0 }
   const tree = treeOfNode(document.contents, 1, 0, walk)
   return { tree: walk.size > MAX_EXPANDED ? undefined : tree, faults: walk.faults }
 }
-
-const describeYamlError = ({ code, message }: YAMLError): string =>
-  RULES[code] ?? `is not valid YAML: ${message.replace(/: [^]*/, '')}`
 
 /** The state of one pass through a document. */
 interface Walk {

@@ -46,7 +46,12 @@ export const WHOLE_INPUTS: readonly Parser[] = [
   },
   {
     name: 'parseClustersFile, readYamlTree, filesNamedBy',
-    files: ['inputs/clusters-file.ts', 'inputs/yaml-tree.ts', 'inputs/chosen-cluster.ts'],
+    files: [
+      'inputs/clusters-file.ts',
+      'inputs/yaml-tree.ts',
+      'inputs/yaml-errors.ts',
+      'inputs/chosen-cluster.ts',
+    ],
     read: (text) => [parseClustersFile('f', text), filesNamedBy(text)],
     samples: [
       "x-a: &a [--pre-vote]\ndefaults: &d { version: 3.6 }\nclusters:\n  a:\n    <<: *d\n    wave: 2\n    hosts:\n      - 10.0.0.1\n    etcd-args: [*a, '--a=b']\n    ca-cert: '@a/ca.pem'\n",
