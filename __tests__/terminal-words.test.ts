@@ -13,7 +13,7 @@ const EXEMPT: Readonly<Record<string, string>> = {
   'init/': 'it writes workflows',
   'command-line/help.ts initHelp': 'init writes workflows',
   'command-line/words.ts INIT_FLAGS': 'init writes workflows',
-  'command-line/help.ts descriptionLines': 'it replaces the word',
+  'command-line/options.ts plainDescription': 'it replaces the word',
   'inputs/table.ts BY_WORKFLOW': 'it is used only on GitHub',
 }
 

@@ -18,6 +18,8 @@ const TRIES = [
   'version',
   '-v',
   'upgrade',
+  'validate',
+  'rollback production',
   'helth --hosts 192.168.1.1',
   'health',
   'deploy',

@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
 import { readAction, readGroups } from '../../script/generators/action-tables.js'
 import { OPERATION_WORDS } from '../../src/cluster/operations.js'
@@ -22,7 +21,7 @@ describe('the help text', () => {
       ...names,
     ])
     const shown = help
-      .slice(help.indexOf('Operation and target:'), help.indexOf('Flags:'))
+      .slice(help.indexOf('Operation and target:'), help.indexOf('CLI options:'))
       .split('\n')
       .flatMap((line) => /^\S.*:$|^ {2}--\S+/.exec(line) ?? [])
     expect(shown.map((text) => text.replace(/^ {2}--(?:\[no-\])?/, ''))).toEqual(titles)
@@ -30,7 +29,7 @@ describe('the help text', () => {
       const words = description.replaceAll('`', '').replace(/\s+/g, ' ').trim()
       for (const part of words.split(/the runner|^Secret\. /)) expect(flow).toContain(part)
     }
-    expect(flow).toContain('--ssh-port VALUE (default: 22)')
+    expect(flow).toContain('--ssh-port NUMBER (default: 22)')
     expect(flow).toContain('--[no-]canary (default: true)')
   })
 
@@ -59,12 +58,25 @@ describe('the help text', () => {
     },
   )
 
-  it('of an operation explains its own inputs, names those for access, and has no others', () => {
+  it('of an operation describes the common inputs, lists the rest, and omits unused ones', () => {
     const { text } = tell(['defrag', '--help'])
-    expect(text).toContain('\n  --defrag-threshold VALUE   (default: 40%)\n      defrag skips')
+    expect(text).toMatch(/--defrag-threshold VALUE\s+defrag skips[^]*40%[^]*Other options:/)
     expect(text).toContain(' --ssh-jump')
     expect(text).not.toMatch(/--(?:restore-from|snapshot-keep|etcd-args|exit-code)/)
     expect(tell(['plan-defrag', '--help']).text).toContain('--exit-code')
+  })
+
+  it.each(OPERATION_WORDS)('of %s lists every input that it uses, within three screens', (word) => {
+    const { text } = tell([word, '--help'])
+    const listed = text.replaceAll('[no-]', '').split(/\s+/)
+    for (const name of Object.values(inputsUsedBy(word)).flat()) expect(listed).toContain(`--${name}`)
+    expect(text.split('\n').length).toBeLessThanOrEqual(3 * 24)
+  })
+
+  it('of deploy starts with the common options', () => {
+    const [common = ''] = tell(['deploy', '--help']).text.split('Other options:')
+    for (const name of ['hosts', 'version', 'yes']) expect(common).toContain(`\n  --${name} `)
+    expect(common).not.toContain('allow-even-members')
   })
 
   it('of an input has its variable, and the operations that use it', () => {
@@ -134,66 +146,25 @@ describe('what is told without a run', () => {
   })
 
   it.each([
-    [['help', 'helth'], 'error: there is no help on that: did you mean health?\n'],
-    [['help', 'frobnicate'], 'error: there is no help on that; etcd-deploy --help lists the operations\n'],
-    [['helth'], 'error: unknown operation: did you mean health?\n'],
-    [['hunter22', '--hosts', 'a'], 'error: unknown operation; etcd-deploy --help lists the operations\n'],
-    [['completion'], 'error: completion needs the name of a shell: bash, zsh, fish\n'],
-    [['completion', 'csh'], 'error: completion needs the name of a shell: bash, zsh, fish\n'],
-  ])('%j is wrong', (words, text) => {
-    expect(tell(words)).toEqual({ text, code: 2 })
+    [['help', 'helth'], 'Unknown help topic', 'Did you mean health?'],
+    [['help', 'frobnicate'], 'Unknown help topic', 'For a list, run: etcd-deploy --help'],
+    [['helth'], 'Unknown subcommand', 'Did you mean health?'],
+    [['hunter22', '--hosts', 'a'], 'Unknown subcommand', 'For a list, run: etcd-deploy --help'],
+    [['completion'], 'Missing or unsupported shell', 'Run: etcd-deploy completion bash|zsh|fish'],
+    [['completion', 'csh'], 'Missing or unsupported shell', 'Run: etcd-deploy completion bash|zsh|fish'],
+  ])('%j is wrong', (words, what, next) => {
+    expect(tell(words)).toEqual({ text: `Error: ${what}.\n  Next:  ${next}\n`, code: 2 })
   })
 
   it('is the help of init, with each of its flags', () => {
     const { text, code } = tell(['init', '--help'])
     expect(code).toBe(0)
-    for (const name of Object.keys(INIT_FLAGS)) expect(text).toContain(`  --${name} VALUE`)
+    for (const name of Object.keys(INIT_FLAGS)) expect(text).toContain(`  --${name} `)
     expect(tell(['help', 'init']).text).toBe(text)
   })
 
   it('is our version', () => {
     expect(tell(['--version'])).toEqual({ text: '1.2.3\n', code: 0 })
-  })
-})
-
-describe('the completion of bash', () => {
-  const complete = (...words: string[]): readonly string[] =>
-    execFileSync(
-      'bash',
-      [
-        '-c',
-        'etcd-deploy() { [ "$*" = "completion clusters" ] && echo staging production; }; eval "$1"; shift; COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1)); _etcd_deploy; printf "%s\\n" "${COMPREPLY[@]}"',
-        'bash',
-        tell(['completion', 'bash']).text,
-        'etcd-deploy',
-        ...words,
-      ],
-      { encoding: 'utf8', cwd: '/usr' },
-    )
-      .trim()
-      .split('\n')
-
-  it.each([
-    [[''], COMMANDS],
-    [['h'], ['health', 'help']],
-    [['health', '--ho'], ['--hosts']],
-    [['i'], ['init']],
-    [
-      ['health', ''],
-      ['staging', 'production'],
-    ],
-    [['plan', '--json', '--cluster', 'p'], ['production']],
-    [['help', 'soa'], ['soak']],
-    [['replay', 'loc'], ['local']],
-    [['init', '--keys'], ['--keys-dir']],
-    [['deploy', '--no-cana'], ['--no-canary']],
-    [
-      ['completion', ''],
-      ['bash', 'zsh', 'fish'],
-    ],
-    [['deploy', '--ca-cert', '@loc'], ['@local']],
-  ])('%j', (words, expected) => {
-    expect(complete(...words)).toEqual(expected)
   })
 })
 

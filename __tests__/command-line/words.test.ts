@@ -83,11 +83,24 @@ describe('flags', () => {
 describe('what is wrong', () => {
   const STRAY = 'has a word that is neither a flag, --name=value, nor the value of one'
   it.each([
-    [['status', '-d', 'staging'], 'has -d, and only -h has one letter; the cluster is the second word'],
+    [['status', '-d', 'staging'], '-d is not an option; use --help to list the options'],
+    [['deploy', '-y'], '-y is not an option: did you mean --yes?'],
+    [['status', '-o', 'json'], '-o is not an option: did you mean --json?'],
+    [['status', '-o=json'], '-o is not an option: did you mean --json?'],
+    [['status', '-c', 'file.yml'], '-c is not an option: did you mean --config?'],
+    [['deploy', '--auto-approve'], '--auto-approve is not an option: did you mean --yes?'],
+    [['deploy', '-auto-approve'], '-auto-approve is not an option: did you mean --yes?'],
+    [['deploy', '--verbose'], '--verbose is not an option; for debug output, set ETCD_DEPLOY_DEBUG=true'],
+    [['deploy', '--dry-run'], '--dry-run is not an option; for a dry run, use plan, plan-backup and so on'],
+    [['plan', '--exitcode'], '--exitcode is not an option: did you mean --exit-code?'],
+    [['deploy', '--no-auth'], '--no-auth is not an option: did you mean --no-authentication?'],
     [
-      ['deploy', '--dry-run'],
-      '--dry-run is not an input; the operations plan, plan-backup and so on change nothing',
+      ['deploy', '--no-snapshot'],
+      '--no-snapshot is not an option; --snapshot takes one of auto, always, never',
     ],
+    [['deploy', '--no-metrics-urls'], '--no-metrics-urls is not an option; --metrics-urls has no --no- form'],
+    [['health', '-hosts', '192.168.1.1'], 'has a flag with one dash: did you mean --hosts?'],
+    [['health', '-ssh-user', 'ops', '--json'], 'has a flag with one dash: did you mean --ssh-user?'],
     [['-hosts=a'], 'has a flag with one dash: did you mean --hosts?'],
     [['health', '192.168.1.1'], `${STRAY}; put addresses after --hosts`],
     [['--'], `${STRAY}; only one cluster may stand without a flag`],

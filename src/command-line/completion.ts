@@ -1,7 +1,7 @@
 /** The scripts with which shells complete a command line. */
 import { OPERATION_WORDS } from '../cluster/operations.js'
-import action from '../inputs/action.json'
-import { COMMANDS, INIT_FLAGS, INPUT_FLAGS, needsNoValue, OWN_FLAGS, SWITCHES } from './words.js'
+import { type CliOption, INIT_OPTIONS, INPUT_OPTIONS, optionSummary, OWN_OPTIONS } from './options.js'
+import { COMMANDS, INPUT_FLAGS, SWITCHES } from './words.js'
 
 /** The generator of each shell's completion script. */
 const SHELLS: Readonly<Record<string, () => string>> = {
@@ -26,81 +26,149 @@ export const SHELL_NAMES: readonly string[] = Object.keys(SHELLS)
 export const completionScript = (shell: string): string | undefined =>
   Object.hasOwn(SHELLS, shell) ? SHELLS[shell]?.() : undefined
 
-/** Returns every flag that a shell can complete. */
-const completableFlags = (): readonly {
-  readonly name: string
-  readonly summary: string
-  readonly takesValue: boolean
-}[] => [
-  ...action.inputs.map(({ name, description }) => ({
-    name,
-    summary: firstSentence(description),
-    takesValue: !needsNoValue(name),
+const OPTIONS: readonly CliOption[] = [
+  ...INPUT_OPTIONS.map((option) =>
+    option.name === 'operation' ? { ...option, type: OPERATION_WORDS } : option,
+  ),
+  ...[...SWITCHES].map((name) => ({
+    name: `no-${name}`,
+    type: 'boolean' as const,
+    description: `Sets ${name} to false`,
   })),
-  ...[...SWITCHES].map((name) => ({ name: `no-${name}`, summary: `${name} is false`, takesValue: false })),
-  ...Object.entries(OWN_FLAGS).map(([name, summary]) => ({ name, summary, takesValue: !needsNoValue(name) })),
-  ...Object.entries(INIT_FLAGS).map(([name, { description }]) => ({
-    name,
-    summary: `For init. ${description}`,
-    takesValue: true,
-  })),
+  ...OWN_OPTIONS,
+  ...INIT_OPTIONS.map((option) => ({ ...option, description: `${optionSummary(option)}, for init` })),
 ]
 
-/** Returns a description up to its first `.`, `;` or `:`, without a shell's special characters. */
-const firstSentence = (markdown: string): string =>
-  (/^.*?(?:[.;:](?= )|$)/s.exec(markdown)?.[0] ?? '')
-    .replace(/[^\w ,./=@-]/g, '')
-    .replace(/\s+/g, ' ')
-    .trim()
+const quotableSummary = (option: CliOption): string => optionSummary(option).replace(/[^\w ,./=@-]/g, '')
 
-/** Returns every flag that a shell can complete, as `--name` words separated by blanks. */
-const completableFlagWords = (): string =>
-  completableFlags()
-    .map(({ name }) => `--${name}`)
-    .join(' ')
-
-const bashCompletionScript = (): string => `_etcd_deploy() {
-  local word=\${COMP_WORDS[COMP_CWORD]}
-  COMPREPLY=()
-  if [ "$COMP_CWORD" = 1 ] && [ "\${word#-}" = "$word" ]; then COMPREPLY=($(compgen -W '${COMMANDS.join(' ')}' -- "$word"))
-  elif [ "\${word#--}" != "$word" ]; then COMPREPLY=($(compgen -W '${completableFlagWords()}' -- "$word"))
-  elif [ "\${COMP_WORDS[1]}" = completion ]; then COMPREPLY=($(compgen -W '${SHELL_NAMES.join(' ')}' -- "$word"))
-  elif [ "\${COMP_WORDS[1]}" = help ]; then COMPREPLY=($(compgen -W '${HELP_WORDS}' -- "$word"))
-  elif [[ $COMP_CWORD = 2 && ' ${BEFORE_CLUSTER} ' = *" \${COMP_WORDS[1]} "* || \${COMP_WORDS[COMP_CWORD - 1]} = --cluster ]]; then
-    COMPREPLY=($(compgen -W "$(${ASK_FOR_NAMES})" -- "$word"))
-  elif [ "\${word#@}" != "$word" ]; then COMPREPLY=($(compgen -f -P @ -- "\${word#@}"))
-  else COMPREPLY=($(compgen -f -- "$word")); fi
+/** One shell's code for completing each kind of value. */
+interface ValueCompleters {
+  readonly none: string
+  readonly choices: (words: string) => string
+  readonly cluster: string
+  readonly path: string
+  /** Offers `@FILE`. */
+  readonly contents: string
+  /** Offers files only after the user has typed `@`. */
+  readonly other: string
 }
-complete -F _etcd_deploy etcd-deploy
+
+const completerOf = ({ name, type }: CliOption, completers: ValueCompleters): string => {
+  if (typeof type !== 'string') return completers.choices(type.join(' '))
+  if (name === 'cluster') return completers.cluster
+  if (type === 'boolean') return completers.none
+  if (type === 'local-path' || type === 'command') return completers.path
+  return type === 'contents' ? completers.contents : completers.other
+}
+
+const BASH: ValueCompleters = {
+  none: '',
+  choices: (words) => `offer='${words}'`,
+  cluster: `offer=$(${ASK_FOR_NAMES})`,
+  path: '[[ $word = @* ]] || return 0',
+  contents: 'word=@${word#@}',
+  other: '',
+}
+
+const bashValueCases = (): string =>
+  OPTIONS.filter((option) => completerOf(option, BASH) !== '')
+    .map((option) => `    --${option.name}) ${completerOf(option, BASH)} ;;`)
+    .join('\n')
+
+/**
+ * The script splits the line itself, because bash breaks COMP_WORDS at `=`, `:` and, depending on its
+ * settings, `@`. Readline replaces only `$2`, so the rest of the argument is removed from each candidate.
+ * An early return leaves file names to readline. Bash 3.2 on macOS has no compopt.
+ */
+const bashCompletionScript = (): string => `_etcd_deploy() {
+  local words last word option replaced kept file prefix= offer= IFS=$' \\t\\n'
+  COMPREPLY=()
+  read -a words <<<"\${COMP_LINE:0:COMP_POINT}."
+  read replaced <<<"$2."
+  last=$((\${#words[@]} - 1))
+  word=\${words[last]%.} option=\${words[last - 1]} kept=\${words[last]%"$replaced"}
+  [[ $word = [\\"\\']* || \${words[last]} != *"$replaced" ]] && return 0
+  [[ $word = --*=* ]] && option=\${word%%=*} prefix=\${word%%=*}= word=\${word#*=}
+  if [[ -z $prefix && $word = -* ]]; then offer='${OPTIONS.map(({ name }) => `--${name}`).join(' ')}'
+  elif [[ $option = --* ]]; then case $option in
+${bashValueCases()}
+  esac
+  elif [[ $last = 1 ]]; then offer='${COMMANDS.join(' ')}'
+  elif [[ $last = 2 ]]; then case $option in
+    completion) offer='${SHELL_NAMES.join(' ')}' ;;
+    help) offer='${HELP_WORDS}' ;;
+    replay) return 0 ;;
+    ${BEFORE_CLUSTER.replaceAll(' ', '|')}) ${BASH.cluster} ;;
+  esac
+  fi
+  compopt +o default 2>/dev/null
+  if [[ $word = @* ]]; then
+    while IFS= read -r file; do
+      [[ -d \${file/#\\~/$HOME} ]] && file=$file/ && compopt -o nospace 2>/dev/null
+      file=$prefix@$file
+      printf -v file %q "\${file#"$kept"}"
+      COMPREPLY+=("$file")
+    done < <(compgen -f -- "\${word#@}")
+  else COMPREPLY=($(compgen -P "\${prefix#"$kept"}" -W "$offer" -- "$word")); fi
+}
+complete -o default -F _etcd_deploy etcd-deploy
 `
 
+const ZSH: ValueCompleters = {
+  none: '',
+  choices: (words) => `:value:(${words})`,
+  cluster: ':cluster:_etcd_deploy_clusters',
+  path: ':path:_files',
+  contents: ':file:_etcd_deploy_contents',
+  other: ':value:_etcd_deploy_at_file',
+}
+
+const zshOption = (option: CliOption): string =>
+  `    '*--${option.name}${option.type === 'boolean' ? '' : '='}[${quotableSummary(option)}]${completerOf(option, ZSH)}'`
+
 const zshCompletionScript = (): string => `#compdef etcd-deploy
+_etcd_deploy_clusters() { compadd -- $(${ASK_FOR_NAMES}) }
+_etcd_deploy_at_file() { compset -P @ && _files }
+_etcd_deploy_contents() { if compset -P @; then _files; else compadd -S '' @; fi }
 _etcd_deploy_second() {
   case $line[1] in
     completion) compadd ${SHELL_NAMES.join(' ')} ;;
     help) compadd ${HELP_WORDS} ;;
-    ${BEFORE_CLUSTER.replaceAll(' ', '|')}) compadd -- $(${ASK_FOR_NAMES}) ;;
+    ${BEFORE_CLUSTER.replaceAll(' ', '|')}) _etcd_deploy_clusters ;;
     *) _files ;;
   esac
 }
 _etcd_deploy() {
   _arguments '1:operation:(${COMMANDS.join(' ')})' '2::word:_etcd_deploy_second' \\
-${completableFlags()
-  .map(({ name, summary, takesValue }) => `    '*--${name}[${summary}]${takesValue ? ':value:_files' : ''}'`)
-  .join(' \\\n')}
+${OPTIONS.map(zshOption).join(' \\\n')}
 }
 compdef _etcd_deploy etcd-deploy
 `
 
+const FISH: ValueCompleters = {
+  none: '-f',
+  choices: (words) => `-x -a '${words}'`,
+  cluster: `-x -a '(${ASK_FOR_NAMES})'`,
+  path: '-r',
+  contents: `-x -a '(__etcd_deploy_at_file "@?")'`,
+  other: `-x -a '(__etcd_deploy_at_file @)'`,
+}
+
+const FISH_AT_FILE = `function __etcd_deploy_at_file -a at
+  set -l path (string replace -rf -- "^(--[^=]*=)?$at" '' (commandline -ct)); or return
+  __fish_complete_path "$path" | string replace -r '^' @
+end`
+
 const fishCompletionScript = (): string =>
   [
+    FISH_AT_FILE,
     `complete -c etcd-deploy -n __fish_use_subcommand -f -a '${COMMANDS.join(' ')}'`,
     `complete -c etcd-deploy -n '__fish_seen_subcommand_from completion' -f -a '${SHELL_NAMES.join(' ')}'`,
     `complete -c etcd-deploy -n '__fish_seen_subcommand_from help' -f -a '${HELP_WORDS}'`,
     `complete -c etcd-deploy -n '__fish_seen_subcommand_from ${BEFORE_CLUSTER}; and __fish_is_nth_token 2' -f -a '(${ASK_FOR_NAMES})'`,
-    ...completableFlags().map(
-      ({ name, summary, takesValue }) =>
-        `complete -c etcd-deploy -l ${name} -d '${summary}'${takesValue ? ' -r' : ' -f'}`,
+    ...OPTIONS.map(
+      (option) =>
+        `complete -c etcd-deploy -l ${option.name} -d '${quotableSummary(option)}' ${completerOf(option, FISH)}`,
     ),
     '',
   ].join('\n')

@@ -7,17 +7,18 @@ import {
   OPERATION_WORDS,
 } from '../cluster/operations.js'
 import action from '../inputs/action.json'
-import {
-  DEFAULTS,
-  didYouMean,
-  HIDDEN_INPUTS,
-  INPUT_NAMES,
-  type InputName,
-  variableOf,
-} from '../inputs/table.js'
+import { closestWord, INPUT_NAMES, type InputName, variableOf } from '../inputs/table.js'
 import { CLUSTER_NAMES, completionScript, SHELL_NAMES } from './completion.js'
 import { inputsUsedBy } from './inputs-used.js'
-import { type CommandLine, INIT_FLAGS, NEVER_FOR_ALL, OWN_FLAGS, RESULTS_DIR, SWITCHES } from './words.js'
+import {
+  type CliOption,
+  INIT_OPTIONS,
+  INPUT_OPTIONS,
+  optionSummary,
+  OWN_OPTIONS,
+  plainDescription,
+} from './options.js'
+import { type CommandLine, NEVER_FOR_ALL, RESULTS_DIR, SWITCHES } from './words.js'
 
 interface Entry {
   /** What it does, for its one line in the main help: at most 64 characters. */
@@ -34,7 +35,7 @@ const ENTRIES: Readonly<Record<Operation, Entry>> = {
     examples: ['', 'production --max-snapshot-age 26h', '--hosts 192.168.1.1,192.168.1.2,192.168.1.3'],
   },
   diagnose: {
-    does: 'finds out why the cluster is full or slow, and what helps',
+    does: 'explains why the cluster is full or slow, and how to fix it',
     examples: ['', 'production'],
   },
   deploy: {
@@ -42,16 +43,16 @@ const ENTRIES: Readonly<Record<Operation, Entry>> = {
     examples: ['', 'production --version 3.6.15'],
   },
   backup: {
-    does: 'takes a snapshot, checks it, and keeps the newest ones',
+    does: 'takes and verifies a snapshot, and deletes the oldest ones',
     examples: ['', 'production --snapshot-download ~/backups'],
   },
   snapshots: { does: 'lists the snapshots and the old data on all hosts', examples: [''] },
   'restore-keys': {
-    does: 'writes keys of a snapshot into the running cluster',
+    does: 'copies keys from a snapshot into the running cluster',
     examples: ['--restore-from latest --restore-keys /shop/'],
   },
   restore: {
-    does: 'makes the hosts a cluster with the data of a snapshot',
+    does: 'rebuilds the cluster from a snapshot',
     examples: ['--restore-from latest --confirm cdf818194e3a8c32'],
   },
   defrag: { does: 'reclaims unused space in the databases, one member at a time', examples: [''] },
@@ -61,7 +62,7 @@ const ENTRIES: Readonly<Record<Operation, Entry>> = {
     examples: ['', 'production --reboot-when always'],
   },
   destroy: {
-    does: 'stops and disables all members, and sets their data aside',
+    does: 'stops and disables all members, and keeps their data by default',
     examples: ['staging --confirm cdf818194e3a8c32'],
   },
 }
@@ -98,16 +99,16 @@ const mainHelp = (): string =>
   helpPage(
     ['Usage: etcd-deploy OPERATION [CLUSTER] [--INPUT VALUE]...'],
     [
-      listedWord('init', 'looks at hosts, and writes the files that describe the cluster'),
+      listedWord('init', 'writes etcd-clusters.yml for a new or existing cluster'),
       ...Object.entries(ENTRIES).map(([word, { does }]) => listedWord(word, does)),
-      listedWord('plan', 'shows what deploy would do; likewise plan-restore and so on'),
-      listedWord('clusters', 'checks all of etcd-clusters.yml, without a host'),
-      listedWord('overview', 'makes one table from the reports of all clusters'),
-      listedWord('etcdctl', 'runs etcdctl against the cluster, with the words after --'),
+      listedWord('plan', 'is a dry run of deploy; also plan-restore and so on'),
+      listedWord('clusters', 'validates etcd-clusters.yml and lists its clusters, offline'),
+      listedWord('overview', 'combines the reports of all clusters in one table'),
+      listedWord('etcdctl', 'runs etcdctl against the cluster, with the arguments after --'),
     ],
     [
-      'CLUSTER, or --all              which of etcd-clusters.yml, if it has several',
-      'etcd-deploy OPERATION --help   the inputs of one operation, and examples',
+      'CLUSTER, or --all              selects clusters from etcd-clusters.yml',
+      'etcd-deploy OPERATION --help   options and examples for one operation',
       'etcd-deploy help TOPIC         inputs, outputs, completion, replay, or an input',
     ],
   )
@@ -124,17 +125,24 @@ const operationHelp = (word: OperationWord): string => {
     ...(isPlanOnly(word) ? ['yes'] : plan ? ['exit-code'] : ['exit-code', 'yes']),
     ...(NEVER_FOR_ALL.includes(operation) ? ['all', 'parallel'] : []),
   ]
-  const preview = plan ? ` ${plan} shows what it would do, and changes nothing.` : ''
+  const preview = plan ? ` ${plan} is a dry run, and changes nothing.` : ''
   return helpPage(
     [`Usage: etcd-deploy ${word} [CLUSTER] [--INPUT VALUE]...`],
     wrapText(`${operation} ${does}.${preview}`),
     ['Examples:', ...examples.map((words) => `  etcd-deploy ${word} ${words}`.trimEnd())],
-    featured.length > 0 ? ['Inputs:', ...inputsNamed(featured).flatMap(inputLines)] : [],
     [
-      `It ${featured.length > 0 ? 'also uses these' : 'uses these inputs'}; etcd-deploy help INPUT explains each:`,
-      ...wrapText(others.map((name) => `--${name}`).join(' '), 2),
+      'Common options:',
+      ...[...inputsNamed(featured), ...RUN_OPTIONS.filter(({ name }) => !unusedFlags.includes(name))].flatMap(
+        summaryLines,
+      ),
     ],
-    ownFlagLines(Object.keys(OWN_FLAGS).filter((name) => !unusedFlags.includes(name))),
+    [
+      'Other options:',
+      ...byInputGroup(inputsNamed(others)).flatMap(([title, options]) =>
+        twoColumns(title, options.map(({ name }) => `--${name}`).join(' ')),
+      ),
+    ],
+    ['For details, run etcd-deploy help INPUT, such as: etcd-deploy help hosts'],
   )
 }
 
@@ -142,34 +150,35 @@ const operationHelp = (word: OperationWord): string => {
 const initHelp = (): string =>
   [
     ...wrapText(
-      'etcd-deploy init looks at hosts, describes their cluster in etcd-clusters.yml, and writes GitHub workflows for its plan, deploy, health and backup. For a running cluster, it finds the inputs that describe it. ' +
-        'For blank hosts, it also creates a CA and an SSH key. It prints the commands that store the secrets, changes nothing on the hosts, and replaces no file.',
+      'etcd-deploy init inspects the hosts, describes their cluster in etcd-clusters.yml, and writes GitHub workflows for its plan, deploy, health and backup. For a running cluster, it finds the inputs that describe it. ' +
+        'For hosts without etcd, it also creates a CA and an SSH key. It prints the commands that store the secrets, changes nothing on the hosts, and replaces no file.',
     ),
     '',
     ...wrapText(
-      'At a terminal, it asks for what the flags leave open, and lets you confirm unknown host keys. Without one, it needs --hosts, a login and known host keys.',
+      'At a terminal, init prompts for missing options, and lets you confirm unknown host keys. Without a terminal, it needs --hosts, a login and known host keys.',
     ),
     '',
     'Examples:',
     '  etcd-deploy init',
     `  etcd-deploy init --hosts 192.168.1.1,192.168.1.2,192.168.1.3 \\\n      --ssh-private-key @id_ed25519 --ssh-known-hosts @known_hosts`,
     '',
-    'Flags:',
-    ...Object.entries(INIT_FLAGS).flatMap(([name, flag]) => [
-      `  --${name} VALUE   (default: ${flag.default})`,
-      ...wrapText(flag.description, INDENT),
-    ]),
+    'Options:',
+    ...INIT_OPTIONS.flatMap(optionLines),
     '',
     ...wrapText(
-      '--cluster gives the name, and --config another file. Inputs such as --ssh-jump or --data-dir are flags too, and go into the file. etcd-deploy help inputs lists them.',
+      '--cluster sets the cluster name, and --config the path of the file. You can also pass inputs such as --ssh-jump or --data-dir, which are saved in the file. etcd-deploy help inputs lists them.',
     ),
     '',
   ].join('\n')
 
-type Input = (typeof action.inputs)[number]
+const inputsNamed = (names: readonly string[]): readonly CliOption[] =>
+  INPUT_OPTIONS.filter(({ name }) => names.includes(name))
 
-const inputsNamed = (names: readonly string[]): readonly Input[] =>
-  action.inputs.filter(({ name }) => names.includes(name))
+const byInputGroup = (options: readonly CliOption[]): readonly (readonly [string, readonly CliOption[]])[] =>
+  [...new Set(options.map(({ group = '' }) => group))].map((title) => [
+    title,
+    options.filter(({ group }) => group === title),
+  ])
 
 /** Returns the text of `help inputs`: how inputs are given, and all of them in the groups of action.yml. */
 const inputsHelp = (): string =>
@@ -177,45 +186,47 @@ const inputsHelp = (): string =>
     wrapText(
       'Every input is a flag, --name=VALUE or --name VALUE; --name=@FILE reads the value from a file, and a repeated flag makes a list. ' +
         'Inputs that are true or false can be written --name or --no-name. ' +
-        `A variable works too: ${variableOf('ssh-port')} is --ssh-port. ` +
+        `Environment variables work too: ${variableOf('ssh-port')} is --ssh-port. ` +
         'Keys and passwords must come from @FILE or from a variable.',
     ),
-    ...[...new Set(action.inputs.map(({ group }) => group))].map((title) => [
-      `${title}:`,
-      ...action.inputs.filter(({ group }) => group === title).flatMap(inputLines),
-    ]),
-    ownFlagLines(Object.keys(OWN_FLAGS)),
+    ...byInputGroup(INPUT_OPTIONS).map(([title, options]) => [`${title}:`, ...options.flatMap(optionLines)]),
+    ['CLI options:', ...RUN_OPTIONS.flatMap(optionLines)],
   )
 
 /** Returns the text of `help INPUT`: what it means, its variable, and the operations that use it. */
-const inputHelp = (input: Input): string => {
+const inputHelp = (input: CliOption): string => {
   const users = OPERATION_WORDS.filter((word) =>
     Object.values(inputsUsedBy(word)).flat().includes(input.name),
   )
   const usedBy = users.length === 0 ? '' : ` Used by ${users.join(', ')}.`
-  return helpPage(inputLines(input), wrapText(`As a variable: ${variableOf(input.name)}.${usedBy}`))
+  return helpPage(optionLines(input), wrapText(`As a variable: ${variableOf(input.name)}.${usedBy}`))
 }
 
 /** Returns the text of `help outputs`: exit statuses, the files with results, and every output. */
 const outputsHelp = (): string =>
   helpPage(
-    wrapText('Exit status: 0 when all is done and healthy, 1 when not, 2 when an input is invalid.'),
     wrapText(
-      'Results are written to files only if --results-dir or ETCD_DEPLOY_RESULTS_DIR is set, or the variable CI, as CI systems do, or if an earlier run has left them: ' +
-        'etcd-deploy.env (outputs, for a shell), etcd-deploy-summary.md, etcd-deploy-junit.xml and a JSON report, in that folder or else in the ' +
-        'current folder. ETCD_DEPLOY_DEBUG=true prints more, NO_COLOR=1 without colour.',
+      'Exit status: 0 on success, 1 if the operation fails or the cluster is unhealthy, 2 if an input is invalid.',
+    ),
+    wrapText(
+      'Results are written to files only if --results-dir, ETCD_DEPLOY_RESULTS_DIR or CI is set, or if the files exist from an earlier run. The files are ' +
+        'etcd-deploy.env (outputs, for a shell), etcd-deploy-summary.md, etcd-deploy-junit.xml and a JSON report, in the results directory or else in the ' +
+        'current directory. ETCD_DEPLOY_DEBUG=true enables debug output, and NO_COLOR=1 disables colors.',
     ),
     [
       'Outputs, in etcd-deploy.env and the JSON report:',
-      ...action.outputs.flatMap(({ name, description }) => [`  ${name}`, ...descriptionLines(description)]),
+      ...action.outputs.flatMap(({ name, description }) => [
+        `  ${name}`,
+        ...wrapText(plainDescription(description), INDENT),
+      ]),
     ],
   )
 
 const etcdctlHelp = (): string =>
   helpPage(
-    ['Usage: etcd-deploy etcdctl [CLUSTER] [--INPUT VALUE]... -- WORDS'],
+    ['Usage: etcd-deploy etcdctl [CLUSTER] [--INPUT VALUE]... -- ARGUMENTS'],
     wrapText(
-      'etcdctl runs etcdctl on the first member that serves, with its certificate. It takes the inputs of status, and passes input, output and exit status on. Its own failures exit with 255.',
+      'Runs etcdctl on the first available member, with the certificate of that member. Accepts the inputs of status, and forwards stdin, stdout, stderr and the exit status. Exits with 255 if etcdctl cannot be run.',
     ),
     [
       'Examples:',
@@ -228,24 +239,29 @@ const clustersHelp = (): string =>
   helpPage(
     ['Usage: etcd-deploy clusters [CLUSTER] [--config FILE] [--json]'],
     wrapText(
-      'clusters checks the inputs of every cluster in etcd-clusters.yml, without a host and without a key, and lists the clusters wave by wave.',
+      'clusters validates every cluster in etcd-clusters.yml and lists the clusters by wave. It needs no keys, and connects to no host.',
     ),
   )
 
 const overviewHelp = (): string =>
   helpPage(
-    ['Usage: etcd-deploy overview [CLUSTER] [--reports FOLDER] [--config FILE]'],
+    ['Usage: etcd-deploy overview [CLUSTER] [--reports PATH] [--config FILE]'],
     wrapText(
-      'overview shows every cluster of etcd-clusters.yml in one table, from the JSON reports below the folder reports. It fails if a cluster has failed or has no report. To ask the clusters themselves: etcd-deploy status --all.',
+      'overview shows every cluster of etcd-clusters.yml in one table, from the JSON reports in the --reports directory. It fails if a cluster has failed or has no report. For the live state, run: etcd-deploy status --all.',
     ),
-    ownFlagLines(['json', 'exit-code', RESULTS_DIR]),
+    [
+      'Options:',
+      ...RUN_OPTIONS.filter(({ name }) => ['json', 'exit-code', RESULTS_DIR].includes(name)).flatMap(
+        summaryLines,
+      ),
+    ],
   )
 
 const replayHelp = (): string =>
   helpPage(
     ['Usage: etcd-deploy replay REPORT'],
     wrapText(
-      'replay makes the plan of a JSON report again, without a connection, and shows where it differs. So anyone who has the report can examine what a run decided.',
+      'replay recomputes the plan in a JSON report offline, and shows any differences. Use it to examine what a run decided.',
     ),
   )
 
@@ -253,7 +269,7 @@ const completionHelp = (): string =>
   helpPage(
     [`Usage: etcd-deploy completion ${SHELL_NAMES.join('|')}`],
     wrapText(
-      "completion prints a script that lets a shell complete operations, clusters and flags. In the shell's start-up file:",
+      "completion prints a script that lets a shell complete operations, clusters, options and their values. Add one of these lines to your shell's startup file:",
     ),
     [
       '  eval "$(etcd-deploy completion bash)"',
@@ -262,38 +278,51 @@ const completionHelp = (): string =>
     ],
   )
 
-/** Returns the help for those of the flags that are not inputs, such as `--json`, which are named. */
-const ownFlagLines = (names: readonly string[]): readonly string[] => [
-  'Flags:',
-  ...Object.entries(OWN_FLAGS)
-    .filter(([name]) => name !== 'help' && names.includes(name))
-    .flatMap(([name, does]) => [
-      `  --${name}${name === RESULTS_DIR ? ' FOLDER' : name === 'parallel' ? ' NUMBER' : ''}`,
-      ...wrapText(does, INDENT),
-    ]),
-]
+const RUN_OPTIONS = OWN_OPTIONS.filter(({ name }) => name !== 'help')
 
-/** Returns the help for one input: its flag, default and description. */
-const inputLines = ({ name, description }: Input): readonly string[] => {
-  const note = HIDDEN_INPUTS.has(name as InputName) ? ' @FILE' : SWITCHES.has(name) ? '' : ' VALUE'
-  const text = DEFAULTS.get(name)
-  const flag = `  --${SWITCHES.has(name) ? '[no-]' : ''}${name}${note}`
-  const line = text ? `${flag}   (default: ${text})` : flag
+const PLACEHOLDERS: Readonly<Partial<Record<Extract<CliOption['type'], string>, string>>> = {
+  contents: '@FILE',
+  command: 'COMMAND',
+  digest: 'DIGEST',
+  duration: 'DURATION',
+  list: 'LIST',
+  number: 'NUMBER',
+  'host-path': 'PATH',
+  'local-path': 'PATH',
+}
+
+const optionSyntax = ({ name, type }: CliOption): string => {
+  if (type === 'boolean') return `--${SWITCHES.has(name) ? '[no-]' : ''}${name}`
+  return `--${name} ${typeof type === 'string' ? (PLACEHOLDERS[type] ?? 'VALUE') : type.join('|')}`
+}
+
+const optionLines = (option: CliOption): readonly string[] => {
+  const flag = `  ${optionSyntax(option)}`
+  const line = option.default ? `${flag}   (default: ${option.default})` : flag
   return [
-    ...(line.length <= WIDTH ? [line] : [flag, ...wrapText(`(default: ${text})`, INDENT)]),
-    ...descriptionLines(description),
+    ...(line.length <= WIDTH ? [line] : [flag, ...wrapText(`(default: ${option.default})`, INDENT)]),
+    ...wrapText(option.description, INDENT),
   ]
 }
 
-/** Returns a description of action.yml as lines for a terminal, where nobody thinks of a runner. */
-const descriptionLines = (markdown: string): readonly string[] =>
-  wrapText(
-    markdown
-      .replaceAll('`', '')
-      .replaceAll('the runner', 'this machine')
-      .replace(/^Secret\. /, ''),
-    INDENT,
+const SECOND_COLUMN = 27
+
+/** A label that is too long for the first column gets a line of its own. */
+const twoColumns = (label: string, text: string): readonly string[] => {
+  const [first = '', ...rest] = wrapText(text, SECOND_COLUMN)
+  const start = `  ${label}  `
+  return start.length > SECOND_COLUMN
+    ? [start.trimEnd(), first, ...rest]
+    : [start + first.slice(start.length), ...rest]
+}
+
+const summaryLines = (option: CliOption): readonly string[] => {
+  const hasDefault = option.default && option.default !== 'false'
+  return twoColumns(
+    optionSyntax(option),
+    `${optionSummary(option)}${hasDefault ? ` (default: ${option.default})` : ''}`,
   )
+}
 
 /** An answer that needs no run. Its text is empty if the command line asks for more than that. */
 export interface Answer {
@@ -323,16 +352,13 @@ export const answerWithoutRun = (
 ): Answer => {
   const { asksFor, about } = commandLine
   if (asksFor === 'help') return helpAbout(about)
-  if (asksFor === 'unknown') {
-    return usageError(
-      `unknown operation${about === '' ? `; ${OPERATIONS_HINT}` : `: did you mean ${about}?`}`,
-    )
-  }
+  if (asksFor === 'unknown')
+    return usageError('Unknown subcommand.', commandLine.advice ?? suggestOrList(about))
   if (asksFor === 'version') return successAnswer(`${version}\n`)
   if (asksFor === 'completion' && about !== CLUSTER_NAMES) {
     const script = completionScript(about)
     return script === undefined
-      ? usageError(`completion needs the name of a shell: ${SHELL_NAMES.join(', ')}`)
+      ? usageError('Missing or unsupported shell.', `Run: etcd-deploy completion ${SHELL_NAMES.join('|')}`)
       : successAnswer(script)
   }
   const isSet = (name: InputName): boolean =>
@@ -342,7 +368,8 @@ export const answerWithoutRun = (
   return asksFor === 'run' && namesNoWork ? { text: mainHelp(), code: 2 } : successAnswer('')
 }
 
-const OPERATIONS_HINT = 'etcd-deploy --help lists the operations'
+const suggestOrList = (suggestion: string | undefined): string =>
+  suggestion ? `Did you mean ${suggestion}?` : 'For a list, run: etcd-deploy --help'
 
 /** The pages of help that are not about an operation or an input, by the word after `help`. */
 const TOPICS: ReadonlyMap<string, () => string> = new Map([
@@ -361,15 +388,18 @@ const TOPICS: ReadonlyMap<string, () => string> = new Map([
 /** Returns the help for an operation, a topic or an input, and a usage error for any other word. */
 const helpAbout = (about: string): Answer => {
   if (isOperationWord(about)) return successAnswer(operationHelp(about))
-  const input = action.inputs.find(({ name }) => name === about)
+  const input = INPUT_OPTIONS.find(({ name }) => name === about)
   const text = TOPICS.get(about)?.() ?? (input && inputHelp(input))
   if (text !== undefined) return successAnswer(text)
-  const suggestion = didYouMean(about, [...OPERATION_WORDS, ...TOPICS.keys(), ...INPUT_NAMES])
-  return usageError(`there is no help on that${suggestion || `; ${OPERATIONS_HINT}`}`)
+  const suggestion = closestWord(about, [...OPERATION_WORDS, ...TOPICS.keys(), ...INPUT_NAMES])
+  return usageError('Unknown help topic.', suggestOrList(suggestion))
 }
 
-/** Returns an answer that prints the text and exits with status 0. */
 const successAnswer = (text: string): Answer => ({ text, code: 0 })
 
-/** Returns an answer that prints the sentence as an error and exits with status 2. */
-const usageError = (sentence: string): Answer => ({ text: `error: ${sentence}\n`, code: 2 })
+const NEXT_LABEL = '  Next:  '
+
+const usageError = (what: string, next: string): Answer => ({
+  text: `Error: ${what}\n${NEXT_LABEL}${wrapText(next, NEXT_LABEL.length).join('\n').trimStart()}\n`,
+  code: 2,
+})

@@ -1,24 +1,18 @@
 import { parseArgs } from 'node:util'
 import { OPERATION_WORDS, isOperationWord } from '../cluster/operations.js'
-import action from '../inputs/action.json'
 import {
   type GivenFlags,
   CLUSTER_NAME,
   closestWord,
-  defaultOf,
   FLEET_WORDS,
   INPUT_NAMES,
+  inputsOfType,
   isFleetWord,
 } from '../inputs/table.js'
+import { COMMAND_ADVICE, COMMAND_ALIASES, foreignOptionError, mistypedOptionError } from './suggestions.js'
 
 /** Inputs that are true or false: as flags, `--canary` and `--no-canary`. */
-export const SWITCHES: ReadonlySet<string> = new Set([
-  ...INPUT_NAMES.filter((name) => ['true', 'false'].includes(defaultOf(name))),
-  // These have no default, because a cluster keeps what it has.
-  'authentication',
-  'hardening',
-  'local-http-listener',
-])
+export const SWITCHES: ReadonlySet<string> = inputsOfType('boolean')
 
 export const RESULTS_DIR = 'results-dir'
 
@@ -33,31 +27,35 @@ export const NEVER_FOR_ALL: readonly string[] = ['restore', 'restore-keys', 'des
 
 /** Flags that are not inputs, with what each does. */
 export const OWN_FLAGS = {
-  all: 'Runs it for every cluster of etcd-clusters.yml, and ends with an overview.',
-  parallel: `With --all: how many clusters at a time; ${PARALLEL.usual} if omitted.`,
-  json: 'Prints the JSON report on standard output, and the log on standard error.',
-  'exit-code': 'Exits with 2 if a plan would change something, and with 1 if anything fails.',
-  [RESULTS_DIR]: 'Writes outputs, summary, JUnit and JSON report to files in this folder.',
-  yes: 'Changes a cluster of etcd-clusters.yml without asking first.',
-  help: 'Shows this help. After an operation: help for that operation.',
+  yes: 'Skips the confirmation prompt.',
+  all: 'Runs for every cluster in etcd-clusters.yml. Ends with an overview.',
+  parallel: `Clusters at a time with --all (${PARALLEL.usual} by default).`,
+  json: 'Prints the JSON report to stdout. The log goes to stderr.',
+  'exit-code': 'Exits with 2 if the plan has changes. Any failure then exits with 1.',
+  [RESULTS_DIR]: 'Directory for result files: the outputs, the summary, and the JUnit and JSON reports.',
+  help: 'Shows help. After an operation, shows help for that operation.',
 } as const
 
 /** Flags that only `init` has. Each takes a value. */
 export const INIT_FLAGS = {
   ci: {
+    type: ['github', 'github-review', 'none'],
     description:
       "The workflows to write: github (an environment's required reviewers approve deploys), github-review (a pull request review approves them) or none.",
     default: 'github',
   },
   wave: {
+    type: 'number',
     description: 'The order for deploy --all. Clusters in the same wave change at the same time.',
     default: 'the next wave',
   },
   workflow: {
+    type: 'local-path',
     description: 'The workflow that deploys. Those for plan, health and backup are named after it.',
     default: '.github/workflows/etcd-NAME.yml',
   },
   'keys-dir': {
+    type: 'local-path',
     description: 'The folder for keys and known_hosts, outside any repository.',
     default: '~/.config/etcd-deploy/FIRST-ADDRESS',
   },
@@ -75,7 +73,7 @@ export const OTHER_WORDS = ['init', 'etcdctl', 'replay', 'completion', 'help', '
 
 export const COMMANDS: readonly string[] = [...OPERATION_WORDS, ...FLEET_WORDS, ...OTHER_WORDS]
 
-export const INPUT_FLAGS: readonly string[] = action.inputs.map(({ name }) => name)
+export const INPUT_FLAGS: readonly string[] = INPUT_NAMES
 
 /** The names of all flags of a run, without the `no-` forms of switches. */
 export const FLAGS: readonly string[] = [...INPUT_FLAGS, ...Object.keys(OWN_FLAGS)]
@@ -90,6 +88,8 @@ export interface CommandLine extends GivenFlags {
   readonly asksFor: 'run' | 'init' | 'etcdctl' | 'help' | 'version' | 'completion' | 'replay' | 'unknown'
   /** The command's argument (a shell, report or operation), or a suggestion for an unknown command. */
   readonly about: string
+  /** What to do instead of an unknown command that other tools have. */
+  readonly advice?: string | undefined
   readonly json: boolean
   readonly exitCode: boolean
   readonly all: boolean
@@ -157,7 +157,14 @@ export const parseProgramArguments = (words: readonly string[]): CommandLine => 
   if (options.all && asksFor === 'init') faults.push({ word: '--all', rule: 'is not for init' })
   return help
     ? { flags, faults, ...options, asksFor: 'help', about: takesInputs ? first : '' }
-    : { flags, faults, ...options, asksFor, about: commandArgument(asksFor, first, second) }
+    : {
+        flags,
+        faults,
+        ...options,
+        asksFor,
+        about: commandArgument(asksFor, first, second),
+        advice: COMMAND_ADVICE.get(first),
+      }
 }
 
 /** Parses `[CLUSTER] [flags] -- WORDS`, which follow `etcdctl`. The flags are those of `status`. */
@@ -181,13 +188,6 @@ const initFaults = (flags: GivenFlags['flags']): GivenFlags['faults'] =>
     .filter((name) => flags.get(name)?.includes(''))
     .map((name) => ({ word: `--${name}`, rule: 'has no value' }))
 
-/** What other tools call an operation. */
-const MEANT: ReadonlyMap<string, string> = new Map([
-  ...['apply', 'create', 'install', 'update', 'upgrade'].map((word) => [word, 'deploy'] as const),
-  ['diff', 'plan'],
-  ['check', 'health'],
-])
-
 /**
  * Returns the argument of a command, or for an unknown command the nearest known one.
  * The unknown word itself is never shown: it may be a secret that lost its flag.
@@ -195,7 +195,9 @@ const MEANT: ReadonlyMap<string, string> = new Map([
 const commandArgument = (asksFor: CommandLine['asksFor'], first: string, second: string): string => {
   if (asksFor === 'unknown')
     return (
-      closestWord(first, COMMANDS) ?? MEANT.get(first) ?? (isOperationWord(second) ? `${second} CLUSTER` : '')
+      COMMAND_ALIASES.get(first) ??
+      closestWord(first, COMMANDS) ??
+      (isOperationWord(second) ? `${second} CLUSTER` : '')
     )
   return asksFor === 'run' || second.startsWith('-') ? '' : second
 }
@@ -223,9 +225,14 @@ const tokenize = (words: readonly string[]) => {
       { type: needsNoValue(name) ? ('boolean' as const) : ('string' as const), multiple: true },
     ]),
   )
-  const all = { ...options, help: { type: 'boolean' as const, short: 'h' } }
-  return parseArgs({ args: [...words], options: all, strict: false, allowPositionals: true, tokens: true })
-    .tokens
+  // parseArgs would split `-ssh-user` into letters, and read its second dash as the end of the options.
+  const args = words.map((word) => (/^-[^-]/.test(word) ? word.slice(0, 2) : word))
+  const { tokens } = parseArgs({ args, options, strict: false, allowPositionals: true, tokens: true })
+  return tokens.map((token) =>
+    token.kind === 'option' && token.inlineValue === false
+      ? { ...token, value: words[token.index + 1]! }
+      : token,
+  )
 }
 
 /** An argument that is the value of the switch before it: true, false, `@FILE`, or an empty variable. */
@@ -238,12 +245,10 @@ const readFlags = (words: readonly string[], { addValue, addFault }: FlagCollect
     const token = tokens[at]!
     if (token.kind !== 'option' || !token.rawName.startsWith('--')) {
       const word = words[token.index] ?? ''
-      // parseArgs makes a token of each letter of `-hosts`.
-      while (tokens[at + 1]?.index === token.index) at++
       if (word === '-h') addValue('help', 'true')
-      else addFault('', describeStrayWord(word))
-      // The value of a flag with one dash is no second slip.
-      if (/^-[a-gi-z]/.test(word) && tokens[at + 1]?.kind === 'positional') at++
+      else addFault(...strayArgumentFault(word))
+      // The value of a flag with one dash is not a second error.
+      if (word !== '-h' && /^-[a-z]/i.test(word) && tokens[at + 1]?.kind === 'positional') at++
       continue
     }
     const { name, value, rawName } = token
@@ -257,12 +262,12 @@ const readFlags = (words: readonly string[], { addValue, addFault }: FlagCollect
       const explicit = nextWord !== undefined && SWITCH_VALUE.test(nextWord) ? nextWord : undefined
       if (explicit !== undefined) at++
       addValue(name, value ?? explicit ?? 'true')
-    } else if (name === 'dry-run') {
-      addFault(rawName, 'is not an input; the operations plan, plan-backup and so on change nothing')
     } else if (!FLAGS.includes(name)) {
       // The word after an unknown flag counts as its value, because it may be a secret.
       if (nextWord !== undefined) at++
-      addValue(name, value ?? nextWord ?? '')
+      const error = unknownOptionError(name)
+      if (error === undefined) addValue(name, value ?? nextWord ?? '')
+      else addFault(rawName, error)
     } else if (
       value === undefined ||
       (!token.inlineValue && value.startsWith('--') && !isEtcdFlag(name, value))
@@ -279,6 +284,21 @@ const readFlags = (words: readonly string[], { addValue, addFault }: FlagCollect
 const isEtcdFlag = (name: string, value: string): boolean =>
   name === 'etcd-args' && !FLAGS.includes(value.slice(2).replace(/=[^]*/, ''))
 
+const unknownOptionError = (name: string): string | undefined => {
+  if (Object.hasOwn(INIT_FLAGS, name)) return undefined
+  const negations = [...SWITCHES].map((input) => `no-${input}`)
+  return foreignOptionError(`--${name}`) ?? mistypedOptionError(name, [...FLAGS, ...negations])
+}
+
+const strayArgumentFault = (word: string): readonly [word: string, rule: string] => {
+  const option = word.split('=')[0]!
+  const error = option.startsWith('-') ? foreignOptionError(option) : undefined
+  if (error !== undefined) return [option, error]
+  return /^-[a-z]$/i.test(option)
+    ? [option, 'is not an option; use --help to list the options']
+    : ['', describeStrayWord(word)]
+}
+
 /**
  * Says what is wrong with a command-line word that is neither a flag nor a flag's value. The word is not
  * quoted: it may be a secret that lost its flag.
@@ -287,7 +307,6 @@ const describeStrayWord = (word: string): string => {
   const [, flag = ''] = /^-([a-z][a-z-]+)(?:=|$)/.exec(word) ?? []
   const suggestion = closestWord(flag, FLAGS)
   if (suggestion !== undefined) return `has a flag with one dash: did you mean --${suggestion}?`
-  if (/^-[a-z]$/.test(word)) return `has ${word}, and only -h has one letter; the cluster is the second word`
   const hint = /^\d+(?:\.\d+){3}/.test(word)
     ? 'put addresses after --hosts'
     : 'only one cluster may stand without a flag'

@@ -10,7 +10,7 @@ import {
   RUN_BESIDE_SECRETS,
 } from '../inputs/clusters-file.js'
 import { collectInputTexts, readTextFile } from '../inputs/source.js'
-import { CLUSTER_NAME, DEFAULTS, inputFailure, type InputName } from '../inputs/table.js'
+import { specOf, CLUSTER_NAME, DEFAULTS, inputFailure, type InputName } from '../inputs/table.js'
 import { addCluster } from './add-cluster.js'
 import { type ChangedFile, isTaken, type NewFile } from './files.js'
 import type { InitRequest, InputTexts } from './decisions.js'
@@ -114,9 +114,6 @@ const PUBLIC_FILES: InputTexts = {
   'client-cert': 'client.pem',
 }
 
-/** The inputs that are paths on the runner. In the file they start from its folder. */
-const PATHS: readonly InputName[] = ['archive', 'snapshot-download']
-
 /** Returns where editors find the file's schema, for the version of the action in `uses`. */
 const schemaAddress = ({ uses, root, configPath }: InitRequest): string => {
   const schema = 'docs/clusters.schema.json'
@@ -147,7 +144,7 @@ export const describeInRepository = (
     if (text === (inherited[name] ?? DEFAULTS.get(name))) continue
     const file = text && PUBLIC_FILES[name]
     if (file) files.push({ path: join(folder, cluster, file), text: `${text}\n`, isPrivate: false })
-    const isRelative = text !== '' && PATHS.includes(name) && !isAbsolute(text)
+    const isRelative = text !== '' && specOf(name).type === 'local-path' && !isAbsolute(text)
     values[name] = file
       ? `@${cluster}/${file}`
       : isRelative

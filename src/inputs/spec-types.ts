@@ -39,7 +39,7 @@ export interface InputSpec {
    * loss. Released versions accepted some of those, so they only get a warning that states the effect.
    */
   readonly file: boolean | { readonly warning: string }
-  /** The operations whose help describes it; `true` for all of `usedBy`. The others list only its name. */
+  /** The operations whose help lists it under "Common options"; `true` for all of `usedBy`. */
   readonly featured?: true | readonly Operation[]
   /** If the input is omitted, an existing cluster keeps its setting and a new one gets `initial`. */
   readonly kept?: { readonly initial?: string }

@@ -6,7 +6,7 @@ import { isSecretVariable, redactWords } from '../etcd/hidden.js'
 import { RUN_BESIDE_SECRETS } from '../inputs/clusters-file.js'
 import { looksSecret } from '../inputs/looks-secret.js'
 import type { Source } from '../inputs/source.js'
-import { type GivenFlags, HIDDEN_INPUTS, PLANS_FOR } from '../inputs/table.js'
+import { isInputName, specOf, type GivenFlags, HIDDEN_INPUTS, PLANS_FOR } from '../inputs/table.js'
 import type { CommandFor } from '../report/next-run.js'
 import { inert, singleQuoted } from '../text.js'
 
@@ -65,7 +65,7 @@ const canShowValue = (name: string, value: string, redact: Invocation['redact'])
   // The pipe of `@<(command)` no longer exists.
   if (value.startsWith('@')) return !/^@\/(?:dev|proc)\/|\n/.test(value)
   if (name === 'etcd-args' && isSecretVariable(value.toUpperCase())) return false
-  const isDigest = name === 'expect-plan' || name === 'archive-sha256'
+  const isDigest = isInputName(name) && specOf(name).type === 'digest'
   return !NEVER_SHOWN.includes(name) && !value.includes('\n@') && (isDigest || !looksSecret(value))
 }
 

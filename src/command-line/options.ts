@@ -1,0 +1,44 @@
+/** Inputs and the CLI's own flags in one form, for help and shell completion. */
+import action from '../inputs/action.json'
+import type { InputSpec } from '../inputs/spec-types.js'
+import { CREDENTIAL_INPUTS, type InputName, specOf } from '../inputs/table.js'
+import { INIT_FLAGS, needsNoValue, OWN_FLAGS, RESULTS_DIR } from './words.js'
+
+export interface CliOption {
+  readonly name: string
+  /** `contents` is a value that users pass as `@FILE`. */
+  readonly type: InputSpec['type'] | 'contents'
+  readonly description: string
+  readonly default?: string | undefined
+  /** The heading of the input's section in action.yml. */
+  readonly group?: string
+}
+
+/** Converts a description in action.yml for a terminal, where there is no Markdown and no runner. */
+export const plainDescription = (markdown: string): string =>
+  markdown
+    .replaceAll('`', '')
+    .replaceAll('the runner', 'this machine')
+    .replace(/^Secret\. /, '')
+
+export const INPUT_OPTIONS: readonly CliOption[] = action.inputs.map((input) => {
+  const name = input.name as InputName
+  const type = CREDENTIAL_INPUTS.includes(name) ? 'contents' : specOf(name).type
+  return { ...input, type, description: plainDescription(input.description) }
+})
+
+export const OWN_OPTIONS: readonly CliOption[] = Object.entries(OWN_FLAGS).map(([name, description]) => ({
+  name,
+  type: needsNoValue(name) ? 'boolean' : name === RESULTS_DIR ? 'local-path' : 'number',
+  description,
+}))
+
+export const INIT_OPTIONS: readonly CliOption[] = Object.entries(INIT_FLAGS).map(([name, flag]) => ({
+  name,
+  type: 'text',
+  ...flag,
+}))
+
+/** Returns the first clause of an option's description, without examples. */
+export const optionSummary = ({ description }: CliOption): string =>
+  description.split(/[.;:](?:\s|$)|,? (?:such as|for example|so that|\(optionally) /)[0]!
