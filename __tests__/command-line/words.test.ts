@@ -103,8 +103,11 @@ describe('what is wrong', () => {
     [['health', '-ssh-user', 'ops', '--json'], 'has a flag with one dash: did you mean --ssh-user?'],
     [['-hosts=a'], 'has a flag with one dash: did you mean --hosts?'],
     [['health', '192.168.1.1'], `${STRAY}; put addresses after --hosts`],
-    [['--'], `${STRAY}; only one cluster may stand without a flag`],
-    [['health', 'production', 'now'], `${STRAY}; only one cluster may stand without a flag`],
+    [['--'], `${STRAY}; the only positional argument is one cluster name, right after the operation`],
+    [
+      ['health', 'production', 'now'],
+      `${STRAY}; the only positional argument is one cluster name, right after the operation`,
+    ],
     [['plan', '--operation=deploy'], '--operation is not plan, the operation in the first word'],
     [['--no-canary=true'], '--no-canary takes no value: it means that canary is false'],
   ])('%j', (words, fault) => {

@@ -52,7 +52,7 @@ describe('the CA of a deploy', () => {
       [
         empty('ca-cert').replace(
           'empty',
-          'empty, although ca-key is set (leave that out if the cluster has no CA)',
+          'empty, although ca-key is set (omit ca-key if the cluster has no CA)',
         ),
       ],
     ],
@@ -221,7 +221,7 @@ describe('what certificates are to be like', () => {
     ],
     [
       { 'certificate-subject': 'O=k8s' },
-      `certificate-subject "O=k8s" has no CN, by which etcd tells clients apart ${SUBJECT}`,
+      `certificate-subject "O=k8s" has no CN, which etcd uses to identify clients ${SUBJECT}`,
     ],
     [
       { 'certificate-subject': 'CN=a,CN=b' },
@@ -233,7 +233,7 @@ describe('what certificates are to be like', () => {
     ],
     [
       { 'certificate-sans': '*.10.0.0.1' },
-      'certificate-sans "*.10.0.0.1" has a star in front of an address (example: etcd.example.com)',
+      'certificate-sans "*.10.0.0.1" has a wildcard before an IP address (example: etcd.example.com)',
     ],
     [
       { 'certificate-sans': '0.0.0.0' },
@@ -398,7 +398,7 @@ describe('client-certificates', () => {
     ' login password',
   ])('takes %j neither for a part of the folder nor for a client', (login) =>
     expect(problemsIn(asking(`a=${to}${login}`))).toEqual([
-      expect.stringMatching(/has a login that does not follow its folder.*example: \S+ login=password/),
+      expect.stringMatching(/has a misplaced login.*example: \S+ login=password/),
     ]),
   )
 
@@ -417,7 +417,7 @@ describe('client-certificates', () => {
       { GITHUB_WORKSPACE: process.cwd() },
       /is inside the CI system's workspace/,
     ],
-    ['the same folder twice', asking(`a=${to}, b=${to}/`), {}, /same folder as another client/],
+    ['the same folder twice', asking(`a=${to}, b=${to}/`), {}, /same directory as another client/],
     [
       'what becomes an artifact',
       { ...asking(`a=${to}/keys`), 'snapshot-download': to },

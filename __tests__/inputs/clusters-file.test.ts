@@ -72,14 +72,14 @@ describe('a problem of the file', () => {
     ['nothing', '', 'f:1: clusters is missing'],
     ['no cluster', 'clusters:\n', 'f:1: clusters must have from 1 to 10000 names'],
     ['a list of clusters', 'clusters:\n  - name: a\n', 'f:1: clusters must have from 1 to 10000 names'],
-    ['an input at the top', `soak: 1s\n${cluster('wave: 1')}`, 'f:1: soak cannot stand at the top'],
+    ['an input at the top', `soak: 1s\n${cluster('wave: 1')}`, 'f:1: soak is not allowed at the top level'],
     ['a typo at the top', `Defaults: {}\n${cluster('wave: 1')}`, 'did you mean defaults?'],
     ['a key in capitals', cluster('Hosts: a'), 'f:3: Hosts is not an input: did you mean hosts?'],
     ['an underscore', cluster('ssh_user: a'), 'f:3: ssh_user is not an input: did you mean ssh-user?'],
     ['a key twice', cluster('soak: 1s', 'soak: 2s'), 'f:4 repeats the key of line 3'],
     ['a name twice', `${cluster('wave: 1')}  A: {}\n`, 'f:4: A differs from the name in line 2 only in'],
     ['the name of an environment', `${cluster('wave: 1')}  a-read: {}\n`, 'f:4: a-read would share an'],
-    ['a name with a blank', 'clusters:\n  a b: {}\n', 'f:2: "a b" is not a name for a cluster'],
+    ['a name with a blank', 'clusters:\n  a b: {}\n', 'f:2: "a b" is not a valid cluster name'],
     ['an input beside its cluster', `${cluster('wave: 1')}  soak: 1s\n`, 'f:4: soak must have inputs below'],
     ['a cluster in a cluster', cluster('b:', '  soak: 1s'), 'f:3: b is not an input; if it is a cluster'],
     ['defaults among clusters', `${cluster('wave: 1')}  defaults: {}\n`, 'f:4: defaults would be a cluster'],
@@ -98,7 +98,11 @@ describe('a problem of the file', () => {
     ['two documents', `${cluster('wave: 1')}---\n${cluster('wave: 1')}`, 'f:4 begins a second document'],
     ['a star', cluster('certificate-sans: *.a.example'), 'f:3 has an alias without an anchor'],
     ['an alias in its anchor', cluster('hosts: &a [*a]'), 'f:3 has an alias without an anchor'],
-    ['aliases without end', `x-0: &a0 a\n${laughs.join('')}`, 'stands for more than 16 MiB, the limit'],
+    [
+      'aliases without end',
+      `x-0: &a0 a\n${laughs.join('')}`,
+      'expands the file to more than 16 MiB, the limit',
+    ],
     [
       'brackets without end',
       cluster(`hosts: ${'['.repeat(30)}${']'.repeat(30)}`),
@@ -112,7 +116,7 @@ describe('a problem of the file', () => {
       'remove-data',
       'allow-downgrade',
       'expect-plan',
-    ].map((key) => [key, cluster(`${key}: a`), `f:3: ${key} is for one run`]),
+    ].map((key) => [key, cluster(`${key}: a`), `f:3: ${key} applies to a single run`]),
   ])('%s', (_, text, problem) => expect(problemsOf(text)[0]).toContain(problem))
 
   const keys = (line: string): string =>
@@ -229,7 +233,7 @@ describe('a run', () => {
   it.runIf(process.getuid?.() === 0)('does not trust a file above that is of another user', () => {
     chownSync('etcd-clusters.yml', 4711, 4711)
     process.chdir('keys')
-    expect(problemsOfRun('health staging')).toEqual([expect.stringContaining('name it with --config')])
+    expect(problemsOfRun('health staging')).toEqual([expect.stringContaining('pass it with --config')])
     expect(problemsOfRun('health staging --config ../etcd-clusters.yml')).toEqual([])
   })
 
@@ -266,7 +270,10 @@ describe('a run', () => {
     expect(sourceOf('health staging --endpoints http://a:1').read('hosts')).toBe(''))
 
   it.each([
-    ['health', 'cluster is not set, and etcd-clusters.yml has several; name one of staging, production'],
+    [
+      'health',
+      'cluster is not set, and etcd-clusters.yml has several clusters; choose one of staging, production',
+    ],
     ['health prod', 'cluster is not a name in etcd-clusters.yml: did you mean production?'],
     ['health hunter22', 'cluster is not a name in etcd-clusters.yml, which has staging, production'],
     ['health all', 'cluster is not a name in etcd-clusters.yml: did you mean --all?'],

@@ -22,7 +22,10 @@ describe('etcd-user and etcd-password', () => {
   it.each<[Texts, RegExp]>([
     [{ 'etcd-password': 'sesame' }, /^etcd-user is empty, but etcd-password is set/],
     [{ 'etcd-user': 'root' }, /^etcd-password is empty, but etcd-user is set/],
-    [{ 'etcd-user': 'root:sesame' }, /^etcd-user is only the name: the password goes into etcd-password/],
+    [
+      { 'etcd-user': 'root:sesame' },
+      /^etcd-user must be only the user name; set the password in etcd-password/,
+    ],
     [{ ...login, 'etcd-user': 'root\nsesame' }, /^etcd-user has more than one line/],
     [{ ...login, 'etcd-password': 'open\nsesame' }, /^etcd-password has more than one line/],
   ])('refuse %j without showing the password', (texts, problem) => {

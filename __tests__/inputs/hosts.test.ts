@@ -85,8 +85,8 @@ describe('hosts that are wrong', () => {
     ['10.0.0.0/24', `"10.0.0.0/24" contains a slash; an address goes here, not a network or a path ${V4}`],
     ['a.example.com.', `"a.example.com." ends with a dot; remove it ${V4}`],
     ['-a', `"-a" is neither an IPv4 address, nor an IPv6 address, nor a DNS name ${V4}`],
-    ['0.0.0.0', `"0.0.0.0" means every address of a host, and no other host can connect to it ${V4}`],
-    ['::', `"::" means every address of a host, and no other host can connect to it ${V6}`],
+    ['0.0.0.0', `"0.0.0.0" is the wildcard address, which other hosts cannot connect to ${V4}`],
+    ['::', `"::" is the wildcard address, which other hosts cannot connect to ${V6}`],
     ['0.1.2.3', `"0.1.2.3" is in the network 0.0.0.0/8, which no host can have ${V4}`],
     ['224.0.0.1', `"224.0.0.1" is a multicast address, which no single host can have ${V4}`],
     ['ff02::1', `"ff02::1" is a multicast address, which no single host can have ${V6}`],
@@ -95,7 +95,7 @@ describe('hosts that are wrong', () => {
     ['::ffff:10.0.0.1', `"::ffff:10.0.0.1" is an IPv4 address in IPv6 form; write it as IPv4 ${V6}`],
     [
       '10.0.0.1 10.0.0.2',
-      `"10.0.0.2" is not name=, ssh=, listen=, peer= or leave; each host goes on a line of its own, or after a comma ${LINE}`,
+      `"10.0.0.2" is not name=, ssh=, listen=, peer= or leave; separate hosts with line breaks or commas ${LINE}`,
     ],
     [
       '10.0.0.1 port=1',

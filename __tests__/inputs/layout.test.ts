@@ -35,7 +35,7 @@ describe('directories and names that are wrong', () => {
     ],
     [
       { 'data-dir': '/proc/etcd' },
-      [`data-dir "/proc/etcd" is in /proc, which is not a place for files ${DATA}`],
+      [`data-dir "/proc/etcd" is in /proc, which is not meant for regular files ${DATA}`],
     ],
     [
       { 'data-dir': '/etc/etcd' },
@@ -90,7 +90,7 @@ describe('directories and names that are wrong', () => {
     ],
     [
       { 'service-name': 'etcd.timer' },
-      ['service-name "etcd.timer" names a systemd unit that is not a service (example: etcd)'],
+      ['service-name "etcd.timer" is a systemd unit that is not a service (example: etcd)'],
     ],
     [
       { 'service-name': 'sshd.service' },

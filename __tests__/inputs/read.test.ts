@@ -115,7 +115,7 @@ describe('the inputs of a run', () => {
       [
         '3 invalid inputs; no host was contacted and nothing was changed:',
         '- client-port "x" is not a port, a whole number from 1 to 65535 (example: 2379)',
-        '- hosts "b" is not name=, ssh=, listen=, peer= or leave; each host goes on a line of its own, or after a comma ' +
+        '- hosts "b" is not name=, ssh=, listen=, peer= or leave; separate hosts with line breaks or commas ' +
           '(example: 192.168.1.1 name=etcd-1 ssh=admin@10.0.0.1:22)',
         '- ca-key is empty: the secret it comes from is probably not set, or not visible to this workflow ' +
           '(forks and other environments do not see it) (example: ${{ secrets.CA_KEY }}).',

@@ -97,7 +97,7 @@ describe('what is said of changing a running cluster', () => {
     [
       'an SSH key as recipient',
       { 'snapshot-download': 'out', 'snapshot-encrypt-to': 'ssh-ed25519' },
-      'snapshot-encrypt-to "ssh-ed25519" is an SSH key: only keys of age itself are accepted',
+      'snapshot-encrypt-to "ssh-ed25519" is an SSH key: only native age keys are accepted',
     ],
     [
       'a recipient of no copy',

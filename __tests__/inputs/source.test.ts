@@ -117,7 +117,7 @@ describe('what is wrong with how inputs are handed over', () => {
       'a word that is no flag',
       { words: ['deploy', 'production', 'hunter22'] },
       [
-        'the command line has a word that is neither a flag, --name=value, nor the value of one; only one cluster may stand without a flag',
+        'the command line has a word that is neither a flag, --name=value, nor the value of one; the only positional argument is one cluster name, right after the operation',
       ],
     ],
     [
@@ -146,8 +146,8 @@ describe('what is wrong with how inputs are handed over', () => {
     (name) => {
       const given = { words: [`--${name}`, 'hunter22'] }
       expect(problemsOf(given)).toEqual([
-        `${name} (secret) must not be given on the command line, which every user of the machine can read: put it into the environment ` +
-          `variable ${variableOf(name)}, or into a file of your own that only you can read (example: --${name}=@/run/secrets/${name})`,
+        `${name} (secret) must not be given on the command line, which every user of the machine can read: set it in the environment ` +
+          `variable ${variableOf(name)}, or use a file that only you can read (example: --${name}=@/run/secrets/${name})`,
       ])
       expect(sourceOf(given).read(name)).toBe('hunter22')
       expect(problemsOf({ words: [`--${name}=`] })).toEqual([])
@@ -158,11 +158,11 @@ describe('what is wrong with how inputs are handed over', () => {
 it.each([
   [
     { words: ['--etcd-args=@args'], files: { args: '\ufeff\r\n' } },
-    '--etcd-args names a file that is empty: args',
+    '--etcd-args refers to an empty file: args',
   ],
   [
     { env: { ETCD_DEPLOY_SSH_JUMP: '/t/ETCD_DEPLOY_SSH_JUMP' }, files: { '/t/ETCD_DEPLOY_SSH_JUMP': '' } },
-    'ETCD_DEPLOY_SSH_JUMP names a file that is empty: /t/ETCD_DEPLOY_SSH_JUMP',
+    'ETCD_DEPLOY_SSH_JUMP refers to an empty file: /t/ETCD_DEPLOY_SSH_JUMP',
   ],
 ])('a file that is empty is named, as what was to write it may have failed: %o', (given, warning) =>
   expect(sourceOf(given).warnings).toEqual([warning]),

@@ -34,15 +34,15 @@ describe('users', () => {
     ['- a: { root: true }', 'is not a mapping'],
     ['a:\n\tread: /a/', 'in its line 2 is indented with a tab'],
     ['a: { root: true }\na: { root: true }', 'repeats the key of line 1'],
-    ['a:', '"a" has no rights'],
-    ['a: { login: password }', 'has no rights'],
+    ['a:', '"a" has no permissions'],
+    ['a: { login: password }', 'has no permissions'],
     ['a: { root: true, raed: /a/ }', 'has a key that is not one of read'],
-    ['a: { root: true, password: sesame }', 'belongs into user-passwords'],
+    ['a: { root: true, password: sesame }', 'belongs in user-passwords'],
     ['a: { root: true, login: sesame }', 'neither certificate nor password'],
     ['a: { root: yes }', 'neither true nor false'],
     ['a: { root: true, read: /a/ }', 'allows everything'],
     ['root: { read: /a/ }', 'must have root: true'],
-    ['"-a": { root: true }', 'is not a name'],
+    ['"-a": { root: true }', 'is not a valid user name'],
     ['a:b: { root: true, login: password }', 'has a colon'],
     ["a: { read: [''] }", 'an empty prefix'],
     ['a: { read: [] }', 'an empty prefix or none'],
@@ -110,12 +110,12 @@ describe('user-passwords', () => {
     ['a=sesame\na=sesame', 'repeats the name'],
     ['a=x\nb=sesame', 'logs in with a certificate'],
     ['a="sesame"', 'has quotes'],
-    ['a=sesame # comment', 'has a blank'],
+    ['a=sesame # comment', 'contains whitespace'],
     ['a=sesame\u200b', 'invisible character'],
     [`a=${'sesame'.repeat(13)}`, 'more than 72 bytes'],
     ['a=sesame2', 'lock this action out; to change it, log in as a second user', login],
     ['a=x', 'must have root: true and login: password', { ...login, 'etcd-user': 'b' }],
-    ['', 'has a blank', { ...login, 'etcd-password': 'open sesame' }],
+    ['', 'contains whitespace', { ...login, 'etcd-password': 'open sesame' }],
     [`a=x${'\n#'.repeat(1000)}`, 'more than 1000 lines'],
   ])('refuses %.30j: %s', (passwords, words, more = {}) => {
     const problems = problemsIn({ ...deploy, users, 'user-passwords': passwords, ...more })
@@ -141,7 +141,7 @@ describe('client-certificates', () => {
 
   it.each(['a=/run/a login=certificate', 'b=/run/b login=password'])('may not contradict users: %s', (line) =>
     expect(problemsIn({ ...texts, 'client-certificates': line })).toEqual([
-      expect.stringContaining('another login than that user has'),
+      expect.stringContaining('a login that differs'),
     ]),
   )
 })

@@ -56,7 +56,7 @@ export const INIT_FLAGS = {
   },
   'keys-dir': {
     type: 'local-path',
-    description: 'The folder for keys and known_hosts, outside any repository.',
+    description: 'The directory for keys and known_hosts, outside any repository.',
     default: '~/.config/etcd-deploy/FIRST-ADDRESS',
   },
   environment: {
@@ -154,7 +154,7 @@ export const parseProgramArguments = (words: readonly string[]): CommandLine => 
     yes: takeOwnSwitch('yes'),
     resultsDir: takeOwnFlag(RESULTS_DIR) ?? '',
   }
-  if (options.all && asksFor === 'init') faults.push({ word: '--all', rule: 'is not for init' })
+  if (options.all && asksFor === 'init') faults.push({ word: '--all', rule: 'cannot be used with init' })
   return help
     ? { flags, faults, ...options, asksFor: 'help', about: takesInputs ? first : '' }
     : {
@@ -309,6 +309,6 @@ const describeStrayWord = (word: string): string => {
   if (suggestion !== undefined) return `has a flag with one dash: did you mean --${suggestion}?`
   const hint = /^\d+(?:\.\d+){3}/.test(word)
     ? 'put addresses after --hosts'
-    : 'only one cluster may stand without a flag'
+    : 'the only positional argument is one cluster name, right after the operation'
   return `has a word that is neither a flag, --name=value, nor the value of one; ${hint}`
 }

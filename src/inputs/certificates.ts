@@ -53,11 +53,11 @@ export const readClientCertificateRequests = (
     const open = places.find((place) => isWithin(folder, resolve(place.folder)))
     if (open !== undefined) {
       const rule = `is inside ${open.is}, from which CI systems upload files and show them to others`
-      fault(`${name}=${folder}`, `${rule}; choose a folder outside it`, EXAMPLE)
+      fault(`${name}=${folder}`, `${rule}; choose a directory outside it`, EXAMPLE)
     }
     const before = clients.slice(0, index)
     if (before.some((other) => other.folder === folder))
-      fault(`${name}=${folder}`, 'has the same folder as another client', EXAMPLE)
+      fault(`${name}=${folder}`, 'has the same directory as another client', EXAMPLE)
   })
   return clients
 }
@@ -76,7 +76,7 @@ const parseClientCertificateLine = (text: string, users: readonly DeclaredUser[]
   if (/(?:^|\s)login[\s:=：＝]+(?:password|certificate)$/i.test(pair))
     return bad(
       text,
-      'has a login that does not follow its folder after a blank, as one word with =',
+      'has a misplaced login; write login=VALUE after the directory, separated by a space',
       `${EXAMPLE} login=password`,
     )
   const equals = pair.indexOf('=')
@@ -89,7 +89,7 @@ const parseClientCertificateLine = (text: string, users: readonly DeclaredUser[]
     return bad(text, 'contains more than one NAME=FOLDER; each goes on a line of its own', EXAMPLE)
   const usesPassword = users.find((user) => user.name === name)?.usesPassword ?? saysPassword
   if (option !== '' && usesPassword !== saysPassword)
-    return bad(text, 'has another login than that user has in users; remove it here', EXAMPLE)
+    return bad(text, 'has a login that differs from that of the same user in users; remove it here', EXAMPLE)
   const [rule] = checkSubject([['CN', name]])
   return rule === undefined
     ? good({ name, folder: resolve(expandTilde(folder)), ...(usesPassword && { usesPassword }) })
@@ -167,7 +167,7 @@ const readCa = (form: Form, { asked, tlsEndpoints, now }: CertificateNeeds): Ca 
   const asksForCa = signCommand !== '' || form.isSet('layout') || form.isSet('tls')
   const isAsked = (needed && asksForCa) || tlsEndpoints
   const certNeeded = isAsked || (needed && key !== '')
-  const because = isAsked ? '' : ', although ca-key is set (leave that out if the cluster has no CA)'
+  const because = isAsked ? '' : ', although ca-key is set (omit ca-key if the cluster has no CA)'
   if (cert === '' && key !== '' && !certNeeded) form.warnUnused('ca-key', 'ca-cert is not set')
   if (cert === '' && certNeeded) form.fault('ca-cert', emptySecretFault(form.secrets, 'ca-cert', because))
   // Another tool's cluster may have no CA, which only the hosts can tell (run/deploy.ts).

@@ -50,12 +50,10 @@ export const openClustersFile = (wish: FileWish): ClustersFile | undefined => {
   })
   if (isMisnamed) return unusable(`does not exist; rename ${MISNAMED} to that, or set config to it`)
   if (found?.startsWith('..') && isOfAnotherUser(found, env))
-    return unusable(
-      'belongs to another user, and could name commands; if you trust it, name it with --config',
-    )
+    return unusable('belongs to another user, and could run commands; if you trust it, pass it with --config')
   // The workflow chooses the path, but the author of a pull request could make it a link.
   if (isForPullRequest(env) && !relative('.', path).startsWith('..') && leavesCheckout(path))
-    return unusable('is a link that leaves the checkout, which in a pull request it may not')
+    return unusable('is a link that leaves the checkout, which is not allowed in a pull request')
   let text: string
   try {
     text = readFile(path)
@@ -67,7 +65,7 @@ export const openClustersFile = (wish: FileWish): ClustersFile | undefined => {
     return unusable(
       config
         ? 'does not exist'
-        : 'is neither in this folder nor above, so no cluster has a name; etcd-deploy init writes it',
+        : 'was not found in this directory or its parents; to create it, run etcd-deploy init',
     )
   }
   return parseClustersFile(path, text, { isPullRequest: isForPullRequest(env) })
@@ -104,7 +102,7 @@ export const clusterOfName = (
   const listed = `${names.slice(0, NAMES_SHOWN).join(', ')}${more}`
   const rule =
     name === ''
-      ? `is not set, and ${path} has several; name one of ${listed}`
+      ? `is not set, and ${path} has several clusters; choose one of ${listed}`
       : `is not a name in ${path}${didYouMean(name, names) || didYouMean(name, ['all'], '--') || `, which has ${listed}`}`
   return { problem: { input: 'cluster', value: '', rule, example: '' } }
 }

@@ -99,7 +99,7 @@ const keyOrProblem = (text: string): KeyObject | string => {
       : 'is not a private key in PEM: there is no line "-----BEGIN PRIVATE KEY-----"'
   }
   if (block.encrypted || block.label === 'ENCRYPTED PRIVATE KEY') {
-    return 'is encrypted with a passphrase, which is not supported; give it decrypted'
+    return 'is encrypted with a passphrase, which is not supported; decrypt it first'
   }
   if (block.damage !== undefined) return `is damaged: it ${block.damage}`
   try {

@@ -126,7 +126,7 @@ const readTopLevel = (tree: Tree, context: FileContext): readonly DescribedClust
   for (const { key, line } of entries) {
     if (parts.includes(key) || key.startsWith('x-')) continue
     const hint = isFileKey(key) ? '; indent it below a cluster or below defaults' : didYouMean(key, parts)
-    complain(line, key, `cannot stand at the top, where the keys are defaults and clusters${hint}`)
+    complain(line, key, `is not allowed at the top level, where the keys are defaults and clusters${hint}`)
   }
   const [defaults, clusters] = parts.map((part) => entries.find(({ key }) => key === part))
   const common = readSection(defaults, true, context)
@@ -151,7 +151,7 @@ const checkClusterNames = (clusters: readonly TreeEntry[], complain: Complain): 
     const earlier = lines.get(key.toLowerCase())
     lines.set(key.toLowerCase(), line)
     if (!CLUSTER_NAME.test(key))
-      complain(line, key, 'is not a name for a cluster: up to 63 letters, digits, ".", "_" or "-"', 'eu-1')
+      complain(line, key, 'is not a valid cluster name: up to 63 letters, digits, ".", "_" or "-"', 'eu-1')
     else if (earlier !== undefined)
       complain(
         line,
@@ -179,7 +179,7 @@ const readSection = (section: TreeEntry | undefined, inDefaults: boolean, contex
     return { wave, values }
   }
   if (!inDefaults && section.key === 'defaults')
-    complain(section.line, section.key, 'would be a cluster here; move it to the top, beside clusters')
+    complain(section.line, section.key, 'would be a cluster here; move it to the top level, next to clusters')
   for (const entry of section.value.entries) {
     const { key, line } = entry
     const refusal = whyNotInFile(entry, context.isPullRequest)
@@ -196,11 +196,11 @@ const readSection = (section: TreeEntry | undefined, inDefaults: boolean, contex
 /** Returns why a key cannot stand in a cluster or in `defaults`, or undefined if it can. */
 const whyNotInFile = ({ key, value }: TreeEntry, isPullRequest: boolean): string | undefined => {
   if (HIDDEN_INPUTS.has(key as InputName))
-    return `must not be in this file, which others can read; give it as an input, or as ${variableOf(key)}`
+    return `must not be in this file, which others can read; pass it as an input, or as ${variableOf(key)}`
   if (isInputName(key) && specOf(key).file === false)
-    return 'is for one run, and this file is for all of them; give it as an input'
+    return 'applies to a single run and is not allowed in this file; pass it as an input'
   if (isPullRequest && RUN_BESIDE_SECRETS.includes(key as InputName))
-    return 'is a command, which a pull or merge request must not be able to change; give it as an input'
+    return 'is a command, which a pull or merge request must not be able to change; pass it as an input'
   if (key === 'wave' || isFileKey(key)) return undefined
   const suggestion = didYouMean(key, ['wave', ...INPUT_NAMES])
   if (value.kind === 'mapping' || (value.kind === 'nothing' && suggestion === ''))

@@ -17,9 +17,12 @@ export const readEtcdUser = (form: Form): Pick<Desired, 'etcdUser'> => {
   if (user === '' && password !== '') reject('etcd-user', 'is empty, but etcd-password is set', 'root')
   else if (CONTROL.test(user)) reject('etcd-user', 'has more than one line, or a control character', 'root')
   else if (user.includes(':') && password === '')
-    reject('etcd-user', 'is only the name: the password goes into etcd-password', 'root')
+    reject('etcd-user', 'must be only the user name; set the password in etcd-password', 'root')
   else if (user !== '' && password === '')
-    reject('etcd-password', 'is empty, but etcd-user is set: what it comes from is probably not set')
+    reject(
+      'etcd-password',
+      'is empty, but etcd-user is set: the variable that supplies it is probably not set',
+    )
   if (CONTROL.test(password)) reject('etcd-password', 'has more than one line, or a control character')
   return user === '' ? {} : { etcdUser: user }
 }

@@ -25,7 +25,7 @@ import { type Form, ifComplete } from './form.js'
 import { saysNone } from './layout.js'
 import { parseList, BETWEEN_FLAGS } from './list.js'
 import type { Ports } from './members.js'
-import { parseBoolean, oneOf, portParser, parseEtcdFlag, parseClusterToken, parseBaseUrl } from './parse.js'
+import { parseBoolean, choiceParser, portParser, parseEtcdFlag, parseClusterToken, parseBaseUrl } from './parse.js'
 import { archiveDigestParser, ambiguousReleases, parseVersionInput } from './parse-release.js'
 import { bad, good } from './table.js'
 
@@ -166,7 +166,7 @@ export const readEtcdInputs = (
     clientPort: ports.client,
     peerPort: ports.peer,
     clusterToken: form.askOr('cluster-token', parseClusterToken, ''),
-    clusterState: form.ask('cluster-state', oneOf(['auto', 'new', 'existing'])),
+    clusterState: form.ask('cluster-state', choiceParser('cluster-state')),
     localHttpListener,
     keepProxy: form.ask('keep-proxy', parseBoolean),
     hardening,

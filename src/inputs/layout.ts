@@ -9,7 +9,7 @@ export type DirectoryInput = 'bin-dir' | 'ca-dir' | 'data-dir' | 'wal-dir'
 export type PlaceInput = DirectoryInput | 'snapshot-dir'
 
 const LOST_AT_REBOOT = 'which does not survive a reboot'
-const NO_FILES = 'which is not a place for files'
+const NO_FILES = 'which is not meant for regular files'
 
 /** Directories that must not hold anything of ours, with the reason. */
 const FORBIDDEN: Readonly<Record<string, string>> = {

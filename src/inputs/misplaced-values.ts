@@ -23,6 +23,6 @@ export const secretOnCommandLine = (name: InputName): InputProblem => ({
   value: SECRET,
   rule:
     'must not be given on the command line, which every user of the machine can read: ' +
-    `put it into the environment variable ${variableOf(name)}, or into a file of your own that only you can read`,
+    `set it in the environment variable ${variableOf(name)}, or use a file that only you can read`,
   example: `--${name}=@/run/secrets/${name}`,
 })

@@ -45,7 +45,7 @@ const whyUnreachable = ({ address, kind }: Address): string | undefined => {
 /** Returns why an IPv4 address cannot be that of a single host, as a clause, or undefined if it can. */
 const whyUnreachableIpv4 = (address: string): string | undefined => {
   const first = Number(address.split('.')[0])
-  if (address === '0.0.0.0') return 'means every address of a host, and no other host can connect to it'
+  if (address === '0.0.0.0') return 'is the wildcard address, which other hosts cannot connect to'
   if (first === 0) return 'is in the network 0.0.0.0/8, which no host can have'
   if (first >= 224 && first <= 239) return 'is a multicast address, which no single host can have'
   if (first >= 240) return 'is a reserved or broadcast address, which no host can have'
@@ -57,7 +57,7 @@ const whyUnreachableIpv4 = (address: string): string | undefined => {
  * as a clause, or undefined.
  */
 const whyUnreachableIpv6 = (address: string): string | undefined => {
-  if (address === '::') return 'means every address of a host, and no other host can connect to it'
+  if (address === '::') return 'is the wildcard address, which other hosts cannot connect to'
   if (/^ff/.test(address)) return 'is a multicast address, which no single host can have'
   if (/^fe[89ab]/.test(address)) return 'is a link-local address, which means something else on every host'
   if (address.startsWith('::ffff:')) return 'is an IPv4 address in IPv6 form; write it as IPv4'
@@ -199,10 +199,12 @@ const MAX_LISTEN_ADDRESSES = 16
 const parseListenAddresses = (text: string): Parsed<readonly string[]> => {
   const refuse = (rule: string) => bad(`listen=${text}`, rule, LISTEN_EXAMPLE)
   const words = text.split('+')
-  if (words.includes('')) return refuse('lacks an address; write no blank after = or around +')
+  if (words.includes('')) return refuse('lacks an address; remove any space after = or around +')
   if (words.length > MAX_LISTEN_ADDRESSES) return refuse(`has more than ${MAX_LISTEN_ADDRESSES} addresses`)
   if (words.some((word) => [EVERY_ADDRESS, '::', '[::]'].includes(word)))
-    return words.length === 1 ? good([EVERY_ADDRESS]) : refuse('names every address, and others beside it')
+    return words.length === 1
+      ? good([EVERY_ADDRESS])
+      : refuse('combines a wildcard address with other addresses')
   const addresses = new Set<string>()
   for (const word of words) {
     const parsed = parseMemberAddress(word)
@@ -216,8 +218,8 @@ const parseListenAddresses = (text: string): Parsed<readonly string[]> => {
 /** Parses what follows `peer=`: one address or name that the other members can reach. */
 const parsePeerAddress = (text: string): Parsed<Address> => {
   const refuse = (rule: string | undefined) => bad(`peer=${text}`, rule ?? 'is not an address', PEER_EXAMPLE)
-  if (text === '') return refuse('lacks an address; write no blank after =')
-  if (text.includes('+')) return refuse('has several addresses, and a member has one for its peers')
+  if (text === '') return refuse('lacks an address; remove any space after =')
+  if (text.includes('+')) return refuse('has several addresses, but a member has only one peer address')
   const parsed = parseMemberAddress(text)
   return parsed.ok ? parsed : refuse(parsed.faults[0]?.rule)
 }
@@ -234,7 +236,7 @@ const unexpectedWordFault = (word: string): Fault => {
       }
     : {
         value: word,
-        rule: 'is not name=, ssh=, listen=, peer= or leave; each host goes on a line of its own, or after a comma',
+        rule: 'is not name=, ssh=, listen=, peer= or leave; separate hosts with line breaks or commas',
         example: EXAMPLE,
       }
 }

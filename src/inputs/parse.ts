@@ -88,7 +88,7 @@ export const parseAgeRecipient = (given: string): Parsed<string> => {
     )
   }
   if (/^(?:ssh-|ecdsa-)/.test(text))
-    return bad(text, 'is an SSH key: only keys of age itself are accepted', RECIPIENT_EXAMPLE)
+    return bad(text, 'is an SSH key: only native age keys are accepted', RECIPIENT_EXAMPLE)
   return isAgeRecipient(text)
     ? { ok: true, value: text }
     : bad(text, 'is not an age recipient, the public key that age-keygen prints', RECIPIENT_EXAMPLE)
@@ -239,7 +239,7 @@ export const parseServiceName = (text: string): Parsed<string> => {
       'etcd',
     )
   }
-  if (OTHER_UNIT.test(name)) return bad(text, 'names a systemd unit that is not a service', 'etcd')
+  if (OTHER_UNIT.test(name)) return bad(text, 'is a systemd unit that is not a service', 'etcd')
   if (SYSTEM_UNIT.test(name))
     return bad(text, 'is a service of the operating system, which etcd would replace', 'etcd')
   return good(name)
@@ -313,7 +313,7 @@ export const parseSan = (text: string): Parsed<string> => {
   const parsed = parseAddress(wildcard ? text.slice(2) : text)
   if (!parsed.ok) return bad(text, parsed.faults[0]?.rule ?? 'is not a name', SAN_EXAMPLE)
   const { address, kind } = parsed.value
-  if (wildcard && kind !== 'name') return bad(text, 'has a star in front of an address', SAN_EXAMPLE)
+  if (wildcard && kind !== 'name') return bad(text, 'has a wildcard before an IP address', SAN_EXAMPLE)
   if (address === '0.0.0.0' || address === '::')
     return bad(text, 'is not an address that a client can connect to', SAN_EXAMPLE)
   return good(wildcard ? `*.${address}` : address)
@@ -344,7 +344,7 @@ export const parseSubject = (text: string): Parsed<readonly (readonly [string, s
   }))
   const commonNames = pairs.filter(([key]) => key === 'CN').length
   if (commonNames !== 1) {
-    const rule = commonNames === 0 ? 'has no CN, by which etcd tells clients apart' : 'has more than one CN'
+    const rule = commonNames === 0 ? 'has no CN, which etcd uses to identify clients' : 'has more than one CN'
     faults.push({ value: text, rule, example: SUBJECT_EXAMPLE })
   }
   return faults.length === 0 ? good(pairs) : { ok: false, faults }
@@ -377,11 +377,7 @@ const DEFAULT_UNUSED_BYTES = 100 * MIB
 export const parseDefragThreshold = (text: string): Parsed<DefragThreshold> => {
   const [, percent, size, unit = ''] = /^(\d{1,3}) ?%(?: (\d{1,7}) ?([MG]iB))?$/.exec(text) ?? []
   return percent === undefined || Number(percent) > 100
-    ? bad(
-        text,
-        'is not a share of the file from 0% to 100%, with or without a size in MiB or GiB',
-        '40% 100MiB',
-      )
+    ? bad(text, 'is not a percentage from 0% to 100%, with or without a size in MiB or GiB', '40% 100MiB')
     : good({
         unusedShare: Number(percent) / 100,
         unusedBytes: size === undefined ? DEFAULT_UNUSED_BYTES : Number(size) * (UNITS[unit] ?? MIB),

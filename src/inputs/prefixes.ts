@@ -143,7 +143,7 @@ const contentLines = (text: string): readonly string[] =>
 
 /** The rule that a prefix written like a glob pattern breaks. */
 export const ENDS_WITH_STAR =
-  'ends with a star; a prefix needs none, and one that has it goes into a JSON list'
+  'ends with a star; remove the star, or use a JSON list if it is part of the keys'
 
 /**
  * Parses `restore-keys` to key prefixes as written (maybe none), other readings of ambiguous lines, and

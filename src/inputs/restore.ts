@@ -58,7 +58,7 @@ const readKeyPrefixes = (form: Form, { operation }: Asked, overwrite: boolean | 
   const { keys, unclear, hidden } = list
   if (keys.length === 0 && (operation === 'restore-keys' || overwrite === true)) {
     const rule =
-      'has no prefix; name the keys to bring back, or restore the whole cluster with operation restore, ' +
+      'has no prefix; list the keys to restore, or restore the whole cluster with operation restore, ' +
       'without restore-keys and restore-overwrite'
     form.fault('restore-keys', { value: '', rule, example: PREFIX_EXAMPLE })
   }
@@ -127,7 +127,7 @@ const readMaxSnapshotAge = (form: Form): number | undefined => {
 /** Reports what a backup with `endpoints` lacks, and what it is asked for that only hosts can do. */
 const checkBackupByEndpoints = (form: Form): void => {
   if (!form.isSet('snapshot-download')) {
-    const rule = 'is empty: with endpoints, the snapshot is kept only in that folder on this machine'
+    const rule = 'is empty: with endpoints, the snapshot is stored only in that directory on this machine'
     form.fault('snapshot-download', { value: '', rule, example: 'backups' })
   }
   if (form.text('snapshot-verify').trim() === 'restore') {

@@ -10,7 +10,7 @@ import { bad, type Parser } from './table.js'
 export const reportEmptySafetyFlags = (form: Form, asked: Asked | undefined): void => {
   const guards = [
     ['restore-keys', asked?.operation === 'restore', 'the whole cluster would be replaced'],
-    ['expect-plan', asked?.mode === 'do', 'any plan would be carried out'],
+    ['expect-plan', asked?.mode === 'do', 'any plan would be applied'],
     ['snapshot-encrypt-to', form.isSet('snapshot-download'), 'the copy would not be encrypted'],
   ] as const
   for (const [input, applies, otherwise] of guards) {

@@ -196,7 +196,7 @@ const startNoticing = ({ commandLine, readFile }: SourceOptions): Noticed => {
   const fileText: Noticed['fileText'] = (name, label, path) => {
     try {
       const text = readFile(path)
-      if (text.trim() === '') blanks.push({ name, warning: `${label} names a file that is empty: ${path}` })
+      if (text.trim() === '') blanks.push({ name, warning: `${label} refers to an empty file: ${path}` })
       if (name === 'hosts' && text !== '') hostsParts.push({ text, path })
       return text
     } catch (error) {
@@ -311,7 +311,10 @@ const textsOfCluster = (
     const paths = filesNamedBy(text).map(besideFile)
     if (isForPullRequest(env) && paths.some(leavesCheckout))
       problems.push(
-        problemWithoutValue(label, 'names a file outside the checkout, which a pull request may not'),
+        problemWithoutValue(
+          label,
+          'refers to a file outside the checkout, which is not allowed in a pull request',
+        ),
       )
     else if (WHOLE_FILES.has(name) && looksLikePath(text)) problems.push(pathWithoutAt(label, "'@FILE'"))
     else if (paths.length > 0) texts[name] = paths.map((path) => fileText(name, label, path)).join('\n')

@@ -11,7 +11,7 @@ const MAX_BYTES = 72
 /** Returns why etcd cannot be given a password, as a clause; undefined if it can. */
 const whyUnusablePassword = (password: string): string | undefined => {
   // etcdctl/ctlv3/command/user_command.go reads it with Scanf.
-  if (/\s/.test(password)) return 'has a blank, at which etcdctl would cut it off'
+  if (/\s/.test(password)) return 'contains whitespace, where etcdctl would truncate it'
   if (/\p{C}/u.test(password)) return 'has an invisible character'
   if (Buffer.byteLength(password) > MAX_BYTES) return `has more than ${MAX_BYTES} bytes, the limit of etcd`
   return undefined
@@ -69,7 +69,7 @@ export const checkUserPasswords = (
     if (why) reject(`in its line ${line} ${why}`)
     else if (name === ownName && ownPassword !== '' && password !== ownPassword)
       reject(
-        `in its line ${line} gives etcd-user another password than etcd-password, which would lock this action out; to change it, log in as a second user with root: true and login: password, which an earlier deploy has added`,
+        `in its line ${line} gives etcd-user a password that differs from etcd-password, which would lock this action out; to change it, log in as a second user with root: true and login: password, which an earlier deploy has added`,
       )
     else if (!user) unused.push(line)
   }

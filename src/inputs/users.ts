@@ -36,7 +36,11 @@ export const parseUsers = (text: string): Parsed<readonly DeclaredUser[]> => {
   }))
   if (tree === undefined || faults.length > 0) return { ok: false, faults }
   if (tree.kind !== 'mapping')
-    return bad('', 'is not a mapping of names to their rights; mind the blank after a colon', USERS_EXAMPLE)
+    return bad(
+      '',
+      'is not a mapping of user names to permissions; check for a space after each colon',
+      USERS_EXAMPLE,
+    )
   if (tree.entries.length > MAX_USERS)
     return bad('', `has ${tree.entries.length} users, and at most ${MAX_USERS} are allowed`, '')
   const reject: Reject = (value, rule, example = '') => void faults.push({ value, rule, example })
@@ -49,9 +53,9 @@ const userOfEntry = ({ key: name, value }: TreeEntry, rejectAny: Reject): Declar
   const reject = (rule: string, example = ''): void => rejectAny(name, rule, example)
   const entries = value.kind === 'mapping' ? value.entries : []
   if (!USER_NAME.test(name) || name !== name.trim())
-    reject('is not a name for a user: up to 64 visible characters without =, and no - or # first', 'app')
+    reject('is not a valid user name: up to 64 visible characters without =, and no - or # first', 'app')
   for (const { key } of entries.filter((entry) => !USER_KEYS.includes(entry.key))) {
-    if (key.startsWith('password')) reject('has a password, which belongs into user-passwords')
+    if (key.startsWith('password')) reject('has a password, which belongs in user-passwords')
     else reject(`has a key that is not one of ${USER_KEYS.join(', ')}${didYouMean(key, USER_KEYS)}`)
   }
   const wordAt = (key: string, omitted: string): string => {
@@ -76,7 +80,7 @@ const userOfEntry = ({ key: name, value }: TreeEntry, rejectAny: Reject): Declar
   if (isRoot && lists.length > 0)
     reject('has root: true, which allows everything; remove that or its prefixes')
   if (!isRoot && lists.length === 0 && name !== ROOT && root.ok)
-    reject('has no rights: it needs read, write, readwrite or root below it', USERS_EXAMPLE)
+    reject('has no permissions: it needs read, write, readwrite or root below it', USERS_EXAMPLE)
   if (grants.length > MAX_PREFIXES)
     reject(`has ${grants.length} prefixes, and at most ${MAX_PREFIXES} are allowed`)
   return { name, usesPassword, isRoot, grants }
@@ -123,7 +127,7 @@ const prefixesIn = (tree: Tree, reject: (rule: string, example?: string) => void
     (!text.startsWith('[') && keys.some((key) => /[^\s,;]\s\s?\//.test(key)))
   if (isUnclear) {
     const next = `make each an item of a list; if it is one, write it as '["PREFIX"]'`
-    return none(`a text that may be one prefix or several: ${next}`, AS_LIST)
+    return none(`a value that may be one prefix or several: ${next}`, AS_LIST)
   }
   const { prefixes } = settlePrefixes(keys, unclear, () => false)
   return prefixes.some((prefix) => /\p{C}/u.test(prefix) || Buffer.byteLength(prefix) > MAX_PREFIX_BYTES)
@@ -151,7 +155,8 @@ export const readUserInputs = (form: Form, asked: Asked | undefined): UserInputs
   }
   const own = declared?.find(({ name }) => name === form.text('etcd-user'))
   if (own && !(own.isRoot && own.usesPassword)) {
-    const rule = 'is etcd-user, as which this action logs in, so it must have root: true and login: password'
+    const rule =
+      'is the etcd-user that this action logs in as, so it must have root: true and login: password'
     form.fault('users', { value: own.name, rule, example: '' })
   }
   if (declared) checkUserPasswords(form, declared, { asked, switchesOn: authentication === true })

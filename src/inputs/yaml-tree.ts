@@ -100,7 +100,7 @@ const treeOfAlias = ({ source }: Alias, line: number, walk: Walk): Tree => {
   } else if (walk.size > MAX_EXPANDED) {
     walk.faults.push({
       line,
-      rule: 'has an alias with which the file stands for more than 16 MiB, the limit',
+      rule: 'has an alias that expands the file to more than 16 MiB, the limit',
     })
   }
   return anchor?.tree ?? { kind: 'text', line, text: '' }
@@ -116,7 +116,7 @@ const entriesOfMap = (map: YAMLMap, lineAbove: number, depth: number, walk: Walk
     const value = treeOfNode(pair.value as Node | null, line, depth + 1, walk)
     const earlier = key.kind === 'text' && !walk.isLenient ? entries.get(key.text) : undefined
     if (key.kind !== 'text') {
-      if (walk.size <= MAX_EXPANDED) walk.faults.push({ line, rule: 'has a key that is not a word' })
+      if (walk.size <= MAX_EXPANDED) walk.faults.push({ line, rule: 'has a key that is not a string' })
     } else if (key.text === '<<') merged.push(...(value.kind === 'list' ? value.items : [value]))
     else if (earlier) walk.faults.push({ line, rule: `repeats the key of line ${earlier.line}; keep one` })
     else entries.set(key.text, { key: key.text, line, value })
