@@ -10,6 +10,7 @@ const OF_CI = /\b(?:jobs?|workflows?|runners?|pipelines?)\b|\b(?:the|a) secret\b
 
 /** The files and constants that may have such words, with the reason. */
 const EXEMPT: Readonly<Record<string, string>> = {
+  'ci/rerun.ts': 'it is used only on GitHub',
   'init/': 'it writes workflows',
   'command-line/help.ts initHelp': 'init writes workflows',
   'command-line/words.ts INIT_FLAGS': 'init writes workflows',

@@ -1,5 +1,6 @@
 import { flushStreams, openCi } from './ci/open.js'
 import { detectSystem, isInCi, STATE } from './ci/port.js'
+import { rerunWarning } from './ci/rerun.js'
 import { isPlanOnly } from './cluster/operations.js'
 import type { CommandLine } from './command-line/words.js'
 import { Failure } from './failure.js'
@@ -42,6 +43,8 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
   for (const stream of [stdout, stderr]) stream.on('error', () => undefined)
   const job = await openJob(commandLine)
   const { system, place, source, startedAt, annotations, ci } = job
+  const rerun = system === 'github' && rerunWarning(process.env)
+  if (rerun) ci.warning(rerun)
   if (commandLine.all || isFleetWord(source.read('operation'))) return runFleetAndExit(job, commandLine)
   const { run, failure, signal } = await runOperation(withInputsOfLaterDeploy(job), commandLine)
   const outcome = outcomeOf({
