@@ -97,7 +97,7 @@ describe('commandLine', () => {
   it.each(LOGIN_SHELLS)('relays a password for sudo, and then the input, through %s', (shell) => {
     const command = { label: 'x', script: 'cat' }
     const line = commandLine(command, { sudo: 'password', mark: newOutputDelimiter(), kind: 'answer' })
-    const flags = [...(shell === 'busybox' ? ['sh'] : []), '-c', line.replace(/sudo -S .*? -- /, '')]
+    const flags = [...(shell === 'busybox' ? ['sh'] : []), '-c', line.replace(/sudo --stdin .*? -- /, '')]
     const options = { input: ' a\\b\n\nc\n\nd', env: { PATH: process.env['PATH'], SHLVL: '1' } }
     expect(spawnSync(shell, flags, options).stdout.toString()).toContain(' a\\b\nc\n\nd:0')
   })

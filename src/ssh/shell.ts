@@ -81,7 +81,7 @@ export const BOOT: Readonly<Record<FrameKind, string>> = {
 }
 
 /**
- * Runs its arguments, a call of `sudo -S`, with a relay in front of its stdin. The relay passes on the
+ * Runs its arguments, a call of sudo, with a relay in front of its stdin. The relay passes on the
  * password line. An empty line means that the command has started, and that the rest is its input.
  *
  * If the channel closes before that, the relay kills sudo, which must never read the end of its input at a
@@ -109,10 +109,11 @@ const PRINT_STARTED = 'printf %s=%s $1 $2 >&2; '
 /**
  * `-k` neither uses nor leaves cached credentials, so a wrong password fails at the first command and not in
  * the middle of a run. sudo prints `%%` as `%`, so an echo of the command line is not taken for the prompt.
+ * `--stdin` is spelled out, because the `env` of uutils 0.0.30 removes `-S` even from its command.
  */
 const sudoPrefix = (sudo: LineOptions['sudo'], { halves }: Mark): string => {
   if (sudo !== 'password') return sudo ? 'sudo -n -- ' : ''
-  return `sh -c '${START_SUDO_RELAY}' '${SUDO_RELAY}' sudo -S -k -p '${halves.join('%%')}' -- `
+  return `sh -c '${START_SUDO_RELAY}' '${SUDO_RELAY}' sudo --stdin -k -p '${halves.join('%%')}' -- `
 }
 
 /** Longest piece of encoded words, in characters. */
