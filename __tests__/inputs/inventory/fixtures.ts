@@ -25,9 +25,9 @@ export const LOGINS: Readonly<Record<string, readonly string[]>> = {
   ],
   'precedence.ini': [
     'of-etcd@10.0.0.1:2205',
+    'of-host@10.0.0.2:2206',
     'of-b@10.0.0.3:2200',
     'old@10.0.0.4:2204',
-    'of-host@10.0.0.2:2206',
     'of-deep@10.0.0.5:2205',
   ],
   'quoting.ini': [

@@ -28,7 +28,14 @@ export const parseIniInventory = (text: string): Inventory => {
     if (name !== undefined) {
       group = ensureGroup(inventory, name, line)
       addLine = kind === 'vars' ? addVariableLine : kind === 'children' ? addChildLine : addHostLine
-      if (kind !== 'vars') defined.add(group)
+      if (kind !== 'vars' && !defined.has(group)) {
+        defined.add(group)
+        // Ansible attaches a child only once it is defined, which determines the order of the hosts.
+        for (const { children } of group.parents) {
+          children.delete(group)
+          children.add(group)
+        }
+      }
     } else if (content.startsWith('[') && (content.endsWith(']') || !content.includes(']'))) {
       inventory.faults.push({ line, rule: 'is not [GROUP], [GROUP:vars] or [GROUP:children]' })
       addLine = undefined
