@@ -37,6 +37,21 @@ const request = (words: readonly string[], dialog = answering()) =>
   })
 
 describe('readInitRequest', () => {
+  const INVENTORY = '[etcd]\na ansible_host=192.0.2.5 ansible_user=ops ansible_become_pass=hunter2'
+
+  it.each([
+    ['a flag', ['--hosts=@~/inventory'], []],
+    ['a file at the prompt', [], ['@~/missing', '@~/inventory']],
+    ['a paste', [], [INVENTORY.replace('etcd', 'web'), INVENTORY]],
+  ])('takes only the members of an inventory from %s', async (_, flags, answers) => {
+    writeFileSync(join(home, 'inventory'), INVENTORY)
+    const dialog = answering([...answers, ...Array<string>(12).fill('')])
+    const result = await request(['--cluster=a', `--ssh-private-key=@${home}/key`, ...flags], dialog)
+    expect(result.given).toMatchObject({ hosts: '192.0.2.5 ssh=ops@192.0.2.5', 'ssh-user': 'ops' })
+    expect(dialog.shown.filter((line) => line.includes('ansible_become_pass'))).toHaveLength(1)
+    expect(JSON.stringify([result, dialog.shown])).not.toContain('hunter2')
+  })
+
   it('takes the login, the key and the way from ~/.ssh/config', async () => {
     mkdirSync(join(home, '.ssh'), { recursive: true })
     const lines = ['Host five', 'HostName 192.0.2.55', 'Port 2222', 'User ops', 'IdentityFile ~/key']

@@ -36,6 +36,7 @@ import { checkPrivateKey } from '../ssh/private-key.js'
 import type { InitRequest, InputTexts } from './decisions.js'
 import { askQuestion, type Dialog } from './dialog.js'
 import { firstUnused, isTaken } from './files.js'
+import { hostsOfAnswer } from './hosts-answer.js'
 import {
   checkNewName,
   clusterNamesIn,
@@ -100,13 +101,7 @@ export const readInitRequest = async (
   if (dialog.prompt === undefined) requireFlags(flagged, env)
   const place = await askCluster(commandLine, { name, config }, around)
   const { inherited } = place
-  const hosts = await askQuestion(dialog, {
-    text: 'Addresses of the hosts, with commas',
-    kind: 'list',
-    given: flagged.hosts,
-    suggested: '',
-    check: checkHostsAnswer,
-  })
+  const hosts = await askHosts(flagged.hosts, { ...inherited, ...flagged }, around)
   const routeWith = (more: InputTexts) =>
     around.findRoute?.(inputReaderFor({ ...inherited, ...flagged, hosts, ...more }))
   const usual = (await routeWith({}))?.stops.at(-1)
@@ -151,6 +146,20 @@ export const readInitRequest = async (
     ...jobs,
     ...(await askPaths(commandLine, { ...place, ...jobs, address: first?.address ?? '' }, around)),
   }
+}
+
+const askHosts = async (given: string | undefined, inputs: InputTexts, around: Surroundings) => {
+  const convert = (answer: string) => hostsOfAnswer(answer, inputs, (path) => absolutePath(path, around))
+  const answer = await askQuestion(around.dialog, {
+    text: 'Addresses of the hosts, with commas, or @INVENTORY',
+    kind: 'list',
+    given,
+    suggested: '',
+    check: (typed) => checkHostsAnswer(convert(typed).text),
+  })
+  const { text, warnings } = convert(answer)
+  for (const warning of warnings) around.dialog.print(`warning: ${warning}`)
+  return text
 }
 
 /** Adds to the given inputs those of `defaults` that say how to log in. Host keys of both count. */
