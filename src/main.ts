@@ -1,5 +1,5 @@
 import { flushStreams, openCi } from './ci/open.js'
-import { detectSystem, isInCi, STATE } from './ci/port.js'
+import { detectSystem, isInCi, isStartedAtTerminal, STATE } from './ci/port.js'
 import { rerunWarning } from './ci/rerun.js'
 import { isPlanOnly } from './cluster/operations.js'
 import type { CommandLine } from './command-line/words.js'
@@ -13,6 +13,7 @@ import { detectPlace } from './place.js'
 import { planKind } from './plan/plan-kind.js'
 import { layOutError } from './report/error-layout.js'
 import { renderReportJson } from './report/json.js'
+import { memberStateLines } from './report/member-states.js'
 import type { Outcome } from './report/outcome.js'
 import { makeSecretRegistry, maskableLines, redactAll } from './report/redact.js'
 import { abortedRunFailure, isCancelled, watchSignals } from './run/cancel.js'
@@ -162,7 +163,16 @@ const openJob = async (commandLine: CommandLine) => {
 const runOperation = async (job: Job, { yes }: CommandLine) => {
   const { system, place, startedAt, ci, keepSecret, source } = job
   let run: Run | undefined
+  const isAtTerminal = isStartedAtTerminal(process.env)
+  const printMemberStates = (): void => {
+    // In CI, the summary page lists them.
+    if (!isAtTerminal || run === undefined) return
+    const names = run.inputs.desired.members.map(({ name }) => name)
+    for (const line of memberStateLines(names, run.progress)) ci.info(line)
+  }
   const cancellation = watchSignals(process, {
+    isAtTerminal,
+    beforeExit: printMemberStates,
     say: (line) => ci.info(line),
     doing: () => (run ? run.live.doing() || `the work ${run.progress.at}` : ''),
   })
@@ -186,6 +196,7 @@ const runOperation = async (job: Job, { yes }: CommandLine) => {
   } catch (error) {
     failure = signal.aborted ? abortedRunFailure(signal, error, run?.progress) : error
     if (!isExpectedError(error) && error instanceof Error) ci.info(error.stack ?? '')
+    if (signal.aborted) printMemberStates()
   }
   return { run, failure, signal }
 }

@@ -3,7 +3,7 @@ import { clearStaged } from '../host/roll.js'
 import { removeTemporary } from '../host/temporary.js'
 import type { Stage, StageItems, StageKind, StageOf } from '../plan/stage.js'
 import { type Chapter, chaptersOf, type StageKindOf, STAGES, touchedBy } from '../plan/stages/planners.js'
-import { waitAtMost } from '../time/abort.js'
+import { mustHurry, waitAtMost } from '../time/abort.js'
 import {
   type ApplyContext,
   awaitAllThenThrowFirst,
@@ -46,7 +46,7 @@ export const clearStagedOnFailure = async <T>(
     return await work()
   } catch (error) {
     const clearing = Promise.allSettled(cleanupSites.map((site) => clearStaged(site)))
-    await (signal.aborted ? waitAtMost(clearing, CLEANUP_AFTER_CANCEL_MS) : clearing)
+    await (mustHurry(signal) ? waitAtMost(clearing, CLEANUP_AFTER_CANCEL_MS) : clearing)
     throw error
   }
 }

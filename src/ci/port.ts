@@ -1,3 +1,4 @@
+import { isatty } from 'node:tty'
 import type { Toned } from '../text.js'
 
 /**
@@ -80,3 +81,10 @@ export const detectSystem = (env: NodeJS.ProcessEnv): System => {
 /** Checks whether a CI system runs the command, also an unknown one. Jenkins does not set `CI`. */
 export const isInCi = (env: NodeJS.ProcessEnv): boolean =>
   detectSystem(env) !== 'command-line' || Boolean(env['CI'] || env['JENKINS_URL'] || env['BUILD_URL'])
+
+/** `--all` sets this internal variable for the runs that it starts, which have no terminal of their own. */
+export const AT_TERMINAL = '_ETCD_DEPLOY_AT_TERMINAL'
+
+/** Checks whether a person started the CLI from a terminal, even if some of its streams are redirected. */
+export const isStartedAtTerminal = (env: NodeJS.ProcessEnv): boolean =>
+  !isInCi(env) && (env[AT_TERMINAL] === 'true' || [0, 1, 2].some(isatty))

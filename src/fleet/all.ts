@@ -9,6 +9,7 @@ import {
   type OperationWord,
   OPERATIONS,
 } from '../cluster/operations.js'
+import { AT_TERMINAL, isStartedAtTerminal } from '../ci/port.js'
 import { NEVER_FOR_ALL } from '../command-line/words.js'
 import { Failure } from '../failure.js'
 import type { DescribedCluster } from '../inputs/clusters-file.js'
@@ -186,6 +187,7 @@ const handOverInputs = ({ commandLine, source, env: ours }: AllJob) => {
   const { GITHUB_ACTIONS, GITLAB_CI, DRONE, ...others } = ours
   const env: NodeJS.ProcessEnv = { ...others, NO_COLOR: '1', [PLANS_FOR]: source.read('operation') }
   if (GITHUB_ACTIONS || GITLAB_CI || DRONE) env['CI'] = 'true'
+  if (isStartedAtTerminal(ours)) env[AT_TERMINAL] = 'true'
   const flags = [...commandLine.flags].flatMap(([name, values]) => {
     if (name === 'operation' || name === 'config') return []
     if (!values.some(namesStream)) return values.map((value) => `--${name}=${value}`)

@@ -1,5 +1,6 @@
 import { setMaxListeners } from 'node:events'
 import { Failure } from '../failure.js'
+import type { PatientReason } from '../time/abort.js'
 import type { Progress } from './run.js'
 
 /**
@@ -11,6 +12,9 @@ export const WIND_UP_MS = 6000
 
 /** The same limit for a run that aborts itself. It leaves time to revert the current member. */
 const WIND_UP_UNHURRIED_MS = 60_000
+
+const REMINDER_MS = 15_000
+const PRESS_AGAIN = 'Press Ctrl-C again to exit now.'
 
 /** The shell's exit status for SIGINT: 128 + 2. */
 const EXIT_AT_ONCE = 130
@@ -25,6 +29,10 @@ export class Cancelled extends Failure {
   }
 }
 const NEXT = 'run it again: it inspects the hosts first and continues from there'
+
+class CancelledAtTerminal extends Cancelled implements PatientReason {
+  readonly isPatient = true
+}
 
 /** The part of `process` that signal handling needs. */
 export interface SignalSource {
@@ -50,15 +58,20 @@ export interface WatchOptions {
   /** Returns the work in progress as one clause; empty if unknown. */
   readonly doing: () => string
   readonly windUpMs?: number
+  /** True if SIGINT is a person's Ctrl-C, and not the start of a runner's countdown. */
+  readonly isAtTerminal?: boolean
+  /** Called before a second signal ends the process. */
+  readonly beforeExit?: () => void
 }
 
 /**
  * Turns the first SIGINT or SIGTERM, or a call of `abort`, into an abort. Rejects `overdue` if the run
- * outlasts `windUpMs` (`WIND_UP_UNHURRIED_MS` after `abort`). A second signal exits with status 130.
+ * outlasts `windUpMs` (`WIND_UP_UNHURRIED_MS` after `abort`); Ctrl-C at a terminal has no deadline. A second
+ * signal exits with status 130.
  */
 export const watchSignals = (
   source: SignalSource,
-  { say, doing, windUpMs = WIND_UP_MS }: WatchOptions,
+  { say, doing, windUpMs = WIND_UP_MS, isAtTerminal, beforeExit }: WatchOptions,
 ): Cancellation => {
   const controller = new AbortController()
   setMaxListeners(MAX_LISTENERS, controller.signal)
@@ -75,15 +88,21 @@ export const watchSignals = (
         `${name}: stopping now. Host locks are released with the connections, at most a minute after the network is lost; a member whose ` +
           `change was not confirmed is rolled back by its own host, which also finishes or undoes a move of data. Then ${NEXT}.`,
       )
+      beforeExit?.()
       source.exit(EXIT_AT_ONCE)
       return
     }
     signalled = true
+    clearTimeout(timer)
+    if (isAtTerminal && name === 'SIGINT') {
+      say(`${name}: cancelling. Waiting for work in progress to finish or roll back. ${PRESS_AGAIN}`)
+      timer = setInterval(() => say(`Still stopping (${doing() || 'cleanup'}). ${PRESS_AGAIN}`), REMINDER_MS)
+      return controller.abort(new CancelledAtTerminal(`by ${name}`))
+    }
     say(
       `${name}: cancelling. Work in progress on a host has a few seconds to finish, nothing new is started, and locks and connections ` +
         'are released. A second signal stops it now.',
     )
-    clearTimeout(timer)
     timer = setTimeout(() => rejectOverdue(shutdownTimeoutFailure(windUpMs, doing())), windUpMs)
     controller.abort(new Cancelled(`by ${name}`))
   }

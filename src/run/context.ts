@@ -20,7 +20,7 @@ import { turnLine } from '../report/turn.js'
 import { encryptStream } from '../runner/files.js'
 import { runHook } from '../runner/shell.js'
 import { count } from '../text.js'
-import { waitAtMost } from '../time/abort.js'
+import { mustHurry, waitAtMost } from '../time/abort.js'
 import { formatDuration, formatTimeOfDay } from '../time/format.js'
 import { beginCanary } from './canary.js'
 import { clientTls } from './client-tls.js'
@@ -260,7 +260,7 @@ const stopCanary = async (
 ): Promise<void> => {
   if (!canary) return void turns()
   const stopping = canary.stop()
-  await (run.signal.aborted ? waitAtMost(stopping, CANARY_STOP_MS) : stopping)
+  await (mustHurry(run.signal) ? waitAtMost(stopping, CANARY_STOP_MS) : stopping)
   const { longestMs, failed } = canary.gap()
   const limitMs = run.inputs.desired.roll.maxWriteGapMs
   const before = run.progress.writeGap
@@ -276,12 +276,15 @@ const stopCanary = async (
 }
 
 /** Returns the engine's timeouts and limits from the inputs. */
-const rollPolicy = ({ inputs: { desired } }: Run): RollPolicy => ({
+export const rollPolicy = ({ inputs: { desired }, signal }: Run): RollPolicy => ({
   timeoutMs: desired.health.timeoutMs,
   soakMs: desired.roll.soakMs,
   maxWriteGapMs: desired.roll.maxWriteGapMs,
   pollMs: POLL_MS,
-  cancelGraceMs: CANCEL_GRACE_MS,
+  // The kind of cancel is known only once it arrives.
+  get cancelGraceMs() {
+    return mustHurry(signal) ? CANCEL_GRACE_MS : Math.max(CANCEL_GRACE_MS, desired.health.timeoutMs)
+  },
   allowDowntime: desired.roll.allowDowntime,
   hasAfterHook: desired.roll.afterMember !== '',
 })

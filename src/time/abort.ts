@@ -25,6 +25,15 @@ export const untilAborted = <T>(work: Promise<T>, signal?: AbortSignal): Promise
     work.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort))
   })
 
+/** The reason of an abort after which no runner kills the process, so that cleanup can take its time. */
+export interface PatientReason {
+  readonly isPatient: true
+}
+
+/** Checks whether `signal` was aborted with a deadline for the cleanup. */
+export const mustHurry = ({ aborted, reason }: AbortSignal): boolean =>
+  aborted && (reason as Partial<PatientReason> | undefined)?.isPatient !== true
+
 /** Waits for `work` for at most `ms`. Rejects if `work` does, but not on a timeout. */
 export const waitAtMost = async (work: Promise<unknown>, ms: number): Promise<void> => {
   let timer: NodeJS.Timeout | undefined

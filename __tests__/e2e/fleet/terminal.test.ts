@@ -106,6 +106,19 @@ test('holds no lock while it asks, and does nothing but what it has shown', asyn
   expect(await lab.on(1, 'systemctl cat etcd')).toContain('--snapshot-count=20003')
 })
 
+test("finishes the member after Ctrl-C, past a runner's deadline, and prints its state", async () => {
+  const before = await startedAt()
+  const afterRestart = async (): Promise<string> => {
+    await expect.poll(startedAt, { timeout: 120_000 }).not.toBe(before)
+    return '\x03'
+  }
+  const change = 'deploy --yes --allow-downtime --soak 15s --etcd-args=--snapshot-count=20004'
+  const { code, log } = await command(change, [['plan digest', afterRestart]])
+  expect(code, log).toBe(1)
+  expect(log).toMatch(/Last known state of each member:\n {2}\S+: healthy, etcd /)
+  expect(await lab.on(1, 'systemctl cat etcd')).toContain('--snapshot-count=20004')
+})
+
 test('asks before a backup only if it deletes more than usual, and brings back one key', async () => {
   await ctl('put /a before')
   await passes('backup --snapshot-keep 9', [])

@@ -18,7 +18,7 @@ import type { Site } from '../../host/site.js'
 import { hostOf } from '../../plan/bootstrap/evidence.js'
 import { ownPlaces } from '../../plan/other-etcds/other-etcds.js'
 import { type Item, membersIn } from '../../plan/stage.js'
-import { waitAtMost } from '../../time/abort.js'
+import { mustHurry, waitAtMost } from '../../time/abort.js'
 import { formatDuration } from '../../time/format.js'
 import { pollEach, pollUntil } from '../../time/poll.js'
 import { type ApplyContext, type HostContext, itemsWithHosts, withState } from '../context.js'
@@ -171,7 +171,10 @@ export const cancelDowngrade = async (
     if (isQuorum && statuses.every(({ downgradeTo }) => downgradeTo === undefined)) return undefined
     return answers.flatMap((answer) => (answer.ok ? [] : [answer.reason]))[0] ?? 'it is still enabled'
   }
-  const patience = { timeoutMs: signal.aborted ? AFTER_CANCEL_MS : health.timeoutMs, everyMs: LOOK_EVERY_MS }
+  const patience = {
+    timeoutMs: mustHurry(signal) ? AFTER_CANCEL_MS : health.timeoutMs,
+    everyMs: LOOK_EVERY_MS,
+  }
   const why = await pollUntil(
     () => cancel().catch(errorClause),
     (reason) => reason === undefined,
@@ -274,7 +277,7 @@ export const removeDowngradeNotes = async (
   on: readonly Pick<SavingMember, 'site'>[],
 ): Promise<void> => {
   const done = Promise.all(on.map(({ site }) => removeDowngradeNote(site)))
-  await (signal.aborted ? waitAtMost(done, NOTES_AFTER_CANCEL_MS) : done)
+  await (mustHurry(signal) ? waitAtMost(done, NOTES_AFTER_CANCEL_MS) : done)
 }
 
 /**
