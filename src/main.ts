@@ -24,6 +24,7 @@ import { newRun, outcomeOf, type Run } from './run/run.js'
 import { PARTIAL } from './runner/archive.js'
 import type { Keyring } from './ssh/keyring.js'
 import { performDescribed } from './terminal/described-run.js'
+import { readWithFoundKeys } from './terminal/found-inputs.js'
 import { commandBuilder } from './terminal/next-command.js'
 import { askYesOrNo, promptOfProcess } from './terminal/question.js'
 import { visible } from './text.js'
@@ -63,14 +64,14 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
   const invocation = { flags: commandLine.flags, source, env: process.env, redact }
   // Without a run, the arguments were not validated, and one of them may be a misplaced secret.
   const commandFor = system === 'command-line' && run ? commandBuilder(invocation) : undefined
-  await publishOutcome(ci, redacted, {
+  const outputs = await publishOutcome(ci, redacted, {
     folder: place.resultsDir,
     withSummary: wantsSummary(source.read),
     errorText: failure === undefined ? undefined : layOutError(failure, redact, commandFor),
     commandFor,
   })
   annotations.end()
-  if (commandLine.json) stdout.write(visible(renderReportJson(redacted)))
+  if (commandLine.json) stdout.write(visible(renderReportJson(redacted, outputs)))
   if ((run === undefined || run.progress.hasInvalidInput) && system !== 'github' && !commandLine.exitCode)
     process.exitCode = BAD_INPUT
   if (commandLine.exitCode && outcome.failure === undefined && plansChange(outcome))
@@ -179,15 +180,18 @@ const runOperation = async (job: Job, { yes }: CommandLine) => {
   const { signal, abort } = cancellation
   const start = (inputs: Inputs, log = ci): Run =>
     (run = newRun({ ci: log, inputs, place, startedAt, signal, abort, keepSecret }))
-  const perform = (): Promise<void> => {
+  const perform = async (): Promise<void> => {
     const clusterName = source.cluster?.name
-    if (clusterName === undefined || isInCi(process.env)) {
+    if (isInCi(process.env)) {
       const inputs = readJobInputs(job)
       return performOperation(start(inputs), inputs.desired)
     }
     const parse = (found: Job['source'], keyring?: Keyring) =>
       readJobInputs({ ...job, source: found }, keyring)
-    return performDescribed({ ...job, clusterName, isApproved: yes, signal, start, parse })
+    if (clusterName !== undefined)
+      return performDescribed({ ...job, clusterName, isApproved: yes, signal, start, parse })
+    const { inputs, log } = await readWithFoundKeys({ ...job, signal, parse })
+    return performOperation(start(inputs, log), inputs.desired)
   }
   let failure: unknown
   try {
@@ -212,8 +216,8 @@ const readJobInputs = ({ system, source, startedAt, ci, onlyPlans }: Job, keyrin
     secrets: system === 'github' ? BY_WORKFLOW : BY_VARIABLE,
   })
   const knownHosts = source.from['ssh-known-hosts']
-  if (knownHosts && !keyring && source.read('hosts') !== '')
-    ci.info(`Host keys are checked against ${knownHosts}.`)
+  if (knownHosts && !(keyring && source.cluster) && source.read('hosts') !== '')
+    (ci.aside ?? ci.info)(`Host keys are checked against ${knownHosts}.`)
   for (const warning of inputs.warnings) ci.warning(warning)
   return onlyPlans ? { ...inputs, desired: { ...inputs.desired, mode: 'plan' } } : inputs
 }

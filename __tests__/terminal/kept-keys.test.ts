@@ -122,6 +122,16 @@ describe("the CA's key", () => {
     ).toBe(isRead)
   })
 
+  it('is reported by plan if deploy would not find it', async () => {
+    const plan = { flags: { operation: 'plan' } }
+    expect((await afterInit().find({ hosts }, plan)).caKeyLack).toBeUndefined()
+    const { find } = homeWith({})
+    expect((await find({ hosts }, plan)).caKeyLack).toContain('192.0.2.1/ca-key.pem')
+    expect(
+      (await find({ hosts }, { flags: { ...plan.flags, 'ca-sign-command': 'sign' } })).caKeyLack,
+    ).toBeUndefined()
+  })
+
   it('is not taken for another CA', async () => {
     const { source, caKeyLack } = await afterInit({ new: other.certificatePem }).find(
       { hosts, 'ca-cert': '@../new' },

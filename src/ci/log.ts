@@ -24,7 +24,7 @@ export const throttleLines = (
 export interface PlainLog {
   /** Prints a text and adds a line end. */
   readonly print: (text: string) => void
-  /** Prints warnings and errors; default `print`. */
+  /** Prints warnings, errors and progress; default `print`. */
   readonly printError?: (text: string) => void
   /** Wrap the text of `print` and of `printError`; default none. */
   readonly wrap?: Wrapper
@@ -64,6 +64,7 @@ export const plainLog = ({
 }: PlainLog): ErrorLog => {
   const sanitize = (line: string): string => inert(redact(line))
   const info = (line: string): void => print(style.line(wrap(sanitize(line))))
+  const aside = (line: string): void => printError(wrapError(sanitize(line)))
   return {
     group: (title, work) => {
       print(style.title(wrap(sanitize(`== ${title}`))))
@@ -74,7 +75,8 @@ export const plainLog = ({
       print(
         pieces.map(({ text, tone }) => ((tone && style.tones?.[tone]) ?? unstyled)(sanitize(text))).join(''),
       ),
-    progress: throttleLines(info),
+    aside,
+    progress: throttleLines(aside),
     debugging,
     debug: (line) => {
       if (debugging) info(`debug: ${line}`)

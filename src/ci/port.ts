@@ -24,6 +24,8 @@ export interface Log {
   readonly showHeading?: () => void
   /** Prints one line. */
   info(line: string): void
+  /** Prints a line that is not part of the result to standard error. Absent in GitHub's log. */
+  readonly aside?: (line: string) => void
   /** Prints one line from its pieces, in their colours. Absent in a log that never has colours. */
   readonly toned?: (pieces: readonly Toned[]) => void
   /**

@@ -252,6 +252,8 @@ export interface Inputs {
   readonly missingCa?: string
   /** The problem to report if the hosts show that this deploy needs `ca-key`; absent if it can sign. */
   readonly missingKey?: string
+  /** The same for a plan outside CI, which only warns because the deploy may run elsewhere. */
+  readonly missingKeyWarning?: string
   /** Where each input that is set was set. Absent if all are the run's own inputs or flags. */
   readonly origins?: Readonly<Partial<Record<string, string>>>
   /** The cluster's name in etcd-clusters.yml, if it came from there. */

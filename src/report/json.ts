@@ -192,6 +192,8 @@ export interface ReportDocument {
   readonly timings: Outcome['timings']
   /** The facts from which the plan was made, for `etcd-deploy replay`. */
   readonly recorded: RunResults['recorded'] | null
+  /** The action's outputs by name, as the strings that a workflow gets. Only `--json` prints them. */
+  readonly outputs?: { readonly [name: string]: string }
 }
 
 interface VerdictDocument extends ReportedState, Omit<RulesVerdict, 'problems' | 'findings' | 'rules'> {
@@ -239,8 +241,8 @@ export const reportDocument = (outcome: Outcome): ReportDocument => ({
 })
 
 /** Renders the whole outcome as indented JSON. */
-export const renderReportJson = (outcome: Outcome): string =>
-  `${JSON.stringify(reportDocument(outcome), undefined, 2)}\n`
+export const renderReportJson = (outcome: Outcome, outputs?: ReportDocument['outputs']): string =>
+  `${JSON.stringify({ ...reportDocument(outcome), outputs }, undefined, 2)}\n`
 
 /** The result of making the plan of a report again. */
 export interface Replayed {

@@ -214,7 +214,9 @@ const lookUntilSettled = async (look: () => Promise<Look>): Promise<Look> => {
     last.observed,
     (seen) => planRun(last.run.inputs.desired, seen, { now }).plan.kind === 'blocked',
     async () => {
-      ci.info('the change of an earlier run is unconfirmed, and the obstacle may be temporary: checking again')
+      ci.info(
+        'the change of an earlier run is unconfirmed, and the obstacle may be temporary: checking again',
+      )
       await pause(LOOK_AGAIN_MS, signal)
       last = await look()
       return last.observed
@@ -281,6 +283,9 @@ const showPlanOfLook = async ({ run, sites, observed }: Look): Promise<Decision>
   requireCaInputs(run, observed)
   const decided = await run.part('Plan', () => decideAndLogClients(run, sites, observed))
   requireCaInputs(run, observed, allStages(decided.plan))
+  const { missingKeyWarning } = run.inputs
+  if (missingKeyWarning && needsSigner(run.inputs, observed.hosts, allStages(decided.plan)))
+    run.ci.warning(missingKeyWarning)
   mustBeWithoutAlarms(observed, decided.plan)
   if (membersIn(decided.plan.stages, ...UNBLOCKS_DEFRAG).length > 0)
     for (const warning of alarmsAfterRepair(observed.cluster)) run.ci.warning(warning)
@@ -363,12 +368,9 @@ const requireCaInputs = (
   { hosts }: Observed,
   stages: readonly Stage[] = [],
 ): void => {
-  const isTheirs = !inputs.desired.ownLayout && hosts.some(({ adopted, runBy }) => adopted ?? runBy)
   const problems = [
     runsWithoutCa(hosts) ? undefined : inputs.missingCa,
-    isTheirs && certifiedIn(stages).length === 0 && !triesCertificates({ inputs }, stages)
-      ? undefined
-      : inputs.missingKey,
+    needsSigner(inputs, hosts, stages) ? inputs.missingKey : undefined,
   ].flatMap((problem) => (problem === undefined ? [] : `- ${problem}`))
   if (problems.length === 0) return
   if (!progress.changed) progress.hasInvalidInput = true
@@ -376,6 +378,11 @@ const requireCaInputs = (
   throw new Failure({
     what: [`${count(problems.length, 'invalid input')}; ${state}:`, ...problems].join('\n'),
   })
+}
+
+const needsSigner = (inputs: Run['inputs'], hosts: Observed['hosts'], stages: readonly Stage[]): boolean => {
+  const isTheirs = !inputs.desired.ownLayout && hosts.some(({ adopted, runBy }) => adopted ?? runBy)
+  return !isTheirs || certifiedIn(stages).length > 0 || triesCertificates({ inputs }, stages)
 }
 
 /**

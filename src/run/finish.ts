@@ -27,13 +27,13 @@ export interface Results {
 /**
  * Publishes the outcome as reports, outputs, summary page and last log line, and fails the job if the run
  * failed. A failed write is only a warning. `outcome` must be redacted already: redacting the rendered
- * documents would damage their keys and markup if a secret is a common word.
+ * documents would damage their keys and markup if a secret is a common word. Returns the outputs.
  */
 export const publishOutcome = async (
   ci: Ci,
   outcome: Outcome,
   { folder, withSummary, errorText, commandFor }: Results,
-): Promise<void> => {
+): Promise<Readonly<Record<string, string>>> => {
   const reportPath = await writeOrWarn(ci, 'the JSON report', async () => {
     if (folder === undefined) return undefined
     await mkdir(folder, { recursive: true })
@@ -52,8 +52,9 @@ export const publishOutcome = async (
     if (ci.toned) ci.toned(pieces)
     else ci.info(pieces.map(({ text }) => text).join(''))
   }
-  if (errorText !== undefined) return ci.fail(errorText)
-  for (const line of [...followUpLines(outcome, commandFor), finalSentence(outcome)]) ci.info(line)
+  if (errorText !== undefined) ci.fail(errorText)
+  else for (const line of [...followUpLines(outcome, commandFor), finalSentence(outcome)]) ci.info(line)
+  return outputs
 }
 
 /** Returns the result of `write`, or warns and returns undefined if it throws. */

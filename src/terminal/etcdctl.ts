@@ -45,7 +45,7 @@ export const etcdctlCommand = async (commandLine: CommandLine): Promise<void> =>
   })
   const { signal } = controller
   // Routine lines would stay between etcdctl's own.
-  const ci = { ...log, info: log.debug, progress: () => undefined }
+  const ci = { ...log, info: log.debug, aside: log.debug, progress: () => undefined }
   const work = connectAndRun(commandLine, {
     ci,
     signal,
@@ -85,10 +85,9 @@ const connectAndRun = async (
     if (known.file && !known.cluster) throw inputFailure(known.problems)
     return readInputs(known.read, env, startedAt, { ...known, keyring, secrets: BY_VARIABLE })
   }
-  const { inputs, log } =
-    source.cluster && !isInCi(env)
-      ? await readWithFoundKeys({ ...around, source, parse })
-      : { inputs: parse(source, undefined), log: ci }
+  const { inputs, log } = !isInCi(env)
+    ? await readWithFoundKeys({ ...around, source, parse })
+    : { inputs: parse(source, undefined), log: ci }
   for (const warning of inputs.warnings) ci.warning(warning)
   const run = newRun({ ...around, ci: log, inputs, place: detectPlace('command-line', env), startedAt })
   return runUsersEtcdctl(run, call, process)

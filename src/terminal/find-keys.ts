@@ -83,7 +83,7 @@ export const findKeys = async (source: Source, around: Omit<KeyFinder, 'passphra
     warnings,
   }
   const keyring = await findLogins(search)
-  const caKeyLack = findCertificates(search, signsCertificates(source))
+  const caKeyLack = findCertificates(search, source)
   const read: ReadInput = (name) => search.texts[name]?.trim() ?? source.read(name)
   secretTexts(read).forEach(around.keepSecret)
   return {
@@ -101,9 +101,9 @@ export const findKeys = async (source: Source, around: Omit<KeyFinder, 'passphra
 
 /**
  * Finds the CA, the client's pair and the passwords. The CA's key is read only if the operation signs. Returns
- * where that key was looked for, if in vain.
+ * where that key was looked for, if in vain. `plan` checks only whether its file exists.
  */
-const findCertificates = (search: Search, signs: boolean): string | undefined => {
+const findCertificates = (search: Search, source: Source): string | undefined => {
   const { said, isSaid, notes, texts, env } = search
   const taken: string[] = []
   const take = (input: KeptInput, file: KeptFile | undefined): void => {
@@ -120,7 +120,8 @@ const findCertificates = (search: Search, signs: boolean): string | undefined =>
     const paths = authorities.map(({ path }) => withTilde(path, env)).join(', ')
     search.warnings.push(`init has left several CAs for these hosts, so none is used: ${paths}; set ca-cert`)
   }
-  const wantsCaKey = signs && !isSaid('ca-key') && said('ca-sign-command') === ''
+  const lacksSigner = !isSaid('ca-key') && said('ca-sign-command') === ''
+  const wantsCaKey = lacksSigner && signsCertificates(source)
   if (wantsCaKey && known('ca-cert') !== '')
     take(
       'ca-key',
@@ -154,9 +155,11 @@ const findCertificates = (search: Search, signs: boolean): string | undefined =>
     'user-passwords',
   ] as const)
     if (!isSaid(input)) search.from[input] ??= `looked for in ${lookedIn(input)}`
-  return wantsCaKey && texts['ca-key'] === undefined
-    ? `the key of ca-cert is not in ${lookedIn('ca-key')}`
-    : undefined
+  const isKeyMissing =
+    source.read('operation') === 'plan'
+      ? lacksSigner && !pathsOfKept(notes, 'ca-key').some(isPlainFile)
+      : wantsCaKey && texts['ca-key'] === undefined
+  return isKeyMissing ? `the key of ca-cert is not in ${lookedIn('ca-key')}` : undefined
 }
 
 /** Checks whether an operation may issue certificates. A plan never does. */

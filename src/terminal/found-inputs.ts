@@ -1,9 +1,10 @@
-/** The inputs of a cluster of etcd-clusters.yml outside CI, completed with the keys of this machine. */
+/** The inputs of a run outside CI, completed with the keys of this machine. */
 import type { Ci } from '../ci/port.js'
 import type { Inputs } from '../inputs/read.js'
 import type { Source } from '../inputs/source.js'
 import type { Keyring } from '../ssh/keyring.js'
 import { untilAborted } from '../time/abort.js'
+import { findDefaultKeys } from './default-keys.js'
 import { findKeys } from './find-keys.js'
 import { type Prompt, promptOfProcess } from './question.js'
 
@@ -22,10 +23,15 @@ export interface KeyReading {
  */
 export const readWithFoundKeys = async ({ ci, source, signal, keepSecret, parse }: KeyReading) => {
   const { log, promptForKey } = promptingAmidWork(ci, promptOfProcess())
-  const finding = findKeys(source, { env: process.env, prompt: promptForKey, keepSecret })
+  const find = source.cluster ? findKeys : findDefaultKeys
+  const finding = find(source, { env: process.env, prompt: promptForKey, keepSecret })
   const { line, caKeyLack, ...found } = await untilAborted(finding, signal)
-  if (line !== '') ci.info(line)
+  if (line !== '') (ci.aside ?? ci.info)(line)
   const inputs = parse(found.source, found.keyring)
+  if (caKeyLack && source.read('operation') === 'plan') {
+    const missingKeyWarning = `deploy will fail on this machine without ca-key or ca-sign-command: ${caKeyLack}`
+    return { log, inputs: { ...inputs, missingKeyWarning } }
+  }
   const missingKey = inputs.missingKey && caKeyLack && `${inputs.missingKey}; ${caKeyLack}`
   return { log, inputs: missingKey ? { ...inputs, missingKey } : inputs }
 }
@@ -36,11 +42,11 @@ export const readWithFoundKeys = async ({ ci, source, signal, keepSecret, parse 
  */
 const promptingAmidWork = (ci: Ci, prompt: Prompt | undefined) => {
   let isAsking = false
-  const log: Ci = { ...ci, progress: (line) => void (isAsking || ci.progress(line)) }
+  const log: Ci = { ...ci, progress: (line, ms) => void (isAsking || ci.progress(line, ms)) }
   if (prompt === undefined) return { log, promptForKey: undefined }
   const promptForKey: Prompt = (question, kind) => {
     isAsking = true
-    ci.progress('')
+    ci.progress('', 0)
     return new Promise((resolve) => {
       prompt(question, kind)
         // A terminal that reads a line sends no signal by itself. The cancel ends the wait for this answer.

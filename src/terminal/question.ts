@@ -1,6 +1,9 @@
 /** Questions to the person at the terminal. */
+import { openSync } from 'node:fs'
+import { WriteStream } from 'node:tty'
 import { isInCi } from '../ci/port.js'
 import { type Dialog, terminalPrompt } from '../init/dialog.js'
+import { pause } from '../time/abort.js'
 import { wrapperFor } from '../wrap.js'
 
 /** Asks one question and returns the answer. Rejects with a Failure at Ctrl-C or Ctrl-D. */
@@ -8,16 +11,30 @@ export type Prompt = NonNullable<Dialog['prompt']>
 
 /**
  * Returns a prompt on this process's terminal. Undefined in CI, and if nobody could see a question or answer
- * it. Questions go to standard error, unless only standard output is the terminal.
+ * it. Questions go to standard error, or to standard output, whichever is the terminal. If both are
+ * redirected, as with `2>&1 | tee log`, they go to /dev/tty like those of ssh and sudo.
  */
 export const promptOfProcess = (): Prompt | undefined => {
   const { stdin, stdout, stderr, env } = process
-  if (isInCi(env)) return undefined
-  const screen = [stderr, stdout].find(({ isTTY }) => isTTY)
-  if (!screen || !stdin.isTTY) return undefined
+  if (isInCi(env) || !stdin.isTTY) return undefined
+  const screen = [stderr, stdout].find(({ isTTY }) => isTTY) ?? openControllingTerminal()
+  if (!screen) return undefined
   return async (question, kind) => {
+    if (!stdout.isTTY) await pause(PIPE_LAG_MS)
     const wrap = await wrapperFor(screen, env)
     return terminalPrompt(stdin, screen)(wrap(question), kind)
+  }
+}
+
+/** The time for a program such as tee to print the plan, so that the question appears below it. */
+const PIPE_LAG_MS = 200
+
+const openControllingTerminal = (): WriteStream | undefined => {
+  try {
+    return new WriteStream(openSync('/dev/tty', 'w'))
+  } catch {
+    // The process has none, as under setsid.
+    return undefined
   }
 }
 

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process'
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
@@ -96,6 +96,20 @@ test('changes nothing after no, after Ctrl-C, or without a terminal', async () =
     expect(log).toContain('--snapshot-count=20001')
   }
   expect(await startedAt()).toBe(before)
+})
+
+test('asks if both output streams go through tee', async () => {
+  const change = 'deploy --allow-downtime --etcd-args=--snapshot-count=20001 2>&1 | tee ~/log'
+  expect((await command(change, [[QUESTION, 'n\r']])).log).toMatch(/the answer was no/i)
+})
+
+test('plan warns if deploy would not find the CA key', async () => {
+  const warning = 'deploy will fail on this machine'
+  expect(await passes('plan')).not.toContain(warning)
+  const key = join(home, 'vault/ca-key.pem')
+  renameSync(key, `${key}.away`)
+  onTestFinished(() => renameSync(`${key}.away`, key))
+  expect(await passes('plan')).toContain(warning)
 })
 
 test('holds no lock while it asks, and does nothing but what it has shown', async () => {
