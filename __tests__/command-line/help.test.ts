@@ -66,6 +66,19 @@ describe('the help text', () => {
     expect(tell(['plan-defrag', '--help']).text).toContain('--exit-code')
   })
 
+  it.each(OPERATION_WORDS)('of %s lists every input that it uses, within three screens', (word) => {
+    const { text } = tell([word, '--help'])
+    const listed = text.replaceAll('[no-]', '').split(/\s+/)
+    for (const name of Object.values(inputsUsedBy(word)).flat()) expect(listed).toContain(`--${name}`)
+    expect(text.split('\n').length).toBeLessThanOrEqual(3 * 24)
+  })
+
+  it('of deploy starts with the common options', () => {
+    const [common = ''] = tell(['deploy', '--help']).text.split('Other options:')
+    for (const name of ['hosts', 'version', 'yes']) expect(common).toContain(`\n  --${name} `)
+    expect(common).not.toContain('allow-even-members')
+  })
+
   it('of an input has its variable, and the operations that use it', () => {
     expect(tell(['help', 'remove-data']).text).toMatchInlineSnapshot(`
       "  --[no-]remove-data   (default: false)
