@@ -108,7 +108,7 @@ describe('the first tries of somebody at a terminal', () => {
     'get one error for the path %s without its @',
     (path) =>
       expect(answerTo(`health --hosts 192.168.1.1 --ssh-private-key ${path}`).split('\n').slice(1)).toEqual([
-        '- --ssh-private-key needs the text of a file, not its path: put @ in front of the path (example: --ssh-private-key @FILE).',
+        '- --ssh-private-key needs the contents of a file, not its path: put @ in front of the path (example: --ssh-private-key @FILE).',
       ]),
   )
 

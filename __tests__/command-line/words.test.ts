@@ -81,7 +81,7 @@ describe('flags', () => {
 })
 
 describe('what is wrong', () => {
-  const STRAY = 'has a word that is neither a flag, --name=value, nor the value of one'
+  const STRAY = 'has an unexpected argument'
   it.each([
     [['status', '-d', 'staging'], '-d is not an option; use --help to list the options'],
     [['deploy', '-y'], '-y is not an option: did you mean --yes?'],
@@ -108,7 +108,7 @@ describe('what is wrong', () => {
       ['health', 'production', 'now'],
       `${STRAY}; the only positional argument is one cluster name, right after the operation`,
     ],
-    [['plan', '--operation=deploy'], '--operation is not plan, the operation in the first word'],
+    [['plan', '--operation=deploy'], '--operation is not plan, the operation in the first argument'],
     [['--no-canary=true'], '--no-canary takes no value: it means that canary is false'],
   ])('%j', (words, fault) => {
     expect(faultsOf(...words)).toEqual([fault])

@@ -45,7 +45,7 @@ clusters:
     ).toMatchInlineSnapshot(`
       [
         "f.yml:2: soak "soon" is not a duration: numbers with ms, s, m, h or d [a, b] (example: 5s)",
-        "f.yml:3: ca-cert names a file that cannot be read: ca.pem: ENOENT (no such file) [a, b, c]",
+        "f.yml:3: ca-cert refers to a file that cannot be read: ca.pem: ENOENT (no such file) [a, b, c]",
         "f.yml:4: peer-port "3380" is also client-port; each needs its own [b] (example: 2380)",
         "f.yml:6: hosts has an even number of hosts: 2 members tolerate no failure, no more than 1 does; use 1 or 3, or set allow-even-members to true [a]",
         "f.yml:10: etcd-args "--name" is set by the input hosts; set it there [b] (example: --heartbeat-interval=200)",

@@ -358,7 +358,7 @@ describe('a run', () => {
   it.each([
     [
       'ca-cert: keys/ca.pem',
-      "4: ca-cert needs the text of a file, not its path: put @ in front of the path (example: '@FILE')",
+      "4: ca-cert needs the contents of a file, not its path: put @ in front of the path (example: '@FILE')",
     ],
     ['hosts: [{ address: a }]', '3: hosts must be a list'],
     ['hosts: 10.0.0.[1:3]', '3: hosts "10.0.0.[1:3]" is a range'],

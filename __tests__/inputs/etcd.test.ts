@@ -40,7 +40,7 @@ describe('inputs of etcd that are wrong', () => {
     [{ hardening: 'yes' }, ['hardening "yes" is neither true nor false (example: true)']],
     [
       { 'etcd-args': 'snapshot-count=1' },
-      [`etcd-args "snapshot-count=1" is not a flag of etcd: --flag=value, in lower case ${FLAG}`],
+      [`etcd-args "snapshot-count=1" is not an etcd flag: --flag=value, in lower case ${FLAG}`],
     ],
     [
       { 'etcd-args': '--snapshot-count 1' },
@@ -48,7 +48,7 @@ describe('inputs of etcd that are wrong', () => {
     ],
     [
       { 'etcd-args': '--a=1 --b=2' },
-      [`etcd-args "--a=1 --b=2" contains more than one flag; each goes on a line of its own ${FLAG}`],
+      [`etcd-args "--a=1 --b=2" contains more than one flag; put each on its own line ${FLAG}`],
     ],
     [{ 'etcd-args': '--a=x y' }, [`etcd-args "--a=x y" contains a space or a control character ${FLAG}`]],
     [{ 'etcd-args': '--a=1\n--a=2' }, [`etcd-args "--a" is set more than once ${FLAG}`]],
@@ -171,7 +171,7 @@ describe('metrics-urls', () => {
   it('is refused with the address of one of several members, where no other can listen', () =>
     expect(problemsIn({ ...deploy, 'metrics-urls': 'http://192.168.1.2:9979' })).toEqual([
       'metrics-urls "http://192.168.1.2:9979" has the address of etcd-192.168.1.2, where no other member can listen; ' +
-        `{address} stands for the address of each member ${EXAMPLE}`,
+        `{address} expands to the address of each member ${EXAMPLE}`,
     ]))
 
   it.each<[string, string, Texts?]>([
@@ -185,7 +185,7 @@ describe('metrics-urls', () => {
     ['http://0.0.0.0:2379', 'has the port of client-port; each needs its own'],
     [
       'http://etcd.example.com:2381',
-      'does not contain an IP address, and etcd listens on nothing else; {address} stands for the address of each member',
+      'does not contain an IP address, and etcd listens on nothing else; {address} expands to the address of each member',
     ],
     [
       'https://0.0.0.0:2381',
@@ -217,7 +217,7 @@ const BASE = '(example: https://mirror.example.com/etcd)'
 const ARCHIVE = '(example: dist/etcd-v{version}-linux-{arch}.tar.gz)'
 const DIGEST = 'ab'.repeat(32)
 const DIGESTS = `(example: ${RECOMMENDED}/amd64 ${'0123456789abcdef'.repeat(4)})`
-const NO_VERSION = 'is not a version: three numbers X.Y.Z, with or without a v in front'
+const NO_VERSION = 'is not a version: three numbers X.Y.Z, with an optional v prefix'
 
 it('archive-sha256 takes lines of SHA256SUMS', () => {
   const lines = [
@@ -245,7 +245,7 @@ describe('releases that are none', () => {
       `version "v3.7.0-rc.0" is a pre-release or a custom build; only releases X.Y.Z are deployed ${VERSION}`,
     ],
     [{ version: '3.3.27' }, `version "3.3.27" is too old: 3.4.0 or later is needed ${VERSION}`],
-    [{ version: '4.0.0' }, `version "4.0.0" is unknown: this action knows etcd 3 ${VERSION}`],
+    [{ version: '4.0.0' }, `version "4.0.0" is not supported: the major version must be 3 ${VERSION}`],
     [
       { 'download-base-url': 'mirror/etcd' },
       `download-base-url "mirror/etcd" is not a URL that begins with https:// or http:// ${BASE}`,
@@ -266,7 +266,7 @@ describe('releases that are none', () => {
       { archive: `${folder}/none.tar.gz` },
       `archive "${folder}/none.tar.gz" is not on this machine; put it there first ${ARCHIVE}`,
     ],
-    [{ archive: folder }, `archive "${folder}" is not a file but a directory or something else ${ARCHIVE}`],
+    [{ archive: folder }, `archive "${folder}" is not a regular file ${ARCHIVE}`],
     [
       { archive: `${folder}/x-{arch}.tar.gz` },
       `archive "${folder}/x-{arch}.tar.gz" is not on this machine for any of amd64, arm64, ppc64le, s390x ${ARCHIVE}`,
@@ -285,7 +285,7 @@ describe('releases that are none', () => {
     ],
     [
       { 'archive-sha256': `3.6.14/x86 ${DIGEST}` },
-      `archive-sha256 "3.6.14/x86" names no architecture after the /: amd64, arm64, ppc64le, s390x ${DIGESTS}`,
+      `archive-sha256 "3.6.14/x86" has no known architecture after the /: amd64, arm64, ppc64le, s390x ${DIGESTS}`,
     ],
     [{ 'archive-sha256': `latest ${DIGEST}` }, `archive-sha256 "latest" ${NO_VERSION} ${VERSION}`],
     [

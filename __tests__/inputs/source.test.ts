@@ -117,7 +117,7 @@ describe('what is wrong with how inputs are handed over', () => {
       'a word that is no flag',
       { words: ['deploy', 'production', 'hunter22'] },
       [
-        'the command line has a word that is neither a flag, --name=value, nor the value of one; the only positional argument is one cluster name, right after the operation',
+        'the command line has an unexpected argument; the only positional argument is one cluster name, right after the operation',
       ],
     ],
     [
@@ -128,12 +128,14 @@ describe('what is wrong with how inputs are handed over', () => {
     [
       'a file that is not there',
       { words: ['--hosts=@x'] },
-      ['--hosts names a file that cannot be read: x: ENOENT (no such file)'],
+      ['--hosts refers to a file that cannot be read: x: ENOENT (no such file)'],
     ],
     [
       'a file variable whose file is not there',
       { env: { ETCD_DEPLOY_CA_KEY: '/t/ETCD_DEPLOY_CA_KEY' } },
-      ['ETCD_DEPLOY_CA_KEY names a file that cannot be read: /t/ETCD_DEPLOY_CA_KEY: ENOENT (no such file)'],
+      [
+        'ETCD_DEPLOY_CA_KEY refers to a file that cannot be read: /t/ETCD_DEPLOY_CA_KEY: ENOENT (no such file)',
+      ],
     ],
     ['variables of other programs', { env: { PLUGIN_X: '1', INPUT_X: '1', X: '1' } }, []],
   ]

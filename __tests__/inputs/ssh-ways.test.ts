@@ -80,7 +80,7 @@ describe('ssh-certificate', () => {
     [
       'something else',
       'cert.pub',
-      'is not an OpenSSH certificate for an Ed25519, ECDSA or RSA key; give the text of the file that ends in "-cert.pub"',
+      'is not an OpenSSH certificate for an Ed25519, ECDSA or RSA key; use the contents of the file that ends in "-cert.pub"',
     ],
     [
       'the certificate of another key',

@@ -147,7 +147,7 @@ describe('SSH inputs that are wrong', () => {
       'a login that is none',
       { 'ssh-user': '-oProxyCommand=x' },
       [
-        'ssh-user "-oProxyCommand=x" is not a login name: no blanks, none of : / , ; |, no dash in front (example: root)',
+        'ssh-user "-oProxyCommand=x" is not a login name: no spaces, none of : / , ; |, no leading dash (example: root)',
       ],
     ],
     [
@@ -239,7 +239,7 @@ describe('SSH inputs that are right', () => {
     const { warnings } = readWith({ ...deploy, 'ssh-host-key-checking': 'accept-new', 'ssh-known-hosts': '' })
     expect(warnings).toEqual([
       'ssh-host-key-checking is accept-new: the key of a host that is not in ssh-known-hosts is accepted unchecked, ' +
-        'whoever answers; add the lines that this run prints to ssh-known-hosts, and go back to strict',
+        'whoever answers; add the lines that this run prints to ssh-known-hosts, and switch back to strict',
     ])
   })
 })

@@ -126,7 +126,7 @@ export const parseProgramArguments = (words: readonly string[]): CommandLine => 
   if (asksFor === 'init') faults.push(...initFaults(flags))
   if (hasOperation) {
     if (flags.get('operation')?.some((other) => other !== first)) {
-      faults.push({ word: '--operation', rule: `is not ${first}, the operation in the first word` })
+      faults.push({ word: '--operation', rule: `is not ${first}, the operation in the first argument` })
     }
     flags.set('operation', [first])
   }
@@ -310,5 +310,5 @@ const describeStrayWord = (word: string): string => {
   const hint = /^\d+(?:\.\d+){3}/.test(word)
     ? 'put addresses after --hosts'
     : 'the only positional argument is one cluster name, right after the operation'
-  return `has a word that is neither a flag, --name=value, nor the value of one; ${hint}`
+  return `has an unexpected argument; ${hint}`
 }

@@ -86,7 +86,7 @@ const parseClientCertificateLine = (text: string, users: readonly DeclaredUser[]
   ]
   if (name === '' || folder === '') return bad(text, 'is not NAME=FOLDER', EXAMPLE)
   if (/\s[^\s=/]+=/.test(folder))
-    return bad(text, 'contains more than one NAME=FOLDER; each goes on a line of its own', EXAMPLE)
+    return bad(text, 'contains more than one NAME=FOLDER; put each on its own line', EXAMPLE)
   const usesPassword = users.find((user) => user.name === name)?.usesPassword ?? saysPassword
   if (option !== '' && usesPassword !== saysPassword)
     return bad(text, 'has a login that differs from that of the same user in users; remove it here', EXAMPLE)

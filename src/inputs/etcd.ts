@@ -25,7 +25,14 @@ import { type Form, ifComplete } from './form.js'
 import { saysNone } from './layout.js'
 import { parseList, BETWEEN_FLAGS } from './list.js'
 import type { Ports } from './members.js'
-import { parseBoolean, choiceParser, portParser, parseEtcdFlag, parseClusterToken, parseBaseUrl } from './parse.js'
+import {
+  parseBoolean,
+  choiceParser,
+  portParser,
+  parseEtcdFlag,
+  parseClusterToken,
+  parseBaseUrl,
+} from './parse.js'
 import { archiveDigestParser, ambiguousReleases, parseVersionInput } from './parse-release.js'
 import { bad, good } from './table.js'
 
@@ -78,7 +85,7 @@ const whyNotForAllMembers = ({ host }: MetricsUrl, members: readonly Member[]): 
   const owner = members.find((member) => [member.address, member.peer].includes(bareHost(host)))
   return owner === undefined || members.length === 1
     ? undefined
-    : `has the address of ${owner.name}, where no other member can listen; ${OWN_ADDRESS} stands for the address of each member`
+    : `has the address of ${owner.name}, where no other member can listen; ${OWN_ADDRESS} expands to the address of each member`
 }
 
 /**
@@ -99,7 +106,7 @@ const whyCannotListen = (
     return `cannot be used for ${named.name}, because etcd listens only on IP addresses, and ${named.address} is a name`
   }
   if (host !== OWN_ADDRESS && isIP(bareHost(host)) === 0) {
-    return `does not contain an IP address, and etcd listens on nothing else; ${OWN_ADDRESS} stands for the address of each member`
+    return `does not contain an IP address, and etcd listens on nothing else; ${OWN_ADDRESS} expands to the address of each member`
   }
   const ours = port === METRICS_PORT && (isWildcardUrl(url) || isLoopbackMetricsUrl(url))
   return scheme === 'https' && ours
@@ -326,7 +333,7 @@ const checkArchive = (form: Form, archive: string, version: string): void => {
   }
   const kind = pathKind(named)
   if (kind === 'none') note('is not on this machine; put it there first')
-  if (kind === 'other') note('is not a file but a directory or something else')
+  if (kind === 'other') note('is not a regular file')
 }
 
 /** Returns whether a path on the runner is a file, something else, or missing. */

@@ -13,7 +13,7 @@ export const looksLikePath = (value: string): boolean =>
 export const pathWithoutAt = (input: string, example: string): InputProblem => ({
   input,
   value: '',
-  rule: 'needs the text of a file, not its path: put @ in front of the path',
+  rule: 'needs the contents of a file, not its path: put @ in front of the path',
   example,
 })
 

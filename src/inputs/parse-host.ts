@@ -108,7 +108,7 @@ export const isLogin = (text: string): boolean => /^[^\s:/,;|\p{C}-][^\s:/,;|\p{
 export const parseLoginName = (text: string): Parsed<string> =>
   isLogin(text)
     ? good(text)
-    : bad(text, 'is not a login name: no blanks, none of : / , ; |, no dash in front', 'root')
+    : bad(text, 'is not a login name: no spaces, none of : / , ; |, no leading dash', 'root')
 
 /** A line of `hosts`. */
 export interface HostLine {

@@ -12,12 +12,12 @@ export const parseVersionInput = (text: string): Parsed<string> => {
   if (version === undefined) {
     return /^v?\d+\.\d+\.\d+[-+]/.test(text)
       ? bad(text, 'is a pre-release or a custom build; only releases X.Y.Z are deployed', VERSION_EXAMPLE)
-      : bad(text, 'is not a version: three numbers X.Y.Z, with or without a v in front', VERSION_EXAMPLE)
+      : bad(text, 'is not a version: three numbers X.Y.Z, with an optional v prefix', VERSION_EXAMPLE)
   }
   const { major, minor } = version
   if (major < 3 || (major === 3 && minor < 4))
     return bad(text, 'is too old: 3.4.0 or later is needed', VERSION_EXAMPLE)
-  if (major > 3) return bad(text, 'is unknown: this action knows etcd 3', VERSION_EXAMPLE)
+  if (major > 3) return bad(text, 'is not supported: the major version must be 3', VERSION_EXAMPLE)
   return good(formatVersion(version))
 }
 
@@ -48,7 +48,7 @@ export const archiveDigestParser =
     const parsed = parseVersionInput(release)
     if (!parsed.ok) return parsed
     if (rest.length > 0 || (build.includes('/') && !ARCHITECTURES.some((known) => known === arch)))
-      return bad(build, `names no architecture after the /: ${ARCHITECTURES.join(', ')}`, DIGEST_EXAMPLE)
+      return bad(build, `has no known architecture after the /: ${ARCHITECTURES.join(', ')}`, DIGEST_EXAMPLE)
     return parseDigestOfBuild(digest, { version: parsed.value, arch })
   }
 

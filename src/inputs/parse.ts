@@ -213,12 +213,12 @@ const FLAG_EXAMPLE = '--heartbeat-interval=200'
 /** Parses `--flag=value`. A bare `--flag` means `--flag=true`. */
 export const parseEtcdFlag = (text: string): Parsed<EtcdFlag> => {
   if (/[\s,;|&；]-/.test(text))
-    return bad(text, 'contains more than one flag; each goes on a line of its own', FLAG_EXAMPLE)
+    return bad(text, 'contains more than one flag; put each on its own line', FLAG_EXAMPLE)
   if (/^--?[a-z0-9-]+\s/.test(text))
     return bad(text, 'has a space instead of = between flag and value', FLAG_EXAMPLE)
   if (/[\s\p{C}]/u.test(text)) return bad(text, 'contains a space or a control character', FLAG_EXAMPLE)
   const [, name, value] = /^--([a-z0-9]+(?:-[a-z0-9]+)*)(?:=(.*))?$/.exec(text) ?? []
-  if (name === undefined) return bad(text, 'is not a flag of etcd: --flag=value, in lower case', FLAG_EXAMPLE)
+  if (name === undefined) return bad(text, 'is not an etcd flag: --flag=value, in lower case', FLAG_EXAMPLE)
   return good({ name, value: value ?? 'true' })
 }
 

@@ -30,7 +30,7 @@ const parseAgeIdentities = (text: string): Parsed<readonly string[]> => {
   const identities = ageIdentitiesIn(text)
   if (identities.length === 0) {
     const rule = text.startsWith('age1') ? 'is the public key, which cannot decrypt' : 'has no age identity'
-    return bad(text, `${rule}; give the text of the file that age-keygen wrote`, '')
+    return bad(text, `${rule}; use the contents of the file that age-keygen wrote`, '')
   }
   return identities.every((identity) => bech32.decodeUnsafe(identity, false) !== undefined)
     ? good(identities)

@@ -204,7 +204,7 @@ const startNoticing = ({ commandLine, readFile }: SourceOptions): Noticed => {
       problems.push(
         problemWithoutValue(
           label,
-          `names a file that cannot be read: ${path}: ${code}${code === 'ENOENT' ? ' (no such file)' : ''}`,
+          `refers to a file that cannot be read: ${path}: ${code}${code === 'ENOENT' ? ' (no such file)' : ''}`,
         ),
       )
       return ''

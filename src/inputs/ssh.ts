@@ -97,7 +97,7 @@ export const readSsh = (form: Form, defaults: SshDefaults, needs: SshNeeds): Des
   if (hostKeyChecking === 'accept-new' && needs.needed) {
     form.warn(
       'ssh-host-key-checking is accept-new: the key of a host that is not in ssh-known-hosts is accepted unchecked, ' +
-        'whoever answers; add the lines that this run prints to ssh-known-hosts, and go back to strict',
+        'whoever answers; add the lines that this run prints to ssh-known-hosts, and switch back to strict',
     )
   }
   const strict = hostKeyChecking === 'strict' && needs.needed
@@ -254,7 +254,7 @@ export const checkSshCertificate = (form: Form, now: Date): void => {
     return fault(
       /(?:^|\s)(?:ssh-|ecdsa-sha2-)[\w-]+ AAAA/.test(given)
         ? 'is a public key without a certificate; give the file that ends in "-cert.pub"'
-        : 'is not an OpenSSH certificate for an Ed25519, ECDSA or RSA key; give the text of the file that ends in "-cert.pub"',
+        : 'is not an OpenSSH certificate for an Ed25519, ECDSA or RSA key; use the contents of the file that ends in "-cert.pub"',
     )
   }
   const useless = whySshCertificateUnusable(certificate, now)

@@ -145,7 +145,7 @@ export const BY_WORKFLOW: SecretWords = {
 export const BY_VARIABLE: SecretWords = {
   example: (input) => `--${input}=@FILE, or the variable ${variableOf(input)}`,
   emptyBecause: 'it was not given, or its variable is not set here',
-  withoutHosts: '; give --hosts, or let etcd-deploy init write etcd-clusters.yml',
+  withoutHosts: '; pass --hosts, or run etcd-deploy init to create etcd-clusters.yml',
   handedOn: () => '',
 }
 

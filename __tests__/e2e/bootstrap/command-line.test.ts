@@ -92,7 +92,7 @@ test('says all that is wrong at once, with status 2, and repeats no secret', asy
     '--host is not an input',
     '--soak has no value',
     '--hosts names a file',
-    'the command line has a word',
+    'the command line has an unexpected argument',
     'ssh-port "x" is not a port',
   ])
     expect(log).toContain(`\n  - ${problem}`)
