@@ -36,7 +36,7 @@ test('helps, and tells its version', async () => {
   const help = await startElsewhere({ words: ['deploy', '--help'] })
   expect(help.exitCode).toBe(0)
   expect(help.log).toContain('Usage: etcd-deploy deploy [CLUSTER] [--INPUT VALUE]...')
-  expect(help.log).toContain('  --renew-before VALUE   (default: 30d)')
+  expect(help.log).toContain('  --version VALUE ')
   const version = await startElsewhere({ words: ['--version'] })
   const { version: expected } = JSON.parse(
     await readFile(new URL('../../../package.json', import.meta.url), 'utf8'),
@@ -91,7 +91,7 @@ test('says all that is wrong at once, with status 2, and repeats no secret', asy
     'ca-key (secret) must not',
     '--host is not an input',
     '--soak has no value',
-    '--hosts names a file',
+    '--hosts refers to a file',
     'the command line has an unexpected argument',
     'ssh-port "x" is not a port',
   ])

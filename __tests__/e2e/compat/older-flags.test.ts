@@ -19,7 +19,8 @@ const helpOf = async (commit: Released): Promise<string> => {
 
 /** Returns every way to write a flag that a line of the help offers. */
 const spellings = (line: string): readonly (readonly string[])[] => {
-  const [, negation, name, value] = /^ {2}--(\[no-\])?([a-z0-9-]+)(?: (@?[A-Z]+))?/.exec(line) ?? []
+  const [, negation, name, value] =
+    /^ {2}--(\[no-\])?([a-z0-9-]+)(?: (@?[A-Z]+|[a-z][\w|-]*(?= {3}|$)))?/.exec(line) ?? []
   if (name === undefined) return []
   // Both values of a switch may be written out too.
   const text = value === '@FILE' ? '@file' : name === 'parallel' ? '2' : 'false'
