@@ -23,8 +23,6 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   'host/lock.ts': 'who holds the lock: its script cuts that off after 4096 bytes',
   'host/network.ts': 'the first line of what timeout says: what stands between two colons is gone over once',
   'command-line/help.ts': 'our own action.yml',
-  'command-line/options.ts': 'our own action.yml',
-  'command-line/completion.ts': 'our own action.yml',
   'init/workflows.ts': 'the labels of a runner, which have passed their check, one run',
   'init/repository.ts': 'a file of Git and a checked flag, at a terminal of their own, each anchored',
   'init/describe.ts': 'names, paths and URLs of a unit, each anchored, one run',
