@@ -100,8 +100,8 @@ export const findKeys = async (source: Source, around: Omit<KeyFinder, 'passphra
 }
 
 /**
- * Finds the CA, the client's pair and the passwords. The CA's key is read only if the operation signs. Returns
- * where that key was looked for, if in vain. `plan` checks only whether its file exists.
+ * Finds the CA, the client's pair and the passwords. The CA's key is read only if the operation signs.
+ * Returns where that key was looked for, if in vain. `plan` checks only whether its file exists.
  */
 const findCertificates = (search: Search, source: Source): string | undefined => {
   const { said, isSaid, notes, texts, env } = search
