@@ -26,7 +26,8 @@ for file in "$notes/unfinished" "$state/restore"; do [ ! -f "$file" ] || row not
 if [ -f "$notes/member" ] && [ ! -e "$data/member" ] && is_stopped; then row note <"$notes/member"; fi
 for folder in "$data/member" ${log:+"$log"}; do
   [ ! -e "$folder" ] || say data "$folder"
-  if [ -L "$folder" ] || mountpoint -q -- "$folder" || ! inside "${folder%/*}/" test -w . 2>/dev/null; then say fixed "$folder"; fi
+  # The test(1) of uutils reads only the mode bits, even for root, so this uses the shell's own.
+  if [ -L "$folder" ] || mountpoint -q -- "$folder" || ! inside "${folder%/*}/" sh -c '[ -w . ]' 2>/dev/null; then say fixed "$folder"; fi
   for old in "$folder".removed-* "$folder".kept-* "$folder".moved-*; do [ ! -e "$old" ] || say aside "$old"; done
 done
 for file in "${log:-$data/member/wal}"/*.wal; do :; done
