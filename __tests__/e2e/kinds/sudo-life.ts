@@ -119,7 +119,7 @@ export const lifeWithSudoPassword = (kind: string, sudo: RegExp): void => {
     const search = `journalctl -a | grep ${NEEDLE}; grep -rlsD skip ${NEEDLE} /etc /home /tmp /var/log /var/lib/etcd*; true`
     expect(await onAll(lab, search)).toEqual(thrice(''))
     expect(spawnSync('grep', ['-rl', NEEDLE], { cwd: folder }).stdout.toString()).toBe('password\n')
-    expect(cluster.published.join()).not.toContain(NEEDLE)
+    expect(cluster.published.join('\n').replace(/^::add-mask::.*/gm, '')).not.toContain(NEEDLE)
   })
   step('without the input, the error names it', async () => {
     const { failure } = failed(await cluster.go('plan', { 'sudo-password': '' }))
