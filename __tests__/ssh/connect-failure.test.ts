@@ -104,7 +104,7 @@ describe('connectFailure', () => {
     [
       'a maintenance',
       login({}, 'Sorry, maintenance tonight', 'closed'),
-      /said: Sorry, maintenance tonight; .*\/run\/nologin/,
+      /printed: Sorry, maintenance tonight; .*\/run\/nologin/,
     ],
     [
       'an expired account',
@@ -121,7 +121,11 @@ describe('connectFailure', () => {
       login({}, 'The account is locked due to 3 failed logins.', 'closed'),
       /faillock --user ops/,
     ],
-    ['other words of PAM', login({}, 'Nur für Betreuer', 'closed'), /said: Nur für Betreuer; check the log/],
+    [
+      'other words of PAM',
+      login({}, 'Nur für Betreuer', 'closed'),
+      /printed: Nur für Betreuer; check the log/,
+    ],
     [
       'a second factor',
       login({ partial: true, offered: ['keyboard-interactive', 'password'] }),

@@ -134,7 +134,7 @@ describe('proxyCommandFor', () => {
         const to = { ...target, user }
         const command = `printf "<%%s>" ${quoted}`
         if (unsafeTokenValues(command, to).length > 0) {
-          expect(() => proxyCommandFor(command, to)).toThrow('not a word')
+          expect(() => proxyCommandFor(command, to)).toThrow('not a safe command-line argument')
           return
         }
         const { stdout } = spawnSync('sh', ['-c', proxyCommandFor(command, to)], { encoding: 'utf8' })

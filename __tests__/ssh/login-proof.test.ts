@@ -37,7 +37,7 @@ describe('a login that runs no commands', () => {
     [
       'that is switched off',
       'echo "This account is currently not available."; exit 1',
-      /said: This account is/,
+      /printed: This account is/,
       /usermod -s \/bin\/sh root/,
     ],
     [
@@ -67,13 +67,13 @@ describe('a login that runs no commands', () => {
     [
       'with a menu',
       'echo "1) reboot"; echo "2) quit"; read choice; echo "no such choice"; exit 0',
-      /said: 1\) reboot \/ 2\) quit \/ no such choice/,
+      /printed: 1\) reboot \/ 2\) quit \/ no such choice/,
       /ForceCommand/,
     ],
     [
       'that shows the command',
       'printf "%s\\n" "$2"',
-      /no answer; the host printed: timeout -k 5 17 env -i/,
+      /no result; the host printed: timeout -k 5 17 env -i/,
       /ForceCommand/,
     ],
   ])('%s is told with its words', async (_name, script, why, next) => {

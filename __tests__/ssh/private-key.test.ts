@@ -68,7 +68,7 @@ describe('checkPrivateKey', () => {
       puttyKey().replaceAll('\r\n', ' '),
       '',
       'unsupported',
-      /\.ppk.* lost its line ends/,
+      /\.ppk.* lost its line breaks/,
     ],
   ])('refuses %s', (_name, text, passphrase, kind, problem) => {
     const check = checkPrivateKey(text, passphrase)

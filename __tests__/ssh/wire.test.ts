@@ -51,7 +51,7 @@ describe('an SSH certificate', () => {
     const [ours, theirs] = [user, host].map(({ certificate }) => readSshCertificate(certificate))
     expect(ours?.validBefore).toBeUndefined()
     expect(ours && whySshCertificateUnusable(ours, new Date('9000-01-01'))).toBeUndefined()
-    expect(theirs && whySshCertificateUnusable(theirs, new Date())).toContain('is the certificate of a host')
+    expect(theirs && whySshCertificateUnusable(theirs, new Date())).toContain('is a host certificate')
   })
 
   it('that was cut off or altered is none, or another one, and never an error', () => {

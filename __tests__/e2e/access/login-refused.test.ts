@@ -127,7 +127,7 @@ describe('a login runs no commands', () => {
     [
       'file transfers only',
       () => sshd('ForceCommand internal-sftp'),
-      /sftp connections only|no answer/,
+      /sftp connections only|no result/,
       /sftp|ForceCommand/,
     ],
     [
