@@ -3513,25 +3513,30 @@ const PLAIN = { title: unstyled, line: unstyled, warning: unstyled, error: unsty
  * Returns a log of plain lines, for systems without log commands. It redacts secrets and neutralizes control
  * sequences.
  */
-const plainLog = ({ print, printError = print, style = PLAIN, redact, debugging, }) => {
+const plainLog = ({ print, printError = print, wrap = unstyled, wrapError = unstyled, style = PLAIN, redact, debugging, }) => {
     const sanitize = (line) => inert(redact(line));
-    const info = (line) => print(style.line(sanitize(line)));
+    const info = (line) => print(style.line(wrap(sanitize(line))));
+    const aside = (line) => printError(wrapError(sanitize(line)));
     return {
         group: (title, work) => {
-            print(style.title(sanitize(`== ${title}`)));
+            print(style.title(wrap(sanitize(`== ${title}`))));
             return work();
         },
         info,
         toned: (pieces) => print(pieces.map(({ text, tone }) => ((tone && style.tones?.[tone]) ?? unstyled)(sanitize(text))).join('')),
-        progress: throttleLines(info),
+        aside,
+        progress: throttleLines(aside),
         debugging,
         debug: (line) => {
             if (debugging)
                 info(`debug: ${line}`);
         },
         notice: (message) => info(`note: ${message}`),
-        warning: (message) => printError(style.warning(sanitize(`warning: ${message}`))),
-        error: (sentence) => printError(style.error(sanitize(`error: ${sentence}`))),
+        warning: (message) => printError(style.warning(wrapError(sanitize(`Warning: ${message}`)))),
+        error: (text) => {
+            const [title = '', ...details] = sanitize(`Error: ${text}`).split('\n').map(wrapError);
+            printError([style.error(title), ...details].join('\n'));
+        },
     };
 };
 /** Returns a function that wraps text in two ECMA-48 Select Graphic Rendition codes. */
@@ -3666,7 +3671,10 @@ const savedState = (name) => getState(name);
 /** Truncates a text that is too long for an annotation, and adds that the rest is in the log. */
 const truncateAnnotation = (text) => text.length <= ANNOTATION_LIMIT ? text : `${text.slice(0, ANNOTATION_LIMIT)} ... (the rest is in the log)`;
 
+;// CONCATENATED MODULE: external "node:tty"
+var external_node_tty_namespaceObject = require("node:tty");
 ;// CONCATENATED MODULE: ./src/ci/port.ts
+
 /**
  * The values that the main step saves for the post step. The runner stores them in a file, so none may be a
  * secret.
@@ -3693,8 +3701,14 @@ const detectSystem = (env) => {
 };
 /** Checks whether a CI system runs the command, also an unknown one. Jenkins does not set `CI`. */
 const isInCi = (env) => detectSystem(env) !== 'command-line' || Boolean(env['CI'] || env['JENKINS_URL'] || env['BUILD_URL']);
+/** `--all` sets this internal variable for the runs that it starts, which have no terminal of their own. */
+const AT_TERMINAL = '_ETCD_DEPLOY_AT_TERMINAL';
+/** Checks whether a person started the CLI from a terminal, even if some of its streams are redirected. */
+const isStartedAtTerminal = (env) => !isInCi(env) && (env[AT_TERMINAL] === 'true' || [0, 1, 2].some(isatty));
 
 ;// CONCATENATED MODULE: ./src/failure.ts
+/** The next step of a failure whose items each have their own. */
+const FIX_LISTED_PROBLEMS = 'fix the problems listed here, then run again';
 /** An expected failure, carrying its facts; its message is one readable sentence. Never holds a secret. */
 class failure_Failure extends Error {
     facts;
@@ -4246,6 +4260,9 @@ const DOWNLOAD_LIMITS = {
     backoffMs: 1000,
     maxBytes: 512 * 1024 * 1024,
 };
+/** The server does not have the file. Only the caller knows what that means, and what to advise. */
+class download_MissingDownload extends (/* unused pure expression or super */ null && (Failure)) {
+}
 /**
  * Downloads a URL into a file and hashes it, using the environment's proxy (HTTPS_PROXY, NO_PROXY). Network
  * errors, truncation, stalls, 429 and 5xx are retried; other statuses are final. Throws Failure, or the
@@ -4288,7 +4305,7 @@ const download_downloadText = async (url, path, options) => {
  * Makes one attempt to download a URL into a file, and returns its size and SHA-256. Throws if that fails,
  * stalls, or is too slow or too large; a Failure means that a retry cannot help.
  */
-const tryDownload = async (url, path, limits, { onProgress, signal, ifMissing }) => {
+const tryDownload = async (url, path, limits, { onProgress, signal }) => {
     const { HttpClient } = await Promise.resolve(/* import() eager */).then(__nccwpck_require__.bind(__nccwpck_require__, 495));
     const client = new HttpClient('etcd-deploy', [], {
         allowRetries: false,
@@ -4315,7 +4332,7 @@ const tryDownload = async (url, path, limits, { onProgress, signal, ifMissing })
         const response = await httpGet(client, url, stop);
         timer.refresh();
         speedCheck.refresh();
-        checkStatus(response, url, ifMissing);
+        checkStatus(response, url);
         const total = contentLength(response);
         if (total !== undefined && total > limits.maxBytes)
             throw oversizedDownloadFailure(url, total);
@@ -4355,20 +4372,18 @@ const tryDownload = async (url, path, limits, { onProgress, signal, ifMissing })
 };
 const slowDownloadError = (bytes, { windowMs, minBytes }) => new Error(`the download is too slow: ${bytes} bytes in ${windowMs} ms, and at least ${minBytes} are needed`);
 /** Throws unless the status is 200: a plain Error if a retry may help, otherwise Failure. */
-const checkStatus = (response, url, ifMissing) => {
+const checkStatus = (response, url) => {
     const status = response.statusCode ?? 0;
     if (status === 200)
         return;
     response.destroy();
     if (status === 429 || status >= 500)
         throw new Error(`the server answers ${status}`);
-    throw new Failure({
-        what: `cannot download ${download_publicUrl(url)}`,
-        why: `the server answers ${status}${response.statusMessage ? ` ${response.statusMessage}` : ''}`,
-        next: status === 404 || status === 410
-            ? ifMissing
-            : 'check download-base-url, and that this machine may read it',
-    });
+    const what = `cannot download ${download_publicUrl(url)}`;
+    const why = `the server answers ${status}${response.statusMessage ? ` ${response.statusMessage}` : ''}`;
+    if (status === 404 || status === 410)
+        throw new download_MissingDownload({ what, why });
+    throw new Failure({ what, why, next: 'check download-base-url, and that this machine may read it' });
 };
 /** Returns the size of the body that a response announces, or undefined if that is unknown. */
 const contentLength = ({ headers }) => {
@@ -4384,7 +4399,7 @@ const isDiskError = (error) => ['ENOSPC', 'EDQUOT', 'EROFS', 'EACCES', 'EPERM', 
 const diskFailure = (url, path, cause) => new Failure({
     what: `cannot keep the download of ${download_publicUrl(url)} on this machine`,
     why: `writing ${path} fails with ${cause.code}`,
-    next: 'free some space there, or point RUNNER_TOOL_CACHE to another folder',
+    next: 'free some space there, or point RUNNER_TOOL_CACHE to another directory',
     cause,
 });
 const oversizedDownloadFailure = (url, bytes) => new Failure({
@@ -4486,9 +4501,9 @@ const makeCacheFolder = async (folder) => {
     }
     catch (cause) {
         throw new Failure({
-            what: `cannot create the cache folder ${folder} on this machine`,
+            what: `cannot create the cache directory ${folder} on this machine`,
             why: cause.code ?? String(cause),
-            next: 'point RUNNER_TOOL_CACHE or XDG_CACHE_HOME to a folder that this user may write',
+            next: 'point RUNNER_TOOL_CACHE or XDG_CACHE_HOME to a directory that this user may write',
             cause,
         });
     }
@@ -4523,7 +4538,7 @@ const verifyLocalArchive = async ({ release, arch, warn, signal, }) => {
     const expected = knownDigest(release, arch);
     const sha256 = await sha256OfFile(path, signal);
     if (!expected) {
-        warn(`The archive ${path} is used as it is: no digest is known for etcd ${release.version} on ${arch}, so it is unknown whether ` +
+        warn(`The archive ${path} is used as it is: no checksum is known for etcd ${release.version} on ${arch}, so it is unknown whether ` +
             `it is the published one. Its SHA-256 is ${sha256}; set archive-sha256 to that once you have compared it.`);
     }
     else if (sha256 !== expected.sha256) {
@@ -4546,7 +4561,14 @@ const obtainFromMirror = async (options) => {
             signal,
             onProgress: onProgress && makeDownloadLogger(fileName, onProgress),
             onRetry: onProgress,
-            ifMissing: `check that etcd ${release.version} exists for ${arch}, and download-base-url`,
+        }).catch((error) => {
+            if (!(error instanceof MissingDownload))
+                throw error;
+            throw error.withFacts({
+                what: `etcd ${release.version} was not found for ${arch}`,
+                why: errorClause(error),
+                next: 'check version and download-base-url',
+            });
         });
         if (sha256 !== expected.sha256) {
             const wrong = await whyNoArchive(partial);
@@ -4563,7 +4585,7 @@ const knownDigest = ({ version, archiveSha256 }, arch) => {
     const pinned = pinnedDigest(version, arch);
     return pinned === undefined
         ? undefined
-        : { sha256: pinned, source: `the digest pinned for etcd ${version} on ${arch}` };
+        : { sha256: pinned, source: `the checksum pinned for etcd ${version} on ${arch}` };
 };
 /**
  * Fetches an archive's digest from the mirror's SHA256SUMS, and warns that it cannot detect a forgery. Throws
@@ -4573,10 +4595,16 @@ const fetchMirrorDigest = async ({ release, arch, warn, ...options }) => {
     const { fileName, sumsUrl } = releaseArchive(release.downloadBaseUrl, release.version, arch);
     const address = publicUrl(sumsUrl);
     const known = newestPinned(release.version, arch);
-    const what = `no digest is known for ${fileName}`;
-    const next = `give the digest as archive-sha256${known === undefined ? '' : `, or use etcd ${known}, whose digest is known`}; ` +
-        `or check that version is right and that etcd ${release.version} is there for ${arch}`;
-    const sums = await withPartialFile(options.cacheDir, (partial) => downloadText(sumsUrl, partial, { limits: options.limits, signal: options.signal, ifMissing: next })).catch((error) => {
+    const what = `no checksum is known for ${fileName}`;
+    const orKnown = known === undefined ? '' : `, or use etcd ${known}`;
+    const sums = await withPartialFile(options.cacheDir, (partial) => downloadText(sumsUrl, partial, { limits: options.limits, signal: options.signal })).catch((error) => {
+        if (error instanceof MissingDownload) {
+            throw error.withFacts({
+                what: `etcd ${release.version} was not found`,
+                why: errorClause(error),
+                next: `check version${orKnown}; if your mirror has no SHA256SUMS, set archive-sha256`,
+            });
+        }
         // The user asked for a release, so the message must explain why this file is needed.
         throw error instanceof Failure
             ? error.withFacts({ what, why: `this action has none, and ${errorClause(error)}` })
@@ -4584,19 +4612,20 @@ const fetchMirrorDigest = async ({ release, arch, warn, ...options }) => {
     });
     const sha256 = digestInSums(sums, fileName);
     if (sha256 === undefined) {
+        const next = `check that etcd ${release.version} exists for ${arch} and set archive-sha256${orKnown}`;
         throw new Failure({ what, why: `this action has none, and ${address} does not list it`, next });
     }
-    warn(`No digest is pinned for etcd ${release.version} on ${arch}, so ${fileName} is checked against ${address} only. That finds ` +
+    warn(`No checksum is pinned for etcd ${release.version} on ${arch}, so ${fileName} is checked against ${address} only. That finds ` +
         'damaged downloads, but not a forged release: anyone who can change the archive there can change that file too. ' +
-        `To be sure, set archive-sha256${known === undefined ? '' : `, or use etcd ${known}, whose digest is known`}.`);
+        `To be sure, set archive-sha256${known === undefined ? '' : `, or use etcd ${known}, whose checksum is known`}.`);
     return { sha256, source: address };
 };
 /** Returns the Failure for an archive whose SHA-256 is not the expected one. */
 const digestFailure = (what, sha256, expected, why) => new Failure({
-    what: `${what} is not the release it should be`,
+    what: `${what} failed checksum verification`,
     why: `${why === undefined ? '' : `${why}; `}its SHA-256 is ${sha256}, expected ${expected.sha256} (${expected.source})`,
     state: 'it is not used',
-    next: 'check where it comes from; for an archive that you built, set archive-sha256 to its digest (a digest ' +
+    next: 'check where it comes from; for an archive that you built, set archive-sha256 to its checksum (a checksum ' +
         'is for one release and architecture: write several as lines of X.Y.Z/ARCH DIGEST)',
 });
 
@@ -4614,8 +4643,8 @@ const PUBLIC_FOLDER = 'etcd-deploy-public-';
 const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { at, partial, finished }) => {
     if (!finished) {
         ci.warning(`The run was killed ${at || 'before it began'}, before it could report its progress. Its host locks are released with its ` +
-            'connections, at most a minute after the network is lost, and a member whose change was not confirmed is reverted by its ' +
-            'own host, which also finishes or undoes a move of data. Run it again: it looks at the hosts first and continues from there.');
+            'connections, at most a minute after the network is lost, and a member whose change was not confirmed is rolled back by its ' +
+            'own host, which also finishes or undoes a move of data. Run it again: it inspects the hosts first and continues from there.');
     }
     const removed = [
         ...(await removeUnfinishedCacheFiles(cacheDir, partial)),

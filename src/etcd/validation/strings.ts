@@ -84,7 +84,9 @@ const CHACHA = ['CHACHA20_POLY1305_SHA256', 'CHACHA20_POLY1305']
 
 /** Go's CipherSuites and InsecureCipherSuites, and two aliases (client/pkg/tlsutil/cipher_suites.go). */
 export const CIPHER_SUITES: readonly string[] = [
-  ...['TLS_AES_128_GCM_SHA256', 'TLS_AES_256_GCM_SHA384', 'TLS_CHACHA20_POLY1305_SHA256'],
+  'TLS_AES_128_GCM_SHA256',
+  'TLS_AES_256_GCM_SHA384',
+  'TLS_CHACHA20_POLY1305_SHA256',
   ...[...AES_AND_RC4, ...CHACHA].map((cipher) => `TLS_ECDHE_ECDSA_WITH_${cipher}`),
   ...[...AES_AND_RC4, ...CHACHA, '3DES_EDE_CBC_SHA'].map((cipher) => `TLS_ECDHE_RSA_WITH_${cipher}`),
   ...[...AES_AND_RC4, '3DES_EDE_CBC_SHA'].map((cipher) => `TLS_RSA_WITH_${cipher}`),
