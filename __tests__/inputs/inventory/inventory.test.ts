@@ -72,6 +72,14 @@ describe('an inventory', () => {
     expect(read(`[etcd]\n${entry}`)).toEqual({ hosts, problems: [], warnings: [] }),
   )
 
+  it.each([
+    `"all":\n "children":\n  "etcd":\n   "hosts":\n    "a":\n     "api_key": "${PASSWORD}"`,
+    `'etcd':\n 'hosts':\n  'a':\n   'api_key': '${PASSWORD}'`,
+    `etcd :\n hosts :\n  a :\n   api_key : ${PASSWORD}`,
+  ])('is recognized with quotes or spaces around its YAML keys (%#)', (text) =>
+    expect(read(text)).toEqual({ hosts: 'a', problems: [], warnings: [] }),
+  )
+
   it("has the member names of kubespray's events cluster", () =>
     expect(read('[etcd]\na etcd_member_name=etcd1\nb', { 'service-name': 'etcd-events' }).hosts).toBe(
       'a name=etcd1-events\nb',
@@ -121,6 +129,23 @@ describe('an invalid inventory', () => {
     ['line 2) refers to a group that has no', '[etcd:children]\nmisspelled'],
     ['line 1) is not [GROUP]', `[etcd:var]\nx=${PASSWORD}`],
     ['line 1) is not [GROUP]', `[etcd\na x=${PASSWORD}`],
+    ['line 1) is not [GROUP]', `etcd]\na x=${PASSWORD}`],
+    ['line 1) has no hosts in the group etcd', `etcd:\n a:\n  x: ${PASSWORD}`],
+    ['line 1) has a ; comment', '[etcd] ; members\na'],
+    ['line 2) has a ; comment', `[etcd]\na ansible_user=ops ;was ${PASSWORD}`],
+    ['line 2) has a space next to =', `[etcd]\na x = ${PASSWORD}`],
+    ['line 2) has a space next to =', `[etcd]\na x= ${PASSWORD}`],
+    [
+      'line 4) sets ansible_user to a value that includes a comment',
+      '[etcd]\na\n[all:vars]\nansible_user=b # c',
+    ],
+    [
+      'line 4) sets ansible_port to a value that includes a comment',
+      '[etcd]\na\n[all:vars]\nansible_port=2 ; c',
+    ],
+    ['line 3) has a template without quotes', `etcd:\n vars:\n  x: {{ ${PASSWORD} }}`],
+    ['line 2) has a template without quotes', `[etcd]\na x={{ ${PASSWORD} }}`],
+    ['line 3) has a host whose name is a template', 'etcd:\n hosts:\n  "{{ first }}":'],
     ['line 2) has an unclosed quote', `[etcd]\na x="${PASSWORD}`],
     ['line 2) must be one host', `[etcd]\na x=my ${PASSWORD}`],
     ['line 2) has a variable where a host belongs', `[etcd]\nx=${PASSWORD}`],
@@ -192,9 +217,15 @@ describe('a warning', () => {
     ['takes precedence over ssh-user', '[etcd]\na ansible_user=root'],
     ['set sudo-password', `[etcd]\na ansible_become_pass=${PASSWORD}`],
     ['has a bastion host', 'bastion\n[etcd]\na'],
+    ['line 4) lists a group as a host', '[control]\na\n[etcd]\ncontrol'],
     ['line 4) is ignored', 'etcd:\n hosts:\n  a:\n b:'],
   ])('says: %s', (message, text) =>
     expect(read(text, { 'ssh-user': 'ops' }).warnings).toEqual([expect.stringContaining(message)]),
+  )
+
+  it.each(['[etcd]\netcd', '[db]\ndb\n[etcd]\ndb', '[db]\na\n[etcd]\ndb ansible_host=b'])(
+    'is not given for a real host that is named like a group: %j',
+    (text) => expect(read(text).warnings).toEqual([]),
   )
 
   it("lists only the variable files that affect a member's address or login", () => {
@@ -222,6 +253,7 @@ describe('a list', () => {
     'a # ansible_host=b\nc',
     'a ssh=ansible_user@b',
     'hosts:\n- 10.0.0.1',
+    'etcd:\n- 10.0.0.1\n- fd00::',
     '[fd00::1]\nnot valid',
   ])('is not taken for an inventory: %j', (hosts) =>
     expect(read(hosts)).toEqual({ hosts, problems: [], warnings: [] }),

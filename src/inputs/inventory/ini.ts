@@ -10,6 +10,7 @@ import {
   type Group,
   type Inventory,
   isOverLimit,
+  UNQUOTED_TEMPLATE,
   type Variable,
 } from './model.js'
 
@@ -36,7 +37,7 @@ export const parseIniInventory = (text: string): Inventory => {
           children.add(group)
         }
       }
-    } else if (content.startsWith('[') && (content.endsWith(']') || !content.includes(']'))) {
+    } else if (isBrokenSection(content)) {
       inventory.faults.push({ line, rule: 'is not [GROUP], [GROUP:vars] or [GROUP:children]' })
       addLine = undefined
     } else {
@@ -50,6 +51,9 @@ export const parseIniInventory = (text: string): Inventory => {
   return inventory
 }
 
+const isBrokenSection = (content: string): boolean =>
+  content.startsWith('[') ? content.endsWith(']') || !content.includes(']') : /^[\w:-]+\]$/.test(content)
+
 /** Adds one line of a section to the inventory. Returns the rule that the line breaks, if any. */
 type LineReader = (inventory: Inventory, group: Group, content: string, line: number) => string | undefined
 
@@ -58,8 +62,8 @@ const addHostLine: LineReader = (inventory, group, content, line) => {
   if (words === undefined) return 'has an unclosed quote, or ends with a backslash'
   const [pattern = '', ...assignments] = words
   if (pattern.includes('=')) return 'has a variable where a host belongs; move it to a [GROUP:vars] section'
-  if (!assignments.every((word) => word.includes('=')))
-    return 'must be one host, followed only by NAME=VALUE; put quotes around a value that contains spaces'
+  const stray = assignments.findIndex((word) => !word.includes('='))
+  if (stray >= 0) return strayWordRule(words.slice(stray))
   const variables = assignments.map((word) => iniVariable(word, line))
   addHostEntry(inventory, group, {
     pattern,
@@ -67,6 +71,15 @@ const addHostLine: LineReader = (inventory, group, content, line) => {
     variables: new Map(variables.map((one) => [one.name, one])),
   })
   return undefined
+}
+
+/** Explains why a word on a host line is not NAME=VALUE. */
+const strayWordRule = ([before = '', word = '', after = '']: readonly string[]): string => {
+  if (word.startsWith(';'))
+    return 'has a ; comment, which Ansible accepts only on its own line; write # instead'
+  if (/\{[{%]/.test(before)) return UNQUOTED_TEMPLATE
+  if (before.endsWith('=') || after.startsWith('=')) return 'has a space next to =; write NAME=VALUE'
+  return 'must be one host, followed only by NAME=VALUE; put quotes around a value that contains spaces'
 }
 
 const addVariableLine: LineReader = (_inventory, group, content, line) => {

@@ -9,7 +9,7 @@ import {
   variableFileWarnings,
 } from './ignored.js'
 import { parseIniInventory } from './ini.js'
-import { type GivenInput, inventoryMemberLine } from './member-line.js'
+import { findHostVariable, type GivenInput, inventoryMemberLine, SETTINGS } from './member-line.js'
 import { emptyInventory, type Inventory, INVENTORY_LIMITS } from './model.js'
 import { type EtcdHost, resolveEtcdHosts } from './resolve.js'
 import { EXPORT_ADVICE, parseYamlInventory } from './yaml.js'
@@ -17,7 +17,8 @@ import { EXPORT_ADVICE, parseYamlInventory } from './yaml.js'
 /** The errors of a list quote its items, so even a broken inventory must be recognized. */
 const SIGNS: readonly RegExp[] = [
   /^\[ ?[\p{L}_][\p{L}\d_-]*(?:[:：]\w+)? ?(?:\]|$)/u,
-  /^(?:all|children|vars|plugin):(?:\s|$)/,
+  /^etcd(?::\w+)?\]$/,
+  /^["']?(?:all|children|vars|plugin)["']? *:(?:\s|$)/,
   /[{,] ?["']?(?:hosts|children|_meta)["']?: ?\{|^"(?:all|etcd|_meta)": ?\{/,
   /\bansible_\w{1,40}["']? ?[=:]|(?:pass|secret|token)\w{0,40} ?(?:=|: )/i,
   /^\$ANSIBLE_VAULT;/,
@@ -29,12 +30,14 @@ export const isAnsibleInventory = (text: string): boolean =>
 
 const hasInventorySign = (text: string): boolean => {
   if (text.startsWith('#!/')) return true
-  let isFirst = true
+  let first = ''
   for (const [line] of text.matchAll(/[^\r\n]+/g)) {
     const content = withoutComment(line)
-    // On the first line, `hosts:` is the title of a pasted list.
-    if (SIGNS.some((sign) => sign.test(content)) || (!isFirst && content.startsWith('hosts:'))) return true
-    isFirst &&= content === '' || content === '---'
+    if (SIGNS.some((sign) => sign.test(content))) return true
+    // On the first line, `hosts:` or `etcd:` can be the title of a pasted list.
+    if (first !== '' && /^["']?hosts["']? *:/.test(content)) return true
+    if (/^["']?etcd["']? ?:$/.test(first) && /^[^\s:]+ *:(?:\s|$)/.test(content)) return true
+    if (first === '' && content !== '---') first = content
   }
   return false
 }
@@ -97,6 +100,11 @@ const structureWarnings = (
       ? { line, rule: 'is ignored, because a group has only hosts, children and vars; check its indentation' }
       : [],
   )
+  for (const host of hosts.filter((one) => isGroupListedAsHost(inventory, one)))
+    warnings.push({
+      line: host.line,
+      rule: "lists a group as a host; to include the group's hosts, list it under [etcd:children], or children: in YAML",
+    })
   // kubespray connects through the host with this name (roles/bastion-ssh-config).
   const bastion = inventory.hosts.get('bastion')
   if (bastion && given('ssh-jump') + given('ssh-proxy-command') === '')
@@ -105,6 +113,14 @@ const structureWarnings = (
       rule: 'has a bastion host, which is ignored; to use it, set ssh-jump',
     })
   return warnings
+}
+
+/** Ansible also reads such an entry as a host, and warns (inventory/data.py, reconcile_inventory). */
+const isGroupListedAsHost = (inventory: Inventory, host: EtcdHost): boolean => {
+  const group = inventory.groups.get(host.name)
+  return (
+    group !== undefined && !host.groups.includes(group) && !findHostVariable(host, SETTINGS.sshHost.variables)
+  )
 }
 
 const MAX_FAULTS = 20

@@ -87,6 +87,12 @@ export const describeComputedValue = (text: string): string | undefined => {
   return /\{[{%#]/.test(text) ? 'a template, which etcd-deploy does not evaluate' : undefined
 }
 
+/** In a [GROUP:vars] section, Ansible keeps a comment as part of an unquoted value. */
+const describeInvalidValue = (text: string, expected: string): string =>
+  /\s[#;]/.test(text)
+    ? 'a value that includes a comment; move the comment to its own line'
+    : `a value that is not ${expected}`
+
 /** Returns the line, which is usable only if there are no faults. Faults never quote a value. */
 export const inventoryMemberLine = (
   host: EtcdHost,
@@ -102,7 +108,7 @@ export const inventoryMemberLine = (
     const value = computed ? undefined : normalize(text)
     const problem = computed
       ? `${computed}; write the plain value${input ? `, or set ${input}` : ''}`
-      : `a value that is not ${expected}`
+      : describeInvalidValue(text, expected)
     if (value === undefined && !faults.some((fault) => fault.rule.startsWith(`sets ${name} `)))
       faults.push({ line, rule: `sets ${name} to ${problem}` })
     return value
@@ -111,7 +117,8 @@ export const inventoryMemberLine = (
   const ownName = SETTINGS.sshHost.normalize(host.name)
   const sshHost = read(SETTINGS.sshHost) ?? ownName ?? ''
   if (sshHost === '' && faults.length === 0) {
-    const rule = 'has a host whose name is not an IP address or a DNS name; correct it, or set ansible_host'
+    const problem = describeComputedValue(host.name) ?? 'not an IP address or a DNS name'
+    const rule = `has a host whose name is ${problem}; correct it, or set ansible_host`
     faults.push({ line: host.line, rule })
   }
   const isIpv6 = read(SETTINGS.hasIpv4) === 'false'

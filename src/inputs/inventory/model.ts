@@ -45,6 +45,8 @@ export const INVENTORY_LIMITS = {
   nameLength: 255,
 } as const
 
+export const UNQUOTED_TEMPLATE = 'has a template without quotes; write the plain value, or put it in quotes'
+
 /** Ansible defines these groups in every inventory. */
 export const IMPLICIT_GROUPS: readonly string[] = ['all', 'ungrouped']
 

@@ -1,6 +1,6 @@
 /** Ansible's YAML format (ansible/plugins/inventory/yaml.py). */
 import { yaml } from '../../etcd/yaml.js'
-import { readYamlTree, type TreeEntry } from '../yaml-tree.js'
+import { type LineFault, readYamlTree, type TreeEntry } from '../yaml-tree.js'
 import { addHostEntry } from './host-pattern.js'
 import {
   addChildGroup,
@@ -9,6 +9,7 @@ import {
   type Group,
   type Inventory,
   isOverLimit,
+  UNQUOTED_TEMPLATE,
   type Variables,
 } from './model.js'
 
@@ -20,12 +21,18 @@ export const parseYamlInventory = (text: string): Inventory => {
   if (line) return { ...inventory, faults: [{ line, rule: `is nested more than ${MAX_NESTING} deep` }] }
   const { tree, faults } = readYamlTree(text, { isLenient: true })
   if (tree === undefined || faults.length > 0)
-    return { ...inventory, faults: faults.toSorted((a, b) => a.line - b.line) }
+    return { ...inventory, faults: explainTemplates(text, faults).toSorted((a, b) => a.line - b.line) }
   const groups = mappingEntries(inventory, { key: '', line: tree.line, value: tree })
   if (groups.some(({ key, value }) => key === '_meta' || (key === 'plugin' && value.kind === 'text')))
     return { ...inventory, faults: [{ line: 0, rule: `is a dynamic inventory; ${EXPORT_ADVICE}` }] }
   for (const entry of groups) addYamlGroup(inventory, entry)
   return inventory
+}
+
+/** YAML reads `{{ name }}` as a mapping whose key is a mapping, which its errors do not make clear. */
+const explainTemplates = (text: string, faults: readonly LineFault[]): readonly LineFault[] => {
+  const hasTemplate = text.split('\n').map((line) => /^ *(?:- |[\w.-]+ *: +)\{\{/.test(line))
+  return faults.map(({ line, rule }) => ({ line, rule: hasTemplate[line - 1] ? UNQUOTED_TEMPLATE : rule }))
 }
 
 const MAX_NESTING = 100
