@@ -77,6 +77,8 @@ on:
         description: For ssh-private-key.
       SSH_PASSPHRASE:
         description: For ssh-passphrase.
+      SUDO_PASSWORD:
+        description: For sudo-password.
       CA_KEY:
         description: For ca-key. Only the jobs that change a cluster use it.
       CLIENT_KEY:
@@ -207,6 +209,7 @@ jobs:
           ssh-proxy-command: ${{ inputs.ssh-proxy-command }}
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
           ssh-passphrase: ${{ secrets.SSH_PASSPHRASE }}
+          sudo-password: ${{ secrets.SUDO_PASSWORD }}
           ca-key: ${{ env.STAGE == 'change' && secrets.CA_KEY || '' }}
           client-key: ${{ secrets.CLIENT_KEY }}
           etcd-password: ${{ secrets.ETCD_PASSWORD }}
@@ -227,6 +230,7 @@ jobs:
           summary: false
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
           ssh-passphrase: ${{ secrets.SSH_PASSPHRASE }}
+          sudo-password: ${{ secrets.SUDO_PASSWORD }}
           client-key: ${{ secrets.CLIENT_KEY }}
           etcd-password: ${{ secrets.ETCD_PASSWORD }}
 
@@ -244,6 +248,7 @@ jobs:
           summary: false
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
           ssh-passphrase: ${{ secrets.SSH_PASSPHRASE }}
+          sudo-password: ${{ secrets.SUDO_PASSWORD }}
           client-key: ${{ secrets.CLIENT_KEY }}
           etcd-password: ${{ secrets.ETCD_PASSWORD }}
           user-passwords: ${{ secrets.USER_PASSWORDS }}
