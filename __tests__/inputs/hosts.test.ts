@@ -98,8 +98,8 @@ describe('hosts that are wrong', () => {
       `"10.0.0.2" is not name=, ssh=, listen=, peer= or leave; separate hosts with line breaks or commas ${LINE}`,
     ],
     [
-      '10.0.0.1 port=1',
-      `"port=1" is unknown: only name=, ssh=, listen=, peer= and leave can follow an address ${LINE}`,
+      '10.0.0.1 api_key=hunter2',
+      `"api_key=" is unknown: only name=, ssh=, listen=, peer= and leave can follow an address ${LINE}`,
     ],
     ['10.0.0.1 leave name=a', `"leave" must be the last word of its line (example: 192.168.1.4 leave)`],
     ['10.0.0.1 name=a name=b', `"name=b" is a second name= on one line ${LINE}`],

@@ -230,7 +230,8 @@ const unexpectedWordFault = (word: string): Fault => {
     return { value: word, rule: 'must be the last word of its line', example: `192.168.1.4 ${LEAVE}` }
   return word.includes('=')
     ? {
-        value: word,
+        // The line may come from an inventory, whose variables can be secrets.
+        value: word.slice(0, word.indexOf('=') + 1),
         rule: 'is unknown: only name=, ssh=, listen=, peer= and leave can follow an address',
         example: EXAMPLE,
       }
