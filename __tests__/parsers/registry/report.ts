@@ -1,9 +1,11 @@
 import { formatDotenv, GITLAB, SHELL } from '../../../src/ci/files.js'
+import { Failure } from '../../../src/failure.js'
 import { checkClusters } from '../../../src/fleet/check.js'
 import { makeOverview, overviewPage } from '../../../src/fleet/overview.js'
 import { parseTold } from '../../../src/fleet/reports.js'
 import { parseClustersFile } from '../../../src/inputs/clusters-file.js'
 import { failureDetails } from '../../../src/report/annotations.js'
+import { layOutError } from '../../../src/report/error-layout.js'
 import { renderJunit } from '../../../src/report/junit.js'
 import {
   block,
@@ -17,6 +19,7 @@ import {
 import { makeRedactor, maskableLines, redactAll } from '../../../src/report/redact.js'
 import { renderSummary } from '../../../src/report/summary.js'
 import { inert, visible, visibleLine } from '../../../src/text.js'
+import { wrapperFor } from '../../../src/wrap.js'
 import { reverted } from '../../report/outcomes.js'
 import { differs, type Parser } from '../parser.js'
 
@@ -53,6 +56,8 @@ const SMALL_REPORT = {
   status: { snapshots: { hostsRead: 1, newest: { time: '2027-01-10T02:00:00Z' } } },
 }
 const WITH_HOST_KEYS = parseClustersFile('f', "clusters: { a: { hosts: 10.0.0.1, ssh-known-hosts: '@k' } }")
+
+const wrap = await wrapperFor({ isTTY: true, columns: 80 }, {})
 
 export const REPORT: readonly Parser[] = [
   {
@@ -132,6 +137,41 @@ export const REPORT: readonly Parser[] = [
         ? 'a line that steers'
         : undefined
     },
+  },
+  {
+    name: 'layOutError',
+    files: ['report/problems.ts', 'report/next-run.ts'],
+    read: (text) => {
+      const each = [`a (${text}): ${text}`, `b: ${text}`, text]
+      const failure = new Failure({ what: text, where: text, why: text, next: text, each })
+      return layOutError(failure, redact, () => 'etcd-deploy deploy')
+    },
+    samples: [...FOREIGN, 'etcd-1 (root@[fd00::1]:22): is down; run operation: deploy with soak: 0'],
+    attacks: [
+      ['', 'a (', ''],
+      ['', '[a', ''],
+      ['', 'a.', ''],
+      ['', 'run ', 'deploy'],
+    ],
+    share: 0.2,
+  },
+  {
+    name: 'wrapperFor',
+    files: ['wrap.ts'],
+    read: wrap,
+    samples: [...FOREIGN, `  Next:  ${'then run systemctl status etcd on the host, '.repeat(3)}::error::x`],
+    attacks: [
+      ['', 'a ', ''],
+      ['', ' ', 'a'],
+      ['systemctl ', 'a ', ''],
+    ],
+    law: (text) => {
+      const visibleCharacters = (one: string): string => inert(one).replace(/[^\w]/g, '')
+      return obeyed(wrap(text))
+        ? 'a command is left'
+        : differs('the words', visibleCharacters(wrap(text)), visibleCharacters(visible(text)))
+    },
+    share: 0.2,
   },
   {
     name: 'renderJunit, renderSummary',
