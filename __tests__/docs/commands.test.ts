@@ -70,7 +70,7 @@ describe('the check itself', () => {
   it.each([
     ['an operation', 'etcd-deploy upgrade --hosts a', 'unknown operation'],
     ['a flag', 'etcd-deploy health --host a', 'host'],
-    ['a stray word', 'etcd-deploy health a b', 'neither a flag'],
+    ['a stray word', 'etcd-deploy health a b', 'has an unexpected argument'],
   ])('finds %s that is not known', (_what, command, problem) => {
     expect(problemsOf(command).join()).toContain(problem)
   })

@@ -76,7 +76,7 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
       path: `${root}/other/snap/db`,
       size: 4,
     })
-    await expect(findSnapshotOnHost(session, `${root}/former`)).rejects.toThrow('folder')
+    await expect(findSnapshotOnHost(session, `${root}/former`)).rejects.toThrow('it is a directory')
     for (const path of ['data', 'data/member', 'data/member/snap/db'])
       await expect(findSnapshotOnHost(session, `${root}/${path}`)).rejects.toThrow(
         `opy ${root}/data/member/snap/db to`,

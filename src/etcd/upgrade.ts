@@ -278,7 +278,7 @@ const judgePatch = (known: readonly MemberVersion[], to: string): UpgradeJudgeme
     ...(newer.length === 0
       ? []
       : [
-          `${newer.map(({ member }) => member).join(', ')} go${newer.length === 1 ? 'es' : ''} back from ${[
+          `${newer.map(({ member }) => member).join(', ')} ${newer.length === 1 ? 'is' : 'are'} downgraded from ${[
             ...new Set(newer.map(({ version }) => version)),
           ].join(', ')} to ${to}: fixes made in between are lost`,
         ]),

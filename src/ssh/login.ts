@@ -206,7 +206,7 @@ export const explainLogin = (
       why: refused('there is neither a private key nor an agent to log in with', acceptedMethods),
       next:
         'set ssh-private-key, or start an ssh-agent and set SSH_AUTH_SOCK; if you did set ssh-private-key, its secret ' +
-        'is empty or not visible to this job (forks and other environments do not see it)',
+        'is empty or not available to this run, as in a fork or a different environment',
     }
   }
   // The host may also simply have no such key, so the usual advice follows.

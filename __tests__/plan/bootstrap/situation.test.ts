@@ -239,7 +239,7 @@ describe('cluster-state and expect-cluster-id', () => {
         'blocked',
         'expect-cluster-id is set to cluster abc',
       ],
-      ['another id', asked({ expectClusterId: 'abc' }), w.convergedWorld, 'blocked', 'another cluster'],
+      ['another id', asked({ expectClusterId: 'abc' }), w.convergedWorld, 'blocked', 'a different cluster'],
       [
         'the id',
         asked({ expectClusterId: w.cluster.clusterId }),

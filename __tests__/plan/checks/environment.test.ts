@@ -135,7 +135,7 @@ describe('what a member would fail at', () => {
     const [lost] = environmentFindings(to('3.7.1'), w.members[0]!, host('True'))
     expect(lost).toMatchObject({
       kind: 'variable-dropped',
-      problem: mentioning(check, '3.7.1', 'since 3.7', '--feature-gates'),
+      problem: mentioning(check, '3.7.1', 'removed in 3.7', '--feature-gates'),
     })
     await expectWording('environment-dropped', [lost!])
     expect(environmentFindings(to('3.7.1'), w.members[0]!, host('false'))).toEqual([])

@@ -96,7 +96,7 @@ describe('a flag that the release does not have, where version is left out', () 
     expect(planKind(plan)).toBe('blocked')
     expect(plan.summary).toMatch(/^etcd 3\.6\.\d+ would not start with etcd-args$/)
     expect(findingsOf(plan)[0]).toEqual(
-      finding('flag-unknown-to-release', 'etcd-args', '--enable-v2', 'since 3.6'),
+      finding('flag-unknown-to-release', 'etcd-args', '--enable-v2', 'removed in 3.6'),
     )
     expect(planKind(makePlan(asking('max-wals'), world, { now: w.now }))).not.toBe('blocked')
   })
