@@ -61,13 +61,13 @@ describe('releases that cannot be had or are not what they should be', () => {
       expect(outputs['changed']).toBe('false')
       expect(failure).toMatch(
         new RegExp(
-          `^cannot download ${lab.mirror.url}/(404|500|truncate)/v${VERSION}/etcd-v${VERSION}-linux-`,
+          `cannot download ${lab.mirror.url}/(404|500|truncate)/v${VERSION}/etcd-v${VERSION}-linux-`,
         ),
       )
       expect(failure).toContain('nothing was changed on any host')
     }
     expect(missing.outputs['failure']).toContain('answers 404')
-    expect(missing.outputs['failure']).toContain(`etcd ${VERSION} exists`)
+    expect(missing.outputs['failure']).toMatch(new RegExp(`^etcd ${VERSION} was not found`))
     expect(broken.outputs['failure']).toMatch(/answers 500\b.* 5 times/)
     expect(truncated.outputs['failure']).toMatch(/\d+ of \d+ bytes.* 5 times/)
     expect(flaky.log.match(/answers 500\b.*next try/g)).toHaveLength(2)

@@ -25,7 +25,9 @@ test('a member can be created at a name, or moved to one, only if the name resol
     operation,
     hosts: `${name} name=one ssh=${address}`,
   })
-  expect(kindsOf(await refused(lab, at('db1.test', 'plan'), [1]))).toEqual(['name-unresolved'])
+  const plan = await run(at('db1.test', 'plan'))
+  expect([plan.exitCode, kindsOf(plan)]).toEqual([1, ['name-unresolved']])
+  expect(kindsOf(await refused(lab, at('db1.test', 'deploy'), [1]))).toEqual(['name-unresolved'])
 
   await lab.on(1, `cp /etc/hosts /run/hosts.kept; echo '${address} db1.test' >>/etc/hosts`)
   onTestFinished(async () => void (await lab.on(1, 'cat /run/hosts.kept >/etc/hosts')))

@@ -103,7 +103,7 @@ describe('a single member', () => {
     passed(alone)
     expect(reportOf(alone).snapshot?.unchecked).toEqual([expect.stringContaining('not compared')])
     expect(shownLog(alone)).toContain('The snapshot is not fully checked')
-    expect(shownLog(await go('snapshots'))).toContain('only against its source')
+    expect(shownLog(await go('snapshots'))).toContain('passed (source only)')
 
     const before = await stored()
     await damage(1, '/cfg/balance', -2, '\\000')
