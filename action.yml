@@ -480,8 +480,8 @@ outputs:
   healthy:
     description: >-
       `true` if every endpoint is healthy and all members agree on the cluster's state, otherwise `false`. Empty for
-      `backup`, `snapshots`, `destroy` and plans, which run no health check, and for a run that is refused because its
-      plan does not match `expect-plan`. Any other failure gives `false`.
+      `backup`, `snapshots`, `destroy` and plans, which run no health check. For the other operations, any failure
+      gives `false`, even if the run was refused before it checked the cluster.
   failure:
     description: The error message of a failed run. Empty on success.
   findings:

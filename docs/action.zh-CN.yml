@@ -234,7 +234,7 @@ inputs:
 
 outputs:
   # 检查结论
-  healthy: 所有 endpoint 都健康且彼此一致时为 `true`，否则为 `false`。`backup`、`snapshots`、`destroy` 和各种计划不做检查，此时为空；因计划与 `expect-plan` 不符而被拒绝的运行也为空。其他失败均为 `false`。
+  healthy: 所有 endpoint 都健康且彼此一致时为 `true`，否则为 `false`。`backup`、`snapshots`、`destroy` 和各种计划不做检查，此时为空。其他操作只要失败即为 `false`，即使运行在检查集群之前就被拒绝。
   failure: 用一句话说明的失败原因；成功时为空。
   findings: 健康规则发现的问题，JSON 列表，每项包含 `kind`、`severity`（`error` 或 `warning`）、`member` 和 `message`。问题持续期间 `kind` 和 `member` 保持不变，可用于告警去重。问题涉及整个集群时 `member` 为空；使用 `endpoints` 时为 URL。如果运行在健康检查之前失败，列表为空。
   diagnosis: >-

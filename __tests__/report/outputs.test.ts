@@ -2,8 +2,6 @@ import fc from 'fast-check'
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { failureFacts } from '../../src/failure.js'
-import { requireExpectedDigest } from '../../src/plan/blocked.js'
 import { shownPlan, type ShownPlan } from '../../src/plan/plan.js'
 import { OUTPUT_NAMES, renderOutputs } from '../../src/report/outputs.js'
 import { blockedPlan, bootstrapPlan, endpoint, outcome, rollPlan, sick, verdict } from './samples.js'
@@ -117,16 +115,6 @@ describe('renderOutputs', () => {
       expect(none[name]).toBe('')
     for (const operation of ['plan', 'backup'] as const)
       expect(renderOutputs(outcome({ operation, verdict: undefined, healthy: false })).healthy).toBe('')
-  })
-
-  it('leaves healthy empty after a stale digest, but not after another failure', async () => {
-    const healthyAfter = (error: unknown): string =>
-      renderOutputs(outcome({ healthy: false, verdict: undefined, failure: failureFacts(error) })).healthy
-    const stale = Promise.resolve().then(() =>
-      requireExpectedDigest('ab', { operation: 'deploy', expectPlan: 'cd' }),
-    )
-    expect(await stale.catch(healthyAfter)).toBe('')
-    expect(healthyAfter(new Error('no host responds'))).toBe('false')
   })
 
   it('says which cluster a plan is for, as nobody has judged its health', () => {

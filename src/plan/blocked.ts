@@ -19,9 +19,6 @@ import {
   aboutMembers,
 } from './plan.js'
 
-/** The kind of the failure of a run whose plan does not have the digest in `expect-plan`. */
-export const STALE_PLAN = 'stale-plan'
-
 /** Describes the state of the hosts before a step begins. `done` is the step before it, if any. */
 export const describeStateBeforeStep = (done?: ReadyPlan): string => {
   if (done === undefined) return 'nothing was changed on any host'
@@ -55,7 +52,6 @@ export const requireExpectedDigest = (
       'run that stopped half-way has done a part of it',
     state: describeStateBeforeStep(),
     next: adviceToPlanAgain(operation),
-    kinds: [STALE_PLAN],
   })
 }
 

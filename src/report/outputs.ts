@@ -3,7 +3,6 @@ import { ageAt } from '../cluster/snapshots.js'
 import { failureText } from '../failure.js'
 import { findingMessage, type HealthFinding } from '../health/finding.js'
 import type { HealthVerdict } from '../health/verdict.js'
-import { STALE_PLAN } from '../plan/blocked.js'
 import { planKind } from '../plan/plan-kind.js'
 import { planJson } from './json.js'
 import type { Outcome } from './outcome.js'
@@ -58,7 +57,8 @@ export type OutputName = (typeof OUTPUT_NAMES)[number]
  * `fromJSON` also works after a failure. IDs are lower-case hexadecimal.
  */
 export const renderOutputs = (outcome: Outcome): Readonly<Record<OutputName, string>> => ({
-  healthy: healthyText(outcome),
+  // Plans and backups run no health check.
+  healthy: judgesHealth(outcome.operation) ? String(outcome.healthy) : '',
   latencies: JSON.stringify(Object.fromEntries(latencyEntries(outcome.verdict))),
   'max-latency-ms': maxLatencyText(outcome.verdict),
   'commit-latencies': JSON.stringify(
@@ -98,13 +98,6 @@ export const renderOutputs = (outcome: Outcome): Readonly<Record<OutputName, str
   report: outcome.reportPath ?? '',
   failure: outcome.failure ? failureText(outcome.failure) : '',
 })
-
-/**
- * Plans and backups run no health check, and a run with a stale digest has only made a plan. Any other
- * failure gives `false`, because the cluster may be its cause.
- */
-const healthyText = ({ operation, healthy, failure }: Outcome): string =>
-  judgesHealth(operation) && !failure?.kinds?.includes(STALE_PLAN) ? String(healthy) : ''
 
 /**
  * Returns the outputs that describe a restore: revision, age of the data, lost revisions, duration and

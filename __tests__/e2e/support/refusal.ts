@@ -2,7 +2,6 @@ import { expect } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { expectSameFacts } from './error-layout.js'
-import { kindsOf } from './findings.js'
 import { shownLog } from './shape.js'
 
 /**
@@ -40,8 +39,7 @@ export const refused = async (
  */
 export const failed = (result: RunResult): RunResult & { readonly failure: string } => {
   expect(result.exitCode, shownLog(result)).toBe(1)
-  const isStale = result.report !== undefined && kindsOf(result).includes('stale-plan')
-  expect(result.outputs['healthy']).toBe(isStale ? '' : 'false')
+  expect(result.outputs['healthy']).toBe('false')
   const failure = result.outputs['failure'] ?? ''
   expect(failure).not.toBe('')
   expect(result.errors).toHaveLength(1)
