@@ -122,7 +122,7 @@ export const lifeWithSudoPassword = (kind: string, sudo: RegExp): void => {
     expect(cluster.published.join('\n').replace(/^::add-mask::.*/gm, '')).not.toContain(NEEDLE)
   })
   step('without the input, the error names it', async () => {
-    const { failure } = failed(await cluster.go('plan', { 'sudo-password': '' }))
+    const { failure } = failed(await cluster.go('health', { 'sudo-password': '' }))
     expect(failure).toMatch(/sudo asks for a password.*set sudo-password/)
   })
 }
