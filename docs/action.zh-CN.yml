@@ -93,9 +93,9 @@ inputs:
   authentication: >-
     `true`：`deploy` 开启 etcd 的认证，没有用户的客户端都将被拒绝；随后逐个尝试 `users` 中每个用户的登录，有一个失败就重新关闭认证。`false`：关闭认证。不填时保持现状。
   client-certificates: >-
-    `deploy` 或 `health` 成功后签发的客户端证书，每行一个 `NAME=FOLDER`，例如供 API server 或备份任务使用。NAME 是证书的通用名称（CN）。FOLDER 是
+    `deploy` 或 `health` 成功后签发的客户端证书，每行一个 `NAME=DIR`，例如供 API server 或备份任务使用。NAME 是证书的通用名称（CN）。DIR 是
     runner 上的目录，必须位于作业工作区之外，其中会写入 `ca.crt`、`client.crt` 和 `client.key`，仅所有者可读。需要 `ca-key` 或 `ca-sign-command`。
-    `login=password` 写在 FOLDER 之后，或 `users` 中写有 `login: password` 时，证书就不含 CN；Patroni、APISIX 等 JSON 网关的客户端需要这样的证书。
+    `login=password` 写在 DIR 之后，或 `users` 中写有 `login: password` 时，证书就不含 CN；Patroni、APISIX 等 JSON 网关的客户端需要这样的证书。
   certificate-mode: >-
     `per-member`：每个成员有自己的私钥和证书，证书包含该成员的地址、127.0.0.1 和 localhost。`shared`：所有成员共用一张包含全部成员地址的证书。不填时，已有集群保持现状，新集群使用 `per-member`。
   certificate-subject: 成员证书的主题，按所需顺序写成 `C=..,ST=..,L=..,O=..,OU=..,CN=..`。值里的逗号写作 `\,`。新集群的 peer 端口只接受带有该 CN 的证书。不填时，已有集群保持现状，新集群使用 `C=CN,ST=HangZhou,L=XS,O=k8s,OU=System,CN=etcd`。

@@ -93,7 +93,7 @@ export const playFirstDay = async (day: FirstDay) => {
     ['Workflows', ''],
     ['this action', ''],
     ['Label of a runner', ''],
-    ['Folder for keys', ''],
+    ['Directory for keys', ''],
     ['(yes/no)', 'yes'],
   )
   return {

@@ -53,12 +53,12 @@ describe('advice on an unhealthy cluster', () => {
   const hosts = { askedFrom: 'hosts' } as const
   const runner = { askedFrom: 'runner' } as const
   it.each([
-    ['a member that is down', verdict(['down'], well, ill(DOWN)), hosts, 'look at systemctl status'],
+    ['a member that is down', verdict(['down'], well, ill(DOWN)), hosts, 'check systemctl status'],
     [
       'one down while another has an alarm',
       verdict(['down'], ill('Active Alarm(s): NOSPACE', ['NOSPACE']), ill(DOWN)),
       hosts,
-      'look at systemctl status',
+      'check systemctl status',
     ],
     ['certificates on the hosts', verdict(['tls'], ill(DOWN)), hosts, 'certificates in ca-dir'],
     ['certificates of the runner', verdict(['tls'], ill(DOWN)), runner, 'client-cert and client-key'],
@@ -104,9 +104,9 @@ describe('advice on an unhealthy cluster', () => {
         hosts,
       )
     const off = `etcd-2 is unhealthy: ${DOWN} (its own host could not query it; ${HOST_MAY_BE_OFF})`
-    expect(adviceOn(off)).toBe('check that each host that could not ask is switched on, and can be reached')
+    expect(adviceOn(off)).toBe('check that each host that could not run the check is powered on and reachable')
     expect(adviceOn(off, DOWN)).toBe(
-      `${adviceOn(off)}; look at systemctl status and journalctl of the other members named here`,
+      `${adviceOn(off)}; check systemctl status and journalctl of the other members named here`,
     )
   })
 

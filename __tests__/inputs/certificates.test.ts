@@ -404,7 +404,7 @@ describe('client-certificates', () => {
 
   it.each<[string, Texts, RunnerEnvironment, RegExp]>([
     ['another login', asking(`a=${to} login=token`), {}, /neither password nor certificate/],
-    ['no folder', asking('backup'), {}, /"backup" is not NAME=FOLDER \(example: backup=/],
+    ['no folder', asking('backup'), {}, /"backup" is not NAME=DIR \(example: backup=/],
     [
       'a name too long',
       asking(`${'x'.repeat(65)}=${to}`),

@@ -7,7 +7,7 @@ describe('what looks like two values', () => {
     [{ 'etcd-args': '--heartbeat-interval=100|-max-wals=5' }, /more than one flag/],
     [{ 'etcd-args': '--heartbeat-interval=100;--max-wals=5' }, /more than one flag/],
     [{ 'etcd-args': '--heartbeat-interval=100；--max-wals=5' }, /more than one flag/],
-    [{ 'client-certificates': 'a=/run/a b=/run/b' }, /more than one NAME=FOLDER/],
+    [{ 'client-certificates': 'a=/run/a b=/run/b' }, /more than one NAME=DIR/],
     [{ hosts: '10.0.0.1 10.0.0.2 10.0.0.3' }, /separate hosts with line breaks/],
     [{ 'certificate-sans': 'a.example.com b.example.com' }, /nor a DNS name/],
     [{ 'ssh-jump': 'a b' }, /nor a DNS name/],

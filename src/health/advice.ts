@@ -99,11 +99,11 @@ export const adviceOnDownMembers = (
   // A member that reports this is running, so its service is not the problem.
   if (down.length > 0 && leaderless.length >= down.length) return NO_LEADER_ADVICE
   const areOff = down.map((text) => text.includes(HOST_MAY_BE_OFF) || text.includes(NO_SESSION))
-  const onJournals = 'look at systemctl status and journalctl of the'
+  const onJournals = 'check systemctl status and journalctl of the'
   if (askedFrom === 'runner')
     return `${onJournals} members named here, and check that their hosts are up and that no firewall blocks the client port`
   if (!areOff.includes(true)) return `${onJournals} members named here`
-  const onHosts = 'check that each host that could not ask is switched on, and can be reached'
+  const onHosts = 'check that each host that could not run the check is powered on and reachable'
   return areOff.includes(false) ? `${onHosts}; ${onJournals} other members named here` : onHosts
 }
 

@@ -58,7 +58,7 @@ export const init = async (
 const surveyAndWriteFiles = async (request: InitRequest, around: Surroundings): Promise<string> => {
   const { env, dialog } = around
   const inputs = parseForLook(forLogin(request.given, request.inherited), env)
-  dialog.print(`Looking at ${count(inputs.desired.members.length, 'host')}. Nothing is changed there.`)
+  dialog.print(`Inspecting ${count(inputs.desired.members.length, 'host')} (read-only).`)
   const { sessions, knownHosts, keyType } = await logInConfirmingHostKeys(inputs, env, dialog)
   let survey: Survey
   try {

@@ -344,7 +344,7 @@ const checkKeyFile = (path: string): void => {
     // The path is not repeated, because somebody may have pasted the key itself.
     throw new Failure({
       what: 'cannot read that file',
-      why: { ENOENT: 'it does not exist', EISDIR: 'that is a folder' }[code] ?? code,
+      why: { ENOENT: 'it does not exist', EISDIR: 'it is a directory' }[code] ?? code,
     })
   }
   const key = checkPrivateKey(text)
@@ -399,7 +399,7 @@ const askPaths = async (
   const workflowPath = workflowAt(workflow)
   const configDir = absolutePath(env['XDG_CONFIG_HOME'] || '~/.config', around)
   const keys = await askQuestion(dialog, {
-    text: 'Folder for keys, outside the repository',
+    text: 'Directory for keys, outside the repository',
     given: flags.get('keys-dir')?.at(-1),
     suggested: firstUnused(join(configDir, 'etcd-deploy', address)),
     check: (path) => checkKeysDir(absolutePath(path, around), workflowPath),
@@ -417,6 +417,6 @@ const checkKeysDir = (folder: string, workflowPath: string): void => {
   if (root === undefined || !isWithin(realPath(folder), root)) return
   throw new Failure({
     what: `${folder} is inside the repository ${root}, where keys could be committed`,
-    next: 'choose a folder outside it (--keys-dir)',
+    next: 'choose a directory outside it (--keys-dir)',
   })
 }

@@ -63,7 +63,7 @@ export const readClientCertificateRequests = (
 }
 
 /**
- * Parses a line `NAME=FOLDER [login=password]` of `client-certificates`, and makes the folder absolute. For
+ * Parses a line `NAME=DIR [login=password]` of `client-certificates`, and makes the folder absolute. For
  * one of the declared `users`, the login is that user's.
  */
 const parseClientCertificateLine = (text: string, users: readonly DeclaredUser[]): Parsed<ClientAsked> => {
@@ -84,9 +84,9 @@ const parseClientCertificateLine = (text: string, users: readonly DeclaredUser[]
     pair.slice(0, Math.max(0, equals)).trim(),
     withoutPaddingAndQuotes(pair.slice(equals + 1)),
   ]
-  if (name === '' || folder === '') return bad(text, 'is not NAME=FOLDER', EXAMPLE)
+  if (name === '' || folder === '') return bad(text, 'is not NAME=DIR', EXAMPLE)
   if (/\s[^\s=/]+=/.test(folder))
-    return bad(text, 'contains more than one NAME=FOLDER; put each on its own line', EXAMPLE)
+    return bad(text, 'contains more than one NAME=DIR; put each on its own line', EXAMPLE)
   const usesPassword = users.find((user) => user.name === name)?.usesPassword ?? saysPassword
   if (option !== '' && usesPassword !== saysPassword)
     return bad(text, 'has a login that differs from that of the same user in users; remove it here', EXAMPLE)

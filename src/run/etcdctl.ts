@@ -40,7 +40,7 @@ export const runUsersEtcdctl = async (run: Run, call: EtcdctlCall, streams: Stre
     run.ci.debug(`etcdctl runs on ${site.member}`)
     if (call.words.join(' ').includes('snapshot save '))
       run.ci.warning(
-        `the snapshot is saved on ${site.member}, and stays there; backup --snapshot-download FOLDER brings one here`,
+        `the snapshot is saved on ${site.member}, and stays there; backup --snapshot-download DIR brings one here`,
       )
     return attachEtcdctl(site, call.endpoints ?? endpoint, call.words, streams)
   })

@@ -132,7 +132,7 @@ const setUpAtTerminal = async (): Promise<void> => {
     ['Workflows', '\r'],
     ['this action', '\r'],
     ['runner', '\r'],
-    ['Folder for keys', '~/my keys\r'],
+    ['Directory for keys', '~/my keys\r'],
     ['(yes/no)', 'yes\r'],
   ])
   expect(code, log).toBe(0)

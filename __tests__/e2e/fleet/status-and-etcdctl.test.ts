@@ -92,7 +92,7 @@ describe('etcdctl', () => {
     const result = await typed(`${CTL} snapshot save /tmp/typed.db`)
     expect(result.code).toBe(0)
     expect(result.stderr).toContain(
-      `the snapshot is saved on ${at.name(1)}, and stays there; backup --snapshot-download FOLDER brings one here`,
+      `the snapshot is saved on ${at.name(1)}, and stays there; backup --snapshot-download DIR brings one here`,
     )
     await at.lab.on(1, 'rm /tmp/typed.db')
   })

@@ -106,7 +106,7 @@ const programsCheck: Check = {
  * restore needs it on every host.
  */
 const etcdctlCheck: Check = {
-  name: "etcdctl for another tool's member",
+  name: 'etcdctl for an adopted member',
   stops: ['restart', 'restore'],
   find: ({ host: { adopted, process, binaries }, works }) =>
     adopted && !binaries.etcdctl && (works.has('restore') || process)
