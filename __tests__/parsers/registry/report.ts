@@ -166,7 +166,8 @@ export const REPORT: readonly Parser[] = [
       ['systemctl ', 'a ', ''],
     ],
     law: (text) => {
-      const visibleCharacters = (one: string): string => inert(one).replace(/[^\w]/g, '')
+      // A colon that wrapping moves to the start of a line gets escaped.
+      const visibleCharacters = (one: string): string => inert(one).replace(/\W/g, '').replaceAll('U003A', '')
       return obeyed(wrap(text))
         ? 'a command is left'
         : differs('the words', visibleCharacters(wrap(text)), visibleCharacters(visible(text)))
