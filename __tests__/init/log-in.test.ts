@@ -17,7 +17,11 @@ afterEach(() => Promise.all([host.close(), jump.close()]))
 
 const knownAfterLogin = async (dialog: Dialog, more: InputTexts = {}): Promise<string> => {
   const texts = { hosts: '127.0.0.1', 'ssh-port': String(host.port), 'ssh-private-key': userKey, ...more }
-  const { sessions, knownHosts } = await logInConfirmingHostKeys(parseForLook(texts, {}), {}, dialog)
+  const { sessions, knownHosts } = await logInConfirmingHostKeys(parseForLook(texts, {}), {
+    env: {},
+    dialog,
+    keepSecret: () => {},
+  })
   await Promise.all(sessions.map((session) => session.close()))
   return knownHosts.trim()
 }

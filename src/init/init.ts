@@ -6,7 +6,7 @@ import { planLines } from '../report/lines.js'
 import { layOutError } from '../report/error-layout.js'
 import { makeSecretRegistry } from '../report/redact.js'
 import { count, inert } from '../text.js'
-import { wrapperFor } from '../wrap.js'
+import { type Wrapper, wrapperFor } from '../wrap.js'
 import { Cancelled, terminalPrompt } from './dialog.js'
 import { writeNewFiles } from './files.js'
 import { writeKeyNote } from './key-notes.js'
@@ -28,38 +28,53 @@ export const init = async (
   const { stdin, stdout, stderr, env } = process
   const keeper = makeSecretRegistry()
   for (const stream of [stdout, stderr]) stream.on('error', () => undefined)
-  const printTo = (stream: NodeJS.WriteStream) => (text: string) =>
-    void stream.write(`${inert(keeper.redact(text))}\n`)
+  const [wrapOut, wrapErr] = await Promise.all([wrapperFor(stdout, env), wrapperFor(stderr, env)])
+  const printTo = (stream: NodeJS.WriteStream, wrap: Wrapper) => (text: string) =>
+    void stream.write(`${wrap(inert(keeper.redact(text)))}\n`)
+  const isInteractive = stdin.isTTY && stderr.isTTY
   // The conversation is on standard error, so that it stays visible if the result is redirected to a file.
   const dialog = {
-    print: printTo(stderr),
-    prompt: stdin.isTTY && stderr.isTTY ? terminalPrompt(stdin, stderr) : undefined,
+    // Without a prompt, init prints known_hosts lines, which must not be wrapped.
+    print: printTo(stderr, isInteractive ? wrapProse(wrapErr) : (text) => text),
+    prompt: isInteractive ? terminalPrompt(stdin, stderr) : undefined,
   }
   const around = { env, dialog, cwd: process.cwd(), keepSecret: keeper.keep, findRoute }
   let request: InitRequest | undefined
   try {
     request = await readInitRequest(commandLine, around)
-    printTo(stdout)(await surveyAndWriteFiles(request, around))
+    printTo(stdout, wrapProse(wrapOut))(await surveyAndWriteFiles(request, around))
     return EXIT.done
   } catch (error) {
     if (!(error instanceof Failure)) throw error
     const failure = request ? error.withState('no file was written and no host was changed') : error
-    const wrap = await wrapperFor(stderr, env)
-    dialog.print(wrap(`Error: ${layOutError(failure, keeper.redact)}`))
+    printTo(stderr, wrapErr)(`Error: ${layOutError(failure, keeper.redact)}`)
     if (error instanceof Cancelled) return EXIT.cancelled
     return request ? EXIT.failed : EXIT.badInput
   }
 }
 
+/** Leaves indented lines as they are, because they are commands and paths to copy. */
+const wrapProse =
+  (wrap: Wrapper): Wrapper =>
+  (text) =>
+    text
+      .split('\n')
+      .map((line) => (line.startsWith(' ') ? line : wrap(line)))
+      .join('\n')
+
 /**
- * Logs in to the hosts, looks at them, and writes all files. Returns the text that sums this up and
+ * Logs in to the hosts, inspects them, and writes all files. Returns the text that sums this up and
  * lists the next steps. Throws Failure.
  */
-const surveyAndWriteFiles = async (request: InitRequest, around: Surroundings): Promise<string> => {
+const surveyAndWriteFiles = async (answers: InitRequest, around: Surroundings): Promise<string> => {
   const { env, dialog } = around
-  const inputs = parseForLook(forLogin(request.given, request.inherited), env)
+  const inputs = parseForLook(forLogin(answers.given, answers.inherited), env)
   dialog.print(`Inspecting ${count(inputs.desired.members.length, 'host')} (read-only).`)
-  const { sessions, knownHosts, keyType } = await logInConfirmingHostKeys(inputs, env, dialog)
+  const { sessions, knownHosts, keyType, sudoPassword } = await logInConfirmingHostKeys(inputs, around)
+  const request = {
+    ...answers,
+    given: { ...answers.given, ...(sudoPassword && { 'sudo-password': sudoPassword }) },
+  }
   let survey: Survey
   try {
     survey = await surveyHosts(

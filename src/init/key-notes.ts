@@ -75,7 +75,7 @@ export const writeKeyNote = (
     writeFileSync(path, `${JSON.stringify(note, undefined, 2)}\n`, { flag: 'wx', mode: 0o600 })
   } catch (error) {
     print(
-      `warning: later commands will not find the keys in ${folder} by themselves: ${errorSentence(error)}`,
+      `Warning: later commands will not find the keys in ${folder} by themselves: ${errorSentence(error)}`,
     )
   }
 }

@@ -7,9 +7,11 @@ import { checkHostKey, knownHostsLine, knownHostsName, parseKnownHosts } from '.
 import type { NewKeyType } from '../ssh/new-key.js'
 import type { HostSession } from '../ssh/port.js'
 import { openAll } from '../ssh/session.js'
+import { isSudoPasswordRequired } from '../ssh/sudo-failure.js'
 import { createSudoLogins } from '../ssh/sudo-password.js'
 import { type ConnectTrouble, TroubleError } from '../ssh/trouble.js'
 import { askQuestion, type Dialog } from './dialog.js'
+import type { Surroundings } from './request.js'
 
 export interface LoggedIn {
   /** One session for each member, in the order of `hosts`. */
@@ -18,6 +20,8 @@ export interface LoggedIn {
   readonly knownHosts: string
   /** The type for a new key, with which all of these can be expected to allow a login. */
   readonly keyType: NewKeyType
+  /** The input, or else what the user has typed. Empty if sudo needs none. */
+  readonly sudoPassword: string
 }
 
 type UnknownKey = Extract<ConnectTrouble, { kind: 'host-key' }>
@@ -25,12 +29,11 @@ type UnknownKey = Extract<ConnectTrouble, { kind: 'host-key' }>
 /**
  * Logs in to every host, and returns the sessions and their known_hosts lines. At an unknown host key it
  * disconnects before the login, asks the user to confirm the fingerprint, and tries again. A changed or
- * revoked key cannot be confirmed. Throws Failure.
+ * revoked key cannot be confirmed. If sudo needs a password, it asks for one. Throws Failure.
  */
 export const logInConfirmingHostKeys = async (
   { desired, secrets, commands }: Inputs,
-  env: NodeJS.ProcessEnv,
-  dialog: Dialog,
+  { env, dialog, keepSecret }: Pick<Surroundings, 'env' | 'dialog' | 'keepSecret'>,
 ): Promise<LoggedIn> => {
   const { members, ssh } = desired
   const auth = {
@@ -41,8 +44,9 @@ export const logInConfirmingHostKeys = async (
   }
   const start = (line: string) => startLocalCommand(line, { env: environmentWithCredentials(env) })
   const proxy = commands.sshProxy === '' ? undefined : { command: commands.sshProxy, start }
+  let { sudoPassword } = secrets
   // Created outside the loop, so that no host gets a wrong password twice.
-  const sudoLogins = createSudoLogins(secrets.sudoPassword)
+  let sudoLogins = createSudoLogins(sudoPassword)
   let { knownHosts } = ssh
   let keyType: NewKeyType = 'ed25519'
   for (;;) {
@@ -61,16 +65,33 @@ export const logInConfirmingHostKeys = async (
       return {
         sessions,
         keyType,
+        sudoPassword,
         knownHosts: knownHostsFor([...ssh.jumps, ...members.map((member) => member.ssh)], knownHosts),
       }
     } catch (error) {
       const keys = unknownKeysIn(error)
-      if (keys.length === 0) throw error
-      await confirmKeys(keys, dialog)
-      knownHosts = [knownHosts, ...keys.map(({ line }) => line)].join('\n')
+      if (keys.length > 0) {
+        await confirmKeys(keys, dialog)
+        knownHosts = [knownHosts, ...keys.map(({ line }) => line)].join('\n')
+        continue
+      }
+      if (!isSudoPasswordRequired(error)) throw error
+      sudoPassword = await askSudoPassword(dialog)
+      if (sudoPassword === '') throw error
+      keepSecret(sudoPassword)
+      sudoLogins = createSudoLogins(sudoPassword)
     }
   }
 }
+
+/** Returns an empty password if there is no terminal. */
+const askSudoPassword = (dialog: Dialog): Promise<string> =>
+  askQuestion(dialog, {
+    text: 'Password for sudo on the hosts (it is not stored)',
+    kind: 'secret',
+    suggested: '',
+    check: () => undefined,
+  })
 
 /** Returns the unknown host keys among the causes of a failure. */
 const unknownKeysIn = (error: unknown): readonly UnknownKey[] => {

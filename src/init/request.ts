@@ -158,7 +158,7 @@ const askHosts = async (given: string | undefined, inputs: InputTexts, around: S
     check: (typed) => checkHostsAnswer(convert(typed).text),
   })
   const { text, warnings } = convert(answer)
-  for (const warning of warnings) around.dialog.print(`warning: ${warning}`)
+  for (const warning of warnings) around.dialog.print(`Warning: ${warning}`)
   return text
 }
 
@@ -237,12 +237,12 @@ const readGivenInputs = (commandLine: CommandLine, { env, dialog, keepSecret }: 
     ),
   ]
   if (problems.length > 0) throw inputFailure(problems)
-  for (const warning of source.warnings) dialog.print(`warning: ${warning}`)
+  for (const warning of source.warnings) dialog.print(`Warning: ${warning}`)
   const names = INPUT_NAMES.filter((name) => flags.has(name) || name in source.variables || isChanged(name))
   const isForOneRun = (name: InputName): boolean =>
     !isFileKey(name) && !HIDDEN_INPUTS.has(name) && !['operation', 'cluster', 'config'].includes(name)
   for (const name of names.filter(isForOneRun))
-    dialog.print(`warning: ${name} is for one run, so init writes it nowhere`)
+    dialog.print(`Warning: ${name} is for one run, so init writes it nowhere`)
   return Object.fromEntries(names.map((name) => [name, source.read(name)]))
 }
 

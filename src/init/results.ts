@@ -107,11 +107,18 @@ export const terminalSteps = (request: InitRequest, findings: Findings, clusters
   ]
   const command = (operation: string): string =>
     `  ${['etcd-deploy', operation, ...words].map(shellWord).join(' ')}`
-  if (!findings.isNewCluster) return `To check the cluster:\n${command('status')}`
+  const forSudo =
+    request.given['sudo-password'] && !request.inputFiles['sudo-password']
+      ? [
+          `The sudo password was not stored. Set ${variableOf('sudo-password')}, or add --sudo-password @FILE.`,
+        ]
+      : []
+  if (!findings.isNewCluster) return ['To check the cluster:', command('status'), ...forSudo].join('\n')
   return [
     'To create the cluster from this terminal and check it:',
     command('deploy'),
     command('status'),
+    ...forSudo,
     '',
     `Copy ${keysDir} to your password manager or vault.`,
     'The CLI reads its keys from there. If you move them, pass them with flags.',

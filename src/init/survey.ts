@@ -85,7 +85,7 @@ export const surveyHosts = async (
   }
   const { inputs, desired, plan, warnings, clusterId } = result
   if (plan.kind === 'blocked') throw blockedFailure(plan, 'a deploy would be refused')
-  for (const warning of new Set([...warnings, ...(plan.warnings ?? [])])) dialog.print(`warning: ${warning}`)
+  for (const warning of new Set([...warnings, ...(plan.warnings ?? [])])) dialog.print(`Warning: ${warning}`)
   return {
     isNewCluster: !found.isRunning,
     inputs: { 'expect-cluster-id': clusterId, ...(!found.isRunning && { version: RECOMMENDED }), ...inputs },
@@ -97,7 +97,7 @@ export const surveyHosts = async (
 /** Finds and observes the members as `plan` and `deploy` do. */
 const lookAsDeploy = (inputs: Inputs, sessions: readonly HostSession[], { dialog }: Surroundings) =>
   newMemberFinder(
-    { inputs, ci: { warning: (text) => dialog.print(`warning: ${text}`) } },
+    { inputs, ci: { warning: (text) => dialog.print(`Warning: ${text}`) } },
     withEtcdLogin(sessions, inputs),
   )()
 

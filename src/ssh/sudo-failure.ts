@@ -1,8 +1,10 @@
 /** The messages for a login that cannot become root with sudo. */
-import { Failure } from '../failure.js'
+import { Failure, type FailureFacts } from '../failure.js'
 import { visibleLine } from '../text.js'
 
-export const sudoFailure = (user: string, where: string, facts: { why: string; next: string }): Failure =>
+type SudoFacts = Required<Pick<FailureFacts, 'why' | 'next'>> & Pick<FailureFacts, 'cause'>
+
+export const sudoFailure = (user: string, where: string, facts: SudoFacts): Failure =>
   new Failure({ what: `${user} cannot become root with sudo`, where, ...facts })
 
 class PasswordRejected extends Error {}
@@ -13,10 +15,20 @@ export const rejectedPasswordFailure = (user: string, where: string): Failure =>
     next:
       `set sudo-password to the password of ${user}; if it is correct, check that it has not expired, that sudo ` +
       `needs no second factor, and that the account is not locked: faillock --user ${user}`,
-  }).withFacts({ cause: new PasswordRejected() })
+    cause: new PasswordRejected(),
+  })
 
 export const isSudoPasswordRejected = (error: unknown): boolean =>
   error instanceof Failure && error.facts.cause instanceof PasswordRejected
+
+class PasswordRequired extends Error {}
+
+/** Checks whether a failure, or any of its causes, is sudo's request for a password that was not set. */
+export const isSudoPasswordRequired = (error: unknown): boolean =>
+  error instanceof PasswordRequired ||
+  (error instanceof AggregateError
+    ? error.errors.some(isSudoPasswordRequired)
+    : error instanceof Error && isSudoPasswordRequired(error.cause))
 
 export const stalledSudoFailure = (user: string, where: string, why: string, output: string): Failure =>
   sudoFailure(user, where, {
@@ -34,11 +46,7 @@ const MAX_SUDO_OUTPUT = 4096
  * Returns the reason and the advice for a failed sudo, from its output. For output that is not recognised,
  * such as another language, the advice is the usual sudoers line.
  */
-export const explainSudo = (
-  output: string,
-  user: string,
-  hasPassword = false,
-): { why: string; next: string } => {
+export const explainSudo = (output: string, user: string, hasPassword = false): SudoFacts => {
   const text = output.slice(0, MAX_SUDO_OUTPUT)
   const quoted = visibleLine(sudoLines(text)) || 'no message'
   const rule = `${user} ALL=(root) ${hasPassword ? '' : 'NOPASSWD: '}ALL`
@@ -65,7 +73,11 @@ export const explainSudo = (
     }
   }
   if (/password|interactive authentication is required/i.test(text)) {
-    return { why: `sudo asks for a password (${quoted})`, next: `set sudo-password, or ${line}` }
+    return {
+      why: `sudo asks for a password (${quoted})`,
+      next: `set sudo-password, or ${line}`,
+      cause: new PasswordRequired(),
+    }
   }
   return {
     why: `sudo failed (${quoted})`,

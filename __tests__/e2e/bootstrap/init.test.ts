@@ -1,7 +1,7 @@
-import { execFile, spawn } from 'node:child_process'
+import { execFile, spawn, spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { delimiter, join } from 'node:path'
+import { delimiter, dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { parse } from 'yaml'
@@ -111,6 +111,32 @@ test('hides a passphrase, and ends at Ctrl-C', async () => {
   ])
   expect(code, log).toBe(130)
   expect(log).not.toContain(lab.ssh.passphrase)
+})
+
+test('asks for the password of sudo, and neither shows nor stores it', async () => {
+  const password = 'Tr0ub4dor'
+  await lab.command('sudoer', '1', 'typist')
+  await lab.on(1, `echo typist:${password} | chpasswd; echo 'typist ALL=(ALL) ALL' >/etc/sudoers.d/typist`)
+  const elsewhere = mkdtempSync(join(home, 'sudo-'))
+  const flags = {
+    config: join(elsewhere, 'repository/etcd-clusters.yml'),
+    cluster: 'a',
+    ci: 'none',
+    'download-base-url': lab.mirror.url,
+    hosts: addresses[0]!,
+    'keys-dir': join(elsewhere, 'keys'),
+    'ssh-user': 'typist',
+    'ssh-private-key': `@${lab.ssh.keyFile}`,
+    'ssh-known-hosts': `@${lab.ssh.knownHostsFile}`,
+  }
+  mkdirSync(dirname(flags.config))
+  const { code, log } = await init(flags, [['Password for sudo', `${password}\r`]])
+  expect(code, log).toBe(0)
+  expect(log).toContain('ETCD_DEPLOY_SUDO_PASSWORD')
+  expect(log).not.toContain(password)
+  expect(spawnSync('grep', ['-rl', password, home], { encoding: 'utf8' }).stdout).toBe('')
+  // Its record of the keys would apply to the same host in the next tests.
+  rmSync(join(home, '.config'), { recursive: true })
 })
 
 /** Answers `init` at a terminal for blank hosts, types the commands that it prints, and deploys. */
