@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { holdsResults } from './ci/files.js'
-import { isInCi, type System } from './ci/port.js'
+import { isInCi, isStartedAtTerminal, type System } from './ci/port.js'
 import { expandTilde } from './inputs/tilde.js'
 import type { RunPlace } from './run/run.js'
 
@@ -46,6 +46,7 @@ export const detectPlace = (
     agentSocket,
     cacheDir,
     tempDir: join(cacheDir, 'temp'),
+    ...(isStartedAtTerminal(env) && { isAtTerminal: true }),
     resultsDir:
       expandTilde(resultsDir || env['ETCD_DEPLOY_RESULTS_DIR'] || '', env) ||
       (system !== 'command-line' || isInCi(env) || holdsResults(startedIn) ? startedIn : undefined),

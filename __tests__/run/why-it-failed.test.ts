@@ -51,13 +51,14 @@ const siteOf = (member: string, { show, journal = '', log = 'there' }: Host): Si
   }) as unknown as Site
 
 /** Three members, as their hosts are; gives the failure and the page's part. */
-const explain = async (hosts: readonly Host[], failure: Failure, seen?: HealthVerdict) => {
+const explain = async (hosts: readonly Host[], failure: Failure, seen?: HealthVerdict, place = {}) => {
   const progress: { service?: Run['progress']['service']; verdict?: HealthVerdict | undefined } = {
     verdict: seen,
   }
   const run = {
     ci: { info: () => {} },
     inputs: { desired: w.desired },
+    place,
     progress,
     signal: new AbortController().signal,
     part: (_: string, work: () => Promise<unknown>) => work(),
@@ -90,10 +91,17 @@ describe('a failed health check', () => {
   it('says of a stopped member since when, and that a deploy starts it', async () => {
     const { error, service } = await explain([RUNS, STOPPED, RUNS], unhealthy(1), verdictOf(1))
     expect(error.message).toBe(
-      'the cluster is not healthy: context deadline exceeded; etcd.service on etcd-10.0.0.2 is stopped since Thu 2026-11-26 06:02:30 UTC; operation deploy starts it (or systemctl start etcd on etcd-10.0.0.2).',
+      'the cluster is not healthy: context deadline exceeded; etcd.service on etcd-10.0.0.2 is stopped (since Thu 2026-11-26 06:02:30 UTC); operation deploy starts it (or systemctl start etcd on etcd-10.0.0.2).',
     )
     expect(service?.member).toBe('etcd-10.0.0.2')
     expect(service?.lines.join('\n')).toContain('journal of etcd-10.0.0.2')
+  })
+
+  it('shows the journal at a terminal only if the member was not stopped cleanly', async () => {
+    const shownFor = async (host: Host) =>
+      (await explain([RUNS, host, RUNS], unhealthy(1), verdictOf(1), { isAtTerminal: true })).service?.member
+    expect(await shownFor(STOPPED)).toBeUndefined()
+    expect(await shownFor(ended('1/FAILURE', 'no space left'))).toBe('etcd-10.0.0.2')
   })
 
   it('tells nobody to start a host that is no member', async () => {

@@ -26,7 +26,7 @@ export const describeServiceDown = (
   if (state.loadState === 'not-found') return `there is no ${unit}`
   if (state.loadState === 'masked') return `${unit} is masked`
   const since = state.downSince === undefined ? '' : ` since ${state.downSince}`
-  if (isStoppedCleanly(state)) return `${unit} is stopped${since}`
+  if (isStoppedCleanly(state)) return `${unit} is stopped${since && ` (${since.trim()})`}`
   return exit?.ended ? `etcd on ${member} ${exitClause(exit)}${since}` : ''
 }
 

@@ -18,6 +18,8 @@ export interface RunPlace {
   readonly cacheDir: string
   /** Private to this job. */
   readonly tempDir: string
+  /** Set if a person reads the log at a terminal, where no section is collapsed. */
+  readonly isAtTerminal?: true
 }
 
 /** The results of a run so far. They are kept so that a failure can still report them. */

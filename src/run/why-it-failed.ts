@@ -125,11 +125,12 @@ export const withFailureExplained = async <T>(
     const down = await downMembers(sites)
     const culprit = memberToShow(run, member, down)
     const site = sites.find((candidate) => candidate.member === culprit)
+    const { kind, journal } = down.find((one) => one.member === culprit) ?? {}
+    // The journal of a clean stop explains nothing, and would push the results off a terminal's screen.
+    const isNoise = kind === 'stopped' && run.place.isAtTerminal
     // A container has no status or journal in systemd.
-    if (site && (!site.discovery || site.discovery.serviceName))
-      await run.part(`Status and journal of ${site.member}`, () =>
-        showService(run, site, down.find((one) => one.member === culprit)?.journal),
-      )
+    if (site && !isNoise && (!site.discovery || site.discovery.serviceName))
+      await run.part(`Status and journal of ${site.member}`, () => showService(run, site, journal))
     const relevant = error.facts.isDiagnosed ? down.filter((one) => one.member === member) : down
     throw error.withFacts(withCauses(run, error.facts, relevant))
   }

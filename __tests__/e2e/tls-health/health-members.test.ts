@@ -100,7 +100,7 @@ test('a stopped member fails the job, which names it and shows its journal; a de
   expect(reportOf(result).failed).toMatchObject({
     member: nameOf(2),
     why: expect.stringMatching(
-      new RegExp(`${nameOf(2)} is stopped since \\w+ \\d{4}-\\d\\d-\\d\\d [\\d:]+ `),
+      new RegExp(`${nameOf(2)} is stopped \\(since \\w+ \\d{4}-\\d\\d-\\d\\d [\\d:]+ `),
     ),
     state: expect.stringContaining('2 of 3'),
     next: expect.stringMatching(new RegExp(`deploy starts it .*systemctl start etcd on ${nameOf(2)}`)),
