@@ -47,6 +47,9 @@ export type Problem = Pick<FailureFacts, 'what' | 'where' | 'why' | 'state' | 'n
 /** The next step of a failure whose items each have their own. */
 export const FIX_LISTED_PROBLEMS = 'fix the problems listed here, then run again'
 
+/** The next step after an interrupted run. */
+export const RUN_AGAIN = 'run again: the next run continues from here'
+
 /** An expected failure, carrying its facts; its message is one readable sentence. Never holds a secret. */
 export class Failure extends Error {
   readonly facts: FailureFacts

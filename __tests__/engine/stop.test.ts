@@ -28,7 +28,7 @@ describe('what a roll that stopped says of its members', () => {
     const failure = cancelledBefore(work, 'the rolling restart began')
     expect(failure.result.untouched).toEqual(['etcd-2'])
     expect(failure.message).toMatchInlineSnapshot(
-      `"the run was cancelled before the rolling restart began; no member was updated, still unconfirmed from an earlier run: etcd-1, not touched: etcd-2; run again: the next run continues from here."`,
+      `"the run was cancelled before the rolling restart began; no member was updated; still unconfirmed from an earlier run: etcd-1; not touched: etcd-2; run again: the next run continues from here."`,
     )
   })
 
@@ -38,7 +38,7 @@ describe('what a roll that stopped says of its members', () => {
     const { facts, result } = rollFailure(work, { what: 'it failed', member: 'etcd-2', inHand: true })
     expect(facts.state?.match(/etcd-\d/g)).toEqual(['etcd-1'])
     expect(facts.state).toMatchInlineSnapshot(
-      `"no member was updated, rolled back because an earlier run left it unconfirmed: etcd-1"`,
+      `"no member was updated; rolled back because an earlier run left it unconfirmed: etcd-1"`,
     )
     expect(result.untouched).toEqual([])
   })
@@ -56,12 +56,12 @@ describe('what a roll that stopped says of its members', () => {
     )
     expect(messages).toMatchInlineSnapshot(`
   [
-    "WHAT; STATE, no member was updated, not touched: etcd-1, etcd-2; fix this problem and run again: the next run continues from here.",
-    "WHAT; STATE, updated and confirmed: etcd-1, not touched: etcd-2; fix this problem and run again: the next run continues from here.",
-    "WHAT; STATE, no certificate was replaced, not touched: etcd-1, etcd-2; fix this problem and run again: the next run continues from here.",
-    "WHAT; STATE, renewed and confirmed: etcd-1, not touched: etcd-2; fix this problem and run again: the next run continues from here.",
-    "WHAT; STATE, no member was defragmented, not touched: etcd-1, etcd-2; fix this problem and run again: the next run continues from here.",
-    "WHAT; STATE, defragmented and healthy: etcd-1, not touched: etcd-2; fix this problem and run again: the next run continues from here.",
+    "WHAT; STATE; no member was updated; not touched: etcd-1, etcd-2; fix this problem and run again: the next run continues from here.",
+    "WHAT; STATE; updated and confirmed: etcd-1; not touched: etcd-2; fix this problem and run again: the next run continues from here.",
+    "WHAT; STATE; no certificate was replaced; not touched: etcd-1, etcd-2; fix this problem and run again: the next run continues from here.",
+    "WHAT; STATE; renewed and confirmed: etcd-1; not touched: etcd-2; fix this problem and run again: the next run continues from here.",
+    "WHAT; STATE; no member was defragmented; not touched: etcd-1, etcd-2; fix this problem and run again: the next run continues from here.",
+    "WHAT; STATE; defragmented and healthy: etcd-1; not touched: etcd-2; fix this problem and run again: the next run continues from here.",
   ]
 `)
   })

@@ -34,7 +34,7 @@ describe('watchSignals', () => {
       send(name)
       expect(signal.aborted).toBe(true)
       expect((signal.reason as Failure).message).toMatch(
-        new RegExp(`^the run was cancelled: by ${name}; run it again`),
+        new RegExp(`^the run was cancelled: by ${name}; run again`),
       )
       expect(said).toHaveLength(1)
       expect(said[0]).toContain('nothing new is started')
@@ -74,7 +74,7 @@ describe('abortedRunFailure', () => {
   controller.abort(reason)
   const { signal } = controller
   const part = { at: 'during "Bootstrap the cluster"', changed: true }
-  const again = 'run it again: it inspects the hosts first and continues from there'
+  const again = 'run again: the next run continues from here'
   const sendFailure = new Failure({ what: 'could not send etcd', where: 'etcd-1', state: 'unknown there' })
 
   it.each<[string, unknown, { at: string; changed: boolean } | undefined, string]>([

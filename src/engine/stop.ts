@@ -1,4 +1,4 @@
-import { Failure, type FailureFacts, errorSentence, withoutStop } from '../failure.js'
+import { Failure, type FailureFacts, errorSentence, RUN_AGAIN, withoutStop } from '../failure.js'
 import type { RollTask, RollResult } from './port.js'
 import { remainingMembers, type EngineState } from './work.js'
 
@@ -160,8 +160,7 @@ export interface Stop {
   readonly cause?: unknown
 }
 
-const FIX_AND_RUN_AGAIN = 'fix this problem and run again: the next run continues from here'
-const JUST_RUN_AGAIN = 'run again: the next run continues from here'
+const FIX_AND_RUN_AGAIN = `fix this problem and ${RUN_AGAIN}`
 
 /** Builds the failure to throw, which also lists the members that are done, reverted and not touched. */
 export const rollFailure = (work: EngineState, stop: Stop): RollFailure => {
@@ -193,11 +192,11 @@ export const rollFailure = (work: EngineState, stop: Stop): RollFailure => {
       what,
       where: member,
       why: why && withoutStop(why),
-      state: states.join(', '),
+      state: states.join('; '),
       cause,
       kinds: stop.kinds,
       member: stop.blames ?? (stop.shown ? undefined : member),
-      next: slow + (stop.next ?? (cancelled ? JUST_RUN_AGAIN : FIX_AND_RUN_AGAIN)),
+      next: slow + (stop.next ?? (cancelled ? RUN_AGAIN : FIX_AND_RUN_AGAIN)),
     },
     { rolled: [...work.rolled], reverted: reverted ? member : undefined, untouched },
     cancelled,
@@ -213,7 +212,7 @@ export const cancelledBefore = (work: EngineState, what: string): RollFailure =>
  * twice.
  */
 export const thenRunAgain = (next: string): string =>
-  next === 'run again' ? JUST_RUN_AGAIN : `${next.replace(/,? then run again$/, '')}, then ${JUST_RUN_AGAIN}`
+  next === 'run again' ? RUN_AGAIN : `${next.replace(/,? then run again$/, '')}, then ${RUN_AGAIN}`
 
 /**
  * Extracts reason, state and advice from the error of a step, as fields for `rollFailure`. Unless it is a

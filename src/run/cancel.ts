@@ -1,5 +1,5 @@
 import { setMaxListeners } from 'node:events'
-import { Failure } from '../failure.js'
+import { Failure, RUN_AGAIN } from '../failure.js'
 import type { PatientReason } from '../time/abort.js'
 import type { Progress } from './run.js'
 
@@ -25,10 +25,9 @@ const MAX_LISTENERS = 100
 /** The failure of a run that a signal cancelled. */
 export class Cancelled extends Failure {
   constructor(why?: string) {
-    super({ what: 'the run was cancelled', why, next: NEXT })
+    super({ what: 'the run was cancelled', why, next: RUN_AGAIN })
   }
 }
-const NEXT = 'run it again: it inspects the hosts first and continues from there'
 
 class CancelledAtTerminal extends Cancelled implements PatientReason {
   readonly isPatient = true
@@ -86,7 +85,7 @@ export const watchSignals = (
     if (signalled) {
       say(
         `${name}: stopping now. Host locks are released with the connections, at most a minute after the network is lost; a member whose ` +
-          `change was not confirmed is rolled back by its own host, which also finishes or undoes a move of data. Then ${NEXT}.`,
+          `change was not confirmed is rolled back by its own host, which also finishes or undoes a move of data. Then ${RUN_AGAIN}.`,
       )
       beforeExit?.()
       source.exit(EXIT_AT_ONCE)
@@ -158,7 +157,7 @@ export const abortedRunFailure = (
     why: `${why}${progress?.at ?? 'before it began'}`,
     state: known ?? (progress?.changed ? undefined : 'nothing was changed on any host'),
     // Running a restore again is only one of its ways on.
-    next: (facts?.kinds?.includes('restore-unfinished') ? facts.next : ended.next) ?? NEXT,
+    next: (facts?.kinds?.includes('restore-unfinished') ? facts.next : ended.next) ?? RUN_AGAIN,
     each,
     kinds: facts?.kinds,
     advice: facts?.advice,

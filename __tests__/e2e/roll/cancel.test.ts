@@ -50,7 +50,7 @@ describe('cancelling a bootstrap with the timings of a runner', () => {
     const report = reportOf(failed(result))
     expect(report.cancelled).toBe(true)
     expect(report.failed?.why).toMatch(new RegExp(`SIGINT.*"${part}`))
-    expect(report.next).toContain('run it again')
+    expect(report.next).toContain('run again')
     return report.failed!
   }
 

@@ -89,7 +89,7 @@ describe('a roll that is cancelled inside the step of its second member', () => 
           const report = reportOf(result)
           expect(report.cancelled).toBe(true)
           expect(report.failed?.why).toMatch(/SIGINT.*"Roll 3 members"/)
-          expect(report.next).toContain('run it again')
+          expect(report.next).toContain('run again')
           expect(restarted.length).toBeLessThan(3)
           isOverdue = failure.includes('not everything could be')
           if (isOverdue) {
