@@ -3704,11 +3704,13 @@ const isInCi = (env) => detectSystem(env) !== 'command-line' || Boolean(env['CI'
 /** `--all` sets this internal variable for the runs that it starts, which have no terminal of their own. */
 const AT_TERMINAL = '_ETCD_DEPLOY_AT_TERMINAL';
 /** Checks whether a person started the CLI from a terminal, even if some of its streams are redirected. */
-const isStartedAtTerminal = (env) => !isInCi(env) && (env[AT_TERMINAL] === 'true' || [0, 1, 2].some(isatty));
+const isStartedAtTerminal = (env) => !isInCi(env) && (env[AT_TERMINAL] === 'true' || [0, 1, 2].some(external_node_tty_namespaceObject.isatty));
 
 ;// CONCATENATED MODULE: ./src/failure.ts
 /** The next step of a failure whose items each have their own. */
 const FIX_LISTED_PROBLEMS = 'fix the problems listed here, then run again';
+/** The next step after an interrupted run. */
+const RUN_AGAIN = 'run again: the next run continues from here';
 /** An expected failure, carrying its facts; its message is one readable sentence. Never holds a secret. */
 class failure_Failure extends Error {
     facts;
@@ -3960,6 +3962,7 @@ const detectPlace = (system, env, resultsDir = '', startedIn = process.cwd()) =>
         agentSocket,
         cacheDir,
         tempDir: (0,external_node_path_namespaceObject.join)(cacheDir, 'temp'),
+        ...(isStartedAtTerminal(env) && { isAtTerminal: true }),
         resultsDir: expandTilde(resultsDir || env['ETCD_DEPLOY_RESULTS_DIR'] || '', env) ||
             (system !== 'command-line' || isInCi(env) || holdsResults(startedIn) ? startedIn : undefined),
     };

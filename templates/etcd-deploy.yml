@@ -127,11 +127,11 @@ spec:
         again if a login fails. If omitted, the cluster keeps its setting.
       default: ""
     client-certificates:
-      description: "Client certificates to issue after a successful `deploy` or `health`, one `NAME=FOLDER` per line. NAME is
-        the common name (CN). FOLDER is a directory on the runner, outside the job's workspace. It receives `ca.crt`,
+      description: "Client certificates to issue after a successful `deploy` or `health`, one `NAME=DIR` per line. NAME is the
+        common name (CN). DIR is a directory on the runner, outside the job's workspace. It receives `ca.crt`,
         `client.crt` and `client.key`, readable only by their owner. Requires `ca-key` or `ca-sign-command`. Clients
         that log in through etcd's JSON gateway, such as Patroni and APISIX, need a certificate without a CN: add
-        `login=password` after FOLDER, or set `login: password` in `users`."
+        `login=password` after DIR, or set `login: password` in `users`."
       default: ""
     certificate-mode:
       description: Whether members share a certificate. With `per-member`, each member has its own key and a certificate for

@@ -104,7 +104,9 @@ describe('advice on an unhealthy cluster', () => {
         hosts,
       )
     const off = `etcd-2 is unhealthy: ${DOWN} (its own host could not query it; ${HOST_MAY_BE_OFF})`
-    expect(adviceOn(off)).toBe('check that each host that could not run the check is powered on and reachable')
+    expect(adviceOn(off)).toBe(
+      'check that each host that could not run the check is powered on and reachable',
+    )
     expect(adviceOn(off, DOWN)).toBe(
       `${adviceOn(off)}; check systemctl status and journalctl of the other members named here`,
     )

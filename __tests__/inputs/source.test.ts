@@ -112,6 +112,13 @@ describe('what is wrong with how inputs are handed over', () => {
       { words: ['--frobnicate', 'a'] },
       ['--frobnicate is not an input; etcd-deploy help inputs lists them'],
     ],
+    [
+      'a flag of etcd',
+      { words: ['--election-timeout', '5000'] },
+      [
+        '--election-timeout is not an input, but a flag of etcd; add it to etcd-args, as in --etcd-args=--election-timeout=VALUE',
+      ],
+    ],
     ['a flag without value', { words: ['--hosts'] }, ['--hosts has no value']],
     [
       'a word that is no flag',

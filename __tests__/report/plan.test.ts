@@ -54,9 +54,9 @@ describe('a plan of a change', () => {
 
   it('ends with what is to be done', () => {
     expect(finalSentence(planned)).toMatch(
-      /^change cluster abc: restart 1 of 3 members \(.*\)\. Nothing was changed\. Run deploy to do this\.$/,
+      /^Plan: change cluster abc: restart 1 of 3 members \(.*\)\. Nothing was changed\. Run deploy to do this\.$/,
     )
-    expect(finalSentence(PLANS.none)).toMatch(/^nothing to change: .* \(2\.0 s\)\.$/)
+    expect(finalSentence(PLANS.none)).toMatch(/^Plan: nothing to change: .* \(2\.0 s\)\.$/)
   })
 })
 

@@ -43,11 +43,11 @@ describe('the result of', () => {
     expect(snapshotLines([stored, { ...stored, release: '', complete: false }])).toMatchInlineSnapshot(`
       [
         "Name                               Host  Revision  Time",
-        "  Size               Version  Test restore",
+        "  Size             Version  Test restore",
         "etcd-c1-20260101T000000Z-rev42.db  a     42        2026-01-01T00:00:00Z",
-        "  2.0 MiB            3.6.15   passed",
+        "  2 MiB            3.6.15   passed",
         "etcd-c1-20260101T000000Z-rev42.db  a     42        2026-01-01T00:00:00Z",
-        "  2.0 MiB (damaged)  unknown  unknown",
+        "  2 MiB (damaged)  unknown  unknown",
       ]
     `)
   })

@@ -120,6 +120,19 @@ describe('the table', () => {
     expect(shown(checked({ endpoints }, { ...ON_HOSTS, members }))).toMatch(/ 364 d\n.* no TLS\n/)
   })
 
+  it('lists the rules that were skipped for the same reason together', () => {
+    const reason = 'no metrics'
+    const unchecked = ['disk speed', 'leader changes'].map((subject) => ({
+      kind: subject,
+      subject,
+      reason,
+      text: `${subject} (${reason})`,
+    }))
+    expect(shown(checked({ unchecked }))).toContain(
+      'Not checked      disk speed; leader changes (no metrics)\n',
+    )
+  })
+
   it('blames no member that a login without root could not ask', () => {
     const seen: Partial<HealthVerdict> = {
       endpoints: [up(1), up(2, { ...SILENT, error: NO_SESSION })],

@@ -25,7 +25,7 @@ const statusWithDefaultKey = async (args: readonly string[], variables = {}) => 
 it('uses the default key for --hosts, and reports that on standard error', async () => {
   const { stdout, stderr, usedKey } = await statusWithDefaultKey([])
   expect(usedKey, stderr).toBe(true)
-  expect(stderr).toContain('Using SSH keys of ~/.ssh/id_ed25519.\nHost keys are checked against')
+  expect(stderr).toContain('Using SSH keys from ~/.ssh/id_ed25519.\nHost keys are checked against')
   expect(stdout).not.toMatch(/keys|so far/)
 })
 

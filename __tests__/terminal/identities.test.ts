@@ -41,7 +41,7 @@ describe('a login', () => {
   it.each(['ed25519', 'ecdsa', 'rsa'] as const)('tries the default files, up to one of %s', async (type) => {
     const key = openSshKey(type)
     const { logIn } = await serverFor(key, { '.ssh/id_ed25519': wrong, '.ssh/id_rsa': key })
-    expect((await logIn()).line).toBe('Using SSH keys of ~/.ssh/id_ed25519, ~/.ssh/id_rsa.')
+    expect((await logIn()).line).toBe('Using SSH keys from ~/.ssh/id_ed25519, ~/.ssh/id_rsa.')
   })
 
   it('takes no more steps with the key that init logged in with than with a given one', async () => {
@@ -60,7 +60,7 @@ describe('a login', () => {
       '.config/etcd-deploy/127.0.0.1/etcd-deploy': wrong,
     })
     const { line } = await logIn({ env: await agentWith(right) })
-    expect(line).toBe('Using SSH keys of ~/.config/etcd-deploy/127.0.0.1/etcd-deploy, the agent.')
+    expect(line).toBe('Using SSH keys from ~/.config/etcd-deploy/127.0.0.1/etcd-deploy, the agent.')
   })
 
   it('expands the tokens of IdentityFile', async () => {
@@ -68,14 +68,14 @@ describe('a login', () => {
       '.ssh/config': 'IdentityFile %d/%r-%h',
       'root-127.0.0.1': right,
     })
-    expect((await logIn()).line).toBe('Using SSH keys of ~/root-127.0.0.1.')
+    expect((await logIn()).line).toBe('Using SSH keys from ~/root-127.0.0.1.')
   })
 
   it("keeps to IdentitiesOnly, where a public key names one of the agent's", async () => {
     const config = 'IdentitiesOnly yes\nIdentityFile ~/key'
     const { logIn, agentWith, put } = await serverFor(right, { '.ssh/config': config, key: wrong })
     const env = await agentWith(right)
-    expect((await failureOf(logIn({ env }))).message).toContain('the server accepted no key of ~/key;')
+    expect((await failureOf(logIn({ env }))).message).toContain('the server rejected the keys from ~/key;')
     put('key', `ssh-ed25519 ${parsed(right).getPublicSSH().toString('base64')} mine\n`)
     await logIn({ env })
   })
@@ -83,7 +83,7 @@ describe('a login', () => {
   it('asks the agent that IdentityAgent names', async () => {
     const { logIn, agentWith } = await serverFor(right, { '.ssh/config': 'IdentityAgent "$HOME/agent"' })
     await agentWith(right)
-    expect((await logIn()).line).toBe('Using SSH keys of the agent.')
+    expect((await logIn()).line).toBe('Using SSH keys from the agent.')
   })
 
   it('offers the certificate next to a key first', async () => {

@@ -47,7 +47,12 @@ describe("init's keys", () => {
     expect(source.read('ca-cert')).toBe(ours.certificatePem.trim())
     expect(source.read('ca-key')).toBe(ours.privateKeyPem().trim())
     expect(secrets).toContain(ours.privateKeyPem().trim())
-    expect(line).toMatch(/^Using SSH keys of ~\/keys\/etcd-deploy; (ca.pem, )?ca-key.pem in ~\/keys\.$/)
+    expect(line).toMatch(/^Using SSH keys from ~\/keys\/etcd-deploy; (ca.pem, )?ca-key.pem in ~\/keys\.$/)
+  })
+
+  it('are listed with their input if the user has named the file', async () => {
+    const { line } = await afterInit({ pw: 'secret' }, { 'sudo-password': 'pw' }).find({ hosts })
+    expect(line).toContain('; sudo-password from ~/pw;')
   })
 
   it('are not those of other hosts, and the search is named', async () => {
@@ -92,7 +97,7 @@ describe("init's keys", () => {
   it('are found by a note that an editor has saved', async () => {
     const note = `\ufeff{\r\n"hosts": ["192.0.2.3"],\r\n"folder": "~/moved"\r\n}\r\n`
     const { find } = homeWith({ ...folderOf('moved'), '.config/etcd-deploy/x.json': note })
-    expect((await find({ hosts })).line).toBe('Using SSH keys of ~/moved/etcd-deploy; ca.pem in ~/moved.')
+    expect((await find({ hosts })).line).toBe('Using SSH keys from ~/moved/etcd-deploy; ca.pem in ~/moved.')
   })
 
   it('are not lost to a damaged note, which is named', async () => {
@@ -154,6 +159,6 @@ describe('a note', () => {
   it('that cannot be written is only a warning', () => {
     const printed: string[] = []
     writeKeyNote(note, { HOME: homeWith({ '.config': '' }).home }, (line) => void printed.push(line))
-    expect(printed.join()).toContain('warning: later commands will not find the keys in /keys by themselves')
+    expect(printed.join()).toContain('Warning: later commands will not find the keys in /keys by themselves')
   })
 })

@@ -22,6 +22,7 @@ it.each<[string, AdvisedRun, string | undefined]>([
   ['plan prod --version 3.6.1', { set: { version: '3.5.30' } }, 'plan prod --version 3.5.30'],
   ['deploy prod --tls on', { set: { tls: '', layout: '' } }, 'deploy prod --layout='],
   ['health prod --version 3.6.1 --fail-on warning --ssh-user me', DEPLOY, 'deploy prod --ssh-user me'],
+  ['health prod --health-timeout 5s', DEPLOY, 'deploy prod'],
   ['defrag prod --allow-downtime --expect-plan ab', DEPLOY, 'deploy prod'],
   ['deploy prod --expect-plan ab --no-canary', {}, 'deploy prod --expect-plan ab --no-canary'],
   ['deploy prod --ca-key @~/key.pem', {}, 'deploy prod --ca-key @~/key.pem'],

@@ -117,7 +117,7 @@ describe('the way to the hosts', () => {
   it('says that the config is not read without ssh', async () => {
     const { line } = await withConfig('User bob').find({ hosts }, { env: { PATH: '/nonexistent' } })
     expect(line).toBe(
-      'Using SSH keys of ~/.ssh/id_ed25519; ignoring in ~/.ssh/config: all of it, because ssh cannot be started.',
+      'Using SSH keys from ~/.ssh/id_ed25519; ignoring in ~/.ssh/config: all of it, because ssh cannot be started.',
     )
   })
 })

@@ -226,7 +226,7 @@ const acceptOrDefer = async (work: EngineState, watch: HealthWatch): Promise<voi
 const acceptHealth = async (work: EngineState, { member, unchecked }: HealthWatch): Promise<void> => {
   for (const gaps of groupBy(unchecked, ({ reason, text }) => reason ?? text)) {
     const kinds = [...new Set(gaps.map(({ kind }) => kind))]
-    const text = `${kinds.join(', ')} not checked around the ${wordsForTask(work.task).act} of ${member}: ${gaps[0].reason ?? gaps[0].text}`
+    const text = `health rules skipped for the ${wordsForTask(work.task).act} of ${member} (${kinds.join(', ')}): ${gaps[0].reason ?? gaps[0].text}`
     // Gaps in the host signals are normal during a repair and on older hosts, so they get no warning.
     if (kinds.includes('client-port')) work.listener.leftOut?.(text)
     else work.world.say(text)

@@ -1,5 +1,6 @@
 import { closeSync, openSync, readSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join } from 'node:path'
+import { firstMinorWith } from '../etcd/judge-flag.js'
 import { parseKnownHosts } from '../ssh/known-hosts.js'
 import {
   clusterOfName,
@@ -323,6 +324,11 @@ const textsOfCluster = (
   return { texts, origins }
 }
 
+const unknownFlagAdvice = (name: string): string =>
+  firstMinorWith(name)
+    ? `, but a flag of etcd; add it to etcd-args, as in --etcd-args=--${name}=VALUE`
+    : '; etcd-deploy help inputs lists them'
+
 /** Returns a problem for each flag, and each setting of a plugin, that is not an input. */
 const unknownFlagsAndSettings = ({ env, commandLine, plugin }: SourceOptions): readonly InputProblem[] => [
   ...[...commandLine.flags.keys()]
@@ -330,7 +336,7 @@ const unknownFlagsAndSettings = ({ env, commandLine, plugin }: SourceOptions): r
     .map((name) =>
       problemWithoutValue(
         `--${name}`,
-        `is not an input${didYouMean(name, INPUT_NAMES, '--') || '; etcd-deploy help inputs lists them'}`,
+        `is not an input${didYouMean(name, INPUT_NAMES, '--') || unknownFlagAdvice(name)}`,
       ),
     ),
   ...(plugin ? unknownVariables(env, PLUGIN, pluginVariables) : []).map(pluginSettingName).map((setting) => {

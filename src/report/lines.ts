@@ -116,9 +116,9 @@ export const healthLines = ({ endpoints }: HealthVerdict, from?: SignalSource): 
 export const finalSentence = (outcome: Outcome): string => {
   const total = outcome.timings.reduce((sum, { ms }) => sum + ms, 0)
   const text = headline(outcome)
-  // A plan's summary is quoted exactly, and a diagnosis may start with the name of a member.
-  const keepsCase = isPlanOnly(outcome.operation) || outcome.operation === 'diagnose'
-  const result = keepsCase ? text : text.charAt(0).toUpperCase() + text.slice(1)
+  // A diagnosis may start with the name of a member.
+  const sentence = outcome.operation === 'diagnose' ? text : text.charAt(0).toUpperCase() + text.slice(1)
+  const result = isPlanOnly(outcome.operation) ? `Plan: ${text}` : sentence
   return `${result} (${formatDuration(total)}).${uncheckedSnapshotSentence(outcome)}${howToApplySentence(outcome)}`
 }
 

@@ -2,7 +2,7 @@
 import { groupBy } from '../cluster/group-by.js'
 import { clusterNamed } from '../cluster/observed.js'
 import type { OldData } from '../cluster/old-data.js'
-import { inMebibytes } from '../cluster/sizes.js'
+import { inMebibytes, shortSize } from '../cluster/sizes.js'
 import { ageAt, type ChosenSnapshot, type StoredSnapshot } from '../cluster/snapshots.js'
 import { count, visibleLine, singleQuoted } from '../text.js'
 import { formatAge } from '../time/format.js'
@@ -22,7 +22,7 @@ const snapshotRow = (snapshot: StoredSnapshot): readonly string[] => [
   snapshot.clusterId,
   snapshot.revision,
   snapshot.time,
-  `${inMebibytes(snapshot.size)}${snapshot.complete ? '' : ' (damaged)'}`,
+  `${shortSize(snapshot.size)}${snapshot.complete ? '' : ' (damaged)'}`,
   ...(snapshot.release === '' ? ['unknown', 'unknown'] : [snapshot.release, describeTestRestore(snapshot)]),
 ]
 
@@ -39,7 +39,7 @@ const oldDataRow = ({ path, member, clusterId, revision, time, size }: OldData):
   clusterId || 'unknown',
   revision || 'no database',
   time,
-  inMebibytes(size),
+  shortSize(size),
 ]
 
 /** Renders snapshots as aligned columns. The cluster ID is omitted, because it is part of the name. */

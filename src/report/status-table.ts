@@ -7,6 +7,7 @@ import {
   type MemberAtAGlance,
   RENEWAL_DUE_DAYS,
 } from '../health/status.js'
+import { uncheckedItems } from '../health/verdict.js'
 import { count, type Toned } from '../text.js'
 import { formatAge } from '../time/format.js'
 import { TABLE_WIDTH } from './columns.js'
@@ -31,10 +32,7 @@ export const statusLines = (outcome: Outcome): readonly (readonly Toned[])[] => 
     ...footnotes('Unknown (?)', reasonsForUnknowns(status)),
     ...footnotes('Upper bound (<)', upperBoundNotes(outcome.verdict?.endpoints ?? [])),
     ...footnotes('Note', notes),
-    ...footnotes(
-      'Not checked',
-      unchecked.map(({ text }) => text),
-    ),
+    ...footnotes('Not checked', uncheckedItems({ unchecked })),
     [],
   ]
 }

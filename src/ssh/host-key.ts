@@ -99,7 +99,7 @@ export const explainHostKey = (trouble: HostKeyTrouble, target: SshTarget): { wh
               `supported; it presented the ${formatKey(key)}`
             : `the host is not in ssh-known-hosts; it presented the ${formatKey(key)}`,
         next:
-          `compare that fingerprint with "ssh-keygen -lf /etc/ssh/ssh_host_${keyFileType(key.type)}_key.pub" on the ` +
+          `compare that fingerprint with "${fingerprintCommand(key)}" on the ` +
           `host's own console and, if it is the same, add this line to ssh-known-hosts: ${line}`,
       }
   }
@@ -120,10 +120,13 @@ const explainMismatch = (expected: readonly KeyName[], key: KeyName, target: Ssh
       `DANGER: its host key has changed: it presented the ${formatKey(key)}, while ssh-known-hosts lists the ${listed}; ` +
       `the host was reinstalled, or someone is intercepting the connection`,
     next:
-      `find out which, on the host's own console; only if it was reinstalled replace the lines of ${name} ` +
-      'in ssh-known-hosts',
+      `run "${fingerprintCommand(key)}" on the host's own console; only if that prints the new fingerprint, ` +
+      `replace the lines of ${name} in ssh-known-hosts`,
   }
 }
+
+const fingerprintCommand = ({ type }: KeyName): string =>
+  `ssh-keygen -lf /etc/ssh/ssh_host_${keyFileType(type)}_key.pub`
 
 /** Formats a key for messages: "ssh-ed25519 key SHA256:...". */
 const formatKey = ({ type, fingerprint }: KeyName): string => `${type} key ${fingerprint}`

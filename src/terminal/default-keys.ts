@@ -24,5 +24,5 @@ export const findDefaultKeys = async (
     certificates: [cleanSshCertificate(read('ssh-certificate'))],
   })
   if (places.length === 0) return nothing
-  return { ...nothing, keyring: current, line: `Using SSH keys of ${places.join(', ')}.` }
+  return { ...nothing, keyring: current, line: `Using SSH keys from ${places.join(', ')}.` }
 }

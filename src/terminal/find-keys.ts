@@ -5,7 +5,7 @@
 import { basename, dirname, join } from 'node:path'
 import { bareHost, urlHostname } from '../cluster/member.js'
 import { isHealthCheck, isOperationWord, operationAndMode, OPERATIONS } from '../cluster/operations.js'
-import { type KeyNote, keyNotesFolder } from '../init/key-notes.js'
+import { KEY_FILE_NAMES, type KeyNote, keyNotesFolder } from '../init/key-notes.js'
 import { parseList } from '../inputs/list.js'
 import { parseHostLine } from '../inputs/parse-host.js'
 import { parseEndpoint } from '../inputs/parse.js'
@@ -110,7 +110,9 @@ const findCertificates = (search: Search, source: Source): string | undefined =>
     if (file === undefined) return
     texts[input] = file.text
     search.from[input] = withTilde(file.path, env)
-    taken.push(file.path)
+    // A file with a name of the user's choice does not show what it contains.
+    if (basename(file.path) === KEY_FILE_NAMES[input]) taken.push(file.path)
+    else search.told.push(`${input} from ${withTilde(file.path, env)}`)
   }
   const candidates = (input: KeptInput) => (isSaid(input) ? [] : readKept(notes, input))
   const known = (input: InputName): string => texts[input] ?? said(input)
@@ -228,7 +230,7 @@ const findSshKeys = async (search: Search, stops: readonly Stop[]): Promise<Keyr
     ),
   )
   const places = [...new Set(found.flatMap((one) => one.places))]
-  if (places.length > 0) search.told.push(`SSH keys of ${places.join(', ')}`)
+  if (places.length > 0) search.told.push(`SSH keys from ${places.join(', ')}`)
   search.warnings.push(...new Set(found.flatMap(({ unusable }) => unusable)))
   const ofInit =
     kept.length > 0

@@ -254,7 +254,8 @@ const arrangeKeys = ({ named, usual, agent, certificates, filesOnly }: KeysAtHan
     ...(agent.problem === undefined ? [] : [agent.problem]),
   ]
   const lacks = [...problems, ...(missing.length > 0 ? [`there is no ${missing.join(', ')}`] : [])]
-  const tried = places.length > 0 ? `the server accepted no key of ${places.join(', ')}` : 'no key is left'
+  const tried =
+    places.length > 0 ? `the server rejected the keys from ${places.join(', ')}` : 'no key is left'
   const likely = identities[0]?.certificate ? undefined : named.find(({ key }) => key)?.key
   const forHost: HostIdentities = { identities, likely, account: [tried, ...lacks].join('; ') }
   const unusable = unused.flatMap((file) =>

@@ -44,8 +44,11 @@ export const commandBuilder =
       .join(' ')
   }
 
-/** Consent is given to one operation. For `health`, `version` selects etcdctl; a deploy would upgrade. */
-const FOR_ONE_OPERATION = /^(?:allow-.*|confirm|version|gone-members|cancel-restore)$/
+/**
+ * Consent is given to one operation. For `health`, `version` selects etcdctl; a deploy would upgrade. A timeout
+ * that suits a quick check would make a deploy roll back a member that is still starting.
+ */
+const FOR_ONE_OPERATION = /^(?:allow-.*|confirm|version|gone-members|cancel-restore|health-timeout)$/
 
 const carriesOver = (name: string, from: OperationWord, to: OperationWord): boolean => {
   if (name === 'operation' || name === 'cluster') return false

@@ -72,7 +72,7 @@ beforeAll(async () => {
 afterAll(() => rmSync(home, { recursive: true }))
 
 test('finds the keys of init, and asks nothing if nothing changes', async () => {
-  expect(await passes('status')).toContain('Using SSH keys of ~/my-key, ~/vault/etcd-deploy.\n')
+  expect(await passes('status')).toContain('Using SSH keys from ~/my-key, ~/vault/etcd-deploy.\n')
   expect(await passes('deploy', [])).toContain('; ca-key.pem in ~/vault.\n')
 })
 

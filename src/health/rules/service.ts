@@ -48,8 +48,7 @@ const stoppedAdvice = (member: string, service: ServiceSignals, { state }: RuleI
   const { name, loadState } = service
   // Started by hand, the etcd of a host that is not a member would only exit.
   const isUnlisted = state.members.length > 0 && !state.members.some((row) => row.name === member)
-  if (loadState === 'not-found' || isUnlisted)
-    return `operation: plan shows what a deploy would do on ${member}`
+  if (loadState === 'not-found' || isUnlisted) return 'operation: plan shows what a deploy would do'
   if (loadState === 'masked') return `run systemctl unmask ${name} and systemctl start ${name} on ${member}`
   if (service.startRefused)
     return `systemctl status ${name} on ${member} shows what the unit requires to start`

@@ -116,8 +116,8 @@ export const reachabilityFindings = (members: readonly Member[], { links }: Obse
 /** Reports ports that the member needs and another process has. */
 const portFindings = ({ etcd }: Desired, { listeners, service }: HostObserved): readonly HostFinding[] => {
   const ports = [
-    { port: etcd.clientPort, next: 'choose another client-port, or another host' },
-    { port: etcd.peerPort, next: 'choose another peer-port, or another host' },
+    { port: etcd.clientPort, next: 'stop that process, or choose another client-port or host' },
+    { port: etcd.peerPort, next: 'stop that process, or choose another peer-port or host' },
     ...metricsPorts(etcd).map((port, index) => ({
       port,
       next:
