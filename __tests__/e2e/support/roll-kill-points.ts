@@ -21,7 +21,7 @@ export interface KillPoint {
 
 /** Commands that change nothing: one point of each kind. All others, new ones too, count as changes. */
 const LOOKS =
-  /^(look |inspect |check whether |list |read |ask |run (etcdctl|etcdutl) (endpoint|member list|alarm|get|snapshot status))/
+  /^(look |inspect |check whether the initial |list |read |ask |run (etcdctl|etcdutl) (endpoint|member list|alarm|get|snapshot status))/
 
 /** etcd refuses these for some seconds after another change, and they are sent again: how often depends on the time. */
 const SENT_AGAIN = /^run etcdctl member (add|promote|remove)/
