@@ -1,9 +1,9 @@
 import { execFile, spawn, spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { delimiter, dirname, join } from 'node:path'
+import { delimiter, join } from 'node:path'
 import { promisify } from 'node:util'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { parse } from 'yaml'
 import type { Lab } from '../../../lab/lab.js'
 import { BUNDLE, run } from '../../../lab/runner.js'
@@ -117,26 +117,27 @@ test('asks for the password of sudo, and neither shows nor stores it', async () 
   const password = 'Tr0ub4dor'
   await lab.command('sudoer', '1', 'typist')
   await lab.on(1, `echo typist:${password} | chpasswd; echo 'typist ALL=(ALL) ALL' >/etc/sudoers.d/typist`)
-  const elsewhere = mkdtempSync(join(home, 'sudo-'))
+  // The next tests expect an empty repository, and no keys for this host.
+  const [directory, notes] = [mkdtempSync(join(repository, 'sudo-')), join(home, '.config')]
+  onTestFinished(() => {
+    for (const path of [directory, notes]) rmSync(path, { recursive: true, force: true })
+  })
   const flags = {
-    config: join(elsewhere, 'repository/etcd-clusters.yml'),
+    config: join(directory, 'etcd-clusters.yml'),
     cluster: 'a',
     ci: 'none',
     'download-base-url': lab.mirror.url,
     hosts: addresses[0]!,
-    'keys-dir': join(elsewhere, 'keys'),
+    'keys-dir': join(notes, 'keys'),
     'ssh-user': 'typist',
     'ssh-private-key': `@${lab.ssh.keyFile}`,
     'ssh-known-hosts': `@${lab.ssh.knownHostsFile}`,
   }
-  mkdirSync(dirname(flags.config))
   const { code, log } = await init(flags, [['Password for sudo', `${password}\r`]])
   expect(code, log).toBe(0)
   expect(log).toContain('ETCD_DEPLOY_SUDO_PASSWORD')
   expect(log).not.toContain(password)
   expect(spawnSync('grep', ['-rl', password, home], { encoding: 'utf8' }).stdout).toBe('')
-  // Its record of the keys would apply to the same host in the next tests.
-  rmSync(join(home, '.config'), { recursive: true })
 })
 
 /** Answers `init` at a terminal for blank hosts, types the commands that it prints, and deploys. */
