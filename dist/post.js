@@ -3709,6 +3709,10 @@ const isStartedAtTerminal = (env) => !isInCi(env) && (env[AT_TERMINAL] === 'true
 ;// CONCATENATED MODULE: ./src/failure.ts
 /** The next step of a failure whose items each have their own. */
 const FIX_LISTED_PROBLEMS = 'fix the problems listed here, then run again';
+/** Returns an error and everything that caused it, including each error of an AggregateError. */
+const errorChain = (error) => error instanceof Error
+    ? [error, ...(error instanceof AggregateError ? error.errors : [error.cause]).flatMap(errorChain)]
+    : [];
 /** The next step after an interrupted run. */
 const RUN_AGAIN = 'run again: the next run continues from here';
 /** An expected failure, carrying its facts; its message is one readable sentence. Never holds a secret. */

@@ -47,6 +47,12 @@ export type Problem = Pick<FailureFacts, 'what' | 'where' | 'why' | 'state' | 'n
 /** The next step of a failure whose items each have their own. */
 export const FIX_LISTED_PROBLEMS = 'fix the problems listed here, then run again'
 
+/** Returns an error and everything that caused it, including each error of an AggregateError. */
+export const errorChain = (error: unknown): readonly Error[] =>
+  error instanceof Error
+    ? [error, ...(error instanceof AggregateError ? error.errors : [error.cause]).flatMap(errorChain)]
+    : []
+
 /** The next step after an interrupted run. */
 export const RUN_AGAIN = 'run again: the next run continues from here'
 

@@ -23,6 +23,7 @@ import { performOperation } from './run/operations.js'
 import { newRun, outcomeOf, type Run } from './run/run.js'
 import { PARTIAL } from './runner/archive.js'
 import type { Keyring } from './ssh/keyring.js'
+import { isLoginKeyMissing } from './ssh/trouble.js'
 import { performDescribed } from './terminal/described-run.js'
 import { readWithFoundKeys } from './terminal/found-inputs.js'
 import { commandBuilder } from './terminal/next-command.js'
@@ -72,8 +73,9 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
   })
   annotations.end()
   if (commandLine.json) stdout.write(visible(renderReportJson(redacted, outputs)))
-  if ((run === undefined || run.progress.hasInvalidInput) && system !== 'github' && !commandLine.exitCode)
-    process.exitCode = BAD_INPUT
+  // Only the login shows that a key is missing, because some hosts need none.
+  const isInvalid = run === undefined || run.progress.hasInvalidInput || isLoginKeyMissing(failure)
+  if (isInvalid && system !== 'github' && !commandLine.exitCode) process.exitCode = BAD_INPUT
   if (commandLine.exitCode && outcome.failure === undefined && plansChange(outcome))
     process.exitCode = CHANGES
   ci.state(STATE.finished, 'true')

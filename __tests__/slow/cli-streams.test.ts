@@ -8,15 +8,15 @@ import { homeWith } from '../terminal/home.js'
 import { pathOf } from '../workflows/workflow.js'
 
 /** Runs `status` against a host that accepts the default key, and then refuses every command. */
-const statusWithDefaultKey = async (args: readonly string[], variables = {}) => {
+const statusWithDefaultKey = async (args: readonly string[], variables = {}, operation = 'status') => {
   const server = await startServer({ refuseExec: true, forwarding: 'prohibited' })
   onTestFinished(() => server.close())
   const { home } = homeWith({ '.ssh/id_ed25519': server.userKey, '.ssh/known_hosts': server.knownHosts })
-  const all = ['status', '--hosts=127.0.0.1', `--ssh-port=${server.port}`, '--health-timeout=1s', ...args]
+  const all = [operation, '--hosts=127.0.0.1', `--ssh-port=${server.port}`, '--health-timeout=1s', ...args]
   const options = { cwd: home, env: { PATH: process.env['PATH'], HOME: home, ...variables } }
-  const streams = await new Promise<{ stdout: string; stderr: string }>((resolve) => {
-    execFile(process.execPath, [pathOf('dist/index.js'), ...all], options, (_, stdout, stderr) =>
-      resolve({ stdout, stderr }),
+  const streams = await new Promise<{ stdout: string; stderr: string; exitCode: unknown }>((resolve) => {
+    execFile(process.execPath, [pathOf('dist/index.js'), ...all], options, (error, stdout, stderr) =>
+      resolve({ stdout, stderr, exitCode: error?.code }),
     )
   })
   return { ...streams, usedKey: server.attempts.includes('signature') }
@@ -33,6 +33,15 @@ it('does not use the default key in CI, or instead of an empty flag', async () =
   expect((await statusWithDefaultKey([], { CI: 'true' })).usedKey).toBe(false)
   expect((await statusWithDefaultKey(['--ssh-private-key='])).usedKey).toBe(false)
 })
+
+it.each(['status', 'backup'])(
+  '%s exits with 2 if the host needs a key and none is set',
+  async (operation) => {
+    const { exitCode, stderr } = await statusWithDefaultKey([], { CI: 'true' }, operation)
+    expect(exitCode, stderr).toBe(2)
+    expect((await statusWithDefaultKey([], {}, operation)).exitCode).toBe(1)
+  },
+)
 
 it('prints every output with --json', async () => {
   const { stdout } = await statusWithDefaultKey(['--json'])

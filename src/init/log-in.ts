@@ -9,7 +9,7 @@ import type { HostSession } from '../ssh/port.js'
 import { openAll } from '../ssh/session.js'
 import { isSudoPasswordRequired } from '../ssh/sudo-failure.js'
 import { createSudoLogins } from '../ssh/sudo-password.js'
-import { type ConnectTrouble, TroubleError } from '../ssh/trouble.js'
+import { type ConnectTrouble, troublesIn } from '../ssh/trouble.js'
 import { askQuestion, type Dialog } from './dialog.js'
 import type { Surroundings } from './request.js'
 
@@ -94,12 +94,10 @@ const askSudoPassword = (dialog: Dialog): Promise<string> =>
   })
 
 /** Returns the unknown host keys among the causes of a failure. */
-const unknownKeysIn = (error: unknown): readonly UnknownKey[] => {
-  if (error instanceof AggregateError) return error.errors.flatMap(unknownKeysIn)
-  if (!(error instanceof TroubleError)) return error instanceof Error ? unknownKeysIn(error.cause) : []
-  const { trouble } = error
-  return trouble.kind === 'host-key' && trouble.verdict.kind === 'unknown' ? [trouble] : []
-}
+const unknownKeysIn = (error: unknown): readonly UnknownKey[] =>
+  troublesIn(error).flatMap((trouble) =>
+    trouble.kind === 'host-key' && trouble.verdict.kind === 'unknown' ? [trouble] : [],
+  )
 
 const SHOW_FINGERPRINTS = 'cat /etc/ssh/ssh_host_*_key.pub | ssh-keygen -lf -'
 

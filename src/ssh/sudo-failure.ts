@@ -1,5 +1,5 @@
 /** The messages for a login that cannot become root with sudo. */
-import { Failure, type FailureFacts } from '../failure.js'
+import { errorChain, Failure, type FailureFacts } from '../failure.js'
 import { visibleLine } from '../text.js'
 
 type SudoFacts = Required<Pick<FailureFacts, 'why' | 'next'>> & Pick<FailureFacts, 'cause'>
@@ -25,10 +25,7 @@ class PasswordRequired extends Error {}
 
 /** Checks whether a failure, or any of its causes, is sudo's request for a password that was not set. */
 export const isSudoPasswordRequired = (error: unknown): boolean =>
-  error instanceof PasswordRequired ||
-  (error instanceof AggregateError
-    ? error.errors.some(isSudoPasswordRequired)
-    : error instanceof Error && isSudoPasswordRequired(error.cause))
+  errorChain(error).some((cause) => cause instanceof PasswordRequired)
 
 export const stalledSudoFailure = (user: string, where: string, why: string, output: string): Failure =>
   sudoFailure(user, where, {

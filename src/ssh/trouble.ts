@@ -1,3 +1,4 @@
+import { errorChain } from '../failure.js'
 import type { HostKeyVerdict } from './known-hosts.js'
 import type { OpenFailure } from './port.js'
 import type { SshCertificate, KeyName } from './wire.js'
@@ -72,3 +73,17 @@ export class TroubleError extends Error {
     this.name = 'TroubleError'
   }
 }
+
+/** Returns the connection problems among the causes of a failure. */
+export const troublesIn = (error: unknown): readonly ConnectTrouble[] =>
+  errorChain(error).flatMap((cause) => (cause instanceof TroubleError ? [cause.trouble] : []))
+
+/** Checks whether a server asked for a key, and the run had neither a key nor an agent. */
+export const isLoginKeyMissing = (error: unknown): boolean =>
+  troublesIn(error).some(
+    (trouble) =>
+      trouble.kind === 'login' &&
+      trouble.attempt.source !== 'agent' &&
+      trouble.attempt.keys.length === 0 &&
+      trouble.attempt.offered.includes('publickey'),
+  )

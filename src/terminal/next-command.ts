@@ -45,8 +45,8 @@ export const commandBuilder =
   }
 
 /**
- * Consent is given to one operation. For `health`, `version` selects etcdctl; a deploy would upgrade. A timeout
- * that suits a quick check would make a deploy roll back a member that is still starting.
+ * Consent is given to one operation. For `health`, `version` selects etcdctl; a deploy would upgrade.
+ * A timeout that suits a quick check would make a deploy roll back a member that is still starting.
  */
 const FOR_ONE_OPERATION = /^(?:allow-.*|confirm|version|gone-members|cancel-restore|health-timeout)$/
 
