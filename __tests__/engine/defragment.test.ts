@@ -88,7 +88,7 @@ describe('a defragmentation', () => {
     })
     expect(result).toMatchObject({ rolled: [], untouched: ['etcd-1', 'etcd-3'] })
     expect(facts.what).toMatchInlineSnapshot(`"its defragmentation may not have finished"`)
-    expect(facts.state?.split(`, ${wordsForTask({ act: 'defragment' }).none}`)[0]).toMatchInlineSnapshot(
+    expect(facts.state?.split(`; ${wordsForTask({ act: 'defragment' }).none}`)[0]).toMatchInlineSnapshot(
       `"it is healthy, and its database holds 0.0 MiB (0.0 MiB before)"`,
     )
     expect(touched()).toEqual(['defragment etcd-2'])

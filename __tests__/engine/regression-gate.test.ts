@@ -189,7 +189,7 @@ describe('a roll completes', () => {
   ])('if the client port %s', async (_, read, warning) => {
     const { roll, warnings, markers } = gated(read)
     expect((await roll()).rolled).toEqual(ALL)
-    expect(warnings).toEqual(warning ? ALL.map((member) => mentioning('client-port', member, warning)) : [])
+    expect(warnings).toEqual(warning ? ALL.map((member) => mentioning(member, 'client-port', warning)) : [])
     expect(markers.size).toBe(0)
   })
 
@@ -240,7 +240,7 @@ describe('an error of a rule on the host', () => {
   it('does not stop it if it existed before, and rules without signals are logged', async () => {
     const { roll, run } = gated(() => withDatabase(true))
     expect((await roll()).rolled).toEqual(ALL)
-    expect(run.said).toContainEqual(mentioning('disk-full', 'not checked', 'systemd did not respond'))
+    expect(run.said).toContainEqual(mentioning('skipped', 'disk-full', 'systemd did not respond'))
   })
 })
 

@@ -96,7 +96,7 @@ describe('roll', () => {
       next: defaultAdvice(),
     })
     expect(failure.facts.what).toMatchInlineSnapshot(`"it did not become healthy after its restart"`)
-    expect(failure.facts.state?.split(', ')[0]).toMatchInlineSnapshot(
+    expect(failure.facts.state?.split('; ')[0]).toMatchInlineSnapshot(
       `"it was rolled back and is healthy with 3.5.16"`,
     )
     expect(failure.result).toEqual({ rolled: ['etcd-2'], reverted: 'etcd-3', untouched: ['etcd-1'] })
