@@ -18,10 +18,20 @@ it.each([
   [`${'a'.repeat(29)} ::error::x`, `${'a'.repeat(29)}\n{U+003A}:error::x`],
 ])('wraps %j', async (text, expected) => expect(await wrapped(text)).toBe(expected))
 
-it.each([`  etcd-deploy ${LONG}`, `  | ${LONG}`, `    +${LONG}`, '\nDo this? [y/N] ', 'a   b  c', ''])(
-  'does not change %j',
-  async (text) => expect(await wrapped(text)).toBe(text),
-)
+it.each([
+  `  etcd-deploy ${LONG}`,
+  `     gh secret set ${LONG}`,
+  `     ssh-copy-id -f -i ${LONG}`,
+  `     (cd '/a$b' && ssh-copy-id ${LONG})`,
+  '  cat /etc/ssh/ssh_host_*_key.pub | ssh-keygen -lf -',
+  `[10.0.0.1]:2222 ssh-ed25519 AAAA${'C'.repeat(64)}`,
+  `  10.0.0.1  ssh-ed25519  SHA256:${'c'.repeat(43)}`,
+  `  | ${LONG}`,
+  `    +${LONG}`,
+  '\nDo this? [y/N] ',
+  'a   b  c',
+  '',
+])('does not change %j', async (text) => expect(await wrapped(text)).toBe(text))
 
 it('keeps every word, and fits the terminal', async () => {
   const wrap = await wrapperFor(TERMINAL, {})

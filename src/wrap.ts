@@ -25,8 +25,14 @@ export const wrapperFor = async (
   }
 }
 
-/** A command to paste, a line of a diff, or quoted output. The terminal folds these without a line end. */
-const VERBATIM = /^ +(?:etcd-deploy |rm -r |\| )|^ {4,}[-+](?! \S)/
+/** Lines that must not be broken. The terminal folds them without a line end, so they can still be copied. */
+const VERBATIM = [
+  /^ +(?:etcd-deploy|gh|ssh-copy-id|cat|mkdir|rm|\(cd) /, // A command to paste
+  /^\S+ +(?:ssh|ecdsa|sk)-\S+ AAAA/, // A line of known_hosts
+  /^ +\S+ {2}\S+ {2}SHA256:/, // A host key's fingerprint
+  /^ +\| /, // Quoted output
+  /^ {4,}[-+](?! \S)/, // A line of a diff
+]
 
 /** The indentation and the label or bullet of a line. Its continuation lines are aligned after it. */
 const LEAD = /^ *(?:(?:Error|Warning|Cause|State|Next|note|[-+~]|\d+\.):? +)?/
@@ -34,7 +40,7 @@ const LEAD = /^ *(?:(?:Error|Warning|Cause|State|Next|note|[-+~]|\d+\.):? +)?/
 const MIN_TEXT_COLUMNS = 20
 
 const wrapLine = (line: string, columns: number, breakLines: BreakLines): readonly string[] => {
-  if (VERBATIM.test(line)) return [line]
+  if (VERBATIM.some((pattern) => pattern.test(line))) return [line]
   const lead = LEAD.exec(line)![0]
   const units = unbreakableUnits(line.slice(lead.length))
   // The library gets stand-ins, because it would break inside a unit, and normalizes Unicode in paths.

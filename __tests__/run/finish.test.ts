@@ -102,7 +102,7 @@ describe('leftovers', () => {
       partial: PARTIAL,
       finished: false,
     })
-    expect(warned[0]).toMatch(/^The run was killed during "Bootstrap the cluster", before .* Run it again/)
+    expect(warned[0]).toMatch(/^The run was killed during "Bootstrap the cluster", before .* run again/)
   })
 
   it('is content with folders that are not there', async () => {

@@ -34,7 +34,7 @@ it('does not use the default key in CI, or instead of an empty flag', async () =
   expect((await statusWithDefaultKey(['--ssh-private-key='])).usedKey).toBe(false)
 })
 
-it.each(['status', 'backup'])(
+it.each(['status', 'health', 'diagnose', 'plan', 'backup', 'snapshots', 'defrag', 'restart', 'plan-destroy'])(
   '%s exits with 2 if the host needs a key and none is set',
   async (operation) => {
     const { exitCode, stderr } = await statusWithDefaultKey([], { CI: 'true' }, operation)

@@ -34,15 +34,14 @@ export const init = async (
   const isInteractive = stdin.isTTY && stderr.isTTY
   // The conversation is on standard error, so that it stays visible if the result is redirected to a file.
   const dialog = {
-    // Without a prompt, init prints known_hosts lines, which must not be wrapped.
-    print: printTo(stderr, isInteractive ? wrapProse(wrapErr) : (text) => text),
+    print: printTo(stderr, wrapErr),
     prompt: isInteractive ? terminalPrompt(stdin, stderr) : undefined,
   }
   const around = { env, dialog, cwd: process.cwd(), keepSecret: keeper.keep, findRoute }
   let request: InitRequest | undefined
   try {
     request = await readInitRequest(commandLine, around)
-    printTo(stdout, wrapProse(wrapOut))(await surveyAndWriteFiles(request, around))
+    printTo(stdout, wrapOut)(await surveyAndWriteFiles(request, around))
     return EXIT.done
   } catch (error) {
     if (!(error instanceof Failure)) throw error
@@ -52,15 +51,6 @@ export const init = async (
     return request ? EXIT.failed : EXIT.badInput
   }
 }
-
-/** Leaves indented lines as they are, because they are commands and paths to copy. */
-const wrapProse =
-  (wrap: Wrapper): Wrapper =>
-  (text) =>
-    text
-      .split('\n')
-      .map((line) => (line.startsWith(' ') ? line : wrap(line)))
-      .join('\n')
 
 /**
  * Logs in to the hosts, inspects them, and writes all files. Returns the text that sums this up and

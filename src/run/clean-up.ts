@@ -2,6 +2,7 @@
 import { readdir, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Ci } from '../ci/port.js'
+import { RUN_AGAIN } from '../failure.js'
 import { PARTIALS, removeUnfinishedCacheFiles } from '../runner/archive.js'
 import type { RunPlace } from './run.js'
 
@@ -31,7 +32,7 @@ export const cleanUpAfterMainStep = async (
     ci.warning(
       `The run was killed ${at || 'before it began'}, before it could report its progress. Its host locks are released with its ` +
         'connections, at most a minute after the network is lost, and a member whose change was not confirmed is rolled back by its ' +
-        'own host, which also finishes or undoes a move of data. Run it again: it inspects the hosts first and continues from there.',
+        `own host, which also finishes or undoes a move of data. To complete the change, ${RUN_AGAIN}.`,
     )
   }
   const removed = [

@@ -1,7 +1,7 @@
 import { stayingAndLeavingMembers } from '../cluster/desired.js'
 import { groupBy } from '../cluster/group-by.js'
 import { isHealthCheck, type Operation, OPERATIONS } from '../cluster/operations.js'
-import { Failure, errorSentence } from '../failure.js'
+import { Failure, errorSentence, RUN_AGAIN } from '../failure.js'
 import { isOutputSafeToLog } from '../host/harmless.js'
 import { type HeldLock, holdLock, type RunLock } from '../host/lock.js'
 import type { EtcdSession, Site } from '../host/site.js'
@@ -269,9 +269,7 @@ const lostLockFailure = ({ session: { member, target }, serviceName }: ServiceLo
     what: `the lock of ${serviceName} was lost`,
     where: `${member} (${target})`,
     why: 'the connection or the process that held it ended',
-    next:
-      'make sure that no other run is active and that the host is reachable, then run again: it inspects the ' +
-      'hosts first and continues from there',
+    next: `make sure that no other run is active and that the host is reachable, then ${RUN_AGAIN}`,
   })
 
 /** Work on the hosts. `run` has the members' real names and URLs, and `cleanupSites` survive a cancel. */

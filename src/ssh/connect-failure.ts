@@ -7,7 +7,7 @@ import { describeProxyFailure } from './dial.js'
 import { explainHostKey } from './host-key.js'
 import { formatAddress } from './known-hosts.js'
 import { explainLogin } from './login.js'
-import { TroubleError, type ConnectTrouble } from './trouble.js'
+import { TroubleError, type ConnectTrouble, troublesIn } from './trouble.js'
 
 /** The destination of a connection, as its failure names it. */
 export interface ConnectPlace {
@@ -37,10 +37,7 @@ export const connectFailure = (error: unknown, place: ConnectPlace): Failure => 
  * forbidden forwarding.
  */
 export const isUnreachable = (error: unknown): boolean => {
-  const trouble =
-    error instanceof Failure && error.facts.cause instanceof TroubleError
-      ? error.facts.cause.trouble
-      : undefined
+  const [trouble] = troublesIn(error)
   if (trouble?.kind === 'socket') return ['ECONNREFUSED', 'EHOSTUNREACH', 'ETIMEDOUT'].includes(trouble.code)
   if (trouble?.kind === 'timeout') return trouble.stage === 'tcp'
   return trouble?.kind === 'forward' && trouble.failure.kind !== 'prohibited'
@@ -48,9 +45,7 @@ export const isUnreachable = (error: unknown): boolean => {
 
 /** Checks whether a connection failed because the host's key was not the expected one. */
 export const showsOtherHostKey = (error: unknown): boolean =>
-  error instanceof Failure &&
-  error.facts.cause instanceof TroubleError &&
-  error.facts.cause.trouble.kind === 'host-key'
+  troublesIn(error).some(({ kind }) => kind === 'host-key')
 
 /** Returns the reason and the advice for any kind of failed connection. */
 const explainFailedConnection = (

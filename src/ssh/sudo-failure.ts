@@ -19,7 +19,7 @@ export const rejectedPasswordFailure = (user: string, where: string): Failure =>
   })
 
 export const isSudoPasswordRejected = (error: unknown): boolean =>
-  error instanceof Failure && error.facts.cause instanceof PasswordRejected
+  errorChain(error).some((cause) => cause instanceof PasswordRejected)
 
 class PasswordRequired extends Error {}
 

@@ -152,7 +152,7 @@ describe('cancelling a bootstrap with the timings of a runner', () => {
       const { signal, post } = await started.done
       expect(signal).toBe('SIGKILL')
       expect(post.exitCode).toBe(0)
-      expect(post.log).toMatch(/^::warning::.*killed.*"Fetch the release".* Run it again/m)
+      expect(post.log).toMatch(/^::warning::.*killed.*"Fetch the release".* run again/m)
       expect(post.log).toContain('Removed .partial-')
       expect(await readdir(join(own, 'etcd-deploy'))).toEqual([])
     } finally {
