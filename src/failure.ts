@@ -77,7 +77,6 @@ export class Failure extends Error {
   }
 }
 
-/** Returns the kinds of these findings or health problems, each once, for the `kinds` of a failure. */
 export const kindsOf = (causes: readonly { readonly kind: string }[]): readonly string[] => [
   ...new Set(causes.map(({ kind }) => kind)),
 ]
@@ -93,7 +92,6 @@ export const kindsAndAdviceOf = (
   return { kinds: kindsOf(findings), ...(runs.size > 0 && { advice: [...runs.values()] }) }
 }
 
-/** Returns the message of an Error, or "unexpected failure: VALUE" for any other thrown value. */
 export const errorSentence = (error: unknown): string =>
   error instanceof Error ? error.message : `unexpected failure: ${String(error)}`
 
@@ -110,7 +108,6 @@ export const errorClause = (error: unknown): string => {
 /** The facts of a failure that are shown and reported. */
 export type ReportedFailure = Omit<FailureFacts, 'cause' | 'causes' | 'problems' | 'isDiagnosed'>
 
-/** Returns the reportable facts of any thrown value. */
 export const failureFacts = (error: unknown): ReportedFailure => {
   if (!(error instanceof Failure)) return { what: withoutStop(errorSentence(error)) }
   const { what, where, why, state, next, each, kinds, advice, member } = error.facts
@@ -121,7 +118,6 @@ export const failureFacts = (error: unknown): ReportedFailure => {
 export const failureHead = ({ what, where, why, state }: ReportedFailure): string =>
   `${where ? `${where}: ` : ''}${what}${why ? `: ${why}` : ''}${state ? `; ${state}` : ''}`
 
-/** Returns a failure's list items, with their continuation lines indented. */
 export const failureItems = ({ each = [] }: ReportedFailure): readonly string[] =>
   each.map((text) => text.replaceAll('\n', '\n  '))
 
@@ -136,5 +132,4 @@ export const failureLines = (failure: ReportedFailure): readonly string[] => {
   ]
 }
 
-/** Returns a failure's message: its sentence, followed by a line for each item. */
 export const failureText = (failure: ReportedFailure): string => failureLines(failure).join('\n')

@@ -97,7 +97,6 @@ const withInputsOfLaterDeploy = (job: Job): Job => {
   return { ...job, source: { ...source, read }, onlyPlans: true }
 }
 
-/** Performs a run that is about many clusters, and ends the process with a status as `main` does. */
 const runFleetAndExit = async (job: Job, commandLine: CommandLine): Promise<void> => {
   const { ci, system } = job
   const { env, execArgv, argv, stdout, stderr } = process
@@ -207,7 +206,6 @@ const runOperation = async (job: Job, { yes }: CommandLine) => {
   return { run, failure, signal }
 }
 
-/** Parses the inputs, and logs warnings and any fallback known_hosts. Throws Failure with all problems. */
 const readJobInputs = ({ system, source, startedAt, ci, onlyPlans }: Job, keyring?: Keyring): Inputs => {
   for (const warning of system === 'github' ? source.inventoryWarnings : source.warnings) ci.warning(warning)
   // Without its cluster, every input that the file was to give would be reported as missing.
@@ -224,13 +222,9 @@ const readJobInputs = ({ system, source, startedAt, ci, onlyPlans }: Job, keyrin
   return onlyPlans ? { ...inputs, desired: { ...inputs.desired, mode: 'plan' } } : inputs
 }
 
-/**
- * Checks whether an error is a Failure or an abort. Their messages explain them fully, so their stack need
- * not be logged.
- */
+/** The message of a Failure or an abort explains it fully, so its stack need not be logged. */
 const isExpectedError = (error: unknown): boolean =>
   error instanceof Failure || (error instanceof Error && error.name === 'AbortError')
 
-/** Checks whether the run only made a plan, and that plan changes something. */
 const plansChange = ({ operation, plan }: Outcome): boolean =>
   isPlanOnly(operation) && plan !== undefined && planKind(plan) !== 'none'

@@ -53,13 +53,12 @@ export const detectPlace = (
   }
 }
 
-/** Returns the first non-empty value of these variables, or an empty string. */
 const firstVariableSet = (env: NodeJS.ProcessEnv, names: readonly string[]): string =>
   names.map((name) => env[name] ?? '').find((value) => value !== '') ?? ''
 
 /**
- * Returns the URL of the run's page, or an empty string if a variable for it is missing. Forgejo numbers runs
- * per repository, GitHub and Gitea globally.
+ * Forgejo numbers runs per repository, GitHub and Gitea globally. Returns an empty string if a variable for
+ * the URL is missing.
  */
 const githubRunUrl = (env: NodeJS.ProcessEnv): string => {
   const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository } = env

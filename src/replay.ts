@@ -24,7 +24,6 @@ export const replayFile = (path: string | undefined): number => {
   }
 }
 
-/** Reads the report file. Throws Failure if none is named or it cannot be read. */
 const readReport = (path: string | undefined): string => {
   if (path === undefined) {
     throw new Failure({

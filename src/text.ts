@@ -48,7 +48,6 @@ export const inert = (text: string): string =>
     .join('\n')
     .replace(/##(\w*)\[/g, (_, name: string) => `##${name}${codePointLabel('[')}`)
 
-/** Returns a character's code point as `{U+001B}`. */
 const codePointLabel = (character: string): string =>
   `{U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}}`
 
@@ -59,14 +58,12 @@ const codePointLabel = (character: string): string =>
 export const withoutEnds = (text: string, noise: RegExp): string =>
   withoutTail(withoutHead(text, noise), noise)
 
-/** Trims the characters that match `noise` from the start. */
 export const withoutHead = (text: string, noise: RegExp): string => {
   let start = 0
   while (start < text.length && noise.test(text.charAt(start))) start++
   return text.slice(start)
 }
 
-/** Trims the characters that match `noise` from the end. */
 export const withoutTail = (text: string, noise: RegExp): string => {
   let end = text.length
   while (end > 0 && noise.test(text.charAt(end - 1))) end--

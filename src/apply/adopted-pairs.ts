@@ -8,10 +8,7 @@ import type { ApplyContext, CertificatePair, HostContext } from './context.js'
 
 export type Issuing = Pick<ApplyContext, 'desired' | 'observed' | 'materials' | 'startedAt'>
 
-/**
- * Issues the keys and certificates that the plan renews for an adopted member, each with the path of the file
- * that it replaces. Equal requests get the same pair.
- */
+/** Equal requests get the same pair. */
 const issueAdoptedPairs = (
   { desired, observed, materials, startedAt }: Issuing,
   member: Member,

@@ -1,4 +1,7 @@
-/** The single queries of the engine's look at a member, each by the fastest way that works. */
+/**
+ * The individual queries that make up the engine's observation of a member. Each uses the fastest method that
+ * works.
+ */
 import { isIP } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Answer, HealthEntry, MemberListReply, StatusEntry } from '../cluster/answers.js'
@@ -26,7 +29,7 @@ import {
 } from '../observe/loopback.js'
 import { OpenFailure } from '../ssh/port.js'
 
-/** The members to look at, and the connections to them. */
+/** The members to observe, and the connections to them. */
 export interface LookTargets {
   readonly members: readonly Member[]
   /** Returns a member's site, if there is a session to its host. */
@@ -42,16 +45,15 @@ const NO_SESSION = 'there is no SSH connection to its host'
 /** A timer that does not keep the process alive. */
 const UNREF = { ref: false } as const
 
-/** Time limits: for etcdctl's request, for its process, and for any answer in a look. */
+/** Time limits: for etcdctl's request, for its process, and for any answer during an observation. */
 const COMMAND_MS = 2000
 const PROCESS_MS = 3000
 const LOOK_MS = 3500
-/** A member that has taken this long to answer is not asked again in the same look. */
+/** A member that has taken this long to answer is not asked again in the same observation. */
 export const SLOW_MS = 1500
 /** The time within which a member that serves usually answers. */
 export const QUICK_MS = 500
 
-/** Reads a member's systemd state, and whether its last change is confirmed. */
 export const readServiceState = ({ siteOf }: LookTargets, { name }: Member): Promise<Answer<MemberState>> => {
   const site = siteOf(name)
   return answerInTime(
@@ -63,13 +65,13 @@ export const readServiceState = ({ siteOf }: LookTargets, { name }: Member): Pro
   )
 }
 
-/** Reads a member's metrics. Returns undefined if they are not available. */
+/** Returns undefined if the metrics are not available. */
 export const readMetrics = async (hosts: LookTargets, member: Member): Promise<MemberMetrics | undefined> => {
   const ask = metricsClientFor(hosts, member)
   return ask && readMetricsPort(ask, COMMAND_MS)
 }
 
-/** Returns a client for a member's metrics port, or undefined without a session to its host. */
+/** Returns undefined if there is no session to the member's host. */
 const metricsClientFor = ({ siteOf, loopbackOf }: LookTargets, { name }: Member): AskLoopback | undefined => {
   const site = siteOf(name)
   return site && (loopbackOf?.(name) ?? askLoopback(site))
@@ -141,13 +143,10 @@ const askFromOtherHosts = async <T>(
   return answer
 }
 
-/** Reads a member's status, through etcd's HTTP gateway or with etcdctl. */
 export const readStatus = (hosts: LookTargets, member: Member): Promise<Answer<StatusEntry>> =>
   gatewayOrEtcdctl(hosts.gatewayOf?.(member.name)?.status(COMMAND_MS), () => statusByEtcdctl(hosts, member))
 
-/**
- * Returns `quick`, the answer of etcd's HTTP gateway. If that is missing or has failed, runs etcdctl.
- */
+/** `quick` is the answer of etcd's HTTP gateway. */
 const gatewayOrEtcdctl = async <T>(
   quick: Promise<Answer<T>> | undefined,
   byEtcdctl: () => Promise<Answer<T>>,
@@ -178,7 +177,8 @@ const statusByEtcdctl = async (hosts: LookTargets, member: Member): Promise<Answ
   const other = [...members.slice(index + 1), ...members.slice(0, index)].find(({ name }) =>
     hosts.siteOf(name),
   )
-  // A stalled host would cost a further timeout, and a look must end well before a rollback timer fires.
+  // A stalled host would cost a further timeout, and an observation must end well before a rollback timer
+  // fires.
   if (isClosed === undefined && other) return ask(other)
   const own = await ask(member)
   // A timeout without a connection error means that the member is slow, whoever asks.
@@ -231,7 +231,7 @@ export const readMemberList = async (
   }
 }
 
-/** Runs etcdctl on the host of `from` against `to`. Returns undefined without a session to that host. */
+/** Returns undefined if there is no session to the host of `from`. */
 const runEtcdctlFrom = <T>(
   { siteOf }: LookTargets,
   from: Member,

@@ -10,7 +10,6 @@ import { waitAtMost, rejectIfLate } from '../time/abort.js'
 export interface CanaryEndpoint {
   readonly member: string
   readonly writer: LeasedWriter
-  /** Closes the endpoint's connections. */
   close(): void
 }
 
@@ -95,13 +94,11 @@ class LeasedKey {
     for (const endpoint of endpoints) endpoint.close()
   }
 
-  /** Returns the writer of the endpoint in use. */
   #writer(): LeasedWriter {
     const { endpoints } = this.#options
     return endpoints[this.#failovers % endpoints.length]!.writer
   }
 
-  /** Switches to the next endpoint, and stops waiting for a lease from the current one. */
   #failOver(): void {
     this.#failovers++
     this.#renewing = undefined
@@ -160,7 +157,6 @@ export interface WriteGaps {
   readonly failed: number
 }
 
-/** Returns the canary's statistics of pauses between writes, for a canary that starts at `now`. */
 export const newWriteGaps = (now: number): WriteGaps => ({
   lastAt: now,
   longestMs: 0,
@@ -168,7 +164,6 @@ export const newWriteGaps = (now: number): WriteGaps => ({
   failed: 0,
 })
 
-/** Returns the canary's statistics after a write that was acknowledged at `now`, which ends the open gap. */
 export const withAcknowledgedWrite = (gaps: WriteGaps, now: number): WriteGaps => ({
   ...gaps,
   lastAt: Math.max(gaps.lastAt, now),
@@ -176,7 +171,6 @@ export const withAcknowledgedWrite = (gaps: WriteGaps, now: number): WriteGaps =
   turnMs: Math.max(gaps.turnMs, now - gaps.lastAt),
 })
 
-/** Returns the canary's statistics after a write that failed at every endpoint. */
 export const withFailedWrite = (gaps: WriteGaps): WriteGaps => ({ ...gaps, failed: gaps.failed + 1 })
 
 /**
@@ -192,10 +186,6 @@ export const withTurnGapReset = (gaps: WriteGaps): WriteGaps => ({ ...gaps, turn
 export const longestGapInTurn = ({ lastAt, turnMs }: WriteGaps, now: number): number =>
   Math.max(turnMs, now - lastAt)
 
-/**
- * Returns the number of the canary's failed writes and its longest pause between writes, including the one
- * that is still open.
- */
 export const writeGapSoFar = ({ lastAt, longestMs, failed }: WriteGaps, now: number): WriteGap => ({
   longestMs: Math.max(longestMs, now - lastAt),
   failed,

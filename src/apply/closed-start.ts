@@ -111,10 +111,6 @@ const trialStartCommand = (
   ]
 }
 
-/**
- * Returns the Failure for restored members that did not pass their check. By default it advises to look at
- * the disks.
- */
 const restoreCheckFailure = (
   why: string,
   where?: string,
@@ -140,13 +136,8 @@ const askRestoredMember = async <T>(
   )
 }
 
-/** Returns the time limit for a request that may process the whole restored database. */
 const wholeDatabaseTimeoutMs = ({ contents }: ClosedStart): number => timeForDatabase(contents.sizeBytes)
 
-/**
- * Runs etcdctl with `words` against one restored member, and returns the parsed reply. Throws Failure if the
- * command fails.
- */
 const requireRestoredAnswer = async <T>(
   start: ClosedStart,
   one: ClosedMember,
@@ -158,10 +149,7 @@ const requireRestoredAnswer = async <T>(
   throw restoreCheckFailure(`etcdctl ${words.join(' ')}: ${answer.reason}`, one.member.name, 'run again')
 }
 
-/**
- * Runs etcdctl with `words` against all restored members at once, and returns the parsed replies in their
- * order. Throws Failure if one fails.
- */
+/** The replies are in the order of the members. */
 const requireAllRestoredAnswers = <T>(
   start: ClosedStart,
   words: readonly string[],
@@ -169,10 +157,6 @@ const requireAllRestoredAnswers = <T>(
 ): Promise<readonly T[]> =>
   Promise.all(start.members.map((one) => requireRestoredAnswer(start, one, words, parse)))
 
-/**
- * Wraps a parser of `etcdctl endpoint` output so that it returns only the first row, and throws if there is
- * none.
- */
 const firstRowParser =
   <T>(parse: (stdout: string) => readonly T[]) =>
   (stdout: string): T => {
@@ -319,7 +303,6 @@ const revokeLeases = async (start: ClosedStart): Promise<void> => {
   say(`revoked ${count(all.length, 'lease')}, and no member has one left`)
 }
 
-/** Returns the number of keys in the JSON output of `etcdctl get`; 0 if it has no count. */
 const parseKeyCount = (stdout: string): number =>
   asNumber(asFields(parseExactJson(stdout, 'get'))['count']) ?? 0
 

@@ -49,7 +49,7 @@ export interface MemberAtSite {
   readonly site: Site
 }
 
-/** A member on a host that the look has read. */
+/** A member on a host that has been observed. */
 export interface HostContext extends MemberAtSite {
   /** The member with the address that it has now. The roll of this step may change that. */
   readonly currentMember: Member
@@ -69,7 +69,6 @@ export interface StageContext {
   /** The sites with sessions that keep working after a cancel, to finish or revert what was begun. */
   readonly cleanupSites: readonly Site[]
   readonly startedAt: Date
-  /** Writes a line to the log. */
   readonly say: (line: string) => void
   /** Writes a line of routine, which only debug output has. */
   readonly debug: (line: string) => void
@@ -89,7 +88,7 @@ export interface StageContext {
   readonly signal: AbortSignal
 }
 
-/** The context of a step that was planned from a look at the hosts and the cluster. */
+/** The context of a step that was planned from an observation of the hosts and the cluster. */
 export interface ApplyContext extends StageContext {
   readonly hosts: readonly HostContext[]
   readonly plan: Pick<ReadyPlan, 'stages' | 'upgrade'>
@@ -147,13 +146,11 @@ export const itemsWithHosts = <I extends Item, H extends MemberAtSite>(
     return { item, host }
   })
 
-/** Returns the host of each item's member, in the order of the items. */
 export const hostsOfItems = <H extends MemberAtSite>(
   context: { readonly hosts: readonly H[] },
   items: readonly Item[],
 ): readonly H[] => itemsWithHosts(context, items).map(({ host }) => host)
 
-/** Joins the names of the hosts' members with commas. */
 export const namesOfHosts = (hosts: readonly Pick<HostContext, 'member'>[]): string =>
   hosts.map(({ member }) => member.name).join(', ')
 

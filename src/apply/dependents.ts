@@ -33,7 +33,6 @@ const hostsWithDependentUnits = ({ observed, hosts }: StageContext): readonly Ho
 const adviceOnUnitsLeftDown = (serviceName: string): string =>
   `read the journal of each unit there (journalctl -u UNIT) and start it; if they may stay down, run there as root: rm ${STATE_DIR}/${serviceName}/dependents-down`
 
-/** Checks whether a systemd `ActiveState` is that of a unit that runs. */
 const isRunningState = (state: string): boolean => state === 'active' || state === 'reloading'
 
 /**

@@ -53,5 +53,4 @@ export const startDiskCheck = (
   }
 }
 
-/** Formats milliseconds with two significant digits. */
 const formatMs = (ms: number): string => `${Number(ms.toPrecision(2))} ms`

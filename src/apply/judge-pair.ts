@@ -1,7 +1,7 @@
 /*
  * Go's TLS rejects certificates that OpenSSL accepts, and its rules differ between releases. So the etcd that
- * will use a certificate judges it, in a scratch member on the host (host/judge-pair.ts). If that cannot be
- * tried, the run continues: a restart or renewal that fails is still reverted.
+ * will use a certificate checks it, in a scratch member on the host (host/judge-pair.ts). If that check
+ * cannot run, the run continues: a restart or renewal that fails is still rolled back.
  */
 import { whyKeyPairRejected } from '../etcd/last-words.js'
 import { Failure } from '../failure.js'
@@ -45,7 +45,6 @@ export const requireEtcdAcceptsNewPair = async (
   })
 }
 
-/** Returns advice for the error with which etcd's TLS library has rejected a new certificate. */
 const adviceOnNewPair = (why: string): string => {
   if (why.includes('not authorized to sign for this name') || why.includes('constraint'))
     return 'remove the names that the CA may not sign for from certificate-sans and hosts, or use another CA'

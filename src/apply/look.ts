@@ -90,7 +90,6 @@ const reportedAlarms = (members: readonly MemberView[]): readonly AlarmEntry[] |
   return ready.length === 0 && alarms.length === 0 ? undefined : alarms
 }
 
-/** Returns the highest valid version, if there is one. */
 const highestVersion = (versions: readonly (string | undefined)[]): string | undefined => {
   const known = versions.map((text) => parseVersion(text ?? '')).filter((version) => version !== undefined)
   const last = known.sort(compareVersions).at(-1)
@@ -103,7 +102,6 @@ interface PendingAnswers {
   readonly ready: Promise<boolean>
 }
 
-/** Starts asking a member for its status and readiness, without waiting for the answers. */
 const startAsking = (hosts: LookTargets, member: Member): PendingAnswers => {
   const status = readStatus(hosts, member)
   return { status, ready: checkReady(hosts, member, status) }
@@ -118,9 +116,9 @@ interface MemberLook {
 }
 
 /**
- * Returns a member's service state, readiness and status. Looks a second time if a quick first look shows a
- * status although the member is starting or not ready. etcd returns its status only once it serves, so the
- * other answers may be outdated.
+ * Returns a member's service state, readiness and status. Observes the member a second time if a quick first
+ * observation shows a status although the member is starting or not ready. etcd returns its status only once
+ * it serves, so the other answers may be outdated.
  */
 const lookAtMember = async (
   hosts: LookTargets,
@@ -171,7 +169,7 @@ const lookAtMemberOnce = async (
   close: boolean,
 ): Promise<MemberLook> => {
   const [state, isUp, status, reported] = await Promise.all([
-    // Without a session to the host, a look can only find out whether the member serves.
+    // Without a session to the host, an observation can only determine whether the member serves.
     close && hosts.siteOf(member.name)
       ? readServiceState(hosts, member)
       : assumeOrReadServiceState(hosts, member, asked),

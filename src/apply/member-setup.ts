@@ -29,10 +29,6 @@ export const setUpMember = async (
   await reloadUnits(host.site)
 }
 
-/**
- * Gives a blank host the release, new keys and certificates, and the configuration and unit that are copied
- * from an existing member. Throws Failure.
- */
 const installLikeModelMember = async (
   context: ApplyContext,
   host: HostContext,
@@ -52,10 +48,6 @@ const installLikeModelMember = async (
   ])
 }
 
-/**
- * Writes the settings file and the systemd drop-in with which another tool's unit starts a joining member for
- * the first time.
- */
 const writeFirstStartFiles = (
   { site }: HostContext,
   { layout }: MemberSetup,
@@ -75,9 +67,8 @@ const writeFirstStartFiles = (
 }
 
 /**
- * Returns instructions for `putEntries` that copy etcd, etcdctl and etcdutl from this action's release to
- * where another tool has its programs. Links would not do: that tool would write through them into the stored
- * release.
+ * Copies etcd, etcdctl and etcdutl from this action's release to where another tool has its binaries. Links
+ * would not work: that tool would write through them into the stored release.
  */
 const programCopyEntries = ({ layout }: MemberSetup, { program }: Copy): readonly EntryToPut[] =>
   ['etcd', 'etcdctl', 'etcdutl'].map((tool) => ({

@@ -20,7 +20,7 @@ export interface Reboot {
   readonly signal: AbortSignal
   /** Gets a clause on what is being waited for. */
   readonly onWaiting: (reason: string) => void
-  /** The pause between two looks, milliseconds; for tests. */
+  /** The pause between two observations, in milliseconds; for tests. */
   readonly everyMs?: number
 }
 
@@ -75,7 +75,6 @@ export const rebootAndWait = async (site: Site, reboot: Reboot): Promise<void> =
   })
 }
 
-/** Checks whether waiting longer for a host would be of no use, or unsafe. */
 const isBeyondWaiting = (error: unknown): boolean =>
   showsOtherHostKey(error) ||
   isSudoPasswordRejected(error) ||

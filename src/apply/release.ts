@@ -13,8 +13,8 @@ export interface StoredRelease {
 }
 
 /**
- * Returns the path of the etcd program in `release` or, without a release, of the one that the member's next
- * start runs.
+ * Returns the path of the etcd binary in `release` or, without a release, of the binary that the member's
+ * next start runs.
  */
 export const etcdBinary = (layout: Pick<Layout, 'binDir' | 'adopted'>, release?: StoredRelease): string =>
   release ? `${releasePath({ binDir: layout.binDir, ...release })}/etcd` : toolPath(layout, 'etcd')

@@ -34,7 +34,7 @@ export interface RestoreSource {
   readonly protect: () => Promise<void>
   /** Copies the snapshot to the host of each member, and returns the paths in their order. */
   readonly deliver: () => Promise<readonly string[]>
-  /** Reads the snapshot with a bump in a scratch member. `binDir` has our programs on the first host. */
+  /** Reads the snapshot with a bump in a scratch member. `binDir` contains our binaries on the first host. */
   readonly examine: (bump: string, binDir: string) => Promise<SnapshotContents>
   /** Returns a CA, a certificate and a key as PEM, which only the closed members and this run use. */
   readonly pems: () => readonly string[]

@@ -71,11 +71,9 @@ export const waitUntilActive = async (
   if (late) throw timeoutFailure(late, namesOfHosts(waiting), timeoutMs)
 }
 
-/** Checks whether a service has failed, or has exited and waits for its automatic restart. */
 const hasServiceFailed = ({ activeState, subState }: ServiceState): boolean =>
   activeState === 'failed' || subState.startsWith('auto-restart')
 
-/** Returns the Failure for a member whose process exited after its start. */
 const exitFailure = ({ member, site }: HostContext, state: ServiceState): Failure =>
   new Failure({
     what: `etcd did not start`,
@@ -85,7 +83,6 @@ const exitFailure = ({ member, site }: HostContext, state: ServiceState): Failur
     member: member.name,
   })
 
-/** Returns the Failure for members that did not become active in time. */
 const timeoutFailure = ({ member, site }: HostContext, names: string, timeoutMs: number): Failure =>
   new Failure({
     what: `etcd was started but did not join the cluster within ${formatDuration(timeoutMs)}`,

@@ -1,4 +1,4 @@
-/** The part of a restore's source that writes to hosts. A plan only delivers to a scratch folder. */
+/** The part of a restore's source that writes to hosts. A plan only delivers to a scratch directory. */
 import { folderOf } from '../cluster/places.js'
 import type { ChosenSnapshot } from '../cluster/snapshots.js'
 import { deliverSnapshot, protectSnapshot, type SnapshotSource } from '../host/stored-snapshots.js'

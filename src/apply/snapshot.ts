@@ -34,9 +34,7 @@ import { NEWEST } from '../observe/ask.js'
 
 /** The revisions of a member around the saving of its snapshot, in decimal. */
 export interface RevisionsAround {
-  /** The revision before the snapshot was saved. */
   readonly before: string
-  /** The revision after the snapshot was saved. */
   readonly after: string
   /** Reads the revision that the member has compacted to. Called only if needed. */
   readonly compacted: () => Promise<string>
@@ -177,7 +175,6 @@ export const restoreDifference = (member: Hashed, scratch: Hashed, at: string): 
 
 /** The member's answers before and after its snapshot was saved. */
 export interface AnswersAround {
-  /** The revision before the snapshot was saved. */
   readonly before: string
   readonly after: Answer<Pick<StatusEntry, 'revision'>>
 }
@@ -267,8 +264,8 @@ export const MIN_SAVE_RATE = 1_000_000
 const UNTOUCHED = 'no member was touched'
 
 /**
- * Throws Failure unless the member serves a linearizable read. The read proves that it has applied all
- * committed writes, so its snapshot will hold them. The alarm NOSPACE is tolerated, because a snapshot is
+ * Throws Failure unless the member serves a linearizable read. The read verifies that the member has applied
+ * all committed writes, so its snapshot will hold them. The alarm NOSPACE is tolerated, because a snapshot is
  * wanted before anything is deleted.
  */
 const mustBeHealthy = async (site: Site, access: EtcdctlAccess): Promise<void> => {

@@ -160,17 +160,12 @@ export const memberTask = (
   }
 }
 
-/**
- * Returns `{ isOld: true }` for a member whose raft uses an outdated member list, and otherwise `{}`. Such a
- * member must not lead.
- */
+/** A member whose raft uses an outdated member list must not lead. */
 const outdatedListField = (observed: Observed, name: string): Pick<RollTask['members'][number], 'isOld'> =>
   membersWithOutdatedList(observed).some(({ member }) => member === name) ? { isOld: true } : {}
 
-/** Checks whether a member votes. Every member does, unless the member list shows it as a learner. */
 const isVoter = ({ cluster }: ApplyContext['observed'], { peerUrl }: Member): boolean =>
   (cluster && listedAt(cluster, peerUrl))?.isLearner !== true
 
-/** Checks whether an earlier run left an unconfirmed change on a member's host. */
 const hasUnconfirmedChangeOn = ({ hosts }: ApplyContext['observed'], name: string): boolean =>
   hosts.some(({ member, unconfirmed }) => member === name && unconfirmed === true)

@@ -156,10 +156,7 @@ export const memberListEditor = (through: MemberAccess) => ({
   },
 })
 
-/**
- * Returns the endpoint and timeout for etcdctl to change the member list through a member. The timeout lets
- * the cluster agree on the change.
- */
+/** The timeout lets the cluster agree on the change. */
 const accessTo = ({ member, requestMs }: MemberAccess) => ({
   endpoint: member.clientUrl,
   commandTimeoutMs: consensusTimeoutMs(requestMs),

@@ -73,7 +73,7 @@ export const formatDotenv = (
   return { text: [...lines.values()].join(''), leftOut }
 }
 
-/** Formats an output as the line `ETCD_DEPLOY_OUTPUT_NAME=value`. The value must be quoted already. */
+/** The value must be quoted already. */
 const dotenvLine = (name: string, value: string): string =>
   `${PREFIX}${name.toUpperCase().replaceAll('-', '_')}=${value}\n`
 
@@ -82,7 +82,6 @@ const byteLength = (line = ''): number => Buffer.byteLength(line)
 /** Replaces line ends and control characters with spaces: no quoting makes them safe in a dotenv file. */
 const oneLine = (value: string): string => value.replace(/[\p{Cc}\u2028\u2029]+/gu, ' ').trim()
 
-/** Names of the files in which results are handed over. */
 export const FILES = {
   outputs: 'etcd-deploy.env',
   summary: 'etcd-deploy-summary.md',
@@ -146,7 +145,7 @@ export const fileCi = (log: ErrorLog, { folder, form, setFailed }: FileResults):
   }
 }
 
-/** Returns the file name of the JSON report, which includes the run's ISO 8601 start time. */
+/** `startedAt` is the run's start time in ISO 8601 format. */
 export const reportName = (startedAt: string): string =>
   `etcd-deploy-report-${startedAt.replace(/[^0-9]/g, '')}.json`
 
@@ -157,11 +156,9 @@ export const reportName = (startedAt: string): string =>
 export const holdsResults = (folder: string): boolean =>
   Object.values(FILES).some((name) => existsSync(join(folder, name)))
 
-/** Checks whether a file name is one that this program writes results to, in this run or any other. */
 const isResultFileName = (name: string): boolean =>
   Object.values<string>(FILES).includes(name) || /^etcd-deploy-report-\d+\.json$/.test(name)
 
-/** Deletes the result files in a folder. Ignores errors. */
 const removeEarlierResults = (folder: string): void => {
   try {
     for (const name of readdirSync(folder).filter(isResultFileName))

@@ -54,6 +54,5 @@ export const githubCi = (redact: (text: string) => string): Ci => {
 /** Returns a value that the main step saved for the post step; empty if there is none. */
 export const savedState = (name: StateName): string => core.getState(name)
 
-/** Truncates a text that is too long for an annotation, and adds that the rest is in the log. */
 const truncateAnnotation = (text: string): string =>
   text.length <= ANNOTATION_LIMIT ? text : `${text.slice(0, ANNOTATION_LIMIT)} ... (the rest is in the log)`

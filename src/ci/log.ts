@@ -20,7 +20,6 @@ export const throttleLines = (
   }
 }
 
-/** The settings of a log of plain lines. */
 export interface PlainLog {
   /** Prints a text and adds a line end. */
   readonly print: (text: string) => void
@@ -35,10 +34,8 @@ export interface PlainLog {
   readonly debugging: boolean
 }
 
-/** The highlighting of each kind of text. */
 export interface Style {
   readonly title: (text: string) => string
-  /** Styles an ordinary log line. */
   readonly line: (text: string) => string
   readonly warning: (text: string) => string
   readonly error: (text: string) => string

@@ -44,14 +44,12 @@ const OPENERS: Readonly<Record<System, (settings: CiSettings) => Ci | Promise<Ci
   },
 }
 
-/** Returns the settings of a plain log on stdout. The environment can turn debug lines on. */
 const logSettings = ({ redact, env, stdout }: CiSettings): PlainLog => ({
   print: (text) => stdout.write(`${text}\n`),
   redact,
   debugging: env['ETCD_DEPLOY_DEBUG'] === 'true' || env['CI_DEBUG_TRACE'] === 'true',
 })
 
-/** Returns the default settings of result files: shell quoting, and exit status 1 on failure. */
 const resultSettings = ({ folder }: CiSettings): FileResults => ({
   folder,
   form: SHELL,

@@ -22,7 +22,6 @@ export interface Log {
   group<T>(title: string, work: () => Promise<T>): Promise<T>
   /** Prints the title of the current section now. Absent in a log that never holds a title back. */
   readonly showHeading?: () => void
-  /** Prints one line. */
   info(line: string): void
   /** Prints a line that is not part of the result to standard error. Absent in GitHub's log. */
   readonly aside?: (line: string) => void
@@ -33,9 +32,7 @@ export interface Log {
    * now and then, and only if the work takes long.
    */
   progress(line: string, ms?: number): void
-  /** True if debug output is on. */
   readonly debugging: boolean
-  /** Prints a line only if debug output is on. */
   debug(line: string): void
   /** Highlights a decision that is worth knowing and is not a problem. */
   notice(message: string): void
@@ -56,7 +53,6 @@ export interface Ci extends Log {
   output(name: string, value: string): void
   /** Saves a value, never a secret, for the job's post step if it has one. */
   state(name: StateName, value: string): void
-  /** Adds markdown to the job's summary page. */
   summary(markdown: string): Promise<void>
   /** Publishes the run's checks as a JUnit document, if the system shows those. */
   testReport(junit: string): Promise<void>

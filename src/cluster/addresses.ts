@@ -9,14 +9,13 @@ export const LOOPBACK = '127.0.0.1'
 /** In Go, this covers IPv4 and IPv6. */
 export const EVERY_ADDRESS = '0.0.0.0'
 
-/** Returns an address or a name as a URL has it: IPv6 in brackets. */
+/** An IPv6 address needs brackets in a URL. */
 export const inUrl = (address: string): string => (address.includes(':') ? `[${address}]` : address)
 
 /** Returns a URL of the form `SCHEME://HOST:PORT` with another address. */
 export const withAddress = (url: string, address: string): string =>
   `${url.slice(0, url.indexOf('//'))}//${inUrl(address)}${url.slice(url.lastIndexOf(':'))}`
 
-/** Returns the address or name at which the other members connect to a member. */
 export const peerAddressOf = ({ peerUrl }: Pick<Member, 'peerUrl'>): string => bareHost(urlHostname(peerUrl))
 
 /** Returns the address to bind for an advertised one. etcd binds no name but localhost (embed/config.go). */
@@ -35,7 +34,6 @@ export const addressWords = (member: Addressing): string => {
   return [listen ? `listen=${listen.join('+')}` : [], peer ? `peer=${peer}` : []].flat().join(' ')
 }
 
-/** Checks whether a member's line has `listen=` or `peer=`, or the member has kept one of them. */
 export const hasAddressWords = ({ listen, peer }: Addressing): boolean => (listen ?? peer) !== undefined
 
 /**

@@ -6,7 +6,6 @@ interface AlarmTexts {
   readonly meaning: string
   /** The meaning if the alarm names no member. */
   readonly meaningWithoutMember?: string
-  /** The advice, as a clause. */
   readonly next: string
 }
 
@@ -40,7 +39,6 @@ export const alarmMeaning = ({ alarm, memberId }: AlarmEntry): string => {
 export const describeAlarm = (entry: AlarmEntry): string =>
   [`the alarm ${entry.alarm}`, alarmMeaning(entry)].filter(Boolean).join(': ')
 
-/** Returns advice on how to clear an alarm, as a clause. */
 export const alarmAdvice = (alarm: string): string =>
   ALARM_TEXTS[alarm]?.next ??
   'check the journal of that member, and run etcdctl alarm disarm once the cause is gone'

@@ -103,8 +103,8 @@ export interface EndpointAnswers {
   readonly health: Answer<HealthEntry>
   readonly status: Answer<StatusEntry>
   /**
-   * This endpoint's own member list, whose header tells who answered. It stands in for a status that etcd
-   * denied to a user with few rights, and is absent otherwise.
+   * This endpoint's own member list, whose header tells who answered. It replaces a status that etcd denied
+   * to a user with few permissions, and is absent otherwise.
    */
   readonly identity?: Answer<MemberListReply>
   /** The index of the etcdctl runner that got these answers, if it is not the one on the member's host. */
@@ -164,7 +164,6 @@ const REFUSALS: readonly (readonly [RegExp, AuthenticationRefusal['cause']])[] =
   ],
 ]
 
-/** Finds an authentication error in the output of etcd or etcdctl. Returns undefined if there is none. */
 export const authenticationRefusal = (text: string): AuthenticationRefusal | undefined => {
   for (const [pattern, cause] of REFUSALS) {
     const message = pattern.exec(text)?.[1]
@@ -209,12 +208,10 @@ export const authenticationAdvice = ({ cause }: AuthenticationRefusal, user: str
   }
 }
 
-/** Returns advice if a text contains an authentication error, or else undefined. */
 export const adviceOnAuthenticationError = (text: string): string | undefined => {
   const refusal = authenticationRefusal(text)
   return refusal && authenticationAdvice(refusal, '')
 }
 
-/** Quotes a user name, if needed, for a shell command that is shown as advice. */
 const quoteForDisplay = (user: string): string =>
   /^[\w.:@-]+$/.test(user) ? user : `'${user.replaceAll("'", `'\\''`)}'`

@@ -5,7 +5,7 @@ import { type Bytes, lossCounter, showKey } from './keys.js'
 export interface Clients {
   readonly hasKubernetes: boolean
   readonly hasApisix: boolean
-  /** The folder of each cluster of Patroni: `/service/pg`. */
+  /** The key prefix of each Patroni cluster: `/service/pg`. */
   readonly patroni: readonly string[]
   /** True if some keys belong to none of these. */
   readonly hasOthers: boolean
@@ -49,7 +49,7 @@ export const clientCounter = () => {
       else if (!addToFolder(key)) found.hasOthers = true
     },
     result: (): Clients => {
-      // Many programs have keys named `config` or `leader`, so these alone prove nothing.
+      // Many programs have keys named `config` or `leader`, so these keys alone do not identify Patroni.
       const scopes = [...namesByFolder].filter(([, names]) => names.has('initialize') && names.size > 1)
       return {
         ...found,

@@ -363,7 +363,7 @@ export interface Desired extends Asked {
 export interface Target extends Desired {
   /** The stops that follow on an upgrade path or in a change of the CA, in order. */
   readonly waypoints: readonly Desired[]
-  /** Reaching it completes the run. Otherwise the hosts are looked at again afterwards. */
+  /** True if reaching this target completes the run. Otherwise the hosts are observed again afterwards. */
   readonly isFinal: boolean
 }
 
@@ -411,6 +411,5 @@ export const desiredFor = (desired: Desired, member: Pick<Member, 'name' | 'clie
       }
     : desired
 
-/** Describes a cluster: "3 members with etcd 3.6.14". */
 export const describeCluster = ({ members, release }: Desired): string =>
   `${count(members.length, 'member')} with etcd ${release.version}`

@@ -29,7 +29,7 @@ export interface HomeState {
   readonly keepsDropIn?: boolean
   /** The units that start it when they start, except the targets of a boot. */
   readonly wantedBy: readonly string[]
-  /** True if this action has drop-ins or notes for the service. */
+  /** True if this action has drop-ins or marker files for the service. */
   readonly hasOurFiles: boolean
   /** The paths of its data and its log, as far as they exist. */
   readonly data: readonly string[]
@@ -40,7 +40,7 @@ export interface HomeState {
   /** The IDs in its log; each empty if that is missing or unreadable. */
   readonly clusterId: string
   readonly memberId: string
-  /** The cluster that an unfinished restore or an earlier `destroy` has noted; empty if none did. */
+  /** The cluster that an unfinished restore or an earlier `destroy` has recorded; empty if neither did. */
   readonly notedClusterId: string
   /** The member list in its database; empty if that is missing or unreadable. */
   readonly members: readonly MemberListed[]

@@ -1,6 +1,6 @@
 /**
- * Equal IDs do not prove equal data: a cluster that was bootstrapped twice can share all of them. Statuses
- * that contradict each other are a proof of divergence that costs nothing. HashKV shows the rest.
+ * Equal IDs do not guarantee equal data: a cluster that was bootstrapped twice can share all of them.
+ * Statuses that contradict each other show a divergence at no extra cost. HashKV detects the other cases.
  */
 import type { StatusEntry } from './answers.js'
 import { groupBy } from './group-by.js'
@@ -60,18 +60,19 @@ export const describeDivergence = ({ sides }: Divergence): string =>
   sides.map(({ members, holds }) => `${joinNames(members)} ${holds}`).join(', ')
 
 /**
- * Checks whether one status of each member suggests that they hold different data. That is not a proof: etcd
- * reads revision and index one after the other while writes continue
+ * Checks whether one status of each member suggests that they hold different data. The result is not
+ * conclusive: etcd reads revision and index one after the other while writes continue
  * (server/etcdserver/api/v3rpc/maintenance.go, Status), and members are asked at slightly different times.
  */
 export const suggestsDivergence = (round: Round): boolean => divergenceIn([round, round]) !== undefined
 
 /**
- * Returns the groups of members whose data provably differs, or undefined. Each round has one status per
- * member, and writes may continue meanwhile. One proof is an older revision after as many applied entries:
- * the revision never falls as the index grows. The other is an applied entry that the leader, asked later in
- * the same term, has not committed (raft, leader completeness). Every member must have served a linearizable
- * read before the first round: while it replays its log after a start, its index is behind its data.
+ * Returns the groups of members whose data certainly differs, or undefined. Each round has one status per
+ * member, and writes may continue meanwhile. Two signs are conclusive. One is an older revision after as many
+ * applied entries: the revision never falls as the index grows. The other is an applied entry that the
+ * leader, asked later in the same term, has not committed (raft, leader completeness). Every member must have
+ * served a linearizable read before the first round: while a member replays its log after a start, its index
+ * is behind its data.
  */
 export const divergenceIn = (rounds: readonly Round[]): Divergence | undefined =>
   divergenceByRevision(rounds) ?? divergenceByLog(rounds)
@@ -105,7 +106,7 @@ const NO_STATUS = { revision: '?', raftAppliedIndex: '?' }
 
 /**
  * Checks whether the member `behind` had applied as many log entries as the member `ahead`, and in a later
- * round of statuses was still at an older revision. That proves that their data differs.
+ * round of statuses was still at an older revision. In that case their data certainly differs.
  */
 const fallsBehind = (rounds: readonly Round[], behind: string, ahead: string): boolean => {
   const [own, others] = [progressByRound(rounds, behind), progressByRound(rounds, ahead)]
@@ -118,7 +119,6 @@ const fallsBehind = (rounds: readonly Round[], behind: string, ahead: string): b
   )
 }
 
-/** Returns one member's applied index and revision in each round. */
 const progressByRound = (rounds: readonly Round[], name: string) =>
   rounds.flatMap((round) =>
     round
@@ -126,7 +126,6 @@ const progressByRound = (rounds: readonly Round[], name: string) =>
       .map(({ status }) => ({ applied: BigInt(status.raftAppliedIndex), revision: BigInt(status.revision) })),
   )
 
-/** Returns the name of every member that appears in any round. */
 const sampledNames = (rounds: readonly Round[]): readonly string[] => [
   ...new Set(rounds.flatMap((round) => round.map(({ name }) => name))),
 ]
@@ -161,7 +160,6 @@ const divergenceByLog = (rounds: readonly Round[]): Divergence | undefined => {
   }
 }
 
-/** Joins names as "a, b and c". */
 const joinNames = (names: readonly string[]): string =>
   names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
 
@@ -177,16 +175,12 @@ type Sizes = Pick<StatusEntry, 'dbSize' | 'dbSizeInUse'>
 /** The order of hashing. With `one by one`, the other members keep serving and writes continue. */
 export type HashPace = 'together' | 'one by one'
 
-/** Chooses to hash all members at once if every database is small, and otherwise one by one. */
 export const hashPaceFor = (statuses: readonly Sizes[]): HashPace =>
   statuses.every(({ dbSize, dbSizeInUse }) => (dbSizeInUse || dbSize) <= HASHED_BYTES)
     ? 'together'
     : 'one by one'
 
-/**
- * Calls `ask` once with all members, or with one member after the other, as `pace` says. Returns the answers
- * in the order of `members`.
- */
+/** The answers are in the order of `members`, whatever the pace. */
 export const askAtHashPace = async <M, A>(
   members: readonly M[],
   pace: HashPace,
@@ -233,10 +227,7 @@ export const judgeHashes = (
   }
 }
 
-/**
- * Returns a group for each hash, with its members and a clause such as "hash to 77 at revision 61". All
- * hashes must come from the same version and compact revision.
- */
+/** All hashes must come from the same version and compact revision. */
 export const groupMembersByHash = (
   hashes: readonly MemberHash[],
   revision: string,

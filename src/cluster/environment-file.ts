@@ -67,7 +67,7 @@ const valueAt = (text: string, from: number): { readonly text: string; readonly 
   return { text: [...pieces, unescapeUnquoted(text.slice(at, end))].join(''), end }
 }
 
-/** Removes the quotes around a text. The closing one may be missing at the end of the file. */
+/** The closing quote may be missing at the end of the file. */
 const stripQuotes = (quoted: string): string =>
   quoted.slice(1, quoted.length > 1 && quoted.endsWith(quoted[0] ?? '') ? -1 : undefined)
 

@@ -38,6 +38,5 @@ export const isRestoredFrom = (
 ): boolean =>
   hosts.some(({ restored }) => restored?.clusterId === clusterId && restored.oldClusterId === oldClusterId)
 
-/** Returns the record of a member that `destroy` has stopped, from the first host that has one. */
 export const firstDestroyedMember = (hosts: readonly HostHistory[]): DestroyedFact | undefined =>
   hosts.find(({ destroyed }) => destroyed)?.destroyed

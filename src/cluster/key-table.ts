@@ -7,7 +7,6 @@
 const MAX_SLOTS = 1_300_000
 const MAX_LOAD = 0.85
 
-/** One revision of a key. */
 export interface KeyRevision {
   readonly revision: number
   /** Of name and value. */
@@ -19,7 +18,6 @@ export interface KeyRevision {
   readonly node: number
 }
 
-/** What is known of a key. */
 export interface KeyTally {
   readonly revisions: number
   readonly allBytes: number

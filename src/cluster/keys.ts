@@ -63,7 +63,6 @@ export const widestPrefixes = (prefixes: readonly string[]): readonly string[] =
   return widest
 }
 
-/** Writes a byte as `\xNN`. */
 export const escapedByte = (byte: Bytes): string => `\\x${byte.charCodeAt(0).toString(16).padStart(2, '0')}`
 
 const MAX_SHOWN_BYTES = 200
@@ -80,7 +79,6 @@ export const showKey = (key: Bytes): string => {
   return inert(shown) + (start === key ? '' : '...')
 }
 
-/** Makes a key prefix from the inputs safe for one line of a log, as `showKey` does with a key. */
 export const showPrefix = (prefix: string): string => showKey(prefixRange(prefix).from)
 
 /** The numbers of keys that a restore changes. */
@@ -109,7 +107,10 @@ const OTHER_KEYS = 'other keys'
 const MAX_COUNTED_PREFIXES = 10_000
 const MAX_SHOWN_PREFIXES = 20
 
-/** Returns at most the first two folders of a key: `/registry/secrets`. Empty if it is in no folder. */
+/**
+ * Returns at most the first two directories of a key: `/registry/secrets`. The result is empty if the key is
+ * in no directory.
+ */
 const folderOfKey = (key: Bytes): Bytes =>
   key
     .slice(0, MAX_SHOWN_BYTES)
@@ -117,16 +118,15 @@ const folderOfKey = (key: Bytes): Bytes =>
     .slice(0, -1)
     .join('/')
 
-/** Adds up the numbers of keys that a restore deletes, sets back and brings back. */
 const sumLossCounts = (rows: readonly LossCounts[]): LossCounts => {
   const sum = (kind: keyof LossCounts): number => rows.reduce((total, row) => total + row[kind], 0)
   return { gone: sum('gone'), older: sum('older'), back: sum('back') }
 }
 
 /**
- * Returns a counter of the keys that a restore deletes, sets back or brings back, by their first two folders.
- * Its result has the largest groups and one row for the rest. Its memory is bounded, however many prefixes
- * there are.
+ * Returns a counter of the keys that a restore deletes, sets back or brings back, grouped by their first two
+ * directories. Its result has the largest groups and one row for the rest. Its memory is bounded, however
+ * many prefixes there are.
  */
 export const lossCounter = () => {
   const byFolder = new Map<Bytes, Record<keyof LossCounts, number>>()
@@ -150,10 +150,6 @@ export const lossCounter = () => {
   }
 }
 
-/**
- * Says what a restore does to keys, without the counts that are 0: "deletes 3 newer keys, brings back 1
- * deleted key".
- */
 const describeLoss = ({ gone, older, back }: LossCounts): string =>
   [
     gone > 0 && `deletes ${count(gone, 'newer key')}`,
@@ -197,23 +193,17 @@ export interface PrefixSurvey extends Readonly<Record<KeyState, KeySample>> {
   readonly sha256: string
 }
 
-/** The most names that are shown for one group of keys. */
 const MAX_NAMES = 20
 
 /** Lists the key names in a sample, and counts the rest: "/a, /b and 7 more". */
 export const listSample = ({ count: total, names }: KeySample): string =>
   names.join(', ') + (total > names.length ? ` and ${total - names.length} more` : '')
 
-/**
- * Returns the sample with one more key counted. The key's name is added only while the sample has fewer than
- * MAX_NAMES.
- */
 export const sampleWithKey = ({ count: total, names }: KeySample, key: Bytes): KeySample => ({
   count: total + 1,
   names: names.length < MAX_NAMES ? [...names, showKey(key)] : names,
 })
 
-/** Merges samples of keys: adds up their counts, and keeps the first MAX_NAMES names. */
 export const joinSamples = (samples: readonly KeySample[]): KeySample => ({
   count: samples.reduce((sum, sample) => sum + sample.count, 0),
   names: samples.flatMap(({ names }) => names).slice(0, MAX_NAMES),

@@ -26,11 +26,9 @@ export interface Member {
   readonly ssh: SshTarget
 }
 
-/** Names a member for messages, with its address unless the name contains it. */
 export const nameWithAddress = (member: Member): string =>
   member.name.includes(member.address) ? member.name : `${member.name} (${member.address})`
 
-/** Removes the brackets of an IPv6 address from the hostname of a URL. */
 export const bareHost = (hostname: string): string => hostname.replace(/^\[|\]$/g, '')
 
 /**
@@ -57,7 +55,7 @@ export const hasPeerAddress = (row: { readonly peerUrls: readonly string[] }, ur
 /** Normalises a URL, so that its spellings compare equal. Any other text is unchanged. */
 const canonicalUrl = (url: string): string => (URL.canParse(url) ? new URL(url).href : url)
 
-/** Returns the port of an HTTP or HTTPS URL. `URL.port` is empty for the default of its scheme. */
+/** `URL.port` is empty for the default port of the scheme. */
 export const portOf = (url: string | URL): number => {
   const { port, protocol } = new URL(url)
   return Number(port || (protocol === 'http:' ? 80 : 443))
@@ -78,9 +76,7 @@ export const quorumOf = (voters: number): number => Math.floor(voters / 2) + 1
 /** Returns how many voters may be down while writes continue: 0 of 1 or 2, 1 of 3 or 4, 2 of 5. */
 export const faultTolerance = (voters: number): number => Math.max(0, voters - quorumOf(voters))
 
-/**
- * Returns the member name `etcd-ADDRESS`. IPv6 colons become dashes, to keep `--initial-cluster` readable.
- */
+/** IPv6 colons become dashes, to keep `--initial-cluster` readable. */
 export const defaultMemberName = (address: string): string => `etcd-${address.replaceAll(':', '-')}`
 
 /** Normalises an IPv6 address, which has several spellings. Other addresses are unchanged. */
@@ -89,7 +85,6 @@ export const canonicalAddress = (address: string): string => {
   return URL.canParse(url) ? bareHost(new URL(url).hostname) : address
 }
 
-/** A TCP socket that listens. */
 export interface Socket {
   readonly address: string
   readonly port: number

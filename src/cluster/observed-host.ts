@@ -400,14 +400,14 @@ export interface EtcdCandidate extends EtcdStart, Pick<Discovery, 'owner' | 'ser
   /** Absent if it is only known from its unit, manifest or container. */
   readonly running?: {
     readonly process: EtcdProcess
-    /** The program and the data directory as the kernel reports them. */
+    /** The binary and the data directory as the kernel reports them. */
     readonly program: string
     readonly dataDir: string
     readonly hasHostNetwork: boolean
   }
 }
 
-/** A program or TLS file that a running etcd may have. */
+/** A binary or TLS file that a running etcd may have. */
 export interface WantedFile {
   /** `release` is an etcd that is asked for its version, and `text` is a file that is read whole. */
   readonly kind: 'program' | 'release' | 'certificate' | 'key' | 'text'
@@ -415,11 +415,11 @@ export interface WantedFile {
 }
 
 export interface CheckedFile extends WantedFile, Pick<PlacedFile, 'obstacle'> {
-  /** `unsafe` is a program that another user could replace. */
+  /** `unsafe` is a binary that another user could replace. */
   readonly state: 'ok' | 'missing' | 'unsafe'
   /** The certificates in the file, all of a `text`, or the digest and the version of a `release`. */
   readonly pem: string
-  /** Absent for programs, and in a container. `modified` is in epoch seconds. */
+  /** Absent for binaries, and in a container. `modified` is in epoch seconds. */
   readonly stat?: Omit<AdoptedFile, 'path'> & { readonly modified: number }
 }
 

@@ -1,6 +1,6 @@
 /**
- * Data that this action has set aside. It stays beside the folder that it was, with an ending that says why:
- * `.removed-ID-TIME` (restore, destroy, a removed member), `.kept-ID-TIME` (force-new-cluster) or
+ * Data that this action has set aside. It stays next to its original directory, with a suffix that gives the
+ * reason: `.removed-ID-TIME` (restore, destroy, a removed member), `.kept-ID-TIME` (force-new-cluster) or
  * `.moved-TIME` (a move to another disk).
  */
 
@@ -48,8 +48,8 @@ export interface WayBack {
 const ENDING = /\.(?:(?:removed|kept)-[0-9a-z]{1,16}|moved)-(\d{4})(\d\d)(\d\dT\d\d)(\d\d)(\d\dZ)$/
 
 /**
- * Returns when a data folder was set aside (ISO 8601 in UTC), from the ending of its name or path; empty if
- * this action did not give that name.
+ * Returns when a data directory was set aside (ISO 8601 in UTC), from the suffix of its name or path; empty
+ * if this action did not give it that name.
  */
 export const timeSetAside = (name: string): string => {
   const [, year, month, dayAndHour, minute, second] = ENDING.exec(name) ?? []
@@ -57,22 +57,16 @@ export const timeSetAside = (name: string): string => {
   return year === undefined || Number.isNaN(Date.parse(time)) ? '' : time
 }
 
-/**
- * Returns the path that a data folder had before it was set aside, by removing an ending such as
- * `.removed-ID-TIME`.
- */
+/** Returns the path that a data directory had before it was set aside. */
 export const formerPath = (path: string): string => path.replace(ENDING, '')
 
 const DATABASE = '/snap/db'
 
-/**
- * Returns the path of the database in etcd's `member` folder, or in one that was set aside: `FOLDER/snap/db`.
- */
 export const databaseIn = (folder: string): string => `${folder}${DATABASE}`
 
 /**
- * Returns the folder of set-aside data that a text names, directly or as `FOLDER/snap/db`. Returns an empty
- * string for any other text.
+ * Returns the directory of set-aside data that a text refers to, directly or as `FOLDER/snap/db`. Returns an
+ * empty string for any other text.
  */
 export const setAsideFolderIn = (text: string): string => {
   const folder = text.endsWith(DATABASE) ? text.slice(0, -DATABASE.length) : text

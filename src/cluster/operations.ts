@@ -51,7 +51,6 @@ const HEALTH_CHECK: OperationNeeds = {
   judgesHealth: true,
 }
 
-/** Checks whether an operation does nothing but check the health: `health` and `status`. */
 export const isHealthCheck = (operation: Operation): boolean => OPERATIONS[operation] === HEALTH_CHECK
 
 /** An operation that takes each member out of service for a while, and configures none. */
@@ -67,7 +66,6 @@ const IN_TURN: OperationNeeds = {
 
 export type RestartOperation = 'restart' | 'reboot'
 
-/** Checks whether an operation starts members again with the files that they have. */
 export const isRestartOperation = (operation: Operation): operation is RestartOperation =>
   operation === 'restart' || operation === 'reboot'
 
@@ -136,7 +134,6 @@ export const OPERATIONS: Readonly<Record<Operation, OperationNeeds>> = {
   },
 }
 
-/** An operation and its mode. */
 export interface Asked {
   readonly operation: Operation
   readonly mode: Mode
@@ -190,20 +187,14 @@ const WORDS: Readonly<Record<OperationWord, Asked>> = {
   'plan-destroy': { operation: 'destroy', mode: 'plan' },
 }
 
-/** Checks whether a text is a valid value of the input `operation`. */
 export const isOperationWord = (text: string): text is OperationWord =>
   OPERATION_WORDS.some((word) => word === text)
 
-/**
- * Returns the operation and the mode that a value of the input `operation` stands for. With `hasRestoreKeys`,
- * a restore becomes the operation `restore-keys`.
- */
 export const operationAndMode = (word: OperationWord, hasRestoreKeys = false): Asked =>
   hasRestoreKeys && WORDS[word].operation === 'restore'
     ? { ...WORDS[word], operation: 'restore-keys' }
     : WORDS[word]
 
-/** Checks whether an operation only shows a plan. */
 export const isPlanOnly = (word: OperationWord): boolean => WORDS[word].mode === 'plan'
 
 /**
@@ -222,8 +213,5 @@ export const operationWord = ({ operation, mode }: Asked): OperationWord => {
   return word
 }
 
-/**
- * Returns what an operation requires of inputs and hosts, and what it reports. Undefined only if `asked` is.
- */
 export const operationNeeds = (asked: Asked | undefined): OperationNeeds | undefined =>
   asked && OPERATIONS[asked.operation]

@@ -3,30 +3,28 @@ import type { EtcdFlag, FileRole, Layout } from './desired.js'
 
 export type { FileRole }
 
-/** The directory for systemd units that an administrator installs. */
 export const UNIT_DIR = '/etc/systemd/system'
 
 /** The first line of the units that this action writes. */
 export const UNIT_HEADING =
   '# Written by etcd-deploy, which replaces changes made here: change its inputs instead.'
 
-/** The action's state on a host, with a folder for each service. */
+/** The action's state on a host, with a directory for each service. */
 export const STATE_DIR = '/var/lib/etcd-deploy'
 
 /** The store of unpacked releases inside `bin-dir`, on its file system so that switching is one rename. */
 export const STORE = '.etcd'
 
-/** Returns the name of the service's unit: `NAME.service`. */
 export const unitName = ({ serviceName }: Pick<Layout, 'serviceName'>): string => `${serviceName}.service`
 
-/** Returns `/etc/systemd/system/NAME.service`. Tests pass their own `unitDir`. */
+/** Tests pass their own `unitDir`. */
 export const unitPath = (layout: Pick<Layout, 'serviceName'>, unitDir = UNIT_DIR): string =>
   `${unitDir}/${unitName(layout)}`
 
-/** Returns the folder for the releases that we install for another tool's service. */
+/** Returns the directory for the releases that we install for another tool's service. */
 export const adoptedBinDir = (serviceName: string): string => `/opt/etcd-deploy/${serviceName}`
 
-/** Returns the folder for the TLS files that we give another tool's service which has none. */
+/** Returns the directory for the TLS files that we give another tool's service which has none. */
 export const addedTlsDir = (serviceName: string): string => `/etc/etcd-deploy/${serviceName}/tls`
 
 /** Returns the paths of the files with which we override another tool's unit. */
@@ -36,21 +34,20 @@ export const overridePaths = (layout: Pick<Layout, 'serviceName'>, unitDir = UNI
   config: `${unitPath(layout, unitDir)}.d/zz-etcd-deploy.yml`,
 })
 
-/** etcd's programs. */
 export type Tool = 'etcd' | 'etcdctl' | 'etcdutl'
 
 /**
- * Returns the path of a program in `bin-dir`, which is a link to an unpacked release or a file that others
- * installed. For the etcd of an adopted member, returns the program that its next start runs.
+ * Returns the path of a binary in `bin-dir`, which is a link to an unpacked release or a file that others
+ * installed. For the etcd of an adopted member, returns the binary that its next start runs.
  */
 export const toolPath = ({ binDir, adopted }: Pick<Layout, 'binDir' | 'adopted'>, tool: Tool): string =>
   adopted && tool === 'etcd' ? adopted.program : `${binDir}/${tool}`
 
 /**
- * Returns the value for `--wal-dir`: the folder `wal` inside the input `wal-dir`, or that input itself if it
- * is empty or another tool chose it. etcd creates its first WAL in a sibling folder and renames that
- * (server/storage/wal/wal.go Create, renameWAL). So the service user must own the parent, and `--wal-dir`
- * cannot be a mount point.
+ * Returns the value for `--wal-dir`: the directory `wal` inside the input `wal-dir`, or that input itself if
+ * it is empty or another tool chose it. etcd creates its first WAL in a sibling directory and renames that
+ * directory (server/storage/wal/wal.go Create, renameWAL). So the service user must own the parent, and
+ * `--wal-dir` cannot be a mount point.
  */
 export const walFolder = ({
   walDir,
@@ -99,35 +96,34 @@ export const tlsFilePaths = ({
 }
 
 /**
- * Returns the folder name of an unpacked release on a host: `vX.Y.Z-` and the first 12 digits of its
- * archive's SHA-256 in lower-case hex.
+ * Returns the directory name of an unpacked release on a host. `sha256` is the digest of its archive, in
+ * lower-case hex.
  */
 export const releaseName = (version: string, sha256: string): string => `v${version}-${sha256.slice(0, 12)}`
 
 /**
- * Prefix of the folder in which a temporary etcd tests a certificate. `/var/lib` is owned by root and on
- * disk, which matters because etcd reserves 128 MiB for its WAL. One folder for each service is enough: runs
- * take turns.
+ * Prefix of the directory in which a temporary etcd tests a certificate. `/var/lib` is owned by root and on
+ * disk, which matters because etcd reserves 128 MiB for its WAL. One directory for each service is enough,
+ * because runs take turns.
  */
 export const SCRATCH = '/var/lib/.etcd-deploy-judge'
 
-/** Removes trailing slashes from a path or URL. */
 export const withoutEndingSlashes = (path: string): string => withoutTail(path, /\//)
 
 /** Checks whether `path` is the directory or below it. Both must be absolute and normalized. */
 export const isWithin = (path: string, directory: string): boolean =>
   path === directory || path.startsWith(`${directory}/`)
 
-/**
- * Returns the part of an absolute path before its last slash, which is empty for an entry of the root
- * directory.
- */
+/** The path must be absolute. The result is empty for an entry of the root directory. */
 export const folderOf = (path: string): string => path.slice(0, path.lastIndexOf('/'))
 
-/** The process of a running etcd. Programs and files that it names are used only with its rights. */
+/**
+ * The process of a running etcd. The binaries and files that it refers to are used only with its permissions.
+ */
 export interface EtcdProcess {
   /**
-   * Matters only in a container. The rights of a service outlast its restarts, and 0 stands for any process.
+   * The PID matters only in a container. The permissions of a service outlast its restarts, and 0 stands for
+   * any process.
    */
   readonly pid: number
   /** Names stand for a user and a group whose IDs are not known yet. */
@@ -139,12 +135,15 @@ export interface EtcdProcess {
   readonly container: string
 }
 
-/** The programs and TLS files with which a host queries the cluster. Paths are as its etcd sees them. */
+/** The binaries and TLS files with which a host queries the cluster. Paths are as its etcd sees them. */
 export interface Toolkit {
   readonly process: EtcdProcess
-  /** A missing program has an empty path. etcdctl is never missing. */
+  /** A missing binary has an empty path. etcdctl is never missing. */
   readonly programs: Readonly<Record<Tool, string>>
-  /** The folder whose programs an adopted member uses while they exist, and those that it uses otherwise. */
+  /**
+   * The directory whose binaries an adopted member uses while they exist, and the binaries that it uses
+   * otherwise.
+   */
   readonly store?: { readonly folder: string; readonly fallback: Readonly<Record<Tool, string>> }
   /** Absent if etcd serves clients without TLS. */
   readonly tls?: {

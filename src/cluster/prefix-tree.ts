@@ -28,7 +28,7 @@ const KUBERNETES = '/registry/'
 
 /**
  * Returns the lengths of a key's prefixes, the shortest first. Those of Kubernetes end with the resource,
- * which may follow an API group. A key without folders has its first word as its prefix.
+ * which may follow an API group. A key without directories has its first word as its prefix.
  */
 export const prefixLengths = (key: string): readonly number[] => {
   const lengths: number[] = []
@@ -76,7 +76,6 @@ export const prefixTree = (dbSize: number) => {
   return { nodes: nodes as readonly PrefixNode[], add }
 }
 
-/** A row of the list of prefixes. */
 export type PrefixRow = Pick<PrefixNode, 'prefix' | 'bytes' | 'liveBytes' | 'keys'>
 
 const MAX_ROWS = 20
@@ -92,9 +91,9 @@ const largestFirst = (a: PrefixRow, b: PrefixRow): number =>
   b.bytes - a.bytes || (a.prefix < b.prefix ? -1 : 1)
 
 /**
- * Chooses the prefixes that tell most, the largest first. Each key counts once, for the longest of them that
- * it has. A large prefix is divided if it is only a folder of others, and one of those stands out.
- * `isEstimate` says that one of them may lack keys that came before there was room for it.
+ * Chooses the most informative prefixes, the largest first. Each key counts once, for the longest of them
+ * that it has. A large prefix is divided if it is only a directory of other prefixes, and one of those stands
+ * out. `isEstimate` means that a prefix may lack keys that came before there was room for it.
  */
 export const choosePrefixes = (
   nodes: readonly PrefixNode[],

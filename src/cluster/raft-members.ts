@@ -41,10 +41,6 @@ export interface RaftMembersSeen {
  */
 export type WorksWithListed = 'yes' | 'until-restart' | 'no' | 'unknown'
 
-/**
- * Judges whether a member's raft agrees with the member list: `no`, `until-restart` if its raft snapshot is
- * inconsistent, `unknown` without `seen`, and otherwise `yes`.
- */
 export const judgeRaftAgreement = (
   seen: RaftMembersSeen | undefined,
   listed: readonly MemberListed[],
@@ -55,18 +51,15 @@ export const judgeRaftAgreement = (
   return snapshot !== undefined && !sameRaftMembers(snapshot.raft, snapshot.listed) ? 'until-restart' : 'yes'
 }
 
-/** Splits a member list into the IDs of voters and of learners. */
 export const raftMembersOf = (listed: readonly Pick<MemberListed, 'id' | 'isLearner'>[]): RaftMembers => {
   const idsOf = (learner: boolean) =>
     listed.filter(({ isLearner }) => isLearner === learner).map(({ id }) => id)
   return { voters: idsOf(false), learners: idsOf(true) }
 }
 
-/** Checks whether two raft configurations have the same voters and learners, in any order. */
 export const sameRaftMembers = (a: RaftMembers, b: RaftMembers): boolean =>
   idSetKey(a.voters) === idSetKey(b.voters) && idSetKey(a.learners) === idSetKey(b.learners)
 
-/** Returns a text by which sets of IDs can be compared. */
 const idSetKey = (ids: readonly string[]): string => [...ids].sort().join()
 
 /** A member whose raft is at odds with the member list, now or after its next restart. */
@@ -98,11 +91,9 @@ export const findRaftMismatch = (
   return { member, works, says: 'would restart with an outdated member list (a bug in etcd 3.6)' }
 }
 
-/** Advice on a member that works with old members. */
 export const OLD_MEMBERS_ADVICE =
   'run deploy, which repairs it; until then, do not restart, add or remove any member'
 
-/** Describes the members that a raft configuration lacks, still counts, or gives the wrong role. */
 const describeRaftMismatch = (now: RaftMembers, listed: readonly MemberListed[]): string => {
   const joinNames = (rows: readonly MemberListed[]): string =>
     rows.map(({ name, id }) => name || id).join(' and ')
@@ -126,7 +117,6 @@ export const sameMembers = (one: readonly MemberListed[], other: readonly Member
   one.length === other.length &&
   one.every((row) => other.some((candidate) => rowKey(candidate) === rowKey(row)))
 
-/** Returns a text by which rows of a member list can be compared. */
 const rowKey = ({ id, name, isLearner, peerUrls, clientUrls }: MemberListed): string =>
   JSON.stringify([id, name, isLearner, [...peerUrls].sort(), [...clientUrls].sort()])
 

@@ -53,7 +53,7 @@ export interface RestoreTraces {
   readonly member: string
   /** The record of its latest restore; absent if it had none. */
   readonly record?: RestoreRecord
-  /** Folders with old data that cannot be renamed, because they are links or mount points. */
+  /** Directories with old data that cannot be renamed, because they are links or mount points. */
   readonly fixed: readonly string[]
   /** Directories in which the service user cannot create the new data. */
   readonly closed: readonly string[]
@@ -121,10 +121,6 @@ export const revisionBump = ({
   return String(((ahead > 0n ? ahead + UNSEEN_REVISIONS : 0n) / BUMP_STEP + 1n) * BUMP_STEP)
 }
 
-/**
- * Returns the revision at which a restored cluster begins, in decimal: that of the snapshot plus
- * `revisionBump`.
- */
 export const revisionAfterRestore = (record: Pick<RestoreRecord, 'revision' | 'oldRevision'>): string =>
   String(BigInt(record.revision) + BigInt(revisionBump(record)))
 

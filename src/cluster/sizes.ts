@@ -15,7 +15,6 @@ export const timeForDatabase = (dbSize: number): number => timeForBytes(dbSize, 
  */
 const MAX_QUOTA_SHARE = 0.8
 
-/** Checks whether a database has reached 80 % of its quota. Both are in bytes. */
 export const isNearQuota = (dbSize: number, quota: number): boolean =>
   quota > 0 && dbSize >= MAX_QUOTA_SHARE * quota
 
@@ -31,7 +30,6 @@ export const ANY_GAIN = `${100 * ANY_GAIN_SHARE}% 1MiB`
 
 const MIB = 1024 * 1024
 
-/** Formats bytes for display: "512.0 MiB". */
 export const inMebibytes = (bytes: number): string => `${(bytes / MIB).toFixed(1)} MiB`
 
 const SIZE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB']
@@ -62,10 +60,6 @@ const RESERVE_BYTES = 64 * 1024 * 1024
 /** Space that a scratch member needs on top of its database: two WAL segments of 64 MB, and some growth. */
 const SCRATCH_BYTES = 160 * 1024 * 1024
 
-/**
- * Returns the free bytes needed to restore a snapshot of `size` bytes into a temporary etcd: its database and
- * a WAL.
- */
 export const spaceForScratch = (size: number): number => size + SCRATCH_BYTES
 
 /** Returns the free bytes needed to save a snapshot of a database and, for `restore`, to test-restore it. */

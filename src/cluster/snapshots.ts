@@ -182,7 +182,6 @@ const UNREADABLE = [
   /\bfailed to get all reachable pages\b|\bsnapshot file integrity check failed\b/,
 ]
 
-/** Checks whether etcd or its tools reject a snapshot because the database in it is damaged. */
 export const isDamagedSnapshotError = (error: string): boolean => UNREADABLE.some((sign) => sign.test(error))
 
 /**

@@ -62,10 +62,11 @@ export interface Credential {
 /** The name of etcd's built-in role, and of the user that etcd requires. */
 export const ROOT = 'root'
 
-/** Returns the role that holds a user's rights. Its name keeps it apart from roles that others may share. */
+/**
+ * Returns the role that holds a user's permissions. Its name keeps it apart from roles that others may share.
+ */
 export const roleOfUser = (name: string): string => `etcd-deploy:${name}`
 
-/** Checks whether the inputs say anything about users or authentication. */
 export const managesUsers = (desired: {
   readonly users?: unknown
   readonly authentication?: boolean
@@ -78,11 +79,9 @@ export const hasNamelessClients = (desired: {
 
 export const permissionOf = ({ right, prefix }: Grant): Permission => ({ right, ...prefixRange(prefix) })
 
-/** Checks whether a right includes reading, or writing. */
 export const includesRight = ({ right }: Pick<Grant, 'right'>, wanted: 'read' | 'write'): boolean =>
   right === wanted || right === 'readwrite'
 
-/** Describes what a user may do: "readwrite on /app/, read on /shared/". */
 export const describeRights = ({ isRoot, grants }: DeclaredUser): string =>
   isRoot
     ? 'the role root'

@@ -3,7 +3,6 @@ import { OPERATION_WORDS } from '../cluster/operations.js'
 import { type CliOption, INIT_OPTIONS, INPUT_OPTIONS, optionSummary, OWN_OPTIONS } from './options.js'
 import { COMMANDS, INPUT_FLAGS, SWITCHES } from './words.js'
 
-/** The generator of each shell's completion script. */
 const SHELLS: Readonly<Record<string, () => string>> = {
   bash: () => bashCompletionScript(),
   zsh: () => zshCompletionScript(),

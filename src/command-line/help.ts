@@ -71,7 +71,6 @@ const ENTRIES: Readonly<Record<Operation, Entry>> = {
 const WIDTH = 80
 const INDENT = 6
 
-/** Breaks a text between words into lines that fit a terminal, each indented by `indent` blanks. */
 const wrapText = (text: string, indent = 0): readonly string[] => {
   const lines: string[] = []
   let line = ''
@@ -85,7 +84,6 @@ const wrapText = (text: string, indent = 0): readonly string[] => {
   return [...lines, line].map((each) => ' '.repeat(indent) + each)
 }
 
-/** Joins blocks of lines into a page, with an empty line between them. Leaves out blocks without lines. */
 const helpPage = (...blocks: readonly (readonly string[])[]): string =>
   `${blocks
     .filter((lines) => lines.length > 0)
@@ -94,7 +92,7 @@ const helpPage = (...blocks: readonly (readonly string[])[]): string =>
 
 const listedWord = (word: string, does: string): string => `  ${word.padEnd(14)}${does}`
 
-/** Returns the text of `--help`, and of a call without arguments. It fits on a screen of 24 lines. */
+/** The main help must fit on a screen of 24 lines. */
 const mainHelp = (): string =>
   helpPage(
     ['Usage: etcd-deploy OPERATION [CLUSTER] [--INPUT VALUE]...'],
@@ -113,7 +111,6 @@ const mainHelp = (): string =>
     ],
   )
 
-/** Returns the text of `OPERATION --help`: examples, and the inputs and flags that it uses. */
 const operationHelp = (word: OperationWord): string => {
   const { operation } = operationAndMode(word)
   const { does, examples } = ENTRIES[operation]
@@ -146,7 +143,6 @@ const operationHelp = (word: OperationWord): string => {
   )
 }
 
-/** Returns the text of `init --help`. */
 const initHelp = (): string =>
   [
     ...wrapText(
@@ -180,7 +176,6 @@ const byInputGroup = (options: readonly CliOption[]): readonly (readonly [string
     options.filter(({ group }) => group === title),
   ])
 
-/** Returns the text of `help inputs`: how inputs are given, and all of them in the groups of action.yml. */
 const inputsHelp = (): string =>
   helpPage(
     wrapText(
@@ -193,7 +188,6 @@ const inputsHelp = (): string =>
     ['CLI options:', ...RUN_OPTIONS.flatMap(optionLines)],
   )
 
-/** Returns the text of `help INPUT`: what it means, its variable, and the operations that use it. */
 const inputHelp = (input: CliOption): string => {
   const users = OPERATION_WORDS.filter((word) =>
     Object.values(inputsUsedBy(word)).flat().includes(input.name),
@@ -202,7 +196,6 @@ const inputHelp = (input: CliOption): string => {
   return helpPage(optionLines(input), wrapText(`As a variable: ${variableOf(input.name)}.${usedBy}`))
 }
 
-/** Returns the text of `help outputs`: exit statuses, the files with results, and every output. */
 const outputsHelp = (): string =>
   helpPage(
     wrapText(
@@ -385,7 +378,6 @@ const TOPICS: ReadonlyMap<string, () => string> = new Map([
   ['completion', completionHelp],
 ])
 
-/** Returns the help for an operation, a topic or an input, and a usage error for any other word. */
 const helpAbout = (about: string): Answer => {
   if (isOperationWord(about)) return successAnswer(operationHelp(about))
   const input = INPUT_OPTIONS.find(({ name }) => name === about)

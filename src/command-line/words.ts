@@ -78,11 +78,9 @@ export const INPUT_FLAGS: readonly string[] = INPUT_NAMES
 /** The names of all flags of a run, without the `no-` forms of switches. */
 export const FLAGS: readonly string[] = [...INPUT_FLAGS, ...Object.keys(OWN_FLAGS)]
 
-/** Checks whether a flag of this program may stand without a value, like `--canary` or `--json`. */
 export const needsNoValue = (name: string): boolean =>
   SWITCHES.has(name) || (Object.hasOwn(OWN_FLAGS, name) && !WITH_VALUE.includes(name))
 
-/** A parsed command line. */
 export interface CommandLine extends GivenFlags {
   /** The command; `unknown` if the first word is not one. */
   readonly asksFor: 'run' | 'init' | 'etcdctl' | 'help' | 'version' | 'completion' | 'replay' | 'unknown'
@@ -130,7 +128,6 @@ export const parseProgramArguments = (words: readonly string[]): CommandLine => 
     }
     flags.set('operation', [first])
   }
-  /** Removes a flag that is not an input, and returns its last value. */
   const takeOwnFlag = (name: keyof typeof OWN_FLAGS): string | undefined => {
     const value = flags.get(name)?.at(-1)
     flags.delete(name)
@@ -179,10 +176,9 @@ const parseEtcdctlCommand = (words: readonly string[]): CommandLine => {
   return { ...line, asksFor: 'etcdctl', faults: [...line.faults, ...unused], passedOn: words.slice(end + 1) }
 }
 
-/** Checks whether the second word can be a cluster's name. An address that lost its `--hosts` is none. */
+/** An address that was given without `--hosts` is not a cluster name. */
 const namesCluster = (word: string): boolean => CLUSTER_NAME.test(word) && !/^\d+(?:\.\d+){3}/.test(word)
 
-/** Returns a fault for each flag of `init` that has no value. */
 const initFaults = (flags: GivenFlags['flags']): GivenFlags['faults'] =>
   Object.keys(INIT_FLAGS)
     .filter((name) => flags.get(name)?.includes(''))
@@ -202,7 +198,6 @@ const commandArgument = (asksFor: CommandLine['asksFor'], first: string, second:
   return asksFor === 'run' || second.startsWith('-') ? '' : second
 }
 
-/** Returns the first word's command. An operation, no word or a flag (not a lone `--version`) is `run`. */
 const commandNamed = (first: string, words: readonly string[]): CommandLine['asksFor'] => {
   const command = OTHER_WORDS.find((word) => word === first)
   if (command !== undefined) return command
@@ -238,7 +233,6 @@ const tokenize = (words: readonly string[]) => {
 /** An argument that is the value of the switch before it: true, false, `@FILE`, or an empty variable. */
 const SWITCH_VALUE = /^(?:(?:true|false)?$|@)/i
 
-/** Passes each flag with its value, and each mistake, to the collector. */
 const readFlags = (words: readonly string[], { addValue, addFault }: FlagCollector): void => {
   const tokens = tokenize(words)
   for (let at = 0; at < tokens.length; at++) {
@@ -299,10 +293,7 @@ const strayArgumentFault = (word: string): readonly [word: string, rule: string]
     : ['', describeStrayWord(word)]
 }
 
-/**
- * Says what is wrong with a command-line word that is neither a flag nor a flag's value. The word is not
- * quoted: it may be a secret that lost its flag.
- */
+/** The message never quotes the argument, which may be a secret that was given without its flag. */
 const describeStrayWord = (word: string): string => {
   const [, flag = ''] = /^-([a-z][a-z-]+)(?:=|$)/.exec(word) ?? []
   const suggestion = closestWord(flag, FLAGS)

@@ -109,10 +109,6 @@ interface Interruption {
   readonly view: ClusterView
 }
 
-/**
- * Waits for a member whose defragmentation has an unknown outcome, and returns the failure that describes its
- * state.
- */
 const explainInterruption = async (
   work: EngineState,
   { member, dbSize, cause, view }: Interruption,

@@ -44,7 +44,9 @@ export type Engine<T> = (
   listener?: RollListener,
 ) => Promise<T>
 
-/** Wraps a procedure as an `Engine`: creates the state, takes the first look, and ends the last phase. */
+/**
+ * Wraps a procedure as an `Engine`: creates the state, makes the first observation, and ends the last phase.
+ */
 export const defineEngine =
   <T>(procedure: (work: EngineState) => Promise<T>): Engine<T> =>
   async (task, policy, world, signal, rules = ROLL_RULES, listener = {}) => {
@@ -61,9 +63,10 @@ export const defineEngine =
   }
 
 /**
- * Records the member IDs, which later looks must match, and moves the leadership away from a member with an
- * outdated member list. Waits for the member list only if the plan saw a quorum, and continues if none comes.
- * Throws RollFailure if no look succeeds, the leadership cannot be moved, or after a cancel.
+ * Records the member IDs, which later observations must match, and transfers leadership away from a member
+ * with an outdated member list. Waits for the member list only if the plan saw a quorum, and continues if no
+ * member returns it. Throws RollFailure if no observation succeeds, if leadership cannot be transferred, or
+ * if the run is cancelled.
  */
 const identifyMembers = async (work: EngineState): Promise<void> => {
   const { world, policy, task, ids } = work

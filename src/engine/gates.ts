@@ -29,14 +29,14 @@ export interface MemberRequirements {
   readonly notPid?: number | undefined
   /** The process that was first seen healthy, which must still run. */
   readonly process?: { readonly pid: number; readonly restarts: number } | undefined
-  /** The leader's raft index at an earlier look, which the member must have applied. */
+  /** The leader's raft index at an earlier observation, which the member must have applied. */
   readonly index?: string | undefined
 }
 
 /**
- * Returns the first health check that a member fails, or a pass. With `vouchedFor`, only service and process
- * are checked. Otherwise an active service is no proof: etcd also sends READY=1 when it stops before it has
- * joined (server/etcdmain/etcd.go).
+ * Returns the first health check that a member fails, or a pass. With `vouchedFor`, only the service and the
+ * process are checked. Otherwise an active service is not sufficient: etcd also sends READY=1 when it stops
+ * before it has joined (server/etcdmain/etcd.go).
  */
 export const judgeMember = (view: ClusterView, want: MemberRequirements): Verdict => {
   const refusal = (condition: MemberCondition, reason: string, final: boolean): Verdict => {
@@ -160,7 +160,6 @@ const pendingLinkRepair = (
 ): MendsLinks | undefined =>
   done.includes(of) ? undefined : members.find(({ name }) => name === of)?.mendsLinks
 
-/** Checks whether any member is connected, in either direction, to a quorum of voters. */
 const someoneReachesQuorum = (up: readonly MemberView[], want: LinkRequirements): boolean => {
   const voters = voterNames(want)
   return up.some((one) => {
@@ -181,7 +180,7 @@ export interface ClusterRequirements {
   readonly done: readonly string[]
   /** Members that are not checked: the current one, and those known to be unhealthy. */
   readonly except: readonly string[]
-  /** The leader's raft index at an earlier look. */
+  /** The leader's raft index at an earlier observation. */
   readonly index?: string | undefined
 }
 
@@ -205,7 +204,6 @@ interface CurrentRequirements extends ClusterRequirements {
   readonly changing: RollTask['members']
 }
 
-/** Moves members outside the cluster from `task` to `except`. `changing` has all that join or leave. */
 const forCurrentMembers = ({ task, except, ...want }: ClusterRequirements): CurrentRequirements => {
   const away = task.members.filter((member) => isOutsideCluster(member, want.done))
   const members = task.members.filter((member) => !away.includes(member))
@@ -218,17 +216,12 @@ const forCurrentMembers = ({ task, except, ...want }: ClusterRequirements): Curr
   }
 }
 
-/**
- * Checks whether the quorum is lost: no member returned the member list, and the voters outside `except` are
- * too few for a quorum.
- */
 const isQuorumLost = ({ listed }: ClusterView, { task, except }: ClusterRequirements): boolean => {
   const voters = voterNames(task)
   const left = voters.filter((name) => !except.includes(name))
   return listed === undefined && left.length < quorumOf(voters.length)
 }
 
-/** Returns a refusal that waiting will not resolve. */
 const finalRefusal = (reason: string, member?: string): Refusal => ({
   ok: false,
   reason,
@@ -277,7 +270,6 @@ const judgeMemberList = (
   return missing ? finalRefusal('it is no longer in the member list', missing.name) : PASSED
 }
 
-/** Checks every member outside `except`, and returns the first refusal. */
 const judgeEachMember = (
   view: ClusterView,
   { task, ids, done, except, index }: ClusterRequirements,
@@ -292,7 +284,6 @@ const judgeEachMember = (
   return PASSED
 }
 
-/** Checks that some member sees a leader, none sees another, and the leader is in the member list. */
 const judgeLeader = ({ members, listed }: ClusterView): Verdict => {
   const answered = members.flatMap(({ status }) => (status ? [status] : []))
   const leaders = new Set(answered.map(({ leader }) => leader).filter((leader) => leader !== ''))
@@ -304,10 +295,6 @@ const judgeLeader = ({ members, listed }: ClusterView): Verdict => {
     : notYet(`the leader ${leader} is not in the member list`)
 }
 
-/**
- * Checks that no alarm is raised. A raised alarm is a final refusal. If no member has reported the alarms,
- * waiting may resolve the refusal.
- */
 const judgeAlarms = ({ alarms, members }: ClusterView): Verdict => {
   if (!alarms) return notYet('no healthy member returned the alarms')
   const alarm = alarms[0]
@@ -316,7 +303,6 @@ const judgeAlarms = ({ alarms, members }: ClusterView): Verdict => {
   return finalRefusal(`the alarm ${alarm.alarm} is raised`, raiser?.name)
 }
 
-/** Checks that every database is below 80 % of the requested quota, or else of its own. */
 const judgeRoomInDatabase = ({ members }: ClusterView, { task }: ClusterRequirements): Verdict => {
   for (const { name, status } of members) {
     // The requested quota takes precedence: the roll may be raising one that is nearly reached.
@@ -331,7 +317,6 @@ const judgeRoomInDatabase = ({ members }: ClusterView, { task }: ClusterRequirem
   return PASSED
 }
 
-/** Checks that no revert timer runs for a member outside `except`. */
 const judgeTimers = ({ members }: ClusterView, { except }: ClusterRequirements): Verdict => {
   const armed = members.find((member) => member.armed && !except.includes(member.name))
   return armed
@@ -372,7 +357,6 @@ export const whyCannotGoBack = ({ members }: ClusterView, target: string): strin
     : undefined
 }
 
-/** Checks the peer connections between all members outside `except`. */
 const judgeAllLinks = (view: ClusterView, { task, ids, done, except }: ClusterRequirements): Verdict =>
   judgeLinks(view, { members: task.members, ids, done, except })
 

@@ -90,7 +90,7 @@ export const STILL_A_LEARNER = 'it is still a learner without a vote; the next r
 const MAX_START_RETRIES = 2
 
 export interface Newcomer {
-  /** The last look before it was added. */
+  /** The last observation before the member was added. */
   readonly before: ClusterView
   /** True if it is running already. */
   readonly runs: boolean
@@ -146,11 +146,9 @@ export const assertCaughtUp = async (work: EngineState, member: string): Promise
   if (!verdict.ok) throw new Error(verdict.reason)
 }
 
-/** Checks whether a wait failed because the etcd process exited. */
 const hasExited = ({ verdict }: WaitResult): boolean =>
   !verdict.ok && verdict.final && verdict.condition === 'service runs'
 
-/** Returns a check that a learner is healthy and has caught up. */
 const judgeLearner =
   (work: EngineState, member: string) =>
   (view: ClusterView, index: string | undefined): Verdict =>
@@ -200,10 +198,6 @@ export const createJoinEngine = (settle: Settle, beforePromotion?: Settle) =>
     return successResult(work)
   })
 
-/**
- * Adds one member as a learner, starts and promotes it, and waits until it has stayed healthy. Returns its
- * ID. Throws RollFailure.
- */
 const joinMember = async (
   work: EngineState,
   member: string,
@@ -236,7 +230,6 @@ const joinMember = async (
   return id
 }
 
-/** Waits until a promoted member has stayed healthy for the soak time. Throws RollFailure. */
 const soakNewVoter = async (work: EngineState, member: string): Promise<void> => {
   const { world, policy } = work
   enterPhase(work, member, 'join')
@@ -265,9 +258,9 @@ const soakNewVoter = async (work: EngineState, member: string): Promise<void> =>
 export type Move = (member: string, through: () => Promise<string>) => Promise<void>
 
 /**
- * Returns the engine that calls `move` for one member at a time between health checks. A leader first hands
- * over the leadership. One or two voters need `allow-downtime`. The engine needs `MEMBER_RULES` and throws
- * RollFailure; a new run continues from there.
+ * Returns the engine that calls `move` for one member at a time between health checks. A leader first
+ * transfers leadership. A cluster with one or two voters needs `allow-downtime`. The engine needs
+ * `MEMBER_RULES` and throws RollFailure; a new run continues from there.
  */
 export const createMoveEngine = (move: Move) =>
   defineEngine<RollResult>(async (work) => {
@@ -294,8 +287,8 @@ export const createMoveEngine = (move: Move) =>
   })
 
 /**
- * Removes members one at a time. The remaining ones must be healthy before and after, and a leader hands over
- * first. A removed member exits by itself (etcd server/etcdserver/server.go, applyConfChange).
+ * Removes members one at a time. The remaining members must be healthy before and after, and a leader first
+ * transfers leadership. A removed member exits by itself (etcd server/etcdserver/server.go, applyConfChange).
  *
  * Needs `MEMBER_RULES`. Throws RollFailure; a new run continues from there.
  */
@@ -304,10 +297,6 @@ export const removeEngine = defineEngine<RollResult>(async (work) => {
   return successResult(work)
 })
 
-/**
- * Removes one member from the member list. Checks the others' health before each attempt, and throws
- * RollFailure after the health timeout.
- */
 const removeMember: Act = async (work, { member, sick }) => {
   const { world, task } = work
   const id = task.members.find(({ name }) => name === member)?.leaves ?? ''
@@ -349,5 +338,4 @@ const nextChange = (
   return other ? { kind: 'blocked', ...other } : { kind: 'next', member: next }
 }
 
-/** The rules of a membership change: those of a roll, with their own order of members. */
 export const MEMBER_RULES: RollRules = { ...ROLL_RULES, nextMember: nextChange }

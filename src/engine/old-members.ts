@@ -43,7 +43,7 @@ const describeOldMembership = async (work: EngineState, member: string): Promise
   try {
     const { view } = await look(work, [])
     const version = findMember(view, member)?.status?.version
-    // Unaffected versions are not queried, because that would discard the cached look.
+    // Unaffected versions are not queried, because that would discard the cached observation.
     if (!canLoseMembers(version ?? '') || view.listed === undefined) return undefined
     return await world.oldMembers?.(member, version!, view.listed)
   } catch {

@@ -1,4 +1,7 @@
-/** The proof that the others reach a member whose peer port has just got TLS. Health cannot show it. */
+/**
+ * Verifies that the other members can reach a member whose peer port has just been switched to TLS. A health
+ * check cannot show this.
+ */
 import type { EngineState } from './work.js'
 
 export const PEERS_CANNOT_CONNECT = 'the other members cannot connect to it with TLS'

@@ -1,7 +1,8 @@
-// The engine knows no host: it is control flow over `RollWorld`, and reports to a `RollListener`. The real
-// world is apply/world.ts, the simulated one is in __tests__/simulation.
+// The engine never accesses a host directly: it is control flow over a driver, `RollWorld`, and reports to a
+// `RollListener`. The real driver is in apply/world.ts, and the simulated one is in __tests__/simulation.
 //
-// A look is one query of all members. A gate is a health check that must pass before the engine continues.
+// An observation is one query of all members. A gate is a health check that must pass before the engine
+// continues.
 
 import type { AlarmEntry, StatusEntry, MemberListed } from '../cluster/answers.js'
 import type { HashPace, KeysHash } from '../cluster/divergence.js'
@@ -12,7 +13,6 @@ import type { Defragmented } from '../cluster/sizes.js'
 import type { LastWords } from '../etcd/last-words.js'
 import type { MemberSignals } from '../health/signals.js'
 
-/** The current state of one member. */
 export interface MemberView {
   /** Name in `hosts`. */
   readonly name: string
@@ -49,7 +49,7 @@ export interface MemberView {
   readonly vouchedFor?: true
 }
 
-/** The result of one look at the cluster. Nothing in it comes from an earlier look. */
+/** The result of one observation of the cluster. Nothing in it comes from an earlier observation. */
 export interface ClusterView {
   /** The members in the order of `hosts`. */
   readonly members: readonly MemberView[]
@@ -65,7 +65,6 @@ export interface ClusterView {
   readonly clusterVersion: string | undefined
 }
 
-/** The member that is to become the leader. */
 export interface Successor {
   readonly name: string
   readonly id: string
@@ -78,7 +77,7 @@ export interface WriteGap {
   readonly failed: number
 }
 
-/** The health signals of one member that a look does not include. */
+/** The health signals of one member that an observation does not include. */
 export interface HostReading {
   readonly signals: MemberSignals
   /** The `ADDRESS:PORT` of each client listener in its settings, except on loopback; undefined if unknown. */
@@ -128,8 +127,8 @@ export interface RollWorld {
   /** Puts the staged files in place and keeps the old ones. A repeated call preserves the originals. */
   swap(member: string): Promise<void>
   /**
-   * Restarts the service without waiting for it to be ready. Afterwards no look shows the old process or an
-   * earlier failure, and the restart counter is reset.
+   * Restarts the service without waiting for it to be ready. Afterwards no observation shows the old process
+   * or an earlier failure, and the restart counter is reset.
    */
   restart(member: string): Promise<void>
   /** Tells that a member was started with its new unit in another way, and so answers at its new URLs. */
@@ -141,9 +140,10 @@ export interface RollWorld {
    */
   disarm(member: string, done?: string): Promise<'confirmed' | 'reverted'>
   /**
-   * Restores the files of an unconfirmed change now, as the timer would; harmless if it already has. Restarts
-   * the service only if files were restored and the process recorded by `arm` has ended, so a change that
-   * never started costs no restart. Afterwards the timer is stopped, and no look shows an earlier state.
+   * Restores the files of an unconfirmed change now, as the timer would; the call is harmless if the timer
+   * already has. Restarts the service only if files were restored and the process recorded by `arm` has
+   * ended, so a change that never started causes no restart. Afterwards the timer is stopped, and no
+   * observation shows an earlier state.
    */
   revert(member: string): Promise<void>
   /**
@@ -207,7 +207,7 @@ export interface RollPolicy {
   readonly soakMs: number
   /** A longer write gap stops the roll before the next member; undefined means no limit. */
   readonly maxWriteGapMs: number | undefined
-  /** Time between two looks, milliseconds. */
+  /** The time between two observations, in milliseconds. */
   readonly pollMs: number
   /**
    * The time the current member still gets after a cancel. It is shorter than the CI system's grace period.
@@ -215,16 +215,15 @@ export interface RollPolicy {
   readonly cancelGraceMs: number
   /** True if the user accepts that restarting one of one or two voters stops writes. */
   readonly allowDowntime: boolean
-  /** True if `after-member` is set. */
   readonly hasAfterHook?: boolean
 }
 
 /**
  * The engine's assignment: the members in the order of `hosts`, each with its target state. It is built from
- * a fresh look at processes and files, so members that an earlier run finished are not changed again.
+ * a fresh observation of processes and files, so members that an earlier run finished are not changed again.
  *
- * A member whose revert timer runs must be passed even if nothing is left to change: the engine confirms or
- * reverts it.
+ * A member whose rollback timer is running must be passed even if nothing is left to change: the engine
+ * confirms the change or rolls it back.
  */
 export interface RollTask {
   readonly members: readonly {

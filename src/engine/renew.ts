@@ -91,7 +91,6 @@ const renewMember = async (work: EngineState, turn: Turn, prove: Prove): Promise
   endPhase(work, true)
 }
 
-/** Checks whether the plan found that the other members reject this member's old certificate. */
 const wasCutOff = ({ task }: EngineState, member: string): boolean =>
   task.members.some(({ name, cutOff }) => name === member && cutOff === true)
 
@@ -113,10 +112,6 @@ const gateBeforeRenewal = async (work: EngineState, { member, sick }: Turn): Pro
   })
 }
 
-/**
- * Verifies a member's new key and certificate on new connections. If that fails, restores the old ones and
- * throws RollFailure.
- */
 const proveOrRevert = async (
   work: EngineState,
   turn: Turn,
@@ -168,8 +163,7 @@ const proveWithRetries = async (
 }
 
 /**
- * Checks whether a member cannot verify another member's certificate, because it is unhealthy or its own is
- * rejected.
+ * A member cannot verify another member's certificate if it is unhealthy or its own certificate is rejected.
  */
 const isUnfitAsPeer = (work: EngineState, sick: readonly string[], name: string): boolean =>
   wasCutOff(work, name) || sick.includes(name)
@@ -210,9 +204,7 @@ const soakOrRevert = async (
   })
 }
 
-/**
- * Returns the view without alarms and database sizes, so that neither blocks the renewal of a certificate.
- */
+/** Neither an alarm nor a full database may block the renewal of a certificate. */
 const ignoringAlarmsAndSize = (view: ClusterView): ClusterView => ({
   ...view,
   alarms: [],
@@ -221,7 +213,6 @@ const ignoringAlarmsAndSize = (view: ClusterView): ClusterView => ({
   ),
 })
 
-/** The rules of a renewal: those of a roll, with their own order of members. */
 export const RENEW_RULES: RollRules = {
   judgeMember: (view, want) => judgeMember(ignoringAlarmsAndSize(view), want),
   judgeCluster: (view, want) => judgeCluster(ignoringAlarmsAndSize(view), want),
@@ -242,8 +233,8 @@ export const createRenewalEngine = (prove: Prove) =>
   })
 
 /**
- * If a certificate was renewed, waits until the cluster is healthy, and throws RollFailure if it is not. If
- * there was no quorum before, a failure is only logged: the caller looks and plans again.
+ * If there was no quorum before the renewal, an unhealthy cluster is only logged, because the caller observes
+ * the hosts and plans again.
  */
 const verifyAfterRenewal = async (work: EngineState): Promise<void> => {
   const { world, policy, task } = work

@@ -29,13 +29,13 @@ import {
 export interface RestartHosts {
   /** Checks after `before-member` whether the member is still to be restarted. Throws if it must not be. */
   isDue(member: string): Promise<boolean>
-  /** Notes on the host that the turn has begun, so that a later run can tell how far it came. */
+  /** Records on the host that the turn has begun, so that a later run can tell how far it got. */
   openTurn(member: string): Promise<void>
   /** Restarts a member that does not answer, and kills its process if that does not stop soon. */
   restartFrozen(member: string): Promise<void>
   /** Reboots the host, and waits until it is back and locked again, or `wake` is aborted. */
   reboot(member: string, wake: AbortSignal): Promise<void>
-  /** Notes that the turn is over. If services that ran before a reboot are down, says so instead. */
+  /** Records that the turn is over. If services that ran before a reboot are down, reports that instead. */
   closeTurn(member: string): Promise<{ readonly why: string; readonly next: string } | undefined>
 }
 
@@ -58,7 +58,6 @@ export const rulesToRevive = (frozen: readonly string[]): RollRules => ({
   },
 })
 
-/** Makes a call on a member's host. Throws RollFailure with `stop` and the facts of its error. */
 const callOrStop = async <T>(work: EngineState, stop: Stop, call: () => Promise<T>): Promise<T> => {
   work.cachedLook = undefined
   try {
@@ -71,7 +70,6 @@ const callOrStop = async <T>(work: EngineState, stop: Stop, call: () => Promise<
   }
 }
 
-/** Returns the act that restarts a member or reboots its host, and waits until the member stays healthy. */
 const restartAsItIs =
   (hosts: RestartHosts): Act =>
   async (work, { member, sick }, before) => {
@@ -132,8 +130,7 @@ const requireHealthyAgain = async (work: EngineState, member: string, notPid?: n
 }
 
 /**
- * Ends the turn of a member that is healthy again. Throws RollFailure if a unit that ran before does not run
- * now, because the same would happen on the next host.
+ * A unit that ran before and does not run now stops the run, because the same would happen on the next host.
  */
 const finishAndCloseTurn = async (work: EngineState, hosts: RestartHosts, member: string): Promise<void> => {
   await finishTurn(work, member)

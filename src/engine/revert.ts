@@ -57,7 +57,7 @@ export interface PendingChange {
   readonly member: string
   /** The version that it served before; undefined if it was down. */
   readonly version: string | undefined
-  /** The time by which its host reverts it, by the world's clock. */
+  /** The time by which the host rolls the member back, on the driver's clock. */
   readonly armedUntil: number
   /** The PID that its host recorded with the timer: 0 if no process ran, undefined if unknown. */
   pid?: number | undefined
@@ -75,7 +75,7 @@ export interface RevertReason {
   /** Another member that caused the failure. */
   readonly blames?: string | undefined
   readonly cause?: unknown
-  /** The last look. */
+  /** The last observation. */
   readonly seen?: ClusterView | undefined
   /** True (the default) if this run may have restarted the member for its health check. */
   readonly started?: boolean
@@ -142,7 +142,6 @@ export const revertAndExplain = async (
   return rollFailure(work, { ...stop, reverted: true, state })
 }
 
-/** Returns the clause that says when the host's timer will revert the member. */
 const describeTimer = ({ world }: EngineState, { armedUntil }: PendingChange): string =>
   `its host rolls it back automatically within ${formatDuration(Math.max(0, armedUntil - world.now()))}`
 
@@ -177,9 +176,9 @@ const findRevertObstacle = async (
 }
 
 /**
- * Waits until a reverted member has stayed healthy for the soak time, notes the revert in its host's journal,
- * and returns a clause on its state, healthy or not. After a cancel the wait is short, and one healthy look
- * is enough.
+ * Waits until a rolled-back member has stayed healthy for the soak time, records the rollback in its host's
+ * journal, and returns a clause that describes the member's state, healthy or not. After a cancel the wait is
+ * short, and one healthy observation is enough.
  */
 export const awaitAndDescribeRevert = async (
   work: EngineState,
@@ -203,7 +202,6 @@ export const awaitAndDescribeRevert = async (
   return `it was rolled back and is healthy${version === undefined ? '' : ` with ${version}`}`
 }
 
-/** Makes a call to a host up to `ATTEMPTS` times. Rejects with the last error. */
 const callWithRetries = async <T>({ world, policy }: EngineState, call: () => Promise<T>): Promise<T> => {
   for (let attempt = 1; attempt < ATTEMPTS; attempt++) {
     try {
@@ -236,12 +234,14 @@ const isPastPointOfNoReturn = (
 const STILL_UNCONFIRMED = 'an earlier run left it unconfirmed, and this run could not confirm it either'
 
 /**
- * Confirms or reverts each member that an earlier run left with a revert timer, which could otherwise fire
- * while another member is down. A member that needs this run's change is reverted, so that a later revert
- * restores files that are known to work. An up-to-date member is checked and confirmed, but reverted if its
- * certificate is newer than its process: open connections prove nothing about that certificate. Reverting an
- * up-to-date member makes the plan outdated, and throws RollFailure unless `then` is `replan`. Also throws if
- * a host does not respond or a step fails.
+ * Confirms or rolls back each member that an earlier run left with a rollback timer, which could otherwise
+ * fire while another member is down. A member that needs this run's change is rolled back, so that a later
+ * rollback restores files that are known to work. An up-to-date member is checked and confirmed, but it is
+ * rolled back if its certificate is newer than its process, because open connections do not verify that
+ * certificate.
+ *
+ * Rolling back an up-to-date member makes the plan outdated, so this function then throws RollFailure unless
+ * `then` is `replan`. It also throws if a host does not respond or a step fails.
  */
 export const settleUnconfirmedMembers = async (
   work: EngineState,
@@ -361,7 +361,6 @@ const soakAndConfirm = async (
   return confirmLeftover(work, pending)
 }
 
-/** Confirms an earlier run's change, unless its timer has fired. Throws RollFailure without an answer. */
 const confirmLeftover = async (
   work: EngineState,
   pending: PendingChange,
@@ -372,16 +371,13 @@ const confirmLeftover = async (
   throw rollFailure(work, { what: STILL_UNCONFIRMED, why, member: pending.member, inHand: true })
 }
 
-/**
- * Reverts and records an earlier run's unconfirmed change, then waits for the member. A revert restarts it,
- * so if it serves, all others must be healthy first. Throws RollFailure if not, or if the revert fails.
- */
+/** A rollback restarts the member, so if the member is serving, all other members must be healthy first. */
 const revertWhenSafe = async (work: EngineState, pending: PendingChange): Promise<void> => {
   const { world, policy } = work
   const { member } = pending
   const until = world.now() + policy.timeoutMs
   const rest = judgeAllExcept(work, [member])
-  // A member in a crash loop may serve again at any time, so this is decided at every look.
+  // A member in a crash loop may serve again at any time, so this is decided at every observation.
   const judge = (view: ClusterView, index: string | undefined): Verdict =>
     !isHostUnreachable(view, member) && findMember(view, member)?.status === undefined
       ? PASSED
@@ -400,7 +396,6 @@ const revertWhenSafe = async (work: EngineState, pending: PendingChange): Promis
   await recordRevert(work, pending)
 }
 
-/** Reverts an earlier run's change now. Throws RollFailure if that fails. */
 const revertLeftover = async (work: EngineState, member: string): Promise<void> => {
   const error = await tryRevert(work, member)
   if (error === undefined) return
@@ -408,19 +403,11 @@ const revertLeftover = async (work: EngineState, member: string): Promise<void> 
   throw rollFailure(work, { what, member, inHand: true, why: error })
 }
 
-/**
- * Records that an earlier run's change of a member was reverted, waits for the member to be healthy, and logs
- * whether it is.
- */
 const recordRevert = async (work: EngineState, pending: PendingChange): Promise<void> => {
   work.revertedLeftovers.push(pending.member)
   work.world.say(`${pending.member}: ${await awaitAndDescribeRevert(work, pending)}`)
 }
 
-/**
- * Records that an earlier run's unconfirmed certificate was reverted: in the engine's state, the log and the
- * host's journal.
- */
 const recordCertificateRevert = async (work: EngineState, member: string): Promise<void> => {
   const { world } = work
   work.revertedLeftovers.push(member)

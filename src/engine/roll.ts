@@ -222,7 +222,6 @@ const requirePeersWithTls = async (work: EngineState, turn: Turn, pending: Pendi
   await stepOrRevert(work, pending, { phase: 'prove', what: PEERS_CANNOT_CONNECT, call, started: true })
 }
 
-/** Describes why the wait after a restart failed. */
 const revertReason = ({ verdict, cancelled, view }: WaitResult, timeoutMs: number) => {
   if (cancelled) return { what: 'the run was cancelled before it was confirmed', seen: view }
   const why = verdict.ok ? '' : verdict.reason
@@ -240,18 +239,14 @@ const revertReason = ({ verdict, cancelled, view }: WaitResult, timeoutMs: numbe
 export const rollEngine = defineEngine<RollResult>((work) => rollAll(work))
 
 /**
- * Confirms or reverts the members that an earlier run left unconfirmed, and returns the reverted ones. The
- * caller must look at the hosts and plan again afterwards. Throws RollFailure.
+ * Confirms or rolls back the members that an earlier run left unconfirmed, and returns those that were rolled
+ * back. The caller must observe the hosts and plan again afterwards. Throws RollFailure.
  */
 export const finishEarlier = defineEngine<readonly string[]>(async (work) => {
   await settleUnconfirmedMembers(work, 'replan')
   return [...work.revertedLeftovers]
 })
 
-/**
- * Confirms or reverts what an earlier run left unconfirmed, then restarts the members that need the change,
- * one at a time, comparing their data before and after. Throws RollFailure, also for unallowed downtime.
- */
 const rollAll = async (work: EngineState): Promise<RollResult> => {
   await settleUnconfirmedMembers(work, 'continue')
   if (remainingMembers(work).length === 0) return successResult(work)
@@ -265,10 +260,7 @@ const rollAll = async (work: EngineState): Promise<RollResult> => {
   return successResult(work)
 }
 
-/**
- * Checks the cluster's health before the last member of a minor upgrade restarts, after which no member can
- * go back. Also compares the members' data if `sick` is empty. Throws RollFailure.
- */
+/** No member can be rolled back once the last member of a minor upgrade has restarted. */
 const checkBeforeLastMember = async (work: EngineState, sick: readonly string[]): Promise<void> => {
   const [last] = remainingMembers(work)
   work.world.say(
@@ -282,9 +274,6 @@ const checkBeforeLastMember = async (work: EngineState, sick: readonly string[])
   if (sick.length === 0) await requireSameData(work, `before the last member`)
 }
 
-/**
- * Throws RollFailure unless the cluster is healthy on the target version and all members have the same data.
- */
 const verifyAfterRoll = async (work: EngineState): Promise<void> => {
   await waitForCluster(work, [], 'all members were updated, but the cluster is not healthy', false)
   await requireSameData(work, 'after the rolling restart')

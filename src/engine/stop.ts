@@ -113,9 +113,6 @@ const WORDS = {
   move: MOVE_WORDS,
 } as const
 
-/**
- * Returns the phrases that messages use for the task's kind of change, such as "renewed" or "defragmented".
- */
 export const wordsForTask = ({ act = 'roll' }: Pick<RollTask, 'act'>): RollWords => WORDS[act]
 
 /** The failure of a roll that stopped early, with its progress. */
@@ -203,7 +200,6 @@ export const rollFailure = (work: EngineState, stop: Stop): RollFailure => {
   )
 }
 
-/** Builds the failure "the run was cancelled before `what`". */
 export const cancelledBefore = (work: EngineState, what: string): RollFailure =>
   rollFailure(work, { what: `the run was cancelled before ${what}`, cancelled: true })
 

@@ -10,7 +10,10 @@ import { causeFacts, rollFailure } from './stop.js'
 import { findMember } from './view.js'
 import { type EngineState, enterPhase } from './work.js'
 
-/** Extra time on the revert timer beyond the health timeout and the soak, for slow connections and looks. */
+/**
+ * Extra time on the rollback timer beyond the health timeout and the soak time, for slow connections and
+ * observations.
+ */
 const SLACK_MS = 60_000
 
 const FILES_WORDS = {
@@ -30,10 +33,6 @@ const CERTIFICATE_WORDS: typeof FILES_WORDS = {
   timerActs: () => 'rolls back to the old certificate automatically',
 }
 
-/**
- * Returns the phrases for failures while files are replaced: those about a certificate in a renewal, else
- * those about files.
- */
 const swapWords = ({ task }: EngineState) => (task.act === 'renew' ? CERTIFICATE_WORDS : FILES_WORDS)
 
 /**

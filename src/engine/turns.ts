@@ -78,9 +78,6 @@ export const transferLeadership = async (
   })
 }
 
-/**
- * Checks whether the task marks a member's raft as working with an outdated member list, a bug of etcd 3.6.
- */
 const hasOldMembership = ({ task }: EngineState, member: string): boolean =>
   task.members.some((candidate) => candidate.name === member && candidate.isOld === true)
 
@@ -169,8 +166,8 @@ export interface Turn {
 }
 
 /**
- * Calls `act` for each remaining member, one at a time, choosing each after a fresh look. Throws RollFailure
- * at the first failure and leaves the rest untouched.
+ * Calls `act` for each remaining member, one at a time, and chooses each member after a fresh observation.
+ * Throws RollFailure at the first failure and leaves the remaining members untouched.
  */
 export const oneByOne = async (work: EngineState, act: (turn: Turn) => Promise<void>): Promise<void> => {
   for (;;) {
@@ -215,8 +212,8 @@ const chooseNext = async (work: EngineState): Promise<Turn | undefined> => {
 }
 
 /**
- * The change of one member, made while it does not lead and all others are healthy. `view` is the last look.
- * An act adds the member to `rolled` or throws RollFailure.
+ * The change of one member, made while it does not lead and all others are healthy. `view` is the last
+ * observation. An act adds the member to `rolled` or throws RollFailure.
  */
 export type Act = (work: EngineState, turn: Turn, view: ClusterView) => Promise<void>
 
@@ -260,8 +257,8 @@ export const DEPENDENTS_DOWN = {
 } as const
 
 /**
- * Throws RollFailure if a unit that was stopped with the member's etcd does not run again, because the same
- * would happen on the next host.
+ * A unit that was stopped with etcd and does not run again stops the run, because the same would happen on
+ * the next host.
  */
 const requireDependents = async (work: EngineState, member: string): Promise<void> => {
   if (!work.world.dependentsDown) return
@@ -285,7 +282,6 @@ const requireEarlierDependents = async (work: EngineState, member: string): Prom
   throw rollFailure(work, { ...DEPENDENTS_DOWN, ...down, what, shown: true })
 }
 
-/** Waits until the cluster is healthy, apart from `sick`, and returns that view. Throws RollFailure. */
 const gateBefore = async (work: EngineState, { member, sick }: Turn): Promise<ClusterView> => {
   enterPhase(work, member, 'gate')
   const wait = { until: work.world.now() + work.policy.timeoutMs, ...hostsToQuery(work) }
@@ -320,7 +316,6 @@ const gateAfter = async (work: EngineState, { member, sick }: Turn): Promise<voi
   })
 }
 
-/** Runs `before-member`. Throws RollFailure if it fails. */
 export const runBeforeHook = async (work: EngineState, member: string): Promise<void> => {
   enterPhase(work, member, 'before-member')
   try {
@@ -331,17 +326,13 @@ export const runBeforeHook = async (work: EngineState, member: string): Promise<
   }
 }
 
-/**
- * Runs the user's `before-member` or `after-member` hook, and rejects if it fails. Discards the cached look
- * if a hook is set, because a hook may change anything.
- */
+/** A hook may change anything, so running one discards the cached observation. */
 const callHook = async (work: EngineState, when: 'before' | 'after', member: string): Promise<void> => {
   const { cachedLook } = work
   work.cachedLook = undefined
   if (!(await work.world.hook(when, member))) work.cachedLook = cachedLook
 }
 
-/** Runs `after-member`. Throws RollFailure if it fails. */
 const runAfterHook = async (work: EngineState, member: string): Promise<void> => {
   enterPhase(work, member, 'after-member')
   try {

@@ -4,15 +4,12 @@ import type { ClusterView, MemberView, RollTask } from './port.js'
 export const findMember = (view: ClusterView, name: string): MemberView | undefined =>
   view.members.find((member) => member.name === name)
 
-/** Returns the member that reports itself as the leader, if any. */
 export const findLeader = (view: ClusterView): MemberView | undefined =>
   view.members.find(({ status }) => status !== undefined && status.leader === status.memberId)
 
-/** Returns a member's ID from the member list, or else from its own status. */
 export const findMemberId = (view: ClusterView, name: string): string | undefined =>
   view.listed?.find((listed) => listed.name === name)?.id ?? findMember(view, name)?.status?.memberId
 
-/** Checks whether the member's host failed to respond in this look. */
 export const isHostUnreachable = (view: ClusterView, member: string): boolean =>
   findMember(view, member)?.activeState === ''
 
@@ -32,7 +29,6 @@ export const isOutsideCluster = (
   done: readonly string[],
 ): boolean => (done.includes(name) ? leaves !== undefined : joins !== undefined)
 
-/** Returns the names of the members that count toward the quorum, which excludes learners. */
 export const voterNames = ({ members }: Pick<RollTask, 'members'>): readonly string[] =>
   members.filter(({ votes }) => votes).map(({ name }) => name)
 

@@ -7,7 +7,7 @@ import { findMember } from './view.js'
 import { recordVerdict, look, type EngineState } from './work.js'
 
 export interface WaitOptions {
-  /** The deadline, by the world's clock. */
+  /** The deadline, on the driver's clock. */
   readonly until: number
   /** The time for which the check must keep passing. If set, it must pass at least twice. */
   readonly steadyMs?: number
@@ -15,18 +15,18 @@ export interface WaitOptions {
   readonly closely?: readonly string[]
   /**
    * The effect of a cancel.
-   * - `stop` (default): stops looking.
+   * - `stop` (default): stops observing.
    * - `finish`: continues while the check can still pass within `cancelGraceMs`.
    * - `shorten`: continues for at most `cancelGraceMs`.
    */
   readonly onCancel?: 'stop' | 'finish' | 'shorten'
-  /** Called whenever the check starts to pass, with the start time of that look. */
+  /** Called whenever the check starts to pass, with the start time of that observation. */
   readonly onPass?: (at: number) => void
 }
 
 export interface WaitResult {
   readonly verdict: Verdict
-  /** The last look that succeeded, if any. */
+  /** The last observation that succeeded, if any. */
   readonly view: ClusterView | undefined
   readonly cancelled: boolean
 }
@@ -40,10 +40,7 @@ const CONDITIONS_WITHOUT_STATUS: ReadonlySet<string | undefined> = new Set([
 /** Checks whether a refusal comes from etcd's own status, rather than from systemd or a missing response. */
 const isBasedOnStatus = ({ condition }: Refusal): boolean => !CONDITIONS_WITHOUT_STATUS.has(condition)
 
-/**
- * Returns the last refusal of a wait. Appends the reason of the `earlier` refusal unless the last one comes
- * from etcd's own status, so that one missed response does not hide the real cause.
- */
+/** Keeps the earlier reason so that one missed response does not hide the real cause. */
 const withEarlierReason = (last: Refusal, earlier: Refusal | undefined): Refusal =>
   earlier === undefined || isBasedOnStatus(last)
     ? last
@@ -62,8 +59,8 @@ const slowMemberIn = (
 
 /**
  * Polls the cluster until `judge` has passed for `steadyMs`, its refusal is final, the deadline is reached,
- * or a cancel ends the wait. Returns the last verdict and view. A look that throws counts as a failed check.
- * Never throws.
+ * or a cancel ends the wait. Returns the last result and view. An observation that throws counts as a failed
+ * check. Never throws.
  */
 export const waitFor = async (
   work: EngineState,
@@ -71,15 +68,15 @@ export const waitFor = async (
   { until, steadyMs, closely, onCancel = 'stop', onPass }: WaitOptions,
 ): Promise<WaitResult> => {
   const { world, policy } = work
-  // Even without a soak, the two looks are a poll apart: a member that cannot dial a peer seems connected to
-  // it until its next dial fails.
+  // Even without a soak, the two observations are one poll interval apart: a member that cannot dial a peer
+  // seems connected to it until its next dial fails.
   const samples = steadyMs === undefined ? 1 : 2
   let passes = 0
   let view: ClusterView | undefined
   let verdict: Verdict = notYet('not checked yet')
   /** The latest refusal that is based on a status, since the check last passed. */
   let answered: Refusal | undefined
-  /** The start of the current series of passing looks. */
+  /** The start of the current series of passing observations. */
   let since: number | undefined
   let slowMember: string | undefined
   const began = world.now()
@@ -107,7 +104,8 @@ export const waitFor = async (
       if (since === undefined) onPass?.(started)
       since ??= started
       passes += 1
-      // Only the time between the starts of the first look and of this one is known to be healthy.
+      // Only the time between the start of the first observation and the start of this one is known to be
+      // healthy.
       if (passes >= samples && started - since >= (steadyMs ?? 0)) return { verdict, view, cancelled: false }
     } else {
       since = undefined
@@ -142,7 +140,7 @@ export const whyUnhealthy = async (
   }
   const { ended, said, lastWarning: logged = said } = words
   const state = seen && findMember(seen, member)?.activeState
-  // The journal explains nothing if etcd is running, or if no look has followed the restart.
+  // The journal explains nothing if etcd is running, or if no observation has followed the restart.
   if (state === undefined || state === '' || state === 'active') return reason
   if (ended !== '') return `etcd ${ended}${said === '' ? '' : ` (${said})`}`
   return logged === '' ? reason : `${reason}, and etcd logged: ${logged}`

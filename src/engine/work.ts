@@ -18,7 +18,6 @@ import {
 } from './port.js'
 import { findLeader, findMember, isOutsideCluster } from './view.js'
 
-/** The choice of the next member to change. */
 export type Next =
   | { readonly kind: 'next'; readonly member: string }
   /** No member may be changed now, because of `member`. */
@@ -30,7 +29,6 @@ export interface Unhealthy {
   readonly reason: string
 }
 
-/** Returns one clause with the name and the reason of each member. */
 export const describeUnhealthy = (sick: readonly Unhealthy[]): string =>
   sick.map((one) => describeRefusal(one)).join('; ')
 
@@ -66,16 +64,13 @@ export const nextMember = (
   return { kind: 'next', member }
 }
 
-/** Checks whether the member's host responded, so that it can be worked on. */
 const hostResponds = (view: ClusterView, name: string): boolean =>
   !['', undefined].includes(activeState(view, name))
 
-/** Checks whether the member's host reports that etcd is not running. */
 const isDown = (view: ClusterView, name: string): boolean =>
   ['failed', 'inactive'].includes(activeState(view, name) ?? '') ||
   (findMember(view, name)?.subState ?? '').startsWith('auto-restart')
 
-/** Returns systemd's ActiveState of a member; empty if its host did not respond. */
 const activeState = (view: ClusterView, name: string): string | undefined =>
   findMember(view, name)?.activeState
 
@@ -105,17 +100,17 @@ export interface EngineState {
   readonly signal: AbortSignal
   readonly rules: RollRules
   readonly listener: RollListener
-  /** Member ids by name, as the first look showed them. */
+  /** Member IDs by name, from the first observation. */
   readonly ids: Map<string, string>
   /** Members that this run has changed and confirmed, in order. */
   readonly rolled: string[]
   /** Members that this run reverted because an earlier run left them unconfirmed. */
   readonly revertedLeftovers: string[]
-  /** The time of the cancel by the world's clock; undefined if there was none. */
+  /** The time of the cancel on the driver's clock; undefined if there was none. */
   cancelledAt: number | undefined
-  /** The leader's raft index at the last look. */
+  /** The leader's raft index at the last observation. */
   leaderIndex: string | undefined
-  /** The last look, kept until the next action or wait. */
+  /** The last observation, kept until the next action or wait. */
   cachedLook: ViewWithIndex | undefined
   /** The first member that has made a wait of this turn fail by being slow, not down. */
   slowMember?: string | undefined
@@ -130,7 +125,6 @@ export interface EngineState {
   currentPhase: CurrentPhase | undefined
 }
 
-/** Creates the engine's initial state, which records the time of a cancel when one arrives. */
 export const createState = (
   task: RollTask,
   policy: RollPolicy,
@@ -163,9 +157,8 @@ export const createState = (
 }
 
 /**
- * Wraps the engine's interface to the cluster, so that `onAction` runs before every call that changes
- * something or takes time. Looks and the user's hooks do not trigger it; `callHook` in turns.ts handles the
- * hooks.
+ * Wraps the driver so that `onAction` runs before every call that changes something or takes time.
+ * Observations and the user's hooks do not trigger `onAction`; `callHook` in turns.ts handles the hooks.
  */
 const watchActions = (world: RollWorld, onAction: () => void): RollWorld => {
   const { health } = world
@@ -217,8 +210,8 @@ const watchActions = (world: RollWorld, onAction: () => void): RollWorld => {
 }
 
 /**
- * A view of the cluster, with the leader's raft index at the previous look: members must have applied that by
- * now.
+ * A view of the cluster, with the leader's raft index at the previous observation. Members must have applied
+ * that index by now.
  */
 export interface ViewWithIndex {
   readonly view: ClusterView
@@ -228,9 +221,9 @@ export interface ViewWithIndex {
 }
 
 /**
- * Returns a view of the cluster, with the leader's raft index at the previous look. Also queries the hosts in
- * `closely`, by default all. Reuses the last look if it covers those hosts and no action or wait has
- * followed. Throws if nothing can be queried.
+ * Returns a view of the cluster, with the leader's raft index at the previous observation. Also queries the
+ * hosts in `closely`, by default all. Reuses the last observation if it covers those hosts and no action or
+ * wait has followed. Throws if nothing can be queried.
  */
 export const look = async (work: EngineState, closely?: readonly string[]): Promise<ViewWithIndex> => {
   if (work.cachedLook && coversHosts(work.cachedLook, closely)) return work.cachedLook
@@ -242,13 +235,13 @@ export const look = async (work: EngineState, closely?: readonly string[]): Prom
   return work.cachedLook
 }
 
-/** The longest call, in milliseconds, after which the look before it still counts. */
+/** The longest call, in milliseconds, after which the preceding observation is still valid. */
 const BRIEF_MS = 500
 
 /**
- * Runs `call`, and keeps the cached look if the call took at most half a second, because a new look puts load
- * on every member. The call must leave the members running as they are. Not for use right before a restart,
- * which needs a fresh look.
+ * Runs `call`, and keeps the cached observation if the call took at most half a second, because a new
+ * observation puts load on every member. The call must leave the members running as they are. Do not use this
+ * right before a restart, which needs a fresh observation.
  */
 export const callKeepingCachedLook = async <T>(work: EngineState, call: () => Promise<T>): Promise<T> => {
   const { cachedLook, world } = work
@@ -258,7 +251,7 @@ export const callKeepingCachedLook = async <T>(work: EngineState, call: () => Pr
   return result
 }
 
-/** Marks a member's revert timer as stopped in the cached look, if there is one. */
+/** Marks a member's rollback timer as stopped in the cached observation, if there is one. */
 export const noteConfirmed = (work: EngineState, member: string): void => {
   if (!work.cachedLook) return
   const { view } = work.cachedLook
@@ -266,7 +259,6 @@ export const noteConfirmed = (work: EngineState, member: string): void => {
   work.cachedLook = { ...work.cachedLook, view: { ...view, members } }
 }
 
-/** Checks whether a look has queried all the hosts that are requested now. */
 const coversHosts = ({ closely: seen }: ViewWithIndex, closely: readonly string[] | undefined): boolean =>
   seen === undefined || (closely?.every((name) => seen.includes(name)) ?? false)
 
@@ -274,13 +266,11 @@ const coversHosts = ({ closely: seen }: ViewWithIndex, closely: readonly string[
 export const doneMembers = ({ task, rolled }: EngineState): readonly string[] =>
   task.members.filter(({ name, roll }) => !roll || rolled.includes(name)).map(({ name }) => name)
 
-/** Returns the members that still need the change. */
 export const remainingMembers = (work: EngineState): readonly string[] => {
   const done = doneMembers(work)
   return work.task.members.map(({ name }) => name).filter((name) => !done.includes(name))
 }
 
-/** Returns the result of a roll that completed. */
 export const successResult = ({ rolled }: EngineState): RollResult => ({
   rolled: [...rolled],
   reverted: undefined,
@@ -299,7 +289,6 @@ export const hostsToQuery = (work: EngineState): { readonly closely?: readonly s
 export const targetVersion = ({ task }: EngineState, member: string): string =>
   task.members.find(({ name }) => name === member)?.version ?? ''
 
-/** Returns the cluster ID, member ID and version that a member must have after its change. */
 export const memberRequirements = ({ task, ids }: EngineState, member: string): MemberRequirements => ({
   name: member,
   clusterId: task.clusterId,
@@ -307,7 +296,6 @@ export const memberRequirements = ({ task, ids }: EngineState, member: string): 
   version: task.members.find(({ name }) => name === member)?.version,
 })
 
-/** Returns a health check of the whole cluster that ignores the members in `except`. */
 export const judgeAllExcept =
   (work: EngineState, except: readonly string[]) =>
   (view: ClusterView, index: string | undefined): Verdict =>
@@ -371,7 +359,6 @@ export const enterPhase = (
   work.listener.began?.(member, phase)
 }
 
-/** Ends the current phase, if any, and reports it to the listener. */
 export const endPhase = (work: EngineState, ok: boolean, at = work.world.now()): void => {
   const { currentPhase, listener } = work
   work.currentPhase = undefined
@@ -385,7 +372,6 @@ export const endPhase = (work: EngineState, ok: boolean, at = work.world.now()):
   listener.ended?.({ member, phase, from, to: at, ok, ...(summary ? { verdict: summary } : {}) })
 }
 
-/** Stores the latest check of the current phase and reports it to the listener. */
 export const recordVerdict = (work: EngineState, verdict: Verdict): void => {
   if (work.currentPhase) work.currentPhase.verdict = verdict
   work.listener.waiting?.(verdict.ok ? '' : describeRefusal(verdict, work.currentPhase?.member))

@@ -10,7 +10,10 @@ import { compareVersions, parseVersion } from '../cluster/version.js'
 import { readDatabase } from './database.js'
 import { lastWalEntry, protobufFieldsByNumber, recordsInWalTail, toVarint } from './wal.js'
 
-/** Checks whether a release (X.Y.Z) has that fault. etcd pull requests 20339 and 20071 mend it. */
+/**
+ * Checks whether a release (X.Y.Z) drops applied entries with `--force-new-cluster`. etcd pull requests 20339
+ * and 20071 fix that bug.
+ */
 export const dropsAppliedEntries = (release: string): boolean => {
   const version = parseVersion(release)
   if (version === undefined) return false

@@ -119,7 +119,6 @@ const flattenSettings = (document: Document, map: YAMLMap, group = false): Entri
       return text === undefined ? [] : [[name, text]]
     })
 
-/** Returns the text of a YAML scalar, or undefined for null and for any other node. */
 const scalarText = (node: unknown): string | undefined =>
   yaml().isScalar(node) && typeof node.value === 'string' && !(node.type === 'PLAIN' && NULL.test(node.value))
     ? node.value

@@ -50,13 +50,11 @@ const TYPES = {
 } as const
 
 /**
- * Returns the type that a flag's value has, judged by the flag's name. The first pattern that matches
- * counts, and the default is `string`.
+ * Infers the type of a flag's value from the flag's name. The first pattern that matches takes precedence.
  */
 export const flagValueType = (flag: string) =>
   (['duration', 'number', 'list', 'boolean'] as const).find((type) => TYPES[type].test(flag)) ?? 'string'
 
-/** Checks by its name whether a flag of etcd is a boolean, which needs no value on a command line. */
 export const isBooleanFlag = (flag: string): boolean => flagValueType(flag) === 'boolean'
 
 /** Converts a Go duration such as `1m30s` to nanoseconds, which a config file needs. NaN if it is invalid. */
@@ -127,11 +125,10 @@ export const whyNotInConfigFile = (flag: EtcdFlag, version: string): string | un
 const unquotedConfigValue = (flag: EtcdFlag): string =>
   flagValueType(flag.name) === 'duration' ? String(parseNanoseconds(flag.value)) : canonicalValue(flag)
 
-/** Returns a YAML node that writes a text in the given style, such as plain or in double quotes. */
 const yamlScalar = (text: string, type: Scalar.Type): Scalar =>
   Object.assign(new (yaml().Scalar)(text), { type })
 
-/** Returns the YAML for a flag's value. Strings are quoted, because etcd rejects a number in their place. */
+/** Strings are quoted, because etcd rejects a number in their place. */
 const yamlNodeForFlag = (flag: EtcdFlag): Scalar | YAMLSeq => {
   const type = flagValueType(flag.name)
   if (type === 'string') return yamlScalar(flag.value, 'QUOTE_DOUBLE')

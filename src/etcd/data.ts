@@ -86,7 +86,7 @@ export const snapshotTool = (version: string): 'etcdctl' | 'etcdutl' => {
   return major > 3 || minor >= 5 ? 'etcdutl' : 'etcdctl'
 }
 
-/** Builds the command `snapshot status` for a file. `version` is the release of the host's tools. */
+/** `version` is the release of the host's tools. */
 export const snapshotStatus = (version: string, path: string): EtcdctlCommand => ({
   argv: [snapshotTool(version), '--write-out=json', 'snapshot', 'status', path],
   timeoutMs: STATUS_TIMEOUT_MS,
@@ -108,7 +108,6 @@ export const parseSnapshotStatus = (stdout: string): SnapshotStatus => {
 export const snapshotName = (clusterId: string, at: Date, revision: string): string =>
   `${snapshotPrefix(clusterId)}${fileTimestamp(at)}-rev${revision}.db`
 
-/** Returns `etcd-CLUSTERID-`, with which the file names of a cluster's snapshots begin. */
 export const snapshotPrefix = (clusterId: string): string => `etcd-${clusterId}-`
 
 /** The check reads a member's log from its latest raft snapshot on, which takes long on a slow disk. */
@@ -136,7 +135,6 @@ export const checkV2Store = ({ dataDir, walDir }: V2CheckPaths): EtcdctlCommand 
   timeoutMs: CHECK_TIMEOUT_MS,
 })
 
-/** Parses the result of `checkV2Store`: whether it found v2 data, or why that is unknown. */
 export const parseV2Check = (result: EtcdctlResult): Omit<V2Fact, 'member'> => {
   if (result.code !== 0) {
     const reason = etcdctlError(result)

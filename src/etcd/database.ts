@@ -6,7 +6,6 @@ import { type ByteOrder, byteOrderOf } from './byte-order.js'
 import { asFields, asHexId, parseExactJson, asString, asStrings } from './replies.js'
 import type { PeerUrlsSet } from './wal.js'
 
-/** The rows of one bucket, by their keys. */
 type Bucket = ReadonlyMap<string, Buffer>
 
 /**
@@ -58,7 +57,7 @@ const rootPageNumber = (header: Buffer, order: ByteOrder): number | undefined =>
     ? Number(order.u64(header, 16))
     : undefined
 
-/** Computes the 64-bit FNV-1a hash, which is bbolt's checksum. */
+/** The 64-bit FNV-1a hash is bbolt's checksum. */
 const fnv64 = (octets: Buffer): bigint =>
   octets.reduce(
     (hash, octet) => BigInt.asUintN(64, (hash ^ BigInt(octet)) * 0x100000001b3n),
@@ -71,7 +70,7 @@ const ELEMENT = 16
 const BRANCH = 1
 const LEAF = 2
 
-/** Collects all rows of the tree below a page. Each page is visited once: a damaged tree may have cycles. */
+/** Each page is visited only once, because a damaged tree may have cycles. */
 const treeRows = (root: number, pagesByNumber: ReadonlyMap<number, Buffer>, order: ByteOrder): Bucket => {
   const rows = new Map<string, Buffer>()
   const open = [root]
@@ -86,11 +85,9 @@ const treeRows = (root: number, pagesByNumber: ReadonlyMap<number, Buffer>, orde
   return rows
 }
 
-/** Returns the byte offset of each element header in a bbolt page. */
 const elementOffsets = (page: Buffer, order: ByteOrder): readonly number[] =>
   Array.from({ length: order.u16(page, 10) }, (_, index) => PAGE_HEADER + index * ELEMENT)
 
-/** Returns the numbers of the pages that a branch page points to. */
 const childPageNumbers = (page: Buffer, order: ByteOrder): readonly number[] =>
   elementOffsets(page, order).map((at) => Number(order.u64(page, at + 8)))
 
@@ -204,7 +201,7 @@ const parseDatabaseJson = (value: Buffer): unknown => {
   }
 }
 
-/** Parses a row of the bucket `members`. Returns one member, or none if the row is damaged. */
+/** The result is empty if the row is damaged. */
 const parseMemberRow = (value: Buffer): readonly MemberListed[] => {
   const row = asFields(parseDatabaseJson(value))
   const id = asHexId(row['id'])

@@ -24,7 +24,6 @@ const AS_BEFORE: ReadonlyMap<string, string> = new Map([
 const predates = (version: string, minor: string | undefined): boolean =>
   version !== '' && minor !== undefined && compareMinors(version, `${minor}.0`) < 0
 
-/** Returns the entries `NAME=VALUE` of a value of `--feature-gates`. */
 const gatesIn = (value: string): readonly string[] => value.split(',').filter((gate) => gate.trim() !== '')
 
 /** Checks whether a release lacks the gate of an entry `NAME=VALUE`, or has no gates at all. */
@@ -69,7 +68,7 @@ const flagsForGate = (gate: string): readonly EtcdFlag[] | undefined => {
     return successor?.name === GATES && gateName(successor.value) === gateName(gate)
   })
   if (name !== undefined) return [{ name, value }]
-  // AllBeta=false also switches off what older minors have on.
+  // AllBeta=false also disables features that older minors have enabled.
   return isGoFalse(value) && gateName(gate) !== 'AllBeta' ? [] : undefined
 }
 

@@ -30,7 +30,7 @@ export const DROP_IN_HEAD =
   '# Written by etcd-deploy, which replaces changes made here: change its inputs instead.'
 
 /**
- * Reads what earlier runs have recorded in the comments of this action's drop-in: the requested program and
+ * Reads what earlier runs have recorded in the comments of this action's drop-in: the requested binary and
  * inputs, and the removed flags that were translated for a newer release.
  */
 export const readDropIn = (text: string): RecordedRequests => {
@@ -57,13 +57,9 @@ export const readDropIn = (text: string): RecordedRequests => {
   }
 }
 
-/** Returns `--NAME=VALUE`, without quoting. */
 export const flagAsArgument = ({ name, value }: EtcdFlag): string => `--${name}=${value}`
 
-/**
- * Returns the comment lines (`# KEY: VALUE`) in which a drop-in records what was requested. `readDropIn`
- * reads them back.
- */
+/** `readDropIn` reads these comment lines back. */
 const requestComments = ({
   program,
   args = [],
@@ -87,7 +83,7 @@ const requestComments = ({
 
 /**
  * Returns the drop-in's text: the requests as comments, UnsetEnvironment= for each edited flag, and the other
- * tool's ExecStart= with any requested program, plus `set`, without `removed`. An argument with a variable or
+ * tool's ExecStart= with any requested binary, plus `set`, without `removed`. An argument with a variable or
  * specifier is not replaced, only overridden.
  */
 export const renderDropIn = (

@@ -1,9 +1,10 @@
 /**
- * Changes the program and the settings of another tool's member with one drop-in, and none of its files.
- *
+ * Changes the binary and the settings of another tool's member with one drop-in, without changing any of that
+ * tool's files.
  * The drop-in repeats the unit's ExecStart= and appends flags. It unsets their variables, because etcd exits
- * if both are set. With a config file etcd ignores both, so the drop-in names a changed copy of the file.
- * Its comments record what was requested. Each plan derives it again from these and the files below it.
+ * if both are set. With a config file etcd ignores both, so the drop-in points to a changed copy of the file.
+ * Its comments record what was requested. Each plan derives the drop-in again from these comments and the
+ * files that it overrides.
  */
 import type { EtcdFlag } from '../cluster/desired.js'
 import { configDefaultsFor } from './config-defaults.js'
@@ -81,15 +82,15 @@ export interface DropInPlan {
   readonly unmet: readonly RequestInput[]
   /** Absent if nothing changes, or if there are findings. */
   readonly files?: DropInFiles
-  /** The program of the next start, and the one that the unit starts without the drop-in. */
+  /** The binary of the next start, and the one that the unit starts without the drop-in. */
   readonly program: string
   readonly theirProgram: string
-  /** The flags that the drop-in sets, to be tried with the program before a member is stopped. */
+  /** The flags that the drop-in sets, to be tried with the binary before a member is stopped. */
   readonly flags: readonly EtcdFlag[]
 }
 
 /**
- * Returns the program and inputs that a member's drop-in must apply. Each comes from this run, or else from
+ * Returns the binary and inputs that a member's drop-in must apply. Each comes from this run, or else from
  * the record in the existing drop-in. Leaves out SNAPSHOT_COUNT, the temporary `--snapshot-count` of an
  * upgrade.
  */
@@ -114,7 +115,6 @@ interface Edits {
   readonly findings: readonly Obstacle[]
 }
 
-/** Returns a setting's name and value as a flag. An unknown value becomes an empty string. */
 const settingAsFlag = ({ name, value = '' }: Setting): EtcdFlag => ({ name, value })
 
 /**
@@ -184,7 +184,6 @@ const isRequestedUnderOtherName = (flag: EtcdFlag, asked: readonly EtcdFlag[]): 
   )
 }
 
-/** Returns the finding for a setting in use that the target release lacks, and that cannot be translated. */
 const droppedSettingFinding = (
   { name, source }: Setting,
   { runs, version }: DropInWish,
@@ -260,7 +259,6 @@ const execStartFindings = (
     }))
 }
 
-/** Returns a finding for each new flag that the target release rejects, or a config file would ignore. */
 const dropInUnknownFlagFindings = ({ set }: Edits, { version }: DropInWish): readonly Obstacle[] =>
   set.flatMap((flag) => {
     const why = whyFlagUnknown(version, flag)
@@ -311,7 +309,7 @@ const unmetRequests = (
 
 /**
  * Returns, as one text, the parts of ExecStart= that cannot be compared as settings: whatever precedes the
- * program, arguments with variables or specifiers, and words that are not flags.
+ * binary, arguments with variables or specifiers, and words that are not flags.
  */
 const unresolvedStartWords = ({ line }: ForeignSettings): string =>
   [line.lead, ...line.args.flatMap(({ written, value }) => (value === undefined ? [written] : []))].join(' ')
@@ -348,7 +346,7 @@ const withDropInFiles = ({ units, configs = [] }: ForeignStart, folder: string, 
 }
 
 /**
- * Plans the drop-in that gives another tool's member the requested program and settings, and returns the
+ * Plans the drop-in that gives another tool's member the requested binary and settings, and returns the
  * changes and any findings against it. The result has files to write only if something changes and there is
  * no finding.
  */

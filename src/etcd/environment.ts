@@ -83,7 +83,6 @@ const sinceReset = (
   return rows.slice(last + 1).filter((row) => row.kind === kind)
 }
 
-/** Keeps only the last value of each variable. */
 const lastPerName = (variables: readonly Variable[]): readonly Variable[] => [
   ...new Map(variables.map((variable) => [variable.name, variable])).values(),
 ]
@@ -134,10 +133,8 @@ const withoutUrlLogin = (name: string, value: string): string =>
     ? value.replace(/^(?:([a-z0-9+.-]+:\/\/))?.*@/i, '$1')
     : value.replace(/^([^/@]*:\/\/)[^]*@/, '$1')
 
-/** Removes one pair of matching single or double quotes around a word. */
 const withoutQuotes = (word: string): string => word.replace(/^(["'])(.*)\1$/, '$2')
 
-/** Returns the place where a variable is set, in words for a message. */
 const describeSource = ({ kind, file, line }: EnvironmentRow): string => {
   if (kind === 'manager') return MANAGER
   if (kind === 'process') return 'the environment of its process'

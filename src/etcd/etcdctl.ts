@@ -15,9 +15,11 @@ export interface EtcdctlResult {
  */
 export type RunEtcdctl = (argv: readonly string[], timeoutMs: number) => Promise<EtcdctlResult>
 
-/** One call of etcdctl as a value. */
 export interface EtcdctlCommand {
-  /** `etcdctl` or `etcdutl`, then its arguments. Whoever runs it puts in the path of its own program. */
+  /**
+   * `etcdctl` or `etcdutl`, then its arguments. The code that runs the command substitutes the path of its
+   * own binary.
+   */
   readonly argv: readonly string[]
   /** The limit for the whole process. It is longer than etcdctl's own limits, so that its error arrives. */
   readonly timeoutMs: number
@@ -36,30 +38,29 @@ const DIAL_TIMEOUT_MS = 2000
 /** Extra time for the process to start on a busy host and to write its answer. */
 const SLACK_MS = 5000
 
-/** Builds `endpoint health`, which prints a row for each endpoint. It exits with 1 if one is unhealthy. */
+/** `endpoint health` prints a row for each endpoint, and exits with 1 if one is unhealthy. */
 export const endpointHealth = (access: EtcdctlAccess): EtcdctlCommand =>
   buildCommand(access, 'endpoint', 'health')
 
-/** Builds `endpoint status`, which prints a row for each endpoint that did not fail. */
+/** `endpoint status` prints a row for each endpoint that did not fail. */
 export const endpointStatus = (access: EtcdctlAccess): EtcdctlCommand =>
   buildCommand(access, 'endpoint', 'status')
 
-/** Builds `member list`. */
 export const memberList = (access: EtcdctlAccess): EtcdctlCommand => buildCommand(access, 'member', 'list')
 
-/** Builds `member add --learner`. Without `--learner` a member would get a vote before it has started. */
+/** Without `--learner`, a member would get a vote before it has started. */
 export const memberAdd = (access: EtcdctlAccess, name: string, peerUrl: string): EtcdctlCommand =>
   buildCommand(access, 'member', 'add', name, '--learner', `--peer-urls=${peerUrl}`)
 
-/** Builds `member promote` for a learner (ID in hex). etcd refuses until the learner has caught up. */
+/** `id` is in hex. etcd refuses the promotion until the learner has caught up. */
 export const memberPromote = (access: EtcdctlAccess, id: string): EtcdctlCommand =>
   buildCommand(access, 'member', 'promote', id)
 
-/** Builds `member update`, which changes the peer URL of a member (ID in hex). */
+/** `id` is in hex. */
 export const memberUpdate = (access: EtcdctlAccess, id: string, peerUrl: string): EtcdctlCommand =>
   buildCommand(access, 'member', 'update', id, `--peer-urls=${peerUrl}`)
 
-/** Builds `member remove` for a member (ID in hex). */
+/** `id` is in hex. */
 export const memberRemove = (access: EtcdctlAccess, id: string): EtcdctlCommand =>
   buildCommand(access, 'member', 'remove', id)
 
@@ -71,82 +72,77 @@ export const memberRemove = (access: EtcdctlAccess, id: string): EtcdctlCommand 
 export const statusAsStranger = (access: EtcdctlAccess): EtcdctlCommand =>
   buildCommand(access, '--user=etcd-deploy-nobody:nothing', 'endpoint', 'status')
 
-/** Builds a call from its subcommand and arguments. */
 export const etcdctlCall = (access: EtcdctlAccess, words: readonly string[]): EtcdctlCommand =>
   buildCommand(access, ...words)
 
-/** Builds `lease grant`. `parseLeaseGrant` reads the ID of the new lease. */
+/** `parseLeaseGrant` reads the ID of the new lease. */
 export const leaseGrant = (access: EtcdctlAccess, seconds: number): EtcdctlCommand =>
   buildCommand(access, 'lease', 'grant', String(seconds))
 
-/** Builds `lease revoke`, which ends a lease (ID in hex) and deletes its keys. */
+/** `lease` is an ID in hex. Revoking a lease deletes its keys. */
 export const leaseRevoke = (access: EtcdctlAccess, lease: string): EtcdctlCommand =>
   buildCommand(access, 'lease', 'revoke', lease)
 
-/** Builds `put` for a key that expires with a lease (ID in hex). */
+/** `lease` is an ID in hex. */
 export const putLeased = (access: EtcdctlAccess, key: string, value: string, lease: string): EtcdctlCommand =>
   buildCommand(access, 'put', `--lease=${lease}`, '--', key, value)
 
-/** Builds `endpoint hashkv`, which scans all keys at a decimal revision. "0" means the member's newest. */
+/** `endpoint hashkv` scans all keys at a decimal revision. "0" means the member's newest revision. */
 export const endpointHashKv = (access: EtcdctlAccess, revision: string): EtcdctlCommand =>
   buildCommand(access, 'endpoint', 'hashkv', `--rev=${revision}`)
 
 /**
- * Builds `move-leader` to the member `target` (ID in hex). The endpoint must be only the leader's: etcdctl
- * gives up at the first one that does not respond (etcdctl/ctlv3/command/move_leader_command.go). The server
- * waits as long as the client does (server/etcdserver/server.go, MoveLeader).
+ * `target` is a member ID in hex. The endpoint must be only the leader's: etcdctl gives up at the first one
+ * that does not respond (etcdctl/ctlv3/command/move_leader_command.go). The server waits as long as the
+ * client does (server/etcdserver/server.go, MoveLeader).
  */
 export const moveLeader = (access: EtcdctlAccess, target: string): EtcdctlCommand =>
   buildCommand(access, 'move-leader', target)
 
 /**
- * Builds `defrag`. The member serves no client until it is done. etcdctl gives up after
- * `access.commandTimeoutMs`, so that must allow for the whole database.
+ * The member serves no client until it is defragmented. etcdctl gives up after `access.commandTimeoutMs`, so
+ * that timeout must allow for the whole database.
  */
 export const defrag = (access: EtcdctlAccess): EtcdctlCommand => buildCommand(access, 'defrag')
 
 /**
- * Builds `compact`, which deletes the history before a decimal revision on all members. The command returns
- * once the endpoint's own member has done so.
+ * Deletes the history before a decimal revision on all members. The command returns once the endpoint's own
+ * member has done so.
  */
 export const compactCommand = (access: EtcdctlAccess, revision: string): EtcdctlCommand =>
   buildCommand(access, 'compact', '--physical', revision)
 
-/** Builds `alarm list`, which every user may call. It adds an entry to the raft log. */
+/** Every user may call `alarm list`. The call adds an entry to the raft log. */
 export const alarmList = (access: EtcdctlAccess): EtcdctlCommand => buildCommand(access, 'alarm', 'list')
 
-/** Builds `alarm disarm`, which clears every alarm of every member. */
+/** `alarm disarm` clears every alarm of every member. */
 export const alarmDisarm = (access: EtcdctlAccess): EtcdctlCommand => buildCommand(access, 'alarm', 'disarm')
 
 /**
- * Builds `downgrade enable`. Members then save a raft snapshot, and keep their data in the format of that
- * minor (X.Y.0) until the downgrade is cancelled.
+ * After `downgrade enable`, members save a raft snapshot, and keep their data in the format of `minor`
+ * (X.Y.0) until the downgrade is cancelled.
  */
 export const downgradeEnable = (access: EtcdctlAccess, minor: string): EtcdctlCommand =>
   buildCommand(access, 'downgrade', 'enable', minor)
 
 /**
- * Builds `downgrade cancel`. Check the result with `endpoint status`, because etcd reports success even after
- * a failure (server/etcdserver/v3_server.go, downgradeCancel).
+ * Check the result with `endpoint status`, because etcd reports success even after a failure
+ * (server/etcdserver/v3_server.go, downgradeCancel).
  */
 export const downgradeCancel = (access: EtcdctlAccess): EtcdctlCommand =>
   buildCommand(access, 'downgrade', 'cancel')
 
 /**
- * Builds `downgrade validate` for a minor (X.Y.0), which changes nothing. A member agrees only if the whole
- * cluster is at the next minor and no downgrade is enabled.
+ * `downgrade validate` changes nothing. A member accepts `minor` (X.Y.0) only if the whole cluster is at the
+ * next minor and no downgrade is enabled.
  */
 export const downgradeValidate = (access: EtcdctlAccess, minor: string): EtcdctlCommand =>
   buildCommand(access, 'downgrade', 'validate', minor)
 
-/**
- * Builds `snapshot save` from one endpoint into a new file. `access.commandTimeoutMs` must allow for the
- * whole transfer.
- */
+/** Saves from one endpoint into a new file. `access.commandTimeoutMs` must allow for the whole transfer. */
 export const snapshotSave = (access: EtcdctlAccess, path: string): EtcdctlCommand =>
   buildCommand(access, 'snapshot', 'save', path)
 
-/** Builds an etcdctl call with the flags that all calls share: endpoint, timeouts and JSON output. */
 const buildCommand = (access: EtcdctlAccess, ...words: readonly string[]): EtcdctlCommand => {
   const commandTimeoutMs = access.commandTimeoutMs ?? COMMAND_TIMEOUT_MS
   const argv = [

@@ -10,7 +10,6 @@ import type table from './flag-table.json'
 /** Checks whether Go parses a text as false (strconv.ParseBool). */
 export const isGoFalse = (text: string): boolean => /^(?:0|f|F|false|FALSE|False)$/.test(text)
 
-/** Returns the value of a flag (named without dashes), or undefined if it is not set. */
 type FlagLookup = (name: string) => string | undefined
 
 /** An objection to a flag in `etcd-args`. */
@@ -46,18 +45,10 @@ export interface FlagRecord {
   readonly neverBackported?: true
 }
 
-/**
- * Checks whether a value turns a boolean flag on: it is neither empty nor false. etcd itself rejects a value
- * that is not a boolean.
- */
+/** A value that is not a boolean counts as true here. etcd itself rejects such a value. */
 export const isOnValue = (value: string): boolean => !isOffValue(value)
-/** Checks whether the value of a boolean flag is empty, or one that Go parses as false. */
 const isOffValue = (value: string): boolean => value === '' || isGoFalse(value)
 
-/**
- * Returns a function that builds an objection to a flag in `etcd-args` with this verdict, from its reason and
- * an optional test of the value.
- */
 const ruleWith =
   (verdict: FlagRule['verdict']) =>
   (clause: string, appliesTo?: FlagRule['appliesTo']): FlagRule => ({
@@ -68,16 +59,8 @@ const ruleWith =
 const refused = ruleWith('refused')
 const warned = ruleWith('warned')
 const kept = ruleWith('kept')
-/**
- * Builds a rule that warns about every member that runs with a flag, because the flag makes it less safe or
- * reliable. `appliesTo` limits the rule to some values.
- */
 const weakeningRule: typeof warned = (clause, appliesTo) => ({ ...warned(clause, appliesTo), weakens: true })
 
-/**
- * Marks a rule's flag as one that exposes a member or endangers its data, so that a member that already has
- * it gets a warning.
- */
 const markRisky = (rule: FlagRule): FlagRule => ({ ...rule, risk: true })
 
 const PRINTS = refused('makes etcd print something and exit, so that no member would ever start')
@@ -106,7 +89,6 @@ const DISCOVERY = refused('takes the list of members from elsewhere: only the in
 const DISCOVERY_OPTION = kept(DISCOVERY.clause)
 const V2_PROXY = kept('is for a proxy of the v2 API, which keeps no data: this action deploys only members')
 
-/** Checks whether an entry of `--log-outputs` ends up in systemd's journal. */
 const isInJournal = (output: string): boolean => /^(?:default|stderr|stdout|systemd\/journal)$/.test(output)
 
 const OUTPUTS = [

@@ -51,10 +51,7 @@ export const readMetricsUrl = (url: string): MetricsUrl | undefined => {
   return { scheme: scheme.toLowerCase() === 'http' ? 'http' : 'https', host, port: Number(port) }
 }
 
-/**
- * Checks whether a URL listens on every address of the host. In Go, `0.0.0.0` and `[::]` both cover IPv4 and
- * IPv6.
- */
+/** In Go, `0.0.0.0` and `[::]` both cover IPv4 and IPv6. */
 export const isWildcardUrl = ({ host }: MetricsUrl): boolean => host === '0.0.0.0' || host === '[::]'
 
 export const isLoopbackMetricsUrl = ({ host }: MetricsUrl): boolean =>
@@ -163,7 +160,6 @@ export const flagsToKeep = (
   }),
 ]
 
-/** Returns a list with the flag, or an empty list if it has no value. */
 const flagIfSet = (name: string, value: string | undefined): readonly EtcdFlag[] =>
   value === undefined ? [] : [{ name, value }]
 
@@ -256,7 +252,6 @@ export const listenPeerUrls = (member: Member, inherited?: Inherited): string =>
   return inheritedUrls(inherited, 'listen-peer-urls', url) ?? url
 }
 
-/** Returns a list of URLs like `url`, one for each address. */
 const urlsAt = (url: string, addresses: readonly string[]): string =>
   addresses.map((address) => withAddress(url, address)).join(',')
 

@@ -27,7 +27,6 @@ export interface ForeignStart {
   readonly configs?: readonly TextFile[] | undefined
 }
 
-/** Checks by its name whether a file is this action's drop-in, or its copy of another tool's config file. */
 export const isOurOverrideFile = ({ path }: Pick<TextFile, 'path'>): boolean =>
   path.endsWith(`/${DROP_IN}`) || path.endsWith(`/${CONFIG_COPY}`)
 
@@ -45,9 +44,9 @@ export interface Argument {
 export interface StartLine {
   /** The unit or drop-in that has it. */
   readonly path: string
-  /** The text before the program: systemd's prefixes, and commands such as `ionice -c2` or a shell. */
+  /** The text before the binary: systemd's prefixes, and commands such as `ionice -c2` or a shell. */
   readonly lead: string
-  /** The program as it is written; empty if the line starts it in a way that is not understood. */
+  /** The binary as it is written; empty if the line starts it in a way that is not understood. */
   readonly program: string
   readonly args: readonly Argument[]
 }
@@ -64,7 +63,6 @@ const ETCD = /^(?:\/.*\/)?etcd(?:-?v?\d[\d.]*)?$/
  */
 export const unquoteUnitWord = (written: string): string => splitWords(written).join(' ')
 
-/** Returns the values of a key in the [Service] section of a file. */
 const serviceValues = ({ text }: TextFile, name: string): readonly string[] =>
   parseUnit(text).flatMap(({ section, key, value }) => (section === 'Service' && key === name ? [value] : []))
 
@@ -107,8 +105,8 @@ const isTransparentLead = (written: readonly string[]): boolean => {
 }
 
 /**
- * Splits the last ExecStart= of a unit and its drop-ins into what precedes etcd, the program and its
- * arguments. All three are empty unless it starts etcd directly, through a command such as `nice`, or
+ * Splits the last ExecStart= of a unit and its drop-ins into what precedes etcd, the binary and its
+ * arguments. All three are empty unless the line starts etcd directly, through a command such as `nice`, or
  * through a shell that only sets variables.
  */
 export const startLine = (units: readonly TextFile[]): StartLine => {

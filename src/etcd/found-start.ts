@@ -42,7 +42,6 @@ export const etcdCommand = (argv: readonly string[]): readonly string[] | undefi
   return own < 0 ? words.slice(at) : argv.slice(own)
 }
 
-/** Returns the name of an image without its tag or digest. */
 const withoutTag = (image: string): string => {
   const last = image.lastIndexOf('/') + 1
   const mark = image.slice(last).search(/[:@]/)
@@ -64,7 +63,6 @@ export interface EtcdPlaces {
   readonly configFile: string
 }
 
-/** The places of an etcd whose settings name none. */
 export const UNKNOWN_PLACES: EtcdPlaces = {
   dataDir: '',
   walDir: '',
@@ -116,7 +114,6 @@ export const findPlaces = (start: EtcdStart): EtcdPlaces | undefined => {
   }
 }
 
-/** Returns the variables that the Environment= lines of a unit set. */
 const unitVariables = (unitText: string): Readonly<Record<string, string>> =>
   Object.fromEntries(
     parseUnit(unitText)
@@ -147,6 +144,5 @@ export const directoriesIn = ({ program, value }: Settings) => {
   return { binDir, caDir: ifAbsolute(caDir), dataDir: ifAbsolute(value('data-dir')), walDir, hasOurNames }
 }
 
-/** Checks whether a unit runs a container engine, and not etcd itself. */
 export const startsContainer = ({ unitText = '' }: EtcdStart): boolean =>
   CONTAINER_ENGINES.includes(baseName(parseExecStart(unitText)?.[0] ?? ''))

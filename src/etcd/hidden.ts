@@ -15,7 +15,6 @@ const SECRET_FLAG = /^-{1,2}discovery(?:-password|-user|-token)?$/
 /** Names of variables that may hold a secret, for any program. Paths of key files do not match. */
 const SECRET_VARIABLE = /TOKEN|PASS|PW|SECRET|CREDENTIAL|ACCESS|PRIVATE|DISCOVERY|_KEY(?:_ID)?$/
 
-/** Checks by its name whether an environment variable, of etcd or any other program, may hold a secret. */
 export const isSecretVariable = (name: string): boolean => SECRET_VARIABLE.test(name)
 
 /**
@@ -30,7 +29,6 @@ export const redactValue = (name: string, value: string): string => {
   return COMMAND.test(key) ? redactArguments(value) : redactWords(value)
 }
 
-/** Keeps the program of a command and hides its arguments. */
 const redactArguments = (command: string): string => {
   const text = command.trim()
   const end = text.search(/\s/)
@@ -72,10 +70,6 @@ export const redactConfigLines = (lines: string): string =>
     .map((line) => (line === '' || hasOnlyPublicSettings(line) ? redactWords(line) : NOT_SHOWN))
     .join('\n')
 
-/**
- * Checks whether a line of a config file has settings, and all of them are names, directories or URLs that
- * are no secret.
- */
 const hasOnlyPublicSettings = (line: string): boolean => {
   const given = configFile.read(line, '')
   return given.length > 0 && given.every(({ name }) => PUBLIC_SETTINGS.includes(name))
@@ -100,13 +94,8 @@ export const redactUnitLines = (lines: readonly string[]): readonly string[] => 
   })
 }
 
-/**
- * Hides possible secrets in a continued line of a unit's setting. Hides the whole line for variables,
- * credentials and commands other than ExecStart=.
- */
 const redactContinuation = (key: string, value: string): string =>
   SECRET_SETTING.test(key) || COMMAND.test(key) ? redactLine(value) : redactWords(value)
 
-/** Hides all of a line except its indentation. */
 const redactLine = (text: string): string =>
   text.trim() === '' ? text : text.slice(0, text.length - text.trimStart().length) + NOT_SHOWN

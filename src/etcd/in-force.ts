@@ -69,10 +69,7 @@ export const misadvertisedUrls = (settings: readonly EtcdFlag[]): readonly strin
 export const servesClientsWithTls = (settings: readonly EtcdFlag[]): boolean =>
   socketsOf(settings, 'listen-client-urls').some(({ isPlain }) => !isPlain)
 
-/**
- * Checks whether an address stands for every interface: empty, `0.0.0.0` or `::`. In Go, each covers IPv4 and
- * IPv6.
- */
+/** In Go, each of these addresses covers both IPv4 and IPv6. */
 export const isEveryAddress = (address: string): boolean => ['', '0.0.0.0', '::'].includes(address)
 
 /**
@@ -86,12 +83,11 @@ const matchesListenAddress = (named: Socket, { address, port }: Socket): boolean
   return named.address === address || !isIpAddress(named.address)
 }
 
-/** Returns `ADDRESS:PORT`, with an IPv6 address in brackets. */
 const describeSocket = ({ address, port }: Socket): string =>
   `${address.includes(':') ? `[${address}]` : address}:${port}`
 
 /**
- * Compares an etcd's open sockets with its listen URLs, or their defaults. Returns a fault for each surplus
+ * Compares an etcd's open sockets with its listen URLs, or their defaults. Returns an error for each surplus
  * socket and each missing one. Reports the check as not made if the sockets or a port are unknown.
  */
 const judgeSockets = (settings: readonly EtcdFlag[], sockets: Seen['sockets']): InForce => {
@@ -117,8 +113,8 @@ const judgeSockets = (settings: readonly EtcdFlag[], sockets: Seen['sockets']): 
 }
 
 /**
- * Returns a fault if the quota that an etcd reports differs from its `--quota-backend-bytes`. A quota that is
- * set but cannot be compared is reported as unchecked.
+ * Returns an error if the quota that an etcd reports differs from its `--quota-backend-bytes`. A quota that
+ * is set but cannot be compared is reported as unchecked.
  */
 const judgeQuota = (settings: readonly EtcdFlag[], reported: Seen['quotaBytes']): InForce => {
   const value = lastFlag(settings, QUOTA_FLAG) ?? ''
@@ -131,7 +127,9 @@ const judgeQuota = (settings: readonly EtcdFlag[], reported: Seen['quotaBytes'])
   return { faults: reported === expected ? [] : [{ kind: 'quota-not-in-force', problem }], unchecked: [] }
 }
 
-/** Judges whether an etcd's open sockets and quota match its settings, and names what is unchecked. */
+/**
+ * Checks whether an etcd's open sockets and quota match its settings, and lists what could not be checked.
+ */
 export const judgeInForce = ({ settings, sockets, quotaBytes }: Seen): InForce => {
   if (settings === undefined) return { faults: [], unchecked: ['whether its settings are in effect'] }
   const parts = [judgeSockets(settings, sockets), judgeQuota(settings, quotaBytes)]

@@ -1,7 +1,7 @@
 /*
  * etcd's initial check for corruption. A member asks each peer in turn for a hash, after it has opened its
  * peer port and before it answers there (server/embed/etcd.go, StartEtcd). So members that start together
- * wait for each other, one request timeout for each peer. kubespray switches the check on.
+ * wait for each other, one request timeout for each peer. kubespray enables the check.
  */
 import { type Desired, valuesAskedFor } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'

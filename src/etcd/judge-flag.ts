@@ -15,7 +15,6 @@ export const TABLED_RELEASES: readonly string[] = table.releases
 
 const TABLED_MINORS: readonly string[] = [...new Set(TABLED_RELEASES.map(minorOf))]
 
-/** Returns the minors of etcd that have a flag according to flag-table.json, oldest first. */
 const minorsWith = (name: string): readonly string[] =>
   Object.hasOwn(FLAGS, name) ? Object.keys(FLAGS[name] ?? {}) : []
 
@@ -52,14 +51,14 @@ export const findRemoval = (name: string): FlagRemoval | undefined => {
   return since === undefined ? undefined : { since, instead: instead ?? '' }
 }
 
-/** Returns when etcd removed a flag, or this value of it, and what replaces it. Undefined if it did not. */
+/** Like `findRemoval`, but the removal of a single value applies only if the flag has that value. */
 const removalFor = ({ name, value }: EtcdFlag): FlagRemoval | undefined => {
   const removal = findRemoval(name)
   return removal?.value === undefined || removal.value === value ? removal : undefined
 }
 
 /**
- * Returns a clause if flag-table.json proves that a release lacks a flag: "is not a flag of etcd 3.5 (it
+ * Returns a clause if flag-table.json shows that a release lacks a flag: "is not a flag of etcd 3.5 (it
  * exists in 3.6, 3.7)". Undefined for a patch that is newer than the table, because patches may add flags.
  */
 export const whyNoFlag = (version: string, name: string): string | undefined => {
@@ -95,7 +94,7 @@ export interface UnknownFlag {
 
 /**
  * Explains why a release rejects a flag: the flag was removed, or comes only with a later minor. Otherwise
- * returns undefined, which does not prove that the release accepts the flag. The binary itself is tried
+ * returns undefined, which does not guarantee that the release accepts the flag. The binary itself is tried
  * before a member is stopped.
  */
 export const explainUnknownFlag = (version: string, flag: EtcdFlag): UnknownFlag | undefined => {
@@ -122,7 +121,6 @@ export const unknownFlags = (version: string, flags: readonly EtcdFlag[]): reado
     return [`does not know ${flag} ${use === '' ? `yet (${why})` : `(${why}): ${use}`}`]
   })
 
-/** Checks whether a version belongs to an older minor than `minor`. */
 const isBeforeMinor = (version: string, minor: string): boolean => {
   const [a, b] = [parseVersion(`${minorOf(version)}.0`), parseVersion(`${minor}.0`)]
   return a !== undefined && b !== undefined && compareVersions(a, b) < 0
@@ -166,7 +164,6 @@ export const judgeFlag = (
     : judgement('warned', `was removed in ${later.since}: use ${later.instead} instead`)
 }
 
-/** Turns a rule that applies to a flag into the judgement of that flag. */
 const judgementFromRule = (
   { verdict, clause, appliesTo }: FlagRule,
   { name, value }: EtcdFlag,
@@ -176,7 +173,6 @@ const judgementFromRule = (
   flag: appliesTo === undefined ? `--${name}` : `--${name}=${value}`,
 })
 
-/** Returns the clause that points the user to the inputs that set a flag. */
 const describeOwningInputs = (owner: string): string =>
   `is set by the input${owner.includes(' and ') ? 's' : ''} ${owner}; set it there`
 
@@ -191,7 +187,6 @@ export const whyFlagUnknown = (version: string, flag: EtcdFlag): string | undefi
   return absent && `${absent}${suggestExperimentalName(version, flag)}`
 }
 
-/** Returns ": use --experimental-NAME" if the release may have the flag by that name, otherwise nothing. */
 const suggestExperimentalName = (version: string, { name }: EtcdFlag): string => {
   const earlier = `${EXPERIMENTAL}${name}`
   return hasFlag(version, earlier) ? `: use --${earlier}` : ''

@@ -39,7 +39,6 @@ const topKeys = () => {
   return { top, offer }
 }
 
-/** Returns the state of one reading. */
 const emptyReading = (dbSize: number, roomForKeys: number) => ({
   tree: prefixTree(dbSize),
   table: keyTable(roomForKeys),
@@ -56,7 +55,6 @@ const wholeNumber = (text = ''): number => (Number.isSafeInteger(Number(text)) ?
 /** Every name is decoded here: a buffer for each would be megabytes of garbage a second. */
 const SCRATCH = Buffer.alloc(8192)
 
-/** Counts one revision, from the words of its line. */
 const countRevision = ({ tree, table, rewritten, largest, counts }: Reading, words: readonly string[]) => {
   const [revision = 0, value = 0, lease = 0, length = 0, skip = 0] = words.slice(1, 6).map(wholeNumber)
   if (length < 1) return
@@ -96,7 +94,6 @@ const countLiveKeys = (nodes: readonly PrefixNode[], table: Reading['table']): v
   }
 }
 
-/** Returns the result of a reading that has come to its end. */
 const contentsRead = (reading: Reading, isSteady: boolean): DatabaseContents => {
   const { tree, table, counts } = reading
   countLiveKeys(tree.nodes, table)

@@ -1,7 +1,7 @@
 import { jsonFields } from '../text.js'
 /**
- * The steps that can fail in systemd before it runs the program, by exit status (systemd.exec(5), PROCESS
- * EXIT CODES). Other statuses concern settings that our units do not have.
+ * The steps that can fail in systemd before it runs the binary, by exit status (systemd.exec(5), PROCESS EXIT
+ * CODES). Other statuses concern settings that our units do not have.
  */
 const START_FAILURES: Readonly<Record<number, string>> = {
   200: 'it could not enter its working directory: does data-dir exist, and may its user enter it',
@@ -141,7 +141,6 @@ const describeExit = (bySystemd: readonly string[]): string => {
     : ''
 }
 
-/** Returns systemd's first message about a step that failed, or an empty string. */
 const failedSystemdStep = (bySystemd: readonly string[]): string =>
   bySystemd.find((message) => /^(?:Failed to|Failed at step|Unable to) /.test(message)) ?? ''
 
@@ -154,10 +153,7 @@ interface Complaint {
   readonly text: string
 }
 
-/**
- * Parses a log line of etcd, JSON or plain text, into a problem with its severity. Returns a list of one, or
- * none for a routine line.
- */
+/** Parses a log line of etcd, in JSON or plain text. The result has one item, or none for a routine line. */
 const parseLoggedProblem = (message: string): readonly Complaint[] => {
   if (message.startsWith('{')) return parseZapProblem(jsonFields(message))
   // `--log-format=console` separates its columns by tabs, which journalctl prints as eight spaces.
@@ -232,10 +228,7 @@ const CAPNSLOG_WEIGHTS = new Map<string, Complaint['weight']>([
 const GO_END =
   /^(?:panic: |fatal error: |SIG[A-Z]+: |flag provided but not defined: |invalid (?:boolean )?value .* for (?:boolean )?flag )/
 
-/**
- * Parses a plain-text log line of etcd into a problem with its severity, which is `plain` if the line has no
- * level. Returns none for a blank or routine line.
- */
+/** The weight is `plain` if the line has no level. The result is empty for a blank or routine line. */
 const parseTextLoggedProblem = (message: string): readonly Complaint[] => {
   const [, level, text] = CAPNSLOG.exec(message) ?? []
   if (level !== undefined && text !== undefined) {
@@ -258,10 +251,6 @@ const fatalLogText = (complaints: readonly Complaint[]): string => {
   return fatal !== '' && cause ? `${cause.text} / ${fatal}` : fatal
 }
 
-/**
- * Returns the text of the last fatal line, error or warning, or an empty string. Lines without a log level
- * are skipped.
- */
 const latestProblemText = (complaints: readonly Complaint[]): string =>
   complaints.findLast(({ weight, text }) => weight !== 'plain' && !PORT_TEST.test(text))?.text ?? ''
 
@@ -301,10 +290,6 @@ const FOLLOW_UP_ERRORS = [
   'tls: certificate required',
 ]
 
-/**
- * Returns the errors of Go's x509 and tls packages in a log line, except those that name no cause, such as
- * "tls: bad certificate".
- */
 const tlsReasons = (line: string): readonly string[] =>
   MARKS.flatMap((mark) => {
     const at = line.indexOf(mark)
@@ -339,7 +324,6 @@ const upToClosingQuote = (text: string): string => {
 
 const MAX_DEPTH = 7
 
-/** Counts the backslashes directly before an index, up to MAX_DEPTH. */
 const backslashesBefore = (text: string, index: number): number => {
   let depth = 0
   while (depth < MAX_DEPTH && text[index - depth - 1] === '\\') depth++

@@ -44,7 +44,6 @@ export const parseUnit = (text: string): UnitSetting[] => {
   return settings
 }
 
-/** Returns the name in a `[Section]` line, or undefined for any other line. */
 const sectionName = (line: string): string | undefined =>
   line.length > 2 && line.startsWith('[') && line.endsWith(']') ? line.slice(1, -1) : undefined
 
@@ -68,7 +67,6 @@ export const parseExecStart = (unitText: string, specifiers?: Specifiers): reado
   return argv
 }
 
-/** Splits an ExecStart= value into an argv without systemd's prefixes. Expands specifiers and `$$`. */
 const parseCommandLine = (line: string, specifiers?: Specifiers): string[] => {
   const words = splitWords(line).map((word) => expandSpecifiers(word, specifiers))
   const [program = '', ...rest] = words
@@ -107,7 +105,7 @@ const unescape = (text: string): string =>
     },
   )
 
-/** Checks whether a line continues on the next one, which it does after an odd number of backslashes. */
+/** A line continues on the next one if it ends in an odd number of backslashes. */
 const isContinued = (line: string): boolean => {
   let end = line.length
   while (line[end - 1] === '\\') end--
@@ -125,7 +123,7 @@ const PLAIN = /^[A-Za-z0-9_@:/.,=+[\]-]+$/
  */
 export const quoteArgument = (text: string): string => quoteWord(text.replaceAll('$', '$$$$'))
 
-/** Quotes the program of ExecStart=, in which systemd expands specifiers but not variables. */
+/** In the binary's path in ExecStart=, systemd expands specifiers but not variables. */
 export const quoteProgram = (path: string): string => quoteWord(path)
 
 /**
@@ -140,7 +138,6 @@ export const quoteWord = (text: string): string => {
 /** Escapes specifiers for a setting whose whole value is a path, such as WorkingDirectory=. */
 export const quotePath = (path: string): string => path.replaceAll('%', '%%')
 
-/** Escapes a character for use between double quotes in a unit. */
 const escapeCharacter = (character: string): string => {
   if (character === '"' || character === '\\') return `\\${character}`
   const code = character.codePointAt(0) ?? 0

@@ -7,12 +7,12 @@ const DEFAULT_QUOTA = 2 * 1024 ** 3
 
 /**
  * Returns the quota in bytes for a value of `--quota-backend-bytes`. 0 and no value stand for etcd's default.
- * A negative value switches the quota off, which gives Infinity.
+ * A negative value disables the quota, which gives Infinity.
  */
 export const quotaFor = (value: string | number | undefined): number =>
   Number(value) < 0 ? Infinity : Number(value) || DEFAULT_QUOTA
 
-/** Returns the quota in bytes that a process has with these settings; 0 if it is switched off. */
+/** Returns the quota in bytes that a process has with these settings; 0 if the quota is disabled. */
 export const quotaInSettings = (settings: readonly EtcdFlag[] | undefined): number | undefined => {
   const quota = settings && quotaFor(lastFlag(settings, QUOTA_FLAG))
   return quota === Infinity ? 0 : quota

@@ -31,7 +31,6 @@ export const mainUrl = (flag: string, settings: Settings) => {
 export const settingsIn = (unitText: string): Settings =>
   resolveSettings({ argv: parseExecStart(unitText) ?? [] })
 
-/** Returns the settings in the [Service] section of a unit, in order. */
 const serviceLines = (unitText: string) => parseUnit(unitText).filter(({ section }) => section === 'Service')
 
 /**

@@ -26,7 +26,6 @@ export const parseExactJson = (text: string, what: string): unknown => {
   }
 }
 
-/** Puts quotes around every integer in a JSON text that is not inside a string. */
 const withQuotedIntegers = (json: string): string => {
   const pieces: string[] = []
   for (let at = 0; at < json.length;) {
@@ -65,20 +64,16 @@ export const unreadableReply = (what: string, text: string, cause?: unknown): Fa
   })
 }
 
-/** Checks whether a JSON value is an object. */
 export const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** Returns the objects in a JSON list. Go omits an empty list or writes null for it. */
+/** Go omits an empty list or writes null for it. */
 export const asObjects = (value: unknown): Fields[] => (Array.isArray(value) ? value.filter(isFields) : [])
 
-/** Returns a JSON value if it is an object, otherwise an empty object. */
 export const asFields = (value: unknown): Fields => (isFields(value) ? value : {})
 
-/** Returns a JSON value if it is a string, otherwise an empty string. */
 export const asString = (value: unknown): string => (typeof value === 'string' ? value : '')
 
-/** Returns the strings in a JSON list, or none if the value is not a list. */
 export const asStrings = (value: unknown): string[] =>
   Array.isArray(value) ? value.filter((item) => typeof item === 'string') : []
 
@@ -89,19 +84,14 @@ export const asHexId = (value: unknown): string => {
   return id === 0n ? '' : id.toString(16)
 }
 
-/**
- * Returns a JSON value if it is an integer as a decimal string, otherwise "0": Go omits a field that is zero.
- */
+/** The default is "0", because Go omits a field that is zero. */
 export const asDecimal = (value: unknown): string => (isIntegerText(value) ? value : '0')
 
 /** Converts an integer that is known to be below 2^53, such as a size. Undefined if it is omitted. */
 export const asNumber = (value: unknown): number | undefined =>
   isIntegerText(value) ? Number(value) : undefined
 
-/**
- * Checks for a decimal string of at most 20 digits, which is enough for 64 bits. Longer ones would convert
- * slowly.
- */
+/** 20 digits are enough for 64 bits. Longer numbers would convert slowly. */
 const isIntegerText = (value: unknown): value is string =>
   typeof value === 'string' && /^-?\d{1,20}$/.test(value)
 
@@ -162,7 +152,6 @@ export const parseGatewayStatus = (text: string, endpoint: string): StatusEntry 
   return status
 }
 
-/** Converts the fields of etcd's StatusResponse to a typed entry. */
 export const toStatusEntry = (endpoint: string, status: Fields): StatusEntry => {
   const header = asFields(status['header'])
   const downgrade = asFields(status['downgradeInfo'])
@@ -186,7 +175,7 @@ export const toStatusEntry = (endpoint: string, status: Fields): StatusEntry => 
   }
 }
 
-/** Parses `member list`. A member without a name was added but has never started. */
+/** A member without a name was added but has never started. */
 export const parseMemberList = (stdout: string): MemberListReply => {
   const reply = parseReply(stdout, 'member list')
   // Every cluster has members, so an answer without them does not come from etcd.
@@ -233,7 +222,6 @@ export const toHashKvEntry = (endpoint: string, reply: Fields): HashKvEntry => {
 /** etcd's alarms by their numbers (api/etcdserverpb/rpc.proto, AlarmType). */
 const ALARM_NAMES: Readonly<Record<string, string>> = { 1: 'NOSPACE', 2: 'CORRUPT' }
 
-/** Parses `alarm list`. */
 export const parseAlarmList = (stdout: string): AlarmEntry[] => {
   const reply = parseReply(stdout, 'alarm list')
   // An empty list is omitted, so only the header shows that this is etcd's answer.
@@ -257,7 +245,6 @@ export const parseLeaseGrant = (stdout: string): string => {
   return id
 }
 
-/** Parses output that must be a JSON list of objects, or null. Throws Failure otherwise. */
 const parseRows = (stdout: string, what: string) => {
   const rows = parseExactJson(stdout, what)
   if (rows === null) return []
@@ -265,7 +252,6 @@ const parseRows = (stdout: string, what: string) => {
   return rows
 }
 
-/** Parses output that must be one JSON object. Throws Failure otherwise. */
 const parseReply = (stdout: string, what: string) => {
   const reply = parseExactJson(stdout, what)
   if (!isFields(reply)) throw unreadableReply(what, stdout)
@@ -274,7 +260,7 @@ const parseReply = (stdout: string, what: string) => {
 
 /** Returns one endpoint's row of `endpoint health`, or why it has none. Exit status 1 still has a row. */
 export const healthAnswer = (result: EtcdctlResult, endpoint: string): Answer<HealthEntry> => {
-  // A program that never reached etcd (a bad flag, a certificate that cannot be read) writes no row.
+  // If etcdctl never reached etcd (a bad flag, a certificate that cannot be read), it writes no row.
   const answer = toAnswer(
     { ...result, code: result.stdout.trim() === '' ? result.code || 1 : 0 },
     parseEndpointHealth,
@@ -294,7 +280,6 @@ const failedHealthStep = ({ took, cause }: HealthEntry, log: string): HealthEntr
   return took === '' && log.includes("Peer{Addr: '") ? 'login' : undefined
 }
 
-/** Returns one endpoint's row of `endpoint status`, or why it has none. */
 export const statusAnswer = (result: EtcdctlResult, endpoint: string): Answer<StatusEntry> => {
   const answer = toAnswer(result, parseEndpointStatus)
   if (!answer.ok) return answer
@@ -308,7 +293,6 @@ export const parseAuthenticationStatus = ({ code, stderr }: EtcdctlResult): bool
   return /authentication failed/.test(stderr) ? true : undefined
 }
 
-/** Returns one endpoint's row of `endpoint hashkv`, or why it has none. */
 export const hashKvAnswer = (result: EtcdctlResult, endpoint: string): Answer<HashKvEntry> => {
   const answer = toAnswer(result, parseEndpointHashKv)
   if (!answer.ok) return answer

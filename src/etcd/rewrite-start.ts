@@ -52,10 +52,6 @@ export const withEtcdctlPair = (
     (_, lead: string, part: keyof typeof pair) => lead + pair[part],
   )
 
-/**
- * Returns a line `ETCD_NAME=VALUE` for each flag, without quoting. Each begins with `prefix`, such as
- * `Environment=`.
- */
 const variableAssignmentLines = (flags: readonly EtcdFlag[], prefix = ''): string =>
   flags.map(({ name, value }) => `${prefix}${variableForFlag(name)}=${value}\n`).join('')
 

@@ -39,7 +39,6 @@ export interface Settings {
   /** The file that replaces flags and variables, if any. `source` also tells which variable names it. */
   readonly configFile:
     { readonly path: string; readonly source: string; readonly isRead: boolean } | undefined
-  /** Returns a setting with its origin. */
   readonly get: (name: string) => Setting
   /** Returns the value of a setting; empty for a default and if it is unknown. */
   readonly value: (name: string) => string
@@ -91,10 +90,7 @@ export const resolveSettings = (sources: Sources): Settings => {
   })
 }
 
-/**
- * Builds the `Settings` object, which looks up values, paths and URLs, from the settings that are in effect.
- * If a name occurs twice in `given`, the last one counts.
- */
+/** If a name occurs twice in `given`, the last one takes precedence. */
 const buildSettings = (
   { argv, folder }: Sources,
   given: readonly Setting[],
@@ -135,7 +131,6 @@ const pathFrom = (folder: string | undefined, path: string): string => {
   return `/${parts.join('/')}`
 }
 
-/** Returns the flags in a command line. */
 const flagSettings = (argv: readonly string[]): readonly Setting[] =>
   execStart
     .read(argv, '')
@@ -162,7 +157,7 @@ export const mergeRepeated = (flags: readonly Setting[]): readonly Setting[] => 
 
 /**
  * Returns the values of each flag in an argv, by its name with two dashes. Understands `--name=value`,
- * `--name value` and `--name`, which means `true`. Any other word after the program gets a key that `isStray`
+ * `--name value` and `--name`, which means `true`. Any other word after the binary gets a key that `isStray`
  * recognises.
  */
 export const flagsIn = (argv: readonly string[]): ReadonlyMap<string, readonly string[]> => {
@@ -181,10 +176,9 @@ export const flagsIn = (argv: readonly string[]): ReadonlyMap<string, readonly s
   return groupValues(pairs)
 }
 
-/** Returns a flag's name with two dashes. Go's flag package accepts one as well. */
+/** Go's flag package accepts one dash as well as two. */
 const normalizeDashes = (word: string): string => `--${word.replace(/^-+/, '')}`
 
-/** Groups values by name, keeping their order. */
 export const groupValues = (
   pairs: readonly (readonly [name: string, value: string])[],
 ): ReadonlyMap<string, readonly string[]> => {
@@ -200,18 +194,17 @@ export const groupValues = (
 /** The prefix that marks a word of a command line that is neither a flag nor a value. It may be a secret. */
 const STRAY = 'word '
 
-/** Returns the key under which `flagsIn` lists a word that is neither a flag nor a value. */
 const strayWord = (word: string): string => `${STRAY}${word}`
 
 /** Checks whether a key from `flagsIn` stands for a word that is neither a flag nor a value. */
 export const isStray = (name: string): boolean => name.startsWith(STRAY)
 
 interface ExecStart extends SettingsFormat<readonly string[]> {
-  /** Renders a unit's ExecStart= for a program, with each flag on its own line. */
+  /** Renders a unit's ExecStart= for a binary, with each flag on its own line. */
   readonly render: (program: string, flags: readonly EtcdFlag[]) => string
 }
 
-/** The format of a command line, with the program first. The source of a setting is the flag itself. */
+/** The format of a command line, with the binary first. The source of a setting is the flag itself. */
 export const execStart: ExecStart = {
   read: (argv) =>
     [...flagsIn(argv)].flatMap(([name, values]) =>
@@ -233,7 +226,6 @@ export const memoizeByObject = <Facts extends object, Result>(compute: (facts: F
   }
 }
 
-/** Returns the settings in a config file. */
 export const settingsInConfig = memoizeByObject(({ lines }: ConfigText) => flagsInConfig(lines))
 
 interface ConfigFacts extends Pick<HostObserved, 'environment' | 'adopted'> {
@@ -349,7 +341,6 @@ export const atAddressIn = (settings: Settings | undefined, member: Member): Mem
   return { ...member, address: hostAndPort(clientUrl)?.host ?? member.address, clientUrl, peerUrl }
 }
 
-/** Returns the host (without brackets) and port of a URL, or undefined if it is not a URL. */
 const hostAndPort = (url: string): { readonly host: string; readonly port: number } | undefined => {
   if (!URL.canParse(url)) return undefined
   return { host: bareHost(new URL(url).hostname), port: portOf(url) }

@@ -27,7 +27,6 @@ const databaseFormatOf = (head: Buffer): DatabaseFormat | undefined => {
   return order && pageSize ? { order, pageSize } : undefined
 }
 
-/** Checks whether a snapshot was written by a big-endian host. */
 export const isBigEndianSnapshot = ({ head }: SnapshotFileFacts): boolean =>
   databaseFormatOf(head)?.order.isBigEndian === true
 
@@ -63,7 +62,6 @@ export type Packing = keyof typeof PACKINGS
 export const packingOf = (head: Buffer): Packing | undefined =>
   (Object.keys(PACKINGS) as Packing[]).find((packing) => PACKINGS[packing][0].test(head.toString('latin1')))
 
-/** Says what a packed file is: "a zip archive". */
 export const describePacking = (packing: Packing): string => PACKINGS[packing][1]
 
 /** Other files that are mistaken for a snapshot, by their first bytes. */
@@ -77,10 +75,6 @@ const OTHER_FILES: readonly (readonly [sign: string, kind: string, next: string]
   ['<', 'HTML or XML, probably an error page', 'check the step that downloaded it'],
 ]
 
-/**
- * Describes a file that is not a database (empty, packed, encrypted, an error page, ...) by its first bytes,
- * with advice on what to do.
- */
 const explainOtherFile = (head: Buffer): FileProblem => {
   if (head.length === 0) return { why: 'it is empty', next: 'check the step that wrote it' }
   const packing = packingOf(head)

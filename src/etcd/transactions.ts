@@ -31,7 +31,6 @@ export interface PageRequest extends KeyRange {
 /** By default etcd accepts this many operations in a transaction (server/embed/config.go). */
 export const MAX_OPERATIONS = 128
 
-/** Returns the `get` line of `etcdctl txn` for a range's first `limit` keys, by key or by value. */
 const rangeRequestLine = ({
   from,
   to,
@@ -49,7 +48,6 @@ const rangeRequestLine = ({
 export const pageTransaction = (requests: readonly PageRequest[]): string =>
   transactionInput([], requests.map(rangeRequestLine))
 
-/** Checks whether an error of etcdctl says that a smaller transaction is needed. */
 export const isTransactionTooLarge = (stderr: string): boolean =>
   /too many operations|request is too large|larger than max/.test(stderr)
 
@@ -83,10 +81,7 @@ export const trialTransaction = ({ reads, deletes }: Record<'reads' | 'deletes',
     '',
   ].join('\n')
 
-/**
- * Returns the Failure for output of etcdctl that is not the expected JSON. It never quotes the output, which
- * may hold the values of keys.
- */
+/** The message never quotes the output, which may hold the values of keys. */
 const unreadableAnswerFailure = (): Failure =>
   new Failure({ what: 'cannot read the answer of etcdctl', why: 'it is not the JSON that was expected' })
 
@@ -117,10 +112,6 @@ export interface Page {
   readonly total: number
 }
 
-/**
- * Converts one range response of a transaction into its keys, the size of the whole range, and whether more
- * keys follow. Throws Failure if it is missing or of another kind.
- */
 const asPage = (answer: Fields | undefined): Page => {
   const response = asFields(answer?.['Response'])
   const range = asFields(response['ResponseRange'] ?? response['response_range'])

@@ -36,7 +36,7 @@ export const sandboxLines = ({ layout, etcd }: Desired): readonly string[] => {
   const paths = [layout.binDir, layout.caDir, layout.dataDir, layout.walDir].filter((path) => path !== '')
   const usesNoneOf = (...roots: string[]) =>
     !paths.some((path) => roots.some((root) => path === root || path.startsWith(`${root}/`)))
-  // etcd creates its first log beside the log's folder.
+  // etcd creates its first log next to the log's directory.
   const log = (layout.isLogInWalDir && folderOf(layout.walDir)) || layout.walDir
   const writable = [layout.dataDir, log].filter((path) => path !== '').map(quoteWord)
   // Only root may bind ports below 1024.
@@ -92,7 +92,6 @@ const inheritedLines = (desired: Desired, member: Member): readonly string[] => 
 /** The comment with a member's `listen=` and `peer=`, which its flags do not tell from inherited URLs. */
 export const ADDRESSES = '# These addresses stay unless its line in hosts has others:'
 
-/** Checks whether this action has written a unit. */
 export const isOurUnit = (text: string): boolean => text.split('\n').includes(UNIT_HEADING)
 
 export interface UnitOptions extends FlagOptions {

@@ -31,7 +31,6 @@ export const successorOf = (flag: EtcdFlag): EtcdFlag | undefined => {
   return value === 'false' ? undefined : { name, value: fixed }
 }
 
-/** Returns NAME of a feature gate that is written `NAME=VALUE`. */
 export const gateName = (gate: string): string => gate.split('=')[0]?.trim() ?? ''
 
 /**

@@ -54,9 +54,9 @@ export type UpgradeJudgement =
 type UpgradeRefusal = Extract<UpgradeJudgement, { readonly ok: false }>
 
 /**
- * Judges a downgrade of members that all run a later minor than `to`: one minor at a time, never to 3.4 or
- * 3.3, and only to a patch that may be upgraded again (etcd.io docs/v3.6/downgrades). One that a person has
- * enabled, and for which every member has lowered its storage version, needs no further consent.
+ * Evaluates a downgrade of members that all run a later minor than `to`: one minor at a time, never to 3.4 or
+ * 3.3, and only to a patch that may be upgraded again (etcd.io docs/v3.6/downgrades). A downgrade that a
+ * person has enabled, and for which every member has lowered its storage version, needs no further consent.
  */
 const judgeDowngrade = (
   { to, allowDowngrade }: UpgradeQuestion,
@@ -132,14 +132,12 @@ export const pathBetween = (from: string, to: string): readonly string[] => {
   return path
 }
 
-/** Checks whether this action knows the digest of a release for amd64. */
 const isPinned = (release: string): boolean => pinnedDigest(release, 'amd64') !== undefined
 
-/** Checks whether release `a` is newer than `b`. A text that is not a version counts as the oldest. */
+/** A text that is not a version counts as the oldest release. */
 const isNewerRelease = (a: string, b: string): boolean =>
   compareVersions(versionOrZero(a), versionOrZero(b)) > 0
 
-/** Parses a version. Any other text becomes 0.0.0, which is older than every release. */
 const versionOrZero = (text: string): Version => parseVersion(text) ?? { major: 0, minor: 0, patch: 0 }
 
 /** The effect of v2 data on an upgrade from 3.5 to 3.6: a refusal with advice, or notes for the plan. */
@@ -203,14 +201,13 @@ const NEW_SNAPSHOT =
 
 const UPDATE_PATCH_FIRST = `deploy ${BEST_PATCH['3.5']} first, so that the next plan can check this`
 
-/** Joins the names of members with commas. */
 const memberNames = (facts: readonly { readonly member: string }[]): string =>
   facts.map(({ member }) => member).join(', ')
 
 /**
- * Judges whether a rolling restart may bring a cluster to a release, newer or older, that must know its
- * flags. An interrupted upgrade may continue. It may also be reverted while one member runs the old minor,
- * because etcd has not raised the cluster version yet (server/etcdserver/version/monitor.go).
+ * Checks whether a rolling restart may bring a cluster to a newer or older release, which must know the
+ * cluster's flags. An interrupted upgrade may continue. It may also be rolled back while one member runs the
+ * old minor, because etcd has not raised the cluster version yet (server/etcdserver/version/monitor.go).
  */
 export const judgeUpgrade = (question: UpgradeQuestion): UpgradeJudgement => {
   const { to, flags } = question
@@ -249,9 +246,10 @@ export const judgeUpgrade = (question: UpgradeQuestion): UpgradeJudgement => {
 }
 
 /**
- * Allows a change of release within a minor, or back to a minor that some members never left. Its notes name
- * the members that go back to an older release. A member that has the older minor and does not answer proves
- * nothing: it may have got that release too early, which the storage version of the others shows.
+ * Allows a change of release within a minor, or back to a minor that some members never left. The notes list
+ * the members that are downgraded. A member that has the older minor and does not answer is no evidence that
+ * the cluster is still at that minor: it may have got that release too early, which the storage version of
+ * the other members shows.
  */
 const judgePatch = (known: readonly MemberVersion[], to: string): UpgradeJudgement => {
   const ahead = known.filter(({ version }) => minorOf(version) !== minorOf(to))
@@ -287,8 +285,8 @@ const judgePatch = (known: readonly MemberVersion[], to: string): UpgradeJudgeme
 }
 
 /**
- * Judges an upgrade to a higher minor: no minor may be skipped, both patches must be new enough, and neither
- * authentication (3.4) nor v2 data (3.5) may block it. `oldest` is the oldest running release.
+ * Evaluates an upgrade to a higher minor: no minor may be skipped, both patches must be new enough, and
+ * neither authentication (3.4) nor v2 data (3.5) may block it. `oldest` is the oldest running release.
  */
 const judgeMinorUpgrade = (
   { to, facts = {} }: UpgradeQuestion,
@@ -330,7 +328,7 @@ const judgeMinorUpgrade = (
   return { ok: true, minor: true, notes: [...minorUpgradeNotes(hop, to, old, facts), ...v2.notes] }
 }
 
-/** Returns the plan's notes on an allowed upgrade to the next minor. `old` lists the members to upgrade. */
+/** `old` lists the members to upgrade. */
 const minorUpgradeNotes = (
   hop: Hop,
   to: string,
@@ -350,7 +348,6 @@ const minorUpgradeNotes = (
   ]
 }
 
-/** Returns a refusal with advice and without an upgrade path. */
 const refuseUpgrade = (reason: string, next: string): UpgradeRefusal => ({
   ok: false,
   reason,
@@ -358,10 +355,6 @@ const refuseUpgrade = (reason: string, next: string): UpgradeRefusal => ({
   next,
 })
 
-/**
- * Returns a refusal that advises upgrading through the releases in `path`. With fewer than two, it advises
- * another `version`.
- */
 const refuseWithPath = (reason: string, path: readonly string[]): UpgradeJudgement => ({
   ok: false,
   reason,

@@ -15,7 +15,7 @@ const rangeWords = ({ from, to }: KeyRange): readonly [flags: readonly string[],
   return [[], to === '' ? [key] : [key, asText(to)]]
 }
 
-/** Returns the words that give a role a right, or change the one that it has on that prefix. */
+/** Returns the arguments that give a role a permission, or change the one that it has on that prefix. */
 export const grantWords = (role: string, { right, prefix }: Grant): readonly string[] => [
   'role',
   'grant-permission',
@@ -26,7 +26,6 @@ export const grantWords = (role: string, { right, prefix }: Grant): readonly str
   prefix,
 ]
 
-/** Returns the words that take a permission from a role. */
 export const revokeWords = (role: string, range: KeyRange): readonly string[] => {
   const [flags, keys] = rangeWords(range)
   return ['role', 'revoke-permission', ...flags, '--', role, ...keys]
@@ -38,7 +37,6 @@ const fieldsOfReply = (stdout: string, what: string): Fields => asFields(parseEx
 export const parseAuthStatus = (stdout: string): boolean =>
   fieldsOfReply(stdout, 'auth status')['enabled'] === true
 
-/** Parses `user list`. */
 export const parseUserNames = (stdout: string): readonly string[] =>
   asStrings(fieldsOfReply(stdout, 'user list')['users'])
 
@@ -46,7 +44,7 @@ export const parseUserNames = (stdout: string): readonly string[] =>
 export const parseRoleNames = (stdout: string): readonly string[] =>
   asStrings(fieldsOfReply(stdout, 'a list of roles')['roles'])
 
-/** Parses `role get`. etcd leaves out the number of the right `read`, and the end of a single key. */
+/** Parses `role get`. etcd leaves out the number of the permission `read`, and the end of a single key. */
 export const parsePermissions = (stdout: string): readonly Permission[] =>
   asObjects(fieldsOfReply(stdout, 'role get')['perm']).map(({ permType, key, range_end: end }) => {
     const [from, to] = [key, end].map((coded) => Buffer.from(asString(coded), 'base64').toString('latin1'))

@@ -33,7 +33,6 @@ export const protobufFieldsByNumber = (octets: Buffer): ReadonlyMap<number, bigi
   return fields && new Map(fields)
 }
 
-/** Returns a bytes field of a protocol buffer, or undefined if the field or the buffer is missing. */
 export const bytesField = (octets: Buffer | undefined, number: number): Buffer | undefined => {
   const value = octets && protobufFieldsByNumber(octets)?.get(number)
   return typeof value === 'object' ? value : undefined
@@ -46,7 +45,6 @@ export const repeatedNumbers = (fields: readonly ProtobufField[], number: number
     return typeof value === 'bigint' ? [value] : unpackVarints(value)
   })
 
-/** Decodes the consecutive varints of a packed field. */
 const unpackVarints = (octets: Buffer): readonly bigint[] => {
   const numbers: bigint[] = []
   for (let at = 0; at < octets.length;) {
@@ -58,11 +56,9 @@ const unpackVarints = (octets: Buffer): readonly bigint[] => {
   return numbers
 }
 
-/** Encodes a number as in a protocol buffer. */
 export const toVarint = (value: bigint): readonly number[] =>
   value < 0x80n ? [Number(value)] : [Number(value & 0x7fn) | 0x80, ...toVarint(value >> 7n)]
 
-/** Decodes the varint at an offset. Returns its value and the next offset, or undefined if it is invalid. */
 const varintAt = (octets: Buffer, begin: number): { value: bigint; next: number } | undefined => {
   let value = 0n
   for (let at = begin, shift = 0n; shift < 70n && at < octets.length; shift += 7n) {
@@ -102,7 +98,6 @@ export const snapshotIndex = (file: Buffer): bigint | undefined => {
   return typeof index === 'bigint' ? index : undefined
 }
 
-/** Returns the voters and learners in the JSON of a v2 store. Undefined if it is damaged or has none. */
 const membersInV2Store = (store: Buffer | undefined): RaftMembers | undefined => {
   const listed = rowsInV2Store(store)
   return listed.length === 0 ? undefined : raftMembersOf(listed)
@@ -140,7 +135,6 @@ export const peerUrlsInLogEntry = (json: string): readonly PeerUrlsSet[] => {
   }
 }
 
-/** Returns the children of a node of the v2 store, by name. */
 const v2Children = (node: unknown): Fields => asFields(asFields(node)['Children'])
 
 /**
@@ -167,7 +161,6 @@ export interface LogPosition {
 const ENTRY = 2n
 const KINDS = [1n, 2n, 3n, 4n, 5n]
 
-/** A record of a WAL file. */
 export interface WalRecord {
   readonly kind: bigint
   /** The checksum of the data of all records up to this one. */
@@ -224,7 +217,6 @@ const recordSizeAt = (octets: Buffer, at: number): number => {
   return high === (filled === 0 ? 0 : (0x80 | filled) << 8) ? size : -1
 }
 
-/** Decodes a WAL record. Returns undefined for bytes that are none. */
 const decodeRecord = (octets: Buffer): Omit<WalRecord, 'next'> | undefined => {
   const record = protobufFieldsByNumber(octets)
   const [kind, checksum, data] = [record?.get(1), record?.get(2), record?.get(3)]
@@ -253,7 +245,6 @@ export const walIdentity = (head: Buffer): DataIdentity | undefined => {
   return undefined
 }
 
-/** Decodes the member ID and cluster ID in the metadata record of a WAL. */
 const decodeIdentity = (metadata: bigint | Buffer | undefined): DataIdentity | undefined => {
   const fields = Buffer.isBuffer(metadata) ? protobufFieldsByNumber(metadata) : undefined
   const [memberId, clusterId] = [fields?.get(1), fields?.get(2)]

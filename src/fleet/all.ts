@@ -33,7 +33,7 @@ export interface AllJob extends FleetJob {
 
 const OF_ONE_CLUSTER = inputsWhere(({ oneCluster }) => oneCluster)
 
-/** Checks whether an operation may disturb a cluster, and so is approved first and stops at a failed wave. */
+/** An operation that may disrupt a cluster needs approval first, and stops at a failed wave. */
 const goesByWaves = (word: OperationWord): boolean =>
   !isPlanOnly(word) && OPERATIONS[operationAndMode(word).operation].reportsChange
 
@@ -74,7 +74,7 @@ export const runForAll = async (job: AllJob): Promise<FleetEnd> => {
   const refusals = problemsWithAll(job)
   if (refusals.length > 0) requireNoProblems([...source.problems, ...refusals])
   const word = source.read('operation') as OperationWord
-  // Otherwise a fault in one cluster's inputs fails only that cluster.
+  // For other operations, an error in one cluster's inputs fails only that cluster.
   const { file, clusters } = openFleet(job, (opened) =>
     goesByWaves(word) ? checkClusters(opened, { env, readFile: readTextFile, now }) : [],
   )

@@ -62,7 +62,7 @@ export const checkClusters = (
 ): InputProblem[] => {
   const hostKeys = remembered(hostKeyChecker)
   const options = {
-    // Inputs of this run must not hide a fault of the file.
+    // The inputs of this run must not hide an error in the file.
     env: Object.fromEntries(Object.entries(env).filter(([name]) => NEEDED_VARIABLE.test(name))),
     plugin: false,
     readFile: remembered(readFile),
@@ -114,7 +114,6 @@ export const checkClusters = (
 /** The variables that decide where `~` is, and whether this is a pull request. */
 const NEEDED_VARIABLE = /^(?:HOME$|CHANGE_ID$|GITHUB_EVENT_NAME$|CI_|DRONE_)/
 
-/** Checks whether the file leaves out an input that usually comes with the secrets. */
 const isLeftToTheRun = (input: InputName, read: ReadInput): boolean =>
   CREDENTIAL_INPUTS.includes(input) && read(input) === ''
 

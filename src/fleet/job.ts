@@ -22,7 +22,6 @@ import {
 } from './overview.js'
 import { readReports } from './reports.js'
 
-/** What such a run starts with. */
 export interface FleetJob {
   readonly ci: Ci
   readonly commandLine: CommandLine
@@ -33,12 +32,10 @@ export interface FleetJob {
   readonly redact: (text: string) => string
 }
 
-/** How it ends. */
 export interface FleetEnd {
   /** The last line of the log if there is no failure. */
   readonly sentence: string
   readonly failure?: string | undefined
-  /** The error behind `failure`. */
   readonly error?: unknown
   readonly page: string
   readonly outputs?: Partial<Record<OutputName, string>>
@@ -52,7 +49,6 @@ export interface FleetEnd {
 /** The failure of a run that did not begin, because of its inputs. */
 export class InvalidFleetInput extends Failure {}
 
-/** Throws one Failure with all problems, if there are any. */
 export const requireNoProblems = (problems: readonly InputProblem[]): void => {
   if (problems.length === 0) return
   const [headline = ''] = inputFailure(problems).facts.what.split(':\n')
@@ -70,7 +66,8 @@ export const openFleet = (
   check: (file: ClustersFile) => readonly InputProblem[] = () => [],
 ): { readonly file: ClustersFile; readonly clusters: readonly DescribedCluster[] } => {
   const name = source.read('cluster')
-  // A wish for any cluster always gives a file, if only one with the problem that it is missing.
+  // A request for any cluster always returns a file, even if that file only reports the problem that it is
+  // missing.
   const wish = {
     config: source.read('config'),
     cluster: name || 'all',
@@ -115,7 +112,10 @@ export const listClusters = (job: FleetJob): FleetEnd => {
   }
 }
 
-/** Runs the operation `overview`: judges the clusters of the file by the reports in the folder `reports`. */
+/**
+ * Runs the operation `overview`: evaluates the clusters of the file from the reports in the `reports`
+ * directory.
+ */
 export const showOverview = (job: FleetJob): FleetEnd => {
   const { file, clusters } = openFleet(job)
   const folder = job.source.read('reports')
@@ -136,7 +136,6 @@ export const showOverview = (job: FleetJob): FleetEnd => {
   }
 }
 
-/** Prints the table of an overview, and returns the end of a run that it decides. */
 export const endWithOverview = ({ ci }: FleetJob, overview: Overview): FleetEnd => {
   for (const line of overviewLines(overview)) ci.info(line)
   const error = overviewFailure(overview)

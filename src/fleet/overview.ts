@@ -1,4 +1,4 @@
-/** One verdict, one page and one table from what the reports tell about many clusters. Has no effects. */
+/** Builds one result, one page and one table from the reports of many clusters. Has no side effects. */
 import { isPlanOnly, operationAndMode, OPERATIONS } from '../cluster/operations.js'
 import { inMebibytes, isNearQuota, shortSize } from '../cluster/sizes.js'
 import { Failure } from '../failure.js'
@@ -56,7 +56,7 @@ export interface Expected {
 
 const DAY_MS = 86_400_000
 
-/** Judges each expected cluster by its reports. Reports of other clusters are left out. */
+/** Evaluates each expected cluster from its reports. Reports of other clusters are left out. */
 export const makeOverview = (expected: readonly Expected[], reports: Reports, now: Date): Overview => {
   const byCluster = new Map(expected.map(({ name }) => [name, [] as Told[]]))
   for (const told of reports.told.toSorted((a, b) => b.at - a.at)) byCluster.get(told.cluster)?.push(told)
@@ -150,7 +150,7 @@ const certificateDaysAt = (told: Told | undefined, now: Date): number | undefine
     ? undefined
     : told.certificateDays - Math.max(0, Math.floor((now.getTime() - told.at) / DAY_MS))
 
-/** Reads the drift from a `plan` or `deploy`. One that failed may have done any part of its plan. */
+/** A `deploy` that failed may have applied any part of its plan, so the drift is then unknown. */
 const driftOf = (told: Told | undefined): ClusterRow['drift'] => {
   if (told?.plan === undefined) return null
   if (told.plan.kind === 'blocked') return 'refused'
@@ -165,7 +165,6 @@ const newestBackupOf = (reports: readonly Told[]): ClusterRow['backup'] => {
   return reports.some(({ backupAt }) => backupAt === 'none') ? 'none' : null
 }
 
-/** Counts the clusters by their state: "3 clusters: 1 red, 2 green". */
 export const overviewHeadline = ({ clusters, unreadable }: Overview): string => {
   const counts = STATES.flatMap((state) => {
     const { length } = clusters.filter((row) => row.state === state)

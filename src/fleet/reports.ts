@@ -43,7 +43,10 @@ export interface Reports {
 }
 
 const MAX_REPORT_BYTES = 16 * 1024 * 1024
-/** The most files and folders that are looked at. A home folder that is named by mistake is refused soon. */
+/**
+ * The maximum number of files and directories to inspect, so that a home directory that is given by mistake
+ * is rejected quickly.
+ */
 const MAX_ENTRIES = 50_000
 /** Enough for a failure with its advice, which `status --all` shows nowhere else. */
 const MAX_SENTENCE = 2000

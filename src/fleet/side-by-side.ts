@@ -9,7 +9,6 @@ import { text as wholeText } from 'node:stream/consumers'
 import type { Log } from '../ci/port.js'
 import { errorSentence } from '../failure.js'
 
-/** One run to start. */
 export interface Call {
   /** The heading of its part of the log. */
   readonly title: string
@@ -17,7 +16,6 @@ export interface Call {
   readonly words: readonly string[]
 }
 
-/** How a run has ended. */
 export interface Ended {
   /** The exit status or the signal, as a clause: "ended with status 1". Undefined for status 0. */
   readonly fault: string | undefined

@@ -10,7 +10,6 @@ import { OLD_MEMBERS_ADVICE } from '../cluster/raft-members.js'
 import { NO_SESSION } from './metrics-port.js'
 import { type HealthProblem, type HealthVerdict, type EndpointHealth, problemTexts } from './verdict.js'
 
-/** An alarm with the name of the member that raised it. */
 export interface RaisedAlarm extends AlarmEntry {
   readonly by: string
 }
@@ -30,24 +29,17 @@ export const raisedAlarms = ({ endpoints, members, alarms = [] }: HealthVerdict)
   return [...own, ...others.map((entry) => ({ by: raiserName(entry), ...entry }))]
 }
 
-/** The circumstances of a health check that affect the advice. */
 export interface AdviceContext {
   /** `hosts`: asked on a node, with its own certificate; `runner`: asked with `client-cert`. */
   readonly askedFrom: 'hosts' | 'runner'
 }
 
-/** Returns the first endpoint that is unhealthy for another reason than an alarm, if any. */
 export const firstDownEndpoint = ({ endpoints }: HealthVerdict): EndpointHealth | undefined =>
   endpoints.find(({ down }) => down)
 
-/**
- * Returns the name of the first member whose raft configuration differs from the cluster's member list, if
- * any.
- */
 const memberWithOldRaft = ({ atOdds }: HealthVerdict): string | undefined =>
   atOdds?.find(({ works }) => works === 'no')?.member
 
-/** Checks whether any member's raft configuration differs from the cluster's member list. */
 export const worksWithOldMembers = (verdict: HealthVerdict): boolean =>
   memberWithOldRaft(verdict) !== undefined
 
@@ -88,7 +80,7 @@ export const CUT_OFF_ADVICE =
 const NO_LEADER_ADVICE =
   'check that a majority of the members is running, and that they reach each other on the peer port'
 
-/** Returns advice on members that are down. Nobody can read the journal of a host that is off. */
+/** Nobody can read the journal of a host that is off, so such hosts get different advice. */
 export const adviceOnDownMembers = (
   problems: readonly HealthProblem[],
   askedFrom: AdviceContext['askedFrom'],

@@ -35,7 +35,6 @@ const namesOfMembers = (members: readonly MemberExamined[]): readonly string[] =
   members.map(({ name }) => name)
 const percentOf = (part: number, whole: number): string => `${Math.round((100 * part) / (whole || 1))} %`
 
-/** Names the keys of a row of prefixes. */
 export const describePrefix = ({ prefix, isRest }: PrefixUsage): string =>
   prefix === '' ? `(${isRest ? 'other' : 'all'} keys)` : `${prefix}${isRest ? ' (the rest)' : ''}`
 
@@ -121,7 +120,7 @@ const sharesOfFile = ({ database, members }: Examination) => {
   }
 }
 
-/** Returns advice on the alarm NOSPACE. If live keys fill the quota, deleting the history is not enough. */
+/** If live keys fill the quota, deleting the history is not enough to clear NOSPACE. */
 const adviceWhenFull = (examination: Examination): string => {
   const shares = sharesOfFile(examination)
   return shares && isNearQuota(shares.live, shares.source.quota ?? 0)
@@ -155,7 +154,6 @@ const fullCauses = (examination: Examination, found: readonly Cause[]): readonly
   ]
 }
 
-/** Says in a clause whether and when the history is compacted. */
 export const describeCompaction = ({ members, database }: Examination): string => {
   const setting = members.find(({ autoCompaction }) => autoCompaction)?.autoCompaction
   const isKnown = members.some(({ autoCompaction }) => autoCompaction !== undefined)
@@ -171,7 +169,7 @@ export const describeCompaction = ({ members, database }: Examination): string =
 const lastCompactionAgoMs = (members: readonly MemberExamined[]): number =>
   Math.min(...members.map(({ compactedAgoMs = Infinity }) => compactedAgoMs))
 
-/** Returns the finding about history. Kubernetes compacts by itself, so a recent compaction counts too. */
+/** Kubernetes compacts by itself, so a recent compaction counts like auto-compaction. */
 const historyCause = (examination: Examination, database: DatabaseContents, naming: Naming): Cause => {
   const { members, alarms } = examination
   const isCompacted = members.some((one) => one.autoCompaction) || lastCompactionAgoMs(members) < HOUR_MS
@@ -194,7 +192,6 @@ const historyCause = (examination: Examination, database: DatabaseContents, nami
   }
 }
 
-/** Finds what fills the database that was read: live keys, or their history. */
 const contentCauses = (examination: Examination, naming: Naming): readonly Cause[] => {
   const shares = sharesOfFile(examination)
   if (shares === undefined) return []
@@ -248,7 +245,7 @@ const leaderChangeNotes = (members: readonly MemberExamined[]): readonly string[
   ]
 }
 
-/** Returns what is worth knowing about the figures, but is no fault. */
+/** Returns remarks about the figures that are worth knowing but are not errors. */
 const examinationNotes = (
   { members, database, windowMs }: Examination,
   found: readonly Cause[],

@@ -69,11 +69,9 @@ const ruleOutcome = (
   return unchecked.some((gap) => gap.kind === kind) ? 'not checked' : 'passed'
 }
 
-/** Evaluates the rules on etcd's answers alone. */
 export const judgeClusterHealth = (answers: ClusterAnswers, expected: Expectations): HealthVerdict =>
   evaluateHealth({ answers, expected, from: expected.members ? 'hosts' : 'endpoints', atOdds: [] })
 
-/** Adds to a verdict the checks that the run has left out before it. */
 export const withChecksLeftOut = (verdict: HealthVerdict, texts: readonly string[] = []): HealthVerdict => {
   const more = texts.map((text): Unchecked => ({ kind: 'during-run', text }))
   return more.length === 0 ? verdict : { ...verdict, unchecked: [...(verdict.unchecked ?? []), ...more] }

@@ -16,7 +16,6 @@ const OVERHEADS: Readonly<Partial<Record<LatencyMethod, string>>> = {
 export const latencyOverhead = (method: LatencyMethod | undefined): string | undefined =>
   method && OVERHEADS[method]
 
-/** Returns a sentence for each reason why latencies are only upper bounds. */
 export const upperBoundNotes = (endpoints: readonly EndpointHealth[]): readonly string[] =>
   Object.entries(OVERHEADS).flatMap(([method, overhead]) => {
     const names = endpoints
@@ -28,7 +27,6 @@ export const upperBoundNotes = (endpoints: readonly EndpointHealth[]): readonly 
 
 export const hasServedRead = ({ down, error }: EndpointHealth): boolean => !down && !isLockedOut(error)
 
-/** Adds the latency to an endpoint: that of the timed reads, or else the duration of its health check. */
 export const withLatency = (
   health: EndpointHealth,
   timed: ReadLatency | undefined,

@@ -1,4 +1,7 @@
-/** The state of a cluster as far as its members' metrics ports show it, which takes no rights at all. */
+/**
+ * The state of a cluster as far as its members' metrics ports show it. Reading those ports needs no
+ * permissions.
+ */
 import type { AlarmEntry, Answer } from '../cluster/answers.js'
 import { lowestVersion, minorIfBelow } from '../cluster/version.js'
 import type { EndpointHealth, ReportedState } from './verdict.js'
@@ -76,7 +79,6 @@ export const stateFromMetricsPorts = (members: readonly MetricsAnswers[]): Repor
   }
 }
 
-/** Converts the answers of a metrics port to the member's row of the verdict. */
 const endpointFromMetrics = ({ name, endpoint, report, check }: MetricsAnswers): EndpointHealth => {
   const self = report.ok ? report.value : undefined
   const fault = report.ok

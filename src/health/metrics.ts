@@ -23,7 +23,6 @@ export const MINUTE_MS = 60_000
 export const metricsRule = (rule: Omit<MemberRule<MetricsSignal>, 'signal'>): HealthRule =>
   memberRule({ ...rule, signal: ({ metrics }) => metrics })
 
-/** Reports a rule as not checked on the members whose metrics could not be read. */
 export const withoutMetrics = (kind: string, subject: string, input: RuleInput): readonly Unchecked[] =>
   uncheckedWithoutSignal({ kind, subject, signal: ({ metrics }) => metrics }, input)
 

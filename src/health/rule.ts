@@ -77,7 +77,6 @@ export const uncheckedWithoutSignal = (
   })
 }
 
-/** Returns an error for each cause, about the whole cluster. */
 export const clusterErrors = (
   kind: string,
   causes: readonly string[],

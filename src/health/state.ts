@@ -1,4 +1,4 @@
-/** Sums up what etcd answered at its client URLs, without judging it. */
+/** Summarizes what etcd answered at its client URLs, without evaluating it. */
 import {
   type ClusterAnswers,
   type EndpointAnswers,
@@ -45,7 +45,6 @@ export const withoutStatus = (answers: ClusterAnswers | undefined): readonly str
   ]
 }
 
-/** Combines the health, status and alarms of one endpoint into its row of the verdict. */
 const endpointVerdict = (
   answers: EndpointAnswers,
   listed: MemberListReply['members'],
@@ -78,7 +77,6 @@ const endpointVerdict = (
   }
 }
 
-/** Returns the endpoints that returned a status, each with that status. */
 export const endpointStatuses = (answers: ClusterAnswers): { from: EndpointAnswers; status: StatusEntry }[] =>
   answers.endpoints.flatMap((from) => (from.status.ok ? [{ from, status: from.status.value }] : []))
 

@@ -17,7 +17,7 @@ export interface MemberReading {
   readonly certificateDaysLeft?: number | undefined
   /** It listens for clients with TLS, whatever it advertises. */
   readonly servesTls?: boolean
-  /** The quota in the settings of its process, in bytes; 0 if it is switched off. */
+  /** The quota in the settings of the member's process, in bytes; 0 if the quota is disabled. */
   readonly quota?: number | undefined
 }
 
@@ -75,7 +75,6 @@ export interface ClusterStatus {
   readonly snapshots: SnapshotSearch | null
 }
 
-/** Combines a health verdict with what was read besides. */
 export const clusterStatus = (verdict: HealthVerdict, readings: Readings): ClusterStatus => {
   const listed = verdict.endpoints.map((seen) => listedAs(seen, verdict.members))
   return {
@@ -97,7 +96,6 @@ const listedAs = (
   members.find(({ id }) => id === memberId) ??
   members.find((one) => (name !== '' && one.name === name) || one.clientUrls.includes(endpoint))
 
-/** Describes a member whose endpoint was checked. */
 const checkedMember = (
   seen: EndpointHealth,
   listed: MemberListed | undefined,
@@ -123,7 +121,7 @@ const checkedMember = (
   }
 }
 
-/** etcd reports a quota that is switched off as a negative number. */
+/** etcd reports a disabled quota as a negative number. */
 const quotaOrNull = (bytes: number | undefined): number | null =>
   bytes === undefined ? null : Math.max(0, bytes)
 
@@ -142,7 +140,6 @@ const healthWord = ({
   return version === '' ? 'down' : 'failing'
 }
 
-/** Describes a member that only the member list shows. */
 const uncheckedMember = (
   { name, id, isLearner }: MemberListed,
   { leader }: HealthVerdict,

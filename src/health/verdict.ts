@@ -69,7 +69,6 @@ export const whoAnswered = ({
 }: EndpointAnswers): Pick<StatusEntry, 'memberId' | 'clusterId'> | undefined =>
   status.ok ? status.value : identity?.ok ? identity.value : undefined
 
-/** Names an endpoint for messages: its URL, after the member's name if that is known. */
 export const describeEndpoint = ({ endpoint, name }: { endpoint: string; name: string }): string =>
   name === '' ? endpoint : `${name} (${endpoint})`
 

@@ -1,11 +1,9 @@
 import type { Naming } from '../cluster/diagnosis.js'
 
-/** Formats a whole number with commas between the thousands. */
 export const withCommas = (number: number): string => number.toLocaleString('en-US')
 
 /** Formats milliseconds with few digits: "0.2 ms", "128 ms". */
 export const shortMs = (ms: number): string => `${Number(ms.toFixed(ms < 10 ? 1 : 0))} ms`
 
-/** Returns the start of a CLI command for this cluster. */
 export const commandFor = ({ clusterName }: Naming, subcommand: string): string =>
   `etcd-deploy ${subcommand}${clusterName === undefined ? '' : ` ${clusterName}`}`

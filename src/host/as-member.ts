@@ -1,6 +1,6 @@
 /**
  * Commands of etcdctl and etcdutl are built once, and may then run on any host. Each host has its own
- * programs and TLS files, so they are put in here, just before a command is sent.
+ * binaries and TLS files, so this module adds them just before a command is sent.
  */
 import { type EtcdLogin, withTimeToLogIn } from '../cluster/access.js'
 import { inUrl } from '../cluster/addresses.js'
@@ -18,15 +18,15 @@ import type { Site } from './site.js'
 type ClientFiles = NonNullable<Toolkit['tls']>
 
 /**
- * Returns the PID, user, group, further groups and container of an etcd process, as the arguments with which
- * a script assumes its rights (sh/lib/member-rights.sh).
+ * Returns the arguments with which a script assumes the permissions of an etcd process
+ * (sh/lib/member-rights.sh).
  */
 export const processArguments = ({ pid, uid, gid, groups, container }: EtcdProcess): readonly string[] =>
   [pid, uid, gid, groups, container].map(String)
 
 /**
- * Returns the start of a command line that runs a program with the rights of a member's etcd. If the program
- * reads or writes a snapshot, `folder` is the snapshot's folder.
+ * Returns the start of a command line that runs a program with the permissions of a member's etcd. If the
+ * program reads or writes a snapshot, `folder` is the snapshot's directory.
  */
 export const memberPrefix = ({ process, tls }: Toolkit, folder = ''): readonly string[] => {
   const { ca = '', certificate = '', key = '' } = tls ?? {}
@@ -34,8 +34,8 @@ export const memberPrefix = ({ process, tls }: Toolkit, folder = ''): readonly s
 }
 
 /**
- * Returns the paths of the TLS files as a program sees them that runs with the member's rights
- * (`memberPrefix`); empty without TLS.
+ * Returns the paths of the TLS files as seen by a program that runs with the member's permissions
+ * (`memberPrefix`). The paths are empty without TLS.
  */
 export const tlsPaths = ({ process, tls }: Toolkit): ClientFiles => {
   if (tls === undefined) return { ca: '', certificate: '', key: '' }
@@ -47,21 +47,16 @@ export const tlsPaths = ({ process, tls }: Toolkit): ClientFiles => {
 const FIRST_THAT_EXISTS = 'program=$0; [ -x "$program" ] || program=$1; shift; exec "$program" "$@"'
 
 /**
- * Returns the start of a command line for one of etcd's tools. If the toolkit has a folder of releases
- * (`store`), the host picks the program there, or else the fallback, each time it runs: a roll or a revert
- * changes that folder.
+ * If the toolkit has a directory of releases (`store`), the host picks the binary there, or else the
+ * fallback, each time the command runs, because a roll or a rollback changes that directory.
  */
 const programWords = ({ programs, store }: Toolkit, tool: Tool): readonly string[] =>
   store ? ['sh', '-c', FIRST_THAT_EXISTS, `${store.folder}/${tool}`, store.fallback[tool]] : [programs[tool]]
 
-/**
- * Returns the toolkit from the search of a site's host; undefined if the host was not searched or has no
- * usable one.
- */
+/** Returns undefined if the host was not searched or has no usable toolkit. */
 export const toolkitOf = ({ discovery }: Site): Toolkit | undefined =>
   typeof discovery?.toolkit === 'object' ? discovery.toolkit : undefined
 
-/** Checks whether a host has what it needs to query the cluster. */
 export const canQuery = ({ discovery }: Site): boolean => typeof discovery?.toolkit !== 'string'
 
 /**
@@ -111,9 +106,9 @@ export const withEndpointAsAsked = (
 }
 
 /**
- * Rewrites an `etcdctl` or `etcdutl` command line to use a host's own program. Adds no TLS flags. On a
- * searched host it has the member's rights, and a snapshot must be named snapshot.db; without a toolkit it
- * prints why and exits with 127.
+ * Rewrites an `etcdctl` or `etcdutl` command line to use a host's own binary. Adds no TLS flags. On a
+ * searched host, the command has the member's permissions, and a snapshot must be named snapshot.db. If that
+ * host has no toolkit, the command prints the reason and exits with 127.
  */
 export const toolCommand = (
   { layout, discovery, detours }: Site,
@@ -158,9 +153,9 @@ export const loggedIn = ({ user }: EtcdLogin, when: 'always' | 'if-refused'): re
 export const passwordLine = ({ login }: Pick<Site, 'login'>): string => (login ? `${login.password()}\n` : '')
 
 /**
- * Rewrites a command line of `etcdctl` or `etcdutl` to use a host's own program, rights, TLS files and login.
- * Its stdin must begin with `passwordLine`. If an earlier command has verified the password, this one logs
- * in only if etcd requires it.
+ * Rewrites a command line of `etcdctl` or `etcdutl` to use a host's own binary, permissions, TLS files and
+ * login. The command's stdin must begin with `passwordLine`. If an earlier command has verified the password,
+ * this command logs in only if etcd requires it.
  */
 export const commandAt = (
   site: Site,

@@ -119,7 +119,6 @@ export const readMemberRows = async (site: Site, ...how: readonly 'quick'[]): Pr
   return linesIn(stdout)
 }
 
-/** Returns the path of a member's database file. */
 export const databasePath = ({ dataDir }: Pick<Layout, 'dataDir'>): string => `${dataDir}/member/snap/db`
 
 /**

@@ -1,4 +1,4 @@
-/** The units that depend on a member's service. sh/lib/dependents.sh notes and starts them. */
+/** The units that depend on a member's service. sh/lib/dependents.sh records and starts them. */
 import { STATE_DIR } from '../cluster/places.js'
 import { linesIn } from './etcdctl.js'
 import { runScript } from './refusal.js'

@@ -1,5 +1,6 @@
 /**
- * The work of `destroy` on a host. A note in the state folder outlives the unit, so a later run can go on.
+ * The work of `destroy` on a host. A marker file in the state directory outlives the unit, so a later run can
+ * resume.
  */
 import type { HomeState, MemberHome } from '../cluster/destroy.js'
 import type { EtcdCandidate } from '../cluster/observed-host.js'
@@ -14,10 +15,6 @@ import sh from './sh.json'
 /** Time limit for stopping a member or deleting a large database. */
 const TIMEOUT_MS = 600_000
 
-/**
- * Returns the first arguments of the scripts of `destroy`: state folder, unit folder, service name, data
- * directory and WAL directory.
- */
 const destroyScriptArguments = ({ serviceName, dataDir, logDir }: MemberHome): readonly string[] => [
   `${STATE_DIR}/${serviceName}`,
   UNIT_DIR,

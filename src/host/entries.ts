@@ -1,4 +1,7 @@
-/** Reads and creates the files and folders of another tool's layout, some of which etcd's user may own. */
+/**
+ * Reads and creates the files and directories of an adopted cluster's layout, some of which etcd's user may
+ * own.
+ */
 import type { PathFact, PathQuestion } from '../cluster/member-setup.js'
 import type { HostSession } from '../ssh/port.js'
 import { fromBase64 } from './etcdctl.js'
@@ -28,7 +31,7 @@ export const describePaths = async (
   })
 }
 
-/** A file or folder to create. sh/put-entry.sh explains the kinds. */
+/** A file or directory to create. sh/put-entry.sh explains the kinds. */
 export type EntryToPut = Pick<PathFact, 'path' | 'mode' | 'owner' | 'group'> &
   (
     | { readonly kind: 'folder' | 'data' }
@@ -38,7 +41,8 @@ export type EntryToPut = Pick<PathFact, 'path' | 'mode' | 'owner' | 'group'> &
 
 /**
  * Creates the entries in order, each whole or not at all. An existing file is replaced, and kept as
- * PATH.replaced. Existing programs and folders stay, but `data` gets the owner and mode. Throws Failure.
+ * PATH.replaced. Existing binaries and directories are kept, but `data` gets the owner and mode. Throws
+ * Failure.
  */
 export const putEntries = async (session: HostSession, entries: readonly EntryToPut[]): Promise<void> => {
   for (const entry of entries) {

@@ -5,7 +5,6 @@ import { commandAt, passwordLine, withEndpointAsAsked } from './as-member.js'
 import sh from './sh.json'
 import type { Site } from './site.js'
 
-/** Decodes text that a script printed in base64. Returns an empty string for a missing field. */
 export const fromBase64 = (coded: string | undefined): string =>
   Buffer.from(coded ?? '', 'base64').toString('utf8')
 
@@ -26,7 +25,6 @@ const GRACE_MS = 5_000
 export const runEtcdctl = (site: Site, { argv, timeoutMs }: TimedCommand): Promise<CommandResult> =>
   runWithTimeout(site, sh.etcdctl, argv, timeoutMs, [])
 
-/** Returns a function that runs etcdctl on this host (`runEtcdctl`). */
 export const etcdctlOn =
   (site: Site) =>
   (argv: readonly string[], timeoutMs: number): Promise<CommandResult> =>
@@ -49,7 +47,6 @@ export const runTimedTransaction = (
   request: string,
 ): Promise<CommandResult> => runWithTimeout(site, sh['time-write'], argv, timeoutMs, [request])
 
-/** The standard streams of a program. */
 export interface Streams {
   readonly stdin: Readable
   readonly stdout: Writable
@@ -141,10 +138,8 @@ export const prefetchingEtcdctl = (site: Site, commands: readonly TimedCommand[]
   }
 }
 
-/** Returns a command line as one string, for use as the key of a map. */
 const commandKey = (argv: readonly string[]): string => argv.join('\0')
 
-/** A command line with its time limit. */
 export interface TimedCommand {
   readonly argv: readonly string[]
   readonly timeoutMs: number
@@ -180,13 +175,10 @@ export const batchResults = (
     return { ...result, stderr: result.stderr + timeoutMessage(result, commands[index]?.timeoutMs ?? 0) }
   })
 
-/** Returns the label of a command in logs and errors, such as "run etcdctl". */
 const commandLabel = ([program = 'etcdctl']: readonly string[]): string => `run ${program}`
 
-/** Formats milliseconds as seconds for timeout(1), such as "1.500". */
 const formatSeconds = (timeoutMs: number): string => (timeoutMs / 1000).toFixed(3)
 
-/** Returns an error line in etcdctl's style if the command timed out, or else an empty string. */
 const timeoutMessage = ({ code }: Pick<CommandResult, 'code'>, timeoutMs: number): string =>
   EXITS_TIMED_OUT.includes(code) ? `\nError: no answer within ${formatDuration(timeoutMs)}\n` : ''
 
@@ -240,5 +232,4 @@ const REASONS: readonly {
   },
 ]
 
-/** Returns the non-empty lines of a script's output. */
 export const linesIn = (stdout: string): readonly string[] => stdout.split('\n').filter((line) => line !== '')

@@ -46,7 +46,7 @@ export const readFacts = async (
   site: Site,
   { ports, snapshotDir, commands = [], now = Date.now }: FactsRequest,
 ): Promise<FactsReply> => {
-  // Root does not read another tool's TLS files, which are often in a folder of etcd's user.
+  // Root does not read an adopted cluster's TLS files, which are often in a directory of etcd's user.
   const layout = site.layout.adopted ? { ...site.layout, caDir: site.layout.binDir } : site.layout
   const sentMs = now()
   const { code, stdout, stderr } = await site.run({

@@ -14,9 +14,8 @@ import { describeHost, commandFailure, runScript } from './refusal.js'
 import sh from './sh.json'
 import type { Site } from './site.js'
 
-/** A file to be written on a host. */
 export interface FileToPut {
-  /** An absolute path in an existing folder. */
+  /** An absolute path in an existing directory. */
   readonly path: string
   /** Octal: "600". */
   readonly mode: string
@@ -90,8 +89,8 @@ export const correctKeyAndEnableService = async (site: Site): Promise<void> => {
 
 /**
  * Creates the layout's directories, and returns a line for each change. `bin-dir` and `ca-dir` get 0755 and
- * root if missing. `data-dir` and `wal-dir` get 0700 and the service user, who must exist and reach them. An
- * adopted member gets only `bin-dir` and its drop-in folder. Throws Failure.
+ * root if missing. `data-dir` and `wal-dir` get 0700 and the service user, who must exist and be able to
+ * reach them. An adopted member gets only `bin-dir` and its drop-in directory. Throws Failure.
  */
 export const ensureDirectories = async (site: Site): Promise<readonly string[]> => {
   const {
@@ -116,7 +115,7 @@ export const ensureDirectories = async (site: Site): Promise<readonly string[]> 
     args: [
       serviceUser,
       ...shared.flatMap((path) => ['shared', '755', 'root', path]),
-      // etcd creates its first log beside the log's folder.
+      // etcd creates its first WAL next to the WAL directory.
       ...(isLogInWalDir && folderOf(walDir) !== '' ? ['parent', '700', serviceUser, folderOf(walDir)] : []),
       ...own.flatMap((path) => [inheritsDirectories ? 'inherited' : 'own', '700', serviceUser, path]),
     ],
@@ -140,7 +139,7 @@ export const ensureDirectories = async (site: Site): Promise<readonly string[]> 
 export const writeBootstrapMarker = (site: Site, text: string): Promise<void> =>
   writeNote(site, bootstrapMarkerPath(site.layout.serviceName), text)
 
-/** Removes the bootstrap marker, if any. Call it once the cluster was seen healthy. */
+/** Call this once the cluster has been observed to be healthy. */
 export const removeBootstrapMarker = (site: Site): Promise<void> =>
   removeNote(site, bootstrapMarkerPath(site.layout.serviceName))
 
@@ -151,23 +150,21 @@ export const removeBootstrapMarker = (site: Site): Promise<void> =>
 export const writeDowngradeNote = (site: Site): Promise<void> =>
   writeNote(site, downgradeNotePath(site.layout.serviceName), 'to be cancelled\n')
 
-/** Removes the file that `writeDowngradeNote` wrote, if any. Call it once the downgrade is cancelled. */
+/** Call this once the downgrade is cancelled. */
 export const removeDowngradeNote = (site: Site): Promise<void> =>
   removeNote(site, downgradeNotePath(site.layout.serviceName))
 
 const usersNotePath = ({ layout }: Site): string => `${STATE_DIR}/${layout.serviceName}/users`
 
-/** Notes on a host that users change while authentication is on, so that their logins must be tried. */
+/**
+ * Records on a host that users change while authentication is enabled, so that their logins must be tested.
+ */
 export const writeUsersNote = (site: Site): Promise<void> =>
   writeNote(site, usersNotePath(site), 'to be tried\n')
 
-/** Removes the file that `writeUsersNote` wrote, if any. */
 export const removeUsersNote = (site: Site): Promise<void> => removeNote(site, usersNotePath(site))
 
-/**
- * Writes a file into the action's state folder, which is created if needed. Only root can read the file and
- * the folder.
- */
+/** Only root can read the marker file and its directory. */
 const writeNote = async (session: HostSession, path: string, text: string): Promise<void> => {
   const folder = folderOf(path)
   await runScript(session, {
@@ -179,7 +176,6 @@ const writeNote = async (session: HostSession, path: string, text: string): Prom
   await putFiles(session, [{ path, mode: '600', owner: 'root', group: 'root', content: text }])
 }
 
-/** Removes a file from the action's state folder, if it exists. */
 const removeNote = async (session: HostSession, path: string): Promise<void> => {
   await runScript(session, {
     label: `remove ${path}`,

@@ -67,12 +67,11 @@ export const parseCandidates = (text: string): readonly EtcdCandidate[] => {
   ]
 }
 
-/** Returns the `owner` and `serviceName` of an etcd that the systemd unit `unit` starts. */
 const ownedByUnit = (unit: string) => ({ owner: unit, serviceName: unit.replace(/\.service$/, '') })
 
 /**
- * Parses a `running` row of sh/find-etcds.sh into one running etcd, or into none if the process exited while
- * it was read. `rootCgroup` is the text of `/proc/1/cgroup`.
+ * Parses a `running` row of sh/find-etcds.sh. Returns no etcd if the process exited while it was read.
+ * `rootCgroup` is the text of `/proc/1/cgroup`.
  */
 const parseRunning = (row: readonly string[], rootCgroup: string): readonly EtcdCandidate[] => {
   const [pid, uid, gid, groups = '', kind, network, cgroup, program, argv, ...texts] = row
@@ -104,9 +103,9 @@ const parseRunning = (row: readonly string[], rootCgroup: string): readonly Etcd
 }
 
 /**
- * Checks which of `files` are usable with the rights of an etcd process, and reads the certificates among
- * them. With `serviceName`, also finds what would keep a key or certificate from being replaced. Changes
- * nothing. Throws Failure.
+ * Checks which of `files` are usable with the permissions of an etcd process, and reads the certificates
+ * among them. With `serviceName`, also finds what would keep a key or certificate from being replaced.
+ * Changes nothing. Throws Failure.
  */
 export const checkMemberFiles = async (
   session: HostSession,

@@ -1,4 +1,6 @@
-/** Hands a member over to our unit within a restart, under its revert timer (sh/lib/hand-over.sh). */
+/**
+ * Migrates a member to our unit during a restart, under the member's rollback timer (sh/lib/hand-over.sh).
+ */
 import type { Layout } from '../cluster/desired.js'
 import { tlsFilePaths, unitPath } from '../cluster/places.js'
 import { putFiles } from './files.js'

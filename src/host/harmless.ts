@@ -28,5 +28,4 @@ const HARMLESS: ReadonlySet<string> = new Set([
   sh['upload-rest'],
 ])
 
-/** Checks whether a command is known to print neither secrets nor data of the cluster's users. */
 export const isOutputSafeToLog = ({ script }: Command): boolean => HARMLESS.has(script)

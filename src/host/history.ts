@@ -1,4 +1,7 @@
-/** Reads the notes that `destroy` and `restore` have left in the state folder. Damaged ones say nothing. */
+/**
+ * Reads the marker files that `destroy` and `restore` have left in the state directory. Damaged files are
+ * ignored.
+ */
 import type { DestroyedFact, HostHistory } from '../cluster/history.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { timeSetAside } from '../cluster/old-data.js'
@@ -16,10 +19,7 @@ import { runScript } from './refusal.js'
 import { tryParseRestoreRecord } from './restore.js'
 import sh from './sh.json'
 
-/**
- * Returns the field `name` of the JSON object in `note`; empty if the JSON is damaged or the field is not a
- * string.
- */
+/** Returns an empty string if the JSON is damaged or the field is not a string. */
 export const jsonStringField = (note: string, name: string): string => {
   try {
     const value = (JSON.parse(note) as Record<string, unknown>)[name]
@@ -29,24 +29,15 @@ export const jsonStringField = (note: string, name: string): string => {
   }
 }
 
-/**
- * Returns the hex cluster ID in the field `name` of a JSON note that `destroy` or `restore` has left; empty
- * if it has no valid one.
- */
+/** Returns the cluster ID in hex, or an empty string if the marker file has no valid ID. */
 export const clusterIdInNote = (note: string, name = 'clusterId'): string =>
   /^[0-9a-f]{1,16}$/.exec(jsonStringField(note, name))?.[0] ?? ''
 
-/**
- * Returns the decimal revision in the field `name` of a JSON note that `destroy` or `restore` has left; empty
- * if it has no valid one.
- */
+/** Returns the revision in decimal, or an empty string if the marker file has no valid revision. */
 const revisionInNote = (note: string, name: string): string =>
   /^\d{1,19}$/.exec(jsonStringField(note, name))?.[0] ?? ''
 
-/**
- * Reduces the record of an unfinished restore to the fields that a host's facts contain. Leaves out the
- * cluster token.
- */
+/** A host's facts do not include the cluster token. */
 const toUnfinishedRestore = (record: RestoreRecord): UnfinishedRestore => {
   const { phase, clusterId, oldClusterId, members, suffix, wasRunning } = record
   return { phase, clusterId, oldClusterId, members, suffix, wasRunning }
@@ -56,7 +47,7 @@ type Rows = readonly (readonly string[])[]
 
 /**
  * Parses the rows of sh/facts/history.sh into what earlier runs have left on a host: destroyed members, a
- * finished or unfinished restore, data that was set aside, and logins that were not proven.
+ * finished or unfinished restore, data that was set aside, and logins that were not verified.
  */
 export const parseHostHistory = (serviceName: string, all: (key: string) => Rows): HostHistory => {
   const members = all('destroyed').flatMap(([coded, unit]): readonly DestroyedFact[] => {

@@ -1,6 +1,6 @@
 /**
  * Locks are `flock`s held by an open SSH channel with a heartbeat, so that they end with the runner. Their
- * files are in a folder that only root can read. The lock files of earlier versions are held too
+ * files are in a directory that only root can read. The lock files of earlier versions are held too
  * (sh/lock.sh). A lost lock ends the run like a cancellation.
  */
 import { Readable } from 'node:stream'
@@ -46,7 +46,7 @@ export interface LockRequest {
   readonly info: LockInfo
   /** Milliseconds between two heartbeats; 15 s by default. */
   readonly heartbeatMs?: number
-  /** A folder that a reboot empties and only root can write to; `/run` by default. */
+  /** A directory that a reboot empties and only root can write to; `/run` by default. */
   readonly folder?: string
 }
 
@@ -89,10 +89,8 @@ export const holdLock = async (
   }
 }
 
-/** Encodes the run that holds a lock as base64 JSON, for the lock file. */
 const encodeHolder = (info: LockInfo): string => Buffer.from(JSON.stringify(info)).toString('base64')
 
-/** Turns a known error of the lock script into a Failure with advice. Returns other errors unchanged. */
 const explainLockError = (session: HostSession, serviceName: string, error: unknown): unknown => {
   const why = error instanceof Failure ? (error.facts.why ?? '') : ''
   const what = `cannot lock the service ${serviceName}`
@@ -110,7 +108,6 @@ const explainLockError = (session: HostSession, serviceName: string, error: unkn
   })
 }
 
-/** Describes the run that holds a lock, from the base64 text in the lock file. */
 const describeHolder = (coded: string): string => {
   try {
     const { run, actor, since } = JSON.parse(Buffer.from(coded, 'base64').toString('utf8')) as LockInfo

@@ -30,13 +30,12 @@ const STOP_MS = 100_000
 /** The timer must not fire while the move runs: systemd would hold the member's start back for the revert. */
 const TIMER_SLACK_MS = 30_000
 
-/** Returns the time limit in milliseconds for stopping a member, copying its data and starting it again. */
 const timeForMove = ({ copyMs, startMs }: MoveLimits): number => STOP_MS + copyMs + startMs
 
 /**
- * Stops a member, moves its data or WAL, and starts it with the new unit. A folder that goes to another disk
- * is copied, and the original is renamed. Returns the paths of these originals. Throws Failure. Even after a
- * failure, the host keeps or undoes the move by itself; `settleMove` tells which.
+ * Stops a member, moves its data or WAL, and starts it with the new unit. A directory that goes to another
+ * disk is copied, and the original is renamed. Returns the paths of these originals. Throws Failure. Even
+ * after a failure, the host keeps or rolls back the move by itself; `settleMove` reports which.
  */
 export const moveData = async (site: Site, move: DataMove, roots = ROOTS): Promise<readonly string[]> => {
   const { serviceName, serviceUser } = site.layout

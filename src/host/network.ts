@@ -103,8 +103,8 @@ export type Reach =
   | { readonly kind: 'timeout' | 'failed' | 'no-tool'; readonly reason: string }
 
 /**
- * Tests with bash whether a host can connect to `address:port`, and returns what the listener sent or why it
- * failed. This is the fallback if SSH port forwarding is off.
+ * Tests with bash whether a host can connect to `address:port`, and returns what the listener sent or why the
+ * connection failed. This is the fallback if SSH port forwarding is disabled.
  */
 export const reachFromHost = async (
   session: HostSession,
@@ -141,9 +141,12 @@ export type RunningFacts = Pick<HostObserved, 'member' | 'environment'> & {
   readonly isUnconfined: boolean
   /** True if the host has the record of an unfinished restore, of any service. */
   readonly isRestoring: boolean
-  /** Set if a run has switched authentication on and not proven the logins: whether its timer still runs. */
+  /**
+   * Whether the rollback timer still runs. Set only if a run has enabled authentication and has not verified
+   * the logins.
+   */
   readonly switchTimer?: 'runs' | 'gone'
-  /** The first line of its unit in the administrator's folder; empty without one. */
+  /** The first line of the member's unit in the administrator's unit directory; empty if there is no unit. */
   readonly heading: string
   /** PEM texts; empty for a missing file. */
   readonly pems: { readonly certificate: string; readonly ca: string }

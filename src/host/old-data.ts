@@ -5,7 +5,7 @@ import { fromBase64, linesIn } from './etcdctl.js'
 import { runScript } from './refusal.js'
 import sh from './sh.json'
 
-/** A folder whose WAL and database are still undecoded. */
+/** A directory whose WAL and database are still undecoded. */
 export interface OldFolder {
   readonly path: string
   readonly size: number
@@ -16,10 +16,6 @@ export interface OldFolder {
   readonly lastKeys: readonly Buffer[]
 }
 
-/**
- * Parses the output of sh/list-old-data.sh into the data folders that were set aside, each with its size and
- * raw excerpts of its WAL and database.
- */
 export const parseOldFolders = (stdout: string): readonly OldFolder[] =>
   `\n${stdout}`
     .split('\nfolder\t')
@@ -40,8 +36,8 @@ export const parseOldFolders = (stdout: string): readonly OldFolder[] =>
     })
 
 /**
- * Lists the data folders that were set aside next to `folders`, and next to the directories of the service's
- * earlier data moves. Throws Failure.
+ * Lists the data directories that were set aside next to `folders`, and next to the directories of the
+ * service's earlier data moves. Throws Failure.
  */
 export const listOldFolders = async (
   session: HostSession,
@@ -59,7 +55,6 @@ export const listOldFolders = async (
   return parseOldFolders(stdout)
 }
 
-/** Deletes one folder that a service has set aside. Throws Failure. */
 export const removeOldFolder = async (
   session: HostSession,
   { serviceName, path }: Readonly<Record<'serviceName' | 'path', string>>,

@@ -57,7 +57,6 @@ const containerName = (parts: readonly string[]): string => {
 const isInitOnlyInUnified = (root: string): boolean =>
   cgroupPath(root, true).endsWith('/init.scope') && !cgroupPath(root, false).endsWith('/init.scope')
 
-/** Extracts the path in systemd's hierarchy from the text of `/proc/PID/cgroup`. */
 const cgroupPath = (cgroup: string, isUnified: boolean): string => {
   const lines = cgroup.split('\n')
   const line =
@@ -128,8 +127,8 @@ const parseRunningEtcds = (all: RowsByKey): readonly ForeignEtcdFact[] => {
 }
 
 /**
- * Checks whether a command line is that of this action's temporary etcd for testing a certificate, or of
- * `etcd --version`. A killed or concurrent run may have such a process on the host.
+ * A killed or concurrent run may have one of these processes on the host: the temporary etcd that tests a
+ * certificate, or `etcd --version`.
  */
 const isOurTemporaryEtcd = (argv: readonly string[]): boolean =>
   argv.some((word) => word.startsWith(`--data-dir=${SCRATCH}-`) || word === '--version')
@@ -179,7 +178,6 @@ const parseDormantEtcds = (all: RowsByKey, runningUnits: ReadonlySet<string>): r
   return [...stopped, ...manifests, ...containers]
 }
 
-/** Decodes base64 text into its non-empty lines. */
 const decodeLines = (text: string | undefined): readonly string[] =>
   fromBase64(text)
     .split('\n')
@@ -191,7 +189,7 @@ interface UnitState {
   readonly enabled: string
 }
 
-/** Parses `systemctl show` of several units, which are separated by blank lines, into states by unit name. */
+/** `systemctl show` separates units with blank lines. */
 const parseUnitStates = (rows: Rows): ReadonlyMap<string, UnitState> =>
   new Map(
     rows
@@ -229,9 +227,7 @@ const startDetailsLookup = (all: RowsByKey) => {
   }
 }
 
-/**
- * Parses the `NAME=VALUE` lines of environment files into values by name. A value may lack its closing quote.
- */
+/** A value in an environment file may lack its closing quote. */
 const parseAssignments = (text: string): Readonly<Record<string, string>> =>
   Object.fromEntries(
     text
@@ -240,7 +236,6 @@ const parseAssignments = (text: string): Readonly<Record<string, string>> =>
       .map(({ name, value }) => [name, value]),
   )
 
-/** Parses the `ETCD_*=VALUE` lines of a text, and strips quotes from the values. */
 export const parseEtcdVariables = (text: string): Readonly<Record<string, string>> =>
   Object.fromEntries(
     text
@@ -250,5 +245,5 @@ export const parseEtcdVariables = (text: string): Readonly<Record<string, string
       .map(([name, value]) => [name, trimQuotes(value)]),
   )
 
-/** Removes all single and double quotes from both ends of a word, paired or not. */
+/** The quotes do not have to be paired. */
 const trimQuotes = (word: string): string => withoutEnds(word, /["']/)

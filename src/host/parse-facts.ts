@@ -22,8 +22,7 @@ import { parseOffers } from './parse-offers.js'
 import { parseServiceState } from './service.js'
 
 /**
- * Parses the `user` row of sh/facts.sh into the account of the service user. Returns undefined if the user
- * does not exist, or the row has no numeric ID.
+ * Returns undefined if the service user does not exist, or the `user` row of sh/facts.sh has no numeric ID.
  */
 export const parseAccount = (row: readonly string[] | undefined): AccountFact | undefined => {
   const [uid = '', nameOfUid = '', group = ''] = row ?? []
@@ -70,10 +69,7 @@ export const parseExposed = (exposed: Rows, nested: Rows): { readonly exposed?: 
   return facts.length === 0 ? {} : { exposed: facts }
 }
 
-/**
- * Parses one row (label, "mode, owner", path) about a directory that users other than root can write to.
- * Returns nothing for an unknown label.
- */
+/** A row has a label, "mode, owner" and a path. Returns nothing for an unknown label. */
 const parseExposedRow = (
   [label, how = '', path = '']: readonly string[],
   isEtcds: boolean,
@@ -93,10 +89,7 @@ const FILE_LABELS: Readonly<Record<FileRole, FileLabel>> = {
   peerKey: 'key',
 }
 
-/**
- * Returns a layout's TLS files by role: CA, and certificate and key for server and peer. `fileAt` looks a
- * file up, and returns undefined if it is missing.
- */
+/** `fileAt` returns undefined for a missing file. */
 export const filesByRole = (
   layout: Pick<Layout, 'caDir'>,
   fileAt: (label: FileLabel, path: string) => FileFact | undefined,
@@ -157,8 +150,8 @@ export const parseStorage = ({ mounts, lines, storage, labels }: StorageRows): S
 }
 
 /**
- * Parses a `storage` row into free bytes and inodes. File systems that create inodes on demand (btrfs, some
- * network ones) report a total of 0, and get no inode count.
+ * File systems that create inodes on demand (btrfs, some network ones) report a total of 0, and get no inode
+ * count.
  */
 const parseFreeSpace = (text: string): Space => {
   const [, inodes, freeInodes, blocks, bytes] =
@@ -200,7 +193,6 @@ export interface FactsText {
   /** Absent if no snapshot is ever taken. */
   readonly snapshotDir?: string | undefined
   readonly trip: RoundTrip
-  /** The output of the facts script. */
   readonly text: string
 }
 
@@ -261,9 +253,7 @@ export const parseFacts = (input: FactsText): HostObserved => {
 
 /** The script's output, ready for look-ups. A row is a line of tab-separated fields after a key. */
 interface FactsOutput {
-  /** Returns all rows with this key. */
   readonly all: (key: string) => Rows
-  /** Returns the first row with this key. */
   readonly first: (key: string) => readonly string[] | undefined
   /** Returns the first field of each row with this key. */
   readonly values: (key: string) => readonly string[]
@@ -273,7 +263,6 @@ interface FactsOutput {
   readonly stats: ReadonlyMap<string | undefined, Record<'mode' | 'owner' | 'type' | 'changed', string>>
 }
 
-/** Splits the output of sh/facts.sh into rows that can be looked up by their first field. */
 const indexOutput = (text: string): FactsOutput => {
   const rows = text.split('\n').map((line) => line.split('\t'))
   const all = (key: string): Rows => rows.filter((row) => row[0] === key).map((row) => row.slice(1))
@@ -298,7 +287,6 @@ const parseFile = ({ stats, texts }: FactsOutput, label: string, path: string): 
   return { mode: stat.mode, owner: stat.owner, text: texts.get(label) ?? '' }
 }
 
-/** Returns the state and the free space of each directory that the action uses on a host. */
 const parseDirectories = (
   { all, values, stats }: FactsOutput,
   { layout, tempDir, snapshotDir }: FactsText,
@@ -341,7 +329,6 @@ const parseDirectories = (
   }
 }
 
-/** Parses the `binary` rows: digest and version of each of etcd's programs that is installed. */
 const parseBinaries = (rows: Rows): HostObserved['binaries'] =>
   Object.fromEntries(
     ['etcd', 'etcdctl', 'etcdutl'].flatMap((tool) => {
@@ -433,7 +420,7 @@ const parseEpochMs = (text: string): number =>
 /** Returns a version without its leading `v`, or an empty string if the text is not a version. */
 const normalizeVersion = (text: string): string => /^v?(\d+\.\d+\.\d+(?:[^\d\s]\S*)?)$/.exec(text)?.[1] ?? ''
 
-/** Parses the `listener` rows. A process that listens on one port at several addresses counts once. */
+/** A process that listens on one port at several addresses counts once. */
 const parseListeners = (rows: Rows): readonly ListenerFact[] => {
   const listeners = rows.map(([port = '', pid, command = '']) => ({
     port: Number(port),

@@ -2,10 +2,8 @@ import { adviceOnAuthenticationError } from '../cluster/answers.js'
 import { Failure, type FailureFacts } from '../failure.js'
 import type { CommandResult, HostSession, Command } from '../ssh/port.js'
 
-/** Names the host of a session for messages: "member (user@host:port)". */
 export const describeHost = (session: HostSession): string => `${session.member} (${session.target})`
 
-/** The facts of a failure, by the exit code of a script. */
 export type FailuresByExitCode = Readonly<Record<number, Partial<FailureFacts>>>
 
 /** Exit code of a script if a user other than root could change one of its paths (sh/lib/private-way.sh). */

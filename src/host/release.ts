@@ -1,8 +1,8 @@
 /**
  * The release store of a host. An archive is hashed while it arrives, and checked before it is unpacked. Its
- * etcd must print the right version before the folder gets the name `<bin-dir>/.etcd/vX.Y.Z-DIGEST`. `etcd`,
- * `etcdctl` and `etcdutl` are links, switched by rename. A manifest of sizes and times saves hashing 60 MB in
- * every run.
+ * etcd must print the right version before the directory gets the name `<bin-dir>/.etcd/vX.Y.Z-DIGEST`.
+ * `etcd`, `etcdctl` and `etcdutl` are links, switched by rename. A manifest of sizes and times saves hashing
+ * 60 MB in every run.
  */
 import { randomBytes } from 'node:crypto'
 import { createReadStream, type ReadStream } from 'node:fs'
@@ -15,7 +15,7 @@ import { describeHost, runScript, type FailuresByExitCode } from './refusal.js'
 import sh from './sh.json'
 import type { Site } from './site.js'
 
-/** The values that determine the folder of a release on a host. */
+/** The values that determine the directory of a release on a host. */
 export interface ReleasePlace {
   readonly binDir: string
   /** X.Y.Z without `v`. */
@@ -34,8 +34,9 @@ export interface ReleaseArchive extends ReleasePlace {
   /** Time limit, which must be enough to send `size` bytes. */
   readonly timeoutMs: number
   /**
-   * Records the digest of etcd itself. Only another tool's member needs it, whose unit may name a program
-   * outside the store: elsewhere a running process is compared with the file in `bin-dir` on the host.
+   * Records the digest of etcd itself. Only an adopted member needs it, because its unit may refer to a
+   * binary outside the store. For other members, a running process is compared with the file in `bin-dir` on
+   * the host.
    */
   readonly recordsDigest?: boolean
   /** Called every second with the number of bytes sent so far. */
@@ -51,7 +52,6 @@ const ELF_MACHINES: Readonly<Record<string, string>> = {
   f300: 'riscv64',
 }
 
-/** Returns the folder of an unpacked release on its host. */
 export const releasePath = ({ binDir, version, sha256 }: ReleasePlace): string =>
   `${binDir}/${STORE}/${releaseName(version, sha256)}`
 
@@ -73,7 +73,7 @@ export const releaseInstalled = async (session: HostSession, place: ReleasePlace
 const MAX_BYTES_IN_ONE_PIECE = 4 << 20
 
 /**
- * Uploads a release archive and unpacks it below `bin-dir`. The folder gets its final name only after the
+ * Uploads a release archive and unpacks it below `bin-dir`. The directory gets its final name only after the
  * host has checked the digest, and that etcd runs and has the right version. Removes leftovers of failed
  * uploads, and does not touch the running release. Throws Failure; the host then has what it had before.
  */
@@ -115,8 +115,8 @@ export const uploadArchive = async (session: HostSession, release: ReleaseArchiv
 type ReadPart = (start: number, end?: number) => ReadStream
 
 /**
- * Yields the first half of an archive, while a second session sends the rest to the folder `work`. Yields the
- * rest too if that session has not begun by then, or fails.
+ * Yields the first half of an archive, while a second session sends the rest to the directory `work`. Yields
+ * the rest too if that session has not begun by then, or fails.
  */
 async function* inHalves(
   session: HostSession,
@@ -139,10 +139,7 @@ async function* inHalves(
   if ((sendsRest ??= 'first session') === 'first session' || !(await hasArrived)) yield* read(middle)
 }
 
-/**
- * Returns reason and advice for each exit code of sh/upload-release.sh. `errorLine` is the last line of its
- * stderr.
- */
+/** The exit codes are those of sh/upload-release.sh. `errorLine` is the last line of its stderr. */
 const uploadFailures = ({ binDir, arch }: ReleaseArchive, errorLine: string): FailuresByExitCode => ({
   21: {
     why: `the archive that arrived is not the one asked for: ${errorLine}`,

@@ -3,7 +3,10 @@ import type { HostSession } from '../ssh/port.js'
 import { runScript } from './refusal.js'
 import sh from './sh.json'
 
-/** The exit statuses of getent(1) and timeout(1). Any other, such as for a missing getent, proves nothing. */
+/**
+ * The exit statuses of getent(1) and timeout(1). Any other status, such as that for a missing getent, is
+ * inconclusive.
+ */
 const NOT_FOUND = 2
 const TIMED_OUT = 124
 

@@ -1,4 +1,6 @@
-/** The work of `restart` and `reboot` on a host. sh/lib/boot.sh describes the note of a member's turn. */
+/**
+ * The work of `restart` and `reboot` on a host. sh/lib/boot.sh describes the marker file of a member's turn.
+ */
 import type { RestartOperation } from '../cluster/operations.js'
 import { logDirectory, STATE_DIR } from '../cluster/places.js'
 import type { BootFacts, FleetingPath, RunningService } from '../cluster/restarts.js'
@@ -11,7 +13,7 @@ import { type AuditEntry, auditLine } from './service.js'
 import sh from './sh.json'
 import type { Site } from './site.js'
 
-/** Only tests give `root`, a folder that stands for the host's root. */
+/** Only tests set `root`, a directory that stands for the host's root directory. */
 type BootSite = Site & { readonly root?: string }
 
 const bootArguments = ({ layout: { serviceName }, root = '' }: BootSite, operation: RestartOperation) => [
@@ -86,7 +88,10 @@ export const readBootFacts = async (
   }
 }
 
-/** Has systemd read an edited unit, notes the turn's start, and returns the boot ID. Throws Failure. */
+/**
+ * Has systemd read an edited unit, records the start of the member's turn, and returns the boot ID. Throws
+ * Failure.
+ */
 export const openTurn = async (site: BootSite, operation: RestartOperation): Promise<string> => {
   const { stdout } = await runScript(site, {
     label: `record the ${operation}`,
@@ -112,14 +117,13 @@ export const requestReboot = async (site: BootSite, bootId: string, entry: Audit
   if (result?.code === NOT_REBOOTING) throw commandFailure(site, 'it refuses to reboot', result)
 }
 
-/** How far a host has come. */
 export interface BootState {
   readonly bootId: string
   /** True until the boot has started etcd, or has ended without that. */
   readonly isBooting: boolean
 }
 
-/** Reads how far a host has come. Throws Failure, also if it does not answer within five seconds. */
+/** Throws Failure, also if the host does not answer within five seconds. */
 export const readBootState = async (site: BootSite): Promise<BootState> => {
   const { stdout } = await runScript(site, {
     label: 'read the boot ID',
@@ -132,8 +136,8 @@ export const readBootState = async (site: BootSite): Promise<BootState> => {
 }
 
 /**
- * Waits up to `timeoutMs` for the services that ran before a reboot, and notes that the member's turn is
- * over. Returns those that do not run; the state `ended` is no fault. Throws Failure.
+ * Waits up to `timeoutMs` for the services that ran before a reboot, and records that the member's turn is
+ * over. Returns the services that do not run; the state `ended` is not an error. Throws Failure.
  */
 export const closeTurn = async (
   site: BootSite,
@@ -149,7 +153,7 @@ export const closeTurn = async (
   return harmlessRows(stdout).map(([unit = '', state = '']) => ({ unit, state }))
 }
 
-/** Deletes the note of the member's turn, so that the next run begins anew. Throws Failure. */
+/** Deletes the marker file of the member's turn, so that the next run starts over. Throws Failure. */
 export const forgetTurn = async (site: BootSite, operation: RestartOperation): Promise<void> => {
   await runScript(site, {
     label: `delete the marker file of the ${operation}`,
@@ -159,7 +163,6 @@ export const forgetTurn = async (site: BootSite, operation: RestartOperation): P
   })
 }
 
-/** Resumes the member's process if it is suspended. Throws Failure. */
 export const thawService = async (site: Site): Promise<void> => {
   const { serviceName } = site.layout
   await runScript(site, {

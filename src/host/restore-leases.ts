@@ -23,10 +23,7 @@ const revokeRequest = (id: string): Buffer => {
   return Buffer.from([0, 0, 0, 0, message.length, ...message])
 }
 
-/**
- * Sends one LeaseRevoke call over gRPC, and resolves when it ends, whatever etcd answered. Rejects if the
- * stream fails.
- */
+/** Resolves when the call ends, whatever etcd answered. Rejects if the stream fails. */
 const sendLeaseRevoke = (client: ClientHttp2Session, id: string): Promise<void> =>
   new Promise((resolve, reject) => {
     const request = client.request({

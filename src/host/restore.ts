@@ -11,8 +11,8 @@ import sh from './sh.json'
 import type { Site } from './site.js'
 
 /**
- * Returns the first arguments of every restore script (sh/lib/restore.sh): state folder, service, user, data
- * directory, and the WAL folder unless it is the default one.
+ * Returns the first arguments of every restore script (sh/lib/restore.sh). The WAL directory is empty if it
+ * is the default one.
  */
 const restoreScriptArguments = (layout: Layout): readonly string[] => {
   const { serviceName, serviceUser, dataDir } = layout
@@ -29,10 +29,7 @@ const restoreScriptArguments = (layout: Layout): readonly string[] => {
 /** systemd waits 90 s for a stop, and a script may first wait a minute for one of a dead run. */
 const STEP_MS = 180_000
 
-/**
- * Runs a restore script with the member's service and directories as its first arguments, and returns its
- * stdout. `workMs` is extra time for work that grows with the database. Throws Failure.
- */
+/** Returns the script's stdout. `workMs` is extra time for work that grows with the database. */
 const runRestoreScript = async (
   site: Site,
   { args = [], workMs = 0, ...command }: Omit<Command, 'timeoutMs'> & { readonly workMs?: number },
@@ -47,7 +44,6 @@ const runRestoreScript = async (
   return stdout
 }
 
-/** Formats milliseconds as whole seconds, rounded up, for a script. */
 const wholeSecondsArgument = (ms: number): string => String(Math.ceil(ms / 1000))
 
 /** The fields of a record that become parts of paths, units and numbers on other hosts. */
@@ -61,10 +57,7 @@ const RECORD_FORMS = {
   suffix: /^removed-[\w-]{1,64}$/,
 }
 
-/**
- * Parses the JSON in which a host records the progress of a restore; undefined if it is damaged or a field is
- * malformed.
- */
+/** Returns undefined if the JSON is damaged or a field is malformed. */
 export const tryParseRestoreRecord = (text: string): RestoreRecord | undefined => {
   try {
     const record = JSON.parse(text) as RestoreRecord
@@ -87,10 +80,7 @@ export const tryParseRestoreRecord = (text: string): RestoreRecord | undefined =
   return undefined
 }
 
-/**
- * Parses the JSON in which a host records the progress of a restore. Throws Failure if it is damaged, because
- * a guess could start half a restore.
- */
+/** Throws Failure if the record is damaged, because a guess could start half a restore. */
 const parseRestoreRecord = (member: string, text: string): RestoreRecord => {
   const record = tryParseRestoreRecord(text)
   if (record) return record
@@ -118,7 +108,6 @@ export const parseRestoreTraces = (member: string, stdout: string): RestoreTrace
   }
 }
 
-/** Reads the record of the host's latest restore, and what could hinder a new one. Throws Failure. */
 export const readRestoreTraces = async (site: Site): Promise<RestoreTraces> =>
   parseRestoreTraces(
     site.member,
@@ -136,7 +125,7 @@ export const readUnfinishedRestores = async (session: HostSession): Promise<read
 }
 
 export interface DataToBuild {
-  /** A copy of the snapshot, in a folder that only root can enter. */
+  /** A copy of the snapshot, in a directory that only root can enter. */
   readonly file: string
   readonly token: string
   /** The tool for `snapshot restore`, and its flags except the directories and the token. */

@@ -101,20 +101,13 @@ export const revertNow = async (site: Site, roots = ROOTS): Promise<'reverted' |
   return outcome === 'reverted' ? 'reverted' : 'none'
 }
 
-/**
- * Returns the first arguments of sh/disarm.sh and sh/revert-now.sh: state folder, name of the revert unit,
- * and unit folder.
- */
 const revertArguments = (layout: Layout, roots: typeof ROOTS): readonly string[] => [
   rollStateDir(layout, roots),
   revertUnit(layout.serviceName),
   roots.unitDir,
 ]
 
-/**
- * Builds a command for a script that works on a member's state folder. Its time limit of 90 s allows for a
- * slow disk and for waiting for that folder's lock.
- */
+/** The time limit allows for a slow disk and for waiting for the lock of the member's state directory. */
 const stateFolderCommand = (label: string, script: string, args: readonly string[]): Command => ({
   label,
   script,

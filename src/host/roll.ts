@@ -15,7 +15,7 @@ import { parseServiceState, type ServiceState } from './service.js'
 import sh from './sh.json'
 import type { Site } from './site.js'
 
-/** Folders that are the same on every host. They are parameters so that tests can use their own. */
+/** Directories that are the same on every host. They are parameters so that tests can use their own. */
 export interface Roots {
   readonly stateDir: string
   readonly unitDir: string
@@ -23,7 +23,6 @@ export interface Roots {
 
 export const ROOTS: Roots = { stateDir: STATE_DIR, unitDir: UNIT_DIR }
 
-/** A file that a roll may replace. */
 export interface RolledFile {
   /** The name of its copies in `next/` and `previous/`. */
   readonly name: 'unit' | 'config' | 'ca.pem' | 'etcd-key.pem' | 'etcd.pem'
@@ -34,7 +33,7 @@ export interface RolledFile {
   readonly owner: string
 }
 
-/** Returns the folder that tracks a member's change. It contains `next/`, `previous/` and `outcome`. */
+/** Returns the directory that tracks a member's change. It contains `next/`, `previous/` and `outcome`. */
 export const rollStateDir = ({ serviceName }: Pick<Layout, 'serviceName'>, { stateDir } = ROOTS): string =>
   `${stateDir}/${serviceName}`
 
@@ -59,7 +58,6 @@ export const rolledFiles = (layout: Layout, { unitDir } = ROOTS): readonly Rolle
   ]
 }
 
-/** Returns the name of the systemd unit and timer that revert an unconfirmed change. */
 export const revertUnit = (serviceName: string): string => `etcd-deploy-revert-${serviceName}`
 
 /**
@@ -115,7 +113,7 @@ export interface NextFiles {
 }
 
 /**
- * Writes a member's new files into `next/` of its state folder, readable only by root, for `swapStaged` to
+ * Writes a member's new files into `next/` of its state directory, readable only by root, for `swapStaged` to
  * install. Removes what an earlier run staged, and does not touch the running member. The release must be
  * uploaded (`uploadArchive`) before `swapStaged`. Throws Failure.
  */
@@ -149,7 +147,6 @@ export const clearStaged = (site: Site, roots = ROOTS): Promise<void> =>
     sh['clear-staging'],
   )
 
-/** Runs a script whose only argument is the member's state folder. Throws Failure. */
 const runOnState = async (
   session: HostSession,
   state: string,
@@ -166,7 +163,6 @@ const runOnState = async (
   })
 }
 
-/** Returns the lock file of a state folder: `.NAME.lock` next to it. */
 const lockFilePath = (folder: string): string => {
   const name = folder.lastIndexOf('/') + 1
   return `${folder.slice(0, name)}.${folder.slice(name)}.lock`

@@ -1,6 +1,6 @@
 /**
- * Temporary folders, and the temporary etcd that makes a snapshot readable. The host deletes each one by
- * itself when the work ends, the run dies or the network is lost. So a plan may use them too.
+ * Temporary directories, and the temporary etcd that makes a snapshot readable. The host deletes each of them
+ * by itself when the work ends, the run dies or the network is lost, so a plan may use them too.
  */
 import { randomBytes } from 'node:crypto'
 import { Readable } from 'node:stream'
@@ -24,7 +24,6 @@ const SILENCE_S = String((4 * HEARTBEAT_MS) / 1000)
 /** This directory is owned by root and on disk, also on a blank host. */
 const PARENT = '/var/lib'
 
-/** Returns a random path for a temporary folder in `parent`. Creates nothing. */
 const newScratchPath = (parent: string): string =>
   `${parent}/.etcd-deploy-scratch-${randomBytes(8).toString('hex')}`
 
@@ -70,10 +69,6 @@ export interface ScratchRefusal {
   readonly next: string | undefined
 }
 
-/**
- * Extracts from a Failure why a temporary etcd or folder was not set up, whether etcd rejected the snapshot,
- * and any advice for the host.
- */
 const refusalIn = ({ facts }: Failure): ScratchRefusal => {
   const said = visibleLine(facts.why ?? '', 500)
   const next = said.includes('MiB are needed')
@@ -87,10 +82,6 @@ const refusalIn = ({ facts }: Failure): ScratchRefusal => {
   }
 }
 
-/**
- * Returns the failure of a temporary etcd or folder with its reason and advice. If etcd rejected the
- * snapshot, the advice is another `restore-from` or a newer release.
- */
 const explainForRestore = ({ why, isRejected, next }: ScratchRefusal, failure: Failure): Failure =>
   isRejected
     ? failure.withFacts({
@@ -101,10 +92,7 @@ const explainForRestore = ({ why, isRejected, next }: ScratchRefusal, failure: F
       })
     : failure.withFacts({ why, next })
 
-/**
- * Runs `work` with a new temporary folder in `parent` on a host. The host deletes the folder afterwards, even
- * if the run dies. Throws Failure.
- */
+/** The host deletes the temporary directory after `work`, even if the run dies. */
 const withFolder = <T>(
   session: HostSession,
   { parent, mode }: { readonly parent: string; readonly mode: string },
@@ -115,7 +103,7 @@ const withFolder = <T>(
   return whileScriptRuns(session, { label: 'create a temporary directory', ...command }, () => work(folder))
 }
 
-/** Runs `work` with an empty folder in `parent` that only root can enter. Throws Failure. */
+/** Runs `work` with an empty directory in `parent` that only root can enter. Throws Failure. */
 export const withScratchFolder = <T>(
   session: HostSession,
   work: (folder: string) => Promise<T>,
@@ -123,8 +111,9 @@ export const withScratchFolder = <T>(
 ): Promise<T> => withFolder(session, { parent, mode: '0700' }, work)
 
 /**
- * Uploads a release into a temporary folder on a host, and runs `work` with the folder of its programs. The
- * folder is on the file system of `binDir`, because other file systems may be mounted noexec. Throws Failure.
+ * Uploads a release into a temporary directory on a host, and runs `work` with the directory of its binaries.
+ * The directory is on the file system of `binDir`, because other file systems may be mounted noexec. Throws
+ * Failure.
  */
 export const withScratchRelease = async <T>(
   session: HostSession,
@@ -167,7 +156,7 @@ export const dataEtcdctl =
 const NO_ACCOUNT: EtcdProcess = { pid: 0, uid: 65533, gid: 65533, groups: '', container: '' }
 
 /**
- * Returns a toolkit that runs the etcd programs in `folder` under a user ID without an account, and has no
+ * Returns a toolkit that runs the etcd binaries in `folder` under a user ID without an account, and has no
  * TLS files.
  */
 export const toolkitIn = (folder: string): Toolkit => ({
@@ -206,7 +195,7 @@ const CONNECTION = [
   '--endpoints=unixs://client:0',
   '--cert=/proc/self/cwd/pair.pem',
   '--key=/proc/self/cwd/pair.pem',
-  // A socket has no name to verify, and only this etcd can create one in the folder.
+  // A socket has no name to verify, and only this etcd can create a socket in the directory.
   '--insecure-skip-tls-verify',
   '--dial-timeout=30s',
   '--write-out=json',

@@ -135,7 +135,6 @@ export interface AuditEntry {
   readonly actor: string
 }
 
-/** Formats an audit entry as one line without control characters. */
 export const auditLine = (
   { member }: Pick<HostSession, 'member'>,
   { what, run, actor }: AuditEntry,
@@ -160,7 +159,6 @@ export const writeAuditEntry = async (session: HostSession, entry: AuditEntry): 
   })
 }
 
-/** Checks that the member's WAL directory exists, as systemd does before a start. Throws Failure. */
 export const walDirectoryExists = async (session: HostSession, directory: string): Promise<boolean> => {
   const { stdout } = await runScript(session, {
     label: 'look for the log of the member',
@@ -205,9 +203,9 @@ export const startStopped = async (site: Site): Promise<void> => {
 }
 
 /**
- * Restarts the service, under its new unit if a hand-over is staged. Waits until systemd reports on the new
- * process; etcd may take seconds to stop. Waits for readiness only during the first 2 s. A suspended
- * process is killed at once. Throws Failure.
+ * Restarts the service, under its new unit if a migration to our unit is staged. Waits until systemd reports
+ * on the new process; etcd may take seconds to stop. Waits for readiness only during the first 2 s. A
+ * suspended process is killed at once. Throws Failure.
  */
 export const restartService = async (site: Site, killAfterSeconds?: number): Promise<void> => {
   const { serviceName } = site.layout

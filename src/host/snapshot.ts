@@ -20,9 +20,9 @@ import sh from './sh.json'
 const LONG_MS = 900_000
 
 /**
- * Creates a private folder in `dir` for a snapshot of `need` bytes, and returns the path to save it at. A
- * missing `dir` is created with mode 0700 and owner root. Removes leftovers of failed attempts.
- * Throws Failure, also if there is not enough space.
+ * Creates a private directory in `dir` for a snapshot of `need` bytes, and returns the path to save the
+ * snapshot at. A missing `dir` is created with mode 0700 and owner root. Removes leftovers of failed
+ * attempts. Throws Failure, also if there is not enough space.
  */
 export const prepareSnapshot = async (session: HostSession, dir: string, need: number): Promise<string> => {
   const { stdout } = await runScript(session, {
@@ -88,10 +88,7 @@ export interface SnapshotToKeep {
   >
 }
 
-/**
- * Formats the facts that are stored beside a snapshot as one line of `name=value` words. Earlier releases of
- * this action skip the words that they do not know.
- */
+/** Earlier releases of this action skip the `name=value` fields that they do not know. */
 const recordLine = ({
   release,
   proven,
@@ -140,8 +137,8 @@ export const keepSnapshot = async (
 }
 
 /**
- * Deletes the folder that `prepareSnapshot` created. Returns false if it may still exist. Never rejects,
- * because it runs after another failure.
+ * Deletes the directory that `prepareSnapshot` created. Returns false if the directory may still exist. Never
+ * rejects, because it runs after another failure.
  */
 export const discardSnapshot = async (session: HostSession, saved: string): Promise<boolean> => {
   const command = { script: sh['discard-snapshot'], args: [folderOf(saved)], timeoutMs: 15_000 }
@@ -169,7 +166,7 @@ export type Seal = (plain: ReadableStream<Uint8Array>) => Promise<ReadableStream
 export interface FileToFetch {
   /** The source, on the host. */
   readonly path: string
-  /** The target on the runner, in an existing folder. If it is taken, the next free name is used. */
+  /** The target on the runner, in an existing directory. If the name is taken, the next free name is used. */
   readonly to: string
   /** The digest of the whole file, in lower-case hex. */
   readonly sha256: string
@@ -233,7 +230,7 @@ export const fetchFile = async (session: HostSession, file: FileToFetch): Promis
 
 const RUNNER_ERROR = /^(?:E[A-Z]{1,20}: |this machine has |cannot update )/
 
-/** Throws unless a folder on the runner has space for `size` bytes, plus a margin for encryption. */
+/** Throws unless a directory on the runner has space for `size` bytes, plus a margin for encryption. */
 export const requireRunnerSpace = async (folder: string, size: number): Promise<void> => {
   const { bavail, bsize } = await statfs(folder)
   const need = Math.ceil(size * 1.001) + MIB
@@ -275,10 +272,6 @@ const writeAndClose = async (file: FileHandle, source: Readable): Promise<void> 
   await file.close()
 }
 
-/**
- * Returns a stream that passes data through unchanged and shows each chunk to `onChunk`. It reports the total
- * of bytes at intervals and at the end.
- */
 const tapStream = (onChunk: (chunk: Buffer) => void, onProgress?: (bytes: number) => void): Transform => {
   let [bytes, reported] = [0, 0]
   const content = new Transform({

@@ -136,7 +136,7 @@ export const readStoredSnapshot = (
   return content
 }
 
-/** The place for a copy of a snapshot. Its folder exists, and only root can write there. */
+/** The destination for a copy of a snapshot. Its directory exists, and only root can write there. */
 export interface Destination {
   readonly session: HostSession
   readonly path: string

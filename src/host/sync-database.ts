@@ -2,7 +2,7 @@ import type { HostSession } from '../ssh/port.js'
 import sh from './sh.json'
 
 /**
- * Syncs the folder of a member's database, so that a defragmentation survives a power failure. Returns why
+ * Syncs the directory of a member's database, so that a defragmentation survives a power failure. Returns why
  * that failed, or undefined. Throws Failure if the session is lost.
  */
 export const syncDatabase = async (session: HostSession, dataDir: string): Promise<string | undefined> => {

@@ -1,12 +1,12 @@
-/** Deletes what a loss of power or a dead run has left of temporary files and folders. */
+/** Deletes the temporary files and directories that a power loss or a dead run has left. */
 import { runScript } from './refusal.js'
 import { rollStateDir, ROOTS } from './roll.js'
 import sh from './sh.json'
 import type { Site } from './site.js'
 
 /**
- * Deletes the temporary files and folders that a dead run or a power loss has left on a host, except those in
- * use (sh/lib/temporary.sh lists them). Needs the service's lock. Throws Failure.
+ * Keeps the files and directories that are in use (sh/lib/temporary.sh lists them). The caller must hold the
+ * service's lock. Throws Failure.
  */
 export const removeTemporary = async (
   site: Site,

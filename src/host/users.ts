@@ -1,4 +1,4 @@
-/** Calls of etcdctl that concern users, and the timer that switches authentication off again. */
+/** Calls of etcdctl that concern users, and the timer that disables authentication again. */
 import type { EtcdLogin } from '../cluster/access.js'
 import { STATE_DIR } from '../cluster/places.js'
 import type { Credential } from '../cluster/users.js'
@@ -85,17 +85,20 @@ export const runEtcdctlCalls = async (
 
 const stateOfService = ({ layout }: Site): string => `${STATE_DIR}/${layout.serviceName}`
 
-/** Covers the wait for the lock of the state folder, which a timer holds while it works. */
+/** Covers the wait for the lock of the state directory, which a timer holds while it works. */
 const SWITCH_MS = 120_000
 
 export interface Switch {
   readonly endpoint: string
   readonly clusterId: string
-  /** The time after which the host switches authentication off again, unless `endSwitch` confirms it. */
+  /** The time after which the host disables authentication again, unless `endSwitch` confirms the change. */
   readonly seconds: number
 }
 
-/** Starts a timer on the host that switches authentication off, and then switches it on. Throws Failure. */
+/**
+ * Starts a timer on the host that will disable authentication, and then enables authentication. Throws
+ * Failure.
+ */
 export const switchOnWithTimer = async (
   site: Site,
   { endpoint, clusterId, seconds }: Switch,

@@ -44,7 +44,6 @@ export const addCluster = (
   })
 }
 
-/** Returns what a cluster says, without the lines that it stands in. */
 const meaningOf = ({ name, wave, values }: DescribedCluster) => ({
   name,
   wave,
@@ -94,7 +93,7 @@ const withoutLastRemarks = (text: string, column: number): string => {
   return lines.slice(0, last + 1).join('')
 }
 
-/** Inserts the one pair of `addition` after the last pair of a mapping in braces. It is also valid JSON. */
+/** `addition` must have exactly one pair. The inserted text is also valid JSON. */
 const intoFlow = (text: string, map: ParsedMap, addition: object): string => {
   const last = map.items.at(-1)
   const at = last ? (last.value ?? last.key).range[1] : map.range[0] + 1

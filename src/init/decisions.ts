@@ -8,7 +8,6 @@ export interface InitRequest {
   readonly given: InputTexts
   /** The files that inputs were read from. */
   readonly inputFiles: InputTexts
-  /** The cluster's name. */
   readonly cluster: string
   /** The inputs that it gets from `defaults` in the file. */
   readonly inherited: InputTexts

@@ -3,7 +3,6 @@ import { type Readable, Writable } from 'node:stream'
 import { Failure, errorSentence } from '../failure.js'
 import { visible } from '../text.js'
 
-/** The conversation with the person who runs `init`. */
 export interface Dialog {
   readonly print: (text: string) => void
   /** Reads one answer; a secret one is not echoed. Undefined if there is no terminal. */

@@ -26,7 +26,7 @@ export interface ChangedFile {
   readonly encoding: 'utf8' | 'utf16le'
 }
 
-/** Checks whether anything has this name. A symbolic link that points nowhere counts too. */
+/** A dangling symbolic link also counts as taken. */
 export const isTaken = (path: string): boolean => {
   try {
     lstatSync(path)

@@ -1,4 +1,7 @@
-/** `etcd-deploy init`: ask, log in, look at the hosts, write the files, and say what is left to do. */
+/**
+ * `etcd-deploy init`: asks questions, logs in, inspects the hosts, writes the files, and prints the remaining
+ * steps.
+ */
 import { relative } from 'node:path'
 import type { CommandLine } from '../command-line/words.js'
 import { Failure } from '../failure.js'
@@ -99,7 +102,6 @@ const surveyAndWriteFiles = async (answers: InitRequest, around: Surroundings): 
   ].join('\n')
 }
 
-/** Says what the first deploy will do. */
 const firstRunLines = ({ isNewCluster, plan }: Survey): readonly string[] => {
   if (isNewCluster)
     return [`The hosts are ready for a new cluster. The first deploy's plan: ${plan.summary}.`]

@@ -93,7 +93,6 @@ const askSudoPassword = (dialog: Dialog): Promise<string> =>
     check: () => undefined,
   })
 
-/** Returns the unknown host keys among the causes of a failure. */
 const unknownKeysIn = (error: unknown): readonly UnknownKey[] =>
   troublesIn(error).flatMap((trouble) =>
     trouble.kind === 'host-key' && trouble.verdict.kind === 'unknown' ? [trouble] : [],
@@ -101,7 +100,6 @@ const unknownKeysIn = (error: unknown): readonly UnknownKey[] =>
 
 const SHOW_FINGERPRINTS = 'cat /etc/ssh/ssh_host_*_key.pub | ssh-keygen -lf -'
 
-/** Shows the fingerprints of host keys, and throws Failure unless the person confirms them. */
 const confirmKeys = async (keys: readonly UnknownKey[], dialog: Dialog): Promise<void> => {
   dialog.print('These host keys are not known yet:')
   for (const { line, key } of keys) dialog.print(`  ${line.split(' ')[0]}  ${key.type}  ${key.fingerprint}`)

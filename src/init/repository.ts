@@ -31,7 +31,6 @@ export const defaultBranches = (root: string): readonly string[] => {
   return name === undefined ? ['main', 'master'] : [name]
 }
 
-/** Checks whether the repository has remotes, but none on github.com. */
 export const hasOnlyOtherRemotes = (root: string): boolean => {
   const path = join(root, '.git/config')
   const urls = (existsSync(path) ? readFileSync(path, 'utf8') : '').match(/^[ \t]*url *=.*/gm)
@@ -66,7 +65,10 @@ export const existingClusters = (path: string): readonly DescribedCluster[] =>
 export const clusterNamesIn = (path: string): readonly string[] =>
   existingClusters(path).map(({ name }) => name)
 
-/** Throws Failure unless a new cluster can have this name beside the others. GitHub ignores letter case. */
+/**
+ * Names are compared without regard to case, because GitHub ignores it. Throws Failure if the name cannot be
+ * used.
+ */
 export const checkNewName = (name: string, others: readonly string[]): void => {
   const next = 'choose another name (--cluster)'
   if (!CLUSTER_NAME.test(name))

@@ -72,9 +72,9 @@ export const parseInputs = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs =
   })
 
 /**
- * Parses inputs for a first look, without `client-certificates` or a `ca-key` that lacks `ca-cert`. Sets
- * `health` and `accept-new` only so that the parser needs no CA or host keys: the login still checks them
- * strictly.
+ * Parses inputs for a first observation, without `client-certificates` or a `ca-key` that lacks `ca-cert`.
+ * Sets `health` and `accept-new` only so that the parser needs no CA or host keys: the login still checks the
+ * host keys strictly.
  */
 export const parseForLook = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs =>
   parseInputs(
@@ -246,10 +246,7 @@ const readGivenInputs = (commandLine: CommandLine, { env, dialog, keepSecret }: 
   return Object.fromEntries(names.map((name) => [name, source.read(name)]))
 }
 
-/**
- * Throws Failure if the hosts are missing, and names the flags to add. Without a terminal,
- * nobody can be asked for them.
- */
+/** Without a terminal, `init` cannot ask for the hosts, so they must be given. */
 const requireFlags = (given: InputTexts, env: NodeJS.ProcessEnv): void => {
   if (given.hosts) return
   const missing = [
@@ -265,7 +262,7 @@ const requireFlags = (given: InputTexts, env: NodeJS.ProcessEnv): void => {
   })
 }
 
-/** Returns the faults of one answer as a failure, without any value that may be a secret. */
+/** The failure contains no value that may be a secret. */
 const faultsFailure = (input: InputName, faults: readonly Fault[]): Failure =>
   new Failure({
     what: faults
@@ -279,10 +276,6 @@ const faultsFailure = (input: InputName, faults: readonly Fault[]): Failure =>
       .join('\n  '),
   })
 
-/**
- * Throws Failure if the text for `hosts` is malformed or empty, repeats an address, or marks a member with
- * `leave`.
- */
 const checkHostsAnswer = (text: string): void => {
   const { values, faults } = parseList(text, parseHostLine)
   if (faults.length > 0) throw faultsFailure('hosts', faults)
@@ -332,9 +325,6 @@ const askKeyFile = async (
   return isPath(answer) ? absolutePath(answer, around) : undefined
 }
 
-/**
- * Throws Failure unless the file can be read and holds a usable SSH private key, which may need a passphrase.
- */
 const checkKeyFile = (path: string): void => {
   let text: string
   try {

@@ -38,7 +38,6 @@ export const keyFiles = (
 /** Quotes a word for a shell only if it needs that, because people read these commands. */
 const shellWord = (word: string): string => (/^[\w@=:,./-]+$/.test(word) ? word : quote(word))
 
-/** Returns the numbered steps that the workflows still need, with commands to paste. */
 export const nextSteps = (request: InitRequest, findings: Findings, written: readonly NewFile[]): string => {
   const { environment, branches, uses, ci, server } = request
   const isReviewed = ci === 'github-review'
@@ -127,7 +126,6 @@ export const terminalSteps = (request: InitRequest, findings: Findings, clusters
 
 const PLACEHOLDER = 'PATH/TO/'
 
-/** Returns the `gh` commands that create the two GitHub environments, and set their secrets from files. */
 const storeSecretsCommands = (
   { environment, keysDir, inputFiles }: InitRequest,
   inputs: InputTexts,

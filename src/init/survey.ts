@@ -175,7 +175,6 @@ const detectClusterInputs = async (
   })
 }
 
-/** Returns the names of the etcd services on the hosts. */
 const servicesOn = (hosts: readonly HostObserved[]): readonly string[] => [
   ...new Set([
     ...(hosts.some(serviceSettings) ? [defaultOf('service-name')] : []),
@@ -202,10 +201,7 @@ const chooseService = async (names: readonly string[], dialog: Dialog): Promise<
   })
 }
 
-/**
- * Calls a parser of inputs, and rethrows its Failure under another headline, because the usual one says that
- * no host was contacted.
- */
+/** The parser's usual headline says that no host was contacted, which is no longer true after the login. */
 const parseAfterLogin = (parse: () => Inputs): Inputs => {
   try {
     return parse()

@@ -27,7 +27,6 @@ const askCi = async (given: string | undefined, dialog: Dialog): Promise<InitReq
   return (await askQuestion(dialog, question)) as InitRequest['ci']
 }
 
-/** Asks which workflows to write and how their jobs run, unless flags answer that. Throws Failure. */
 export const askJobSettings = async (
   { flags }: CommandLine,
   { cluster, root }: Pick<InitRequest, 'cluster' | 'root'>,

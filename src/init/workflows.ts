@@ -25,7 +25,7 @@ const CHECKOUT = 'actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7
 
 const FALLBACK_COMMENT = '# An empty digest would allow any plan. The fallback makes the step fail instead.'
 
-/** Returns the name of the environment for read-only jobs, which has no required reviewers. */
+/** The environment for read-only jobs has no required reviewers. */
 export const environmentForLooking = (environment: string): string => `${environment}-read`
 
 /** Returns the paths of a cluster's workflows. They are beside the one that deploys, and named after it. */
@@ -50,7 +50,6 @@ export const secretInputs = (inputs: InputTexts, job: 'changes' | 'looks'): read
 const toYaml = (value: unknown, collectionStyle: 'flow' | 'block' = 'flow'): string =>
   yaml().stringify(value, { lineWidth: 0, singleQuote: true, flowCollectionPadding: false, collectionStyle })
 
-/** Writes a word or a list of words as YAML on one line. */
 const inline = (value: string | readonly string[]): string => toYaml(value).trimEnd()
 
 const indented = (texts: readonly string[]): readonly string[] =>
@@ -77,7 +76,6 @@ const environmentLines = ({ environment, server }: WorkflowSettings, { id }: Job
     : ['environment:', `  name: ${name}`, '  deployment: false']
 }
 
-/** Returns a job that checks the repository out and runs the operation that it is named after. */
 const renderJob = (settings: WorkflowSettings, all: InputTexts, spec: JobSpec): string => {
   const { cluster, runsOn, uses, server } = settings
   const { id, minutes, lines = [], permissions = [], checkout = [], before = [], after = [] } = spec
@@ -121,11 +119,10 @@ const renderJob = (settings: WorkflowSettings, all: InputTexts, spec: JobSpec): 
 const withEnterpriseToken = (step: string): string =>
   step.replace(/^( +)GH_TOKEN(: .*)/m, '$&\n$1GH_ENTERPRISE_TOKEN$2')
 
-/** Returns a path as a workflow names it: from the root of the repository, with slashes. */
 const fromRoot = ({ root }: WorkflowSettings, path: string): string =>
   relative(root, path).replaceAll('\\', '/')
 
-/** Returns a line that says how to pin the action, if `uses` has a tag that moves with each release. */
+/** A major version tag moves with each release. */
 const howToPin = (uses: string): readonly string[] => {
   const tag = /@(v\d+)$/.exec(uses)?.[1]
   return tag
@@ -275,7 +272,6 @@ const scheduledWorkflow = (
 
 type Purpose = JobSpec['id']
 
-/** Returns the text of each workflow for a cluster with these inputs. */
 export const renderWorkflows = (
   settings: WorkflowSettings,
   inputs: InputTexts,

@@ -118,7 +118,6 @@ export interface CertificateInputs {
   readonly client: ClientPair | undefined
 }
 
-/** Reads the settings for certificates, the CA, `client-certificates`, and the runner's own pair. */
 export const readCertificateInputs = (form: Form, needs: CertificateNeeds): CertificateInputs => {
   const { caPem, authority, issuer } = readCa(form, needs)
   const client = readClientPair(form, needs, caPem ?? '')
@@ -147,7 +146,6 @@ export const readCertificateInputs = (form: Form, needs: CertificateNeeds): Cert
   return { certificates: certificates && { ...certificates, ...more }, authority, issuer, client }
 }
 
-/** Removes repeated items and keeps the order. */
 const distinct = (items: readonly string[] | undefined): readonly string[] | undefined =>
   items && [...new Set(items)]
 
@@ -157,7 +155,6 @@ interface Ca {
   readonly issuer?: Issuer
 }
 
-/** Reads `ca-cert` and its signer (`ca-key` or `ca-sign-command`), and reports problems to the form. */
 const readCa = (form: Form, { asked, tlsEndpoints, now }: CertificateNeeds): Ca => {
   const cert = cleanPem(form.text('ca-cert'))
   const key = cleanPem(form.text('ca-key'))
@@ -291,6 +288,6 @@ const violatedConstraints = (
   return usable.some((problems) => problems.length === 0) ? [] : (usable[0] ?? [])
 }
 
-/** Checks whether a name is literally among the DNS names or IP addresses. Wildcards are not expanded. */
+/** Wildcards are not expanded. */
 const isAmongSans = ({ dns, ips }: SubjectAltNames, name: string): boolean =>
   dns.includes(name) || ips.includes(name)

@@ -22,7 +22,7 @@ export interface FileWish {
   readonly readFile: (path: string) => string
 }
 
-/** Checks whether a CI system runs this for a pull or merge request, whose author has written the file. */
+/** In a run for a pull or merge request, the author of that request has written the cluster file. */
 export const isForPullRequest = (env: NodeJS.ProcessEnv): boolean =>
   ['GITHUB_EVENT_NAME', 'CI_PIPELINE_EVENT', 'DRONE_BUILD_EVENT'].some((name) =>
     env[name]?.startsWith('pull_request'),
@@ -71,7 +71,6 @@ export const openClustersFile = (wish: FileWish): ClustersFile | undefined => {
   return parseClustersFile(path, text, { isPullRequest: isForPullRequest(env) })
 }
 
-/** Returns the relative path of the nearest file in the working directory or above it, or undefined. */
 const findUpwards = (): string | undefined => {
   for (let folder = process.cwd(); ; folder = dirname(folder)) {
     const path = join(folder, CLUSTERS_FILE)

@@ -59,7 +59,6 @@ export const checkClientPair = (
   }
 }
 
-/** Joins certificates into one PEM text. */
 const joinPem = (certificates: readonly CertificateFacts[]): string =>
   certificates.map(({ pem }) => pem).join('')
 
@@ -109,7 +108,6 @@ const keyOrProblem = (text: string): KeyObject | string => {
   }
 }
 
-/** Returns a clause for each problem with a client certificate's validity or usage. */
 const leafProblems = (leaf: CertificateFacts, now: Date): readonly string[] => {
   const { notBefore, notAfter } = leaf
   const flaws: string[] = []

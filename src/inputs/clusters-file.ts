@@ -16,7 +16,6 @@ import {
 import { unusualSpacesIn } from './yaml-errors.js'
 import { readYamlTree, type Tree, type TreeEntry } from './yaml-tree.js'
 
-/** The usual name of the file that describes clusters. */
 export const CLUSTERS_FILE = 'etcd-clusters.yml'
 
 /** The value of an input in the file. */
@@ -27,7 +26,6 @@ export interface FileValue {
   readonly inDefaults: boolean
 }
 
-/** One cluster of the file. */
 export interface DescribedCluster {
   readonly name: string
   readonly line: number
@@ -54,10 +52,8 @@ export const DISCOURAGED_IN_FILE: ReadonlyMap<InputName, string> = new Map(
 /** The inputs that are run on the runner, where the secrets are. */
 export const RUN_BESIDE_SECRETS: readonly InputName[] = [...inputsOfType('command')]
 
-/** The inputs that the file may set. */
 export const FILE_KEYS = inputsWhere(({ file }) => file !== false)
 
-/** Checks whether a name is that of an input that may stand in the file. */
 export const isFileKey = (name: string): name is InputName => FILE_KEYS.includes(name as InputName)
 
 export const MAX_CLUSTERS = 10_000
@@ -83,7 +79,7 @@ export const parseClustersFile = (
   text: string,
   { isPullRequest = false }: { readonly isPullRequest?: boolean } = {},
 ): ClustersFile => {
-  // An anchor brings its fault to each of its aliases.
+  // An error in an anchor is repeated at each of its aliases.
   const found = new Map<string, InputProblem & { readonly line: number }>()
   const complain: Complain = (line, key, rule, example = '') => {
     const input = key === '' ? `${path}:${line}` : `${path}:${line}: ${showYamlKey(key)}`
@@ -166,7 +162,6 @@ const checkClusterNames = (clusters: readonly TreeEntry[], complain: Complain): 
   }
 }
 
-/** Reads the wave and the inputs of `defaults` or of one cluster. */
 const readSection = (section: TreeEntry | undefined, inDefaults: boolean, context: FileContext) => {
   const { complain } = context
   const values = new Map<InputName, FileValue>()
@@ -193,7 +188,6 @@ const readSection = (section: TreeEntry | undefined, inDefaults: boolean, contex
   return { wave, values }
 }
 
-/** Returns why a key cannot stand in a cluster or in `defaults`, or undefined if it can. */
 const whyNotInFile = ({ key, value }: TreeEntry, isPullRequest: boolean): string | undefined => {
   if (HIDDEN_INPUTS.has(key as InputName))
     return `must not be in this file, which others can read; pass it as an input, or as ${variableOf(key)}`

@@ -13,7 +13,6 @@ export interface WorkspaceEnvironment {
   readonly WORKSPACE?: string | undefined
 }
 
-/** Returns the workspace directories of the CI job, or none outside CI. */
 export const workspacesOf = (env: WorkspaceEnvironment): readonly string[] =>
   [env.GITHUB_WORKSPACE, env.CI_PROJECT_DIR, env.CI_WORKSPACE, env.WORKSPACE].flatMap((path) => path || [])
 
@@ -26,7 +25,6 @@ export const rejectShellVariable = (form: Form, input: InputName, path: string):
   if (SHELL_VARIABLE.test(path)) form.fault(input, { value: path, rule: NOT_EXPANDED, example: '' })
 }
 
-/** Checks `snapshot-download` if the operation can take a snapshot. */
 export const checkSnapshotDownload = (
   form: Form,
   asked: Asked | undefined,

@@ -71,16 +71,11 @@ export const readMetricsUrls = (form: Form, ports: Ports, members: readonly Memb
 
 const NO_URL = 'is not http:// or https:// with an address and a port, and nothing after them'
 
-/** Parses a metrics URL, and removes a trailing slash. */
 const parseMetricsUrl = (text: string) => {
   const url = text.replace(/\/$/, '')
   return readMetricsUrl(url) === undefined ? bad(url, NO_URL, METRICS_URL_EXAMPLE) : good(url)
 }
 
-/**
- * Returns why a metrics URL cannot serve all members, as a clause: it has the address of one of several
- * members. Otherwise undefined.
- */
 const whyNotForAllMembers = ({ host }: MetricsUrl, members: readonly Member[]): string | undefined => {
   const owner = members.find((member) => [member.address, member.peer].includes(bareHost(host)))
   return owner === undefined || members.length === 1
@@ -114,7 +109,6 @@ const whyCannotListen = (
     : undefined
 }
 
-/** Reads `client-port` and `peer-port`, which must differ from each other and from the metrics port. */
 export const readPorts = (form: Form): Ports => {
   const client = form.ask('client-port', portParser('2379'))
   const peer = form.ask('peer-port', portParser('2380'))
@@ -148,8 +142,8 @@ export interface EtcdNeeds {
   /** X.Y.Z, or empty if `version` is not set or invalid. */
   readonly version: string
   /**
-   * The run may write units. Other runs do not judge flags, so that they still work on a cluster that got a
-   * rejected flag from an earlier version of this action.
+   * True if the run may write units. Other runs do not check flags, so that they still work on a cluster that
+   * got a rejected flag from an earlier version of this action.
    */
   readonly writesUnits: boolean
   /** `allow-downgrade` is set, so `etcd-args` may still be written for the next minor. */
@@ -185,9 +179,9 @@ export const readEtcdInputs = (
 const EXAMPLE = '--heartbeat-interval=200'
 
 /**
- * Reads `etcd-args`; undefined after reporting an invalid or repeated flag. With `writesUnits`, also judges
- * each flag for `version` (empty if unknown), which may add warnings and doubts. A comma separates flags only
- * before `--`.
+ * Reads `etcd-args`, and returns undefined after reporting an invalid or repeated flag. With `writesUnits`,
+ * it also checks each flag for `version` (empty if unknown), which may add warnings and possible problems. A
+ * comma separates flags only before `--`.
  */
 const readEtcdArgs = (
   form: Form,
@@ -240,9 +234,7 @@ const argsForOlderMinor = (form: Form, version: string, flag: EtcdFlag): readonl
   return older
 }
 
-/**
- * Reports a `client-port` or `peer-port` below 1024, which the service user cannot bind without `hardening`.
- */
+/** Without `hardening`, the service user cannot bind a port below 1024. */
 const checkLowPorts = (form: Form, ports: Ports, user: string): void => {
   for (const [input, port, example] of [
     ['client-port', ports.client, '2379'],
@@ -300,7 +292,6 @@ export const readRelease = (form: Form, asked: Asked | undefined): DesiredReleas
   return ifComplete<DesiredRelease>({ version, downloadBaseUrl, archive, archiveSha256 })
 }
 
-/** Reads `archive-sha256`, and reports a release that has more than one digest. */
 const readDigests = (form: Form, version: string): DesiredRelease['archiveSha256'] | undefined => {
   const { values, faults } = parseList(form.text('archive-sha256'), archiveDigestParser(version))
   for (const fault of faults) form.fault('archive-sha256', fault)
@@ -336,7 +327,6 @@ const checkArchive = (form: Form, archive: string, version: string): void => {
   if (kind === 'other') note('is not a regular file')
 }
 
-/** Returns whether a path on the runner is a file, something else, or missing. */
 const pathKind = (path: string): 'file' | 'other' | 'none' => {
   try {
     const stats = statSync(path, { throwIfNoEntry: false })

@@ -141,7 +141,6 @@ export const openForm = (
   }
 }
 
-/** Checks whether an input is meant for a digest and contains only hexadecimal digits. */
 const isDigest = (input: InputName, text: string): boolean =>
   specOf(input).type === 'digest' && /^[0-9a-f]*$/i.test(text)
 
@@ -180,12 +179,9 @@ const NO_UTF8 = 'contains characters that are not valid UTF-8; save the file tha
 const STRAYED = 'contains what looks like a key, a certificate or a password, which does not belong here'
 const EMPTY = 'is empty; omit the input to use its default'
 
-/**
- * Checks whether a value has at least 16 characters and occurs in a secret, as one pasted line of a key does.
- */
+/** Detects one pasted line of a key. Values of fewer than 16 characters do not count. */
 const isPartOfSecret = (value: string, secret: string): boolean =>
   value.length >= 16 && secret.includes(value)
 
-/** Returns the object if none of its fields is undefined, otherwise undefined. */
 export const ifComplete = <T extends object>(fields: { [K in keyof T]: T[K] | undefined }): T | undefined =>
   Object.values(fields).includes(undefined) ? undefined : (fields as T)

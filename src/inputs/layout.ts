@@ -81,7 +81,6 @@ export const placeProblem = (input: PlaceInput, path: string): string | undefine
 
 type Directories = Readonly<Record<DirectoryInput, string | undefined>>
 
-/** Reads and checks the directories, the service name and the service user for the hosts. */
 export const readLayout = (form: Form, asked: Asked | undefined): Layout | undefined => {
   const directories: Directories = {
     'bin-dir': form.ask('bin-dir', parseDirectory),
@@ -118,10 +117,7 @@ export const readLayout = (form: Form, asked: Asked | undefined): Layout | undef
   })
 }
 
-/**
- * Checks whether an input is the word `none`. Users need that word because an empty input keeps the cluster's
- * value.
- */
+/** Users need the word `none` because an empty input keeps the cluster's value. */
 export const saysNone = (form: Form, input: KeptInput): boolean => form.text(input).toLowerCase() === 'none'
 
 /**
@@ -139,7 +135,6 @@ export const readInputsLeftToCluster = (
   return { leftOut }
 }
 
-/** Reads `tls`. Warns of it in an operation other than deploy. */
 export const readTlsWish = (form: Form, asked: Asked | undefined): Pick<Desired, 'tls'> => {
   const tls = form.askOr('tls', choiceParser('tls'), '')
   if (!tls) return {}
@@ -190,7 +185,7 @@ const checkNesting = (
   }
 }
 
-/** Checks whether wal-dir is in `member`, the part of data-dir that etcd manages itself. */
+/** etcd manages the `member` directory of data-dir itself. */
 const isInMemberDirectory = (wal: string, data: string): boolean => isWithin(wal, `${data}/member`)
 
 /**

@@ -19,9 +19,9 @@ interface CommentContext<T> {
 }
 
 /**
- * Returns a fault if a line's `#` comment has swallowed a list item because lines were joined, as YAML's `>`
- * does. A real comment may say "was 10.0.0.9", so this fires only if the list has a single line, or another
- * `#` follows the item.
+ * Returns an error if a line's `#` comment has swallowed a list item because lines were joined, as YAML's `>`
+ * does. A real comment may say "was 10.0.0.9", so the error is returned only if the list has a single line,
+ * or another `#` follows the item.
  */
 export const findItemInComment = <T>(
   line: string,
@@ -48,7 +48,7 @@ const HIDDEN =
   'is after a #, so it is part of a comment, which ends with the line; ' +
   'write each item on its own line (in YAML with |, not with >), or remove the comments'
 
-/** Returns a fault for a line that starts with `//` or `;`. The user meant a comment, not an item. */
+/** A user who starts a line with `//` or `;` means a comment, not an item. */
 export const findWrongCommentSign = (line: string): Fault | undefined => {
   const [sign] = /^(?:\/\/|;(?=.*[^\s,;]))/.exec(line) ?? []
   return sign === undefined
@@ -80,7 +80,7 @@ export const MARK = /^\s*(?:`{3,}[\w-]*|~{3,}[\w-]*|---|\.{3}|sep=.?)\s*$/i
 
 /**
  * Converts a list in JSON (`toJSON(...)`, `terraform output -json`), Terraform's form or YAML's `[a, b]` to
- * plain text. Other JSON and texts like `[object Object]` are faults. Any other text is returned without
+ * plain text. Other JSON and texts like `[object Object]` are errors. Any other text is returned without
  * framing lines, such as Markdown fences.
  */
 export const unpackList = (given: string): Parsed<string> => {
@@ -118,7 +118,6 @@ const unpackListPerLine = (text: string): Parsed<string> | undefined => {
     : good(plain.flatMap((one) => (one.ok ? [one.value] : [])).join('\n'))
 }
 
-/** Returns the value of a JSON text, or undefined for any other text. */
 export const tryParseJson = (text: string): unknown => {
   try {
     return JSON.parse(text)
@@ -141,8 +140,8 @@ const TITLE =
 const ALSO_A_NAME = /^(?:host|node|server|machine)$/
 
 /**
- * Detects a column title or heading at the start of a pasted list, which would count as an item. Returns a
- * fault and the number of cells in the title, or undefined if there is none.
+ * Detects a column title or heading at the start of a pasted list, which would count as an item. Returns an
+ * error and the number of cells in the title, or undefined if there is no title.
  */
 export const findTitle = <T>(
   rows: readonly (readonly string[])[],
@@ -165,7 +164,7 @@ export const findTitle = <T>(
 }
 
 /**
- * Returns a fault if `hosts` looks like a pasted table: each row has an address and a name or remark, which
+ * Returns an error if `hosts` looks like a pasted table: each row has an address and a name or remark, which
  * would count as separate members.
  */
 export const findNameColumn = (rows: readonly (readonly string[])[]): Fault | undefined => {
@@ -211,7 +210,7 @@ export const hasTooManyItems = (text: string): boolean => {
   return false
 }
 
-/** The valid items of a list, and the faults of the others. */
+/** The valid items of a list, and the errors of the others. */
 export interface ParsedList<T> {
   readonly values: readonly T[]
   readonly faults: readonly Fault[]
@@ -221,8 +220,8 @@ export interface ParsedList<T> {
 
 /**
  * Parses a list whose items are separated by line ends or by `between`. Comments after `#`, JSON, YAML and
- * quotes are understood. Returns all faults together, including items that ended up in a comment and would be
- * lost silently.
+ * quotes are understood. Returns all errors together, including those for items that ended up in a comment
+ * and would be lost silently.
  */
 export const parseList = <T>(
   text: string,
@@ -256,7 +255,6 @@ export const parseList = <T>(
   }
 }
 
-/** Turns a parser of items into a parser of lists, which fails if `parseList` finds any fault. */
 export const listParser =
   <T>(parse: Parser<T>): Parser<readonly T[]> =>
   (text) => {
@@ -282,14 +280,12 @@ export const listRows = (text: string): readonly (readonly string[])[] => {
 
 const BLANK = /[\s\p{Cf}]/u
 
-/** Returns the trimmed lines that are not empty, without YAML's dash or another bullet. */
 const nonEmptyLines = (text: string): readonly string[] =>
   text
     .split(/\r\n|\r|\n/)
     .map((line) => withoutEnds(line, BLANK).replace(/^[-*•]\s+/, ''))
     .filter((line) => line !== '')
 
-/** Splits a line into its items, without quotes and padding. */
 const splitItems = (line: string, between: RegExp): readonly string[] =>
   withoutPaddingAndQuotes(line)
     .split(between)

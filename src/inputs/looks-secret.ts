@@ -62,10 +62,7 @@ const matchesAnyLayer = (text: string, found: (inside: string) => boolean, layer
 /** Blanks, line ends and quotes, escaped or not. They interrupt encoded text and are not part of it. */
 const SEPARATORS = /\\{1,16}[nrt]|[\s"'`\\]+/g
 
-/**
- * Removes blanks, line ends, quotes and backslashes from a text and percent-decodes it, even if a line ended
- * in the middle of `%0A`.
- */
+/** Repeats both steps because a line may end in the middle of an escape such as `%0A`. */
 const joinAndPercentDecode = (given: string): string =>
   repeatUntilStable(given, (text) => decodePercentEscapes(text.replace(SEPARATORS, '')))
 

@@ -17,7 +17,6 @@ export interface Ports {
   readonly peer: number | undefined
 }
 
-/** The result of reading `hosts`. */
 export type HostsRead = Pick<Desired, 'members' | 'leaving'>
 
 /**
@@ -64,7 +63,7 @@ export const readMembers = (
   return members && leaving && { members, ...(leaving.length === 0 ? {} : { leaving }) }
 }
 
-/** Converts lines of `hosts` to members. Returns undefined if a port or an SSH default is invalid. */
+/** Returns undefined if a port or an SSH default is invalid. */
 const toMembers = (
   lines: readonly HostLine[],
   ssh: SshDefaults,
@@ -85,7 +84,7 @@ export const resolveTarget = (
     : { user: resolved.user, host, port: resolved.port }
 }
 
-/** Converts a line of `hosts` to a member. Returns undefined if a port or an SSH default is invalid. */
+/** Returns undefined if a port or an SSH default is invalid. */
 const toMember = (line: HostLine, defaults: SshDefaults, ports: Ports): Member | undefined => {
   const ssh = resolveTarget(sshTarget(line), defaults)
   if (ssh === undefined || ports.client === undefined || ports.peer === undefined) return undefined
@@ -102,7 +101,6 @@ const toMember = (line: HostLine, defaults: SshDefaults, ports: Ports): Member |
   }
 }
 
-/** Returns the `ssh=` of a line, or the member's own address if it has none. */
 const sshTarget = ({ ssh, address }: HostLine): PartialTarget =>
   ssh ?? { user: undefined, host: address, port: undefined }
 
@@ -188,13 +186,11 @@ const isDueToSameAddress = (
   new Set(lines.filter((line) => line.name === name).map(({ address }) => address)).size === 1 &&
   lines.some((line) => line.name === name && addresses.includes(line.address))
 
-/** Returns the texts that occur more than once. */
 const duplicates = (texts: readonly string[]): readonly string[] => {
   const seen = new Set<string>()
   return [...new Set(texts.filter((text) => seen.size === seen.add(text).size))]
 }
 
-/** Reports an even number of members, which tolerates no more failures than one member fewer. */
 const reportEvenMemberCount = (form: Form, count: number): void => {
   if (count === 0 || count % 2 === 1) return
   const fewer = count - 1
@@ -208,6 +204,5 @@ const reportEvenMemberCount = (form: Form, count: number): void => {
   })
 }
 
-/** Returns "no failure", "one failure" or "2 failures". */
 const formatFailureCount = (count: number): string =>
   count === 0 ? 'no failure' : count === 1 ? 'one failure' : `${count} failures`

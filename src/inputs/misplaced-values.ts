@@ -9,7 +9,7 @@ export const looksLikePath = (value: string): boolean =>
   !looksSecret(value) &&
   !/^AGE-SECRET-KEY-/i.test(value)
 
-/** Returns the problem for a path that lacks its `@`. It is not shown, in case it is a password. */
+/** The value is not shown, in case it is a password. */
 export const pathWithoutAt = (input: string, example: string): InputProblem => ({
   input,
   value: '',
@@ -17,7 +17,6 @@ export const pathWithoutAt = (input: string, example: string): InputProblem => (
   example,
 })
 
-/** Returns the problem for a secret that was passed as an argument, where other users can read it. */
 export const secretOnCommandLine = (name: InputName): InputProblem => ({
   input: name,
   value: SECRET,

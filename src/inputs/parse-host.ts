@@ -29,7 +29,6 @@ export const parseMemberAddress = (text: string): Parsed<Address> => {
     : bad(text, rule, parsed.value.kind === 'ipv6' ? 'fd00::1' : MEMBER_EXAMPLE)
 }
 
-/** Checks whether an address is in 127.0.0.0/8 or is ::1, or a name is `localhost` or below it. */
 export const isLoopbackAddressOrName = ({ address, kind }: Address): boolean =>
   kind === 'ipv4'
     ? address.startsWith('127.')
@@ -42,7 +41,6 @@ const whyUnreachable = ({ address, kind }: Address): string | undefined => {
   return undefined
 }
 
-/** Returns why an IPv4 address cannot be that of a single host, as a clause, or undefined if it can. */
 const whyUnreachableIpv4 = (address: string): string | undefined => {
   const first = Number(address.split('.')[0])
   if (address === '0.0.0.0') return 'is the wildcard address, which other hosts cannot connect to'
@@ -52,10 +50,6 @@ const whyUnreachableIpv4 = (address: string): string | undefined => {
   return undefined
 }
 
-/**
- * Returns why an IPv6 address is unusable for a member (unspecified, multicast, link-local or IPv4-mapped),
- * as a clause, or undefined.
- */
 const whyUnreachableIpv6 = (address: string): string | undefined => {
   if (address === '::') return 'is the wildcard address, which other hosts cannot connect to'
   if (/^ff/.test(address)) return 'is a multicast address, which no single host can have'
@@ -93,7 +87,7 @@ export const parseSshTarget = (given: string): Parsed<PartialTarget> => {
     : bad(text, 'does not end in a port, a whole number from 1 to 65535', TARGET_EXAMPLE)
 }
 
-/** Splits `HOST[:PORT]` at the only colon or after the closing bracket. A bare IPv6 address has no port. */
+/** A bare IPv6 address has no port. */
 const splitPort = (place: string): { readonly host: string; readonly portText: string | undefined } => {
   const [, host, portText] = /^(\[.*\]|[^:]*):([^:]*)$/s.exec(place) ?? []
   return host === undefined ? { host: place, portText: undefined } : { host, portText }
@@ -110,7 +104,6 @@ export const parseLoginName = (text: string): Parsed<string> =>
     ? good(text)
     : bad(text, 'is not a login name: no spaces, none of : / , ; |, no leading dash', 'root')
 
-/** A line of `hosts`. */
 export interface HostLine {
   /** The address in the normal form of `parseAddress`. */
   readonly address: string
@@ -195,7 +188,6 @@ const PEER_EXAMPLE = '192.168.1.1 peer=10.0.0.1'
 /** More addresses than any host serves clients at. Each becomes a name in a certificate. */
 const MAX_LISTEN_ADDRESSES = 16
 
-/** Parses what follows `listen=`: IP addresses with `+` between them, or the address for all of them. */
 const parseListenAddresses = (text: string): Parsed<readonly string[]> => {
   const refuse = (rule: string) => bad(`listen=${text}`, rule, LISTEN_EXAMPLE)
   const words = text.split('+')
@@ -215,7 +207,6 @@ const parseListenAddresses = (text: string): Parsed<readonly string[]> => {
   return good([...addresses])
 }
 
-/** Parses what follows `peer=`: one address or name that the other members can reach. */
 const parsePeerAddress = (text: string): Parsed<Address> => {
   const refuse = (rule: string | undefined) => bad(`peer=${text}`, rule ?? 'is not an address', PEER_EXAMPLE)
   if (text === '') return refuse('lacks an address; remove any space after =')
@@ -224,7 +215,6 @@ const parsePeerAddress = (text: string): Parsed<Address> => {
   return parsed.ok ? parsed : refuse(parsed.faults[0]?.rule)
 }
 
-/** Returns the fault for a word in a line of `hosts` that is unknown or in the wrong place. */
 const unexpectedWordFault = (word: string): Fault => {
   if (word === LEAVE)
     return { value: word, rule: 'must be the last word of its line', example: `192.168.1.4 ${LEAVE}` }

@@ -52,7 +52,6 @@ export const archiveDigestParser =
     return parseDigestOfBuild(digest, { version: parsed.value, arch })
   }
 
-/** Parses a digest, and combines it with the release and architecture that it belongs to. */
 const parseDigestOfBuild = (text: string, build: Omit<ArchiveDigest, 'sha256'>): Parsed<ArchiveDigest> => {
   const parsed = parseSha256(text)
   return parsed.ok ? good({ ...build, sha256: parsed.value }) : parsed

@@ -19,7 +19,6 @@ const ADDRESS_EXAMPLE = '192.168.1.1'
 /** A label as Go accepts it in certificates (crypto/x509 validHostname), which includes underscores. */
 const LABEL = /^[a-z0-9_](?:[a-z0-9_-]{0,61}[a-z0-9_])?$/
 
-/** Parses an IPv4 address, an IPv6 address (with or without brackets) or a DNS name. */
 export const parseAddress = (text: string): Parsed<Address> => {
   if (isIPv4(text)) return good({ address: text, kind: 'ipv4' })
   const bare = /^\[([^\]]*)\]$/.exec(text)?.[1] ?? text
@@ -48,7 +47,6 @@ export const hostForUrl = (address: string): string =>
 
 const compressIpv6 = (ipv6: string): string => new URL(`http://[${ipv6}]`).hostname.slice(1, -1)
 
-/** Returns why a text is not a host name, or undefined if it is one. Common mistakes are checked first. */
 const whyNotHostName = (text: string): string | undefined => {
   if (text.includes('://')) return 'is a URL; only the address goes here'
   if (/.\[\w{1,9}:\w{1,9}\]/.test(text)) return 'is a range; write out each address'
@@ -117,13 +115,11 @@ const BOOLEANS: Readonly<Record<string, boolean>> = {
   FALSE: false,
 }
 
-/** Parses `true` or `false` in the spellings of YAML 1.2: in lower case, capitalized, or in upper case. */
 export const parseBoolean = (text: string): Parsed<boolean> => {
   const value = Object.hasOwn(BOOLEANS, text) ? BOOLEANS[text] : undefined
   return value === undefined ? bad(text, 'is neither true nor false', 'true') : good(value)
 }
 
-/** Returns a parser that accepts only these words. */
 export const oneOf =
   <const Words extends Choices>(words: Words): Parser<Words[number]> =>
   (text) => {
@@ -136,7 +132,6 @@ export const oneOf =
 type Rows = typeof INPUTS
 type ChoiceInput = { [Name in keyof Rows]: Rows[Name]['type'] extends Choices ? Name : never }[keyof Rows]
 
-/** Returns a parser for the choices that the input table lists for an input. */
 export const choiceParser = <Name extends ChoiceInput>(name: Name): Parser<Rows[Name]['type'][number]> =>
   oneOf(INPUTS[name].type)
 
@@ -148,7 +143,6 @@ export const integerParser =
       ? good(Number(text))
       : bad(text, `is not a whole number from ${min} to ${max}`, example)
 
-/** Returns a parser for a TCP port, whose fault shows `example`. */
 export const portParser =
   (example: string): Parser<number> =>
   (text) =>
@@ -188,7 +182,7 @@ const DAY_MS = 24 * HOUR_MS
 
 /**
  * Returns a parser for a duration such as `90s`, from `minMs` to `maxMs`, whose result is in milliseconds.
- * `maxMs` should be whole hours, because the fault shows it in hours or days.
+ * `maxMs` should be whole hours, because the error shows it in hours or days.
  */
 export const durationUpTo =
   (maxMs: number, example: string, minMs = 1): Parser<number> =>
@@ -350,7 +344,6 @@ export const parseSubject = (text: string): Parsed<readonly (readonly [string, s
   return faults.length === 0 ? good(pairs) : { ok: false, faults }
 }
 
-/** Splits a text at unescaped commas, and removes the escaping backslashes. */
 const splitUnescaped = (text: string): string[] => {
   const parts: string[] = []
   let part = ''
@@ -418,7 +411,6 @@ export const parseEndpoint = (text: string): Parsed<string> => {
   return good(`${url.protocol}//${url.hostname}:${Number(port)}`)
 }
 
-/** Returns the URL, or undefined unless the text is an http or https URL with a host and without blanks. */
 const parseHttpUrl = (text: string): URL | undefined => {
   if (/\s/.test(text) || !URL.canParse(text)) return undefined
   const url = new URL(text)

@@ -23,7 +23,6 @@ const ONLY_QUOTED = new RegExp(`^(?:${QUOTED})$`)
 const maskQuotedItems = (text: string): string =>
   text.replace(QUOTED_ITEMS, (item) => '"'.repeat(item.length))
 
-/** Returns the inside of a text that is exactly one quoted item, and any other text unchanged. */
 const withoutEnclosingQuotes = (text: string): string => (ONLY_QUOTED.test(text) ? text.slice(1, -1) : text)
 
 /** Returns the inside of YAML's `[a, b]`, or undefined for other text. */
@@ -89,15 +88,11 @@ const readAsPrefixList = (text: string): LineReading => {
   return { prefixes, fit: rateAsList(pieces, prefixes) }
 }
 
-/** Judges whether a `#` begins a comment, as in `/a/ # lost`, or is part of a key, as in `/team #1/`. */
+/** Estimates whether a `#` begins a comment, as in `/a/ # lost`, or is part of a key, as in `/team #1/`. */
 const looksLikeComment = (before: string, comment: string): boolean =>
   [/^#(?:\s|$)/.test(comment), /[/"'`”’\]]$/.test(before), !/^#\d|\//.test(comment)].filter(Boolean).length >
   1
 
-/**
- * Splits a line into its body, without YAML's dash or another bullet, and its `#` comment, which may be
- * empty.
- */
 const splitOffComment = (line: string): { readonly body: string; readonly comment: string } => {
   const item = line.replace(/^[-*•]\s+/, '')
   const at = maskQuotedItems(item).search(/(?<=^|[\s,;，；、])#/)
@@ -131,10 +126,6 @@ export interface PrefixList {
   readonly hidden: readonly string[]
 }
 
-/**
- * Returns the trimmed lines of a text, without empty ones and those that only frame a list, such as a
- * Markdown fence.
- */
 const contentLines = (text: string): readonly string[] =>
   text
     .split(/\r\n|\r|\n/)

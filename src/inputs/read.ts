@@ -51,7 +51,6 @@ import { readProxyCommand, checkSshCertificate, readSsh, readSshDefaults, type S
 import { didYouMean, good, type SecretWords, type InputProblem, renderProblem } from './table.js'
 import { readUserInputs } from './users.js'
 
-/** Reads `defrag-threshold` and `recover-space`. Warns if `recover-space` is true outside of defrag. */
 export const readDefragPolicy = (form: Form, asked: Asked | undefined): DefragPolicy | undefined => {
   const recoverSpace = form.ask('recover-space', parseBoolean)
   if (recoverSpace === true && asked !== undefined && asked.operation !== 'defrag')
@@ -94,7 +93,6 @@ export const readForceNewCluster = (
   return member && clusterId && gone ? { member, clusterId, gone } : undefined
 }
 
-/** Freezes an object and everything in it. Returns the same object. */
 export const deepFreeze = <T>(value: T): T => {
   if (typeof value === 'object' && value !== null && !Object.isFrozen(value)) {
     Object.freeze(value)
@@ -189,7 +187,6 @@ export const readSnapshotPolicy = (form: Form): SnapshotPolicy | undefined => {
 const HOSTS_EXAMPLE = '192.168.1.1, 192.168.1.2, 192.168.1.3'
 const ENDPOINTS_EXAMPLE = 'https://192.168.1.1:2379, https://192.168.1.2:2379, https://192.168.1.3:2379'
 
-/** Reads the client URLs in `endpoints`, and reports any that is repeated. */
 export const readEndpoints = (form: Form): readonly string[] | undefined => {
   const endpoints = form.askList('endpoints', parseEndpoint)
   const twice = endpoints?.filter((url, index) => endpoints.indexOf(url) !== index) ?? []
@@ -199,9 +196,6 @@ export const readEndpoints = (form: Form): readonly string[] | undefined => {
   return endpoints
 }
 
-/**
- * Reports a problem unless exactly one of `hosts` and `endpoints` is set, and the operation accepts that one.
- */
 export const checkHostsOrEndpoints = (form: Form, asked: Asked | undefined): void => {
   const needs = operationNeeds(asked)
   if (asked === undefined || needs === undefined) return
@@ -310,7 +304,6 @@ const readOptionalSettings = (
   }
 }
 
-/** Reads logins, host keys, jump hosts and the proxy command. Also checks the SSH certificate at `now`. */
 const readSshAccess = (form: Form, defaults: SshDefaults, needs: SshNeeds, now: Date) => {
   const ssh = readSsh(form, defaults, needs)
   checkSshCertificate(form, now)
@@ -432,7 +425,7 @@ export const readInputs = (
   })
 }
 
-/** Checks whether to write a summary page. An invalid `summary` counts as true, so the page can report it. */
+/** An invalid `summary` counts as true, so that the summary page can report it. */
 export const wantsSummary = (read: ReadInput): boolean => {
   const parsed = parseBoolean(read('summary'))
   return !parsed.ok || parsed.value

@@ -19,7 +19,7 @@ export const refusalOfInputs = (form: Form, { problems, from, origins }: HandedO
   )
   const mayHaveNoCa = form.isSet('hosts') && !lacksKey && form.doubts.some(({ input }) => input === 'ca-cert')
   const doubts = form.doubts.filter(({ input }) => !mayHaveNoCa || !['ca-cert', 'ca-key'].includes(input))
-  // An input whose flag or key is at fault is empty only because of that.
+  // An input whose flag or key has an error is empty only because of that error.
   const found = [...form.problems, ...doubts].filter(
     ({ input, value }) =>
       value !== '' ||

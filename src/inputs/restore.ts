@@ -22,10 +22,6 @@ export const ageIdentitiesIn = (text: string): readonly string[] => {
   return (plain.match(IDENTITY) ?? []).map((identity) => identity.toUpperCase())
 }
 
-/**
- * Parses `snapshot-identity` to the secret age keys in it. There must be at least one, and each needs a valid
- * checksum.
- */
 const parseAgeIdentities = (text: string): Parsed<readonly string[]> => {
   const identities = ageIdentitiesIn(text)
   if (identities.length === 0) {
@@ -37,7 +33,6 @@ const parseAgeIdentities = (text: string): Parsed<readonly string[]> => {
     : bad(text, 'has an identity that is cut off or mistyped', '')
 }
 
-/** Reads `gone-members`, none of which may be in `hosts`. */
 export const readGoneMembers = (form: Form, members: readonly Member[]): readonly string[] | undefined => {
   const gone = form.askList('gone-members', parseMemberName)
   for (const { name } of members.filter((member) => gone?.includes(member.name))) {
@@ -94,10 +89,6 @@ const readRestore = (form: Form, asked: Asked, members: readonly Member[]): Rest
   })
 }
 
-/**
- * Reads the inputs of `destroy`; undefined if one is malformed. Reports a missing `confirm`, unless the run
- * only plans.
- */
 const readDestroy = (form: Form, { mode }: Asked, members: readonly Member[]): DestroyAsked | undefined => {
   if (mode === 'do' && !form.isSet('confirm')) {
     const rule = 'is empty, and destroy needs the ID of the cluster; operation plan-destroy shows it'
@@ -138,7 +129,6 @@ const checkBackupByEndpoints = (form: Form): void => {
     if (form.isSet(input)) form.warnUnused(input, 'a backup with endpoints deletes nothing')
 }
 
-/** Reads `reboot-when` and `reboot-timeout`. Returns undefined if one is malformed. */
 const readReboot = (form: Form): RebootAsked | undefined =>
   ifComplete<RebootAsked>({
     when: form.ask('reboot-when', choiceParser('reboot-when')),

@@ -36,11 +36,9 @@ export const decodeLayers = (given: string, matches: (text: string) => boolean):
 const compactBase64 = (lines: string): string =>
   repeatUntilStable(lines, (text) => decodePercentEscapes(text.replace(WRAPPING, '')))
 
-/** Decodes all layers of backslash escapes and percent-encoding. */
 const decodeAllEscapes = (given: string): string =>
   repeatUntilStable(given, (text) => decodePercentEscapes(decodeBackslashEscapes(text)))
 
-/** Applies `change` until the text stays the same, at most MAX_LAYERS times. */
 export const repeatUntilStable = (given: string, change: (text: string) => string): string => {
   let text = given
   for (let round = 0; round < MAX_LAYERS; round++) {
@@ -174,11 +172,9 @@ const formatPemBlock = ({ label, body, ended }: Block): string => {
   return [`${DASHES}BEGIN ${label}${DASHES}`, ...headers, ...lines, ...end, ''].join('\n')
 }
 
-/** Returns false for a private key that already occurs earlier in the list of blocks. */
 const isNotRepeatedKey = (block: string, index: number, all: readonly string[]): boolean =>
   !/BEGIN [A-Z0-9 ]*PRIVATE KEY-/.test(block) || all.indexOf(block) === index
 
-/** Removes indentation, quotes and empty lines from a PuTTY key. */
 const cleanPuttyLines = (text: string): string =>
   `${text
     .replaceAll('\r', '')

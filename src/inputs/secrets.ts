@@ -32,7 +32,6 @@ export interface Secrets {
 /** A shorter secret protects nothing, and masking it would garble every line of the log. */
 const MIN_LENGTH = 4
 
-/** Collects the decoded SSH and client credentials and the age identities in an unprintable object. */
 export const gatherSecrets = (read: (input: InputName) => string, client: ClientPair | undefined): Secrets =>
   makeUnprintable({
     sshPrivateKey: cleanPem(read('ssh-private-key')),

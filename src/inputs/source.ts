@@ -187,7 +187,6 @@ const singleRunWarnings = (origins: Source['origins'], read: ReadInput): readonl
         `${origins[name]}: ${name} is meant for a single run, but in this file it ${effect}; remove it, and pass it to the run that needs it`,
     )
 
-/** Begins a collection with the faults of the command line. */
 const startNoticing = ({ commandLine, readFile }: SourceOptions): Noticed => {
   const problems = commandLine.faults.map(({ word, rule }) =>
     problemWithoutValue(word || 'the command line', rule),
@@ -260,7 +259,6 @@ const textsOfRun = ({ env, commandLine, plugin }: SourceOptions, noticed: Notice
   return { texts, variables }
 }
 
-/** Opens the file of a run, if it uses one, and chooses the cluster. Records the problems of both. */
 const fileAndCluster = (
   { env, readFile, where, ...chosen }: SourceOptions,
   read: ReadInput,
@@ -329,7 +327,6 @@ const unknownFlagAdvice = (name: string): string =>
     ? `, but a flag of etcd; add it to etcd-args, as in --etcd-args=--${name}=VALUE`
     : '; etcd-deploy help inputs lists them'
 
-/** Returns a problem for each flag, and each setting of a plugin, that is not an input. */
 const unknownFlagsAndSettings = ({ env, commandLine, plugin }: SourceOptions): readonly InputProblem[] => [
   ...[...commandLine.flags.keys()]
     .filter((name) => !isInputName(name))
@@ -345,7 +342,6 @@ const unknownFlagsAndSettings = ({ env, commandLine, plugin }: SourceOptions): r
   }),
 ]
 
-/** Returns the names of the variables that have a prefix of inputs, but belong to none. */
 const unknownVariables = (
   env: NodeJS.ProcessEnv,
   prefix: string,
@@ -355,18 +351,15 @@ const unknownVariables = (
   return Object.keys(env).filter((name) => name.startsWith(prefix) && !known.includes(name))
 }
 
-/** Returns `: did you mean ETCD_DEPLOY_SSH_PORT?` for a misspelled variable, or an empty string. */
 const suggestVariable = (variable: string): string => {
   const name = variable.slice(VARIABLE_PREFIX.length).toLowerCase().replaceAll('_', '-')
   const suggestion = closestWord(name, INPUT_NAMES)
   return suggestion === undefined ? '' : `: did you mean ${variableOf(suggestion)}?`
 }
 
-/** Converts a plugin's variable to the name of its setting: `PLUGIN_SSH_PORT` -> `ssh-port`. */
 const pluginSettingName = (variable: string): string =>
   variable.slice(PLUGIN.length).toLowerCase().replaceAll('_', '-')
 
-/** Returns a problem that shows neither a value nor an example. */
 const problemWithoutValue = (input: string, rule: string): InputProblem => ({
   input,
   value: '',

@@ -38,26 +38,17 @@ export const cleanKnownHosts = (given: string): string => {
 
 const KEY = /(?:^|\s)(?:ssh-|ecdsa-sha2-|sk-)[\w@.-]{1,60}\s{1,8}AAAA/
 
-/** Checks whether a text contains a public key as known_hosts has it: a key type, then base64. */
 const hasHostKey = (text: string): boolean => KEY.test(text)
 
-/**
- * Checks whether a text can be used as known_hosts without repair: it has at least one entry and no invalid
- * line, and does not begin with a quote.
- */
 const isUsableKnownHosts = (text: string): boolean => {
   const { entries, problems } = parseKnownHosts(text)
   return entries.length > 0 && problems.length === 0 && !/^["']/.test(text.trim())
 }
 
-/**
- * Checks whether a known_hosts text is one line with several keys. Returns false if it has an `@` or a `#`,
- * because markers and comments make it unsafe to split.
- */
+/** A text with an `@` or a `#` does not count, because markers and comments make it unsafe to split. */
 const hasJoinedLines = (text: string): boolean =>
   !/[\n\r@#]/.test(text.trim()) && (text.match(new RegExp(KEY, 'g')) ?? []).length > 1
 
-/** Puts each known_hosts entry on its own line again, if they were joined into one. */
 const splitJoinedLines = (text: string): string =>
   hasJoinedLines(text)
     ? text
@@ -77,7 +68,7 @@ export interface SshNeeds {
   readonly hasKeyring?: boolean
 }
 
-/** Reads `ssh-user` and `ssh-port`, which apply to every login that does not name its own. */
+/** `ssh-user` and `ssh-port` apply to every login that does not specify its own. */
 export const readSshDefaults = (form: Form): SshDefaults => ({
   user: form.ask('ssh-user', parseLoginName),
   port: form.ask('ssh-port', portParser('22')),
@@ -189,7 +180,6 @@ export const checkKnownHosts = (
   }
 }
 
-/** Keeps one target for each host and port. */
 const distinctHosts = (targets: readonly SshTarget[]): readonly SshTarget[] => [
   ...new Map(targets.map((target) => [knownHostsName(target.host, target.port), target])).values(),
 ]

@@ -91,28 +91,25 @@ export interface Fault {
    * value.
    */
   readonly rule: string
-  /** An example of a valid value. */
   readonly example: string
   /** Set if the value holds a secret, so that it is never shown. */
   readonly secret?: true
 }
 
-/** The result of a parser: a value, or the faults of the text. */
+/** The result of a parser: a value, or the errors in the text. */
 export type Parsed<T> =
   { readonly ok: true; readonly value: T } | { readonly ok: false; readonly faults: readonly Fault[] }
 
 export type Parser<T> = (text: string) => Parsed<T>
 
-/** Wraps a value in a successful parse result. Also serves as a parser that accepts any text. */
+/** Also serves as a parser that accepts any text. */
 export const good = <T>(value: T): Parsed<T> => ({ ok: true, value })
 
-/** Returns a failed parse result whose value is a secret and must not be shown. */
 export const badSecret = (value: string, rule: string, example: string): Parsed<never> => ({
   ok: false,
   faults: [{ value, rule, example, secret: true }],
 })
 
-/** Returns a failed parse result with one fault. */
 export const bad = (value: string, rule: string, example: string): Parsed<never> => ({
   ok: false,
   faults: [{ value, rule, example }],
@@ -149,7 +146,7 @@ export const BY_VARIABLE: SecretWords = {
   handedOn: () => '',
 }
 
-/** Returns the fault for a required secret that is empty. `more` is inserted after "is empty". */
+/** `more` is inserted after "is empty". */
 export const emptySecretFault = (words: SecretWords, input: InputName, more = ''): Fault => ({
   value: '',
   rule: `is empty${more}: ${words.emptyBecause}`,
@@ -171,7 +168,6 @@ export const closestWord = (word: string, known: readonly string[]): string | un
   return best?.name
 }
 
-/** Checks whether a word is a name cut short, such as `ssh-known` for `ssh-known-hosts`. */
 const isAbbreviation = (word: string, name: string): boolean => word.length >= 4 && name.startsWith(word)
 
 /** Returns a suggestion like `: did you mean --hosts?`, or an empty string if no known word is close. */
@@ -183,7 +179,6 @@ export const didYouMean = (word: string, known: readonly string[], prefix = ''):
 /** The replacement for a value that may hold a secret. */
 export const SECRET = '(secret)'
 
-/** One thing that is wrong with the inputs. */
 export interface InputProblem {
   /** The name of the input, or of the flag or variable that should have set it. */
   readonly input: string
@@ -197,7 +192,6 @@ export interface InputProblem {
 
 const MAX_VALUE_LENGTH = 80
 
-/** Returns one Failure that lists all problems, one per line. */
 export const inputFailure = (problems: readonly InputProblem[]): Failure => {
   const headline =
     problems.length === 1
@@ -215,13 +209,11 @@ const NO_BREAK_NOTE = '; the value contains a non-breaking space (U+00A0)'
 export const renderProblem = ({ input, value, rule, example }: InputProblem): string =>
   `${input}${showValue(value)} ${rule}${value.includes('\u00a0') ? NO_BREAK_NOTE : ''}${example === '' ? '' : ` (example: ${example})`}`
 
-/** Formats a problem's value to follow the input's name: quoted, `(secret)`, or nothing. */
 const showValue = (value: string): string => {
   if (value === '') return ''
   return value === SECRET ? ` ${SECRET}` : ` ${quoted(value)}`
 }
 
-/** Returns a text in quotes and on one line, shortened if it is long. */
 export const quoted = (text: string): string => {
   const characters = [...text]
   return JSON.stringify(

@@ -8,7 +8,6 @@ import { emptySecretFault } from './table.js'
 /** bcrypt takes no more. */
 const MAX_BYTES = 72
 
-/** Returns why etcd cannot be given a password, as a clause; undefined if it can. */
 const whyUnusablePassword = (password: string): string | undefined => {
   // etcdctl/ctlv3/command/user_command.go reads it with Scanf.
   if (/\s/.test(password)) return 'contains whitespace, where etcdctl would truncate it'
@@ -17,7 +16,6 @@ const whyUnusablePassword = (password: string): string | undefined => {
   return undefined
 }
 
-/** Returns what is wrong with a line, as a clause; undefined if nothing is. */
 const whyBadPasswordLine = (
   { name, password }: PasswordLine,
   user: DeclaredUser | undefined,

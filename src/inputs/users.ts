@@ -86,7 +86,10 @@ const userOfEntry = ({ key: name, value }: TreeEntry, rejectAny: Reject): Declar
   return { name, usesPassword, isRoot, grants }
 }
 
-/** Sorts grants by prefix, and makes `readwrite` of different rights on one prefix: etcd keeps only one. */
+/**
+ * Different permissions on one prefix become `readwrite`, because etcd keeps only one. The result is sorted
+ * by prefix.
+ */
 const mergeGrants = (grants: readonly Grant[]): readonly Grant[] => {
   const rights = new Map<string, Right>()
   for (const { prefix, right } of grants)

@@ -89,9 +89,6 @@ const treeOfNode = (node: Node | null, lineAbove: number, depth: number, walk: W
   return tree
 }
 
-/**
- * Returns what an alias stands for, and counts its size. Reports one that has no anchor or passes the limit.
- */
 const treeOfAlias = ({ source }: Alias, line: number, walk: Walk): Tree => {
   const anchor = walk.anchors.get(source)
   walk.size += anchor?.size ?? 0

@@ -26,18 +26,21 @@ export interface HostWithResults extends SeenHost {
 }
 
 /**
- * Returns the etcdctl commands that a look runs for each running member: member list and status. A member
- * without a quorum answers only the status.
+ * Returns the etcdctl commands that an observation runs for each running member: member list and status. A
+ * member without a quorum answers only the status request.
  */
 export const memberCommands = ({ clientUrl }: Pick<Member, 'clientUrl'>): readonly EtcdctlCommand[] => {
   const access = { endpoint: clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS }
   return [memberList(access), STATUS.command(access)]
 }
 
-/** Returns the result that a look has just got for an etcdctl command, if any. */
+/** Returns the result that an observation has just received for an etcdctl command, if any. */
 export type RecentReads = (argv: readonly string[]) => CommandResult | undefined
 
-/** A look that has taken longer has waited for something, so the cluster may have changed meanwhile. */
+/**
+ * An observation that has taken longer has waited for something, so the cluster may have changed in the
+ * meantime.
+ */
 const RECENT_MS = 2000
 
 /** Keeps the good results of `memberCommands` for a moment, so that a health check need not ask again. */
@@ -71,7 +74,6 @@ export const resultsAfterElection = async (seen: HostWithResults): Promise<reado
   return isWithoutLeader(last) ? last : ask()
 }
 
-/** Checks whether a member has answered the status, while the member list waited for a leader in vain. */
 const isWithoutLeader = ([list, status]: readonly CommandResult[]): boolean =>
   status?.code === 0 && list?.code !== 0 && /deadline exceeded|no leader|leader changed/.test(list!.stderr)
 
@@ -92,8 +94,8 @@ export interface DataSeen {
   /** The result of the comparison, as fields of the observed cluster. */
   readonly data: Pick<ClusterObserved, 'divergence' | 'dataUnknown'>
   /**
-   * Members whose certificate was allowed to request a hash. With authentication on, that proves the role
-   * root.
+   * Members whose certificate was allowed to request a hash. With authentication enabled, this verifies that
+   * they have the role root.
    */
   readonly granted: readonly string[]
 }
@@ -168,9 +170,10 @@ export const observeMembersOutsideHosts = async (
 }
 
 /**
- * Compares the members' data. `granted` names members whose own certificate etcd accepted for a hash request.
- * Each member must have applied its log (see divergenceIn). A returned member list proves that: it is
- * linearizable since 3.5, and older releases serve nobody before (server/embed/serve.go).
+ * Compares the members' data. `granted` names the members whose own certificate etcd accepted for a hash
+ * request. Each member must have applied its log (see divergenceIn). A returned member list verifies that:
+ * the list is linearizable since 3.5, and older releases serve no client before they have applied their log
+ * (server/embed/serve.go).
  */
 export const observeData = async (members: readonly Serving[]): Promise<DataSeen> => {
   const hostsByName = new Map(members.map(({ seen }) => [seen.member.name, seen]))
@@ -197,7 +200,6 @@ export const observeData = async (members: readonly Serving[]): Promise<DataSeen
   }
 }
 
-/** Converts a row of `endpoint status` to a MemberStatus, without the values that etcd did not report. */
 const toMemberStatus = (member: string, entry: StatusEntry): MemberStatus => ({
   member,
   version: entry.version,
@@ -210,7 +212,6 @@ const toMemberStatus = (member: string, entry: StatusEntry): MemberStatus => ({
   ...(entry.leader === '' ? {} : { raft: { term: entry.raftTerm, index: entry.raftIndex } }),
 })
 
-/** Returns the etcdctl of a member's own host, with the endpoint and timeout for querying that member. */
 const routeFromOwnHost = ({ member, site }: SeenHost): EndpointRoute => ({
   run: etcdctlOn(site),
   access: { endpoint: member.clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS },

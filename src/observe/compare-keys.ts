@@ -74,10 +74,6 @@ const MAX_COMPARED_BYTES = 32 * 1024 * 1024
  */
 const LOADED_BYTES = 32 * 1024 * 1024
 
-/**
- * Returns how many keys one request may read from a store with this many keys and bytes: about 32 MiB of
- * data, within fixed limits.
- */
 const keysPerPage = (number: number, bytes: number): number =>
   Math.min(MAX_PAGE_KEYS, Math.max(FIRST_PAGE_KEYS, Math.ceil((number * LOADED_BYTES) / (bytes + 1))))
 
@@ -166,10 +162,6 @@ interface Tally extends Record<KeyState, KeySample> {
   readonly hash: Hash
 }
 
-/**
- * Returns the empty counts in which `surveyPrefixes` collects how the keys below one prefix differ between
- * snapshot and cluster.
- */
 const newTally = (prefix: string): Tally => ({
   prefix,
   range: prefixRange(prefix),

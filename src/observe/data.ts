@@ -55,9 +55,10 @@ const HASH_TRIES = 5
 const HASH_PROOFS = 3
 
 /**
- * Compares the voters' data by statuses and key hashes. Empty also for fewer than two voters, or for several
- * clusters. Large databases are hashed only if statuses suggest a difference without proving it, because a
- * member applies nothing while it hashes (but see snapshot-source.ts). Rejects only if `queries` do.
+ * Compares the voters' data by statuses and key hashes. The result is also empty for fewer than two voters,
+ * or for several clusters. Large databases are hashed only if the statuses suggest a difference without
+ * confirming it, because a member applies nothing while it hashes (but see snapshot-source.ts). Rejects only
+ * if `queries` reject.
  */
 export const compareData = async (
   members: readonly DataMember[],
@@ -88,9 +89,10 @@ interface Recheck {
 const NO_DOUBT: Recheck = { divergence: undefined, doubtful: false }
 
 /**
- * Asks for the voters' statuses up to four more times, after the first ones suggested that their data
- * differs. Returns whether every new round suggests that too, and any divergence that these rounds prove. The
- * first statuses prove nothing: a member may not have applied its log yet (see divergenceIn).
+ * Requests the voters' statuses up to four more times, after the first statuses suggested that their data
+ * differs. Returns whether every new round suggests that too, and any divergence that these rounds confirm.
+ * The first statuses are not conclusive, because a member may not have applied its log yet (see
+ * divergenceIn).
  */
 const recheckStatuses = async (
   voters: readonly DataMember[],
@@ -172,7 +174,6 @@ const compareHashes = async (
 
 const UNCLEAR = { kind: 'unclear' } as const
 
-/** Returns the value that all entries share, or undefined if they differ. */
 const commonValue = ([first, ...others]: readonly string[]): string | undefined =>
   others.every((other) => other === first) ? first : undefined
 
@@ -197,15 +198,16 @@ const memberHashes = (
 
 const toSample = ({ name, status }: DataMember): DataSample => ({ name, status })
 
-/** Removes duplicates of a member that answers at several endpoints. */
+/** A member may answer at several endpoints. */
 const distinctMembers = (members: readonly DataMember[]): readonly DataMember[] =>
   members.filter(
     ({ status }, index) => members.findIndex((other) => other.status.memberId === status.memberId) === index,
   )
 
 /**
- * Returns the result of comparing the members' data during a look, or undefined if that did not cover every
- * member of the cluster. Hosts without a member, such as one that just left, do not matter.
+ * Returns the result of comparing the members' data during an observation, or undefined if the comparison did
+ * not cover every member of the cluster. Hosts without a member, such as a host whose member has just left,
+ * are ignored.
  */
 export const observedComparison = ({ cluster, silent = [] }: Observed): DataCompared | undefined => {
   if (!cluster || silent.length > 0 || cluster.elsewhere !== undefined) return undefined
@@ -266,11 +268,9 @@ export const queryKeyHashes = async (
   }
 }
 
-/** Counts the distinct values of one field among the answers. */
 const countDistinct = (found: readonly HashKvEntry[], field: 'revision' | 'compactRevision'): number =>
   new Set(found.map((row) => row[field])).size
 
-/** Requests a member's hash at a revision. At the pace 'one by one', first preloads its database. */
 const askHash = async (
   { run, access, preloadDatabase }: HashSource,
   revision: string,
@@ -281,7 +281,6 @@ const askHash = async (
   return hashKvAnswer(await run(argv, timeoutMs), access.endpoint)
 }
 
-/** Builds the Failure that names the first member that returned no hash. */
 const noHashFailure = (members: readonly HashSource[], answers: readonly Answer<HashKvEntry>[]): Failure => {
   const failed = answers.findIndex((answer) => !answer.ok)
   const answer = answers[failed]

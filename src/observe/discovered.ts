@@ -12,7 +12,7 @@ export const hasLayout = ({ discovery }: Site): boolean =>
   discovery === undefined || discovery.layout !== undefined
 
 /**
- * Puts the unit, settings, quota, programs and TLS files of an adopted member into its host's facts. Drops
+ * Puts the unit, settings, quota, binaries and TLS files of an adopted member into its host's facts. Drops
  * `unitHolds`, and removes that unit from `dormantEtcd`.
  */
 export const withAdoptedFacts = (

@@ -60,7 +60,6 @@ const gatewayHeaders = (token: string, hasLogin: boolean): Readonly<Record<strin
   ...(token !== '' && { Authorization: token }),
 })
 
-/** Posts `body` and returns the answer's text. An empty `token` is not sent. */
 const postJson = (
   agent: Agent,
   url: URL,
@@ -154,7 +153,6 @@ export interface LeasedWriter {
   /** Grants a lease, and returns its ID in the writer's own notation. */
   grant(seconds: number): Promise<string>
   put(key: string, value: string, lease: string): Promise<void>
-  /** Revokes a lease, which deletes its keys. */
   revoke(lease: string): Promise<void>
 }
 
@@ -232,7 +230,6 @@ export const memberSites = (
   })
 
 export interface Gateways {
-  /** Returns the reader for a member, or undefined if there is none. */
   readonly readerFor: (member: string) => GatewayReader | undefined
   close(): void
 }

@@ -59,7 +59,6 @@ export const clusterKeys = (site: Site, access: EtcdctlAccess): KeyStore => {
   }
 }
 
-/** Returns the output of a command. Throws Failure if it failed. */
 const outputOf = ({ name, where }: KeyStore, result: EtcdctlResult): string => {
   if (result.code === 0) return result.stdout
   const why = visibleLine(etcdctlError(result))
@@ -71,7 +70,6 @@ const outputOf = ({ name, where }: KeyStore, result: EtcdctlResult): string => {
   })
 }
 
-/** Runs a command of `etcdctl endpoint`, and returns its only row. Throws Failure. */
 const endpointRow = async <T>(
   store: KeyStore,
   words: string[],
@@ -85,7 +83,6 @@ const endpointRow = async <T>(
 export const statusOf = (store: KeyStore): Promise<StatusEntry> =>
   endpointRow(store, ['status'], parseEndpointStatus)
 
-/** Returns the IDs of all leases. Throws Failure. */
 export const leasesIn = async (store: KeyStore): Promise<ReadonlySet<string>> =>
   new Set(parseLeases(outputOf(store, await store.etcdctl(['lease', 'list']))))
 
@@ -117,7 +114,6 @@ export const readPages = async (
   return first && second && { pages: [...first.pages, ...second.pages], bytes: first.bytes + second.bytes }
 }
 
-/** Returns the number of keys in each range. Throws Failure. */
 export const countKeysIn = async (
   store: KeyStore,
   ranges: readonly KeyRange[],

@@ -51,7 +51,7 @@ export const tryConnection = async (
   }
 }
 
-/** Tries the connection with bash on the host, for an SSH server that does not allow port forwarding. */
+/** The fallback for an SSH server that does not allow port forwarding. */
 const tryWithBash = async (
   session: HostSession,
   address: string,
@@ -72,10 +72,6 @@ const tryWithBash = async (
   }
 }
 
-/**
- * Classifies an open connection: `probed` if the greeting is `word`, which this run's temporary listener
- * sends, otherwise `reached`.
- */
 const classifyConnection = (greeting: string, word: string | undefined): LinkResult => ({
   outcome: word !== undefined && greeting === word ? 'probed' : 'reached',
   reason: '',
@@ -99,14 +95,12 @@ const firstLine = (stream: Duplex): Promise<string> =>
     stream.once('error', done)
   })
 
-/** A member with its site and the facts of its host. */
 export interface SeenHost {
   readonly member: Member
   readonly site: Site
   readonly host: HostObserved
 }
 
-/** Checks whether a host has the data or the peer URL of a listed member. */
 export const isHostOf = ({ host, member }: SeenHost, row: MemberListed): boolean =>
   host.dataOf?.memberId === row.id || hasPeerUrl(row, member.peerUrl)
 
@@ -201,7 +195,6 @@ const PATIENCE_MS = 5000
 
 type Peers = readonly string[] | undefined
 
-/** Reads the metrics of a host's member for a look. */
 export const metricsForLook = (site: Site): Promise<MemberMetrics> => readMemberMetrics(site, METRICS_MS)
 
 /**
@@ -283,7 +276,6 @@ export const withoutDeadPeers = (
   )
 }
 
-/** Checks that no member reports a missing connection to a peer. */
 export const areAllLinked = (reports: readonly PeerReport[]): boolean => deadLinks(reports).length === 0
 
 /**
@@ -298,10 +290,7 @@ export const mayBePartitioned = (
   hosts.filter(({ host }) => host.process !== undefined).length > 1 &&
   (cluster === undefined || deadLinks(peerReports(hosts, cluster, peers)).length > 0)
 
-/**
- * Returns the name, member ID and connected peers of each host's member, for `deadLinks`. A member whose
- * service is not active gets no ID, so that a missing link to it does not count.
- */
+/** A member whose service is not active gets no ID, so that `deadLinks` ignores a missing link to it. */
 const peerReports = (
   hosts: readonly SeenHost[],
   cluster: ClusterObserved | undefined,

@@ -1,7 +1,7 @@
 /**
- * Tries each user's login and rights on a member. etcd checks the permissions for both branches of a
- * transaction before it runs one (server/etcdserver/apply_auth.go, checkTxnAuth). So a deletion in the branch
- * that is never taken shows the right to write, and changes nothing.
+ * Tests each user's login and permissions on a member. etcd checks the permissions for both branches of a
+ * transaction before it runs one (server/etcdserver/apply_auth.go, checkTxnAuth). A deletion in the branch
+ * that is never taken therefore verifies the write permission, and changes nothing.
  */
 import { authenticationRefusal } from '../cluster/answers.js'
 import { type Bytes, prefixRange, showPrefix } from '../cluster/keys.js'
@@ -30,8 +30,8 @@ const TRIED = 'etcd-deploy-trial'
 const keyBelow = (prefix: string): Bytes => prefixRange(`${prefix}${TRIED}`).from
 
 /**
- * Returns the requests that show a user's rights: one that it may make, and a read and a write that it may
- * not, in the keys of `all` the declared users if it can be.
+ * Returns the requests that test a user's permissions: one that must be allowed, and a read and a write that
+ * must be denied. If possible, the denied requests use the key prefixes of the declared users in `all`.
  */
 export const trialsOf = (user: DeclaredUser, all: readonly DeclaredUser[]): readonly Trial[] => {
   if (user.isRoot) return [{ what: 'use the permissions of the role root', isAllowed: true }]
@@ -116,7 +116,6 @@ const tryOverGrpc = async (
   })
 }
 
-/** Returns the path and the body of a trial for the JSON gateway. */
 const gatewayRequestOf = ({ keys }: Trial): readonly [string, object] => {
   if (!keys) return ['/v3/auth/user/list', {}]
   const range = (key: Bytes) => ({ key: Buffer.from(key, 'latin1').toString('base64') })

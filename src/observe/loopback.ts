@@ -176,7 +176,6 @@ export const startMetricsRequest = (
   return { reply, reused: () => call.reusedSocket }
 }
 
-/** Converts the error of a request into a reply. */
 const errorReply = (error: unknown): LoopbackReply => {
   if (error instanceof OpenFailure && error.kind === 'refused') return { kind: 'nobody' }
   if (error instanceof OpenFailure && error.kind === 'prohibited') return { kind: 'no-forwarding' }
@@ -191,8 +190,8 @@ const errorReply = (error: unknown): LoopbackReply => {
  * `/health` must never be used instead. On 3.4 each call goes through raft as a v2 QGET and stays in the log,
  * and 3.6 panics when it replays such an entry (etcd issues 20809, 21849).
  *
- * The check for the alarm CORRUPT is excluded, which every release with `/readyz` supports. It fails on all
- * members once one has raised the alarm, and alarms are judged separately.
+ * The request excludes the check for the alarm CORRUPT; every release with `/readyz` supports that exclusion.
+ * The check fails on all members once one has raised the alarm, and alarms are evaluated separately.
  */
 export const isReady = async (ask: AskLoopback, timeoutMs: number): Promise<boolean | undefined> => {
   const reply = await ask({ path: '/readyz?exclude=data_corruption', timeoutMs })
@@ -220,7 +219,6 @@ export interface KeptLoopback {
    * Drops the open connections, so that later requests use new ones. Call it when the member is restarted.
    */
   renew(): void
-  /** Closes all connections. */
   close(): void
 }
 
@@ -249,7 +247,6 @@ export const keptLoopback = (site: MetricsRoute): KeptLoopback => {
   }
 }
 
-/** Resolves with a reply only if it is an HTTP answer, and otherwise rejects. */
 const requireAnswer = async (asked: Promise<LoopbackReply>): Promise<LoopbackReply> => {
   const reply = await asked
   if (reply.kind !== 'answered') throw new Error(reply.kind)
@@ -275,7 +272,6 @@ const AFTER_ACTIVE_PEERS = /^# HELP etcd_network_(?!active_peers )\w+ /m
 export const readMemberMetrics = (site: MetricsRoute, timeoutMs: number): Promise<MemberMetrics> =>
   readMetricsPort(askLoopback(site), timeoutMs)
 
-/** The results of `parseActivePeers` and `parseClusterVersion` for one reading of a member's metrics. */
 export interface MemberMetrics {
   readonly peers: readonly string[] | undefined
   readonly clusterVersion: string | undefined

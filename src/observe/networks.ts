@@ -1,4 +1,4 @@
-/** Looks at the hosts' routes, in a cluster whose members are in several networks. */
+/** Inspects the hosts' routes in a cluster whose members are in several networks. */
 import { isIPv4, isIPv6 } from 'node:net'
 import { hasAddressWords, type HostNetwork, peerAddressOf } from '../cluster/addresses.js'
 import type { Desired } from '../cluster/desired.js'

@@ -93,13 +93,12 @@ export const observeUpgrade = async (
   }
 }
 
-/** Returns the version that a member serves, or that of its installed binary if it does not answer. */
 const memberVersion = ({ member, host }: SeenHost, cluster: ClusterObserved | undefined): string =>
   cluster?.statuses?.find((status) => status.member === member.name)?.version ??
   host.binaries.etcd?.version ??
   ''
 
-/** Checks whether a member has authentication switched on. Returns undefined if it cannot be asked. */
+/** Returns undefined if the member cannot be queried. */
 const isAuthenticationOn = async ({ member, site, host }: SeenHost): Promise<boolean | undefined> => {
   if (host.service.activeState !== 'active') return undefined
 
@@ -113,7 +112,7 @@ const isAuthenticationOn = async ({ member, site, host }: SeenHost): Promise<boo
 /**
  * Returns evidence that a member has v2 data: keys that the v2 API has listed, unless the v3 database holds
  * them, or keys in the raft snapshot of a 3.4 member (3.4 has no tool for this check). Undefined does not
- * prove that there is no such data: the WAL may have some.
+ * rule out such data, because the WAL may have some.
  */
 const v2DataEvidence = (
   { member: { name }, raftSnapshot }: HostWithRaftSnapshot,
@@ -197,7 +196,10 @@ export const observeServedCertificate = async (
   }
 }
 
-/** The first round trip of a look: enough to tell whether it is made in the right places. */
+/**
+ * The first pass of an observation. It takes one round trip, and is enough to tell whether the observation is
+ * made in the right places.
+ */
 export interface Glance {
   /** It has only the facts of the hosts, and the cluster as its members report it. */
   readonly observed: Observed
@@ -207,9 +209,9 @@ export interface Glance {
 }
 
 /**
- * Reads all hosts in parallel, in one round trip each, and returns that first result with a function that
- * completes the look. `sites` has one for each member of `desired`, in any order; `adopted` is in the order
- * of `hosts`. Changes nothing. Throws Failure if a host cannot be read.
+ * Reads all hosts in parallel, in one round trip each, and returns the result of that first pass with a
+ * function that completes the observation. `sites` has one entry for each member of `desired`, in any order;
+ * `adopted` is in the order of `hosts`. Changes nothing. Throws Failure if a host cannot be read.
  */
 export const glanceAt = async (
   desired: Desired,
@@ -234,9 +236,9 @@ export const observe = async (desired: Desired, sites: readonly Site[]): Promise
   (await glanceAt(desired, sites)).complete()
 
 /**
- * Completes a look after its glance: data comparison, rights in etcd, served certificates, peers, raft
- * members, v2 keys and exit reasons. Where needed, adds facts for an upgrade, a lost quorum or a partition.
- * If a host has no data, tests connections with temporary listeners.
+ * Completes an observation after its first pass: data comparison, permissions in etcd, served certificates,
+ * peers, raft members, v2 keys and exit reasons. Where needed, adds facts for an upgrade, a lost quorum or a
+ * partition. If a host has no data, tests connections with temporary listeners.
  */
 const completeLook = async (
   desired: Desired,
@@ -374,7 +376,6 @@ const servedCertificate = async (seen: HostWithTlsCheck): Promise<HandshakeFact 
   return observeServedCertificate(site, { address: peerAddressOf(member), clientUrl: member.peerUrl })
 }
 
-/** Adds the cluster ID and member ID from the head of the WAL to a host's facts, if they can be read. */
 const withIdentity = (seen: FactsReply): FactsReply => {
   const dataOf = walIdentity(seen.logHead)
   return dataOf === undefined ? seen : { ...seen, host: { ...seen.host, dataOf } }

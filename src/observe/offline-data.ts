@@ -35,7 +35,7 @@ export const observeOfflineData = async (
   return (await Promise.all(holding.map((seen) => readOfflineData(seen, hosts)))).flat()
 }
 
-/** Checks that no cluster answers, or no status names a leader. 3.4 lists members without a quorum. */
+/** etcd 3.4 lists members even without a quorum, so the statuses are checked for a leader too. */
 const hasNoLeader = (cluster: ClusterObserved | undefined): boolean =>
   cluster === undefined || cluster.statuses?.every(({ raft }) => raft === undefined) === true
 

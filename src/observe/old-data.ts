@@ -5,8 +5,8 @@ import { listOldFolders, type OldFolder } from '../host/old-data.js'
 import type { HostSession } from '../ssh/port.js'
 
 /**
- * Lists the data folders that a service has set aside on one host, each with its time, size, cluster ID and
- * revision. It needs no program of etcd. Throws Failure.
+ * Lists the data directories that a service has set aside on one host, each with its time, size, cluster ID
+ * and revision. Needs no etcd binary. Throws Failure.
  */
 export const oldDataOn = async (
   session: HostSession,
@@ -16,7 +16,7 @@ export const oldDataOn = async (
   const endingOf = ({ path }: OldFolder): string => path.slice(formerPath(path).length)
   return folders.map((folder) => {
     const { path, size, isShared } = folder
-    // With wal-dir, the cluster's ID is in another folder that has the same ending.
+    // With wal-dir, the cluster ID is in another directory that has the same suffix.
     const logs = [folder, ...folders.filter((other) => endingOf(other) === endingOf(folder))]
     return {
       member: session.member,

@@ -6,7 +6,7 @@ import type { HostSession } from '../ssh/port.js'
 
 /**
  * Returns a lower bound for the revision that a former member reached: the last compaction in its old data,
- * or a higher revision that `destroy` or `restore` has noted; empty if unknown. Needs no program of etcd. A
+ * or a higher revision that `destroy` or `restore` has recorded; empty if unknown. Needs no etcd binary. A
  * restore adds a margin (`revisionBump`) that exceeds the later revisions, each of which takes a row in the
  * database. Throws Failure.
  */

@@ -14,7 +14,6 @@ import { rejectedConnections } from '../host/service.js'
 import type { Site } from '../host/site.js'
 import type { SeenHost } from './links.js'
 
-/** The facts about a member that observeRaftMembers starts from. */
 export interface RaftSource {
   /** X.Y.Z that it runs, or would start with. */
   readonly version: string
@@ -55,10 +54,6 @@ export const askRaftMembers = async (site: Site, version: string): Promise<RaftM
   return observeRaftMembers(site, { version, runs: true, snapshotFile })
 }
 
-/**
- * Returns the members that a running etcd's raft works with: from the journal line in `evidence`, or from the
- * raft snapshot if `evidence` says that it still applies. Undefined if unknown.
- */
 const currentRaftMembers = (
   evidence: RaftNow,
   snapshot: SnapshotMembers | undefined,

@@ -47,7 +47,10 @@ export const memberQueriesAt = (
   },
 })
 
-/** Moves the members that did not answer the last look to the end, because each costs a timeout. */
+/**
+ * Moves the members that did not answer in the last observation to the end, because each of them costs a
+ * timeout.
+ */
 export const answeringFirst = (
   witnesses: readonly Witness[],
   cluster: ClusterObserved | undefined,

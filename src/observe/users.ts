@@ -22,7 +22,6 @@ import type { MemberMetrics } from './loopback.js'
 /** Runs calls of etcdctl. The results may end at the first call that fails. */
 export type AskCalls = (calls: readonly Call[]) => Promise<readonly EtcdctlResult[]>
 
-/** Returns a function that runs calls on a member's own host, in one round trip. */
 export const askOnHost =
   ({ member, site }: MemberSite): AskCalls =>
   (calls) =>
@@ -143,7 +142,6 @@ const membersWithOtherPair = (sites: readonly Site[]): readonly string[] =>
     return own !== undefined && own !== toolkitOf(site)?.tls?.certificate ? site.member : []
   })
 
-/** Returns the output of a call. Throws Error with etcdctl's words if it failed or did not run. */
 const outputOfCall = (result: EtcdctlResult | undefined): string => {
   if (result?.code === 0) return result.stdout
   throw new Error(result ? etcdctlError(result) : 'etcdctl did not run')
@@ -209,7 +207,6 @@ const queryRoles = async (ask: AskCalls, names: readonly string[]): Promise<User
   return names.map((name, at) => ({ name, permissions: parsePermissions(outputOfCall(answers[at])) }))
 }
 
-/** Logs in as each user that is in `passwords`, and notes how its password compares. */
 const comparePasswords = async (
   ask: AskCalls,
   users: readonly UserSeen[],

@@ -78,7 +78,6 @@ const createAuthority = (
   })
 }
 
-/** Describes a `ca-key` that matches none of the `count` certificates in `ca-cert`. */
 const describeKeyMismatch = (issuer: CertificateFacts, count: number): string =>
   count === 1
     ? `does not belong to the certificate in ca-cert (${formatName(issuer.subject)}); give the key that it was made with`

@@ -20,9 +20,7 @@ export interface PkiProblem {
   readonly rule: string
 }
 
-/** Turns a clause into a problem of `ca-cert`. */
 export const caCertProblem = (rule: string): PkiProblem => ({ input: 'ca-cert', rule })
-/** Turns a clause into a problem of `ca-key`. */
 export const caKeyProblem = (rule: string): PkiProblem => ({ input: 'ca-key', rule })
 
 export interface CaKeyRead {
@@ -45,7 +43,6 @@ const EC_KINDS = ['ecdsa-p256', 'ecdsa-p384', 'ecdsa-p521']
 /** Go 1.24 and newer reject smaller keys. */
 const MIN_RSA_BITS = 1024
 
-/** Checks whether a PEM label is that of a private key, in any format. */
 export const isPrivateKeyLabel = (label: string): boolean => label.endsWith('PRIVATE KEY')
 
 /** Reads `ca-key`: unencrypted PKCS#8, PKCS#1 or SEC1, with RSA, ECDSA on a NIST curve, or Ed25519. */
@@ -60,7 +57,6 @@ export const readCaKey = (text: string): CaKeyRead => {
   return readKeyBlock(block)
 }
 
-/** Decodes the PEM block of the CA's key, and checks its type and size. */
 const readKeyBlock = (block: PemBlock): CaKeyRead => {
   if (block.encrypted || block.label === 'ENCRYPTED PRIVATE KEY') {
     return unusableCaKeyResult(
@@ -87,7 +83,6 @@ const readKeyBlock = (block: PemBlock): CaKeyRead => {
   }
 }
 
-/** Rejects a CA key whose type or size etcd cannot use, and warns of RSA below 2048 bits. */
 const checkKeyType = (key: KeyObject): CaKeyRead => {
   const kind = keyTypeName(key)
   const bits = key.asymmetricKeyDetails?.modulusLength ?? 0
@@ -109,7 +104,6 @@ const checkKeyType = (key: KeyObject): CaKeyRead => {
   }
 }
 
-/** Describes what `ca-key` contains instead of a private key. */
 const describeMissingKey = (blocks: readonly PemBlock[]): string => {
   if (blocks.some(({ label }) => isCertificateLabel(label))) {
     return 'contains a certificate, not a private key; were ca-cert and ca-key swapped?'
@@ -119,7 +113,6 @@ const describeMissingKey = (blocks: readonly PemBlock[]): string => {
   return 'is not PEM; expected text that begins with "-----BEGIN PRIVATE KEY-----" (or base64 of that text)'
 }
 
-/** Returns the result for a `ca-key` that has this one problem. */
 const unusableCaKeyResult = (rule: string): CaKeyRead => ({
   key: undefined,
   problems: [caKeyProblem(rule)],
@@ -205,7 +198,6 @@ const unreadableForEtcd = (certificate: CertificateFacts): readonly string[] => 
   ]
 }
 
-/** Joins certificates into one PEM text. */
 export const writeBundle = (certificates: readonly CertificateFacts[]): string =>
   certificates.map(({ pem }) => pem).join('')
 
@@ -284,7 +276,6 @@ const missingUsages = (ca: CertificateFacts): readonly string[] =>
 
 const SWAPPED = 'contains a private key, not a certificate; were ca-cert and ca-key swapped?'
 
-/** Describes what `ca-cert` contains instead of a certificate. */
 const describeMissingCertificate = (blocks: readonly PemBlock[]): string => {
   const [first] = blocks
   if (first === undefined) {
@@ -295,7 +286,6 @@ const describeMissingCertificate = (blocks: readonly PemBlock[]): string => {
     : `contains "${first.label}" but no certificate`
 }
 
-/** Returns the result for a `ca-cert` that has this one problem. */
 const unusableCaBundleResult = (rule: string): CaBundleRead => ({
   certificates: [],
   problems: [caCertProblem(rule)],
@@ -306,7 +296,7 @@ const KUBERNETES = new Set(['kubernetes', 'kubernetes-ca'])
 
 /**
  * Warns of each CA that is named like the Kubernetes CA. etcd admits every client certificate of its CA, so
- * each kubelet and user could read and write all data. A name proves nothing, so this is only a warning.
+ * each kubelet and user could read and write all data. A name is not conclusive, so this is only a warning.
  */
 export const kubernetesCaWarnings = (pem: string): readonly string[] =>
   certificatesIn(pem)

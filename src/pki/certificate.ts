@@ -59,10 +59,6 @@ export const writePem = (label: string, der: Uint8Array): string => {
   return [`${BEGIN}${label}${DASHES}`, ...lines, `${DASHES}END ${label}${DASHES}`, ''].join('\n')
 }
 
-/**
- * Decodes the base64 between a BEGIN line and its END line into a PEM block. If the text is encrypted or
- * invalid, the block says so and has no content.
- */
 const readPemBody = (label: string, body: string): PemBlock => {
   if (/Proc-Type:\s*4,\s*ENCRYPTED/.test(body)) {
     return { label, der: Buffer.alloc(0), encrypted: true, damage: undefined }
@@ -74,7 +70,6 @@ const readPemBody = (label: string, body: string): PemBlock => {
   return { label, der: Buffer.from(packed, 'base64'), encrypted: false, damage: undefined }
 }
 
-/** Returns a block without content that carries the description of its damage. */
 const damagedBlock = (label: string, damage: string): PemBlock => ({
   label,
   der: Buffer.alloc(0),
@@ -146,9 +141,7 @@ export const latestReissue = (
     .filter((other) => isSameCa(other, ca) && other.notBefore <= now)
     .reduce((latest, other) => (other.notAfter > latest.notAfter ? other : latest), ca)
 
-/**
- * Checks whether a certificate allows an extended key usage. Without that extension, it allows every usage.
- */
+/** A certificate without the extended key usage extension allows every usage. */
 export const allowsUsage = (
   { extendedUsages }: Pick<CertificateFacts, 'extendedUsages'>,
   usage: ExtendedUsage,
@@ -158,7 +151,6 @@ export const allowsUsage = (
 export const extensionValue = (extensions: readonly Extension[], oid: string): Buffer | undefined =>
   extensions.findLast(({ id }) => id === oid)?.value
 
-/** Checks whether a PEM label is that of a certificate, in the current or the legacy form. */
 export const isCertificateLabel = (label: string): boolean =>
   label === 'CERTIFICATE' || label === 'X509 CERTIFICATE'
 
@@ -176,7 +168,6 @@ export const parseCertificate = (der: Buffer): CertificateFacts | undefined => {
 const CACHE = new Map<string, CertificateFacts | undefined>()
 const MAX_CACHED = 128
 
-/** Parses one X.509 certificate in DER. Returns undefined if it is malformed. */
 const parseCertificateUncached = (der: Buffer): CertificateFacts | undefined => {
   try {
     return extractCertificateFacts(new X509Certificate(der))
@@ -205,10 +196,7 @@ export const keyTypeName = (key: KeyObject): string => {
   return key.asymmetricKeyType ?? 'unknown'
 }
 
-/**
- * Extracts a certificate's names, validity, usages, key type and extensions. Throws if a date or an extension
- * that it reads is malformed.
- */
+/** Throws if a date or an extension that it reads is malformed. */
 const extractCertificateFacts = (x509: X509Certificate): CertificateFacts => {
   const [tbs] = childrenOf(decodeDer(x509.raw))
   const fields = childrenOf(tbs)
@@ -256,7 +244,6 @@ const listExtensions = (field: Parameters<typeof childrenOf>[0]): readonly Exten
     return { id: oidOf(parts[0]), critical: isTrue(parts[1]), value: contentOf(parts.at(-1)) }
   })
 
-/** Checks a basicConstraints value for CA:TRUE. */
 const hasCaFlag = (basicConstraints: Buffer): boolean => {
   const [first] = childrenOf(decodeDer(basicConstraints))
   return isTrue(first)

@@ -13,10 +13,8 @@ export type Der = forge.asn1.Asn1
 
 /** Converts bytes to node-forge's "binary string", which has one character for each octet. */
 const toBinaryString = (bytes: Uint8Array): string => Buffer.from(bytes).toString('latin1')
-/** Creates a primitive value of a universal ASN.1 type. */
 const universal = (type: forge.asn1.Type, value: string): Der => asn1.create(UNIVERSAL, type, false, value)
 
-/** Creates an ASN.1 SEQUENCE. */
 export const sequence = (...items: readonly Der[]): Der =>
   asn1.create(UNIVERSAL, Type.SEQUENCE, true, [...items])
 /** Creates an ASN.1 SET, in the given order. */
@@ -25,16 +23,12 @@ export const set = (...items: readonly Der[]): Der => asn1.create(UNIVERSAL, Typ
 export const oid = (dotted: string): Der => universal(Type.OID, asn1.oidToDer(dotted).getBytes())
 /** Creates an INTEGER from big-endian two's complement: a first octet from 0x80 makes it negative. */
 export const derInteger = (bytes: Uint8Array): Der => universal(Type.INTEGER, toBinaryString(bytes))
-/** Creates an ASN.1 BOOLEAN. */
 export const boolean = (value: boolean): Der => universal(Type.BOOLEAN, value ? '\xff' : '\x00')
-/** Creates an ASN.1 NULL. */
 export const nullValue = (): Der => universal(Type.NULL, '')
-/** Creates an ASN.1 OCTET STRING. */
 export const octets = (bytes: Uint8Array): Der => universal(Type.OCTETSTRING, toBinaryString(bytes))
 /** Creates a BIT STRING. `unused` is the number of padding bits in the last octet, 0 to 7. */
 export const bits = (bytes: Uint8Array, unused = 0): Der =>
   universal(Type.BITSTRING, String.fromCharCode(unused) + toBinaryString(bytes))
-/** Creates an ASN.1 UTF8String. */
 export const utf8 = (text: string): Der => universal(Type.UTF8, toBinaryString(Buffer.from(text, 'utf8')))
 /** Creates a PrintableString. The caller checks its characters. */
 export const printable = (text: string): Der => universal(Type.PRINTABLESTRING, text)
@@ -83,15 +77,12 @@ export const textOf = (node: Der | undefined): string => {
   return contentOf(node).toString(node.type === Type.UTF8 ? 'utf8' : 'latin1')
 }
 
-/** Returns the dotted form of an OID value. */
 export const oidOf = (node: Der | undefined): string =>
   node !== undefined && typeof node.value === 'string' ? asn1.derToOid(node.value) : ''
 
-/** Checks whether an ASN.1 value has the context-specific tag `[tag]`. */
 export const hasContextTag = (node: Der, tag: number): boolean =>
   node.tagClass === CONTEXT_SPECIFIC && (node.type as number) === tag
 
-/** Checks whether an ASN.1 value is the BOOLEAN true. */
 export const isTrue = (node: Der | undefined): boolean =>
   node?.tagClass === UNIVERSAL && node.type === Type.BOOLEAN && contentOf(node)[0] !== 0
 
@@ -108,8 +99,8 @@ interface Attribute {
 }
 
 /**
- * Defines an attribute of a certificate's subject by its OID, maximum length, encoding, allowed form, and
- * that form in words. The default is UTF-8 text without control characters.
+ * `max` is the maximum length, and `rule` describes `form` in words. The default is UTF-8 text without
+ * control characters.
  */
 const defineSubjectAttribute = (
   dotted: string,
@@ -144,7 +135,6 @@ const ATTRIBUTES: Readonly<Record<string, Attribute>> = {
 export const SUBJECT_ATTRIBUTES: readonly string[] = Object.keys(ATTRIBUTES)
 
 const NAME_OF_OID = new Map(Object.entries(ATTRIBUTES).map(([name, { oid }]) => [oid, name]))
-/** Looks up a subject attribute by its short name, such as "CN". */
 const attributeNamed = (name: string): Attribute | undefined =>
   Object.hasOwn(ATTRIBUTES, name) ? ATTRIBUTES[name] : undefined
 
@@ -192,14 +182,10 @@ export const decodeName = (node: Der | undefined): DistinguishedName =>
 export const formatName = (name: DistinguishedName): string =>
   name.map(([key, value]) => `${key}=${value}`).join(',')
 
-/**
- * Checks whether two distinguished names have the same attributes in any order. etcd reads only CN, and tools
- * differ in how they order the rest.
- */
+/** Ignores the order of attributes: etcd reads only CN, and tools differ in how they order the rest. */
 export const sameName = (a: DistinguishedName, b: DistinguishedName): boolean =>
   JSON.stringify(a.map(formatPair).sort()) === JSON.stringify(b.map(formatPair).sort())
 
-/** Formats one attribute: "CN=etcd". */
 const formatPair = ([key, value]: readonly [string, string]): string => `${key}=${value}`
 
 /** Extensions, RFC 5280 4.2. */
@@ -215,7 +201,7 @@ export const EXTENSION = {
   comment: '2.16.840.1.113730.1.13',
 } as const
 
-/** Extended key usages that etcd's listeners and clients look at. */
+/** Extended key usages that etcd's listeners and clients check. */
 export const EXTENDED_USAGE = {
   serverAuth: '1.3.6.1.5.5.7.3.1',
   clientAuth: '1.3.6.1.5.5.7.3.2',
@@ -304,6 +290,5 @@ export const decodeSans = (node: Der): SubjectAltNames => {
   }
 }
 
-/** Returns the failure for a name that cannot be put into a certificate. */
 const invalidNameFailure = (name: string, why: string): Failure =>
   new Failure({ what: `cannot put "${name}" into a certificate`, why })

@@ -77,11 +77,9 @@ export const issueCertificate = (authority: Authority, template: CertificateTemp
  */
 const SHARED_COMMENT = ia5('etcd-deploy: certificate-mode shared')
 
-/** Checks whether a certificate has the comment that it is for all members. */
 export const saysShared = ({ extensions }: CertificateFacts): boolean =>
   extensionValue(extensions, EXTENSION.comment)?.equals(encodeDer(SHARED_COMMENT)) ?? false
 
-/** Returns all extensions of a new certificate: the requested ones, both key identifiers and the comment. */
 const allExtensions = (authority: Authority, template: CertificateTemplate): readonly Der[] => [
   ...requestedExtensions(template),
   encodeExtension(EXTENSION.subjectKeyIdentifier, false, octets(keyIdentifierOf(template.publicKey))),
@@ -112,7 +110,7 @@ export const requestedExtensions = ({
     : []),
 ]
 
-/** Encodes one X.509 extension. DER omits default values, so `critical` is written only if it is true. */
+/** DER omits default values, so `critical` is written only if it is true. */
 const encodeExtension = (id: string, critical: boolean, value: Der): Der =>
   sequence(oid(id), ...(critical ? [boolean(true)] : []), octets(encodeDer(value)))
 
@@ -129,7 +127,6 @@ const randomSerial = (): Buffer => {
   return serial
 }
 
-/** Throws Failure if a template's validity is empty or reaches beyond that of the CA. */
 const checkValidity = ({ issuer }: Authority, { notBefore, notAfter }: CertificateTemplate): void => {
   if (notAfter > issuer.notAfter) {
     throw validityFailure(
@@ -148,7 +145,6 @@ const checkValidity = ({ issuer }: Authority, { notBefore, notAfter }: Certifica
   }
 }
 
-/** Returns the failure for a validity that cannot be signed. */
 const validityFailure = (why: string): Failure => new Failure({ what: 'cannot issue a certificate', why })
 
 /** Throws Failure if `verifyChain` finds a problem with a certificate that was just signed. */
@@ -179,7 +175,6 @@ export const generateKey = async (kind: CertificateKey): Promise<GeneratedKey> =
   return { publicKey, privateKeyPem: () => pem }
 }
 
-/** Generates a key pair of the type that `certificate-key` names. */
 const generatePair = (kind: CertificateKey): Promise<{ publicKey: KeyObject; privateKey: KeyObject }> => {
   switch (kind) {
     case 'rsa-2048':

@@ -46,14 +46,12 @@ export const checkIssuer = (certPem: string, now: Date): IssuerCheck => {
   }
 }
 
-/** Combines the signing CA with the bundle for the hosts and the chain that members send. */
 export const createIssuer = (issuer: CertificateFacts, bundle: readonly CertificateFacts[]): Issuer => ({
   caPem: writeBundle(bundle),
   issuer,
   intermediatesPem: writeBundle(intermediatesToSend(issuer, bundle)),
 })
 
-/** Returns the reasons why a certificate cannot be the CA that signs for members. */
 export const problemsOfIssuer = (issuer: CertificateFacts, now: Date): readonly PkiProblem[] => [
   ...problemsOfCa(issuer, now).map(caCertProblem),
   ...(issuer.x509.raw.includes(issuer.subjectDer)
@@ -61,7 +59,6 @@ export const problemsOfIssuer = (issuer: CertificateFacts, now: Date): readonly 
     : [caCertProblem('is not encoded in DER as X.509 requires; reissue the CA certificate')]),
 ]
 
-/** Returns the warnings about the signing CA, its chain, and the other certificates in the bundle. */
 export const warningsOfIssuer = (
   issuer: CertificateFacts,
   bundle: readonly CertificateFacts[],
@@ -92,7 +89,6 @@ const chainFrom = (start: CertificateFacts, bundle: readonly CertificateFacts[])
   return chain
 }
 
-/** Returns a warning if the bundle lacks the root above the signing CA. */
 const missingRootWarnings = (
   issuer: CertificateFacts,
   bundle: readonly CertificateFacts[],

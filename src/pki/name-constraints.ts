@@ -89,11 +89,7 @@ const constraintLists = ({ extensions }: CertificateFacts): readonly Der[] => {
   }
 }
 
-/**
- * Returns the names of one kind (DNS or IP) that are outside all permitted subtrees, and those inside an
- * excluded one, each group with the rule that it breaks. Without a permitted subtree, every name is
- * permitted.
- */
+/** `names` are of one kind, DNS or IP. Without a permitted subtree, every name is permitted. */
 const nameConstraintViolations = (
   names: readonly string[],
   permitted: readonly Subtree[],

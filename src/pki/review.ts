@@ -56,13 +56,11 @@ export const reviewCertificate = ({
   ]
 }
 
-/** Returns clauses for the names, subject and key type in which a certificate differs from a request. */
 export const differencesFromRequest = (
   found: CertificateFacts,
   wanted: CertificateRequest,
 ): readonly string[] => [...reviewSans(found.sans, wanted), ...reviewSubjectAndKey(found, wanted)]
 
-/** Returns a clause for each of subject and key type in which a certificate differs from a request. */
 const reviewSubjectAndKey = (found: CertificateFacts, wanted: CertificateRequest): readonly string[] => [
   ...(sameName(found.subject, wanted.subject)
     ? []
@@ -102,7 +100,6 @@ export const reviewValidity = (
   return [`expires in ${count(days, 'day')}, at ${formatTimestamp(notAfter)}`]
 }
 
-/** Returns clauses for alternative names that are missing or were not requested. */
 const reviewSans = (found: SubjectAltNames, { sans, subject }: CertificateRequest): readonly string[] => {
   // Addresses are compared by value, however each side writes them.
   const [have, want] = [canonicalNames(found), canonicalNames(sans)]
@@ -117,13 +114,11 @@ const reviewSans = (found: SubjectAltNames, { sans, subject }: CertificateReques
   ]
 }
 
-/** Returns DNS names and addresses as one list, in canonical form. */
 const canonicalNames = ({ dns, ips }: SubjectAltNames): readonly string[] => {
   const sorted = splitSansByKind([...dns, ...ips])
   return [...sorted.dns, ...sorted.ips]
 }
 
-/** Returns a clause for each wanted extended key usage that the certificate lacks. */
 const reviewUsages = (found: CertificateFacts, wanted: readonly ExtendedUsage[]): readonly string[] =>
   wanted.filter((usage) => !allowsUsage(found, usage)).map((usage) => `lacks the extended key usage ${usage}`)
 

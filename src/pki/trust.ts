@@ -59,11 +59,9 @@ export const bundleHolds = (bundlePem: string, pem: string): boolean => {
   )
 }
 
-/** Returns the names of the CAs that are in `before` but not in `after`. */
 export const droppedCaNames = (before: string, after: string): readonly string[] =>
   casMissingFrom(before, after).map(({ subject }) => formatName(subject))
 
-/** Returns the distinct names of the CAs in a bundle. */
 export const caNames = (pem: string): readonly string[] => [...new Set(droppedCaNames(pem, ''))]
 
 /**
@@ -95,7 +93,6 @@ export const otherCasInAll = (bundles: readonly string[], pem: string): readonly
   return casMissingFrom(first, pem).filter((ca) => others.every((other) => bundleHolds(other, ca.pem)))
 }
 
-/** Checks by name and signature whether `ca` issued the certificate. */
 const hasIssued = (ca: CertificateFacts, { x509 }: CertificateFacts): boolean =>
   x509.checkIssued(ca.x509) && x509.verify(ca.x509.publicKey)
 

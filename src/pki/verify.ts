@@ -87,7 +87,6 @@ export const verifyBeforeSigning = ({
   return problemsOfBestChain({ sans, extendedUsages: undefined }, chains, at, ['serverAuth', 'clientAuth'])
 }
 
-/** Returns the problem of a certificate that has no chain to a trusted CA. */
 const untrustedIssuerProblem = (issuer: CertificateFacts['issuer']): ChainProblem => ({
   kind: 'authority',
   rule: `was issued by ${formatName(issuer)}, which is not among the trusted CA certificates`,
@@ -149,7 +148,6 @@ const problemsOfBestChain = (
   return [...new Map(problems.map((problem) => [problem.rule, problem])).values()]
 }
 
-/** Returns a problem if a certificate has expired or is not valid yet. Its clause begins with `prefix`. */
 const timeProblems = (
   { notBefore, notAfter }: CertificateFacts,
   at: Date,
@@ -175,7 +173,6 @@ const usageProblems = (leaf: Leaf, chain: Chain, usage: ExtendedUsage): readonly
   ].map((rule) => ({ kind: 'usage', rule }))
 }
 
-/** Returns a problem for each name constraint in the chain that a name of the leaf violates. */
 const nameProblems = ({ sans }: Leaf, chain: Chain): readonly ChainProblem[] =>
   chain.flatMap((ca) => {
     const by = formatName(ca.subject)

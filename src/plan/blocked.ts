@@ -39,7 +39,6 @@ const STATE_AFTER_CA_STEP: Readonly<Record<CaStep, string>> = {
 const adviceToPlanAgain = (operation: Operation): string =>
   `run operation ${operationWord({ operation, mode: 'plan' })} again, review it, and give its plan-digest`
 
-/** Throws Failure if `expect-plan` is set and names another digest. */
 export const requireExpectedDigest = (
   digest: string,
   { operation, expectPlan: expected }: Pick<Desired, 'operation' | 'expectPlan'>,
@@ -55,7 +54,6 @@ export const requireExpectedDigest = (
   })
 }
 
-/** Returns the failure of an approved run whose next step would do more than its plan showed. */
 export const unapprovedStepFailure = (differences: readonly string[], done: ReadyPlan): Failure =>
   new Failure({
     what: 'the next step has changes that are not in the plan approved by expect-plan',
@@ -64,20 +62,17 @@ export const unapprovedStepFailure = (differences: readonly string[], done: Read
     each: differences,
   })
 
-/** Returns a plan that refuses the run, with the differences and findings that say why. */
 export const blocked = (
   summary: string,
   { differences = [], findings = [] }: Partial<Pick<BlockedPlan, 'differences' | 'findings'>>,
 ): BlockedPlan => ({ kind: 'blocked', differences, findings, summary })
 
-/** Returns a plan that refuses the run if there are findings, and undefined otherwise. */
 export const blockedIfAny = (summary: string, findings: readonly Finding[]): BlockedPlan | undefined =>
   findings.length === 0 ? undefined : blocked(summary, { findings })
 
 /** Members that have formed a cluster accept writes, so they are not changed all at once any more. */
 const FINISH_FIRST = 'finish the bootstrap with its original inputs, then deploy the changes'
 
-/** Returns the failure for a blocked plan, which lists every obstacle. `state` describes the hosts. */
 export const blockedFailure = (plan: BlockedPlan, state = describeStateBeforeStep()): Failure =>
   new Failure({
     what: plan.summary,
@@ -89,7 +84,6 @@ export const blockedFailure = (plan: BlockedPlan, state = describeStateBeforeSte
     member: firstMemberName(plan.findings.find(({ down }) => down === true)?.about),
   })
 
-/** Returns the first name in a finding's subject; undefined unless that is of the kind `members`. */
 const firstMemberName = (about: About | undefined): string | undefined =>
   about?.kind === 'members' ? about.names[0] : undefined
 
@@ -102,18 +96,14 @@ const TITLES: Partial<Record<Aspect, string>> = {
   directories: 'file modes',
 }
 
-/** Returns the word that messages use for an aspect, such as "version" for `release`. */
 export const aspectTitle = (aspect: Aspect): string => TITLES[aspect] ?? aspect
 
-/** Formats a difference: `etcd-1: version: ...`. */
 export const describeDifference = ({ member, aspect, detail }: Difference): string =>
   `${member}: ${aspectTitle(aspect)}: ${detail}`
 
-/** Formats a finding: `etcd-1: problem (remedy)`. */
 export const describeFinding = ({ about, problem, next }: Finding): string =>
   `${subjectName(about)}: ${problem} (${next})`
 
-/** Returns the `problems` of a failure that lists these findings. */
 export const findingsAsProblems = (findings: readonly Finding[]): ReadonlyMap<string, Problem> =>
   new Map(
     findings.map((finding) => {
@@ -142,10 +132,6 @@ export const refusalOfDivergence = ({ cluster }: Observed): Plan | undefined =>
     ],
   })
 
-/**
- * Refuses an existing cluster if `cluster-state` is `new`. Refuses a bootstrap if `cluster-state` is
- * `existing`, or if `expect-cluster-id` is set and no cluster answers. Undefined otherwise.
- */
 export const refusalOfClusterState = (
   { etcd, health }: Desired,
   observed: Observed,

@@ -1,6 +1,6 @@
 /*
- * Plans a whole run: plan a step (decisions.ts), forecast the world after it (steps/forecast.ts), and plan
- * again until nothing is left. A forecast never stands in the way of a repair.
+ * Plans a whole run: plan a step (decisions.ts), forecast the observed state after it (steps/forecast.ts),
+ * and plan again until nothing is left. A forecast never blocks a repair.
  */
 import { type Desired, lastFlag, stayingAndLeavingMembers, type Target } from '../cluster/desired.js'
 import { clusterNamed, type ClusterObserved, type Observed } from '../cluster/observed.js'
@@ -69,7 +69,6 @@ export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): P
 const planWholeStep = (asked: Desired, observed: Observed, options: PlanOptions): PlanFor =>
   withUsersLast(withV2KeyChecks(planNextStep(asked, observed, options), observed), observed)
 
-/** Adds notes to the plan on what clients get: each certificate at the end of the run, and no plain HTTP. */
 const withClientNotes = (plan: ReadyPlan, asked: Desired, observed: Observed): ReadyPlan => {
   const { clients = [] } = asked.certificates
   const notes = [
@@ -79,7 +78,7 @@ const withClientNotes = (plan: ReadyPlan, asked: Desired, observed: Observed): R
   return notes.length === 0 ? plan : { ...plan, notes: [...(plan.notes ?? []), ...notes] }
 }
 
-/** A step, and the world in which it begins. */
+/** A step, and the observed state in which it begins. */
 interface PlannedStep {
   readonly plan: ReadyPlan
   readonly target: Target
@@ -140,7 +139,6 @@ const isRepair = ({ plan: { stages }, observed: { hosts, cluster } }: PlannedSte
       membersIn(stages, 'relocate', 'join').includes(member),
   )
 
-/** Returns the plan of a repair with warnings that the step after it will probably be refused, and why. */
 const withExpectedRefusal = (plan: ReadyPlan, { summary, findings }: BlockedPlan): ReadyPlan => ({
   ...plan,
   openEnd: `the next step will probably be refused (${summary})`,
@@ -150,10 +148,6 @@ const withExpectedRefusal = (plan: ReadyPlan, { summary, findings }: BlockedPlan
   ],
 })
 
-/**
- * Turns the refusal of the step that follows `before` into that of the whole run, with the step's number in
- * its summary.
- */
 const refusalOfLaterStep = (refusal: BlockedPlan, before: Steps): BlockedPlan => ({
   ...refusal,
   summary: `step ${before.length + 1} of this run would be refused: ${refusal.summary}`,
@@ -178,13 +172,11 @@ const joinSteps = ([first, ...following]: Steps): ReadyPlan => {
   }
 }
 
-/** Checks whether two targets have the same release, and the same step toward another CA or TLS. */
 const isSameWaypoint = (a: Desired, b: Desired): boolean =>
   a.release.version === b.release.version &&
   a.tlsStep === b.tlsStep &&
   a.certificates.caChange?.step === b.certificates.caChange?.step
 
-/** Returns a plan's summary without the cluster's name and ID, for a step after the first. */
 const summaryWithoutClusterId = ({ summary, clusterId }: ReadyPlan): string => {
   const cluster = clusterNamed(clusterId)
   return summary.replace(`change ${cluster}: `, '').replace(`${cluster}: `, '').replace(` ${cluster}`, '')
@@ -238,6 +230,6 @@ export const sortObserved = (desired: Pick<Desired, 'members' | 'leaving'>, obse
   }
 }
 
-/** Returns a copy sorted by a text key, in an order that does not depend on the locale. */
+/** The order does not depend on the locale. */
 const sortedBy = <T>(rows: readonly T[], keyOf: (row: T) => string): readonly T[] =>
   [...rows].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : keyOf(a) > keyOf(b) ? 1 : 0))

@@ -2,17 +2,13 @@ import type { PlanKind, ReadyPlan, ShownPlan } from './plan.js'
 import type { Stage } from './stage.js'
 import { STAGES } from './stages/planners.js'
 
-/**
- * Returns whether a plan is `blocked`, does nothing (`none`), or is a `bootstrap` or a `change`. The last
- * three are derived from its stages.
- */
 export const planKind = (plan: ShownPlan): PlanKind => {
   if (plan.kind === 'blocked') return 'blocked'
   if (plan.stages.length === 0) return 'none'
   return startsBootstrap(plan.stages) || finishesBootstrap(plan.stages) ? 'bootstrap' : 'change'
 }
 
-/** Checks whether the stages bootstrap members, by the stage `guard`, which every bootstrap has. */
+/** Every bootstrap has the stage `guard`. */
 const startsBootstrap = (stages: readonly Stage[]): boolean => stages.some(({ kind }) => kind === 'guard')
 
 /** Checks whether the stages only remove the markers of a bootstrap whose members all run. */

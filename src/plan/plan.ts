@@ -200,7 +200,6 @@ export const ABOUT_CLUSTER: About = { kind: 'cluster' }
 
 export const aboutInput = (name: string): About => ({ kind: 'input', name })
 
-/** Returns the name of a finding's subject, for messages and the report. */
 export const subjectName = (about: About): string => {
   switch (about.kind) {
     case 'members':
@@ -218,10 +217,6 @@ export const subjectName = (about: About): string => {
   }
 }
 
-/**
- * Names an entry of the member list for messages: "NAME (ID)", or its ID and peer URLs if it has never
- * started.
- */
 const nameOfRow = ({ id, name, peerUrls }: Extract<About, { kind: 'listed' }>['row']): string =>
   name === '' ? `${id} (${peerUrls.join(', ')}, never started)` : `${name} (${id})`
 

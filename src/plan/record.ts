@@ -63,23 +63,18 @@ const toRecordedWorld = ({ hosts, offlineData, ...others }: Observed): RecordedW
   ...(offlineData && { remains: offlineData }),
 })
 
-/** Turns a report's facts back into `Observed`. */
 export const fromRecordedWorld = ({ hosts, remains, ...others }: RecordedWorld): Observed => ({
   ...others,
   hosts: hosts.map(({ wire, ...host }) => ({ ...host, ...(wire && { handshake: wire }) })),
   ...(remains && { offlineData: remains }),
 })
 
-/** Replaces a hook's command with a placeholder, because it may hold secrets. An empty one stays empty. */
+/** A hook's command may hold secrets. */
 const hideHook = (command: string): string => (command === '' ? '' : NOT_SHOWN)
 
-/** Returns a copy in which possible secrets are hidden in every text. */
 const withoutSecrets = <T>(value: T): T => hideSecretsIn(value, []) as T
 
-/**
- * Returns a deep copy of a value with possible secrets hidden. `path` holds the keys that lead to it, which
- * tell what kind of text it is.
- */
+/** `path` holds the keys that lead to the value, which show what kind of text it is. */
 const hideSecretsIn = (value: unknown, path: readonly string[]): unknown => {
   if (typeof value === 'string') return hideSecretsInText(value, path)
   if (Array.isArray(value)) {
@@ -94,10 +89,6 @@ const hideSecretsIn = (value: unknown, path: readonly string[]): unknown => {
   )
 }
 
-/**
- * Hides possible secrets in a config file, a unit or any other text; the keys in `path` tell which it is. A
- * certificate stays as it is.
- */
 const hideSecretsInText = (text: string, path: readonly string[]): string => {
   if (text.startsWith('-----BEGIN CERTIFICATE-----')) return text
   if (path.at(-1) === 'lines' && path.at(-2) === 'config') return redactConfigLines(text)

@@ -73,7 +73,6 @@ export const membersIn = <K extends string>(
 ): readonly string[] =>
   stages.flatMap(({ kind, items }) => (kinds.includes(kind) ? items.map(({ member }) => member) : []))
 
-/** Returns the names of the members that these stages restart in a new layout. */
 export const membersInNewLayout = (stages: readonly Stage[]): readonly string[] =>
   stages.flatMap((stage) =>
     stage.kind === 'roll'

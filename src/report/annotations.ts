@@ -9,7 +9,6 @@ export interface Annotations {
   add(message: string): void
   /** Shows the messages that were held back as one annotation. */
   end(): void
-  /** All messages that were added. */
   readonly all: readonly string[]
 }
 
@@ -67,7 +66,6 @@ export const failureDetails = ({
   ...quoteOutput(journal, (lines) => lines.slice(-JOURNAL_LINES)),
 ]
 
-/** Returns a command's output as sanitized, indented log lines. `cut` selects the lines to keep. */
 const quoteOutput = (
   text: string,
   cut: (lines: readonly string[]) => readonly string[],

@@ -23,7 +23,6 @@ type Grid = readonly (readonly string[])[]
 const BEFORE_SHARING =
   'The JSON report contains key names, but no values. Key names can be sensitive, so review the report before you share it.'
 
-/** Sums up a diagnosis: its first finding, or that there is none. */
 export const diagnosisHeadline = ({ diagnosis }: Outcome): string => {
   if (diagnosis === undefined) return 'there is no diagnosis'
   const [first, ...more] = diagnosis.findings
@@ -37,7 +36,6 @@ export const diagnosisHeadline = ({ diagnosis }: Outcome): string => {
 const BAR_WIDTH = 20
 const BAR_LEGEND = '█ live ░ history'
 
-/** Returns the prefixes, each with a bar in proportion to the largest. */
 const prefixGrid = ({ prefixes }: Diagnosis): Grid => {
   const most = Math.max(1, ...prefixes.map((row) => row.liveBytes + row.historyBytes))
   const cells = (bytes: number): number => Math.round((BAR_WIDTH * bytes) / most)
@@ -51,7 +49,6 @@ const prefixGrid = ({ prefixes }: Diagnosis): Grid => {
   return [[BAR_LEGEND, 'Live', 'History', 'Keys', 'Prefix'], ...rows]
 }
 
-/** Returns the tables of what fills the database, without those that are empty. */
 const spaceGrids = (diagnosis: Diagnosis): readonly Grid[] => {
   const { mostRewritten = [], largestValues = [] } = diagnosis.database ?? {}
   const hot = mostRewritten.map(({ key, revisions, bytes }) => [withCommas(revisions), shortSize(bytes), key])
@@ -62,7 +59,6 @@ const spaceGrids = (diagnosis: Diagnosis): readonly Grid[] => {
   ].filter((grid) => grid.length > 1)
 }
 
-/** Returns the facts of the database as a whole, each with its label. */
 const databaseFacts = (diagnosis: Diagnosis): readonly (readonly [string, string])[] => {
   const { database, members } = diagnosis
   if (database === undefined) return []
@@ -167,7 +163,6 @@ export const diagnosisSection = ({ diagnosis }: Outcome): readonly Piece[] => {
 
 type Lines = readonly (readonly Toned[])[]
 
-/** Renders a table for a terminal. `isNumber` says which columns are set flush right. */
 const gridLines = (grid: Grid, isNumber: (column: number) => boolean): Lines => {
   const widths = grid[0]!.map((_, at) => Math.max(...grid.map((row) => row[at]!.length)))
   const padded = (cell: string, at: number): string =>
@@ -180,7 +175,6 @@ const gridLines = (grid: Grid, isNumber: (column: number) => boolean): Lines => 
   ]
 }
 
-/** Renders the members for a terminal, in as many tables as its width needs. */
 const memberGridLines = (diagnosis: Diagnosis): Lines => {
   const { members } = diagnosis
   const drawn = (some: readonly MemberExamined[]): Lines =>

@@ -73,13 +73,11 @@ export type FindingDocument = Omit<Finding, 'about' | 'kind'> & {
   readonly member: string
 }
 
-/** Converts a finding to its form in the JSON report, where `member` names what it is about. */
 const findingJson = ({ about, ...finding }: Finding): FindingDocument => ({
   member: subjectName(about),
   ...finding,
 })
 
-/** The report's word for each kind of plan. */
 const KIND_IN_REPORT: Readonly<Record<PlanKind, PlanDocument['kind']>> = {
   none: 'none',
   bootstrap: 'bootstrap',
@@ -87,7 +85,6 @@ const KIND_IN_REPORT: Readonly<Record<PlanKind, PlanDocument['kind']>> = {
   blocked: 'blocked',
 }
 
-/** Converts a plan to its form in the JSON report and the output `plan`. */
 export const planJson = (plan: ShownPlan): PlanDocument =>
   plan.kind === 'blocked'
     ? {
@@ -109,7 +106,6 @@ export const planJson = (plan: ShownPlan): PlanDocument =>
         findings: [],
       }
 
-/** Gives the stages of a plan, and of its steps, their names in reports. */
 const withReportedStages = ({ steps, ...plan }: Omit<ReadyPlan, 'units'>) => ({
   ...plan,
   stages: plan.stages.map(asReported),
@@ -204,7 +200,6 @@ interface VerdictDocument extends ReportedState, Omit<RulesVerdict, 'problems' |
   readonly rules?: RulesVerdict['rules']
 }
 
-/** Converts the outcome of a run to the object that is written as the JSON report. */
 export const reportDocument = (outcome: Outcome): ReportDocument => ({
   schema: REPORT_SCHEMA,
   operation: outcome.operation,
@@ -240,7 +235,6 @@ export const reportDocument = (outcome: Outcome): ReportDocument => ({
   recorded: outcome.recorded ?? null,
 })
 
-/** Renders the whole outcome as indented JSON. */
 export const renderReportJson = (outcome: Outcome, outputs?: ReportDocument['outputs']): string =>
   `${JSON.stringify({ ...reportDocument(outcome), outputs }, undefined, 2)}\n`
 
@@ -266,10 +260,6 @@ export const replay = (text: string): Replayed => {
   }
 }
 
-/**
- * Makes a plan from the facts recorded in a report. Returns it as lines with its differences from the
- * reported plan, and whether the two are the same.
- */
 const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Replayed => {
   const { now, hides } = recorded
   const [asked, observed] = [recordedInputs(recorded), fromRecordedWorld(recorded.observed)]
@@ -298,10 +288,6 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
 
 type Report = ReportDocument & { readonly recorded: Recorded; readonly plan: PlanDocument }
 
-/**
- * Parses a JSON report for a replay. Throws Failure if it is not JSON, has another schema, or lacks a plan or
- * its recorded facts.
- */
 const parseReport = (text: string): Report => {
   let report: Partial<Report>
   try {

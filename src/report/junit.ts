@@ -39,7 +39,6 @@ export const renderJunit = (outcome: Outcome): string => {
   ].join('\n')
 }
 
-/** Returns a test for each endpoint, one for the cluster, and one for the whole operation. */
 const listChecks = ({ operation, verdict, failure, timings }: Outcome): readonly Check[] => [
   ...(verdict?.endpoints ?? []).map(({ endpoint, healthy, tookMs, error }): Check => ({
     suite: 'endpoints',
@@ -88,6 +87,5 @@ const xmlAttributes = (values: Readonly<Record<string, string>>): string =>
 /** XML 1.0 forbids lone surrogates and all control characters but these three, even as references. */
 const FORBIDDEN = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu
 
-/** Escapes a text for XML, and replaces the characters that XML 1.0 forbids with `?`. */
 const escapeXml = (text: string): string =>
   text.replace(FORBIDDEN, '?').replace(/[&<>"'\r]/g, (sign) => `&#${sign.charCodeAt(0)};`)

@@ -30,15 +30,11 @@ import {
 export const planLines = (plan: ShownPlan): readonly string[] =>
   plan.kind === 'blocked' ? blockedPlanLines(plan) : readyPlanLines(plan)
 
-/** Renders a blocked plan for the log: its summary, then each obstacle with its advice. */
 const blockedPlanLines = (plan: BlockedPlan): readonly string[] => [
   plan.summary,
   ...obstaclesOf(plan).map(({ who, problem, next }) => `  - ${who}: ${problem}${next ? `; ${next}` : ''}`),
 ]
 
-/**
- * Renders a plan that is not blocked for the log: its summary, then its steps, numbered if there are several.
- */
 const readyPlanLines = (plan: ReadyShown): readonly string[] => [
   plan.summary,
   ...(plan.steps === undefined
@@ -76,10 +72,6 @@ export const describeAllRestarts = (plan: ReadyShown): string =>
 export const describeOpenEnd = (reason: string): string =>
   `other changes are planned after that, because ${reason}; with expect-plan, the run stops before them`
 
-/**
- * Renders one step of a plan for the log: restarts and quorum, its changes, effects on clients, notes, and
- * diffs of files.
- */
 const stepLines = (plan: ReadyShown): readonly string[] => [
   ...describeImpact(plan).map(({ about, text }) => `  ${about}: ${text}`),
   ...stageLines(plan.stages).map(({ mark, title, reason }) => `  ${mark} ${title}: ${reason}`),
@@ -134,11 +126,9 @@ export const followUpLines = (outcome: Outcome, commandFor?: CommandFor): readon
     : ['To get a client certificate for an application, run health with client-certificates: NAME=DIRECTORY.']
 }
 
-/** Returns the sentence on what could not be checked about the snapshot; empty if there is nothing. */
 const uncheckedSnapshotSentence = ({ snapshot }: Outcome): string =>
   snapshot?.unchecked?.length ? ` The snapshot is not fully checked: ${snapshot.unchecked.join('; ')}.` : ''
 
-/** Returns the sentence on how to carry out a plan; empty unless the run only planned, and found work. */
 const howToApplySentence = ({ operation, plan }: Outcome): string =>
   isPlanOnly(operation) && plan?.kind === 'ready' && plan.stages.length > 0
     ? ` Nothing was changed. Run ${operationAndMode(operation).operation}${plan.needsConfirm ? ` with confirm: ${plan.needsConfirm}` : ''} to do this.`
@@ -162,22 +152,16 @@ export const headline = (outcome: Outcome): string => {
   return `${healthLine(outcome)}${OPERATIONS[operation].reportsChange ? change : ''}`
 }
 
-/**
- * Sums up a destroy: which cluster was destroyed and what became of its data, or that there was nothing to
- * destroy.
- */
 const destroyedLine = ({ destroy, changed, oldData = [] }: Outcome): string =>
   destroy && changed
     ? `destroyed cluster ${destroy.confirm}${destroy.removeData && oldData.length > 0 ? ', but older copies of its data remain' : ` and ${destroy.removeData ? 'deleted' : 'kept'} its data`}`
     : 'there is nothing to destroy, nothing was changed'
 
-/** Describes a backup: "saved a snapshot of revision 42 on etcd-1: /var/backups/etcd/...". */
 const snapshotLine = ({ snapshot }: Outcome): string =>
   snapshot === undefined
     ? 'no snapshot was taken'
     : `saved a snapshot of revision ${snapshot.revision} on ${snapshotPlace(snapshot)}`
 
-/** Names where a snapshot is kept: "etcd-1: PATH", or else "the runner, from etcd-1: PATH". */
 export const snapshotPlace = ({ member, path, copy }: SnapshotTaken): string =>
   path === '' ? `this machine, from ${member}: ${copy}` : `${member}: ${path}`
 
@@ -190,7 +174,6 @@ export const healthLine = ({ healthy, verdict }: Pick<Outcome, 'healthy' | 'verd
   return `${well} of ${verdict.endpoints.length} endpoints healthy${agreed}${gaps}`
 }
 
-/** Renders the commit latencies, one line for each endpoint. */
 export const commitLatencyLines = (latencies: readonly CommitLatency[]): readonly string[] =>
   latencies.map(
     ({ endpoint, p50, p99, max, isUpperBound }) =>

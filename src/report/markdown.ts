@@ -48,7 +48,6 @@ const fitPieces = (pieces: readonly Piece[], maxBytes: number): LaidOut => {
   return { lines: all.flatMap(({ lines }) => lines), isWhole: all.every(({ isWhole }) => isWhole) }
 }
 
-/** Renders a collapsible section as a `<details>` element within `maxBytes`; nothing if it is empty. */
 const fitFold = ({ title, pieces }: Fold, maxBytes: number): LaidOut => {
   const head = ['', '<details>', `<summary>${title}</summary>`]
   const tail = ['', '</details>']
@@ -110,10 +109,8 @@ export const table = (head: readonly string[], body: readonly (readonly string[]
   after: [],
 })
 
-/** Formats cells as one escaped row of a markdown table. */
 const tableRow = (cells: readonly string[]): string => `| ${cells.map(escapeMarkdown).join(' | ')} |`
 
-/** Returns a bullet list with escaped items. */
 export const list = (items: readonly string[]): Block => ({
   before: [],
   rows: items.map((item) => `- ${escapeMarkdown(item)}`),

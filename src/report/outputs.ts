@@ -99,10 +99,6 @@ export const renderOutputs = (outcome: Outcome): Readonly<Record<OutputName, str
   failure: outcome.failure ? failureText(outcome.failure) : '',
 })
 
-/**
- * Returns the outputs that describe a restore: revision, age of the data, lost revisions, duration and
- * downtime. Those that do not apply are empty.
- */
 const restoreOutputs = (outcome: Outcome) => {
   const { restored, startedAt, changed, failure } = outcome
   const seconds = (ms: number): string => String(Math.ceil(ms / 1000))
@@ -126,25 +122,20 @@ const findingEntries = (finding: HealthFinding) => {
   }))
 }
 
-/** Returns the cluster ID in a plan; empty if the plan is missing, is blocked or has none. */
 const plannedClusterId = (plan: Outcome['plan']): string => (plan?.kind === 'ready' && plan.clusterId) || ''
 
-/** Returns each measured endpoint with its read latency in milliseconds. */
 const latencyEntries = (verdict: HealthVerdict | undefined): readonly (readonly [string, number])[] =>
   (verdict?.endpoints ?? []).flatMap(({ endpoint, tookMs, latencyMs = tookMs }) =>
     latencyMs === undefined ? [] : [[endpoint, latencyMs]],
   )
 
-/** Formats a number for an output; empty if it is unknown. */
 const numberText = (value: number | undefined): string => (value === undefined ? '' : String(value))
 
-/** Returns the highest read latency in milliseconds; empty if none was measured. */
 const maxLatencyText = (verdict: HealthVerdict | undefined): string => {
   const took = latencyEntries(verdict).map(([, ms]) => ms)
   return took.length === 0 ? '' : String(Math.max(...took))
 }
 
-/** Returns one entry of the output `endpoints`. */
 const endpointFields = (health: HealthVerdict['endpoints'][number]) => ({
   endpoint: health.endpoint,
   name: health.name,

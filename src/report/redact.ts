@@ -52,7 +52,6 @@ const findOccurrences = (needle: string, text: string): readonly Span[] => {
   return end > 0 ? [...spans, [start, end]] : spans
 }
 
-/** Replaces each range of a text with the mask, merging those that touch. */
 const maskSpans = (text: string, spans: readonly Span[]): string => {
   const pieces: string[] = []
   let end = -1
@@ -126,10 +125,6 @@ export interface SecretRegistry extends Redaction {
   keep(secret: string): void
 }
 
-/**
- * Returns a registry that collects the secrets of a run as they come up, and hides all that it knows in
- * texts.
- */
 export const makeSecretRegistry = (): SecretRegistry => {
   const secrets: string[] = []
   let text = makeRedactor(secrets)

@@ -15,7 +15,6 @@ const MAX_PATH = 4096
 
 const COLUMNS = ['Name', 'Host', 'Cluster', 'Revision', 'Time', 'Size', 'Version', 'Test restore']
 
-/** Returns the table cells of a stored snapshot, in the order of `COLUMNS`. */
 const snapshotRow = (snapshot: StoredSnapshot): readonly string[] => [
   snapshot.name,
   snapshot.member,
@@ -32,7 +31,6 @@ const describeTestRestore = ({ proven, compared }: StoredSnapshot): string =>
 
 const OLD_DATA_COLUMNS = ['Old data', 'Host', 'Cluster', 'Revision', 'Kept since', 'Size']
 
-/** Returns the table cells of a folder of data that was set aside, in the order of `OLD_DATA_COLUMNS`. */
 const oldDataRow = ({ path, member, clusterId, revision, time, size }: OldData): readonly string[] => [
   visibleLine(path, MAX_PATH),
   member,
@@ -48,7 +46,6 @@ export const snapshotLines = (snapshots: readonly StoredSnapshot[]): readonly st
   return alignedColumns(shown(COLUMNS), snapshots.map(snapshotRow).map(shown))
 }
 
-/** Renders the data that was set aside as aligned columns. */
 export const oldDataLines = (oldData: readonly OldData[]): readonly string[] =>
   alignedColumns(OLD_DATA_COLUMNS, oldData.map(oldDataRow))
 
@@ -128,7 +125,6 @@ export const oldDataSection = (outcome: Outcome): readonly Piece[] => {
 /** The page shows this many prefixes. The report has all of them. */
 const MAX_PREFIXES = 20
 
-/** Renders the snapshot of a restore, and how it differs from the cluster. */
 export const restoreSection = ({ restored, startedAt }: Outcome): readonly Piece[] => {
   if (restored === undefined) return []
   const { snapshot, revision, lostRevisions, differences = [] } = restored

@@ -55,7 +55,6 @@ const HEALTH_CELLS: Readonly<Record<NonNullable<MemberAtAGlance['health']>, Tone
   down: { text: 'down', tone: 'bad' },
 }
 
-/** Returns the cell for something that a member did not tell. */
 const untold = ({ health }: MemberAtAGlance): Toned => (health === 'down' ? NOTHING : UNKNOWN)
 
 const COLUMNS: readonly StatusColumn[] = [
@@ -72,7 +71,6 @@ const COLUMNS: readonly StatusColumn[] = [
   { title: 'CERT', isNumber: true, cell: (one) => certificateCell(one) },
 ]
 
-/** Returns "20 KiB / 2 GiB", highlighted if the database is nearly full. */
 const sizeCell = (member: MemberAtAGlance): Toned => {
   const { dbSize, quota } = member
   if (dbSize === null) return untold(member)
@@ -80,14 +78,12 @@ const sizeCell = (member: MemberAtAGlance): Toned => {
   return quota && isNearQuota(dbSize, quota) ? { text, tone: dbSize < quota ? 'warning' : 'bad' } : { text }
 }
 
-/** Returns "2.1 ms", "340 ms" or "1.2 s". */
 const latencyCell = ({ latencyMs: ms, isLatencyUpperBound, health }: MemberAtAGlance): Toned => {
   if (ms === null) return health === null || health === 'ok' ? UNKNOWN : NOTHING
   const text = ms >= 999.5 ? `${(ms / 1000).toFixed(1)} s` : `${ms.toFixed(ms < 99.95 ? 1 : 0)} ms`
   return { text: isLatencyUpperBound ? `<${text}` : text }
 }
 
-/** Returns the days that a certificate has left, highlighted if they are few. */
 const certificateCell = ({ hasCertificate, certificateDaysLeft: days }: MemberAtAGlance): Toned => {
   if (hasCertificate === false) return { text: 'no TLS', tone: 'warning' }
   if (days === null) return UNKNOWN
@@ -137,11 +133,9 @@ export const labelled = (label: string, { text, ...look }: Toned): readonly (rea
   ])
 }
 
-/** Renders texts one below the other, with the label beside the first. */
 const footnotes = (label: string, texts: readonly string[]): readonly (readonly Toned[])[] =>
   texts.flatMap((text, at) => labelled(at === 0 ? label : '', { text, tone: 'faint' }))
 
-/** Describes the newest snapshot: "2 h 5 min old (2026-12-19T00:50:07Z), on etcd-1". */
 const snapshotCell = ({ snapshots, clusterId }: ClusterStatus, now: string): Toned => {
   if (snapshots === null || snapshots.hostsRead === 0) return UNKNOWN
   const { newest, dir, hosts, hostsRead } = snapshots
@@ -152,7 +146,6 @@ const snapshotCell = ({ snapshots, clusterId }: ClusterStatus, now: string): Ton
   return { text: `${age} old (${newest.time}), on ${newest.member}${whose}${unread}` }
 }
 
-/** Returns a sentence for each reason why the table has a question mark. */
 const reasonsForUnknowns = ({ from, members, snapshots, clusterId }: ClusterStatus): readonly string[] => {
   const about = (isMeant: (one: MemberAtAGlance) => boolean, sentence: (names: string) => string) => {
     const names = members.filter(isMeant).map(({ name }) => name)

@@ -40,7 +40,6 @@ export interface StageLine {
   readonly reason: string
 }
 
-/** Returns the stages of a plan as lines for people, in order. */
 export const stageLines = (stages: readonly Stage[]): readonly StageLine[] => {
   const allMembers = allMemberNames(stages)
   return stages.flatMap((stage) => linesOfStage(stage, allMembers))
@@ -51,10 +50,6 @@ export const allMemberNames = (stages: readonly Stage[]): readonly string[] => [
   ...new Set(membersIn(stages, 'guard', 'verify')),
 ]
 
-/**
- * Returns the lines of one stage, then one for each path that it deletes. Members with the same action and
- * reason share a line.
- */
 const linesOfStage = <K extends StageKind>(
   { kind, items }: StageOf<K>,
   allMembers: readonly string[],
@@ -132,7 +127,6 @@ export interface Obstacle {
   readonly next: string
 }
 
-/** Returns the problems that block a plan, with equal ones merged. */
 export const obstaclesOf = ({ differences, findings }: BlockedPlan): readonly Obstacle[] => {
   const all = [
     ...differences.map(({ member, aspect, detail }) => ({
@@ -185,7 +179,6 @@ export const describeImpact = (plan: ReadyShown): readonly Answer[] => {
   ]
 }
 
-/** Returns the items of the plan's stage of this kind. */
 const itemsOf = ({ stages }: ReadyShown, kind: StageKind): readonly InTurn[] =>
   stages.filter((stage) => stage.kind === kind).flatMap(({ items }) => items)
 
@@ -194,7 +187,6 @@ const TURNS: Readonly<Record<NonNullable<InTurn['turn']>, string>> = {
   last: ' (last, because it is the leader)',
 }
 
-/** Formats the order of members: "etcd-2, then etcd-3, then etcd-1 (last, because it is the leader)". */
 const describeOrder = (items: readonly InTurn[]): string =>
   items
     .map(({ member, turn }) => `${member}${turn === undefined || items.length === 1 ? '' : TURNS[turn]}`)

@@ -46,7 +46,6 @@ export const renderSummary = (outcome: Outcome, maxBytes = MAX_BYTES): string =>
     maxBytes,
   )
 
-/** Renders what failed, or for a refused plan the state and the obstacles, and then what to do. */
 const failureSection = (outcome: Outcome): readonly Piece[] => {
   const { failure } = outcome
   if (failure === undefined) return []
@@ -59,7 +58,6 @@ const failureSection = (outcome: Outcome): readonly Piece[] => {
   ]
 }
 
-/** Renders a failure and its list of items, without the advice. */
 const whatFailed = (failure: ReportedFailure): readonly Piece[] => {
   const items = failureItems(failure)
   return [
@@ -68,7 +66,7 @@ const whatFailed = (failure: ReportedFailure): readonly Piece[] => {
   ]
 }
 
-/** Renders the service status and journal of the member that failed, folded because they may be long. */
+/** The section is folded because the status and journal may be long. */
 const serviceLog = ({ service }: Outcome): readonly Piece[] =>
   service === undefined
     ? []
@@ -85,11 +83,9 @@ const furtherProblems = ({ verdict, failure, cancelled }: Outcome): readonly str
   return all.length === 1 && failure?.why !== undefined && cancelled !== true ? [] : all
 }
 
-/** Renders a list under a heading, or nothing if the list is empty. */
 const listSection = (title: string, items: readonly string[] = []): readonly Piece[] =>
   items.length === 0 ? [] : [block(`### ${title}`), list(items)]
 
-/** Renders how systemd rates the members' units before and after a change of their layout. */
 const exposureSection = ({ exposure }: Outcome): readonly Piece[] =>
   exposure === undefined
     ? []
@@ -101,7 +97,6 @@ const exposureSection = ({ exposure }: Outcome): readonly Piece[] =>
         ),
       ]
 
-/** Renders the measurements of `commit-probe`. */
 const commitLatencySection = ({ commitLatencies }: Outcome): readonly Piece[] => {
   const rows = commitLatencies.map(({ endpoint, p50, p99, max, isUpperBound }) => [
     endpoint,
@@ -115,7 +110,6 @@ const commitLatencySection = ({ commitLatencies }: Outcome): readonly Piece[] =>
     : [block('### Commits, ms'), table(['Endpoint', 'p50', 'p99', 'Slowest'], rows), ...notes]
 }
 
-/** Renders the location, revision and digest of the snapshot, if one was taken. */
 const snapshotSection = ({ snapshot }: Outcome): readonly Piece[] =>
   listSection(
     'Snapshot',
@@ -128,7 +122,6 @@ const snapshotSection = ({ snapshot }: Outcome): readonly Piece[] =>
 const expiryFact = (days: number): string =>
   days < 0 ? 'a certificate has expired' : `certificates expire in ${count(days, 'day')}`
 
-/** Renders the last line: start, duration, cluster ID, certificate expiry and a link to the run. */
 const summaryFooter = (outcome: Outcome): Piece => {
   const { startedAt, verdict, certificateDaysLeft, runUrl, writeGap } = outcome
   const ms = totalMs(outcome)

@@ -77,7 +77,6 @@ const changeClauses = (turn: EndedTurn, course: Course): readonly string[] => {
   return joinClauses(course)
 }
 
-/** Formats the time from the start of a phase until `ms`: "(after 1.8 s)". */
 const since = ({ from }: PhaseSpan, ms: number): string => `(after ${formatDuration(ms - from)})`
 
 /** Says when a member that `outage` took out of service was first seen healthy, and if that did not last. */
@@ -88,7 +87,6 @@ const recoveryClauses = ({ span, at }: Course, outage: PhaseSpan): readonly stri
   return soak.verdict?.ok === false ? [healthy, 'but not for long'] : [healthy]
 }
 
-/** Says when a member got its new certificate, and when that was made final. */
 const renewalClauses = ({ span, at }: Course): readonly string[] => {
   const [swap, confirm] = [span('swap'), span('confirm')]
   if (swap === undefined || span('prove') === undefined) return []
@@ -98,7 +96,6 @@ const renewalClauses = ({ span, at }: Course): readonly string[] => {
   ]
 }
 
-/** Says when a new member became a learner, and when a voter. */
 const joinClauses = ({ span, at }: Course): readonly string[] => {
   const [add, voting] = [span('add'), span('join')]
   if (!add?.ok) return []
@@ -106,7 +103,6 @@ const joinClauses = ({ span, at }: Course): readonly string[] => {
   return [`joined as a learner ${at(add.to)}`, vote]
 }
 
-/** Says when a change was taken back, and whether the member was healthy afterwards. */
 const revertClauses = ({ span, at }: Course): readonly string[] => {
   const revert = span('revert')
   if (revert === undefined) return []

@@ -87,7 +87,6 @@ const lookAtEndpoints = async ({ inputs: { desired } }: Run, run: RunEtcdctl): P
   return { ...seen, cluster, ...(members && { source: { kind: 'same', members } }) }
 }
 
-/** Returns the queries for the status and the key hash of the member at an endpoint. */
 const witnessAt = (run: RunEtcdctl, { name, endpoint }: EndpointHealth): Witness => ({
   name,
   status: () => askEndpoint({ run, access: { endpoint } }, STATUS),
@@ -101,7 +100,6 @@ const witnessAt = (run: RunEtcdctl, { name, endpoint }: EndpointHealth): Witness
 
 const NO_FILE = 'no member was touched, and no file was left on this machine'
 
-/** Throws Failure unless the temporary folder can hold a snapshot of `size` bytes. */
 const requireSpaceFor = (run: Run, folder: string, size: number): Promise<void> =>
   requireRunnerSpace(folder, size).catch((cause: unknown) => {
     throw new Failure({
@@ -131,7 +129,6 @@ const withNamelessTarget = async <T>(folder: string, work: (path: string) => Pro
 
 interface Streaming extends RunnerTools {
   readonly readSnapshot: RunEtcdctl
-  /** Where etcdctl saves the snapshot. */
   readonly path: string
 }
 
@@ -226,7 +223,7 @@ const streamSnapshot = async (
 const NOT_COMPARED = 'cannot check the snapshot against the data of its member'
 const NO_TEST_RESTORE = 'no test restore showed that etcd can read it (that needs hosts)'
 
-/** Copies a checked snapshot into `snapshot-download`, encrypted if that is asked for. Returns its path. */
+/** Returns the path of the copy in `snapshot-download`. */
 const storeSnapshot = async (
   { inputs: { desired }, ci, live, signal }: Run,
   path: string,

@@ -17,7 +17,7 @@ import { withLocatedMembers } from './sessions.js'
 import { snapshotsForPlan } from './snapshots.js'
 
 /**
- * Looks at the reachable members, and plans and prints the backup: which member provides the snapshot, and
+ * Observes the reachable members, and plans and prints the backup: which member provides the snapshot, and
  * which snapshots and old data are deleted. Throws Failure if no member can provide it, or if `expect-plan`
  * names another plan.
  */

@@ -42,7 +42,6 @@ export const beginCanary = async (
   return canaryOrLogReason(run, await startEtcdctlCanary(members))
 }
 
-/** Starts a canary that writes through the members' JSON gateways, forwarded over SSH. */
 const startGatewayCanary = async (
   members: readonly MemberSite[],
   tls: ForwardedTls | undefined,
@@ -64,7 +63,6 @@ const startGatewayCanary = async (
   return startCanary({ endpoints, everyMs })
 }
 
-/** Starts a canary that writes with etcdctl on the hosts. */
 const startEtcdctlCanary = (members: readonly MemberSite[]): Promise<CanaryStart> => {
   const endpoints = members.map(({ member, site }): CanaryEndpoint => {
     const access = { endpoint: member.clientUrl, commandTimeoutMs: ETCDCTL_TIMEOUT_MS }
@@ -77,7 +75,6 @@ const startEtcdctlCanary = (members: readonly MemberSite[]): Promise<CanaryStart
   return startCanary({ endpoints, ...BY_ETCDCTL })
 }
 
-/** Returns the canary if it started. Otherwise logs why the write gap is not measured. */
 const canaryOrLogReason = (run: Run, start: CanaryStart): Canary | undefined => {
   if (start.kind === 'running') return start.canary
   run.ci.info(

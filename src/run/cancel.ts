@@ -52,7 +52,6 @@ export interface Cancellation {
 }
 
 export interface WatchOptions {
-  /** Writes a line to the log. */
   readonly say: (line: string) => void
   /** Returns the work in progress as one clause; empty if unknown. */
   readonly doing: () => string
@@ -126,7 +125,6 @@ export const watchSignals = (
   }
 }
 
-/** Returns the failure of a run that did not finish cleaning up in time. */
 const shutdownTimeoutFailure = (windUpMs: number, doing: string): Failure =>
   new Failure({
     what: `not everything could be stopped and released within ${windUpMs / 1000} s`,
@@ -169,6 +167,5 @@ export const abortedRunFailure = (
 export const isCancelled = (signal: AbortSignal): boolean =>
   signal.aborted && abortReason(signal) instanceof Cancelled
 
-/** Returns the reason of an abort. Anything that is not a Failure counts as a cancel. */
 const abortReason = ({ reason }: AbortSignal): Failure =>
   reason instanceof Failure ? reason : new Cancelled()

@@ -6,7 +6,7 @@ import { RUN_AGAIN } from '../failure.js'
 import { PARTIALS, removeUnfinishedCacheFiles } from '../runner/archive.js'
 import type { RunPlace } from './run.js'
 
-/** The name prefix of temporary folders for certificates. They hold no secrets. */
+/** The name prefix of temporary directories for certificates. They hold no secrets. */
 export const PUBLIC_FOLDER = 'etcd-deploy-public-'
 
 /** The state that the main step saved for the post step. */
@@ -42,7 +42,7 @@ export const cleanUpAfterMainStep = async (
   ci.info(removed.length === 0 ? 'Nothing was left on this machine.' : `Removed ${removed.join(', ')}.`)
 }
 
-/** Removes the temporary certificate folders and returns their names. */
+/** Returns the names of the removed directories. */
 const removePublicFolders = async (tempDir: string): Promise<readonly string[]> => {
   const left = (await readdir(tempDir).catch(() => [])).filter((name) => name.startsWith(PUBLIC_FOLDER))
   for (const name of left) await rm(join(tempDir, name), { recursive: true, force: true })

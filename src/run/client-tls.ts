@@ -49,7 +49,6 @@ export const readMemberCas = (sites: readonly Site[]): Promise<readonly string[]
     sites.map(async (site) => site.discovery?.pems.ca ?? readPublicFile(site, tlsFilePaths(site.layout).ca)),
   )
 
-/** Returns the TLS client credentials for `endpoints`. */
 export const endpointTls = ({ desired, secrets }: Run['inputs']) => ({
   ca: withTrustAnchors(desired.certificates.caPem),
   cert: secrets.clientCert,

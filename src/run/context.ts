@@ -144,7 +144,7 @@ export const rollListener = (
   }
 }
 
-/** Time between two looks at the cluster, milliseconds. */
+/** Time between two observations of the cluster, in milliseconds. */
 const POLL_MS = 100
 /** The part of the 6 s after a cancel that the current member gets before it is reverted. */
 const CANCEL_GRACE_MS = 3000
@@ -209,8 +209,8 @@ export const runEngine = async <T>(
   }
   const canary = writes && full.length === 0 ? await beginCanary(run, cleanupSites, tls, places) : undefined
   const recorder = rollListener(run, canary, task)
-  // An open connection proves nothing about a new certificate. The renewed member is therefore queried with
-  // etcdctl, which connects for each call.
+  // An open connection cannot verify a new certificate. The renewed member is therefore queried with etcdctl,
+  // which connects for each call.
   let renewedMember = ''
   try {
     const world = sshWorld({
@@ -275,7 +275,6 @@ const stopCanary = async (
   )
 }
 
-/** Returns the engine's timeouts and limits from the inputs. */
 export const rollPolicy = ({ inputs: { desired }, signal }: Run): RollPolicy => ({
   timeoutMs: desired.health.timeoutMs,
   soakMs: desired.roll.soakMs,
@@ -325,17 +324,13 @@ export interface StepContext {
   readonly untouched: string
 }
 
-/** Returns the unit that a plan has for a member. Throws Error for a plan that writes no units. */
+/** Throws Error for a plan that writes no units. */
 const plannedUnit = ({ units }: ReadyPlan, { name }: Member): PlannedUnit => {
   const unit = units.find(({ member }) => member === name)
   if (unit === undefined) throw new Error(`no unit was planned for ${name}`)
   return unit
 }
 
-/**
- * Builds the context that every stage gets: the hosts, the inputs, the run's log and abort signal, and a
- * writer of audit lines to a host's journal.
- */
 export const createStageContext = (
   { ci, progress, place, inputs, live, signal, startedAt, part }: Run,
   hosts: Pick<StageContext, 'observed' | 'hosts' | 'cleanupSites'>,
@@ -359,7 +354,7 @@ export const createStageContext = (
   },
 })
 
-/** Builds the context for the stages of a plan that was made from a look at the hosts. */
+/** Builds the context for the stages of a plan that was made from an observation of the hosts. */
 export const createApplyContext = (
   run: Run,
   plan: ReadyPlan,

@@ -203,10 +203,6 @@ const checkReleases = async (
 const MAX_LOOKS = 4
 const LOOK_AGAIN_MS = 2000
 
-/**
- * Looks at all hosts, and again a few times while the plan is blocked and an earlier run's change is
- * unconfirmed. Returns the last look.
- */
 const lookUntilSettled = async (look: () => Promise<Look>): Promise<Look> => {
   let last = await look()
   const { ci, signal, startedAt: now } = last.run
@@ -226,8 +222,8 @@ const lookUntilSettled = async (look: () => Promise<Look>): Promise<Look> => {
 }
 
 /**
- * Repeats a look a few times while it is blocked and an earlier run's change is unconfirmed. A member that is
- * restarting, or being reverted, looks broken for a moment. Returns the last look.
+ * Repeats an observation a few times while it is blocked and an earlier run's change is unconfirmed. A member
+ * that is restarting, or being rolled back, appears broken for a moment. Returns the last observation.
  */
 export const repeatLookWhileBlocked = async (
   seen: Observed,
@@ -245,7 +241,6 @@ export const repeatLookWhileBlocked = async (
   return observed
 }
 
-/** Checks whether an earlier run has left a change neither confirmed nor reverted. */
 const anyHostHasUnconfirmedChange = ({ hosts }: Observed): boolean =>
   hosts.some(({ unconfirmed }) => unconfirmed)
 
@@ -294,8 +289,9 @@ const showPlanOfLook = async ({ run, sites, observed }: Look): Promise<Decision>
 }
 
 /**
- * Shows the plan of a deploy. If that leaves nothing to do on any host, so that no lock is needed, finishes
- * the deploy from the same look, as the run that `begin` returns. Returns whether it did. Throws Failure.
+ * Shows the plan of a deploy. If the plan leaves nothing to do on any host, so that no lock is needed,
+ * finishes the deploy from the same observation, as the run that `begin` returns. Returns whether it finished
+ * the deploy. Throws Failure.
  */
 export const planOrFinishDeploy = async (planning: Run, begin: () => Run): Promise<boolean> => {
   let isFinished = false
@@ -314,9 +310,9 @@ export const planOrFinishDeploy = async (planning: Run, begin: () => Run): Promi
 }
 
 /**
- * Brings the hosts to what the inputs say, for `deploy` and `defrag`, and ends with the health verdict and
- * any client certificates. Each round looks at the hosts, plans the next step, compares it with the plan that
- * was shown, and carries it out. Throws Failure.
+ * Brings the hosts to the state that the inputs describe, for `deploy` and `defrag`, and ends with the health
+ * check and any client certificates. Each round observes the hosts, plans the next step, compares it with the
+ * plan that was shown, and carries it out. Throws Failure.
  */
 export const deploy = (asked: Run, withLooks = withCluster): Promise<void> =>
   withLooks(asked, async (look) => {
@@ -400,10 +396,6 @@ const withStoredSnapshots = async (
   return { ...observed, snapshots: await snapshotsForPlan(run, sites) }
 }
 
-/**
- * Runs `decideNextStep`, and throws its Failure. Before the run's first plan it lists the stored snapshots if
- * needed; if that plan may lock clients out, it also logs the connected clients.
- */
 const decideAndLogClients = async (
   run: Run,
   sites: readonly Site[],

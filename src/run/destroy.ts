@@ -83,10 +83,7 @@ const findMembersToDestroy = async (
   return homes
 }
 
-/**
- * Reads the state of a member's service and directories, and the IDs and member list in its data. Changes
- * nothing. Throws Failure.
- */
+/** Changes nothing. */
 const inspectMemberToDestroy = async ({ session, home, sharers }: LocatedHome): Promise<MemberToDestroy> => {
   const { unitText, logHead, pages, ...state } = await inspectServiceAndData(session, home)
   const { clusterId = '', memberId = '' } = walIdentity(logHead) ?? {}

@@ -16,7 +16,7 @@ import { renderSummary } from '../report/summary.js'
 
 /** Where and how a run's results are published. */
 export interface Results {
-  /** The folder for the JSON report; undefined writes none. */
+  /** The directory for the JSON report. If it is undefined, no JSON report is written. */
   readonly folder: string | undefined
   readonly withSummary: boolean
   /** The failure as the log shows it; undefined if the run succeeded. */
@@ -57,7 +57,6 @@ export const publishOutcome = async (
   return outputs
 }
 
-/** Returns the result of `write`, or warns and returns undefined if it throws. */
 const writeOrWarn = async <T>(ci: Ci, what: string, write: () => T | Promise<T>): Promise<T | undefined> => {
   try {
     return await write()

@@ -1,4 +1,4 @@
-/** Connects to a cluster, locks it and looks at it. */
+/** Connects to a cluster, locks it and observes it. */
 import { authenticationRefusal } from '../cluster/answers.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../cluster/observed.js'
@@ -35,8 +35,8 @@ export interface Look {
 type ClusterWork = (look: () => Promise<Look>) => Promise<void>
 
 /**
- * Connects to the hosts, locks the cluster unless this is a plan, and runs `work` with a function that takes
- * a new look at it. Throws Failure.
+ * Connects to the hosts, locks the cluster unless this is a plan, and runs `work` with a function that
+ * observes the cluster again on each call. Throws Failure.
  */
 export const withCluster = (asked: Run, work: ClusterWork): Promise<void> => {
   const { operation, mode } = asked.inputs.desired
@@ -73,19 +73,18 @@ const TITLE = 'Inspect the hosts'
 
 type Lockable = Pick<Look, 'run' | 'sites'>
 
-/** Returns the host locks that a run needs for the services of these sites. */
 const locksOfLook = ({ run, sites }: Lockable) => locksOf({ desired: run.inputs.desired, sites })
 
-/** Joins the service names of the locks that these sites need, so that two sets of locks can be compared. */
+/** The names are joined so that two sets of locks can be compared. */
 const lockNames = (lockable: Lockable): string =>
   locksOfLook(lockable)
     .map(({ serviceName }) => serviceName)
     .join()
 
 /**
- * Runs `work` under the service's locks, and explains its failure. A look checks the guessed service
- * name, unlocked if the locks are refused and only a port names the cluster. Retries after one wrong guess,
- * then throws Failure.
+ * Runs `work` under the service's locks, and explains its failure. An observation checks the guessed service
+ * name. That observation runs without locks if the locks are refused and only a port identifies the cluster.
+ * The function retries after one wrong guess, then throws Failure.
  */
 const workLocked = async (
   guess: Lockable,
@@ -118,7 +117,7 @@ const workLocked = async (
   })
 }
 
-/** Takes a look at hosts whose members are already located, logs a summary of it, and returns it. */
+/** Observes hosts whose members are already located, logs a summary of the observation, and returns it. */
 export const lookAtHosts = (run: Run, sites: readonly Site[]): Promise<Observed> =>
   run.part(TITLE, async () => {
     const observed = await observe(run.inputs.desired, sites)
@@ -170,10 +169,6 @@ export const clusterLines = ({
   ]
 }
 
-/**
- * Returns a clause for the log about a host on which the look saw no data: the data is being moved, is in
- * another directory that the unit names, or does not exist.
- */
 const describeMissingData = (host: HostObserved): string =>
   host.moving
     ? 'its data is being moved'
@@ -181,10 +176,6 @@ const describeMissingData = (host: HostObserved): string =>
       ? `its unit has the data in ${ownPlaces(host)?.dataDir}`
       : 'no data'
 
-/**
- * Returns a log line with a host's architecture, etcd version, service state and data. For a member in a
- * container or static pod, it has only the architecture, that container, and whether it runs.
- */
 const summarizeHost = (host: HostObserved): string => {
   const { machine, service, binaries, hasMemberData, adopted, runBy } = host
   if (runBy !== undefined) return `${machine}, ${runBy}, ${host.process ? 'running' : 'stopped'}`

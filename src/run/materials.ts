@@ -131,7 +131,6 @@ export const makeMaterials = (run: Run): Materials => {
   }
 }
 
-/** Caches the promises of `make` under the name that `nameOf` gives to its arguments. */
 const memoize = <K extends readonly unknown[], T>(
   nameOf: (...key: K) => string,
   make: (...key: K) => Promise<T>,
@@ -145,7 +144,6 @@ const memoize = <K extends readonly unknown[], T>(
   }
 }
 
-/** Issues a member's key and certificate. */
 const certificateFor = (run: Run, member: Member): Promise<CertificatePair> => {
   const { members, certificates } = run.inputs.desired
   const request = memberCertificateRequest({ member, members, certificates })
@@ -186,8 +184,8 @@ const archiveFor = async (run: Run, machine: string, version: string): Promise<R
 }
 
 /**
- * Writes a key, a certificate and a CA file for each of `client-certificates` into its folder on the runner.
- * During a CA change, the CA file has both CAs. Must run last, on a healthy cluster. Throws Failure.
+ * Writes a key, a certificate and a CA file for each of `client-certificates` into its directory on the
+ * runner. During a CA change, the CA file has both CAs. Must run last, on a healthy cluster. Throws Failure.
  */
 export const issueClientCertificates = async (run: Run, sites: readonly Site[]): Promise<void> => {
   const { clients = [], caPem } = run.inputs.desired.certificates

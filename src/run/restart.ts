@@ -25,7 +25,7 @@ const ownBootId = (): Promise<string> =>
     () => '',
   )
 
-/** Completes a look with the facts that only these operations need. Throws Failure. */
+/** Completes an observation with the facts that only these operations need. Throws Failure. */
 const withBootFacts = async (
   operation: RestartOperation,
   { run, sites, observed }: Omit<Look, 'cleanupSites'>,

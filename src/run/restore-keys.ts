@@ -71,7 +71,7 @@ const chooseHostForKeyRestore = ({ run, sites, observed }: Look, snapshot: Chose
 
 /**
  * Runs `work` with a temporary etcd that has the snapshot's data on the chosen host. First copies the file to
- * a temporary folder there if it is elsewhere, or is data that was set aside.
+ * a temporary directory there if it is elsewhere, or is data that was set aside.
  */
 const withOpenSnapshot = (
   { run, observed }: Look,

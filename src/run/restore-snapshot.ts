@@ -76,8 +76,8 @@ export const testSnapshotBeforeRestore = async (
 }
 
 /**
- * Returns which programs use the cluster, judging by the names of keys, and which keys the restore would lose
- * or change. Never rejects, because a restore can do without both.
+ * Returns which programs use the cluster, inferred from the names of keys, and which keys the restore would
+ * lose or change. Never rejects, because a restore can do without both.
  */
 const readClientsAndKeyLoss = async (
   situation: LookForRestore,
@@ -123,11 +123,6 @@ const compareKeys = async (
   return { loss: lossLines(loss.value), goneKeys: loss.value.gone }
 }
 
-/**
- * Returns what the stages of a restore need: the tested snapshot's contents, the smallest quota of a member,
- * TLS credentials for the first start, and functions that copy the snapshot, keep backups from deleting it,
- * and open it in a temporary etcd.
- */
 export const makeRestoreSource = async (
   situation: LookForRestore,
   { snapshot, contents, deliver, protect }: SnapshotSource & ProvenSnapshot,

@@ -1,4 +1,7 @@
-/** `restore` and `plan-restore`: look, choose the snapshot, prove it in a scratch member, plan, carry out. */
+/**
+ * `restore` and `plan-restore`: observe the hosts, choose the snapshot, verify it in a scratch member, make
+ * the plan, and carry it out.
+ */
 import { randomBytes } from 'node:crypto'
 import { carryOut } from '../apply/carry-out.js'
 import { withState } from '../apply/context.js'
@@ -72,8 +75,8 @@ export const restore = async (asked: Run): Promise<void> => {
 }
 
 /**
- * Adds to a look the inputs of the restore, and what each host has of earlier restores and old data. If the
- * members cannot be changed, prints a blocked plan and throws Failure.
+ * Adds to an observation the inputs of the restore, and what each host has of earlier restores and old data.
+ * If the members cannot be changed, prints a blocked plan and throws Failure.
  */
 const readRestoreSituation = async (look: Look, settings: string): Promise<LookForRestore> => {
   const {
@@ -93,10 +96,6 @@ const readRestoreSituation = async (look: Look, settings: string): Promise<LookF
   }
 }
 
-/**
- * Reads what a restore must know of a host: the record of its last restore and the time since, obstacles in
- * its directories, the revision of a destroyed cluster, and the authentication in its old data.
- */
 const readRestoreFactsOfHost = async (
   { desired, observed }: LookForRestore,
   site: Site,
@@ -122,10 +121,6 @@ const readRestoreFactsOfHost = async (
   }
 }
 
-/**
- * Returns the `state` for a Failure before a restore has changed anything. The text mentions an earlier
- * restore that is still unfinished.
- */
 const unchangedStateOfRestore = ({ traces }: LookForRestore): string => {
   if (!traces.some(({ record }) => isRestoreUnfinished(record))) return describeStateBeforeStep()
   const state = 'this run changed nothing, and the earlier restore is still unfinished'
@@ -147,7 +142,6 @@ const publishRestorePlan = (
   return { plan, digest }
 }
 
-/** Prints the blocked plan of a restore and throws its Failure, if there are findings. */
 const refuseRestoreOnFindings = (situation: LookForRestore, findings: readonly Finding[]): void => {
   const refusal = refusalOfRestore(findings)
   if (refusal) publishRestorePlan(situation, refusal)
@@ -168,7 +162,6 @@ const publishAndCheckApproval = (situation: LookForRestore, plan: Plan, continue
     return Promise.resolve({ ...published, digest: expectPlan || published.digest })
   })
 
-/** Keeps a restore's snapshot, revision and lost revisions for the report. */
 const keepRestoreForReport = ({ progress }: Run, record: SharedRecord): void => {
   const { snapshot, revision } = record
   progress.restored = { ...progress.restored, snapshot, revision, lostRevisions: lostRevisions(record) }
@@ -228,10 +221,6 @@ const beginRestore = async (seen: LookForRestore, choose: ChooseSource): Promise
   })
 }
 
-/**
- * Returns the facts that decide which snapshot a restore means: the IDs of the present and of a destroyed
- * cluster, and the members' peer URLs and addresses.
- */
 const factsForSnapshotChoice = (situation: LookForRestore): SourceContext => {
   const [{ members }, { hosts }] = [situation.desired, situation.observed]
   const addresses = [
@@ -252,10 +241,6 @@ const factsForSnapshotChoice = (situation: LookForRestore): SourceContext => {
   }
 }
 
-/**
- * Checks whether these records agree on the snapshot, the members, the release and whether leases are
- * revoked.
- */
 const isSameRestore = (...records: readonly SharedRecord[]): boolean =>
   new Set(
     records.map(({ snapshot, members, version, revokesLeases }) =>
@@ -264,8 +249,8 @@ const isSameRestore = (...records: readonly SharedRecord[]): boolean =>
   ).size === 1
 
 /**
- * Checks whether the suffix of the folder for a host's old data contains a member ID. It does not on a host
- * that has no data to set aside.
+ * The suffix of the directory for a host's old data contains no member ID if the host has no data to set
+ * aside.
  */
 const suffixHasMemberId = (suffix: string): boolean => !suffix.startsWith('removed-unknown-')
 

@@ -76,7 +76,6 @@ const NO_RESULTS: RunResults = { changed: false, commitLatencies: [] }
 const withoutRoutineLines = (ci: Ci): Ci =>
   ci.debugging ? ci : { ...ci, info: () => undefined, group: (_, work) => work() }
 
-/** Creates a run that has not done anything yet. */
 export const newRun = ({ ci: log, inputs, place, startedAt, signal, abort, keepSecret }: NewRun): Run => {
   // `status` has its table to say what it found.
   const ci = inputs.desired.operation === 'status' ? withoutRoutineLines(log) : log

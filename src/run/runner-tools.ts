@@ -1,4 +1,4 @@
-/** etcd's own programs on the runner, for the operations that are given `endpoints` and log in to no host. */
+/** etcd's own binaries on the runner, for the operations that are given `endpoints` and log in to no host. */
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { EtcdLogin } from '../cluster/access.js'
@@ -35,7 +35,7 @@ export interface RunnerTools {
   readonly attach: (words: readonly string[]) => Promise<number>
   /** A client for each endpoint that logs in only once. Empty without `etcd-password`. */
   readonly clients: ReadonlyMap<string, TokenClient>
-  /** A private temporary folder, which is removed after the work. */
+  /** A private temporary directory, which is removed after the work. */
   readonly folder: string
   /** The chain that each endpoint serves, with `ca-cert` in place of its unknown CA file. Never rejects. */
   readonly served: Promise<readonly MemberPems[]>
@@ -81,13 +81,16 @@ export const withRunnerTools = async <T>(run: Run, work: (tools: RunnerTools) =>
   }
 }
 
-/** Returns the program that reads snapshot files: etcdutl, or etcdctl with `version` 3.4. Throws Failure. */
+/** Returns the binary that reads snapshot files: etcdutl, or etcdctl with `version` 3.4. Throws Failure. */
 export const findSnapshotReader = async (run: Run): Promise<RunEtcdctl> => {
   const program = await findTool(run, snapshotTool(run.inputs.desired.release.version || RECOMMENDED))
   return ([, ...words], timeoutMs) => runEtcdctlHere([program, ...words], timeoutMs)
 }
 
-/** Returns a usable program of etcd: from PATH, else from a release that it fetches. Throws Failure. */
+/**
+ * Returns a usable binary of etcd: from PATH, or otherwise from a release that this function fetches. Throws
+ * Failure.
+ */
 const findTool = (run: Run, tool: EtcdTool): Promise<string> =>
   run.part(`Find ${tool}`, async () => {
     const path = process.env['PATH']
@@ -99,7 +102,7 @@ const findTool = (run: Run, tool: EtcdTool): Promise<string> =>
       return found
     }
     const asked = run.inputs.desired.release
-    // The programs of any supported release work with any member.
+    // The binaries of any supported release work with any member.
     const release = { ...asked, version: asked.version || RECOMMENDED }
     const why = found === undefined ? `no ${tool} on PATH` : `${found} cannot be used (${unusable})`
     run.ci.info(`${why}: using the one from etcd ${release.version}`)

@@ -17,9 +17,9 @@ import type { Run } from './run.js'
 export type { ScratchMember }
 
 export interface SnapshotToOpen extends Pick<ScratchRequest, 'bump' | 'skipHash'> {
-  /** An unencrypted snapshot on the host, in a folder that only root can change. */
+  /** An unencrypted snapshot on the host, in a directory that only root can change. */
   readonly path: string
-  /** The member's own programs, those in a folder, or a release that is sent for a `uname -m`. */
+  /** The member's own binaries, those in a directory, or a release that is sent for a `uname -m`. */
   readonly programs:
     'installed' | { readonly folder: string } | { readonly machine: string; readonly version: string }
 }
@@ -52,7 +52,7 @@ export const withScratchMember = async <T>(
   return withScratchRelease(site, release, (folder) => open(toolkitIn(folder)))
 }
 
-/** Returns the programs of a host's member. Throws Failure if they were searched for and not found. */
+/** Returns the binaries of a host's member. Throws Failure if they were searched for and not found. */
 const installedToolkit = (site: Site): Toolkit => {
   const toolkit = site.discovery?.toolkit ?? toolkitIn(site.layout.binDir)
   if (typeof toolkit !== 'string' && toolkit.programs.etcd !== '') return toolkit

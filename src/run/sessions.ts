@@ -56,7 +56,6 @@ const IF_HOST_IS_LOST: Partial<Record<Operation, string>> = {
   destroy: LEAVE_OUT,
 }
 
-/** Adds to the failure of an unreachable host what to do if it is permanently lost. */
 const withAdviceOnLoss = (failure: unknown, advice: string | undefined): unknown =>
   advice && failure instanceof Failure && isUnreachable(failure)
     ? failure.withFacts({
@@ -139,10 +138,6 @@ const connectToHosts = (
     },
   )
 
-/**
- * Calls `open` with the run's SSH options, and returns its sessions. In debug mode, logs every SSH packet
- * until the logins are over.
- */
 const openSessionsWithDebugLog = async (
   run: Run,
   open: (options: OpenOptions) => Promise<HostSession[]>,
@@ -178,7 +173,6 @@ const closeSessions = async (sessions: readonly HostSession[]): Promise<void> =>
   await Promise.all(sessions.map((session) => session.close()))
 }
 
-/** Returns how to log in: credentials, host key policy, jump hosts, proxy, and the query for the unit. */
 const sshOptions = ({ ci, inputs: { desired, secrets, commands, keyring }, place }: Run): OpenOptions => ({
   auth: {
     privateKey: secrets.sshPrivateKey,
@@ -263,7 +257,6 @@ const newRunLock = (run: Run, wanted: ServiceLock): RunLock & { release(): void 
   }
 }
 
-/** Returns the failure for a host lock that ended while the run still needed it. */
 const lostLockFailure = ({ session: { member, target }, serviceName }: ServiceLock): Failure =>
   new Failure({
     what: `the lock of ${serviceName} was lost`,

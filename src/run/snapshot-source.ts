@@ -102,10 +102,6 @@ const requireSameByteOrder = (snapshot: ChosenSnapshot, { machines = [] }: Sourc
   if (why) throw unusableSnapshotFailure(snapshot.path, { why, next })
 }
 
-/**
- * Finds and verifies the snapshot file at `given` on the runner, and returns it as the source of a restore.
- * Throws Failure.
- */
 const sourceOnRunner = async (run: Run, asked: RestoreAsked, given: string): Promise<SnapshotSource> => {
   const path = await findSnapshotFile(given)
   const file = { path, identities: run.inputs.secrets.snapshotIdentities, signal: run.signal }
@@ -149,7 +145,7 @@ const sourceInSnapshotDir = async (
 
 /**
  * Finds and verifies data that was set aside, or a snapshot file at a path on a host, and returns it as the
- * source of a restore. `member` is the only host to look at, if it is given. Throws Failure.
+ * source of a restore. If `member` is given, only that member's host is inspected. Throws Failure.
  */
 const sourceAtHostPath = async (
   run: Run,
@@ -192,10 +188,6 @@ const openAndLogSnapshotSource = (
     return source
   })
 
-/**
- * Warns if the chosen snapshot is data that was set aside, has no digest, or is from another cluster. If it
- * was chosen by a time, notes how much older it is.
- */
 const warnAboutChosenSnapshot = (
   { ci }: Run,
   { from }: RestoreAsked,

@@ -18,7 +18,6 @@ import { findOldData } from './locate/old-data.js'
 import type { Run } from './run.js'
 import { withReachable } from './sessions.js'
 
-/** Returns the snapshots in `dir` on one host. Throws Failure. */
 export const storedSnapshotsOn = async (
   session: HostSession,
   dir: string,

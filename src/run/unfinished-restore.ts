@@ -19,10 +19,6 @@ const peerUrlsInRestoreRecords = (records: readonly RestoreRecord[]): readonly s
   ...new Set(records.flatMap(({ members }) => Object.values(members))),
 ]
 
-/**
- * Returns the reason and advice for a failure that an unfinished restore causes. It offers to cancel the
- * restore only if no host has committed it.
- */
 const unfinishedRestoreAdvice = (records: readonly RestoreRecord[]) => ({
   why: `a restore is unfinished, so the members at ${peerUrlsInRestoreRecords(records).join(', ')} may be unable to start`,
   ...(records.every(({ phase }) => phase === 'begun') ? CANCEL_OR_FINISH_RESTORE : FINISH_COMMITTED_RESTORE),
@@ -49,7 +45,6 @@ export const explainUnfinishedRestore = async (
     : error.withFacts({ each: [...each, `${why} (${next})`] })
 }
 
-/** Describes the hosts' unfinished restore, if any. */
 export const findUnfinishedRestore = async (
   sessions: readonly HostSession[],
 ): Promise<{ readonly why: string; readonly next: string } | undefined> => {

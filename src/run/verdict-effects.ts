@@ -1,4 +1,4 @@
-/** Looks at the members after a change, to see that their settings are in force. */
+/** Inspects the members after a change, to check that their settings are in effect. */
 import type { Desired } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
@@ -52,7 +52,7 @@ export const adoptedFilesAfterStep = (
 
 /**
  * Compares each member's settings with the sockets and the quota that it really has. Returns each member's
- * faults, what could not be checked and, except in a deploy, warnings. Never rejects.
+ * errors, what could not be checked and, except in a deploy, warnings. Never rejects.
  */
 export const checkSettingsInForce = (
   { inputs: { desired } }: Run,

@@ -1,4 +1,6 @@
-/** Looks at the members at the end of a deploy with `tls`, to see that they serve what it asks for. */
+/**
+ * Inspects the members at the end of a deploy with `tls`, to check that they serve what that input asks for.
+ */
 import { isLoopbackAddress, throughDetours } from '../cluster/addresses.js'
 import type { Desired } from '../cluster/desired.js'
 import { isPlainUrl, type Member, type Socket, withScheme } from '../cluster/member.js'

@@ -99,7 +99,6 @@ export const wouldDeployStart = (down: readonly DownMember[], verdict: HealthVer
   verdict.divergence === undefined &&
   raisedAlarms(verdict).length === 0
 
-/** Checks whether a majority of the voters is healthy. */
 export const hasQuorum = ({ endpoints, members }: HealthVerdict): boolean => {
   const voters = Math.max(endpoints.length, members.filter(({ isLearner }) => !isLearner).length)
   return endpoints.filter(({ healthy }) => healthy).length >= quorumOf(voters)
@@ -168,17 +167,10 @@ const withCauses = (
   }
 }
 
-/**
- * Returns a clause which says that systemd will not start these members because their WAL directory is
- * missing. They must have the same service name and directory.
- */
+/** All of these members must have the same service name and WAL directory. */
 const describeRefusedStart = (sites: readonly Site[]): string =>
   `systemd refuses to start ${unitName(sites[0]!.layout)} on ${sites.map(({ member }) => member).join(', ')} without ${logDirectory(sites[0]!.layout)}, the member's write-ahead log: ${sites.length === 1 ? 'its disk is' : 'their disks are'} lost, or not mounted`
 
-/**
- * Returns what to do if a member has lost its disk, or if all members in `down` were stopped and the cluster
- * still has a quorum. Otherwise returns undefined.
- */
 const adviceForDown = (
   { inputs, progress: { verdict } }: Run,
   down: readonly DownMember[],
@@ -224,7 +216,6 @@ export const showLastStart = async (run: Run, site: Site): Promise<LastWords> =>
   return exitReasonInJournal(journal)
 }
 
-/** Writes a service status and journal to the log, and keeps them for the summary page. */
 const logService = (
   run: Run,
   { member, layout: { serviceName } }: Site,

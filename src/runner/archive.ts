@@ -26,7 +26,10 @@ export const sha256OfFile = async (path: string, signal?: AbortSignal): Promise<
 /** No etcd release is smaller (the oldest have 9 MB), and no error page is larger. */
 export const MIN_ARCHIVE_BYTES = 1_000_000
 
-/** Returns why a file cannot be a release archive, judging by its start and size. Undefined if it can be. */
+/**
+ * Returns why a file cannot be a release archive, based on its first bytes and its size. Returns undefined if
+ * it can be one.
+ */
 export const whyNoArchive = async (path: string): Promise<string | undefined> => {
   const handle = await open(path, 'r')
   try {
@@ -42,7 +45,7 @@ export const whyNoArchive = async (path: string): Promise<string | undefined> =>
   }
 }
 
-/** Returns the cache folder of an archive. It is named by the digest, so it is never ambiguous. */
+/** An archive's cache directory is named after its digest, so it is never ambiguous. */
 export const archiveFolder = (cacheDir: string, sha256: string): string => join(cacheDir, sha256)
 
 /** Returns the path of the cached file with this digest, if there is one. A damaged file is removed. */
@@ -106,7 +109,6 @@ export const withPartialFile = async <T>(
   }
 }
 
-/** Creates a private cache folder if it is missing. Throws Failure if that fails. */
 const makeCacheFolder = async (folder: string): Promise<void> => {
   try {
     await mkdir(folder, { recursive: true, mode: 0o700 })
@@ -123,11 +125,10 @@ const makeCacheFolder = async (folder: string): Promise<void> => {
 export interface ObtainOptions {
   readonly release: DesiredRelease
   readonly arch: Arch
-  /** The cache folder on the runner. It is created if it is missing. */
+  /** The cache directory on the runner. It is created if it is missing. */
   readonly cacheDir: string
   /** Receives occasional lines about the download. */
   readonly onProgress?: ((line: string) => void) | undefined
-  /** Warnings the user should see. */
   readonly warn: (message: string) => void
   readonly signal?: AbortSignal | undefined
   readonly limits?: Partial<DownloadLimits> | undefined
@@ -225,7 +226,6 @@ const obtainFromMirror = async (options: ObtainOptions): Promise<ObtainedArchive
   })
 }
 
-/** Returns the expected digest from `archive-sha256`, else the pinned one, else undefined. */
 const knownDigest = ({ version, archiveSha256 }: DesiredRelease, arch: Arch): ExpectedDigest | undefined => {
   const given = givenDigest(archiveSha256, version, arch)
   if (given !== undefined) return { sha256: given, source: 'archive-sha256' }
@@ -278,7 +278,6 @@ const fetchMirrorDigest = async ({
   return { sha256, source: address }
 }
 
-/** Returns the Failure for an archive whose SHA-256 is not the expected one. */
 const digestFailure = (what: string, sha256: string, expected: ExpectedDigest, why?: string): Failure =>
   new Failure({
     what: `${what} failed checksum verification`,

@@ -69,7 +69,6 @@ const getOnce = async (
   }
 }
 
-/** Returns the Authorization header for a URL's user and password, or undefined if it has neither. */
 const basicAuthorization = ({ username, password }: URL): string | undefined => {
   if (username === '' && password === '') return undefined
   const pair = `${decodeURIComponent(username)}:${decodeURIComponent(password)}`
@@ -82,7 +81,6 @@ export interface DownloadLimits {
   /** An attempt fails if fewer than `minBytes` arrive in a window of this length. */
   readonly windowMs: number
   readonly minBytes: number
-  /** The total number of attempts. */
   readonly attempts: number
   /** The wait before the second attempt. It doubles for each further one. */
   readonly backoffMs: number
@@ -245,7 +243,6 @@ const checkStatus = (response: IncomingMessage, url: string): void => {
   throw new Failure({ what, why, next: 'check download-base-url, and that this machine may read it' })
 }
 
-/** Returns the size of the body that a response announces, or undefined if that is unknown. */
 const contentLength = ({ headers }: IncomingMessage): number | undefined => {
   // The length of an encoded body is not the size of the file.
   if (headers['content-encoding']) return undefined
@@ -259,7 +256,6 @@ const isDiskError = (error: unknown): error is NodeJS.ErrnoException =>
     (error as NodeJS.ErrnoException).code ?? '',
   )
 
-/** Returns the Failure for a download that cannot be written to the runner's disk. */
 const diskFailure = (url: string, path: string, cause: NodeJS.ErrnoException): Failure =>
   new Failure({
     what: `cannot keep the download of ${publicUrl(url)} on this machine`,

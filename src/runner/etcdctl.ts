@@ -10,9 +10,7 @@ import { Failure } from '../failure.js'
 import { visibleLine } from '../text.js'
 import { withPartialFile } from './archive.js'
 
-/**
- * Runs a program with @actions/exec, which is loaded at its first use, and returns its exit code and output.
- */
+/** @actions/exec is loaded on first use. */
 const getExecOutput: typeof Exec.getExecOutput = async (name, ...rest) => {
   // Given a bare name, @actions/exec prints a line to stdout for each directory on PATH that it cannot
   // search. It parses its first argument as a command line, so the path is quoted.
@@ -32,7 +30,6 @@ const KILL_AFTER_S = 2
 /** The exit statuses of coreutils' timeout after it sent SIGTERM or SIGKILL. */
 const TIMED_OUT: readonly number[] = [124, 137]
 
-/** Returns the few variables of `env` that etcdctl and tar may inherit. */
 export const childEnvironment = (env: NodeJS.ProcessEnv): Record<string, string> =>
   Object.fromEntries(
     PASSED_ON.flatMap((name) => {
@@ -72,7 +69,6 @@ export const runEtcdctlHere = async (
   return { code: exitCode, stdout, stderr }
 }
 
-/** Returns the whole environment of etcdctl on the runner. */
 const etcdctlEnvironment = (login: EtcdLogin | undefined): Record<string, string> => ({
   ...childEnvironment(process.env),
   ...(login && { ETCDCTL_USER: login.user, ETCDCTL_PASSWORD: login.password() }),
@@ -97,7 +93,6 @@ export const attachEtcdctlHere = (
     )
   })
 
-/** Returns the Failure for an etcdctl call that timed out or was killed. */
 const unfinishedFailure = (argv: readonly string[], why: string): Failure =>
   new Failure({
     what: `${argv
@@ -111,7 +106,7 @@ const unfinishedFailure = (argv: readonly string[], why: string): Failure =>
 
 const messageOfThrown = (error: unknown): string => (error instanceof Error ? error.message : String(error))
 
-/** Returns a program's path in the absolute folders of a search path, or undefined if none has it. */
+/** Returns a program's path in the absolute directories of a search path, or undefined if none has it. */
 export const programOnPath = async (
   name: string,
   searchPath: string | undefined,
@@ -123,7 +118,6 @@ export const programOnPath = async (
   return undefined
 }
 
-/** Checks whether a path is an executable file. */
 export const isProgram = async (path: string): Promise<boolean> => {
   try {
     await access(path, constants.X_OK)
@@ -151,7 +145,7 @@ export const requireTools = async (tools: readonly Tool[], searchPath: string | 
   })
 }
 
-/** The programs of a release that are run on the runner. */
+/** The binaries of a release that are run on the runner. */
 export type EtcdTool = 'etcdctl' | 'etcdutl'
 
 /**
@@ -193,7 +187,6 @@ export const etcdctlFromArchive = async (
   })
 }
 
-/** Runs tar on the runner and returns its stdout. Throws a Failure that names `archive` if it fails. */
 const runTar = async (archive: string, args: readonly string[]): Promise<string> => {
   const { exitCode, stdout, stderr } = await getExecOutput('tar', [...args], {
     silent: true,

@@ -8,8 +8,8 @@ import { ignoreInGit } from '../git.js'
 
 /**
  * Writes files that only their owner can ever read, and renames them into place once all are complete. The
- * folder is created if necessary, and must belong to this user. Files are reached through its open descriptor
- * (`/proc/self/fd`), so no planted link is followed. git ignores the `.key` files. Linux only.
+ * directory is created if necessary, and must belong to this user. Files are reached through its open
+ * descriptor (`/proc/self/fd`), so no planted link is followed. git ignores the `.key` files. Linux only.
  * Throws Failure.
  */
 export const writePrivately = async (
@@ -52,7 +52,7 @@ export const writePrivately = async (
   }
 }
 
-/** Throws unless the folder belongs to this user, and no other user can write to it or replace it. */
+/** Throws unless the directory belongs to this user, and no other user can write to it or replace it. */
 const requirePrivateFolder = async (path: string, folder: FileHandle): Promise<void> => {
   const own = await folder.stat()
   if (own.uid !== process.getuid?.()) throw new Error('it belongs to another user')
@@ -60,7 +60,7 @@ const requirePrivateFolder = async (path: string, folder: FileHandle): Promise<v
   for (let below = path; below !== dirname(below); below = dirname(below)) {
     const above = await lstat(`${dirname(below)}/.`)
     const { uid } = await lstat(below)
-    // In a sticky folder like /tmp, users cannot replace each other's entries.
+    // In a sticky directory like /tmp, users cannot replace each other's entries.
     const isProtected = (above.mode & STICKY) !== 0 && (uid === process.getuid() || uid === 0)
     if (isWritableByOthers(above) && !isProtected) throw new Error(`others may replace ${below}`)
   }
@@ -68,14 +68,10 @@ const requirePrivateFolder = async (path: string, folder: FileHandle): Promise<v
 
 const STICKY = 0o1000
 
-/**
- * Checks whether a file's mode lets everyone or its group write to it. Root's group and this user's own group
- * do not count.
- */
+/** Root's group and this user's own group do not count as others. */
 const isWritableByOthers = ({ mode, gid }: { readonly mode: number; readonly gid: number }): boolean =>
   (mode & 0o002) !== 0 || ((mode & 0o020) !== 0 && gid !== process.getgid?.() && gid !== 0)
 
-/** Creates a file with mode 0600, writes it and syncs it. Fails if the file exists. */
 const writeNewPrivateFile = async (path: string, text: string): Promise<void> => {
   const file = await open(path, 'wx', 0o600)
   try {
@@ -130,8 +126,8 @@ export const withSecretFile = async <T>(
 }
 
 /**
- * Creates and unlinks a private file in the first folder that allows it, and returns the open handle. Throws
- * Failure if none does.
+ * Uses the first directory in which a private file can be created and unlinked. Throws Failure if there is
+ * none.
  */
 const openUnlinkedFile = async (folders: readonly string[]): Promise<FileHandle> => {
   const reasons: string[] = []

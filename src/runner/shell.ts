@@ -184,7 +184,7 @@ const HARMLESS: ReadonlySet<string> = new Set([
   'RUNNER_TRACKING_ID',
 ])
 
-/** Variables for proxies, trusted CAs, the SSH agent and the configuration folders of tools. */
+/** Variables for proxies, trusted CAs, the SSH agent and the configuration directories of tools. */
 const NETWORK = /^(?:(?:https?|all|no)_proxy|ssl_cert_(?:file|dir)|ssh_auth_sock|xdg_\w+)$/i
 
 /**
@@ -194,7 +194,6 @@ const NETWORK = /^(?:(?:https?|all|no)_proxy|ssl_cert_(?:file|dir)|ssh_auth_sock
 const CREDENTIALS =
   /^(?:AWS|GOOGLE|CLOUDSDK|GCLOUD|GCP|AZURE|ARM|TUNNEL|CLOUDFLARED?|VAULT|BAO|STEP|TELEPORT|TSH|BOUNDARY)_|^STEPPATH$/
 
-/** Returns the variables whose names pass a test. */
 const filterEnvironment = (
   env: NodeJS.ProcessEnv,
   passes: (name: string) => boolean,
@@ -252,7 +251,6 @@ export const runHook = async (command: string, hook: Hook): Promise<void> => {
   if (failure !== '') throw hookFailure(hook, `${failure}${reasonSuffix(last())}`)
 }
 
-/** Returns a hook's environment: the safe variables of `env`, and the member, endpoint and step. */
 export const hookEnvironment = (
   env: NodeJS.ProcessEnv,
   { member, endpoint, step }: Pick<Hook, 'member' | 'endpoint' | 'step'>,
@@ -287,9 +285,6 @@ const hookFailure = ({ name, member }: Hook, why: string): Failure =>
     next: `see its lines in the log, fix what it found, or change ${name}`,
   })
 
-/**
- * Returns a colon and the first 300 characters of `line`, to append to a message. Empty for an empty line.
- */
 const reasonSuffix = (line: string): string => (line === '' ? '' : `: ${line.slice(0, MAX_REASON_LENGTH)}`)
 
 export interface Signing {
@@ -340,7 +335,6 @@ export const runSigner = async (command: string, signing: Signing): Promise<stri
   throw signerFailure(name, words === '' ? failure : `${failure}; it printed: ${words}`)
 }
 
-/** Returns the Failure for a `ca-sign-command` that returned no usable certificate for `name`. */
 export const signerFailure = (name: string, why: string, next?: string): Failure =>
   new Failure({
     what: 'ca-sign-command returned no usable certificate',

@@ -35,7 +35,6 @@ export interface RunnerFile {
 /** An artifact is a zip, which may hold a tar archive that was compressed and then encrypted. */
 const MAX_LAYERS = 4
 
-/** Returns the failure for a snapshot file on the runner that cannot be restored from. */
 export const unusableSnapshotFailure = (path: string, problem: FileProblem): Failure =>
   new Failure({ what: `cannot restore from ${path}`, ...problem })
 
@@ -46,8 +45,8 @@ const unreadableSnapshotFailure = (path: string, error: unknown): Failure =>
   })
 
 /**
- * Returns `path` if it is a file. For a folder, follows its only entry until that is a file, ignoring hidden
- * entries. Throws Failure for no entry or several, a pipe, a device, or a path that cannot be read.
+ * Returns `path` if it is a file. For a directory, follows its only entry until that is a file, ignoring
+ * hidden entries. Throws Failure for no entry or several, a pipe, a device, or a path that cannot be read.
  */
 export const findSnapshotFile = async (path: string): Promise<string> => {
   const fail = (error: unknown): Promise<never> => Promise.reject(unreadableSnapshotFailure(path, error))
@@ -66,10 +65,7 @@ export const findSnapshotFile = async (path: string): Promise<string> => {
   })
 }
 
-/**
- * Yields the bytes of a file on the runner. Throws Failure if it cannot be read, and the signal's reason
- * after an abort.
- */
+/** Throws Failure if the file cannot be read, and the signal's reason after an abort. */
 async function* readChunks({ path, signal }: RunnerFile): Chunks {
   try {
     yield* createReadStream(path, { highWaterMark: CHUNK_BYTES, signal })
@@ -133,7 +129,7 @@ const decryptOrUnpackOnce = async (
   }
 }
 
-/** The plain content of a file, and the facts to judge it by. */
+/** The plain content of a file, and the facts that are needed to check it. */
 export interface OpenedSnapshot extends Content {
   readonly facts: SnapshotFileFacts
 }

@@ -58,10 +58,6 @@ export const asWebStream = (source: Chunks): ReadableStream<Uint8Array> =>
     },
   })
 
-/**
- * Returns a function that decompresses a stream of chunks with the gunzip or inflate stream that `create`
- * makes.
- */
 const zlibDecompressor = (create: typeof createGunzip | typeof createInflate) =>
   async function* (source: Chunks): Chunks {
     const transform: Transform = create({ chunkSize: CHUNK_BYTES })
@@ -128,11 +124,10 @@ interface ArchivedFile {
   readonly size: number
 }
 
-/** A folder of backups has fewer, and an archive with more is no backup of etcd. */
+/** A directory of backups has fewer entries, and an archive with more is not a backup of etcd. */
 const MAX_ENTRIES = 1000
 const SHOWN_NAMES = 5
 
-/** Returns the error for an archive with too many entries to be a backup of etcd. */
 const tooManyEntriesError = (): Unsupported =>
   new Unsupported({ why: `it is an archive with more than ${MAX_ENTRIES} entries`, next: UNPACK })
 

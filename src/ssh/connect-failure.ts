@@ -43,11 +43,9 @@ export const isUnreachable = (error: unknown): boolean => {
   return trouble?.kind === 'forward' && trouble.failure.kind !== 'prohibited'
 }
 
-/** Checks whether a connection failed because the host's key was not the expected one. */
 export const showsOtherHostKey = (error: unknown): boolean =>
   troublesIn(error).some(({ kind }) => kind === 'host-key')
 
-/** Returns the reason and the advice for any kind of failed connection. */
 const explainFailedConnection = (
   trouble: ConnectTrouble,
   target: SshTarget,
@@ -81,7 +79,6 @@ const explainFailedConnection = (
   }
 }
 
-/** Returns the reason and the advice for a socket error, such as ECONNREFUSED. */
 const explainSocketError = (code: string, message: string, { host, port }: SshTarget) => {
   const address = formatAddress(host, port)
   switch (code) {
@@ -111,7 +108,6 @@ const explainSocketError = (code: string, message: string, { host, port }: SshTa
   }
 }
 
-/** Returns the reason and the advice for a jump host that could not reach the next host. */
 const explainForwardFailure = (
   { failure, hop }: Extract<ConnectTrouble, { kind: 'forward' }>,
   address: string,
@@ -140,16 +136,12 @@ const explainForwardFailure = (
   }
 }
 
-/**
- * Returns the reason and the advice for a TCP connection that got no answer. `after` ends the reason, such as
- * " within 15.0 s", and may be empty.
- */
+/** `after` ends the reason, such as " within 15.0 s", and may be empty. */
 const explainNoAnswer = (address: string, after: string) => ({
   why: `${address} did not answer${after}`,
   next: 'check that the host is up, that the address is right, and that its SSH port is open for this machine (firewall, security group), or set ssh-jump',
 })
 
-/** Returns the reason and the advice for a timeout, by the stage that was reached. */
 const explainTimeout = (
   { stage, afterMs, banner }: Extract<ConnectTrouble, { kind: 'timeout' }>,
   address: string,
@@ -176,7 +168,6 @@ const explainTimeout = (
 /** Parts of the names of post-quantum key exchanges. ssh2 supports none of them. */
 const POST_QUANTUM = /mlkem|sntrup|kyber/
 
-/** Returns the reason and the advice if ssh2 and the server share no algorithm of some kind. */
 const explainAlgorithms = ({
   message,
   exchanges,
@@ -206,7 +197,6 @@ const explainAlgorithms = ({
  */
 const THROTTLED = /^(?:Not allowed at this time|Exceeded MaxStartups)/
 
-/** Returns the reason and the advice for a connection that the server closed. */
 const explainClosed = (trouble: Extract<ConnectTrouble, { kind: 'closed' }>, address: string) =>
   THROTTLED.test(trouble.said) ? explainThrottling(trouble.said, address) : explainHangUp(trouble, address)
 
@@ -224,7 +214,6 @@ const explainThrottling = (said: string, address: string) =>
           'PerSourcePenaltyExemptList in the sshd_config of that host, whose log has the reason',
       }
 
-/** Returns the reason and the advice for a connection that was closed for no known reason. */
 const explainHangUp = (
   { stage, message, said }: Extract<ConnectTrouble, { kind: 'closed' }>,
   address: string,
@@ -274,10 +263,6 @@ export const recordGreeting = (
   return { words: () => parseServerGreeting(received), stop }
 }
 
-/**
- * Extracts from the first bytes of a server the algorithms that it allows, and its first line unless that is
- * the SSH version.
- */
 export const parseServerGreeting = (received: Buffer): Greeting => {
   const text = received.toString('latin1')
   const version = /^SSH-[^\n]*\n/m.exec(text)

@@ -179,7 +179,7 @@ const handshake = async (
   client?.once('handshake', () => {
     stage = 'login'
     greeting.stop()
-    // Only now has the host proved that it has the key that it showed.
+    // Only the completed handshake verifies that the host has the key that it presented.
     reportAccepted()
     request.onGreeting?.(greeting.words())
   })

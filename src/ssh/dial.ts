@@ -12,8 +12,8 @@ import { TroubleError } from './trouble.js'
 export type Dial = (target: SshTarget, timeoutMs: number) => Promise<Duplex>
 
 /**
- * Connects directly from the runner, with Nagle's algorithm off. ssh2 leaves it on, and each command would
- * then take about 90 ms instead of 4.
+ * Connects directly from the runner, with Nagle's algorithm disabled. ssh2 leaves it enabled, and each
+ * command would then take about 90 ms instead of 4.
  */
 export const dialDirect: Dial = ({ host, port }, timeoutMs) =>
   new Promise((resolve, reject) => {
@@ -55,9 +55,7 @@ export const batchWrites = <S extends Writable>(stream: S): S => {
   return Object.assign(stream, { write: batched })
 }
 
-/**
- * Returns the code and message of a socket error. For a name with several addresses, the first one counts.
- */
+/** For a name with several addresses, the error of the first address is used. */
 const socketErrorDetails = (error: NodeJS.ErrnoException): { code: string; message: string } => {
   const first: unknown = error instanceof AggregateError ? error.errors[0] : error
   const cause = (first ?? error) as NodeJS.ErrnoException
@@ -82,7 +80,6 @@ const TOKENS: Readonly<Record<string, (target: SshTarget) => string>> = {
 /** A word that every shell takes literally, quoted or not, and that is not an option. */
 const PLAIN = /^[\w.:@][\w.:@+-]*$/
 
-/** Returns the distinct `%` tokens in a proxy command that have no meaning. */
 export const unknownTokens = (command: string): readonly string[] => [
   ...new Set((command.match(/%[^]?/g) ?? []).filter((token) => !Object.hasOwn(TOKENS, token))),
 ]
@@ -167,7 +164,6 @@ export const dialByCommand =
     })
   }
 
-/** Describes a failed proxy command, with its stderr. */
 export const describeProxyFailure = ({
   how,
   said,

@@ -264,7 +264,6 @@ const writerTo = ({ channel, abandon }: Execution, sink: Writable): ((bytes: Buf
   }
 }
 
-/** The reason why the wait for an answer ended. */
 type WaitOutcome =
   | { readonly kind: 'whole' }
   | { readonly kind: 'late' }
@@ -279,10 +278,6 @@ const KILLED: Readonly<Record<number, string>> = {
   139: 'SIGSEGV',
 }
 
-/**
- * Checks whether the reader of a command's output has stopped, because the output was too long or mixed with
- * other text.
- */
 const hasReaderGivenUp = (reader: FrameReader): boolean => BROKEN.includes(reader.state())
 const BROKEN: readonly FrameState[] = ['mangled', 'too-much']
 
@@ -314,7 +309,6 @@ const parseResult = (answer: Buffer, stderr: Buffer): CommandResult | undefined 
   }
 }
 
-/** Returns a clause that explains why a command gave no complete answer. */
 const explainMissingAnswer = (
   waited: WaitOutcome,
   [out, err]: readonly [FrameReader, FrameReader],
@@ -340,7 +334,6 @@ const explainMissingAnswer = (
 /** The signals that end a shell without memory: dash and busybox crash, and bash aborts. */
 const OUT_OF_MEMORY: readonly string[] = ['SIGSEGV', 'SIGABRT', 'SEGV', 'ABRT']
 
-/** Formats an output limit, in MiB if that is exact. */
 const formatBytes = (bytes: number): string =>
   bytes % MAX_BYTES === 0 ? `${bytes / MAX_BYTES} MiB` : `${bytes} bytes`
 

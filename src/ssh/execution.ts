@@ -2,7 +2,6 @@ import type { ClientChannel } from 'ssh2'
 import type { Mark } from './frame.js'
 import type { Ending } from './session-channel.js'
 
-/** A command that is running on a host. */
 export interface Execution {
   readonly channel: ClientChannel
   /** The mark that frames its answer. */

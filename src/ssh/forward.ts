@@ -64,7 +64,6 @@ export const openForwardedTls = async (
   return stream
 }
 
-/** Starts TLS as a client on a forwarded stream, and verifies the server's certificate. */
 const startTls = (socket: Duplex, address: string, tls: ForwardedTls): Duplex => {
   const { serverName = address } = tls
   return tlsConnect({
@@ -131,7 +130,6 @@ export const openTcpOver = (
     })
   })
 
-/** Classifies ssh2's error for a forwarded connection that could not be opened. */
 const toOpenFailure = (error: Error & { reason?: unknown }): OpenFailure => {
   const reason = error.message.replace(/^\(SSH\) Channel open failure: /, '')
   if (error.reason === PROHIBITED) return new OpenFailure('prohibited', reason)

@@ -15,9 +15,8 @@ export interface Mark {
 }
 
 /**
- * Returns the random text that a host prints around one command's output, to set it apart from what the login
- * prints. Also returns the text in two halves for the command line, so that an echo of that line is not taken
- * for the delimiter.
+ * The delimiter separates a command's output from what the login prints. The command line gets it in two
+ * halves, so that an echo of that line is not taken for the delimiter.
  */
 export const newOutputDelimiter = (): Mark => {
   const text = randomBytes(16).toString('hex')

@@ -74,7 +74,6 @@ export const pinFirstHostKey = (policy: HostKeyPolicy): HostKeyPolicy => {
 
 type HostKeyTrouble = Extract<ConnectTrouble, { kind: 'host-key' }>
 
-/** Returns the reason and the advice for a rejected host key. */
 export const explainHostKey = (trouble: HostKeyTrouble, target: SshTarget): { why: string; next: string } => {
   const { verdict, key, line } = trouble
   switch (verdict.kind) {
@@ -105,7 +104,6 @@ export const explainHostKey = (trouble: HostKeyTrouble, target: SshTarget): { wh
   }
 }
 
-/** Returns the reason and the advice for a host that showed none of its listed keys. */
 const explainMismatch = (expected: readonly KeyName[], key: KeyName, target: SshTarget) => {
   const listed = expected.map(formatKey).join(' and the ')
   const name = knownHostsName(target.host, target.port)
@@ -128,7 +126,6 @@ const explainMismatch = (expected: readonly KeyName[], key: KeyName, target: Ssh
 const fingerprintCommand = ({ type }: KeyName): string =>
   `ssh-keygen -lf /etc/ssh/ssh_host_${keyFileType(type)}_key.pub`
 
-/** Formats a key for messages: "ssh-ed25519 key SHA256:...". */
 const formatKey = ({ type, fingerprint }: KeyName): string => `${type} key ${fingerprint}`
 
 /** Returns the key type as it appears in the file name /etc/ssh/ssh_host_TYPE_key.pub. */

@@ -63,7 +63,6 @@ export type HostKeyVerdict =
 export const knownHostsName = (host: string, port: number): string =>
   (port === 22 ? host : `[${host}]:${port}`).toLowerCase()
 
-/** Returns the known_hosts line for a host's key. */
 export const knownHostsLine = (host: string, port: number, blob: Buffer): string =>
   `${knownHostsName(host, port)} ${keyTypeOf(blob)} ${blob.toString('base64')}`
 
@@ -171,7 +170,6 @@ const patternMatcher = (field: string): KnownHost['matches'] => {
   }
 }
 
-/** Formats `HOST:PORT`, with IPv6 in brackets. */
 export const formatAddress = (host: string, port: number): string =>
   host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`
 

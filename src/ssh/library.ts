@@ -38,7 +38,6 @@ export const nodeSsh = () => {
   return require('node-ssh') as typeof NodeSsh
 }
 
-/** Returns the library ssh2, which is loaded at the first call. */
 export const ssh2 = () => {
   void loadCiphers()
   return require('ssh2') as typeof Ssh2

@@ -28,8 +28,8 @@ export const explainCertificateLogin = ({
 }
 
 /**
- * Returns the advice for a rejected certificate. Only the host knows which principals fit a login
- * (AuthorizedPrincipalsFile), so they are not checked earlier.
+ * Only the host knows which principals fit a login (AuthorizedPrincipalsFile), so they are not checked
+ * earlier.
  */
 const certificateAdvice = ({ principals, authority }: SshCertificate, user: string): string => {
   const trusted = `check that TrustedUserCAKeys in the sshd_config there points to a file with the CA ${authority.fingerprint}`
@@ -125,7 +125,7 @@ export const createLoginRecorder = (
   }
 }
 
-/** Returns only the type and fingerprint of a key, because the key itself must not reach an error. */
+/** The key itself must not reach an error. */
 const typeAndFingerprint = ({ type, fingerprint }: KeyName): KeyName => ({ type, fingerprint })
 
 /** Lists the keys of an agent for a message. Returns none if the agent does not answer. */
@@ -138,10 +138,7 @@ const agentKeys = (socket: string): Promise<KeyName[]> =>
       })
   })
 
-/**
- * Returns the type and fingerprint of an ssh-agent's key, in any form that ssh2 delivers, as a list of one.
- * The list is empty for an unknown form.
- */
+/** Accepts an ssh-agent's key in any form that ssh2 delivers. Returns an empty list for an unknown form. */
 const nameOfIdentity = (identity: unknown): KeyName[] => {
   const blob = (identity as { pubKey?: unknown }).pubKey ?? identity
   if (Buffer.isBuffer(blob)) return [nameOfKey(blob)]
@@ -149,10 +146,9 @@ const nameOfIdentity = (identity: unknown): KeyName[] => {
   return typeof parsed.getPublicSSH === 'function' ? [nameOfKey(parsed.getPublicSSH())] : []
 }
 
-/** The number of keys that a message names. */
 const MAX_NAMED = 4
 
-/** Returns the reason and the advice for a rejected login. `banner` is the server's response to the key. */
+/** `banner` is the server's response to the key. */
 export const explainLogin = (
   attempt: LoginAttempt,
   ending: LoginEnding,
@@ -253,7 +249,6 @@ export const explainLogin = (
   }
 }
 
-/** Lists the first few keys for a message, and counts the rest. */
 const formatKeys = (keys: readonly KeyName[]): string => {
   const named = keys.slice(0, MAX_NAMED).map(({ type, fingerprint }) => `${type} ${fingerprint}`)
   const left = keys.length - named.length

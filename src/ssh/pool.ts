@@ -13,7 +13,7 @@ interface Slots {
   take(timeoutMs: number): Promise<(() => void) | undefined>
 }
 
-/** Creates a semaphore with `count` slots, which serves callers in order. */
+/** The semaphore serves callers in order. */
 const createSemaphore = (count: number): Slots => {
   let free = count
   const queue: (() => void)[] = []
@@ -172,6 +172,6 @@ export const createConnectionPool = (first: Pooled, connectAgain: () => Promise<
   }
 }
 
-/** Checks whether the server refused a channel. ssh2 then sets a numeric reason (RFC 4254 5.1). */
+/** ssh2 sets a numeric reason if the server refused a channel (RFC 4254 5.1). */
 const isRefusedSession = (error: unknown): error is Error =>
   typeof (error as { reason?: unknown }).reason === 'number'

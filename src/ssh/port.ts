@@ -36,7 +36,6 @@ export interface Command {
   readonly stderr?: Writable
 }
 
-/** The result of a command that ran to its end. */
 export interface CommandResult {
   readonly code: number
   readonly stdout: string

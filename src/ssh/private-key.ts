@@ -75,7 +75,6 @@ export const checkPrivateKey = (given: string, passphrase = ''): PrivateKeyCheck
   return rejectOtherFormats(key) ?? decryptKey(key, passphrase)
 }
 
-/** Parses and decrypts one private key, or returns why that failed. */
 const decryptKey = (key: string, passphrase: string): PrivateKeyCheck => {
   try {
     const parsed = parseKeyWithSsh2(`${key}\n`, passphrase)
@@ -88,7 +87,7 @@ const decryptKey = (key: string, passphrase: string): PrivateKeyCheck => {
   }
 }
 
-/** Returns the private keys in a text. Each starts at its BEGIN line, so a truncated key counts too. */
+/** Each key starts at its BEGIN line, so a truncated key counts too. */
 const privateKeysIn = (text: string): readonly string[] =>
   text
     .split(/(?=-----BEGIN )/)
@@ -135,7 +134,6 @@ const parseKeyWithSsh2 = (text: string, passphrase: string): ParsedKey | Error =
   return converted === undefined ? new Error('Unsupported key type') : keyParser().parseKey(converted)
 }
 
-/** Returns the result of `checkPrivateKey` for a key that cannot be used, with the reason and the advice. */
 const unusableKeyResult = (kind: PrivateKeyProblem, problem: string, next: string): PrivateKeyCheck => ({
   ok: false,
   kind,
@@ -169,7 +167,6 @@ const classifyKeyError = (message: string, text: string, passphrase: string): Pr
   )
 }
 
-/** Returns a clause on why a text is not a readable key, judging by its BEGIN and END lines. */
 const describeDamage = (text: string): string => {
   const label = /-----BEGIN ([A-Z0-9 ]{1,40})-----/.exec(text)?.[1]
   if (!label) return 'it is not a private key: there is no line "-----BEGIN ... PRIVATE KEY-----"'

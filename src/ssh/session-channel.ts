@@ -60,7 +60,6 @@ export const openSessionChannel = (client: Client): Promise<ClientChannel> =>
     _protocol.session(id, WINDOW, PACKET_SIZE)
   })
 
-/** Checks that neither side has closed a channel. */
 export const isOpen = (channel: ClientChannel): boolean => {
   const { incoming, outgoing } = channel as unknown as ChannelInternals
   return incoming.state === 'open' && outgoing.state === 'open'
@@ -127,7 +126,6 @@ const HASHES: Readonly<Record<string, string>> = {
   'ssh-rsa': 'sha1',
 }
 
-/** Returns an ssh2 login handler that offers this key and nothing else. */
 export const offerOnlyKey = (user: string, { key }: UsableKey): AuthHandlerMiddleware => {
   const methods: object[] = [{ type: 'publickey', username: user, key }]
   return (() => methods.shift() ?? false) as unknown as AuthHandlerMiddleware

@@ -59,7 +59,6 @@ export const openJumpChain = async (
   return { dial, words, close }
 }
 
-/** Returns a Dial that connects from the jump host named `hop`. */
 const dialThrough =
   (connection: Connection, hop: string): Dial =>
   async ({ host, port }, timeoutMs) => {
@@ -99,7 +98,7 @@ const checkLogin = async (context: ExecContext, user: string, first?: FirstComma
     const prefetched = first && code === 0 ? { code, stdout: stdout.slice(end), stderr } : undefined
     return { sudoRecords: recordedIn(words), prefetched }
   }
-  // A second try without sudo shows whether sudo or the login is at fault.
+  // A second attempt without sudo shows whether sudo or the login causes the failure.
   const plain = context.sudo ? await askUserId({ ...context, sudo: false }) : outcome
   if (plain.kind === 'none') return { whyNotRoot: noCommandsFailure(context, user, plain) }
   return { whyNotRoot: notRootFailure(context, user, outcome.said) }
@@ -119,7 +118,7 @@ const askUserId = (context: ExecContext, first?: FirstCommand): Promise<Exchange
     ...(first && { args: [first.script, 'sh', ...(first.args ?? [])] }),
   })
 
-/** Returns the failure for a login that is not root, from the user ID or from sudo's message. */
+/** `output` is the user ID or sudo's message. */
 const notRootFailure = (context: ExecContext, user: string, output: string): Failure =>
   context.sudo
     ? sudoFailure(user, context.where, explainSudo(output, user, context.sudoLogin !== undefined))
@@ -130,7 +129,6 @@ const notRootFailure = (context: ExecContext, user: string, output: string): Fai
         next: 'log in as a user that has sudo, or as the real root',
       })
 
-/** Returns the failure for a login that succeeds but runs no commands. */
 const noCommandsFailure = (
   context: ExecContext,
   user: string,
@@ -145,9 +143,7 @@ const noCommandsFailure = (
   })
 }
 
-/**
- * Returns the advice for a login that runs no commands, from the output of cloud-init, nologin, PAM or sshd.
- */
+/** `said` is the output of cloud-init, nologin, PAM or sshd. */
 const noCommandsAdvice = (said: string, user: string): string => {
   const other = /please login as the user "?([\w.-]+)"? rather than/i.exec(said)?.[1]
   if (other !== undefined) {

@@ -1,6 +1,5 @@
 /** sudo can record what goes into and out of a command, and so the secrets that pass through it. */
 
-/** The streams of commands that sudo records. */
 export type RecordedStreams = readonly ('input' | 'output')[]
 
 /**
@@ -22,7 +21,6 @@ for stream in 0:input 1:output; do
 done
 `
 
-/** Returns the streams that are named among these words. */
 export const recordedIn = (words: readonly string[]): RecordedStreams =>
   (['input', 'output'] as const).filter((stream) => words.includes(stream))
 
@@ -31,7 +29,6 @@ const EXPOSED: Readonly<Record<RecordedStreams[number], string>> = {
   output: 'the snapshots and keys that this machine reads',
 }
 
-/** Returns the warning for hosts on which sudo records streams of the commands of `user`. */
 export const sudoLogWarning = (
   members: readonly string[],
   user: string,

@@ -17,8 +17,8 @@ export interface TlsClient {
 
 /**
  * Returns the status of a GET over a new TLS connection from the host of `session`. Verifies the server only
- * with `ca`. Only a response proves that the client's certificate is accepted: TLS 1.3 rejects it after the
- * handshake. Rejects on any error.
+ * with `ca`. Only a response confirms that the client's certificate is accepted, because TLS 1.3 rejects a
+ * certificate after the handshake. Rejects on any error.
  */
 export const httpsStatus = async (
   session: Pick<HostSession, 'openTcp'>,
@@ -172,5 +172,4 @@ export const verifyServer = async (
   }).finally(() => stream.destroy())
 }
 
-/** Checks whether an error is a TLS alert from the server. */
 const isAlert = (error: Error): boolean => /SSL alert number \d+|tlsv1\d? alert/.test(error.message)

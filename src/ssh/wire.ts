@@ -92,7 +92,6 @@ export const isCompleteKey = (blob: Buffer): boolean => {
 export const fingerprintOf = (blob: Uint8Array): string =>
   `SHA256:${createHash('sha256').update(blob).digest('base64').replaceAll('=', '')}`
 
-/** Returns the type and fingerprint of a public key in SSH's wire format. */
 export const nameOfKey = (blob: Buffer): KeyName => ({
   type: keyTypeOf(blob),
   fingerprint: fingerprintOf(blob),

@@ -38,7 +38,6 @@ export const withCancellation = (
   }
 }
 
-/** Returns the failure for a command that was given up because the run was cancelled. */
 const cancelledCommandFailure = ({ member, target }: HostSession, label: string): Failure =>
   new Failure({
     what: `could not ${label}`,
@@ -90,7 +89,6 @@ export const withTranscript = (
   }
 }
 
-/** Describes a command for the transcript: its label, its arguments, and whether it has stdin. */
 const describeCommand = ({ label, args = [], stdin }: Command): string =>
   [
     label,
@@ -102,16 +100,11 @@ const describeCommand = ({ label, args = [], stdin }: Command): string =>
 const formatArgument = (text: string): string =>
   /^[\w./:=@%+,-]+$/.test(text) ? truncateTranscriptLine(text) : `'${truncateTranscriptLine(text)}'`
 
-/** Returns the transcript lines for a command's stdout and stderr, or only for their lengths. */
 const outputLines = ({ stdout, stderr }: CommandResult, isShown: boolean): readonly string[] =>
   Object.entries({ '  > ': stdout, '  ! ': stderr }).flatMap(([mark, text]) =>
     isShown || text === '' ? firstLines(text, mark) : [`${mark}${text.length} characters that are not shown`],
   )
 
-/**
- * Returns the first 30 non-blank lines of a text, each shortened and prefixed with `mark`, and a line that
- * counts any omitted ones.
- */
 const firstLines = (text: string, mark: string): readonly string[] => {
   const lines = text.split('\n').filter((line) => line.trim() !== '')
   const left = lines.length - MAX_LINES
@@ -121,9 +114,8 @@ const firstLines = (text: string, mark: string): readonly string[] => {
   ]
 }
 
-/** Cuts a text of more than 300 characters to that length, and appends its full length. */
 const truncateTranscriptLine = (text: string): string =>
   text.length <= MAX_LINE_LENGTH ? text : `${text.slice(0, MAX_LINE_LENGTH)}… (${text.length} characters)`
 
-/** Replaces control characters, which could end the workflow command that carries the line. */
+/** A control character could end the workflow command that carries the line. */
 const stripControls = (line: string): string => line.replace(/\p{Cc}/gu, ' ')

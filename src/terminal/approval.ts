@@ -31,7 +31,7 @@ export interface Approval {
 
 type Shown = Omit<ReadyPlan, 'units'>
 
-/** Checks whether an operation may have to ask. A backup does not if it cannot delete more than usual. */
+/** A backup needs no approval if it cannot delete more than usual. */
 export const mayNeedApproval = (desired: Desired, given: readonly InputName[]): boolean => {
   if (desired.mode === 'plan') return false
   if (desired.operation !== 'backup') return OPERATIONS[desired.operation].reportsChange

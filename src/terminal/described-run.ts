@@ -10,7 +10,6 @@ export interface DescribedJob extends KeyReading, Pick<Approval, 'clusterName' |
   readonly isApproved: boolean
 }
 
-/** Finds the keys, reads the inputs, and performs the operation, after its approval if it needs one. */
 export const performDescribed = async (job: DescribedJob): Promise<void> => {
   const { source, isApproved, start } = job
   const { given } = source

@@ -42,7 +42,6 @@ export interface FoundKeys {
   readonly caKeyLack: string | undefined
 }
 
-/** A search in progress. */
 interface Search extends Omit<KeyFinder, 'passphrase'> {
   /** Reads an input as the run or the file sets it. Empty if neither does. */
   readonly said: ReadInput
@@ -164,7 +163,7 @@ const findCertificates = (search: Search, source: Source): string | undefined =>
   return isKeyMissing ? `the key of ca-cert is not in ${lookedIn('ca-key')}` : undefined
 }
 
-/** Checks whether an operation may issue certificates. A plan never does. */
+/** A plan never issues certificates. */
 const signsCertificates = ({ read, given }: Source): boolean => {
   const word = read('operation')
   if (!isOperationWord(word)) return false
@@ -189,7 +188,6 @@ const findLogins = async (search: Search): Promise<Keyring | undefined> => {
   return keyring
 }
 
-/** Says what ~/.ssh/config has changed, and which of its options have no effect. */
 const tellRoute = ({ told }: Search, { stops, texts }: Route): void => {
   const changed = [
     ...(texts.hosts ? ['logins'] : []),
@@ -245,7 +243,6 @@ const findSshKeys = async (search: Search, stops: readonly Stop[]): Promise<Keyr
   }
 }
 
-/** Asks for the passphrase of a given `ssh-private-key` that is encrypted, unless that is given too. */
 const askForGivenKey = async ({ said, prompt, texts }: Search): Promise<void> => {
   const text = cleanPem(said('ssh-private-key'))
   if (prompt === undefined || text === '' || said('ssh-passphrase') !== '') return
@@ -281,7 +278,7 @@ const findHostKeys = (search: Search, stops: readonly Stop[]): void => {
   if (used.size > 0) search.told.push(`host keys of ${[...used].join(', ')}`)
 }
 
-/** Returns the valid `@revoked` lines of a known_hosts file. They count against the keys of all files. */
+/** The `@revoked` lines of one known_hosts file count against the keys of all files. */
 const revocationsIn = (text: string): readonly string[] =>
   text
     .split('\n')

@@ -11,7 +11,6 @@ import { textIfThere } from './identities.js'
 
 export type KeptInput = keyof typeof KEY_FILE_NAMES
 
-/** A file that exists, with its text. */
 export interface KeptFile {
   readonly path: string
   readonly text: string
@@ -104,7 +103,6 @@ export const notesOfCluster = (addresses: readonly string[], caCert: string, env
   return { notes: byBoth.length > 0 ? byBoth : [...notes.filter(hasOurCa), ...byAddress], damaged }
 }
 
-/** Checks whether a text is the private key of one of these certificates. */
 export const isKeyOf = (certificates: string, text: string): boolean => {
   const { key } = readCaKey(cleanPem(text))
   return (

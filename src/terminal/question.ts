@@ -38,7 +38,7 @@ const openControllingTerminal = (): WriteStream | undefined => {
   }
 }
 
-/** Asks a question until the answer is yes or no. Enter alone means no. */
+/** Enter alone means no. */
 export const askYesOrNo = async (prompt: Prompt, question: string): Promise<boolean> => {
   for (let text = `${question} [y/N] `; ; text = 'Type yes or no: ') {
     const answer = (await prompt(text)).toLowerCase()

@@ -213,7 +213,6 @@ const agentSocketOf = (option = 'SSH_AUTH_SOCK', env: NodeJS.ProcessEnv): string
   return variable === undefined ? expandTilde(option, env) : env[variable] || undefined
 }
 
-/** Shortens a path for a message, with `~` for the home folder. */
 export const withTilde = (path: string, env: NodeJS.ProcessEnv): string => {
   const home = expandTilde('~', env)
   return path.startsWith(`${home}/`) ? `~${path.slice(home.length)}` : path

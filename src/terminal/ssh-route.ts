@@ -32,7 +32,6 @@ interface Approach {
 /** ssh would follow jump hosts that name each other for ever. */
 const MAX_JUMPS = 8
 
-/** Parses a line of `hosts`, and keeps its text. */
 const parseAndKeepHostLine = (text: string) => {
   const parsed = parseHostLine(text)
   return parsed.ok ? good({ ...parsed.value, text }) : parsed
@@ -86,7 +85,6 @@ export const findRoute = async (read: ReadInput, env: NodeJS.ProcessEnv): Promis
   return { stops: [...jumps, ...hosts], texts }
 }
 
-/** Returns a line of `hosts` with this login as its `ssh=`. */
 const withLogin = (line: string, target: SshTarget): string => {
   const [address, ...words] = line.split(/\s/).filter((word) => word !== '' && !/^ssh=/i.test(word))
   return [address, `ssh=${formatTarget(target)}`, ...words].join(' ')
@@ -100,7 +98,6 @@ const stopAt = async (login: LoginAsked, env: NodeJS.ProcessEnv, usualUser?: str
   return { ...settings, target: { ...settings.target, host } }
 }
 
-/** Returns a login of ~/.ssh/config, or throws Failure with what is wrong with it. */
 const usableLogin = (parsed: Parsed<PartialTarget>, what: string): PartialTarget => {
   if (parsed.ok) return parsed.value
   throw cannotFollow(`${what} ${parsed.faults[0]?.rule}`, 'correct it there')
@@ -111,7 +108,7 @@ const cannotFollow = (why: string, next: string): Failure =>
 
 const SAY_THE_WAY = 'set ssh-jump or ssh-proxy-command, which takes precedence'
 
-/** Returns the approach that these hosts share. Throws Failure if they differ, because a run has only one. */
+/** A run has only one route, so this throws Failure if the hosts' routes differ. */
 const commonApproach = async (hosts: readonly Stop[], env: NodeJS.ProcessEnv): Promise<Approach> => {
   const wayOf = ({ proxyJump, proxyCommand }: Stop): string =>
     proxyJump.length > 0

@@ -6,7 +6,6 @@ const EVERY_MS = 1000
 export interface Live {
   /** Sets the text of an activity. `key` distinguishes parallel ones. The clock starts at the first call. */
   set(text: string, key?: string): void
-  /** Ends an activity. */
   clear(key?: string): void
   /** Returns all current activities as one text; empty if there is none. */
   doing(): string
@@ -69,7 +68,6 @@ export interface Phase {
 export class Phases {
   readonly #done: Phase[] = []
 
-  /** Runs `work`, records its duration and passes that to `report`. */
   async time<T>(label: string, work: () => Promise<T>, report: (ms: number) => void): Promise<T> {
     const from = Math.round(performance.now())
     let ok = false
@@ -92,7 +90,6 @@ export class Phases {
 
 const PROGRESS_EVERY_MS = 5000
 
-/** Returns a callback that logs the progress of a download every few seconds. */
 export const makeDownloadLogger = (
   fileName: string,
   write: (line: string) => void,

@@ -1,13 +1,13 @@
 import { pause } from './abort.js'
 
-/** How long and how often to look, in milliseconds. */
+/** How long and how often to poll, in milliseconds. */
 export interface Patience<T> {
-  /** No look begins after a look that has ended later than this. */
+  /** No further observation begins once an observation has ended later than this. */
   readonly timeoutMs: number
-  /** The pause between two looks. */
+  /** The pause between two observations. */
   readonly everyMs: number
   readonly signal?: AbortSignal | undefined
-  /** Called with each result after which there is another look. */
+  /** Called with each result that is followed by another observation. */
   readonly onWaiting?: (result: T) => void
 }
 

@@ -65,7 +65,6 @@ export const startNewCluster = async (
 /** Orders hosts as etcd orders the peers that it asks: by the bytes of their URLs. */
 const byPeerUrl = (a: HostContext, b: HostContext): number => (a.member.peerUrl < b.member.peerUrl ? -1 : 1)
 
-/** Finishes a bootstrap by removing its markers from the hosts. Throws Failure. */
 export const removeBootstrapMarkers = (
   items: readonly StageItems['confirm'][],
   context: ApplyContext,
@@ -160,7 +159,8 @@ export const prepareHosts = async (
     let release: StoredRelease | undefined
     const send = withDurationLogged('send release', async () => {
       if (site.layout.adopted) await ensureDirectories(site)
-      // A bootstrap is the first work after the look, so a `bin-dir` that was missing holds no release.
+      // A bootstrap is the first work after the observation, so a `bin-dir` that was missing holds no
+      // release.
       const isMissing = has(host, 'note-bootstrap') && hostOf(observed, member).binDir?.exists === false
       release = await sendRelease(context, host, isMissing)
     })
@@ -209,7 +209,6 @@ const requireEtcdAcceptsFirstPair = async (
 
 type Act = (context: ApplyContext, host: HostContext) => Promise<void>
 
-/** Wraps work on a host so that debug output has `what` with the time that it took. */
 const withDurationLogged =
   (what: string, act: Act): Act =>
   (context, host) =>

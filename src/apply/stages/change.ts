@@ -100,7 +100,6 @@ export const newCertificateCheck =
     }
   }
 
-/** Returns the desired member with this name. Throws if there is none. */
 const memberNamed = ({ desired }: ProofOverSsh, name: string): Member => {
   const member = desired.members.find((candidate) => candidate.name === name)
   if (!member) throw new Error(`there is no member ${name}`)
@@ -111,7 +110,6 @@ const memberNamed = ({ desired }: ProofOverSsh, name: string): Member => {
 const serialOf = (pem: string): string =>
   new X509Certificate(pem).serialNumber.toLowerCase().replace(/^0+/, '')
 
-/** Sends an HTTPS request from a host with a client certificate. Throws Failure unless the status is 200. */
 const expectHttpOk = async (
   from: Site,
   at: Parameters<typeof httpsStatus>[1],
@@ -122,10 +120,6 @@ const expectHttpOk = async (
   if (status !== 200) throw connectionFailure(who, `GET ${at.path} at port ${at.port} answers ${status}`)
 }
 
-/**
- * Returns the Failure for a failed connection that tests a new certificate. `who` describes the connecting
- * member.
- */
 const connectionFailure = (who: string, why: string): Failure =>
   new Failure({ what: `a new connection for ${who} failed`, why })
 
@@ -139,7 +133,6 @@ const explainConnectionError = <T>(made: Promise<T>, who: string): Promise<T> =>
       : connectionFailure(who, errorClause(error))
   })
 
-/** Renews certificates before any member is restarted. Throws Failure. */
 export const renewCertificatesBeforeRoll = (
   items: readonly Renewal[],
   context: ApplyContext,

@@ -75,8 +75,9 @@ export const defragment = async (
 }
 
 /**
- * Disarms the alarm NOSPACE, then writes a key as proof. Throws Failure without disarming if a database is
- * still at its quota, or if another alarm is raised: etcdctl disarms all alarms at once.
+ * Disarms the alarm NOSPACE, then writes a key to verify that the cluster accepts writes. Throws Failure
+ * without disarming if a database is still at its quota, or if another alarm is raised: etcdctl disarms all
+ * alarms at once.
  */
 export const disarmNoSpaceAlarm = async (
   items: readonly StageItems['disarm'][],
@@ -113,7 +114,6 @@ export const disarmNoSpaceAlarm = async (
 const RUN_HEALTH = 'run operation: health, which explains that alarm'
 const RUN_AGAIN = 'run again: the next run continues from here'
 
-/** Returns the Failure for an alarm NOSPACE that stays raised after the defragmentation. */
 const disarmFailure = (facts: Omit<FailureFacts, 'what' | 'state'>): Failure =>
   new Failure({
     what: 'the alarm NOSPACE was not disarmed',
@@ -127,10 +127,6 @@ interface Fullness {
   readonly quota: number
 }
 
-/**
- * Returns the Failure for a database that is still at its quota. It advises another run if less than half the
- * quota is in use, and otherwise to delete keys or raise the quota.
- */
 const stillFullFailure = (name: string, { dbSize, dbSizeInUse, quota }: Fullness): Failure =>
   disarmFailure({
     where: name,
@@ -142,10 +138,6 @@ const stillFullFailure = (name: string, { dbSize, dbSizeInUse, quota }: Fullness
           'deploy with a larger --quota-backend-bytes in etcd-args',
   })
 
-/**
- * Returns a member's status. Throws Failure, saying that the alarm NOSPACE was not disarmed, if the member
- * does not answer.
- */
 const requireStatusBeforeDisarm = async ({ member, site }: HostContext): Promise<StatusEntry> => {
   const answer = await readStatusOn(site, { endpoint: member.clientUrl })
   if (!answer.ok) throw disarmFailure({ where: member.name, why: answer.reason, next: RUN_AGAIN })

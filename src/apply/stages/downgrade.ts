@@ -1,6 +1,6 @@
 /*
  * The stages around the restarts of a downgrade by one minor version. etcd's answers to `downgrade enable`
- * and `downgrade cancel` prove nothing, so each stage reads the state that it is after.
+ * and `downgrade cancel` do not confirm the result, so each stage reads the state that it needs to reach.
  */
 import { hasDowngradeNote } from '../../cluster/observed.js'
 import { minorOf } from '../../cluster/version.js'
@@ -60,7 +60,7 @@ export const lowerStorageVersion = async (items: readonly Item[], context: Apply
   } catch (error) {
     if (isByHand) throw withState(error, 'no member was restarted')
     await cancelDowngrade(context, members)
-    // The note stays on a host that cannot be reached, and the next run removes it.
+    // The marker file stays on a host that cannot be reached, and the next run removes it.
     await removeDowngradeNotes(context, members).catch(() => undefined)
     throw withState(error, 'no member was restarted, and this run left no downgrade enabled')
   }
@@ -79,7 +79,7 @@ export const withDowngradeState = (error: unknown, { plan, observed }: ApplyCont
   return error.withFacts({ state: [error.facts.state ?? [], left].flat().join('; ') })
 }
 
-/** Ends the downgrade after the last restart, and removes the hosts' notes of it. Throws Failure. */
+/** Ends the downgrade after the last restart, and removes its marker files from the hosts. Throws Failure. */
 export const finishDowngrade = async (items: readonly Item[], context: ApplyContext): Promise<void> => {
   const members = membersToAsk(context, items)
   try {
@@ -99,9 +99,9 @@ export const cancelLeftDowngrade = async (_: readonly Item[], context: ApplyCont
 }
 
 /**
- * Cancels an enabled downgrade or, on 3.5, waits for its end. Then removes the hosts' notes, unless members
- * run different minors: the notes show a later run that this is half a downgrade. `listed` is the number of
- * all members. Throws Failure.
+ * Cancels an enabled downgrade or, on 3.5, waits for its end. Then removes the hosts' marker files, unless
+ * members run different minor versions: the marker files show a later run that the downgrade is only half
+ * done. `listed` is the number of all members. Throws Failure.
  */
 const leaveNoneEnabled = async (
   context: ApplyContext,

@@ -32,16 +32,9 @@ const MAX_BYTES = 512 * 1024
 /** etcdctl sends no more than this, unless it has the flag that raises the limit (client/v3/options.go). */
 const CLIENT_BYTES = 2 * 1024 * 1024
 
-/**
- * Estimates the bytes that a put adds to a transaction. The key counts twice, because the transaction also
- * compares its revision.
- */
+/** The key counts twice, because the transaction also compares its revision. */
 const estimatePutBytes = ({ key, value }: GuardedPut): number => 2 * key.length + value.length + 32
 
-/**
- * Reads the values of the planned keys from the snapshot, and yields them in groups that fit into one
- * transaction.
- */
 async function* readPutBatches(
   snapshot: KeyStore,
   surveys: readonly PrefixSurvey[],

@@ -72,7 +72,6 @@ interface RemovalScope {
   readonly bystanders: Bystanders
 }
 
-/** Has the engine remove the members of these items from the member list, and logs each. */
 const removeFromMemberList = async (
   items: readonly Removal[],
   context: ApplyContext,
@@ -132,7 +131,6 @@ export const retireRemovedMembers = async (
   await onAllHosts(hosts, 'the removed members are no longer in the member list', clear, context.signal)
 }
 
-/** Stops and disables the service of a removed member, sets its data aside, and logs where the data is. */
 const retireMemberOnHost = async (context: ApplyContext, host: HostContext, id: string): Promise<void> => {
   const { desired, observed, startedAt, say } = context
   const seen = hostOf(observed, host.member)

@@ -2,7 +2,6 @@ import { removeOldFolder } from '../../host/old-data.js'
 import type { OldDataRemoval } from '../../plan/stages/old-data.js'
 import { type ApplyContext, type HostContext, hostsOfItems, onAllHosts } from '../context.js'
 
-/** Deletes the old data that the plan lists, on all hosts at once. Throws Failure. */
 export const removeOldData = (items: readonly OldDataRemoval[], context: ApplyContext): Promise<void> => {
   const hosts = hostsOfItems(context, items)
   const remove = async (host: HostContext): Promise<void> => {

@@ -43,7 +43,6 @@ type Turn = StageItems['reboot']
 /** Enough for a hung leader to try a leadership transfer, which times out after 7 s by default. */
 const HUNG_STOP_SECONDS = 10
 
-/** Builds the engine's task, with the members in the order of their turns. */
 const restartTask = (context: RestartContext, items: readonly Item[]): RollTask => {
   const { members, ...task } = defragmentTask(context, items)
   const place = ({ name }: { name: string }): number => items.findIndex(({ member }) => member === name)
@@ -51,8 +50,9 @@ const restartTask = (context: RestartContext, items: readonly Item[]): RollTask 
 }
 
 /**
- * Checks whether a member is restarted after its `before-member`. That may have patched the host, so all that
- * the plan has judged of it is judged again. Throws Failure if the member would not come back.
+ * Checks whether a member is restarted after its `before-member`. The hook may have patched the host, so
+ * everything that the plan has checked about the host is checked again. Throws Failure if the member would
+ * not come back.
  */
 const isDueAfterHook = async (
   context: RestartContext,
@@ -146,7 +146,7 @@ export const restartInTurn = async (items: readonly Turn[], context: RestartCont
   }
 }
 
-/** Deletes the notes of the members' turns. Throws Failure. */
+/** Deletes the marker files of the members' turns. Throws Failure. */
 export const forgetTurns = (items: readonly Item[], context: RestartContext): Promise<void> =>
   onAllHosts(
     hostsOfItems(context, items),
@@ -155,7 +155,6 @@ export const forgetTurns = (items: readonly Item[], context: RestartContext): Pr
     context.signal,
   )
 
-/** Resumes all suspended members at once. Throws Failure. */
 export const thawMembers = (items: readonly Item[], context: RestartContext): Promise<void> =>
   onAllHosts(
     hostsOfItems(context, items),

@@ -52,23 +52,16 @@ import { servingHosts } from './start.js'
 
 type Executor = (items: readonly Item[], context: RestoreContext) => Promise<void>
 
-/**
- * Returns the snapshot of a restore, with the means to copy and examine it. Throws Error if there is none, as
- * in a run that continues a committed restore.
- */
+/** A run that continues a committed restore has no snapshot, so this function throws Error in such a run. */
 const restoreSourceOf = (context: RestoreContext): RestoreSource => {
   const { source } = context.restore
   if (source === undefined) throw new Error('this restore has no snapshot')
   return source
 }
 
-/** Checks whether a host has a member of the restored cluster, as opposed to one that leaves. */
 const staysInCluster = ({ desired }: ApplyContext, { member }: HostContext): boolean =>
   desired.members.some(({ name }) => name === member.name)
 
-/**
- * Runs `work` on all these hosts at once and waits for all, then throws one error that names every failure.
- */
 const awaitOnEachHost = (
   { signal }: ApplyContext,
   hosts: readonly HostContext[],
@@ -79,18 +72,11 @@ const awaitOnEachHost = (
     { signal },
   )
 
-/**
- * Returns the record of the restore that a member's host keeps in `phase`, with that member's state before
- * the restore.
- */
 const restoreRecordFor = (context: RestoreContext, name: string, phase: RestorePhase): RestoreRecord => {
   const { record, formerState } = context.restore
   return { ...record, ...formerState(name), phase }
 }
 
-/**
- * Checks whether the stage `restore-install`, which follows the commit of a restore, does `act` on a host.
- */
 const isPlannedAfterCommit = ({ plan }: ApplyContext, { member }: HostContext, act: Preparation): boolean =>
   plan.stages.some(
     (stage) =>
@@ -99,8 +85,8 @@ const isPlannedAfterCommit = ({ plan }: ApplyContext, { member }: HostContext, a
   )
 
 /**
- * Returns the folder with etcd's programs for a restored member: `bin-dir`, or the unpacked release if that
- * is activated only after the commit.
+ * Returns the directory with etcd's binaries for a restored member: `bin-dir`, or the unpacked release if
+ * that is activated only after the commit.
  */
 const restoreBinDirOn = async (context: RestoreContext, host: HostContext): Promise<string> => {
   const [{ binDir }, { version }] = [host.site.layout, context.desired.release]
@@ -109,10 +95,7 @@ const restoreBinDirOn = async (context: RestoreContext, host: HostContext): Prom
   return releasePath({ binDir, version, sha256 })
 }
 
-/**
- * Returns the paths of etcd and etcdctl for a restored member, and as `tool` that of the program that works
- * on snapshot files.
- */
+/** `tool` is the path of the binary that works on snapshot files. */
 const restoreProgramsOn = async (context: RestoreContext, host: HostContext) => {
   const toolkit = toolkitOf(host.site)
   if (toolkit) {
@@ -160,9 +143,8 @@ export const buildRestoreData: Executor = (items, context) =>
   buildRestoreDataOn(context, hostsOfItems(context, items))
 
 /**
- * Sends these hosts the snapshot and TLS files for the closed start, and builds their new data with a raised
- * revision. Also hashes the snapshot in a temporary etcd, and keeps the result in
- * `context.restore.reference`. Throws Failure.
+ * Besides building the new data, this function hashes the snapshot in a temporary etcd, and keeps the result
+ * in `context.restore.reference`.
  */
 const buildRestoreDataOn = async (context: RestoreContext, hosts: readonly HostContext[]): Promise<void> => {
   const [work, { deliver, examine, pems }] = [context.restore, restoreSourceOf(context)]

@@ -31,7 +31,7 @@ import { readStatusOn } from '../snapshot.js'
  * accepts no new members.
  */
 
-/** Time between two looks, milliseconds. */
+/** Time between two observations, in milliseconds. */
 const LOOK_EVERY_MS = 250
 /**
  * The shortest time limit for a wait. etcd updates the cluster version only every 4 s
@@ -56,7 +56,6 @@ export const minorBefore = (statuses: readonly StatusEntry[]): string => {
   return formatVersion({ major, minor: minor - 1, patch: 0 })
 }
 
-/** Returns the Failure for raft snapshots that were not saved. */
 export const raftSnapshotFailure = (facts: Omit<FailureFacts, 'what'>): Failure =>
   new Failure({ what: 'not every member has saved a raft snapshot', ...facts })
 
@@ -74,11 +73,9 @@ export const runEtcdctlAgainstMember = async ({ site, others }: SavingMember, co
   return answer
 }
 
-/** Reads the status of all these members at once. */
 export const readStatuses = (savers: readonly SavingMember[]): Promise<readonly Answer<StatusEntry>[]> =>
   Promise.all(savers.map(({ site, access }) => readStatusOn(site, access)))
 
-/** Enables a downgrade of the cluster to the version `before`. Throws Failure if etcd rejects it. */
 const enableBriefly = async (saver: SavingMember, before: string): Promise<void> => {
   const answer = await runEtcdctlAgainstMember(saver, downgradeEnable(saver.access, before))
   if (answer.ok) return
@@ -115,7 +112,7 @@ interface WaitCondition {
   readonly check: (saver: SavingMember) => Promise<string | undefined>
 }
 
-/** Returns how long and how often to look for something that etcd does in its own time. */
+/** Returns how long and how often to poll for something that etcd does in its own time. */
 export const patienceWithEtcd = ({ desired: { health }, signal }: ApplyContext) => ({
   timeoutMs: Math.max(health.timeoutMs, MIN_TIMEOUT_MS),
   everyMs: LOOK_EVERY_MS,
@@ -221,7 +218,7 @@ export const saveRaftSnapshots = async (items: readonly Item[], context: ApplyCo
   } catch (error) {
     const enabledByOthers = error instanceof Failure && ALREADY_ENABLED.test(error.facts.why ?? '')
     if (enabling && !enabledByOthers) await cancelDowngrade(context, savers)
-    // The note stays on a host that cannot be reached, and the next run removes it.
+    // The marker file stays on a host that cannot be reached, and the next run removes it.
     await removeDowngradeNotes(context, savers).catch(() => undefined)
     throw withState(error, 'no member was restarted, and this run left no downgrade enabled')
   }
@@ -280,10 +277,6 @@ export const removeDowngradeNotes = async (
   await (mustHurry(signal) ? waitAtMost(done, NOTES_AFTER_CANCEL_MS) : done)
 }
 
-/**
- * Returns a member's status. Throws Failure, saying that raft snapshots were not saved, if the member does
- * not answer.
- */
 const requireStatusBeforeSave = async (saver: SavingMember): Promise<StatusEntry> => {
   const answer = await readStatusOn(saver.site, saver.access)
   if (answer.ok) return answer.value

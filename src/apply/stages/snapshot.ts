@@ -30,8 +30,8 @@ export const takePlannedSnapshots = async (
 
 /**
  * Compares the data of the member `name` with the other members' before its snapshot, and returns the result.
- * Throws Failure if they differ, even if that member is in the majority. A backup has compared during its
- * look, and gets that result instead.
+ * Throws Failure if they differ, even if that member is in the majority. A backup has already compared the
+ * data during its observation, and gets that result instead.
  */
 const requireSameDataAsOthers = async (
   { observed, hosts, plan }: ApplyContext,
@@ -58,10 +58,6 @@ const requireSameDataAsOthers = async (
   })
 }
 
-/**
- * Compares one member's data with the others', takes and checks its snapshot, deletes the older ones that the
- * plan lists, and logs the result. Throws Failure.
- */
 const takeAndLogSnapshot = async (
   context: ApplyContext,
   { member, currentMember, site }: HostContext,
@@ -125,10 +121,7 @@ const takeAndLogSnapshot = async (
 
 const PROGRESS_KEY = 'snapshot'
 
-/**
- * Copies a snapshot to the runner, encrypted if the inputs ask for that, and returns the path there. Returns
- * undefined if no copy is requested.
- */
+/** Returns the path of the copy on the runner, or undefined if no copy is requested. */
 const downloadSnapshot = async (
   { desired: { snapshot: policy }, say, warn, live, seal }: ApplyContext,
   { site }: HostContext,

@@ -18,7 +18,6 @@ const ANSWER_MS = 3000
 
 const KEEP_RUNNING = 'the members that were started keep running'
 
-/** A member that was started, and its state. */
 interface Started {
   readonly host: HostContext
   /** `ended` means that the process has exited or never started. */
@@ -107,10 +106,7 @@ const waitUntilServing = async (
   return { serving, others: starting.filter((host) => !serving.includes(host)) }
 }
 
-/**
- * Asks systemd whether a started member is active, waiting or has ended. With `refused`, the error of its
- * start command, it counts as ended unasked.
- */
+/** `refused` is the error of the member's start command, if that failed. */
 const readStartState = async (host: HostContext, refused: string | undefined): Promise<Started> => {
   if (refused !== undefined) return { host, is: 'ended', why: refused }
   const state = await serviceState(host.site)
@@ -120,14 +116,13 @@ const readStartState = async (host: HostContext, refused: string | undefined): P
     : { host, is: activeState === 'active' ? 'active' : 'waiting', why: '' }
 }
 
-/** Checks whether the process of a service has exited. */
 const hasEnded = ({ activeState, subState }: ServiceState): boolean =>
   activeState === 'failed' || activeState === 'inactive' || subState.startsWith('auto-restart')
 
 /**
- * Returns the hosts whose member serves a read, which proves a quorum; not every unit reports readiness. An
- * alarm does not matter. A host with this action's unit and no etcdctl counts without being asked, because
- * that unit is active only with a quorum.
+ * Returns the hosts whose member serves a read, which verifies that there is a quorum; not every unit reports
+ * readiness. An alarm does not matter. A host with this action's unit and no etcdctl counts without being
+ * asked, because that unit is active only with a quorum.
  */
 export const servingHosts = async (
   { observed, hosts: all }: ApplyContext,
@@ -149,7 +144,6 @@ export const servingHosts = async (
   return hosts.filter((_, index) => serve[index])
 }
 
-/** Returns the Failure for members that exited, and are needed for the quorum or for the next step. */
 const startFailure = (ended: readonly Started[], hasQuorum: boolean): Failure =>
   new Failure({
     what: `etcd did not start, and the ${hasQuorum ? 'run cannot continue' : 'cluster cannot serve'} without it`,
@@ -162,7 +156,6 @@ const startFailure = (ended: readonly Started[], hasQuorum: boolean): Failure =>
     member: ended[0]?.host.member.name,
   })
 
-/** Returns the Failure for members that run but did not serve in time. */
 const noQuorumFailure = (context: ApplyContext, hosts: readonly HostContext[]): Failure =>
   new Failure({
     what: `etcd was started but does not serve after ${formatDuration(timeToJoin(context))} (health-timeout)`,

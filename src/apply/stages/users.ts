@@ -1,4 +1,4 @@
-/** The stages that set up users, switch authentication, and prove the logins. */
+/** The stages that set up users, enable or disable authentication, and verify the logins. */
 import { type Credential, roleOfUser } from '../../cluster/users.js'
 import { etcdctlError, parseMemberList, toAnswer } from '../../etcd/replies.js'
 import { grantWords, revokeWords } from '../../etcd/users.js'
@@ -51,7 +51,6 @@ export const callsOfChange = (change: UserChange, password: string): readonly Ca
   ]
 }
 
-/** Runs calls that change something through a member. Throws Failure at the first that fails. */
 const changeThrough = async (
   { site, currentMember }: HostContext,
   label: string,
@@ -72,7 +71,10 @@ const despiteCancel = ({ cleanupSites }: UsersContext, host: HostContext): HostC
   site: cleanupSites.find(({ member }) => member === host.member.name) ?? host.site,
 })
 
-/** Adds and changes users. While authentication is on, a note on the host makes sure that a proof follows. */
+/**
+ * Adds and changes users. While authentication is enabled, a marker file on the host ensures that the logins
+ * are verified afterwards.
+ */
 export const changeUsers = async (items: readonly UserChange[], context: UsersContext): Promise<void> => {
   const [host] = hostsOfItems(context, items) as [HostContext]
   const passwordOf = ({ user: name, account = 'add' }: UserChange): string => {
@@ -99,13 +101,13 @@ export const changeUsers = async (items: readonly UserChange[], context: UsersCo
 
 const DISABLE: Call = { words: ['auth', 'disable'] }
 
-/** The time that the proof gets for each user, besides `health-timeout`. */
+/** The time that the verification of the logins gets for each user, in addition to `health-timeout`. */
 const SECONDS_FOR_USER = 5
 
 const timerSeconds = ({ desired, credentials }: UsersContext): number =>
   Math.ceil(desired.health.timeoutMs / 1000) + SECONDS_FOR_USER * credentials.length
 
-/** Switches authentication off, or switches it on under a timer, which `proveLogins` ends. */
+/** Disables authentication, or enables it under a timer, which `proveLogins` ends. */
 export const switchAuthentication = async (
   items: readonly AuthenticationSwitch[],
   context: UsersContext,
@@ -129,7 +131,6 @@ export const switchAuthentication = async (
   context.say(`authentication is on; ${item.member} disables it in ${time} unless all logins work`)
 }
 
-/** Asks a member of a cluster that this step has bootstrapped for its ID. Throws Failure. */
 const newClusterId = async ({ site, currentMember }: HostContext): Promise<string> => {
   const where = { label: 'read the ID of the cluster', endpoint: currentMember.clientUrl }
   const [result] = await runEtcdctlCalls(site, where, [{ words: ['member', 'list'] }])
@@ -140,8 +141,9 @@ const newClusterId = async ({ site, currentMember }: HostContext): Promise<strin
 }
 
 /**
- * Undoes a switch whose timer is on `host`. The timer is asked first: it has a login that this run may
- * lack. If it is gone, or its member is down, any member will do. Throws Failure.
+ * Disables authentication again after it was enabled under a timer on `host`. The timer is asked first: it
+ * has a login that this run may lack. If the timer is gone, or its member is down, any member will do. Throws
+ * Failure.
  */
 const undoSwitch = async (context: UsersContext, host: HostContext): Promise<void> => {
   const { site } = despiteCancel(context, host)
@@ -158,7 +160,9 @@ const undoSwitch = async (context: UsersContext, host: HostContext): Promise<voi
   await endSwitch(site, 'forget')
 }
 
-/** Tries to undo this run's switch, and returns the state for its failure. */
+/**
+ * Tries to disable the authentication that this run has enabled, and returns the state for the run's failure.
+ */
 const undoAndDescribe = (context: UsersContext, host: HostContext): Promise<string> =>
   undoSwitch(context, host).then(
     () => 'authentication is off again, and the users stay',
@@ -166,7 +170,7 @@ const undoAndDescribe = (context: UsersContext, host: HostContext): Promise<stri
       `authentication may still be on (${errorClause(error)}), until the timer on ${host.member.name} or the next deploy disables it`,
   )
 
-/** Undoes the switches that earlier runs did not prove. */
+/** Disables authentication again where earlier runs enabled it without verifying the logins. */
 export const revertUnprovenSwitches = async (
   items: readonly UnprovenSwitch[],
   context: UsersContext,
@@ -226,8 +230,9 @@ const requireLogins = async (hosts: readonly HostContext[], context: UsersContex
 }
 
 /**
- * Proves the logins, and then confirms this step's switch, if it has one. A failure undoes that switch.
- * Authentication that was on before stays on: to switch it off would open the cluster to everybody.
+ * Verifies the logins and then, if this step has enabled authentication, confirms that change. A failure
+ * undoes the change. Authentication that was enabled before stays enabled: disabling it would open the
+ * cluster to everybody.
  */
 export const proveLogins = async (items: readonly Item[], context: UsersContext): Promise<void> => {
   const { plan, observed, hosts } = context
@@ -247,7 +252,10 @@ export const proveLogins = async (items: readonly Item[], context: UsersContext)
   await Promise.all(hostsIn(noted).map(({ site }) => removeUsersNote(site)))
 }
 
-/** Ends the timer of a switch that is proven. Throws Failure if it has fired, or cannot be reached. */
+/**
+ * Ends the timer that would disable authentication, once the logins are verified. Throws Failure if the timer
+ * has fired, or cannot be reached.
+ */
 const confirmSwitch = async (context: UsersContext, host: HostContext): Promise<void> => {
   const isInTime = await endSwitch(despiteCancel(context, host).site, 'confirm').catch((error: unknown) => {
     throw withState(error, 'all logins work, but the timer may still disable authentication')

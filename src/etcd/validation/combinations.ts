@@ -23,7 +23,7 @@ const conflictIf = (
   next: string,
 ): readonly FlagConflict[] => (applies ? [{ flags, problem, next }] : [])
 
-/** Returns the state of a boolean flag that is off by default. */
+/** The flag must be one that is off by default. */
 const isFlagOn = ({ get }: StartContext, name: string): boolean | undefined =>
   parseGoBoolean(get(name, 'false') ?? '')
 

@@ -59,7 +59,6 @@ const checkInteger = ({ name, value }: EtcdFlag): Objection | undefined => {
   return { problem, next: isInRange(intended) ? `use ${intended}` : inRange }
 }
 
-/** Returns the fix for a text that is not a Go duration. */
 export const durationAdvice = (value: string): string => {
   if (/^\d{1,6}$/.test(value)) return `add a unit, as in ${value}ms, ${value}s or ${value}m`
   const [, days] = /^(\d{1,4})d(?:ays?)?$/i.exec(value) ?? []

@@ -78,7 +78,6 @@ export const ONE_LEADER: HealthRule = {
 const clusterSplit = (input: RuleInput): readonly string[] =>
   disagreement(input, 'do not belong to one cluster', (from) => whoAnswered(from)?.clusterId)
 
-/** Returns a sentence that lists who reported which value, or none if all that reported one agree. */
 const disagreement = (
   { answers }: RuleInput,
   what: string,

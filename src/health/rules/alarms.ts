@@ -31,7 +31,6 @@ export const NO_ALARM: HealthRule = {
 const isOfRemovedMember = ({ memberId }: AlarmEntry, listed: readonly MemberListed[]): boolean =>
   memberId !== '' && listed.length > 0 && !listed.some(({ id }) => id === memberId)
 
-/** Names the member that raised an alarm, or "the cluster" if the alarm has none. */
 const describeAlarmRaiser = (entry: AlarmEntry, listed: readonly MemberListed[]): string => {
   const { memberId } = entry
   if (isOfRemovedMember(entry, listed)) return `the removed member ${memberId}`

@@ -70,7 +70,6 @@ export const membershipNotes = (answers: ClusterAnswers): string[] => {
     .map((member) => `${describeListedMember(member)} is not covered by any of the checked endpoints`)
 }
 
-/** Returns a sentence for each member that is missing, unexpected, or has another name or peer URL. */
 const expectedMemberProblems = (listed: readonly MemberListed[], expected: ExpectedMembers): string[] => {
   const found = expected.map((wanted) => ({ wanted, member: findExpected(listed, wanted) }))
   const known = new Set(found.map(({ member }) => member?.id))
@@ -98,7 +97,6 @@ const findExpected = (
 ): MemberListed | undefined =>
   listed.find((member) => hasPeerUrl(member, peerUrl)) ?? listed.find((member) => member.name === name)
 
-/** Returns a sentence if a listed member has no name, is a learner, or advertises no client URL. */
 const memberStateProblems = (member: MemberListed, answers: ClusterAnswers): string[] => {
   if (!isStarted(member)) {
     const serves = endpointStatuses(answers).some(({ status }) => status.memberId === member.id)
@@ -112,9 +110,7 @@ const memberStateProblems = (member: MemberListed, answers: ClusterAnswers): str
   return member.clientUrls.length === 0 ? [`${describeListedMember(member)} advertises no client URL`] : []
 }
 
-/**
- * Returns a sentence for each endpoint at which the wrong member answers, as after an address was reassigned.
- */
+/** The wrong member can answer at an endpoint after an address was reassigned. */
 const misplacedProblems = (
   answers: ClusterAnswers,
   listed: readonly MemberListed[],
@@ -131,14 +127,12 @@ const misplacedProblems = (
     return [`${describeEndpoint(from)} is answered by ${who}`]
   })
 
-/** Checks whether a member has ever started. Until then it has no name in the list. */
+/** A member has no name in the list until its first start. */
 const isStarted = ({ name }: MemberListed): boolean => name !== ''
 
-/** Names a listed member for messages, by its peer URLs if it has no name. */
 const describeListedMember = ({ name, id, peerUrls }: MemberListed): string =>
   name === '' ? `the member ${id} at ${peerUrls.join(', ')}` : `member ${name} (${id})`
 
-/** Returns a sentence for each learner, each member that answers twice, and each that `hosts` lacks. */
 const reportedMemberProblems = (members: readonly MetricsAnswers[]): readonly string[] => {
   const seen = members.flatMap(({ name, report }) => (report.ok ? { name, ...report.value } : []))
   const nameOf = (id: string): string | undefined => seen.find(({ memberId }) => memberId === id)?.name

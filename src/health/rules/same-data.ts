@@ -25,7 +25,6 @@ export const SAME_DATA: HealthRule = {
   },
 }
 
-/** Returns a note if the comparison failed for another reason than missing permissions. */
 export const uncomparedDataNotes = ({ data: { unknown, divergence } = {} }: RuleInput): readonly string[] =>
   unknown === undefined || divergence !== undefined || authenticationRefusal(unknown) !== undefined
     ? []

@@ -147,7 +147,6 @@ const isStatusLoginSlow = (reason: string): boolean =>
 /** TLS errors of Go (crypto/tls, crypto/x509), and the kernel's error when etcd aborts a handshake. */
 const TLS_ERROR = /(?:tls|x509): |connection reset by peer/
 
-/** Classifies an error of etcd or etcdctl as `authentication` or `tls`, or else returns `otherwise`. */
 export const problemKindOfError = (message: string, otherwise: string): string => {
   if (authenticationRefusal(message) !== undefined) return 'authentication'
   return TLS_ERROR.test(message) ? 'tls' : otherwise

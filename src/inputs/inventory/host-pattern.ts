@@ -40,7 +40,6 @@ interface HostEntry {
   readonly variables: Variables
 }
 
-/** Adds the hosts of one entry to a group, or records a fault. */
 export const addHostEntry = (
   inventory: Inventory,
   group: Group,

@@ -71,7 +71,6 @@ export const ignoredVariableWarnings = (
     return found ? { line: found.line, rule: `sets ${found.name}, which is ignored; ${advice}` } : []
   })
 
-/** Warns if `ssh-user` or `ssh-port` is set, but applies to no member. */
 export const overriddenInputWarnings = (
   hosts: readonly EtcdHost[],
   given: GivenInput,

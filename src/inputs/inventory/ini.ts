@@ -73,7 +73,6 @@ const addHostLine: LineReader = (inventory, group, content, line) => {
   return undefined
 }
 
-/** Explains why a word on a host line is not NAME=VALUE. */
 const strayWordRule = ([before = '', word = '', after = '']: readonly string[]): string => {
   if (word.startsWith(';'))
     return 'has a ; comment, which Ansible accepts only on its own line; write # instead'

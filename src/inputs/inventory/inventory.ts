@@ -62,7 +62,7 @@ export const parseInventory = (given: string): Inventory => {
 }
 
 export interface ConvertedInventory {
-  /** One line of `hosts` for each member. Empty if there are faults. */
+  /** One line of `hosts` for each member. Empty if there are errors. */
   readonly text: string
   readonly faults: readonly LineFault[]
   readonly warnings: readonly LineFault[]
@@ -125,7 +125,7 @@ const isGroupListedAsHost = (inventory: Inventory, host: EtcdHost): boolean => {
 
 const MAX_FAULTS = 20
 
-/** A group variable or a range causes the same fault for each of its hosts. */
+/** A group variable or a range causes the same error for each of its hosts. */
 const firstDistinctFaults = (faults: readonly LineFault[]): readonly LineFault[] => {
   const distinct = new Map<string, LineFault>()
   for (const fault of faults) {

@@ -93,7 +93,7 @@ const describeInvalidValue = (text: string, expected: string): string =>
     ? 'a value that includes a comment; move the comment to its own line'
     : `a value that is not ${expected}`
 
-/** Returns the line, which is usable only if there are no faults. Faults never quote a value. */
+/** The returned line is usable only if there are no errors. The errors never quote a value. */
 export const inventoryMemberLine = (
   host: EtcdHost,
   given: GivenInput,

@@ -31,7 +31,7 @@ export interface Group {
 export interface Inventory {
   readonly groups: Map<string, Group>
   readonly hosts: Map<string, InventoryHost>
-  /** Any line may hold a password, so a fault never quotes one. Line 0 means the whole inventory. */
+  /** Any line may hold a password, so an error never quotes a line. Line 0 means the whole inventory. */
   readonly faults: LineFault[]
   /** The number of host entries so far, with ranges expanded. */
   entryCount: number
@@ -59,7 +59,7 @@ export const emptyInventory = (): Inventory => {
 const hasTooManyGroups = ({ groups }: Inventory): boolean =>
   groups.size - IMPLICIT_GROUPS.length > INVENTORY_LIMITS.groups
 
-/** Parsers stop once this is true. The fault has already been recorded. */
+/** Parsers stop once this is true. The error has already been recorded. */
 export const isOverLimit = (inventory: Inventory): boolean =>
   hasTooManyGroups(inventory) || inventory.entryCount > INVENTORY_LIMITS.entries
 

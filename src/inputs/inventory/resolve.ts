@@ -17,7 +17,7 @@ export interface EtcdHost {
   readonly variable: (name: string) => Variable | undefined
 }
 
-/** Returns the hosts in Ansible's order. Returns none after recording a fault in the inventory. */
+/** Returns the hosts in Ansible's order. Returns none after recording an error in the inventory. */
 export const resolveEtcdHosts = (inventory: Inventory): readonly EtcdHost[] => {
   const refuse = (line: number, rule: string): readonly EtcdHost[] => {
     inventory.faults.push({ line, rule })

@@ -94,7 +94,7 @@ export const measureCommitLatency = async (probe: CommitProbe): Promise<CommitLa
   }
 }
 
-/** Returns a lease time that outlasts all writes on a slow disk. The keys expire with it if the run dies. */
+/** The lease must outlast all writes on a slow disk. The keys expire with it if the run dies. */
 const leaseSeconds = ({ count }: CommitProbe): number => 60 + count
 
 const probeKeys = ({ count }: CommitProbe): string[] => {
@@ -186,7 +186,6 @@ export const etcdctlWriter = ({ run, access }: CommitProbe['fallback']): LeasedW
   }
 }
 
-/** Builds the Failure for a lease or a write of the probe that did not succeed. */
 const writeFailure = (probe: CommitProbe, cause: unknown): Failure =>
   new Failure({
     what: 'cannot write a key',

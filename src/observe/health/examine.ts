@@ -12,7 +12,6 @@ import { streamKeySizes } from '../../host/diagnosis.js'
 import type { Site } from '../../host/site.js'
 import { visibleLine } from '../../text.js'
 
-/** Returns a member of which nothing is known, and why. */
 export const unknownMember = ({ name }: Member, why: string): MemberExamined => ({
   name,
   role: 'unknown',
@@ -50,7 +49,6 @@ const examinedByStatus = (status: Answer<StatusEntry>) => {
   return { role, version, dbSize, dbSizeInUse } as const
 }
 
-/** Derives a member's figures from its health signals. */
 export const examineMember = (
   member: Member,
   status: Answer<StatusEntry>,

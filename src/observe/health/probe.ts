@@ -89,7 +89,6 @@ export const probeHealth = async (probe: HealthProbe, attempt = 0): Promise<Clus
   return { endpoints: rows, members, alarms }
 }
 
-/** An endpoint's health, and the route for further queries to it. */
 interface EndpointCheck {
   readonly health: Answer<HealthEntry>
   readonly route: EndpointRoute
@@ -241,7 +240,7 @@ const alarmsFromStatuses = (rows: readonly EndpointAnswers[]): Answer<readonly A
 }
 
 export interface WaitHealthy {
-  /** Asks and judges once. */
+  /** Queries the cluster and evaluates its health once. */
   readonly look: () => Promise<HealthVerdict>
   /** Time limit for becoming healthy. The last check may end after it. */
   readonly timeoutMs: number

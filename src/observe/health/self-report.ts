@@ -42,7 +42,6 @@ export const askMemberItself = async (
   return { report, check: report.ok ? await runSelfCheck(ask, report.value.version, timeoutMs) : undefined }
 }
 
-/** Returns what a reply to `/metrics` says about the member, or why it says nothing. */
 const reportIn = (reply: LoopbackReply): Answer<SelfReport> => {
   if (reply.kind !== 'answered') return { ok: false, reason: whyUnanswered(reply) }
   const value = reply.status === 200 ? parseSelfReport(reply.body) : undefined
@@ -51,7 +50,6 @@ const reportIn = (reply: LoopbackReply): Answer<SelfReport> => {
     : { ok: false, reason: `its answer (HTTP ${reply.status}) is not the metrics of an etcd member` }
 }
 
-/** Returns why a metrics port gave no HTTP answer, as a clause. */
 export const whyUnanswered = (reply: Exclude<LoopbackReply, { kind: 'answered' }>): string => {
   if (reply.kind === 'failed') return visibleLine(reply.reason)
   return reply.kind === 'nobody' ? NOBODY_LISTENS : NO_FORWARDING

@@ -50,10 +50,7 @@ export const withRenewedInPlace = (files: HostObserved['files']): HostObserved['
   }
 }
 
-/**
- * Returns the key and certificate of an adopted member's client port and of its peer port. It leaves out a
- * pair that is missing or unreadable, or that an earlier step of the run will have issued.
- */
+/** Omits a pair that is missing or unreadable, or that an earlier step of the run will have issued. */
 const keyPairsOf = ({ files, adopted }: HostObserved): readonly FoundPair[] =>
   (['server', 'peer'] as const).flatMap((role) => {
     const [certificate, key] = [files[`${role}Certificate`], files[`${role}Key`]]
@@ -64,10 +61,6 @@ const keyPairsOf = ({ files, adopted }: HostObserved): readonly FoundPair[] =>
       : []
   })
 
-/**
- * Returns the request for renewing an adopted member's certificate. It copies the present certificate, and
- * applies `certificate-sans`, `certificate-subject` and `certificate-key` if they are set.
- */
 const renewalRequestFor = (desired: Desired, { leaf }: FoundPair): CertificateRequest => {
   const { sans, subject, key } = desired.certificates
   return {
@@ -77,7 +70,6 @@ const renewalRequestFor = (desired: Desired, { leaf }: FoundPair): CertificateRe
   }
 }
 
-/** Checks whether one of the `others` has a certificate for the same key as this pair. */
 const sharesKeyWithOthers = ({ leaf }: FoundPair, others: readonly HostObserved[]): boolean =>
   others.flatMap(keyPairsOf).some((other) => other.leaf.x509.publicKey.equals(leaf.x509.publicKey))
 
@@ -165,10 +157,7 @@ const unrelatedCaFindings = (
   }))
 }
 
-/**
- * Warns of a private key that every user can read or that other members have too, and of a `certificate-mode:
- * shared` that has no effect. `isSharedAfter` is whether the key is shared after this run.
- */
+/** `isSharedAfter` is whether other members have the same key after this run. */
 const keyWarnings = (
   desired: Desired,
   host: HostObserved,

@@ -48,7 +48,6 @@ const planAskedAndUnaskedDropIns = (desired: Desired, member: Member, host: Adop
   return { asked, unasked: planDropIn(start, { ...present, version: runs }) }
 }
 
-/** Returns a planned drop-in's changes, findings and program as one text, for comparing. */
 const dropInFingerprint = ({ changes, findings, program }: DropInPlan): string =>
   JSON.stringify([changes, findings, program])
 
@@ -120,7 +119,6 @@ const restartParts = (
   return parts
 }
 
-/** Reports an adopted member whose data directory holds no member data. */
 const adoptedDataFindings = ({ layout }: Desired, { hasMemberData }: AdoptedMember): readonly HostFinding[] =>
   when(!hasMemberData, {
     kind: 'data-missing',

@@ -9,14 +9,12 @@ import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { servedVersion } from '../unset-inputs/release-and-token.js'
 import { type AdoptedMember, isAdopted, startOf } from './start.js'
 
-/** Returns how to bring into effect the edits that our drop-in hides from a member. */
 export const hiddenEditAdvice = ({ adopted }: AdoptedMember): string => {
   const { dropIn, config } = overridePaths(adopted.layout)
   const where = adopted.override.config ? `${config} too` : `${dropIn} too, run systemctl daemon-reload`
   return `make them in ${where}, and run operation: restart`
 }
 
-/** Reports the edits of the other tool's files that our drop-in hides from a member. */
 const hiddenEditFindings = (host: AdoptedMember, { cluster }: Observed): readonly Finding[] => {
   const runs = servedVersion(host, cluster)
   if (host.adopted.override.unitText === undefined || host.unconfirmed || runs === '') return []
@@ -38,7 +36,6 @@ const hiddenEditFindings = (host: AdoptedMember, { cluster }: Observed): readonl
   ]
 }
 
-/** Adds the edits that our drop-in hides to a refusal, for the members that it is about. */
 export const withHiddenEdits = (plan: Plan, observed: Observed): Plan => {
   if (plan.kind !== 'blocked') return plan
   const named = plan.findings.flatMap(({ about }) => (about.kind === 'members' ? about.names : []))

@@ -22,15 +22,13 @@ import { allFitOwnLayout } from './start.js'
 
 const STILL_WORKS = 'health, backup and defrag still work'
 
-/** Says for a message whether `runBy` names a static pod or a plain container, and what starts it. */
 const describeContainerKind = (runBy: string): string =>
   /^the (?:static pod |container kubepods)/.test(runBy)
     ? 'a static pod, which the kubelet starts from its manifest'
     : 'a container, which its engine starts from an image'
 
 /**
- * Reports each member that is in a container, running or stopped. This action neither stops nor starts such
- * members.
+ * This action neither stops nor starts members in containers, so both running and stopped ones are reported.
  */
 export const containerFindings = ({ hosts }: Pick<Observed, 'hosts'>): readonly Finding[] =>
   hosts.flatMap(({ member, runBy, process }) =>
@@ -49,7 +47,6 @@ export const containerFindings = ({ hosts }: Pick<Observed, 'hosts'>): readonly 
 /** These inputs only help to find and to query a cluster. */
 const LOCATING: readonly string[] = ['bin-dir', 'ca-dir', 'data-dir', 'client-port', 'peer-port']
 
-/** Returns the names of the inputs that ask for a change of a cluster in containers. */
 const inputsAskingForChange = (desired: Desired, { hosts, cluster }: Observed): readonly string[] => {
   const {
     release,
@@ -112,10 +109,6 @@ export const planContainers = (
   }
 }
 
-/**
- * Refuses another tool's cluster if it has units but no host has data, or if a host has data but no unit for
- * its member. Returns undefined otherwise.
- */
 export const refusalOfIncompleteAdopted = (desired: Desired, observed: Observed): Plan | undefined => {
   const hasData = observed.hosts.some(({ hasMemberData }) => hasMemberData)
   const findings = stayingAndLeavingMembers(desired).flatMap((member) => {

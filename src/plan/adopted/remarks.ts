@@ -15,7 +15,6 @@ import { type AdoptedMember, fitsOwnLayout, orOwnLayout, startOf } from './start
 const unitValue = ({ service }: AdoptedMember, name: string): string =>
   parseUnit(service.unit?.text ?? '').findLast(({ key }) => key === name)?.value ?? ''
 
-/** Checks whether a member's unit sets `ProtectSystem=` to `strict` or `full`. */
 const hasSandbox = (host: AdoptedMember): boolean =>
   ['strict', 'full'].includes(unitValue(host, 'ProtectSystem'))
 
@@ -68,10 +67,6 @@ export const layoutFindings = (desired: Desired, host: AdoptedMember): readonly 
     }))
 }
 
-/**
- * Warns if an adopted member's unit has no sandbox, could bootstrap an empty cluster after a loss of disks,
- * or does not start at boot. Also warns if `bin-dir` or `ca-dir` is not where the member's files are.
- */
 export const adoptedUnitWarnings = (desired: Desired, host: AdoptedMember): readonly string[] => {
   const { layout } = host.adopted
   const theirBinDir = folderOf(host.adopted.program.path)
@@ -113,10 +108,6 @@ const TOOLS: readonly (readonly [tool: string, trace: RegExp])[] = [
   ['Salt', /^#.*\bsalt\b/im],
 ]
 
-/**
- * Returns a note that names the tool that seems to have written an adopted member's unit, and says whether
- * our drop-in can change it.
- */
 const ownerNote = (host: AdoptedMember): string => {
   const { units, config } = host.adopted
   const path = units[0]?.path ?? ''
@@ -131,9 +122,9 @@ const ownerNote = (host: AdoptedMember): string => {
 }
 
 /**
- * Returns notes and warnings for an adopted member on version `runs`: which tool wrote its unit, which
- * program and later edits our drop-in hides, and the findings and unmet inputs of `unasked`. That is the
- * drop-in planned without inputs; undefined if this run replaces the drop-in.
+ * Returns notes and warnings for an adopted member on version `runs`: which tool wrote its unit, which binary
+ * and later edits our drop-in hides, and the findings and unmet inputs of `unasked`. `unasked` is the drop-in
+ * planned without inputs, and is undefined if this run replaces the drop-in.
  */
 export const overrideRemarks = (host: AdoptedMember, runs: string, unasked: DropInPlan | undefined) => {
   const { program, layout } = host.adopted

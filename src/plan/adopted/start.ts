@@ -133,7 +133,6 @@ const editedFlags = (host: AdoptedMember): readonly Edit[] => {
     }))
 }
 
-/** Returns the edits of an adopted member's flags, variables and config file since it started. */
 export const pendingEditsOfAdopted = (host: AdoptedMember): readonly Edit[] => {
   const { configChangedSince, config, override } = host.adopted
   const shown = (override.config ?? config)?.path ?? 'its config file'
@@ -188,7 +187,6 @@ export const runsWithoutCa = (hosts: readonly HostObserved[]): boolean =>
 export const fitsOwnLayout = ({ files, adopted }: HostObserved): boolean =>
   Boolean(files.ca?.text) && sameCaBundle(files.ca?.text ?? '', adopted?.peerCaPem ?? '')
 
-/** Checks whether all members of another tool on these hosts can get `layout: own`. */
 export const allFitOwnLayout = (hosts: readonly HostObserved[]): boolean =>
   hosts.filter(isAdopted).every(fitsOwnLayout)
 

@@ -51,10 +51,6 @@ export const newMemberFindings = (
   ])
 }
 
-/**
- * Returns the kinds of work that a new member's host must be fit for: `bootstrap`, and `install` if it lacks
- * the requested release.
- */
 const bootstrapWork = (desired: Desired, host: HostObserved): ReadonlySet<Work> =>
   new Set<Work>(['bootstrap', ...when(releaseDifferences(desired, host).length > 0, 'install')])
 
@@ -67,10 +63,6 @@ const conflictingEtcdFindings = (
     .filter(conflictsWithMember)
     .map(({ clause, next }) => ({ kind: 'other-etcd', problem: clause, next }))
 
-/**
- * Reports a data or WAL directory that is not empty, unless the host has member data or the marker of this
- * bootstrap.
- */
 const contentFindings = (desired: Desired, host: HostObserved): readonly HostFinding[] => {
   const marker = host.bootstrapMarker
   // A first start of ours that failed early leaves files without a log behind.
@@ -90,7 +82,6 @@ const contentFindings = (desired: Desired, host: HostObserved): readonly HostFin
     }))
 }
 
-/** Reports each member that cannot reach the peer URL of another, or its own client URL. */
 export const reachabilityFindings = (members: readonly Member[], { links }: Observed): readonly Finding[] =>
   links.flatMap(({ from, to, outcome, reason }) => {
     const member = members.find(({ name }) => name === to)
@@ -113,7 +104,6 @@ export const reachabilityFindings = (members: readonly Member[], { links }: Obse
     ]
   })
 
-/** Reports ports that the member needs and another process has. */
 const portFindings = ({ etcd }: Desired, { listeners, service }: HostObserved): readonly HostFinding[] => {
   const ports = [
     { port: etcd.clientPort, next: 'stop that process, or choose another client-port or host' },

@@ -132,7 +132,7 @@ export const evidenceOf = (desired: Desired, observed: Observed, member: Member)
       `runs ${service}, and its log in ${logDirectory(desired.layout)} was deleted while it was running`,
     )
   }
-  // Only the member list proves that the unit's member is gone. Otherwise its disk may just be missing.
+  // Only the member list can confirm that the unit's member is gone. Otherwise its disk may just be missing.
   const { cluster } = observed
   const hasLeft = hasRetiredUnit(host) && cluster !== undefined && !listedAt(cluster, member.peerUrl)
   const gone = hasLeft ? undefined : describeLostLog(desired, member, host)
@@ -164,13 +164,8 @@ const describeLostLog = (desired: Desired, member: Member, host: HostObserved): 
   return service.startRefused === 'assert' ? `${lost}, so systemd refuses to start it` : lost
 }
 
-/** The description of an unexpected etcd, and the advice for it. */
 type UnexpectedEtcd = Pick<Evidence, 'clause' | 'next' | 'advice'>
 
-/**
- * Returns a clause and advice if a host's service has the requested name, but uses other directories than
- * requested, or runs without the marker of this bootstrap. Returns undefined otherwise.
- */
 const serviceWithDataElsewhere = (
   desired: Desired,
   member: Member,
@@ -234,7 +229,7 @@ const unexplainedListener = (
 ): UnexpectedEtcd | undefined => {
   const link = links.find(({ to, outcome }) => to === name && outcome === 'reached')
   const explained = host.process !== undefined || host.listeners.some(({ port }) => port === etcd.peerPort)
-  // Between two attempts of a member that keeps failing, the port opens and closes while we look.
+  // Between two attempts of a member that keeps failing, the port opens and closes during the observation.
   const restarting = hasOurMarker && host.service.activeState === 'activating'
   if (link === undefined || explained || restarting) return undefined
   return {

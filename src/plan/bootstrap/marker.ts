@@ -24,17 +24,14 @@ export const bootstrapMarker = (desired: Desired): string =>
     '',
   ].join('\n')
 
-/** Returns the marker's `initial-cluster=` line, with the members sorted. */
 const membersLine = ({ members }: Pick<Desired, 'members'>): string =>
   `${CLUSTER}${members
     .map(({ name, peerUrl }) => `${name}=${peerUrl}`)
     .sort()
     .join(',')}`
 
-/** Checks whether two markers are equal, apart from the version and whitespace around lines. */
 export const sameMarker = (a: string, b: string): boolean => withoutVersion(a) === withoutVersion(b)
 
-/** Returns a marker on one line, for messages. */
 export const describeMarker = (text: string): string => text.trim().split(/\s+/).join(' ')
 
 /**
@@ -70,16 +67,12 @@ const trimmedLines = (text: string): readonly string[] =>
     .split('\n')
     .map((line) => line.trim())
 
-/**
- * Returns a bootstrap marker without its version line, with each line trimmed. The rest identifies the
- * bootstrap.
- */
+/** The lines other than the version identify the bootstrap. */
 const withoutVersion = (text: string): string =>
   trimmedLines(text)
     .filter((line) => !line.startsWith(VERSION))
     .join('\n')
 
-/** Returns the rest of the first line that has this prefix. */
 const restOfLine = (text: string, prefix: string): string | undefined =>
   trimmedLines(text)
     .find((line) => line.startsWith(prefix))

@@ -107,11 +107,9 @@ const SUMMARY: Readonly<Record<Remaining, (lost: number, held: number, quorum: n
     `${describeLostCount(lost, held)}; the ${held} that ${held === 1 ? 'does is' : 'do are'} enough for the quorum of ${quorum}, and nothing is changed while one is missing`,
 }
 
-/** Returns "2 of 3 hosts hold no data of their members". */
 const describeLostCount = (lost: number, held: number): string =>
   `${lost} of ${lost + held} hosts ${lost === 1 ? 'holds' : 'hold'} no data of ${lost === 1 ? 'its member' : 'their members'}`
 
-/** Returns a clause on whether the running cluster lists the host; empty if no cluster answers. */
 const membershipClause = (cluster: Observed['cluster'], { listed }: HostState): string => {
   if (cluster === undefined) return ''
   return listed === undefined
@@ -119,10 +117,6 @@ const membershipClause = (cluster: Observed['cluster'], { listed }: HostState): 
     : `, and is member ${listed.id} of ${clusterNamed(cluster.clusterId)}`
 }
 
-/**
- * Returns the advice for a host without data. It depends on whether its etcd still runs, and on whether a
- * quorum, a minority or none of the hosts have data.
- */
 const adviceToHostWithoutData = (
   remaining: Remaining,
   { layout }: Desired,
@@ -145,7 +139,6 @@ const adviceToHostWithoutData = (
     : `${back}; if it is permanently lost, make sure that all others are healthy, and run again: the member is replaced`
 }
 
-/** Returns the advice for a host that still has data, while others have lost theirs. */
 const adviceToHostWithData = (
   remaining: Remaining,
   { layout }: Desired,
@@ -158,7 +151,6 @@ const adviceToHostWithData = (
   return runs ? 'no action is needed there' : `run systemctl start ${layout.serviceName} there`
 }
 
-/** Returns why a host's data cannot count toward the quorum: it is damaged, foreign, or not a voter's. */
 const whyDataIsUnusable = (
   { member, hasMemberData, dataOf, damaged }: HostObserved,
   clusterId: string | undefined,
@@ -285,10 +277,6 @@ const unfitNewHosts = (
   )
 }
 
-/**
- * Returns the advice for a host whose data keeps it from joining: leave it out, or set the data aside with
- * the shell command that the advice gives.
- */
 const adviceOnFormerMember = (layout: Desired['layout']): string => {
   const folders = [`${layout.dataDir}/member`, walFolder(layout)].filter((path) => path !== '')
   // With such a name it counts as old data, which `snapshots` lists and `restore-from` accepts.
@@ -388,7 +376,6 @@ const SEVERAL_CLUSTERS_ADVICE: Advice = {
   member: 'list only the members of one cluster in hosts',
 }
 
-/** Returns a contradictory (`mixed`) situation, with a finding for each entry of `evidence`. */
 const mixedSituation = (summary: string, evidence: readonly Evidence[], defaults: Advice): Situation => ({
   kind: 'mixed',
   summary,

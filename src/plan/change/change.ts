@@ -138,8 +138,8 @@ interface Assessment {
 }
 
 /**
- * Compares each member with the inputs, and gathers the verdicts on trust, quorum, hosts, release and
- * connections from which `planChange` allows or refuses the change.
+ * Compares each member with the inputs, and gathers the results of the checks on trust, quorum, hosts,
+ * release and connections from which `planChange` allows or refuses the change.
  */
 const assessChange = (
   desired: Desired,
@@ -197,7 +197,6 @@ const deadLinkFindings = (
   return linkFindings(desired, observed, new Map(restored), rejected)
 }
 
-/** Refuses what no restart can change: the member list, a member's identity, or trust in the CA. */
 const refusalOfImpossible = ({ desired, observed, changes, trust }: Assessment): BlockedPlan | undefined =>
   blockedIfAny('the cluster differs from the inputs in ways that restarting its members cannot change', [
     ...membershipFindings(desired, observed),
@@ -229,10 +228,6 @@ const planQuorumRepair = (change: Assessment): ReadyPlan | undefined => {
 
 const NO_QUORUM = 'the cluster has no quorum until these members are back'
 
-/**
- * Refuses a release that the members cannot be brought to, in this step or a later one. That includes an
- * upgrade of a member that is down with an incomplete member list.
- */
 const refusalOfRelease = (change: Assessment): BlockedPlan | undefined => {
   const { desired, observed, releases, changes, rolling, release, staleAdvice } = change
   const advice =
@@ -249,11 +244,9 @@ const refusalOfRelease = (change: Assessment): BlockedPlan | undefined => {
 const enablesDowngrade = ({ release }: Assessment): boolean =>
   release?.ok === true && release.enablesDowngrade === true
 
-/** Checks whether the release is allowed, and is of an older minor than a member runs. */
 const goesBack = ({ desired, rolling, changes, release }: Assessment): boolean =>
   release?.ok === true && goesBackAMinor(upgradeOf(desired, rolling, changes, false))
 
-/** Refuses restarts and new certificates that would put the quorum or the member list at risk. */
 const refusalOfUnsafe = ({
   changes,
   rolling,
@@ -270,7 +263,6 @@ const refusalOfUnsafe = ({
   ])
 }
 
-/** Refuses a change if the tool that verifies its snapshot is missing. */
 const refusalOfSnapshot = ({ desired, snapshotOn }: Assessment): BlockedPlan | undefined =>
   snapshotOn &&
   blockedIfAny(
@@ -278,7 +270,6 @@ const refusalOfSnapshot = ({ desired, snapshotOn }: Assessment): BlockedPlan | u
     withSubject(aboutMembers(snapshotOn.member.name), snapshotToolFindings(desired, snapshotOn)),
   )
 
-/** Builds the plan of a change that has passed all checks. */
 const planAllowedChange = (change: Assessment): ReadyPlan => {
   const { desired, observed, waypoints, releases, changes, rolling, release } = change
   const clusterId = observed.cluster?.clusterId
@@ -330,7 +321,6 @@ const planAllowedChange = (change: Assessment): ReadyPlan => {
   }
 }
 
-/** Collects the notes and warnings for the plan of a change. A list that would be empty is left out. */
 const notesAndWarnings = (
   change: Assessment,
   stages: readonly Stage[],
@@ -379,7 +369,6 @@ const mayRestoreQuorum = (changes: readonly MemberChange[]): boolean =>
 const plannedUnits = (changes: readonly MemberChange[]): readonly PlannedUnit[] =>
   changes.map(({ member, unit, override }) => ({ member: member.name, settled: unit, ...override }))
 
-/** Finds the differences between the member list and `hosts`. */
 const membershipFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
   observed.cluster === undefined
     ? []

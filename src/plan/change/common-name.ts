@@ -1,7 +1,8 @@
 /*
- * The members' common name, by which the peer port tells them from clients. A member reads the names that it
- * admits only at its start, and its certificate at each handshake. So a new name takes three steps: members
- * admit both names, get certificates with the new one, and admit only that. Each look shows which is next.
+ * The peer port tells members from clients by the members' common name. A member reads the allowed names only
+ * at startup, but reads its certificate at each handshake. A new name therefore takes three steps: the
+ * members allow both names, get certificates with the new name, and then allow only the new name. Each
+ * observation shows which step is next.
  */
 import { type Desired, type DesiredCertificates, isGiven, lastFlag } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -31,7 +32,6 @@ import { mostCommon } from '../unset-inputs/present.js'
 
 type Subject = DesiredCertificates['subject']
 
-/** Returns the hosts that hold or run a member. */
 const hostsOfMembers = (hosts: readonly HostObserved[]): readonly HostObserved[] =>
   hosts.filter(({ hasMemberData, process }) => hasMemberData || process !== undefined)
 
@@ -155,7 +155,6 @@ const describeName = (name: string): string => (name === '' ? 'no common name' :
 
 export const NAMES_REFUSED = 'the names in certificates do not match those that the peer port allows'
 
-/** Advises to set `ALLOWED_CN` in `etcd-args` to this value. */
 const toAllow = (desired: Desired, value: string, purpose = ''): Remedy => ({
   next: `set --${ALLOWED_CN}=${value} in etcd-args${purpose}`,
   advice: {

@@ -1,7 +1,8 @@
 /*
- * What a downgrade by one minor version needs besides a rolling restart, and whose an enabled one is. A run
- * leaves a note on each host before it enables one, to go back or to have raft snapshots saved. A downgrade
- * without a note is a person's, and is never cancelled.
+ * Covers what a downgrade by one minor version needs besides a rolling restart, and who owns an enabled
+ * downgrade. A run leaves a marker file on each host before it enables a downgrade, either to downgrade or to
+ * have raft snapshots saved. A downgrade without a marker file was enabled by a person, and is never
+ * cancelled.
  */
 import { type Desired, desiredFor } from '../../cluster/desired.js'
 import { type ClusterObserved, hasDowngradeNote, type Observed } from '../../cluster/observed.js'
@@ -30,7 +31,6 @@ export const withoutOurDowngrade = (observed: Observed): Observed => {
   return { ...observed, cluster: { ...cluster, statuses } }
 }
 
-/** Checks whether a change of release takes a member to an older minor. */
 export const goesBackAMinor = (upgrade: UpgradePlan | undefined): boolean =>
   upgrade?.from.some(({ version }) => compareMinors(version, upgrade.to) > 0) === true
 
@@ -45,7 +45,6 @@ export const enabledDowngradeFindings = ({ cluster }: Observed, work?: string): 
   })
 }
 
-/** Reports what keeps a run from enabling a downgrade: a member that is down, or an old etcdctl. */
 export const enablingFindings = (changes: readonly MemberChange[]): readonly Finding[] => {
   const down = changes.filter((change) => change.down).map(({ member }) => member.name)
   const runs = (changes.find((change) => !change.down) ?? changes[0])?.version ?? ''

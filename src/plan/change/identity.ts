@@ -38,14 +38,9 @@ export const memberIdentityFindings = (
   })),
 ]
 
-/** Returns the etcds that run on the host outside the member's service and conflict with the member. */
 const conflictingEtcds = (desired: Desired, member: Member, host: HostObserved): readonly OtherEtcd[] =>
   runningOtherEtcds(desired, member, host).filter(conflictsWithMember)
 
-/**
- * Reports a member whose data or WAL is missing. Reports nothing if it uses other directories or runs in
- * another unit, which have their own findings.
- */
 const lostDataFindings = (desired: Desired, member: Member, host: HostObserved): readonly HostFinding[] => {
   const { layout } = desired
   // Data in another directory is not lost, and has its own finding.
@@ -70,10 +65,7 @@ const lostDataFindings = (desired: Desired, member: Member, host: HostObserved):
   )
 }
 
-/**
- * Reports a name, directory or peer URL that differs from the inputs. The peer URL is skipped if the member
- * list is known (`listed`) or the member listens there. If it uses a config file, reports only that.
- */
+/** The peer URL is not checked if the member list is known (`listed`) or the member listens at that URL. */
 const identityFlagFindings = (
   desired: Desired,
   member: Member,
@@ -102,8 +94,8 @@ const identityFlagFindings = (
 }
 
 /**
- * Checks whether the member listens at its requested peer URL. The advertised URL proves nothing: etcd
- * ignores that flag once it has data, and a member that moved keeps the old value.
+ * The advertised URL is not reliable: etcd ignores that flag once it has data, and a member that moved keeps
+ * the old value.
  */
 const listensAtPeerUrl = (member: Member, host: HostObserved): boolean => {
   const settings = serviceSettings(host)
@@ -116,10 +108,6 @@ interface ChangedFlag {
   readonly to: string
 }
 
-/**
- * Returns those of the flags for name, data directory, WAL directory and peer URL whose present value differs
- * from the requested one, each with both values.
- */
 const changedIdentityFlags = (
   desired: Desired,
   member: Member,
@@ -142,7 +130,6 @@ const PEER_URL = 'initial-advertise-peer-urls'
 
 type Advice = (desired: Desired, host: HostObserved) => string
 
-/** Advises either to keep a directory where it is, or to set `move-data`. */
 const adviceToMoveOrKeep: Advice = (desired, host) =>
   `${adviceOnMoved(desired, host)}; or set move-data to true to have it moved`
 
@@ -164,7 +151,6 @@ const IDENTITY_FLAGS = {
 
 type IdentityFlag = keyof typeof IDENTITY_FLAGS
 
-/** Reports a member whose unit, or without one its data directory, has another user than requested. */
 const serviceUserFindings = (
   { layout }: Desired,
   { service, dataDir }: HostObserved,
@@ -184,9 +170,9 @@ const serviceUserFindings = (
 /**
  * Reports a host's data that is not from the running cluster, and so must not be started. Members that lost
  * their disks may have bootstrapped a new cluster with the old IDs, which depend only on URLs and the token.
- * Raft would not notice that an old member's entries differ. The proof is a member list entry without a
- * client URL or, for a stopped member, no entry, another cluster ID, or a raft snapshot ahead of the cluster.
- * File times prove nothing, because disks are copied and restored.
+ * Raft would not notice that an old member's entries differ. Such data is recognized by a member list entry
+ * without a client URL or, for a stopped member, by a missing entry, another cluster ID, or a raft snapshot
+ * ahead of the cluster. File times are not reliable, because disks are copied and restored.
  */
 export const foreignDataFindings = (
   { layout, members }: Desired,
@@ -251,7 +237,6 @@ export const foreignDataFindings = (
   )
 }
 
-/** Checks whether the host's member answers, sees a leader, and has no other ID in its data than `id`. */
 const isServingAs = (
   { member, dataOf }: HostObserved,
   { statuses = [] }: ClusterObserved,
@@ -260,7 +245,6 @@ const isServingAs = (
   (dataOf === undefined || dataOf.memberId === id) &&
   statuses.some((status) => status.member === member && status.raft !== undefined)
 
-/** Returns the versions of answering members that run a later minor than this host has. */
 const newerMinorVersions = (
   { binaries }: HostObserved,
   { statuses = [] }: ClusterObserved,
@@ -300,7 +284,6 @@ const highestRaftPosition = ({ statuses = [] }: ClusterObserved) => {
       }
 }
 
-/** Returns "and the cluster is at term T, index I", with the highest values that members report. */
 const describeRaftPosition = (cluster: ClusterObserved): string => {
   const raft = highestRaftPosition(cluster)
   return `and the cluster is at term ${raft?.term}, index ${raft?.index}`

@@ -116,10 +116,7 @@ export const linksMendedBy = (
   return proxyReasons(desired, observed, member).length > 0 ? 'own' : undefined
 }
 
-/**
- * Warns that a member makes new connections to its peers through a proxy, unless `proxyReasons` has it
- * restarted for that.
- */
+/** Returns no warning if the member is restarted because of the proxy (see `proxyReasons`). */
 export const proxyWarnings = (desired: Desired, observed: Observed, member: Member): readonly string[] => {
   if (proxyReasons(desired, observed, member).length > 0) return []
   const proxy = peerProxyVariable(

@@ -61,7 +61,6 @@ export interface ChangeContext {
   readonly moved?: readonly Moved[]
 }
 
-/** Compares one member with `desired`, and groups the differences by how they are fixed. */
 export const memberChange = (
   desired: Desired,
   observed: Observed,
@@ -74,7 +73,6 @@ export const memberChange = (
     : changeInOurLayout(forMember, observed, member, context)
 }
 
-/** Does `memberChange` for a member in this action's own layout. */
 const changeInOurLayout = (
   desired: Desired,
   observed: Observed,
@@ -160,7 +158,6 @@ const changeInOurLayout = (
   }
 }
 
-/** Warns of a unit file that every user can write to, or that belongs to another user than root. */
 const openUnitWarnings = ({ layout }: Desired, { service }: HostObserved): readonly string[] => {
   // The unit of a masked service is a link to /dev/null.
   if (service.unit === undefined || service.loadState === 'masked') return []
@@ -171,7 +168,6 @@ const openUnitWarnings = ({ layout }: Desired, { service }: HostObserved): reado
   )
 }
 
-/** Checks whether peers reject source addresses of the member that its new certificate would cover. */
 const renewalCoversRejectedSources = (
   { members, certificates }: Desired,
   member: Member,
@@ -182,7 +178,6 @@ const renewalCoversRejectedSources = (
   return uncovered.length > 0 && uncovered.every((address) => ips.includes(address))
 }
 
-/** Returns the `detail` text of each difference that has the given `removedBy` and one of `aspects`. */
 const matchingDetails = (
   differences: readonly Difference[],
   removedBy: RemovedBy,
@@ -192,10 +187,7 @@ const matchingDetails = (
     when(entry.removedBy === removedBy && aspects.includes(entry.aspect), entry.detail),
   )
 
-/**
- * Turns each difference in `flags` into a finding if the unit has any drop-in, unless systemd needs a reload.
- * A drop-in may set the flag and is never edited, so a restart would not help.
- */
+/** A drop-in may set these flags and is never edited, so a restart would not help. */
 const dropInFindings = (
   { service: { dropIns = [], needsReload } }: HostObserved,
   flags: readonly string[],
@@ -208,7 +200,6 @@ const dropInFindings = (
         next: 'move what is set there to etcd-args, delete the file and run systemctl daemon-reload',
       }))
 
-/** Returns a note that names the drop-ins of the unit, if it has any. */
 const dropInNotes = ({ service: { dropIns = [] } }: HostObserved): readonly string[] =>
   when(dropIns.length > 0, `${dropIns.join(', ')} changes its unit, and stays as it is`)
 

@@ -77,7 +77,6 @@ const expiredCaFindings = ({ layout }: Desired, host: HostObserved, now: Date): 
         : expiredCaAdvice(layout.serviceName, used.path),
     }))
 
-/** Returns the recovery steps for members in this action's layout whose CA has expired. */
 export const expiredCaAdvice = (serviceName: string, caPath: string): string =>
   `stop ${serviceName} on all hosts, replace ${caPath} on each with ca-cert, and run again`
 

@@ -70,7 +70,7 @@ const peerSchemeCause = (
   }
 }
 
-/** Returns advice on a member that is missing from the quorum. Starting one that runs would do nothing. */
+/** Starting a member that already runs would do nothing, so such a member gets different advice. */
 const adviceToBringBack = (desired: Desired, { member, host: { service, process } }: MemberChange): string =>
   process !== undefined && ['active', 'activating'].includes(service.activeState)
     ? 'its service runs, so check its journal for why it does not reach the others, and start those that are stopped'
@@ -163,10 +163,6 @@ export const judgeQuorum = (
 
 type Voters = Omit<QuorumPlan, 'note'>
 
-/**
- * Returns the plan's note on how the restarts affect writes: the quorum holds, or how often and for how long
- * writes stop.
- */
 const describeDowntime = (
   { voters, quorum, tolerance }: Voters,
   restarts: number,
@@ -233,7 +229,6 @@ export const judgeReadiness = (
   }
 }
 
-/** Returns what `checkHost` needs for a member's change: the kinds of work, and a snapshot's size. */
 const plannedWork = (
   desired: Desired,
   observed: Observed,

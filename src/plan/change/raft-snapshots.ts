@@ -115,14 +115,12 @@ export const snapshotObstacle = (desired: Desired, observed: Observed): Finding 
   return enabledDowngradeFindings(observed)[0]
 }
 
-/** Returns the warning that raft snapshots are needed and cannot be saved. */
 export const describeSnapshotObstacle = (
   { reason }: OwedSnapshots,
   { about, problem, next }: Finding,
 ): string =>
   `${reason}. Members cannot save new raft snapshots now, which would prevent it: ${subjectName(about)} ${problem}; ${next}`
 
-/** Checks whether the members need to save raft snapshots and cannot do so now. */
 export const snapshotsMustWait = (desired: Desired, observed: Observed): boolean =>
   raftSnapshotsNeeded(observed) !== undefined && snapshotObstacle(desired, observed) !== undefined
 

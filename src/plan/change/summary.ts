@@ -73,7 +73,6 @@ export const caSummary = (desired: Desired): string | undefined => {
     : undefined
 }
 
-/** Returns notes on which clients a change of the CA will lock out. */
 export const caNotes = (
   desired: Desired,
   later: readonly Desired[],
@@ -115,10 +114,7 @@ export const caWarnings = (
   ]
 }
 
-/**
- * Says whether the members' certificates are from "the old one" or "the new one" of two CAs, and names the
- * exceptions. It goes by keys, because both CAs may have one name.
- */
+/** CAs are told apart by their keys, because both may have the same name. */
 const describeIssuers = (hosts: readonly HostObserved[], oldPem: string): string => {
   const ahead = hosts.filter(({ files }) => !isTrustedBy(files.serverCertificate?.text ?? '', oldPem))
   if (ahead.length === 0) return 'the old one'

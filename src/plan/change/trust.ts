@@ -16,7 +16,10 @@ import {
 import { aboutMembers, type Finding } from '../plan.js'
 import { expiredCaAdvice } from './outdated-ca.js'
 
-/** The verdict on changing CAs and certificates while members run with old and new files side by side. */
+/**
+ * The result of checking whether CAs and certificates can change while members run with old and new files
+ * side by side.
+ */
 export interface Trust {
   /** Every running member trusts the CA that new certificates would come from. */
   readonly mayRenew: boolean
@@ -104,7 +107,6 @@ const describeStillAccepted = ({ ca, above }: AcceptedCa): string => {
   )
 }
 
-/** Checks whether the members' certificates come from CAs that, by their own CA files, have all expired. */
 const haveAllIssuersExpired = (hosts: readonly HostObserved[], now: Date): boolean => {
   const issuers = hosts.flatMap(
     ({ files }) => chainExpiry(files.peerCertificate?.text ?? '', files.ca?.text ?? '')?.ca ?? [],

@@ -47,7 +47,6 @@ export const staleVersionAdvice = (to: string, runs: readonly string[]): string 
     ? `set version, or the variable that it comes from, to ${[...new Set(runs)].join(' or ')}, or leave it out`
     : undefined
 
-/** Turns a rejected change of release into a finding about `version`. */
 export const releaseFinding = ({
   reason,
   next,
@@ -78,10 +77,6 @@ export const upgradeOf = (
       }
     : undefined
 
-/**
- * Describes in one clause the step from one target of a run to the next: a step in a change of the CA, or a
- * change of release.
- */
 export const describeWaypoint = (previous: Desired, target: Target): string => {
   const [from, to] = [previous.release.version, target.release.version]
   const saves = target.waypoints.length === 0 && canLoseMembers(to) && minorOf(from) !== minorOf(to)
@@ -91,7 +86,6 @@ export const describeWaypoint = (previous: Desired, target: Target): string => {
   )
 }
 
-/** Returns those of the run's later targets that have another release than the one before them. */
 export const laterReleases = (desired: Desired, later: readonly Desired[]): readonly Desired[] =>
   later.filter(({ release }, index) => release.version !== (later[index - 1] ?? desired).release.version)
 
@@ -110,7 +104,6 @@ export const laterFindings = (
   ]
 }
 
-/** Reports an `archive` without `{version}`, which cannot provide several releases. */
 const archiveFindings = ({ release }: Desired, later: readonly Desired[]): readonly Finding[] => {
   if (release.archive === '' || release.archive.includes('{version}')) return []
   const versions = [release, ...later.map((waypoint) => waypoint.release)].map(({ version }) => version)
@@ -125,8 +118,8 @@ const archiveFindings = ({ release }: Desired, later: readonly Desired[]): reado
 }
 
 /**
- * Reports `etcd-args` that a release on the way to `last` does not know. Reading the inputs checks them only
- * against the last release.
+ * Input parsing checks `etcd-args` only against the last release, so the releases on the way to `last` are
+ * checked here.
  */
 const intermediateFlagFindings = ({ etcd, release }: Desired, last: Desired): readonly Finding[] =>
   etcd.args.flatMap((flag) => {
@@ -142,7 +135,6 @@ const intermediateFlagFindings = ({ etcd, release }: Desired, last: Desired): re
     ]
   })
 
-/** Reports a broken upgrade rule between two consecutive releases of an upgrade over several. */
 const upgradeHopFindings = (
   before: Desired,
   waypoint: Desired,

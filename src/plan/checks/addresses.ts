@@ -40,7 +40,6 @@ export const unbindableAddresses = (host: HostObserved, settings: readonly EtcdF
 export const routableAddresses = ({ addresses = [] }: HostObserved): readonly string[] =>
   addresses.filter((one) => !one.includes('/') && !isLoopbackAddress(one) && !one.startsWith('fe80:'))
 
-/** Reports the addresses that a member could not bind if it were started with these settings. */
 export const unbindableFindings = (
   member: Member,
   host: HostObserved,

@@ -132,16 +132,12 @@ export const clockCheck: Check = {
   },
 }
 
-/**
- * Checks whether the host's clock is more than `MAX_SKEW_MS` from the runner's, beyond the error of the
- * measurement.
- */
 const clockDiffersFromRunner = ({ clockSkewMs, clockErrorMs }: HostObserved): boolean =>
   Math.abs(clockSkewMs) - clockErrorMs > MAX_SKEW_MS
 
 /**
- * Reports a host whose clock is too far ahead of another host's. It is not compared with hosts whose clocks
- * differ from the runner's, because those have their own finding.
+ * The host is not compared with hosts whose clocks differ from the runner's, because those have their own
+ * finding.
  */
 const hostSkewFindings = (host: HostObserved, hosts: readonly HostObserved[]): readonly HostFinding[] => {
   const behind = hosts.find(
@@ -158,7 +154,6 @@ const hostSkewFindings = (host: HostObserved, hosts: readonly HostObserved[]): r
   ]
 }
 
-/** Checks that the host runs systemd, through which the service is managed. */
 export const systemdCheck: Check = {
   name: 'init',
   stops: ['bootstrap', 'restart', 'start', 'correct'],
@@ -170,7 +165,6 @@ export const systemdCheck: Check = {
     }),
 }
 
-/** Checks that etcd has a release for the host's architecture, if one must be installed. */
 export const architectureCheck: Check = {
   name: 'machine',
   stops: ['bootstrap', 'install'],
@@ -182,7 +176,7 @@ export const architectureCheck: Check = {
     }),
 }
 
-/** Checks that the unit is not masked, because systemd would neither start nor enable it. */
+/** systemd neither starts nor enables a masked unit. */
 export const maskedUnitCheck: Check = {
   name: 'masked unit',
   stops: ['bootstrap', 'restart', 'start', 'correct'],
@@ -194,7 +188,6 @@ export const maskedUnitCheck: Check = {
     }),
 }
 
-/** Checks whether etcd is released for the architecture that `uname -m` printed. */
 const isSupportedArchitecture = (name: string): boolean => {
   try {
     archOfMachine(name)
@@ -229,7 +222,6 @@ export const privatePathsCheck: Check = {
 /** The directories that a backup uses: it runs etcd's tools, and writes below `snapshot-dir`. */
 const BACKUP_DIRECTORIES: ReadonlySet<ExposedFact['of']> = new Set(['bin', 'snapshot'] as const)
 
-/** Reports one directory that users other than root can write to. */
 const unsafeDirectoryFinding = (desired: Desired, fact: ExposedFact): HostFinding => {
   const { of, path, how } = fact
   const [input, asked] = DIRECTORY_NAMES[of](desired)
@@ -242,10 +234,7 @@ const unsafeDirectoryFinding = (desired: Desired, fact: ExposedFact): HostFindin
   }
 }
 
-/**
- * Returns the advice for a directory that users other than root can write to. Following the advice never
- * keeps a running member from reading its certificates.
- */
+/** Following this advice never keeps a running member from reading its certificates. */
 const unsafeDirectoryAdvice = ({ path, how, isEtcds }: ExposedFact, input: string): string => {
   if (isEtcds) return `leave that directory to etcd, and put ${input} outside of it`
   if (hasStickyBit(how))
@@ -306,7 +295,6 @@ export const CHECKS: readonly Check[] = [
   settingsCheck,
 ]
 
-/** Runs the checks that apply to the planned work on a host, and returns their findings. */
 export const checkHost = (planned: WorkOnHost): readonly HostFinding[] =>
   CHECKS.filter(({ stops }) => stops.some((work) => planned.works.has(work))).flatMap(({ find }) =>
     find(planned),
@@ -324,7 +312,6 @@ export const reworkFindings = (desired: Desired, observed: Observed, member: Mem
     }),
   )
 
-/** Reports problems of the cluster that block the restart of any member. */
 export const restartFindings = (desired: Desired, observed: Observed): readonly Finding[] => [
   ...authenticationFindings(observed),
   ...alarmFindings(observed.cluster),

@@ -6,7 +6,6 @@ import type { Observed } from '../../cluster/observed.js'
 import type { HostFinding } from '../findings.js'
 import type { Check } from './space.js'
 
-/** Reports a running member whose database file or WAL was deleted. */
 export const deletedDataFindings = (
   desired: Desired,
   observed: Observed,

@@ -77,7 +77,6 @@ const dropInCommand = ({ given }: EnvironmentFact): NextStart['replaced'] => {
     : { source: `${first.file}, line ${first.line}`, argv }
 }
 
-/** Checks whether the previous line ends in a backslash. */
 const isContinuation = (rows: readonly { readonly text: string }[], index: number): boolean =>
   rows[index - 1]?.text.endsWith('\\') ?? false
 
@@ -129,7 +128,6 @@ export const forceFlagFindings = (desired: Desired, host: HostObserved): readonl
   )
 }
 
-/** Reports `force-new-cluster` if these settings switch it on. */
 const forceFlagFindingsIn = (settings: Settings | undefined): readonly HostFinding[] => {
   const { value = '', source } = settings?.get('force-new-cluster') ?? {}
   return when(/^(?:1|t|true)$/i.test(value), {
@@ -151,7 +149,7 @@ export const settingsCheck: Check = {
 
 const RELOAD = 'then run systemctl daemon-reload'
 
-/** Reports ETCD_CONFIG_FILE, which makes etcd ignore all flags. */
+/** ETCD_CONFIG_FILE makes etcd ignore all flags. */
 const configFileFindings = ({ variables }: NextStart): readonly HostFinding[] => {
   const file = resolveSettings({ argv: [], variables }).configFile
   if (file === undefined) return []
@@ -186,7 +184,6 @@ const variableConflictFindings = (
   })
 }
 
-/** Reports a drop-in that starts another binary, or other flags, than the unit. */
 const dropInCommandFindings = (
   { replaced }: NextStart,
   unitText: string,
@@ -204,7 +201,6 @@ const dropInCommandFindings = (
   })
 }
 
-/** Reports required environment files that do not exist. */
 const missingFileFindings = ({ missing: files }: Pick<NextStart, 'missing'>): readonly HostFinding[] =>
   files.map(({ path, source }) => ({
     kind: 'environment-file-missing',
@@ -290,7 +286,6 @@ export const tlsPolicyWarnings = (
   ]
 }
 
-/** Splits `name=value`. A missing value is empty, and anything from a second `=` on is dropped. */
 const splitSetting = (setting: string): readonly [string, string] => {
   const [name = '', value = ''] = setting.split('=')
   return [name, value]
@@ -359,7 +354,8 @@ const runningVariables = ({ environment }: HostObserved): readonly Variable[] | 
 }
 
 /**
- * Drops empty variables, proxies (which change/links.ts judges), and those that matter only at the bootstrap.
+ * Drops empty variables, proxy variables (which change/links.ts checks), and variables that matter only at
+ * the bootstrap.
  */
 const relevantVariables = (variables: readonly Variable[]): readonly Variable[] =>
   variables.filter(
@@ -375,14 +371,12 @@ const normalisedValue = (variables: readonly Variable[], name: string): string |
   return /^true$/i.test(value ?? '') ? 'true' : /^false$/i.test(value ?? '') ? 'false' : value
 }
 
-/** Returns the value and source of a variable for a message, or "without it". */
 const describeVariable = (variables: readonly Variable[], name: string): string => {
   const variable = variables.find((one) => one.name === name)
   if (variable === undefined) return 'without it'
   return `${variable.value === undefined ? 'with it' : variable.value} (${variable.source})`
 }
 
-/** Returns a process variable's source: that of an equal one in `next`, or else its own. */
 const variableSource = (variable: Variable, next: readonly Variable[]): string =>
   next.find(({ name, value }) => name === variable.name && value === variable.value)?.source ??
   variable.source

@@ -10,11 +10,11 @@ import { nextStartVariables, variableForFlag } from '../../etcd/environment.js'
 import { when } from '../findings.js'
 import type { Check, Work, WorkOnHost } from './space.js'
 
-/** A program that some work runs on a host. */
+/** A binary that some kind of work runs on a host. */
 interface ProgramNeed {
   /** Any one of them will do. */
   readonly programs: readonly string[]
-  /** Its name in a message, if a program of that name may be there and still not do. */
+  /** The name to use in a message, if a binary of that name may be present and still be unsuitable. */
   readonly named?: string
   readonly inPackage: string
   /** What it is needed to do. */
@@ -200,14 +200,16 @@ const arm64Check: Check = {
 }
 
 /**
- * Checks that the service user can enter every folder on the way to its files. Existing folders keep their
- * mode, because others use them too. Another tool's unit may have its own way to that tool's files.
+ * Checks that the service user can enter every directory on the path to its files. Existing directories keep
+ * their mode, because others use them too. Another tool's unit may have its own way to reach that tool's
+ * files.
  */
 const closedFoldersCheck: Check = {
   name: 'the service user reaches its files',
   stops: ['bootstrap', 'restart', 'install'],
   find: ({ desired: { layout }, host: { offers }, works }) => {
-    // An interrupted run may have left the folder for the log to root. The next one hands it over.
+    // An interrupted run may have left the WAL directory owned by root. The next run transfers it to the
+    // service user.
     const handedOver = layout.isLogInWalDir ? folderOf(layout.walDir) : ''
     const closed = (offers?.closed ?? []).filter(({ of, path }) =>
       layout.adopted ? of === 'bin' && works.has('install') : path !== handedOver,
@@ -227,8 +229,9 @@ const runsFromBinDir = ({ layout }: Desired, { process, binaries }: HostObserved
   !layout.adopted && process !== undefined && process.exeSha256 === binaries.etcd?.sha256
 
 /**
- * Types of folders from which systemd starts no service. Red Hat's policy lets it enter a service's domain
- * from bin_t and usr_t. Another type may come from the host's own policy, and passes.
+ * The SELinux types of directories from which systemd starts no service. Red Hat's policy lets systemd enter
+ * a service's domain from bin_t and usr_t. Any other type may come from the host's own policy, and is
+ * accepted.
  */
 const NOT_FOR_PROGRAMS: ReadonlySet<string> = new Set([
   'admin_home_t',
@@ -258,7 +261,7 @@ const selinuxCheck: Check = {
 
 /**
  * Checks that a rule of fapolicyd allows `bin-dir`. Trusting a file cannot help, because each release is
- * first run in a folder with a new name. A restore puts that folder into the nearest one that exists.
+ * first run in a directory with a new name. A restore creates that directory inside the nearest existing one.
  */
 const fapolicydCheck: Check = {
   name: 'fapolicyd',
@@ -283,7 +286,6 @@ const fapolicydCheck: Check = {
   },
 }
 
-/** The checks of what a host offers. */
 export const NEEDS: readonly Check[] = [
   programsCheck,
   etcdctlCheck,

@@ -42,7 +42,6 @@ export interface WorkOnHost {
   readonly rolls?: number
 }
 
-/** One check of a host. */
 export interface Check {
   readonly name: string
   /** The kinds of work that a finding blocks. */
@@ -151,17 +150,12 @@ export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
   ]
 }
 
-/** Returns a clause on why `snapshot-dir` needs space. */
 const whySnapshotNeedsSpace = ({ works, desired: { snapshot }, rolls = 1 }: WorkOnHost): string => {
   const taken = rolls > 1 ? 'before each minor' : 'before the first restart'
   const reason = works.has('backup') ? 'it holds the snapshot' : `a snapshot is taken ${taken}`
   return snapshot.verify === 'restore' ? `${reason}, and a test restore of it` : reason
 }
 
-/**
- * Returns the free bytes that the planned work needs for data and WAL: most for a new member, less for one
- * that is started or restarted, and 0 if none is started.
- */
 const dataAndLogBytes = ({ host, works }: WorkOnHost): { readonly data: number; readonly log: number } => {
   if (works.has('restart') || works.has('start')) return { data: DATA_AT_START, log: LOG_AT_START }
   if (!works.has('bootstrap') || (host.hasMemberData && host.process !== undefined))
@@ -189,7 +183,6 @@ export const spaceCheck: Check = {
   },
 }
 
-/** Reports a directory on a read-only file system, with the input that chooses it. */
 const unwritableFinding = ({ layout, snapshot }: Desired, { path }: SpaceNeed): HostFinding => {
   const inputs = new Map([
     [layout.caDir, 'ca-dir'],
@@ -218,10 +211,6 @@ const byFileSystem = (places: readonly SpaceNeed[]): readonly (readonly SpaceNee
   return [...groups.values()]
 }
 
-/**
- * Reports each directory on one file system that lacks bytes or inodes. If each fits alone but not all
- * together, returns one finding for all.
- */
 const shortageFindings = (places: readonly SpaceNeed[]): readonly HostFinding[] => {
   const all = totalNeed(places)
   // Directories are reported together only if each would fit by itself.
@@ -241,7 +230,6 @@ interface TotalNeed {
   readonly free: Pick<DirectoryFact, 'availableBytes' | 'availableInodes'>
 }
 
-/** Adds up the needs on one file system, and notes the least free space that was seen there. */
 const totalNeed = (places: readonly SpaceNeed[]): TotalNeed => {
   const bytes = places.reduce((sum, place) => sum + place.bytes, 0)
   const inodes = places.reduce((sum, place) => sum + place.inodes, 0)
@@ -253,11 +241,9 @@ const totalNeed = (places: readonly SpaceNeed[]): TotalNeed => {
   return { paths: places.map(({ path }) => path), bytes, inodes, why, free }
 }
 
-/** Checks whether fewer bytes or inodes are free than needed. */
 const isShort = ({ bytes, inodes, free }: TotalNeed): boolean =>
   free.availableBytes < bytes || (free.availableInodes ?? Infinity) < inodes
 
-/** Returns the one finding for a need that does not fit: too few bytes, or else too few inodes. */
 const bytesOrInodesFindings = ({ paths, bytes, inodes, why, free }: TotalNeed): readonly HostFinding[] => {
   const has = paths.length > 1 ? `${joinWithAnd(paths)} share a file system that has` : `${paths[0]} has`
   const because = why === '' ? '' : `: ${why}`
@@ -280,7 +266,6 @@ const bytesOrInodesFindings = ({ paths, bytes, inodes, why, free }: TotalNeed): 
   ]
 }
 
-/** Formats the free and the needed space in MiB, or in bytes if less than 1 MiB is needed. */
 const formatAmounts = (left: number, needed: number): readonly [string, string] =>
   needed < MIB
     ? [`${left} bytes`, `${needed} bytes`]

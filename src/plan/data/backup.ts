@@ -30,7 +30,6 @@ import { otherClustersNotes } from './retention.js'
 const REFUSED = 'no snapshot can be taken'
 const PURPOSE = 'take a snapshot'
 
-/** A member whose snapshot can be taken. */
 interface SnapshotSource {
   readonly member: Member
   readonly host: HostObserved
@@ -119,10 +118,6 @@ export const agreeingMajority = (cluster: ClusterObserved): readonly string[] | 
   return newest(true) > newest(false) ? majority : undefined
 }
 
-/**
- * Returns a warning if the members hold different data. It names those outside `agreeing`, whose data the
- * backup passes over.
- */
 export const divergenceWarnings = (
   { divergence }: ClusterObserved,
   agreeing: readonly string[],
@@ -178,10 +173,6 @@ export const refusalWithoutSource = (
   return blocked(denied.length > 0 ? ifDenied : ifDown, { findings: [...denied, ...down] })
 }
 
-/**
- * Reports a member that cannot serve, with the reason: its host was not reached, its service is not active,
- * or it does not answer or sees no leader.
- */
 const downFinding = ({ hosts, silent = [] }: Observed, name: string): Finding => {
   const state = hosts.find(({ member }) => member === name)?.service.activeState
   const reason = silent.find(({ member }) => member === name)?.reason
@@ -223,7 +214,6 @@ export const snapshotClusterFindings = (
 const sendsDeletedDatabase = (version: string): boolean =>
   !isDowngrade([minorOf(version) === '3.6' ? '3.6.15' : '3.5.30'], version)
 
-/** Reports what keeps the chosen host from storing and verifying the snapshot. */
 const snapshotHostFindings = (
   desired: Desired,
   observed: Observed,
@@ -241,7 +231,7 @@ const snapshotHostFindings = (
     ),
   ])
 
-/** Returns warnings about members that are down or silent, and alarms. None of these blocks a backup. */
+/** Neither an alarm reported here nor a member that is down or silent blocks a backup. */
 const backupWarnings = (
   { hosts, silent = [] }: Observed,
   { alarms = [] }: ClusterObserved,

@@ -77,7 +77,6 @@ export const wholeClusterFindings = (
   ]
 }
 
-/** Reports everything that keeps `members` from being defragmented safely. */
 export const defragFindings = (
   desired: Desired,
   observed: Observed,
@@ -98,7 +97,6 @@ export const defragFindings = (
   ]
 }
 
-/** Reports each member that raised the alarm NOSPACE, unless `recover-space` is set. */
 const fullDatabaseFindings = ({ defrag }: Desired, observed: Observed): readonly Finding[] => {
   const { cluster } = observed
   if (defrag.recoverSpace || !isFull(observed)) return []
@@ -148,7 +146,6 @@ const silentFindings = (
       }
     })
 
-/** Reports missing data or too little space, if the member is among the `members` to defragment. */
 const defragHostFindings = (
   desired: Desired,
   observed: Observed,
@@ -224,7 +221,6 @@ const stillFullWarnings = (
   )
 }
 
-/** Requires `allow-downtime` if the cluster cannot spare a member. */
 const defragDowntimeFindings = (
   { members: all, roll }: Desired,
   members: readonly string[],

@@ -20,7 +20,7 @@ import { dependentEffects } from '../warnings/dependents.js'
 
 export const CANNOT_DESTROY = 'the cluster cannot be destroyed'
 
-/** `destroy` asks no etcd, and has its own look at the hosts. */
+/** `destroy` queries no etcd, and makes its own observation of the hosts. */
 export const NOTHING_OBSERVED: Observed = { hosts: [], links: [], cluster: undefined }
 
 /**
@@ -154,8 +154,8 @@ export const planDestroy = (desired: Desired, found: readonly MemberToDestroy[])
 const listPaths = (paths: readonly string[]): string => visibleLine(paths.join(', '), 1000)
 
 /**
- * Returns the cluster ID in the members' WALs or, once those are set aside, in the notes of earlier runs;
- * empty if there is none. Of several, it prefers `confirm`.
+ * Returns the cluster ID in the members' WALs or, once those are set aside, in the marker files of earlier
+ * runs; empty if there is none. If there are several IDs, `confirm` is preferred.
  */
 const clusterIdToDestroy = (found: readonly MemberToDestroy[], confirm: string): string => {
   const inLogs = found.flatMap(({ clusterId }) => clusterId || [])
@@ -163,10 +163,6 @@ const clusterIdToDestroy = (found: readonly MemberToDestroy[], confirm: string):
   return ids.includes(confirm) ? confirm : (ids[0] ?? '')
 }
 
-/**
- * Reports what keeps one member from being destroyed as a part of cluster `clusterId`: its data cannot be
- * renamed, is shared, or is of another or an unknown cluster.
- */
 const destroyFindings = (one: MemberToDestroy, clusterId: string): readonly Finding[] =>
   withSubject(aboutMembers(one.member), [
     ...one.fixed.map((path) => ({
@@ -187,10 +183,6 @@ const destroyFindings = (one: MemberToDestroy, clusterId: string): readonly Find
     }),
   ])
 
-/**
- * Reports a member whose data directory is also that of another service that runs or is enabled. If the
- * member has no unit, a disabled service counts too.
- */
 const sharedDataFindings = (one: MemberToDestroy): readonly HostFinding[] => {
   // A new layout leaves the old unit disabled. Without a unit of its own, a member has no claim to the data.
   const sharer = one.sharers.find(({ isInUse }) => isInUse || one.unit === '')
@@ -230,14 +222,12 @@ const unlistedMemberFindings = (
     }))
 }
 
-/** Warns of each unit that wants the member's service, and cannot start it once it is destroyed. */
 const dependentWarnings = ({ member, home, wantedBy }: MemberToDestroy): readonly string[] =>
   wantedBy.map(
     (unit) =>
       `${member}: ${visibleLine(unit)} wants ${home.serviceName}.service, and will not be able to start it`,
   )
 
-/** Returns notes on what `destroy` leaves on all hosts, and on the value that an empty `confirm` needs. */
 const generalDestroyNotes = (clusterId: string, confirm: string): readonly string[] => [
   'snapshots, certificates, releases and the service user stay on the hosts',
   ...when(
@@ -246,10 +236,7 @@ const generalDestroyNotes = (clusterId: string, confirm: string): readonly strin
   ),
 ]
 
-/**
- * Returns notes on what `destroy` leaves on one host: old data, another tool's unit, and our drop-ins. `one`
- * is undefined if the host has no service of the cluster.
- */
+/** `one` is undefined if the host has no service of the cluster. */
 const destroyNotesForHost = (
   one: MemberToDestroy | undefined,
   isDeleted: (path: string) => boolean,

@@ -1,4 +1,4 @@
-/** Decides beside which folders of a host the old data of one service may be. */
+/** Decides which directories of a host may have the old data of one service next to them. */
 import type { Layout } from '../../cluster/desired.js'
 import type { MemberHome } from '../../cluster/destroy.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
@@ -10,13 +10,16 @@ import { serviceAndDirectoriesOf } from './destroy.js'
 export interface OldDataPlaces {
   readonly serviceName: string
   readonly folders: readonly string[]
-  /** The folders of the host's other services. What was set aside beside them may be theirs. */
+  /**
+   * The directories of the host's other services. Data that was set aside next to them may belong to those
+   * services.
+   */
   readonly foreign: readonly string[]
 }
 
 /**
- * Returns the folders of a member beside which data may have been set aside. `member/wal` is always one,
- * because a WAL that moves to another disk leaves its original there.
+ * Returns the directories of a member next to which data may have been set aside. `member/wal` is always
+ * included, because a WAL that moves to another disk leaves its original there.
  */
 const foldersWithOldDataBeside = ({
   dataDir,
@@ -28,8 +31,8 @@ const foldersWithOldDataBeside = ({
 ]
 
 /**
- * Returns the folders of an etcd beside which data may have been set aside; none if its directories are not
- * known for sure.
+ * Returns the directories of an etcd next to which data may have been set aside; none if its directories are
+ * not known for sure.
  */
 const foldersOfEtcd = (etcd: EtcdCandidate): readonly string[] => {
   // The directories of a container count too, as they often have the same paths on its host.
@@ -38,9 +41,10 @@ const foldersOfEtcd = (etcd: EtcdCandidate): readonly string[] => {
 }
 
 /**
- * Returns the folders beside which data of the member `own` (undefined: none) may have been set aside, and as
- * `foreign` those of the host's other `etcds`, destroyed ones included. On a host without another etcd, the
- * directories of the inputs count too: older releases of this action did not record where data came from.
+ * Returns the directories next to which data of the member `own` (undefined if there is none) may have been
+ * set aside. `foreign` lists those of the host's other `etcds`, including destroyed ones. On a host without
+ * another etcd, the directories from the inputs count too, because older releases of this action did not
+ * record where data came from.
  */
 export const oldDataPlaces = (
   layout: Layout,

@@ -62,10 +62,6 @@ export const planRetention = (
   }
 }
 
-/**
- * Returns the newest value of `snapshot-keep` that is recorded with these snapshots; undefined if none has
- * one.
- */
 const lastGivenSnapshotKeep = (snapshots: readonly StoredSnapshot[]): KeepGiven | undefined =>
   snapshots.flatMap(({ keep }) => keep ?? []).sort((a, b) => Date.parse(b.time) - Date.parse(a.time))[0]
 

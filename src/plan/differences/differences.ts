@@ -29,7 +29,6 @@ export const certificateDifferences = (
   ...keyDifferences(desired, host.files.serverKey),
 ]
 
-/** Compares the host's CA file with `ca-cert`. */
 const caDifferences = (
   { certificates, layout }: Desired,
   file: FileFact | undefined,
@@ -41,10 +40,6 @@ const caDifferences = (
   return [{ aspect: 'ca', detail: `${path} ${describeCaMismatch(file.text, certificates)}` }]
 }
 
-/**
- * Returns a clause on how a host's CA file differs from the wanted CAs. During a change of the CA it names
- * the missing and surplus CAs; otherwise it only refers to `ca-cert`.
- */
 const describeCaMismatch = (text: string, { caPem, caChange }: Desired['certificates']): string => {
   const [lacks, surplus] = [droppedCaNames(caPem, text), droppedCaNames(text, caPem)]
   if (caChange === undefined || lacks.length + surplus.length === 0) {
@@ -56,7 +51,6 @@ const describeCaMismatch = (text: string, { caPem, caChange }: Desired['certific
   ].join(', and ')
 }
 
-/** Returns the reasons why the certificate on the host's disk must be reissued. */
 const leafDifferences = (
   { members, certificates, layout }: Desired,
   member: Member,
@@ -108,7 +102,6 @@ const servedCertificateDifferences = (
   return [{ aspect: 'certificate', detail }]
 }
 
-/** Returns differences if the private key is missing, or lacks mode 0600 or the service user as owner. */
 const keyDifferences = ({ layout }: Desired, key: FileFact | undefined): readonly HostDifference[] => {
   const path = tlsFilePaths(layout).serverKey
   if (key === undefined) return [{ aspect: 'certificate', detail: `there is no ${path}` }]
@@ -121,7 +114,6 @@ const keyDifferences = ({ layout }: Desired, key: FileFact | undefined): readonl
   ]
 }
 
-/** Returns differences in the existence, mode and owner of the data and WAL directories. */
 export const directoryDifferences = ({ layout }: Desired, host: HostObserved): readonly HostDifference[] => [
   ...privateDirectoryDifferences(layout.dataDir, host.dataDir, layout.serviceUser),
   ...(host.walDir === undefined
@@ -129,7 +121,6 @@ export const directoryDifferences = ({ layout }: Desired, host: HostObserved): r
     : privateDirectoryDifferences(layout.walDir, host.walDir, layout.serviceUser)),
 ]
 
-/** Returns differences if a directory is missing, lacks mode 0700, or does not belong to `owner`. */
 const privateDirectoryDifferences = (
   path: string,
   directory: DirectoryFact,
@@ -205,7 +196,6 @@ export const processDifferences = (
   ]
 }
 
-/** Checks whether any of the differences in a member's unit needs a restart. */
 const unitNeedsRestart = ({ unit }: Pick<ProcessOptions, 'unit'>): boolean =>
   unit.some(({ needsNoRestart }) => needsNoRestart === undefined)
 
@@ -331,14 +321,12 @@ export const differencesOf = (
   })
 }
 
-/** Returns a difference if the service user does not exist. */
 const userDifferences = (
   { layout: { serviceUser } }: Desired,
   { userExists }: HostObserved,
 ): readonly HostDifference[] =>
   when(serviceUser !== 'root' && !userExists, { aspect: 'user', detail: `there is no user ${serviceUser}` })
 
-/** Returns a difference if the service is not enabled to start at boot. */
 const bootDifferences = (
   { layout }: Desired,
   { service: { unitFileState } }: HostObserved,

@@ -5,7 +5,6 @@ import { unitPath } from '../../cluster/places.js'
 import { redactUnitLines } from '../../etcd/hidden.js'
 import type { FileChange } from '../plan.js'
 
-/** Describes how the unit on a host changes when it gets the text `after`. */
 export const unitChange = (
   { layout }: Desired,
   { member, service }: HostObserved,

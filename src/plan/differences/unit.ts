@@ -49,13 +49,11 @@ export const changesBetween = (
 
 type Values = readonly string[] | undefined
 
-/** Formats one change as `name: old -> new`, with possible secrets hidden. */
 const describeSettingChange = (name: string, from: Values, to: Values): string => {
   const shown = (values: Values): string => describeValues(values?.map((value) => redactValue(name, value)))
   return `${isStray(name) ? `an argument that is not a flag ${NOT_SHOWN}` : name}: ${shown(from)} -> ${shown(to)}`
 }
 
-/** Joins the values of a setting; `(none)` if it is not set. */
 const describeValues = (values: Values): string =>
   values === undefined ? '(none)' : values.map((value) => (value === '' ? '""' : value)).join(', ')
 
@@ -141,7 +139,6 @@ type Settings = ReadonlyMap<string, readonly string[]>
 const withoutNextStartSettings = (settings: Settings): Settings =>
   new Map([...settings].filter(([name]) => !Object.hasOwn(AT_NEXT_START, name)))
 
-/** Describes the changes to settings in `AT_NEXT_START`, each with its reason. */
 const nextStartChanges = (have: Settings, want: Settings): readonly string[] =>
   Object.entries(AT_NEXT_START).flatMap(([name, { added, removed }]) => {
     const only = (settings: Settings): Settings => new Map([...settings].filter(([key]) => key === name))
@@ -151,7 +148,6 @@ const nextStartChanges = (have: Settings, want: Settings): readonly string[] =>
     )
   })
 
-/** Returns the flags of a command line. Those in `ONLY_AT_BOOTSTRAP` are left out unless `isBootstrap`. */
 export const relevantFlags = (argv: readonly string[], { isBootstrap }: UnitComparison): Settings =>
   new Map([...flagsIn(argv)].filter(([name]) => isBootstrap || !ONLY_AT_BOOTSTRAP.includes(name)))
 
@@ -168,7 +164,6 @@ const comparableSettings = (text: string, comparison: UnitComparison): Settings 
   ])
 }
 
-/** Names a setting in messages, with its section unless that is [Service]. */
 const settingLabel = (section: string, key: string): string =>
   section === 'Service' ? key : `[${section}] ${key}`
 

@@ -41,7 +41,8 @@ const DISRUPTIVE: WorkPolicy = {
   restore: 'refuse',
   'data-move': 'refuse',
   'member-change': 'refuse',
-  // The timer that rolls the switch back needs its member to answer, and does not survive a reboot.
+  // The timer that rolls back the authentication change needs its member to answer, and does not survive a
+  // reboot.
   'authentication-switch': 'refuse',
   bootstrap: 'proceed',
   downgrade: 'proceed',
@@ -91,7 +92,6 @@ export const GUARDS: Readonly<
   },
 }
 
-/** Returns the refusal of the first guard that stops the requested operation, if any. */
 export const refusalByGuards = (desired: Desired, state: GuardedState): BlockedPlan | undefined => {
   const { identity, work } = GUARDS[desired.operation]
   return (

@@ -16,7 +16,6 @@ export const unfinishedRestoresOn = (hosts: readonly GuardedHost[]): readonly Un
 
 const memberNamesOf = (hosts: readonly GuardedHost[]): readonly string[] => hosts.map(({ member }) => member)
 
-/** Refuses the run if a host is in the middle of a restore. */
 export const refusalOfUnfinishedRestore = (hosts: readonly GuardedHost[]): BlockedPlan | undefined =>
   blockedIfAny(UNFINISHED, unfinishedRestoreFindings(hosts))
 
@@ -39,10 +38,6 @@ export const withUnfinishedRestore = (plan: Plan, observed: GuardedState): Plan 
   return { ...plan, findings: [finding, ...plan.findings.filter((other) => !isExplained(other))] }
 }
 
-/**
- * Returns one finding for all hosts that are in the middle of a restore. It advises to finish the restore or,
- * if no host has committed it, to cancel it.
- */
 const unfinishedRestoreFindings = (hosts: readonly GuardedHost[]): readonly Finding[] => {
   const names = memberNamesOf(hosts.filter(({ restoring }) => restoring))
   return when(names.length > 0, {

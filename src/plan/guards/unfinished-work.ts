@@ -47,7 +47,6 @@ const DETECTORS: Readonly<
     },
 }
 
-/** Refuses an operation if a host has unfinished work of a kind that `isRefused` selects. */
 export const refusalOfUnfinishedWork = (
   operation: Operation,
   { hosts }: GuardedState,

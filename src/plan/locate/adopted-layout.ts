@@ -34,7 +34,6 @@ export interface Examined {
   readonly files: readonly CheckedFile[]
 }
 
-/** Returns the text that a unit and its drop-ins amount to. */
 export const joinUnits = (units: readonly Pick<UnitFile, 'unitText'>[]): string =>
   units.map(({ unitText }) => unitText).join('\n')
 
@@ -90,7 +89,6 @@ export const wantedConfigs = (examined: Examined): readonly WantedFile[] => {
   return filesToCheck('text', starts.map(configPath))
 }
 
-/** Returns a request of this kind for each distinct absolute path. Other paths are dropped. */
 const filesToCheck = (kind: WantedFile['kind'], paths: readonly string[]): readonly WantedFile[] =>
   [...new Set(paths)].filter((path) => path.startsWith('/')).map((path) => ({ kind, path }))
 
@@ -110,7 +108,7 @@ const configTextAt = (examined: Examined, path: string): ConfigText | undefined 
   return file && { path, lines: file.pem }
 }
 
-/** The folders in which systemd looks for a program that a unit names without a path, in order. */
+/** The directories, in order, in which systemd searches for a binary that a unit names without a path. */
 const SYSTEMD_PATH = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin']
 
 /** Returns the paths that a service's etcd may have if its unit names it without one; otherwise none. */
@@ -118,8 +116,9 @@ const pathsOfBareProgram = (service: FoundService, files: 'all' | 'theirs'): rea
   nextStart(service, files).argv[0] === 'etcd' ? SYSTEMD_PATH.map((folder) => `${folder}/etcd`) : []
 
 /**
- * Returns the path of the etcd program that a service starts, with our drop-in (`all`) or without (`theirs`).
- * If the unit starts a script, only the running process shows it; empty if there is none.
+ * Returns the path of the etcd binary that a service starts, with our drop-in (`all`) or without it
+ * (`theirs`). If the unit starts a script, only the running process shows the path, and the result is empty
+ * if no process runs.
  */
 const programOf = (examined: Examined, files: 'all' | 'theirs'): string => {
   const { etcd, service } = examined
@@ -133,8 +132,8 @@ const programOf = (examined: Examined, files: 'all' | 'theirs'): string => {
 }
 
 /**
- * Returns an adopted service as a running etcd with the other tool's program, even if it is stopped, so that
- * a toolkit can be chosen for it.
+ * Returns an adopted service as a running etcd with the other tool's binary, even if the service is stopped,
+ * so that a toolkit can be chosen for it.
  */
 export const asRunningEtcd = (examined: Examined) => {
   const start = presentStart(examined)
@@ -148,7 +147,7 @@ export const asRunningEtcd = (examined: Examined) => {
   return { ...etcd, running: { process: running?.process ?? rights, program, dataDir, hasHostNetwork: true } }
 }
 
-/** Returns the programs and TLS files that must be checked before `describeAdopted`. */
+/** Returns the binaries and TLS files that must be checked before `describeAdopted`. */
 export const filesToCheckForAdopted = (examined: Examined, given: GivenPlaces): readonly WantedFile[] => {
   const etcd = asRunningEtcd(examined)
   const { path } = startSettings(etcd)!
@@ -172,7 +171,7 @@ export const filesToCheckForAdopted = (examined: Examined, given: GivenPlaces): 
 
 /**
  * Derives the layout of another tool's member from its service, its settings and its TLS files. `binDir` is
- * the folder for releases that this action installs, not that of its present program.
+ * the directory for releases that this action installs, not the directory of the member's current binary.
  */
 const adoptedLayoutOf = (examined: Examined, { toolkit, metricsUrl }: Discovery) => {
   const etcd = asRunningEtcd(examined)
@@ -208,7 +207,7 @@ const adoptedLayoutOf = (examined: Examined, { toolkit, metricsUrl }: Discovery)
   } satisfies Layout
 }
 
-/** Returns the digest and the version of an etcd program; undefined if it cannot be used. */
+/** Returns the digest and the version of an etcd binary; undefined if the binary cannot be used. */
 const releaseAt = (examined: Examined, path: string) => {
   const text = usableFileAt(examined, path, 'release')?.pem
   return text === undefined
@@ -219,17 +218,9 @@ const releaseAt = (examined: Examined, path: string) => {
 /** File and process times are whole seconds, and the kernel's boot time varies by one. */
 const CLOCK_GRAIN_S = 2
 
-/**
- * Checks whether a file was modified more than `CLOCK_GRAIN_S` after the service's process started; false if
- * either time is unknown.
- */
 const isNewerThanProcess = (examined: Examined, path: string): boolean =>
   (usableFileAt(examined, path)?.stat?.modified ?? 0) > (examined.service.born ?? Infinity) + CLOCK_GRAIN_S
 
-/**
- * Collects an adopted member's facts: the other tool's units, program and config file, our drop-in and config
- * copy, whether the config has changed since the start, the CA for peers, and the metrics URL.
- */
 const adoptedFactOf = (examined: Examined, layout: Layout, { metricsUrl }: Discovery): AdoptedFact => {
   const { service } = examined
   const ours = overridePaths(service)
@@ -288,8 +279,9 @@ const binariesOf = (examined: Examined, given: GivenPlaces): HostObserved['binar
 }
 
 /**
- * Returns the discovery of another tool's member, with its layout, and the facts about its unit, programs and
- * TLS files. All come from the files in `examined`, because that member's files must not be read as root.
+ * Returns the discovery of another tool's member, with its layout, and the facts about its unit, binaries and
+ * TLS files. All of them come from the files in `examined`, because that member's files must not be read as
+ * root.
  */
 export const describeAdopted = (
   member: Member,

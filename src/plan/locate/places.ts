@@ -29,7 +29,6 @@ export const USUAL_PEER_PORT = 2380
  */
 export const quotaOf = (etcd: EtcdCandidate): number => Number(startSettings(etcd)?.value(QUOTA_FLAG)) || 0
 
-/** Returns the HTTP and HTTPS URLs in a setting of an etcd. */
 const urlsIn = (etcd: EtcdCandidate, flag: string): readonly URL[] =>
   (startSettings(etcd)?.urls(flag) ?? []).flatMap((url) =>
     /^https?:/.test(url) && URL.canParse(url) ? new URL(url) : [],
@@ -57,7 +56,6 @@ const clientUrls = (etcd: EtcdCandidate): readonly URL[] =>
     ? [new URL('http://localhost:2379')]
     : urlsIn(etcd, 'advertise-client-urls')
 const hostnameOf = ({ peerUrl }: Member): string => new URL(peerUrl).hostname
-/** Checks whether one of the URLs has this port; true if no port is given. */
 const matchesGivenPort = (urls: readonly URL[], port: number | undefined): boolean =>
   port === undefined || urls.some((url) => portOf(url) === port)
 /** Checks whether `hosts` gives a member another name than the default for its address. */
@@ -171,11 +169,9 @@ const filterEtcds = (hosts: readonly HostEtcds[], keep: (etcd: EtcdCandidate, ho
 /** Returns the port of an etcd's first peer URL, or 2380. It tells the etcds of one host apart. */
 export const peerPortOf = (etcd: EtcdCandidate): number => portOf(peerUrlsOfEtcd(etcd)[0] ?? DEFAULT_PEER_URL)
 
-/** Returns the hosts in the peer and client URLs that an etcd advertises. */
 const advertisedHostnames = (etcd: EtcdCandidate): readonly string[] =>
   [...peerUrlsOfEtcd(etcd), ...clientUrls(etcd)].map(({ hostname }) => hostname)
 
-/** Checks whether an etcd advertises the address of its host's member, or an alias of it. */
 const advertisesHost = (etcd: EtcdCandidate, { member, aliases = [] }: HostEtcds): boolean =>
   advertisedHostnames(etcd).some(
     (hostname) =>
@@ -212,13 +208,11 @@ export const seemsMisaddressed = (
         ),
     )
 
-/** Checks whether an etcd has the ports and the service name that are given. */
 const hasGivenPlaces = (etcd: EtcdCandidate, given: GivenPlaces): boolean =>
   matchesGivenPort(peerUrlsOfEtcd(etcd), given.peerPort) &&
   matchesGivenPort(clientUrls(etcd), given.clientPort) &&
   (given.serviceName === undefined || given.serviceName === etcd.serviceName)
 
-/** Returns a line for each host that names its etcds. */
 const describeHosts = (hosts: readonly HostEtcds[]): readonly string[] =>
   filterEtcds(hosts, (etcd) => startSettings(etcd) !== undefined).map(({ member, etcds }) => {
     const names = etcds.map(

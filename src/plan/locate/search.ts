@@ -1,5 +1,6 @@
 /**
- * Decides from a first look whether the cluster may be another tool's, so that the hosts must be searched.
+ * Decides from a first observation whether the cluster may be another tool's, so that the hosts must be
+ * searched.
  */
 import { type Desired, stayingAndLeavingMembers, isGiven } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -10,15 +11,13 @@ import { isOurUnit } from '../../etcd/unit.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { dormantOthers, runningOtherEtcds } from '../other-etcds/other-etcds.js'
 
-/** Checks whether the host's service has a unit that this action wrote, whether or not it runs. */
 const hostHasOurUnit = ({ service }: HostObserved): boolean => isOurUnit(service.unit?.text ?? '')
 
-/** Checks whether the host's service is loaded from a unit that this action did not write. */
 const hasOtherUnit = (host: HostObserved): boolean =>
   host.service.loadState === 'loaded' && !hostHasOurUnit(host)
 
 /**
- * Checks whether another tool's members get our unit although `layout: own` is not set. Their program and
+ * Checks whether another tool's members get our unit although `layout: own` is not set. Their binary and
  * certificate must be at our paths already. Also, one member must have our unit, or an input such as
  * `service-user` or `bin-dir` must be given.
  */
@@ -42,8 +41,8 @@ export const isTakeOverByInputs = (desired: Desired, hosts: readonly HostObserve
 }
 
 /**
- * Checks whether a port but no `service-name` is given, and an etcd outside the service that was looked at
- * has a member's address and port.
+ * Checks whether a port but no `service-name` is given, and an etcd outside the observed service has a
+ * member's address and port.
  */
 const isOtherServiceMeant = (desired: Desired, observed: Observed, given: GivenPlaces): boolean =>
   given.serviceName === undefined &&
@@ -56,7 +55,7 @@ const isOtherServiceMeant = (desired: Desired, observed: Observed, given: GivenP
 
 /**
  * Returns the service name, ports and directories by which to search the hosts for the members; undefined if
- * the look shows no need for a search.
+ * the observation shows no need for a search.
  */
 export const placesToSearchFor = (
   desired: Desired,

@@ -1,4 +1,4 @@
-/** Decides with which programs and certificates a host queries a cluster that was found on it. */
+/** Decides which binaries and certificates a host uses to query a cluster that was found on it. */
 import { X509Certificate } from 'node:crypto'
 import { isPlainUrl, type Member } from '../../cluster/member.js'
 import type { CheckedFile, EtcdCandidate, WantedFile } from '../../cluster/observed-host.js'
@@ -18,7 +18,7 @@ import { listensOnlyPlain } from '../../etcd/tls-settings.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { metricsUrlOf, quotaOf } from './places.js'
 
-/** Returns the paths at which a program is looked for, the best first. */
+/** Returns the candidate paths of a binary, in order of preference. */
 export const programPaths = (
   { running }: EtcdCandidate,
   { binDir }: GivenPlaces,
@@ -31,8 +31,8 @@ export const programPaths = (
 }
 
 /**
- * Returns the folder in which a running etcd keeps the certificates that it has made itself; undefined unless
- * it serves clients with one (server/embed/config.go, ClientSelfCert).
+ * Returns the directory in which a running etcd keeps the certificates that it has generated itself;
+ * undefined unless it serves clients with such a certificate (server/embed/config.go, ClientSelfCert).
  */
 const selfMadeFolder = (etcd: EtcdCandidate): string | undefined =>
   etcd.running && usesAutoTls(startSettings(etcd)?.known ?? [], 'auto-tls')
@@ -90,7 +90,6 @@ export const wantedFiles = (etcd: EtcdCandidate, given: GivenPlaces): readonly W
 }
 
 type Files = readonly CheckedFile[]
-/** Checks whether the file at `path` was checked on the host and may be used. */
 const isUsable = (files: Files, path: string): boolean =>
   files.some((file) => file.path === path && file.state === 'ok')
 const pemAt = (files: Files, path: string): string => files.find((file) => file.path === path)?.pem ?? ''

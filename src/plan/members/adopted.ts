@@ -110,9 +110,9 @@ const missingUserFindings = (
 }
 
 /**
- * Returns the folders that a new member needs, and their parents: those for its data, and those in `more`
- * that exist on the host of `model`, the member that it is set up like. Each gets its owner and mode on that
- * host, or else a default.
+ * Returns the directories that a new member needs, and their parents: its data directories, and those in
+ * `more` that exist on the host of `model`, the member whose setup is copied. Each directory gets the owner
+ * and mode that it has on that host, or else a default.
  */
 const foldersForNewMember = (
   model: Model | undefined,
@@ -169,10 +169,6 @@ const planJoinUnderExistingUnit = (
   return { findings, setup: firstStart && { layout, folders, firstStart, foreseen: { adopted } } }
 }
 
-/**
- * Returns the reasons why the files that another tool has put on a host would not start this member in this
- * cluster, as clauses.
- */
 const whyFilesCannotJoin = (
   { release }: Desired,
   { cluster }: Observed,
@@ -227,17 +223,10 @@ const whyFilesCannotJoin = (
 const hasPeerCertificate = (host: AdoptedMember): boolean =>
   Boolean(lastFlag(startFlagsOf(host), 'peer-cert-file')) || usesAutoTls(startFlagsOf(host), 'peer-auto-tls')
 
-/**
- * Checks whether `initial-cluster` is unset or names only this member, as it does for one that began a
- * cluster by itself with etcdadm.
- */
+/** etcdadm leaves `initial-cluster` like this on a member that bootstrapped a cluster by itself. */
 const namesOnlyItself = (settings: ReadonlyMap<string, string>, { name, peerUrl }: Member): boolean =>
   ['', `${name}=${peerUrl}`].includes(settings.get('initial-cluster') ?? '')
 
-/**
- * Lists what a joiner's host gets in another tool's layout: users, release, certificates and unit, or only a
- * drop-in if it has a unit already.
- */
 export const setupDifferences = (
   { release }: Desired,
   { name }: Member,
@@ -266,10 +255,7 @@ export const setupDifferences = (
   )
 }
 
-/**
- * Returns a change with a digest for each unit and config file that a new member gets from a running one, so
- * that an approval covers them.
- */
+/** Records a digest of each copied unit and config file, so that an approval of the plan covers them. */
 export const copiedFileChanges = ({ name }: Member, setup: MemberSetup | undefined): readonly FileChange[] =>
   (setup?.copy?.files ?? []).map(({ path, content }) => ({
     member: name,
@@ -312,10 +298,6 @@ const wildcardWarnings = ({ hosts }: Observed, { joining }: MembershipChange): r
       : []
   })
 
-/**
- * Returns the warnings for a change of members: new ones that must listen on every interface and, if another
- * tool has set up the cluster, what that tool will not know or find afterwards.
- */
 export const membershipWarnings = (observed: Observed, change: MembershipChange): readonly string[] => {
   const [{ hosts }, { joining, leaving }] = [observed, change]
   const isBlank = ({ name }: Member): boolean =>

@@ -41,10 +41,6 @@ export const planRejectedCertificatesFirst = (
   return planOnlyRenewals({ ...asked, members }, observed, now, ({ cutOff }) => cutOff)
 }
 
-/**
- * Checks whether a member has undamaged data and is listed as a voter. If no cluster answers, the data is
- * enough.
- */
 const isVoterWithData = (observed: Observed, member: Member): boolean => {
   const { hasMemberData, damaged } = hostOf(observed, member)
   const { cluster } = observed

@@ -44,26 +44,17 @@ export interface CopyRequest {
   readonly now: Date
 }
 
-/**
- * Returns the facts of a path on a host; undefined if nothing is there, or the look did not ask about that
- * path.
- */
+/** Returns undefined if nothing is at the path, or if the observation did not include the path. */
 export const pathFactAt = (host: HostObserved | undefined, path: string): PathFact | undefined =>
   host?.paths?.find((fact) => fact.path === path)
 
-/**
- * Returns a file's path, mode, owner and group for use on another host. An owner or group without a name
- * becomes root, because its ID means nothing there.
- */
+/** An owner or group without a name becomes root, because its ID means nothing on another host. */
 export const withPortableOwner = ({ path, mode, owner, group }: AdoptedFile): AdoptedFile => {
   const named = (name: string): string => (/^(?:UNKNOWN|\d*)$/.test(name) ? 'root' : name)
   return { path, mode, owner: named(owner), group: named(group) }
 }
 
-/**
- * Checks whether a certificate covers the member's address, has not expired, and is trusted by `caPem`. An
- * empty `caPem` skips the check of trust.
- */
+/** An empty `caPem` skips the trust check. */
 export const isCertificateValidFor = (member: Member, pem: string, caPem: string, now: Date): boolean => {
   const x509 = readCertificate(pem)?.x509
   const named = isIpAddress(member.address) ? x509?.checkIP(member.address) : x509?.checkHost(member.address)
@@ -93,15 +84,12 @@ const tlsFilesByPort = ({
 
 type TlsPort = ReturnType<typeof tlsFilesByPort>[number]
 
-/** Returns one item for each key: the last one that has it. */
+/** Keeps the last item for each key. */
 const uniqueBy = <T>(all: readonly T[], keyOf: (one: T) => string): readonly T[] => [
   ...new Map(all.map((one) => [keyOf(one), one])).values(),
 ]
 
-/**
- * Checks whether the host has both the certificate and the key of a port already. Other programs may use
- * them, so they are never replaced.
- */
+/** An existing certificate and key are never replaced, because other programs may use them. */
 const hasCertificateAndKey = (host: HostObserved, { certificate, key }: TlsPort): boolean =>
   [certificate, key].every(({ path }) => pathFactAt(host, path) !== undefined)
 
@@ -119,10 +107,7 @@ const certificatesToIssue = (request: CopyRequest): readonly NewPair[] =>
     return { certificate: withPortableOwner(port.certificate), key: withPortableOwner(key), request: asked }
   })
 
-/**
- * Returns the config files and units of the member that a new one is set up like, with the new member's
- * settings written in. A config file that cannot be edited is empty.
- */
+/** A config file that cannot be edited is returned with empty content. */
 const rewrittenStartFiles = ({ model: { host }, flags }: CopyRequest): readonly NewFile[] => {
   const { configs, units } = startFiles(host)
   const settings = nextStartSettings(host)
@@ -151,8 +136,8 @@ const rewrittenStartFiles = ({ model: { host }, flags }: CopyRequest): readonly 
 }
 
 /**
- * Plans the users, program, certificates and files that make a blank host like that of a running member of
- * another tool. The users include the owners of `folders`, which are created on the blank host.
+ * Plans the users, binary, certificates and files that make a blank host like the host of a running adopted
+ * member. The users include the owners of `folders`, which are created on the blank host.
  */
 export const planFilesOfBlankHost = (request: CopyRequest, folders: readonly AdoptedFile[]): Copy => {
   const { model, host, layout, flags } = request
@@ -207,10 +192,7 @@ const whyNotCopyable = ({ model: { host }, flags }: CopyRequest): readonly strin
   ),
 ]
 
-/**
- * Returns a clause on why this run cannot issue a new member a certificate and key like those of the member
- * that it is set up like; undefined if it can.
- */
+/** Returns the reason as a clause, or undefined if this run can issue the certificate. */
 const whyCertificateNotIssuable = (
   request: CopyRequest,
   { pem, caPem, certificate, key, ca }: TlsPort,
@@ -240,10 +222,6 @@ const fileInTheWayFinding = (path: string, why: string): HostFinding => ({
   next: 'move it elsewhere if nothing uses it, or choose another host',
 })
 
-/**
- * Reports, for one port of a new member, a certificate that cannot be issued, and a certificate or CA file on
- * its host that does not fit the cluster.
- */
 const newMemberTlsFindings = (request: CopyRequest, port: TlsPort): readonly HostFinding[] => {
   const { host, member, now } = request
   const [ca, certificate] = [pathFactAt(host, port.ca.path), pathFactAt(host, port.certificate.path)]
@@ -269,10 +247,6 @@ const newMemberTlsFindings = (request: CopyRequest, port: TlsPort): readonly Hos
   ]
 }
 
-/**
- * Reports why a blank host cannot be set up like a running member of another tool: files that cannot be
- * copied or issued, are in the way, or are missing.
- */
 export const blankHostFindings = (request: CopyRequest): readonly HostFinding[] => {
   const { desired, model, member, host, layout } = request
   const { version } = desired.release

@@ -52,7 +52,6 @@ export const membershipDifferences = (
   ]
 }
 
-/** Returns the entry of the member list that has this peer URL. */
 export const listedAt = ({ members }: ClusterObserved, peerUrl: string): MemberListed | undefined =>
   members.find((listed) => hasPeerUrl(listed, peerUrl))
 

@@ -58,10 +58,7 @@ export const chooseModelMember = (desired: Desired, hosts: readonly HostObserved
   return host && member && { member, host, second }
 }
 
-/**
- * Returns the settings with which another tool's member would start next, by name. One whose value is unknown
- * is empty.
- */
+/** The map is keyed by setting name. A setting whose value is unknown is empty. */
 export const nextStartSettings = (host: AdoptedMember): ReadonlyMap<string, string> =>
   new Map(foreignSettings(startOf(host)).all.map(({ name, value = '' }) => [name, value]))
 
@@ -155,7 +152,6 @@ export const boundAddresses = (host: HostObserved | undefined): readonly string[
     .map(({ address }) => address)
     .filter((address) => !isLoopbackAddress(address) && !isEveryAddress(address))
 
-/** Returns the first of `addresses` that has the IP version of `theirs`, or else the first of all. */
 const addressOfSameFamily = (theirs: string, addresses: readonly string[]): string | undefined =>
   addresses.find((address) => address.includes(':') === theirs.includes(':')) ?? addresses[0]
 
@@ -277,7 +273,6 @@ export const certificateRequestForNewMember = (
   }
 }
 
-/** Returns the values of a key in a member's units, with the specifiers of its service expanded. */
 const unitValues = ({ service, adopted: { layout } }: AdoptedMember, key: string): readonly string[] => {
   const [prefix = '', instance = ''] = layout.serviceName.split('@')
   const specifiers = { n: `${layout.serviceName}.service`, N: layout.serviceName, p: prefix, i: instance }
@@ -286,10 +281,6 @@ const unitValues = ({ service, adopted: { layout } }: AdoptedMember, key: string
   )
 }
 
-/**
- * Returns the paths that a key has in a member's units, without the `-` that marks one as optional and
- * without trailing slashes.
- */
 const unitPaths = (host: AdoptedMember, key: string): readonly string[] =>
   unitValues(host, key).map((value) => withoutEndingSlashes(value.replace(/^-/, '')))
 
@@ -308,7 +299,7 @@ export const startFiles = (host: AdoptedMember) => {
 }
 
 /**
- * Returns the programs and files that a member needs to start, other than etcd and its certificates, keys and
+ * Returns the binaries and files that a member needs to start, other than etcd and its certificates, keys and
  * CA files. They are not copied, so a new host must have them already.
  */
 export const prerequisitePaths = (host: AdoptedMember): readonly string[] => {
@@ -326,32 +317,23 @@ export const prerequisitePaths = (host: AdoptedMember): readonly string[] => {
 }
 
 /**
- * Returns the data directory and the parent of a separate WAL directory, which etcd creates there by a
- * rename.
+ * Includes the parent of a separate WAL directory, because etcd creates the WAL directory there by a rename.
  */
 export const dataFolders = ({ dataDir, walDir }: Layout): readonly string[] =>
   walDir === '' ? [dataDir] : [dataDir, folderOf(walDir)]
 
-/** Returns these folders and all of their parents, each parent first. */
+/** Each parent directory comes before its children. */
 export const withParents = (folders: readonly string[]): readonly string[] => {
   const chain = (path: string): readonly string[] =>
     /^\/./.test(path) ? [...chain(folderOf(path)), path] : []
   return [...new Set(folders.flatMap(chain))]
 }
 
-/**
- * Returns the paths of a member's config files, units and environment files, which are copied to a new
- * member's host.
- */
 const copiedPaths = (host: AdoptedMember): readonly string[] => {
   const { configs, units } = startFiles(host)
   return [...[...configs, ...units].map(({ path }) => path), ...environmentPaths(host)]
 }
 
-/**
- * Returns the folders of a member's program, TLS files, log files, units, config and environment files, and
- * its working directory.
- */
 export const fileFolders = (host: AdoptedMember): readonly string[] => {
   const { program, layout } = host.adopted
   const tls = ROLES.map((role) => layout.adopted?.files[role].path ?? '')
@@ -362,16 +344,12 @@ export const fileFolders = (host: AdoptedMember): readonly string[] => {
   ]
 }
 
-/**
- * Returns a request to inspect each distinct absolute path on a host as this `kind` of file. Other paths are
- * dropped.
- */
 const questionsAboutPaths = (kind: PathQuestion['kind'], paths: readonly string[]): readonly PathQuestion[] =>
   [...new Set(paths)].filter((path) => path.startsWith('/')).map((path) => ({ kind, path }))
 
 /**
- * Returns, for each host, the paths that a look must read before a new member can be set up like a running
- * member of another tool. All lists are empty if every member has data, or no such member runs.
+ * Returns, for each host, the paths that an observation must read before a new member can be set up like a
+ * running adopted member. All lists are empty if every member has data, or if no such member runs.
  */
 export const pathQuestions = (
   desired: Desired,

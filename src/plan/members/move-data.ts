@@ -98,14 +98,13 @@ const hasOwnData = (
   host.dataOf.memberId === listedAt(cluster, member.peerUrl)?.id &&
   foreignDataFindings(desired, member, host, cluster).length === 0
 
-/** Returns the directories of a member's process, else its unit; undefined without a `data-dir` flag. */
 const currentDirectories = (host: HostObserved): Directories | undefined => {
   const settings = serviceSettings(host)
   if (settings?.get('data-dir').from !== 'flag') return undefined
   return { data: settings.value('data-dir'), log: settings.value('wal-dir') }
 }
 
-/** Lists the moves from one pair of directories to another. A log inside the data moves with it. */
+/** A WAL inside the data directory moves with the data. */
 const movesBetween = (from: Directories, to: Directories): readonly FolderMove[] => {
   const inside = `${to.data}/member/wal`
   const [now, then] = [from.log || inside, to.log || inside]
@@ -203,7 +202,7 @@ const ADDRESS_FIRST: Remedy = {
   advice: WITH_OLD_DIRECTORIES,
 }
 
-/** Reports listed members that are not in `hosts`. The health checks of a move of data would stop at them. */
+/** The health checks of a data move would stop at a listed member that is not in `hosts`. */
 const notInHostsDuringMoveFindings = (
   desired: Desired,
   observed: Observed,
@@ -241,8 +240,8 @@ const listedElsewhereFindings = (desired: Desired, observed: Observed): readonly
     }))
 
 /**
- * Reports the learners in the member list, which an earlier step could not promote or remove. The health
- * checks of a move of data would stop at them.
+ * A learner remains if an earlier step could not promote or remove it. The health checks of a data move would
+ * stop at it.
  */
 const learnerDuringMoveFindings = ({ members }: ClusterObserved): readonly Finding[] =>
   members
@@ -256,8 +255,8 @@ const learnerDuringMoveFindings = ({ members }: ClusterObserved): readonly Findi
     }))
 
 /**
- * Reports a folder that already exists where a member's data or WAL must go. It does not if the member is
- * stopped and its data is not in the old place, because that folder may then be the data itself.
+ * An existing target directory is not reported if the member is stopped and its data is not at the old path,
+ * because that directory may then be the data itself.
  */
 const moveTargetExistsFindings = (
   { member, moves }: Relocated,
@@ -276,9 +275,6 @@ const moveTargetExistsFindings = (
     }))
 }
 
-/**
- * Reports a member that has data in neither its old nor its new directory, so that there is nothing to move.
- */
 const missingDataFindings = (
   { layout }: Desired,
   { member, hasMemberData, unitHolds }: HostObserved,

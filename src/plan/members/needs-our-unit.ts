@@ -43,7 +43,6 @@ const otherPlaceOf = (desired: Desired, observed: Observed, member: Member): str
   return isElsewhere ? `at ${urls.join(' and ')}` : undefined
 }
 
-/** Refuses the run if every host has another tool's member at other URLs than the inputs ask for. */
 const refusalOfMovingAll = (desired: Desired, observed: Observed): Plan | undefined => {
   const findings = desired.members.flatMap((member) => {
     const place = otherPlaceOf(desired, observed, member)

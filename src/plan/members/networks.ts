@@ -38,7 +38,6 @@ import { startFlagsOf } from '../tls/member.js'
 import { unitTextOf } from '../unset-inputs/present.js'
 import { isCoveredNow } from './new-address.js'
 
-/** Returns the routes from a member's host to the other members; none if they are unknown. */
 const routesFrom = ({ networks }: Observed, { name }: Member) =>
   networks?.find(({ member }) => member === name)?.routes ?? []
 
@@ -64,7 +63,6 @@ export const withSourcesKept = (asked: Desired, observed: Observed): Desired => 
   return withMembersReplaced(asked, everyone.map(withSources))
 }
 
-/** Checks whether a member is new, or gets other addresses than its unit has. */
 const getsOtherAddresses = (member: Member, host: HostObserved): boolean =>
   !host.hasMemberData || !hasAddressesOf(unitTextOf(host), member)
 
@@ -128,7 +126,6 @@ const firstStartFindings = (
   return unbindableFindings(member, host, memberFlags(desired, member))
 }
 
-/** Reports a `listen=` that leaves out an advertised address which the host has. */
 const listenFindings = (member: Member, host: HostObserved): readonly HostFinding[] => {
   const { addresses: own = [] } = host
   return [
@@ -157,7 +154,6 @@ const localListenerFindings = (desired: Desired, member: Member): readonly HostF
   })
 }
 
-/** Returns the routes from a member's host to `peers` whose source address is not among `names`. */
 export const uncoveredRoutes = (
   observed: Observed,
   member: Member,
@@ -262,7 +258,6 @@ export const joinSourceFindings = (
   ]
 }
 
-/** Reports `listen=` or `peer=` that asks another tool's member for something that it does not do. */
 const theirAddressFindings = (member: Member, host: HostObserved): readonly HostFinding[] => {
   if (!hasAddressWords(member)) return []
   const bound = socketsOf(serviceSettings(host)?.known ?? [], 'listen-client-urls').map(

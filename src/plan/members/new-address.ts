@@ -28,7 +28,7 @@ import { type Finding, type Plan, aboutMembers } from '../plan.js'
 import { namesOfCertificate } from '../steps/foreseen-certificate.js'
 import { listedAt, seemsMeantBy } from './member-list.js'
 
-/** Builds a `Member` from its entry in the member list, without a usable SSH login. */
+/** The result has no usable SSH login. */
 export const memberOfRow = ({ id, name, peerUrls, clientUrls }: MemberListed): Member => {
   const [peerUrl = ''] = peerUrls
   const host = URL.canParse(peerUrl) ? bareHost(new URL(peerUrl).hostname) : ''
@@ -140,10 +140,6 @@ export const refusalOfMoving = (
   return blockedIfAny('member addresses cannot be changed now', findings)
 }
 
-/**
- * Reports moved members that still serve at an old IP address that their new certificate would lack. Reports
- * none in a cluster of one.
- */
 const oldAddressFindings = (
   { certificates: { sans } }: Desired,
   { cluster, networks }: Observed,
@@ -168,10 +164,6 @@ const oldAddressFindings = (
   }))
 }
 
-/**
- * Reports voters that are marked to leave, but whose line in `hosts` has another peer URL than the member
- * list. Reports none with `prune`.
- */
 const leavingAtOtherUrlFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
   const { cluster } = observed
   if (cluster === undefined || desired.prune) return []
@@ -191,7 +183,6 @@ const leavingAtOtherUrlFindings = (desired: Desired, observed: Observed): readon
   )
 }
 
-/** Finds a moved member whose name in `hosts` differs from its name in the member list. */
 const otherNameFindings = ({ member, row }: Moved): readonly Finding[] =>
   when(row.name !== member.name, {
     kind: 'moved-under-other-name',
@@ -200,7 +191,6 @@ const otherNameFindings = ({ member, row }: Moved): readonly Finding[] =>
     next: `to move that member there, write name=${row.name} after its new address`,
   })
 
-/** Returns the inputs with the moved members at their old addresses. */
 export const withOldAddresses = (desired: Desired, moved: readonly Moved[]): Desired => ({
   ...desired,
   members: desired.members.map((member) => {
@@ -229,7 +219,6 @@ const atListedAddress = ({ member, row, was }: Moved): Member => {
   }
 }
 
-/** Checks whether the certificate that a member has now covers an address or a name. */
 export const isCoveredNow = (observed: Observed, member: Member, address: string): boolean =>
   namesOfCertificate(hostOf(observed, member).files.peerCertificate).includes(address)
 
@@ -239,7 +228,6 @@ export const movedWithoutCertificate = (observed: Observed, moved: readonly Move
     ? []
     : moved.filter(({ member, was }) => was && !isCoveredNow(observed, member, peerAddressOf(member)))
 
-/** Refuses to move members whose certificates cannot be renewed for that now. */
 export const refusalWithoutCertificate = (moved: readonly Moved[]): Plan =>
   blocked('member addresses cannot be changed now', {
     findings: moved.map(({ member }) => ({
@@ -277,7 +265,6 @@ export const withNewAddresses = (observed: Observed, moved: readonly Moved[]): O
 export const refusalOfClonedData = (desired: Desired, observed: Observed): Plan | undefined =>
   blockedIfAny('a member would be in two places at once', clonedDataFindings(desired, observed))
 
-/** Reports hosts whose service is not active and that hold a copy of another member's data. */
 const clonedDataFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
   stayingAndLeavingMembers(desired).flatMap((member) => {
     const host = hostOf(observed, member)

@@ -12,8 +12,9 @@ import { planMembers } from './plan-members.js'
 import { type Joining, hostRole, type MembershipChange } from './who-joins-and-leaves.js'
 
 /**
- * Returns the members whose raft uses another set of members than the member list has, a fault of etcd 3.6.
- * While there is one, two majorities are possible, and each accepts writes that the other never gets.
+ * Returns the members whose raft uses a different set of members than the member list has, which is a bug in
+ * etcd 3.6. While such a member exists, two majorities are possible, and each accepts writes that the other
+ * never gets.
  */
 export const membersWithOutdatedList = ({ cluster, hosts }: Observed): readonly AtOdds[] =>
   cluster === undefined
@@ -25,8 +26,8 @@ export const membersWithOutdatedList = ({ cluster, hosts }: Observed): readonly 
       })
 
 /**
- * Checks whether the member whose data is on a host is still in the member list; true if its ID is unknown. A
- * removed member's raft differs from the list too, but it exits by itself.
+ * A removed member's raft differs from the member list too, but that member exits by itself. Returns true if
+ * the member's ID is unknown.
  */
 const isStillListed = ({ dataOf }: HostObserved, { members }: ClusterObserved): boolean =>
   dataOf === undefined || members.some(({ id }) => id === dataOf.memberId)
@@ -94,7 +95,6 @@ export const planOutdatedListRepair = (
 const CANNOT_REPAIR = 'a member uses an outdated member list, and cannot be repaired now'
 const ALL_AFFECTED = 'no member uses the current member list, so none can repair the others'
 
-/** Returns the finding for an affected member whose repair has to wait. */
 const waitingFinding = ({ member, says }: AtOdds): Finding => ({
   kind: 'old-members',
   about: aboutMembers(member),
@@ -102,7 +102,6 @@ const waitingFinding = ({ member, says }: AtOdds): Finding => ({
   next: 'deploy repairs it once the other problems are fixed; until then do not restart, add or remove any member',
 })
 
-/** Checks whether the member answers. */
 const hasStatus = ({ statuses = [] }: ClusterObserved, { name }: Member): boolean =>
   statuses.some(({ member }) => member === name)
 
@@ -118,9 +117,6 @@ const unfinishedRepair = (
   ) as Joining | undefined
 }
 
-/**
- * Describes how a member whose raft uses an outdated member list is replaced by a new one on its own host.
- */
 const replacementFor = (cluster: ClusterObserved, member: Member, old: readonly AtOdds[]): Joining => {
   const { id, isLearner } = listedAt(cluster, member.peerUrl)!
   return {
@@ -130,7 +126,6 @@ const replacementFor = (cluster: ClusterObserved, member: Member, old: readonly 
   }
 }
 
-/** Returns the finding for a listed member that cannot be checked, because it is not in `hosts`. */
 const notInHostsFinding = (row: MemberListed): Finding => ({
   kind: 'not-in-hosts',
   about: { kind: 'listed', row },
@@ -138,10 +133,7 @@ const notInHostsFinding = (row: MemberListed): Finding => ({
   next: `add its host to hosts, with that address or peer=; if that host is permanently lost, run etcdctl member remove ${row.id}`,
 })
 
-/**
- * Returns a finding for each member whose raft uses an outdated member list, with the steps to repair one by
- * hand. They are for a cluster in which no correct member answers.
- */
+/** The manual steps are for a cluster in which no correct member answers. */
 const manualRepairFindings = (desired: Desired, old: readonly AtOdds[]): readonly Finding[] =>
   old.map(({ member, says }) => {
     const { dataDir, serviceName } = layoutOf(desired, { name: member })

@@ -94,10 +94,6 @@ export const memberChangeFindings = (
   ]
 }
 
-/**
- * Reports the voters that are down and must be removed, if the others are too few for the quorum that a
- * removal needs.
- */
 const quorumFindings = (
   { cluster }: Observed,
   change: Pick<MembershipChange, 'joining' | 'leaving'>,
@@ -116,8 +112,8 @@ const quorumFindings = (
 }
 
 /**
- * Reports a member that accepts peers only on loopback while members on other hosts are to join. Adding one
- * would leave it unable to start.
+ * Adding a member on another host would leave it unable to start if this member accepts peers only on
+ * loopback.
  */
 const localPeerFindings = (
   desired: Desired,
@@ -141,7 +137,6 @@ const localPeerFindings = (
   ]
 }
 
-/** Finds that stopping a member would stop writes (one or two voters) and `allow-downtime` is not set. */
 export const downtimeFindings = (
   { roll }: Desired,
   { cluster }: Observed,
@@ -156,10 +151,7 @@ export const downtimeFindings = (
   })
 }
 
-/**
- * Reports a member that is to stay, if it is down, does not answer, or has data that is not its own. etcd
- * itself adds no member while one is down.
- */
+/** etcd itself adds no member while one is down. */
 const stayingMemberFindings = (desired: Desired, observed: Observed, member: Member): readonly Finding[] => {
   const about = aboutMembers(member.name)
   const host = hostOf(observed, member)
@@ -183,7 +175,6 @@ const stayingMemberFindings = (desired: Desired, observed: Observed, member: Mem
   ]
 }
 
-/** Finds a member that does not trust the CA from which new members get their certificates. */
 const trustFindings = (
   desired: Desired,
   observed: Observed,
@@ -201,9 +192,8 @@ const trustFindings = (
 }
 
 /**
- * Returns the advice for members that do not trust the CA of new members: deploy that CA first, with the
- * present members. If a joining member is listed already (lost, or not voting yet), no restart can install a
- * CA, so the advice is to deploy once with the previous CA.
+ * If a joining member is already listed (lost, or not voting yet), no restart can install a CA, so the advice
+ * is to deploy once with the previous CA.
  */
 const adviceOnNewCa = (old: readonly Member[], joining: readonly Joining[]): Remedy => {
   const listed = joining.filter(({ replaces, added }) => replaces?.listed === true || added !== undefined)
@@ -225,7 +215,7 @@ const adviceOnNewCa = (old: readonly Member[], joining: readonly Joining[]): Rem
   return { next, advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } }
 }
 
-/** Finds new members named like one that still serves. `--initial-cluster` could not tell them apart. */
+/** `--initial-cluster` could not tell a new member from a serving member with the same name. */
 const takenNameFindings = (
   coming: readonly Member[],
   leaving: MembershipChange['leaving'],
@@ -239,10 +229,7 @@ const takenNameFindings = (
       next: 'give it another name: write name=NAME after its address',
     }))
 
-/**
- * Reports `etcd-args` and an `archive` that do not fit the running release, with which new members begin.
- * Reports none unless another release is `asked` for.
- */
+/** New members begin with the running release, so `etcd-args` and `archive` must fit that release. */
 const joinReleaseFindings = (desired: Desired, asked: string): readonly Finding[] => {
   const { archive, version } = desired.release
   if (['', version].includes(asked)) return []
@@ -349,10 +336,6 @@ export const planMembers = (
 /** A joining member with its settings and, in another tool's layout, its setup. */
 type PlannedJoiner = Joining & Partial<PlannedSetup> & { readonly joinFlags: readonly EtcdFlag[] }
 
-/**
- * Returns each joining member with its `--initial-cluster` flags and, in another tool's layout, with the
- * setup of its host and the findings against that.
- */
 const planJoiners = (
   desired: Desired,
   observed: Observed,
@@ -370,7 +353,6 @@ const planJoiners = (
   })
 }
 
-/** Returns a joiner's unit, or its `setup` in another tool's layout, and what its host lacks. */
 const planJoinerHost = (
   desired: Desired,
   observed: Observed,
@@ -403,7 +385,6 @@ const runningRelease = (asked: Desired, observed: Observed): ResolvedRelease => 
     : { ok: true, release: { ...release, version }, logLine: '' }
 }
 
-/** Returns the target for new members: the release that the others run, and the CAs that they trust. */
 const targetForNewMembers = (
   asked: Desired,
   version: string,

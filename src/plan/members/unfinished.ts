@@ -70,11 +70,10 @@ export const planLearnersAndLostMembers = (
   )
 }
 
-/** Returns the member in `hosts` that is a learner, if any. etcd has one at a time. */
+/** etcd has one learner at a time. */
 export const learnerOf = ({ members }: Desired, { cluster }: Observed): Member | undefined =>
   members.find(({ peerUrl }) => cluster && listedAt(cluster, peerUrl)?.isLearner)
 
-/** Checks whether a step is refused because the members do not trust the CA in the inputs yet. */
 export const distrustsCa = ({ plan }: Planned): boolean =>
   plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'new-ca-not-trusted')
 
@@ -93,10 +92,7 @@ const planWithCasOfLearner = (
   return planned.plan.kind === 'ready' && certifiedIn(planned.plan.stages).length === 0 ? planned : undefined
 }
 
-/**
- * Returns `observed` with `hasMemberData` set for each host that has data in the directories of its unit. A
- * look sets it only for the directories of the inputs.
- */
+/** An observation sets `hasMemberData` only for the directories of the inputs. */
 const withDataInUnitDirectories = (observed: Observed): Observed => ({
   ...observed,
   hosts: observed.hosts.map((host) => (holdsDataOfUnit(host) ? { ...host, hasMemberData: true } : host)),

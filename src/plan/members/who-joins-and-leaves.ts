@@ -95,7 +95,6 @@ export const isUnitOfCluster = (
 
 const UNFINISHED = 'an earlier run added it and did not finish'
 
-/** Describes an entry of the member list as a member to replace. */
 const replacedMember = ({ id, isLearner }: MemberListed): ReplacedMember => ({
   id,
   listed: true,
@@ -212,7 +211,7 @@ export const membershipChange = (desired: Desired, observed: Observed): Membersh
   }
 }
 
-/** Reports a leaving member whose host has the data of another. A wrong `ssh=` would stop the wrong etcd. */
+/** A wrong `ssh=` would stop the wrong etcd. */
 const wrongHostFindings = (
   observed: Observed,
   cluster: ClusterObserved,
@@ -236,7 +235,6 @@ const wrongHostFindings = (
 
 type Row = Pick<MemberListed, 'id' | 'name' | 'peerUrls'>
 
-/** Returns the finding for a listed member that is not in `hosts`. */
 export const surplusFinding = (desired: Desired, observed: Observed, row: Row): Finding => ({
   kind: 'not-in-hosts',
   about: { kind: 'listed', row },
@@ -280,7 +278,7 @@ const removalByLeave = (observed: Observed, cluster: ClusterObserved, member: Me
   return [{ member, reason, id, listed: false, votes: false, up: false, reached: true }]
 }
 
-/** Returns the removal of a member that is not in `hosts`. Its host is not touched. */
+/** The host of a pruned member is not touched. */
 const removalByPrune = (observed: Observed, row: MemberListed): Leaving => ({
   ...listedState(observed, row),
   member: memberOfRow(row),
@@ -288,7 +286,6 @@ const removalByPrune = (observed: Observed, row: MemberListed): Leaving => ({
   reached: false,
 })
 
-/** Returns the ID of a listed member, whether it votes, and whether it is up. */
 const listedState = (observed: Observed, row: MemberListed) => ({
   id: row.id,
   listed: true,
@@ -296,7 +293,6 @@ const listedState = (observed: Observed, row: MemberListed) => ({
   up: isUp(observed, row),
 })
 
-/** Checks whether a listed member answers, or a host reports a peer connection to it. */
 const isUp = ({ cluster, hosts }: Observed, { id, name }: Row): boolean =>
   cluster?.statuses?.some(({ member }) => member === name) === true ||
   cluster?.answering?.includes(id) === true ||
@@ -321,7 +317,6 @@ const PRUNE: Finding = {
   next: 'check hosts: at least one must be a member of that cluster; leave prune out to bootstrap a new cluster',
 }
 
-/** Reports hosts that are marked `leave` and still have traces of an etcd. */
 const leavingHostFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
   (desired.leaving ?? []).flatMap((member) => {
     const seen = evidenceOf(desired, observed, member)
@@ -381,10 +376,8 @@ export const describeMembershipChange = (
   }
 }
 
-/** Returns -1 for a voter, and 0 for a learner. */
 const voterChangeOnRemoval = ({ votes }: { readonly votes: boolean }): number => (votes ? -1 : 0)
 
-/** Returns a phrase such as "add a and b" or "add 4 members"; none if there are no members. */
 const describeAction = (
   verb: string,
   members: readonly { readonly member: { readonly name: string } }[],
@@ -394,7 +387,6 @@ const describeAction = (
     `${verb} ${members.length > 3 ? count(members.length, 'member') : members.map(({ member }) => member.name).join(' and ')}`,
   )
 
-/** Drops each number that equals the one before it. */
 const withoutRepeats = (numbers: readonly number[]): readonly number[] =>
   numbers.filter((number, index) => number !== numbers[index - 1])
 

@@ -1,7 +1,8 @@
 /*
- * Plans a new layout for the members: ours in place of another tool's, or ours with other programs,
- * certificates, user or service name. The new places are filled first. An ordinary rolling restart then hands
- * each member over. Release, members, CA and data stay as they are, and later steps change them.
+ * Plans a new layout for the members: this action's layout in place of another tool's, or this action's
+ * layout with other binaries, certificates, user or service name. The new paths are populated first. An
+ * ordinary rolling restart then switches each member to them. The release, members, CA and data stay as they
+ * are, and later steps change them.
  */
 import { type Desired, KEPT_INPUTS, type KeptInput } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
@@ -59,8 +60,7 @@ export const planNewLayout = (
 const REFUSED = 'the layout of the members cannot be changed now'
 
 /**
- * Returns the inputs with the release and the data directories that the members have now, because a new
- * layout changes neither.
+ * A new layout changes neither the release nor the data directories, so the target keeps the current ones.
  */
 const targetOfNewLayout = (desired: Desired, { hosts, cluster }: Observed): Desired => {
   const kept = (leftOut: readonly KeptInput[]) =>
@@ -76,7 +76,6 @@ const targetOfNewLayout = (desired: Desired, { hosts, cluster }: Observed): Desi
   }
 }
 
-/** Plans only to confirm or revert the changes that an earlier run left unconfirmed. */
 const planLeftovers = (desired: Desired, observed: Observed): Plan => ({
   kind: 'ready',
   units: [],
@@ -91,8 +90,8 @@ interface Move {
 }
 
 /**
- * Plans to create the user, programs and certificates of the new layout, and to restart the members in it one
- * at a time. Refuses if anything stands in the way.
+ * Plans to create the user, binaries and certificates of the new layout, and to restart the members in that
+ * layout one at a time. Refuses the step if there is any obstacle.
  */
 const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Plan => {
   const moves = target.members.flatMap((member) => layoutMoveOf(target, observed, member, now) ?? [])
@@ -138,10 +137,7 @@ const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Pla
   }
 }
 
-/**
- * Returns one member's change to the new layout, with its obstacles, and what its new places lack; undefined
- * if it keeps its layout.
- */
+/** Returns undefined if the member keeps its layout. */
 const layoutMoveOf = (target: Desired, observed: Observed, member: Member, now: Date): Move | undefined => {
   const host = hostOf(observed, member)
   if (!isAdopted(host) || host.destination === undefined) return undefined
@@ -183,10 +179,6 @@ const layoutMoveOf = (target: Desired, observed: Observed, member: Member, now: 
   return { change, destination: { member, host: destination, differences } }
 }
 
-/**
- * Returns a clause for each thing that a new layout changes for a member: its unit, service name, user,
- * program and certificates, and each file that is removed.
- */
 const describeMove = ({ layout: to }: Desired, { adopted }: AdoptedMember): readonly string[] => {
   const { layout: from } = adopted
   const places = [
@@ -202,10 +194,6 @@ const describeMove = ({ layout: to }: Desired, { adopted }: AdoptedMember): read
   ]
 }
 
-/**
- * Returns a note on the subject and extra names of the certificate that a member gets in the new layout,
- * which also says that the old files stay.
- */
 const describeCertificates = ({ layout, certificates: { subject, sans } }: Desired): string =>
   `${tlsFilePaths(layout).serverCertificate} gets the subject ${formatName(subject)}` +
   `${sans.length === 0 ? '' : `, and also covers ${sans.join(', ')}`}; the old keys and certificates stay on the hosts`

@@ -59,10 +59,6 @@ const layoutRemedies = (desired: Desired, observed: Observed): Record<'members' 
   }
 }
 
-/**
- * Reports what keeps a cluster from getting a new layout: members that are down, are learners, run different
- * releases, disagree on the member list, or do not match `hosts`.
- */
 export const clusterObstacles = (desired: Desired, observed: Observed): readonly Finding[] => {
   const { members } = desired
   const { members: listed = [], statuses = [] } = observed.cluster ?? {}
@@ -101,10 +97,6 @@ export const clusterObstacles = (desired: Desired, observed: Observed): readonly
 const lacksCaFile = ({ adopted: { layout } }: AdoptedMember): boolean =>
   [layout.adopted?.files.ca.path, layout.adopted?.files.peerCa.path].includes('')
 
-/**
- * Reports a member that cannot get a new layout because it does not answer, or is not listed with the name
- * and URLs of the inputs.
- */
 const membershipObstacles = (
   { tls }: Desired,
   member: Member,
@@ -151,7 +143,6 @@ const membershipObstacles = (
   })
 }
 
-/** Checks whether a member already reads all its TLS files from the places of the new layout. */
 export const keepsTlsFiles = ({ layout }: Desired, { files }: HostObserved): boolean =>
   Object.entries(tlsFilePaths(layout)).every(
     ([role, path]) => files[role as keyof typeof files]?.path === path,
@@ -208,10 +199,7 @@ const gatewayObstacles = ({ etcdUser, etcd }: Desired, host: AdoptedMember): rea
     advice: { set: { layout: '' } },
   })
 
-/**
- * Reports units that depend on a member's service, if the service is to be renamed. They would stop with the
- * old service, and could not start again without it.
- */
+/** Dependent units would stop with the old service, and could not start again without it. */
 const dependentObstacles = (
   { layout }: Desired,
   { adopted, service }: AdoptedMember,
@@ -224,10 +212,6 @@ const dependentObstacles = (
   })
 }
 
-/**
- * Reports a member that does not trust exactly the CAs in `ca-cert`, and TLS files in the new `ca-dir` that
- * the new layout would overwrite.
- */
 const trustObstacles = (
   target: Desired,
   host: AdoptedMember,
@@ -265,15 +249,11 @@ const trustObstacles = (
   ]
 }
 
-/**
- * Reports a member whose data or WAL is not in the directories of the new layout, or cannot be given to a new
- * service user safely.
- */
 const dataObstacles = (
   { layout }: Desired,
   { adopted: { layout: now }, exposed = [] }: AdoptedMember,
 ): readonly HostFinding[] => {
-  // A log in a folder below `wal-dir` is given away together with that directory, which is etcd's.
+  // A WAL in a directory below `wal-dir` changes owner together with `wal-dir`, which belongs to etcd.
   const open = exposed.find(({ of }) => of === 'data' || (of === 'wal' && now.walDir === layout.walDir))
   return [
     ...when(now.dataDir !== layout.dataDir || now.walDir !== walFolder(layout), {
@@ -290,10 +270,6 @@ const dataObstacles = (
   ]
 }
 
-/**
- * Reports what keeps our unit from getting another service name: that name is in use, a unit that ours hides
- * would come back, or drop-ins would no longer apply.
- */
 const renameObstacles = (
   { layout }: Desired,
   { adopted, hiddenUnit }: AdoptedMember,
@@ -351,7 +327,6 @@ const flagObstacles = ({ etcd }: Desired, host: AdoptedMember): readonly HostFin
       }),
     ])
 
-/** Reports a separate port for HTTP clients, which our unit cannot keep. */
 const listenerObstacles = (host: AdoptedMember): readonly HostFinding[] =>
   foreignSettings(startOf(host)).all.flatMap(({ name, value, source }) =>
     when(name === 'listen-client-http-urls' && value !== '', {

@@ -106,10 +106,6 @@ const inputChanges = ({ layout, etcd }: Desired, { places, unit }: OtherEtcdFact
   return [...when(sets.length > 0, `set ${sets.join(', ')}`), ...drops].join(' and ')
 }
 
-/**
- * Returns a clause, ending in a comma, on how to point the inputs at an etcd that was discovered: the inputs
- * to set, or else those to check.
- */
 const inputAdvice = (desired: Desired, facts: OtherEtcdFacts): string =>
   `${inputChanges(desired, facts) || 'check service-name, data-dir and wal-dir'},`
 

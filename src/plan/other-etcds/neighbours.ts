@@ -48,7 +48,7 @@ const asNeighbour = (start: EtcdStart, unit: string, isOurs: boolean): readonly 
   ]
 }
 
-/** Returns a host's etcds that run, are enabled or have data, except the service that was looked at. */
+/** Returns a host's etcds that run, are enabled or have data, except the observed service. */
 export const etcdsOn = ({ foreignEtcd, dormantEtcd = [] }: HostObserved): readonly Neighbour[] => [
   ...foreignEtcd.flatMap((etcd) => asNeighbour(etcd, etcd.unit, etcd.hasOurUnit === true)),
   ...dormantEtcd
@@ -82,9 +82,6 @@ const etcdsMatchingInputs = (
     )
     .filter(({ peerPorts }) => !isGiven(asked, 'peer-port') || peerPorts.includes(asked.etcd.peerPort))
 
-/**
- * Returns the members that operation `destroy` has ended on a host, as their recorded units describe them.
- */
 const destroyedEtcdsOn = ({ destroyed, destroyedOthers = [] }: HostObserved): readonly Neighbour[] =>
   [destroyed ?? [], destroyedOthers]
     .flat()
@@ -94,8 +91,8 @@ const destroyedEtcdsOn = ({ destroyed, destroyedOthers = [] }: HostObserved): re
 
 /**
  * Returns the one other service of this action that fits the inputs' addresses and ports; peer port 2380 is
- * preferred. A restore may find a destroyed one. Undefined if `service-name` is set. Without a given port,
- * "events" services are skipped, and a looked-at service in use wins.
+ * preferred. A restore may find a destroyed service. Returns undefined if `service-name` is set. If no port
+ * is given, "events" services are skipped, and the observed service takes precedence if it is in use.
  */
 export const otherServiceMeant = (asked: Desired, hosts: readonly HostObserved[]): string | undefined => {
   const isPortGiven = isGiven(asked, 'client-port') || isGiven(asked, 'peer-port')
@@ -178,7 +175,8 @@ export const freePlaces = (
       ...peerPorts,
       ...metricsPorts,
     ]),
-    // The look does not return the variable or the config file with which another etcd serves metrics.
+    // The observation does not include the variable or the config file with which another etcd serves
+    // metrics.
     ...hosts.flatMap(({ listeners, foreignEtcd }) =>
       listeners.filter(({ pid }) => foreignEtcd.some((other) => other.pid === pid)).map(({ port }) => port),
     ),

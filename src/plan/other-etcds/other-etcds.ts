@@ -26,10 +26,7 @@ export type Relation = 'member' | 'data' | 'ports' | 'beside'
 /** etcd's default ports (server/embed/config.go). */
 const DEFAULT_PORTS = { client: 2379, peer: 2380 }
 
-/**
- * Returns how an etcd relates to the requested member: it is that member, their directories overlap, their
- * ports collide, or it is independent. Unknown addresses count as etcd's default ports.
- */
+/** Unknown addresses count as etcd's default ports. */
 export const relationOf = (desired: Desired, member: Member, places: EtcdPlaces): Relation => {
   const { etcd, layout } = desired
   const urls = [...places.peerUrls, ...places.clientUrls]
@@ -161,7 +158,6 @@ export const dormantOthers = (
   ]
 }
 
-/** Checks whether this is the manifest of a static pod whose process was found running. */
 const isRunningStaticPod = (
   { kind }: DormantEtcdFact,
   { dataDir, peerUrls }: EtcdPlaces,
@@ -175,7 +171,6 @@ const isRunningStaticPod = (
       (places.dataDir === dataDir || places.peerUrls.some((url) => peerUrls.includes(url))),
   )
 
-/** Classifies and describes a running etcd, with advice. */
 const describeRunningEtcd = (
   desired: Desired,
   member: Member,
@@ -209,10 +204,6 @@ const describeRunningEtcd = (
   }
 }
 
-/**
- * Returns a clause on how to set up a second cluster, if an etcd counts as the member only by its address,
- * and shares no port or directory with it. Otherwise returns an empty string.
- */
 const secondClusterAdvice = (
   desired: Desired,
   member: Member,
@@ -223,7 +214,6 @@ const secondClusterAdvice = (
     ? '; for a new cluster beside it, give that one a service-name, client-port and peer-port of its own'
     : ''
 
-/** Returns the key of the advice for a running etcd, such as `ports in use` or `member in a container`. */
 const runningSituation = (
   relation: Relation,
   { unit, container, byHand }: ForeignEtcdFact,
@@ -293,7 +283,6 @@ const describeDormantEtcd = (
   }
 }
 
-/** Classifies and describes a data directory that no known etcd explains, with advice. */
 const describeOrphanData = (
   desired: Desired,
   member: Member,
@@ -316,7 +305,6 @@ const describeOrphanData = (
   }
 }
 
-/** Returns a clause that names the etcd's config file; empty if it has none. */
 const configFileClause = ({ configFile }: EtcdPlaces): string =>
   configFile === '' ? '' : `, according to its config file ${configFile}`
 
@@ -330,7 +318,6 @@ const OWNERS: readonly (readonly [RegExp, string])[] = [
   [/^\/var\/lib\/origin\//, "OpenShift's"],
 ]
 
-/** Returns the product that a directory belongs to, in parentheses; empty if unknown. */
 const ownerSuffix = (dir: string): string => {
   const owner = OWNERS.find(([pattern]) => pattern.test(dir))?.[1]
   return owner === undefined ? '' : ` (${owner})`
@@ -358,7 +345,6 @@ export const ownPlaces = ({ process, service, environment }: HostObserved): Etcd
     : findPlaces({ argv: [], unitText, variables: byName(environment && nextStartVariables(environment)) })
 }
 
-/** Returns the advice for a member whose data is in another directory than requested. */
 export const adviceOnMoved = (desired: Desired, host: HostObserved): string =>
   adviceOnOtherEtcd(desired, {
     situation: 'moved',
@@ -366,10 +352,6 @@ export const adviceOnMoved = (desired: Desired, host: HostObserved): string =>
     unit: unitName(desired.layout),
   })
 
-/**
- * Returns the advice for an etcd with the requested service name but other data: keep its directories if it
- * is the member, else choose other places or another host.
- */
 export const adviceOnSameServiceName = (desired: Desired, member: Member, host: HostObserved): string => {
   const places = ownPlaces(host) ?? UNKNOWN_PLACES
   const relation = relationOf(desired, member, places)

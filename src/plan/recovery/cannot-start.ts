@@ -46,7 +46,6 @@ const regainsQuorumAtNewAddress = (desired: Desired, observed: Observed): boolea
   )
 }
 
-/** Reports data that the service user cannot write to. */
 const unwritableDataFindings = (
   { dataDir, walDir }: Desired['layout'],
   { member, locked }: HostObserved,
@@ -64,7 +63,6 @@ const unwritableDataFindings = (
   ]
 }
 
-/** Reports a member that listens on an address which its host has lost. */
 const addressFindings = (host: HostObserved): readonly Finding[] => {
   const missing = missingAddresses(host)
   const asSource =

@@ -20,7 +20,7 @@ import {
 
 /**
  * Returns a blocked plan if `force-new-cluster` is set to a name that no member in `hosts` has. The members'
- * names are known only after the first look.
+ * names are known only after the first observation.
  */
 export const refusalOfUnknownSurvivor = ({ force, members }: Desired): Plan | undefined => {
   const names = members.map(({ name }) => name)

@@ -44,8 +44,8 @@ export interface Majority {
 }
 
 /**
- * Works out which voters still have their data. It looks at the cluster that `confirm` names, or else at the
- * one on most hosts. Returns undefined if there is a quorum, or no readable data.
+ * Works out which voters still have their data. It inspects the cluster that `confirm` names, or else the
+ * cluster that is on most hosts. Returns undefined if there is a quorum, or no readable data.
  */
 export const findSurvivors = (
   desired: Pick<Desired, 'members' | 'leaving' | 'force'>,
@@ -105,10 +105,6 @@ export const findSurvivors = (
   }
 }
 
-/**
- * Returns one entry, with the hosts and the size of the quorum, if enough hosts have usable data for a quorum
- * of the voters in `members`. Otherwise returns an empty list.
- */
 const majorityOf = (
   members: readonly MemberListed[],
   usable: readonly OfflineData[],
@@ -135,13 +131,9 @@ export const mayRegainQuorum = (standing: Survivors): boolean => {
   return hasDataForQuorum(standing) || holders.length + unread.length + answering.length >= quorum
 }
 
-/**
- * Checks whether the raft log of `one` is ahead of that of `other`, by term and then by index. A log whose
- * end is unknown is behind every other.
- */
+/** A log whose end is unknown is behind every other log. */
 export const hasNewerLog = (one: OfflineData, other: OfflineData): boolean => compareLogs(one, other) > 0
 
-/** Returns the preferred cluster ID if any host has data of it, otherwise the most common one. */
 const chooseClusterId = (offlineData: readonly OfflineData[], preferred = ''): string | undefined => {
   const ids = offlineData.map(({ of }) => of.clusterId)
   const hostsOf = (id: string): number => ids.filter((other) => other === id).length
@@ -221,7 +213,6 @@ export const recoveryOptions = (
 const unlistedMembers = ({ missing }: Survivors, { hosts }: Observed): readonly string[] =>
   missing.filter((name) => !hosts.some((host) => host.member === name))
 
-/** Returns the option that loses nothing: starting the members that are missing. */
 const losslessOption = ({ holders, missing, unstarted, quorum }: Survivors): Finding => {
   const more = quorum - holders.length
   return missing.length === 0
@@ -239,7 +230,6 @@ const losslessOption = ({ holders, missing, unstarted, quorum }: Survivors): Fin
       }
 }
 
-/** Returns a clause on the writes that are lost with the missing members. */
 export const describeLostWrites = (missing: Survivors['missing']): string =>
   missing.length === 0 ? 'nothing is lost' : `writes that only ${missing.join(' and ')} had are lost`
 
@@ -265,14 +255,9 @@ export const describeExtent = ({ last, revision }: OfflineData): string =>
     ...(revision === undefined ? [] : [`revision ${revision}`]),
   ].join('; ')
 
-/** Returns a clause that compares the most recent data with another member's. */
 const describeComparison = (entry: OfflineData, best: OfflineData): string =>
   `, ${hasNewerLog(best, entry) ? 'ahead of' : 'level with'} ${entry.member} (${describeExtent(entry)})`
 
-/**
- * Words how to rebuild the cluster from a member: with `force-new-cluster`, `confirm` and any `gone-members`,
- * or by hand if that input would be refused.
- */
 const howToRebuild = (member: string, standing: Survivors, observed: Observed): string => {
   const { clusterId } = standing
   const survivor = observed.hosts.find((host) => host.member === member)

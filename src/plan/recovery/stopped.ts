@@ -115,7 +115,6 @@ const membersOfRivalQuorum = (
     .map(({ member }) => member)
 }
 
-/** Reports why a member cannot be started with the files that it has. */
 export const startFindings = (
   asked: Desired,
   observed: Observed,
@@ -136,7 +135,7 @@ export const startFindings = (
       ]
 }
 
-/** Returns the inputs with the layout that a host has now. A member is started where it is. */
+/** A member is started with the layout that its host has now. */
 const withPresentLayout = (desired: Desired, { adopted }: HostObserved): Desired =>
   adopted ? { ...desired, layout: adopted.layout } : desired
 

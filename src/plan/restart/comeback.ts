@@ -56,7 +56,6 @@ export const comebackFindings = (
   ]
 }
 
-/** Reports a state directory in which the turn cannot be noted. */
 const noteFindings = ({ host, ...planned }: WorkOnHost): readonly HostFinding[] => [
   ...privatePathsCheck.find({
     ...planned,
@@ -89,7 +88,9 @@ const missingPathFindings = (
     })),
 ]
 
-/** Reports a program that does not run, or that is another release than a later patch of the running one. */
+/**
+ * Reports a binary that does not run, or whose release is neither the running one nor a later patch of it.
+ */
 const programFindings = (observed: Observed, host: HostObserved): readonly HostFinding[] => {
   const change = pendingRelease(observed, host)
   if (change && (minorOf(change.from) !== minorOf(change.to) || isDowngrade([change.from], change.to))) {
@@ -101,7 +102,7 @@ const programFindings = (observed: Observed, host: HostObserved): readonly HostF
       },
     ]
   }
-  // The program of another tool may be a script that tells no version.
+  // Another tool's binary may be a script that reports no version.
   return when(!host.adopted && host.binaries.etcd?.version === '', {
     kind: 'program-broken',
     problem: 'its etcd binary does not run any more',
@@ -137,7 +138,7 @@ const unusableTlsFindings = (
   })
 }
 
-/** Reports a unit that systemd does not start at boot. A masked one has its own finding. */
+/** A masked unit has its own finding. */
 const bootStartFindings = ({ layout }: Desired, { service }: HostObserved): readonly HostFinding[] =>
   when(!isEnabledAtBoot(service) && service.loadState !== 'masked', {
     kind: 'unit-not-enabled',

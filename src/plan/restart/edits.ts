@@ -124,7 +124,6 @@ const editedSettings = (desired: Desired, host: HostObserved): Settings | undefi
   return start?.replaced ? resolveSettings({ ...start, argv: start.replaced.argv }) : unitSettings(host)
 }
 
-/** Reports each edit that a restart must not apply. */
 export const refusedEditFindings = (
   desired: Desired,
   observed: Observed,

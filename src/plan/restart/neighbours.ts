@@ -10,7 +10,6 @@ import { aboutMembers, type Finding } from '../plan.js'
 import { listUnits } from '../warnings/dependents.js'
 import { bootFactsOf, recentNote } from './turns.js'
 
-/** Returns the units that run other etcds on a host. */
 export const otherEtcdUnits = ({ foreignEtcd }: HostObserved): readonly string[] => [
   ...new Set(
     foreignEtcd.flatMap(({ unit, container, byHand }) =>
@@ -52,11 +51,9 @@ export const neighbourFindings = (
 export const unwantedServicesFile = (serviceName: string): string =>
   `${STATE_DIR}/${serviceName}/reboot-without`
 
-/** Returns the advice for services that a reboot has taken down. */
 export const adviceOnServicesDown = (serviceName: string): string =>
   `read the journal of each there (journalctl -b -u UNIT) and start it, and enable it if it is not; if one is not wanted any more, run there as root: echo UNIT >>${unwantedServicesFile(serviceName)}`
 
-/** Checks whether a unit depends on the member's etcd, so that the run starts it. */
 const isStartedByRun = ({ service }: HostObserved, unit: string): boolean =>
   [...(service.dependents ?? []), ...(service.notedDependents ?? [])].includes(unit)
 

@@ -108,7 +108,7 @@ const absentServiceFindings = (desired: Desired, { hosts }: Observed): readonly 
       next: 'if its member is not set up yet, run deploy; otherwise check hosts and service-name',
     }))
 
-/** Returns the stages. Raft snapshots are saved only for the sake of a restart. */
+/** Raft snapshots are saved only for the sake of a restart. */
 const plannedRestartStages = (desired: Desired, observed: Observed, names: readonly string[]) => {
   const stages = stagesFor({ ...NO_WORK, desired, observed, skipsVerdict: false }).filter(
     ({ kind }) => kind !== 'save-snapshots' || names.length > 0,
@@ -230,7 +230,6 @@ const cannotTell = ({ reboot, members }: Desired, observed: Observed, turns: rea
     .map(({ name }) => bootFactsOf(observed, name))
     .filter((facts) => facts.need?.answer !== 'no' && !recentNote(facts)?.hadEffect)
 
-/** Returns the plan in one line. */
 const summariseRestart = (
   desired: Desired,
   observed: Observed,
@@ -250,7 +249,6 @@ const summariseRestart = (
     : `finish ${membersIn(stages, 'forget-turns').length > 0 ? `the ${operation}` : 'the work'} of an earlier run in ${named}: no member is left${doubt}`
 }
 
-/** Returns the cluster's quorum, with the plan's note on what the turns interrupt. */
 const restartQuorumPlan = ({ members: { length: voters }, reboot, operation }: Desired): QuorumPlan => {
   const [quorum, tolerance] = [quorumOf(voters), faultTolerance(voters)]
   const effect =

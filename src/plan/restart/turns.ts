@@ -16,7 +16,7 @@ export interface RestartTurn extends InTurn {
   readonly edits?: readonly string[]
 }
 
-/** Returns the facts of a member's host. Throws Error if the look has not read them. */
+/** Throws Error if the observation has not read the boot facts of the member's host. */
 export const bootFactsOf = ({ boots = [] }: Pick<Observed, 'boots'>, name: string): BootFacts => {
   const facts = boots.find(({ member }) => member === name)
   if (facts === undefined) throw new Error(`the boot of ${name} was not read`)
@@ -26,19 +26,16 @@ export const bootFactsOf = ({ boots = [] }: Pick<Observed, 'boots'>, name: strin
 /** Less than a day, so that not even a nightly run takes the work of the last one for its own. */
 const NOTE_COUNTS_MS = 20 * 3_600_000
 
-/** Returns the note of an unfinished run, unless it is too old to count, or the host's clock went back. */
+/** Returns the marker file of an unfinished run, unless it is too old or the host's clock was set back. */
 export const recentNote = ({ note }: BootFacts): TurnNote | undefined =>
   note && note.ageMs > -60_000 && note.ageMs < NOTE_COUNTS_MS ? note : undefined
 
-/** Returns the warning for a host that is not rebooted because it cannot tell whether it needs that. */
 export const unknownNeedWarning = ({ member, need }: BootFacts): string =>
   `${member}: cannot tell whether it needs a reboot, so it gets none: ${need?.reason ?? 'no reason was reported'}; install needs-restarting there, or set reboot-when to always`
 
-/** Returns the sentence on the edits that a member gets with its turn. */
 export const describeEdits = (member: string, edits: readonly string[]): string =>
   `${member}: will start with edited settings, which no run can roll back: ${edits.join(', ')}`
 
-/** Returns the release that a member serves and the one that its next start runs, if they differ. */
 export const pendingRelease = ({ cluster }: Observed, { member, binaries }: HostObserved) => {
   const from = cluster?.statuses?.find((status) => status.member === member)?.version
   const to = binaries.etcd?.version
@@ -108,6 +105,5 @@ export const restartTurns = (desired: Desired, observed: Observed): readonly Res
     .sort((a, b) => rank(a) - rank(b))
 }
 
-/** Returns the members that go first because they are frozen. */
 export const frozenMembersIn = (turns: readonly RestartTurn[]): readonly string[] =>
   turns.filter(({ turn }) => turn === 'first').map(({ member }) => member)

@@ -9,7 +9,6 @@ import { when } from '../findings.js'
 import { ABOUT_CLUSTER, type Finding } from '../plan.js'
 import type { RestoreSituation } from './old-cluster.js'
 
-/** Returns a clause for each way in which the users or the roles of a snapshot differ from the cluster's. */
 const accountChanges = (noun: string, now: Accounts, then: Accounts): readonly string[] => {
   if (now === undefined || then === undefined) return [`the ${noun} could not be compared`]
   const clause = (fate: string, names: readonly Bytes[]): readonly string[] =>

@@ -47,7 +47,6 @@ export const planUnfinishedRestore = (desired: Desired, observed: Observed): Pla
   }
 }
 
-/** Reports why an unfinished restore must not be cancelled, which would put the old cluster back. */
 const cancelRestoreFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
   const { hosts } = observed
   const committed = committedHosts(hosts).map(({ member }) => member)
@@ -63,10 +62,6 @@ const cancelRestoreFindings = (desired: Desired, observed: Observed): readonly F
   ]
 }
 
-/**
- * Reports why a restore cannot be cancelled on one host: its record is unreadable, a host has data of another
- * cluster than the old one, or a disk is not mounted.
- */
 const cancelRestoreFindingsOn = (host: HostObserved, hosts: readonly HostObserved[]): readonly Finding[] => {
   if (!host.restoring) return []
   const about = aboutMembers(host.member)

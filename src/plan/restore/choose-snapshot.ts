@@ -21,10 +21,6 @@ export const factsInName = (name: string): Pick<StoredSnapshot, 'clusterId' | 't
     : { clusterId, time, revision }
 }
 
-/**
- * Describes a snapshot file in `dir` on the host of `member`: its path, the facts in its name, and whether
- * its size shows it to be complete.
- */
 export const storedSnapshot = (
   member: string,
   dir: string,
@@ -48,7 +44,7 @@ export const ownSnapshotsNewestFirst = (files: readonly StoredSnapshot[]): reado
         Number(b.complete) - Number(a.complete),
     )
 
-/** Returns a line for each cluster in `snapshots`, which must be sorted newest first. */
+/** `snapshots` must be sorted newest first. */
 const describeClusters = (snapshots: readonly StoredSnapshot[]): readonly string[] =>
   [...new Set(snapshots.map(({ clusterId }) => clusterId))].map((id) => {
     const own = snapshots.filter(({ clusterId }) => clusterId === id)
@@ -65,9 +61,9 @@ export interface SnapshotWanted {
 }
 
 /**
- * Returns the snapshot that `restore-from` means, even a damaged one: an older one would lose more data than
- * expected. `latest` and a time look at the named cluster, else the destroyed or only one. Throws Failure if
- * none fits or it is ambiguous.
+ * Returns the snapshot that `restore-from` refers to, even a damaged one, because an older one would lose
+ * more data than expected. `latest` and a time select from the named cluster, or else from the destroyed
+ * cluster or the only cluster. Throws Failure if no snapshot fits or the choice is ambiguous.
  */
 export const chooseSnapshot = (
   files: readonly StoredSnapshot[],

@@ -5,14 +5,9 @@ import type { RestoreAsked } from '../../cluster/snapshots.js'
 import { count } from '../../text.js'
 import { when } from '../findings.js'
 
-/** Lists the prefixes that have keys with a lease, for a message: "/service (3 keys), /locks (1 key)". */
 const listLeasedPrefixes = ({ leased }: Clients): string =>
   leased.map(({ prefix, keys }) => `${prefix} (${count(keys, 'key')})`).join(', ')
 
-/**
- * Returns a sentence on what a restore does to keys with a lease: they are deleted with `revoke`, and
- * otherwise come back.
- */
 const leaseEffect = (clients: Clients, leases: RestoreAsked['leases']): string =>
   leases === 'revoke'
     ? `all leases are revoked, which deletes their keys, so clients must take locks and register again: ${listLeasedPrefixes(clients)}`
@@ -35,10 +30,6 @@ const patroniEffect = ({ patroni }: Clients, isServing: boolean): string => {
   return `Patroni (${scopes}) gets its settings of that time, and fails over to the primary of that time if its leader key comes back. ${advice}; see docs/backup.md#patroni`
 }
 
-/**
- * Returns what clients will notice of a restore: a sentence on the keys with a lease, and one for each kind
- * of client that the cluster has.
- */
 export const clientEffects = (
   clients: Clients,
   { leases }: Pick<RestoreAsked, 'leases'>,
@@ -65,10 +56,6 @@ export const clientEffects = (
   ]
 }
 
-/**
- * Warns that a restore brings back keys with a lease, such as locks, if `restore-leases` is not set. Also
- * warns if not all keys of the snapshot could be read.
- */
 export const leaseWarnings = (
   clients: Clients,
   { leases }: Pick<RestoreAsked, 'leases'>,

@@ -172,8 +172,8 @@ export const planRestoredHost = (
 }
 
 /**
- * Checks whether the host's server or peer certificate has expired. The stage `restore-prove` would not
- * notice, because it uses other certificates.
+ * The stage `restore-prove` would not notice an expired server or peer certificate, because it uses other
+ * certificates.
  */
 const hasExpiredCertificate = ({ files }: HostObserved, now: Date): boolean =>
   [files.serverCertificate, files.peerCertificate].some(
@@ -205,8 +205,8 @@ export const certificateFindings = (
 }
 
 /**
- * Reports members that a restore cannot work on: something else runs them, or the inputs would change
- * another tool's layout. It needs no more than the first look.
+ * Reports members that a restore cannot work on: something else runs them, or the inputs would change another
+ * tool's layout. This check needs only the first observation.
  */
 export const unchangeableFindings = ({
   desired,
@@ -286,10 +286,6 @@ export const restoreHostFindings = (
   ]
 }
 
-/**
- * Reports a unit with other directories or another user than the inputs have, old data that cannot be
- * renamed, and directories that etcd cannot write to.
- */
 const restoreFolderFindings = (
   { desired, observed, traces }: RestoreSituation,
   member: Member,
@@ -336,19 +332,12 @@ const restoreFolderFindings = (
   ]
 }
 
-/**
- * Checks whether the units in use all have the same `data-dir` and `wal-dir`. They differ after an
- * interrupted move of data.
- */
+/** The directories differ between members after an interrupted data move. */
 const haveSameDirectories = (hosts: readonly HostObserved[]): boolean => {
   const inUse = hosts.filter((host) => host.service.unit && !hasRetiredUnit(host))
   return ['data-dir', 'wal-dir'].every((flag) => new Set(inUse.map((host) => settingOn(host, flag))).size < 2)
 }
 
-/**
- * Reports why a member cannot be restored on a host in this action's layout: the host is unfit for a new
- * member, the unit that it keeps has bad settings, or another etcd is in the way.
- */
 const ownLayoutRestoreFindings = (
   situation: RestoreSituation,
   member: Member,
@@ -370,10 +359,6 @@ const ownLayoutRestoreFindings = (
   })
 }
 
-/**
- * Reports why a member cannot be restored in another tool's layout: its host has no etcd service, is unfit
- * for a start, or has an expired certificate or another release.
- */
 const adoptedRestoreFindings = (
   { desired, observed }: RestoreSituation,
   member: Member,
@@ -405,10 +390,7 @@ const adoptedRestoreFindings = (
   ]
 }
 
-/**
- * Reports disks without the space for a restored member's data and WAL beside the old. The snapshot file that
- * is sent to the host counts too if it shares the data's disk.
- */
+/** The snapshot file that is sent to the host counts too if it is on the same disk as the data. */
 const restoreSpaceFindings = (
   { desired, observed, traces }: RestoreSituation,
   member: Member,

@@ -32,10 +32,6 @@ const PURPOSE = 'restore keys'
 export const writableMembers = (desired: Desired, observed: Observed): readonly Member[] =>
   observed.cluster ? snapshotSources(desired, observed, observed.cluster).map(({ member }) => member) : []
 
-/**
- * Returns a blocked plan for `restore-keys` if the cluster accepts no writes, its members' data differs, or
- * the inputs name another cluster.
- */
 export const refusalOfWrites = (desired: Desired, observed: Observed): Plan | undefined => {
   const { cluster } = observed
   const refusal = refusalByGuards(desired, observed) ?? refusalOfDivergence(observed)
@@ -53,7 +49,6 @@ export const refusalOfWrites = (desired: Desired, observed: Observed): Plan | un
   return blockedIfAny(REFUSED, findings)
 }
 
-/** Reports a `confirm` that is set and does not name the cluster on the hosts. */
 export const confirmFindings = (confirm: string, clusterId: string): readonly Finding[] =>
   when(confirm !== '' && confirm !== clusterId, {
     kind: 'confirm-mismatch',
@@ -147,7 +142,6 @@ export const doAllMembersServe = (desired: Desired, observed: Observed): boolean
 const hasNoKeysInSnapshot = ({ same, missing, different, leased, expired }: PrefixSurvey): boolean =>
   same.count + missing.count + different.count + leased.count + expired.count === 0
 
-/** Returns the finding for a line of `restore-keys` that can be read as prefixes in two ways. */
 const unclearPrefixFinding = ({ line, bothMatch, narrow, wide }: OpenQuestion): Finding => {
   const [one, other] = [narrow, wide].map((prefixes) => JSON.stringify(prefixes))
   return {
@@ -160,7 +154,6 @@ const unclearPrefixFinding = ({ line, bothMatch, narrow, wide }: OpenQuestion): 
   }
 }
 
-/** Returns one finding for prefixes below which the snapshot has no key. */
 const emptyPrefixesFinding = (surveys: readonly PrefixSurvey[]): Finding => ({
   kind: 'no-such-keys',
   about: aboutInput('restore-keys'),
@@ -171,10 +164,7 @@ const emptyPrefixesFinding = (surveys: readonly PrefixSurvey[]): Finding => ({
 /** The bytes that etcd stores with each key: its revisions, its lease, and the header of its row. */
 const ROW_BYTES = 80
 
-/**
- * Reports the members whose database the restored keys could fill to its quota. That would stop all writes,
- * also those of other clients.
- */
+/** A database that reaches its quota stops all writes, including those of other clients. */
 const keysOverQuotaFindings = (observed: Observed, surveys: readonly PrefixSurvey[]): readonly Finding[] => {
   // A value that is slightly larger than a page takes two.
   const need = 2 * surveys.reduce((sum, { bytes, writes }) => sum + bytes + ROW_BYTES * writes.size, 0)
@@ -200,25 +190,16 @@ const MAX_LINES = 10
 const groupIntoPlanLines = (surveys: readonly PrefixSurvey[]): readonly (readonly PrefixSurvey[])[] =>
   surveys.slice(0, MAX_LINES).map((survey, at) => (at < MAX_LINES - 1 ? [survey] : surveys.slice(at)))
 
-/** Counts the keys to write for one line of the plan: "3 missing, 2 with another value". */
 const describeKeysToWrite = (line: readonly PrefixSurvey[], overwrite: boolean): string => {
   const total = (state: KeyState): number => line.reduce((sum, survey) => sum + survey[state].count, 0)
   return `${total('missing')} missing${overwrite ? `, ${total('different')} with another value` : ''}`
 }
 
-/**
- * Returns sample names of the keys in a state, such as `missing`: one text for each prefix with such keys,
- * and at most `MAX_LINES` texts.
- */
 const keySamplesInState = (surveys: readonly PrefixSurvey[], state: KeyState): readonly string[] =>
   groupIntoPlanLines(surveys.filter((survey) => survey[state].count > 0)).map((line) =>
     listSample(joinSamples(line.map((survey) => survey[state]))),
   )
 
-/**
- * Returns the plan's notes on the keys that are missing from the cluster, and on those that have another
- * value there.
- */
 const changedKeyNotes = (surveys: readonly PrefixSurvey[], overwrite: boolean): readonly string[] => {
   const fate = overwrite
     ? 'values to replace'
@@ -229,7 +210,6 @@ const changedKeyNotes = (surveys: readonly PrefixSurvey[], overwrite: boolean): 
   ]
 }
 
-/** Returns sentences on the keys that are left out because of a lease. */
 const leasedKeyNotes = (surveys: readonly PrefixSurvey[]): readonly string[] => [
   ...keySamplesInState(surveys, 'leased').map(
     (keys) =>

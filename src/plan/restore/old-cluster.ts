@@ -128,7 +128,6 @@ export const oldRevision = (
   ])
 }
 
-/** Reports hosts of several clusters, a missing or wrong `confirm`, or a wrong `expect-cluster-id`. */
 export const identityFindings = (situation: RestoreSituation): readonly Finding[] => {
   const { desired, asked } = situation
   const [id, holding] = [oldClusterId(situation), hostsWithMember(situation)]

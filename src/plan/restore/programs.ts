@@ -5,9 +5,9 @@ import { BEST_PATCH } from '../../etcd/upgrade-rules.js'
 import { hostOf } from '../bootstrap/evidence.js'
 
 /**
- * Chooses the programs that open a snapshot on a member's host for `restore-keys`: its own, unless the
- * snapshot is of a later minor, as after a downgrade. From 3.6 on etcd refuses such data
- * (server/storage/schema/schema.go, Validate), so a release of that minor is sent.
+ * Chooses the binaries that open a snapshot on a member's host for `restore-keys`: the member's own, unless
+ * the snapshot is from a later minor release, as after a downgrade. From 3.6 on, etcd refuses such data
+ * (server/storage/schema/schema.go, Validate), so a release of that minor is sent to the host.
  */
 export const programsToOpen = (
   { release }: Pick<Desired, 'release'>,

@@ -56,7 +56,6 @@ import {
 } from './old-cluster.js'
 import { withNamesAdmitted } from './peer-names.js'
 
-/** Returns a blocked plan of a restore with these findings; undefined if there are none. */
 export const refusalOfRestore = (findings: readonly Finding[]): BlockedPlan | undefined =>
   blockedIfAny('the snapshot cannot be restored now', findings)
 
@@ -73,7 +72,6 @@ export const withRestoreTarget = <S extends RestoreSituation>(
   return { ...situation, desired: { ...kept, release: { ...desired.release, version } } }
 }
 
-/** Returns, for each member of the restored cluster, the unit that it starts with and what its host lacks. */
 export const planRestoredHosts = (situation: RestoreSituation, now: Date): readonly RestoredHost[] =>
   withNamesAdmitted(
     situation.desired,
@@ -188,10 +186,7 @@ export const readyRestorePlan = (
   }
 }
 
-/**
- * Reports members whose quota is too small for the snapshot. Reports none if the snapshot has the alarm
- * NOSPACE, because its size is known only after compaction.
- */
+/** A snapshot with the alarm NOSPACE is not checked, because its size is known only after compaction. */
 const snapshotQuotaFindings = (
   hosts: readonly RestoredHost[],
   { sizeInUseBytes, alarms }: SnapshotContents,
@@ -225,10 +220,6 @@ const emptySnapshotFindings = (situation: RestoreSituation, proven: ProvenSnapsh
   return problem ? [{ kind: 'snapshot-empty', about: aboutInput('restore-from'), problem, next }] : []
 }
 
-/**
- * Returns the plan's notes on the keys, revision and age of the snapshot, and on the writes that its restore
- * loses.
- */
 const lossNotes = (
   situation: RestoreSituation,
   { snapshot, contents: { revision, keys }, loss }: ProvenSnapshot,
@@ -252,7 +243,6 @@ const lossNotes = (
   ]
 }
 
-/** Returns notes on a missing `confirm`, unapplied settings, an interrupted restore and the new ID. */
 const inputNotes = (situation: RestoreSituation, hosts: readonly RestoredHost[]): readonly string[] => {
   const id = oldClusterId(situation)
   const destroyed = firstDestroyedMember(situation.observed.hosts)
@@ -278,10 +268,6 @@ const inputNotes = (situation: RestoreSituation, hosts: readonly RestoredHost[])
   ]
 }
 
-/**
- * Returns the warnings of a restore's plan: data that is lost for good, a snapshot of other hosts or a later
- * patch, authentication, leases, alarms, and an unknown old revision.
- */
 const restoreWarnings = (situation: RestoreSituation, proven: ProvenSnapshot): readonly string[] => {
   const { snapshot, contents } = proven
   const { members, release } = situation.desired

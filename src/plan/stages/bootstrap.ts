@@ -80,8 +80,8 @@ export const prepare: StageRecord<'prepare'> = {
 }
 
 /**
- * Returns the item that sets aside the files of a failed first start, if the host has them. On a full disk
- * such a start leaves a cut-off database and no log, at which each later start would fail.
+ * On a full disk, a failed first start leaves a truncated database and no log, which would make each later
+ * start fail.
  */
 const failedStartCleanup = ({
   member,
@@ -111,7 +111,6 @@ export const preparations = (
 export const needsRelease = (host: FirstStartHost): boolean =>
   preparationItem(host, 'install-release').length > 0
 
-/** Returns the item for one preparation, or none if the host does not need it. */
 const preparationItem = (
   { member, differences }: FirstStartHost,
   act: keyof typeof RESOLVED_ASPECTS,
@@ -121,7 +120,6 @@ const preparationItem = (
   return when(reasons.length > 0, { member: member.name, act, reason: reasons.join('; ') })
 }
 
-/** Returns the plan's reason for creating a layout's directories: "if missing: /etc/etcd, /var/lib/etcd". */
 const directoriesReason = ({ binDir, caDir, dataDir, walDir }: Layout): string =>
   `if missing: ${[binDir, caDir, dataDir, walDir].filter((path) => path !== '').join(', ')}`
 

@@ -106,10 +106,7 @@ const renewalsWaitForRoll = (facts: PlannedWork): boolean =>
     ({ down, mendsLinks, parts }) => down || mendsLinks !== undefined || parts.has('address'),
   )
 
-/**
- * Returns the renewals of certificates in order: members whose certificate the others reject, then followers,
- * then the leader.
- */
+/** The order is: members whose certificate the others reject, then followers, then the leader. */
 const orderedRenewals = (changes: readonly MemberChange[]): readonly Renewal[] => {
   const renewing = changes.filter(({ renew }) => renew.length > 0)
   return [
@@ -164,7 +161,6 @@ export const snapshotMember = (
     ? undefined
     : followerFirst(preferringIntactData(changes.filter(({ down }) => !down)))
 
-/** Returns the item for the snapshot before a roll, if a member was picked for it. */
 export const snapshotBeforeRoll = (on: MemberChange | undefined): Item | undefined =>
   on && { member: on.member.name, reason: 'before the first member is restarted' }
 
@@ -224,7 +220,6 @@ export const roll: StageRecord<'roll'> = {
   },
 }
 
-/** Returns the field `turn` for a member that goes first (it is down) or last (it is the leader). */
 const specialTurn = ({ down, leads }: MemberChange): Pick<InTurn, 'turn'> =>
   down ? { turn: 'first' } : leads ? { turn: 'last' } : {}
 

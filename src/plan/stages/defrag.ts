@@ -18,7 +18,6 @@ type Alarms = Pick<Observed, 'cluster'>
 export const isFull = ({ cluster }: Alarms): boolean =>
   cluster?.alarms?.some(({ alarm }) => alarm === 'NOSPACE') === true
 
-/** Checks whether this run is to recover the cluster from the alarm NOSPACE. */
 export const recoversFromNoSpace = ({ defrag }: Pick<Desired, 'defrag'>, observed: Alarms): boolean =>
   defrag.recoverSpace && isFull(observed)
 
@@ -36,8 +35,8 @@ export interface DefragGain {
 }
 
 /**
- * Judges whether a database is worth defragmenting, and words its unused space for the plan. That space must
- * reach both limits of the threshold. A member that reports no sizes is left alone.
+ * Evaluates whether a database is worth defragmenting, and describes its unused space for the plan. The
+ * unused space must reach both limits of the threshold. A member that reports no sizes is skipped.
  */
 export const estimateDefragGain = (
   { unusedShare, unusedBytes }: DefragThreshold,
@@ -60,7 +59,6 @@ export const estimateDefragGain = (
   }
 }
 
-/** Formats a threshold: "40 % and 100.0 MiB". */
 export const describeThreshold = ({ unusedShare, unusedBytes }: DefragThreshold): string =>
   `${Math.round(unusedShare * 100)} % and ${inMebibytes(unusedBytes)}`
 

@@ -6,7 +6,10 @@ declare module '../stage.js' {
   }
 }
 
-/** The note on a host is left if a run died, or failed, between a stop of etcd and its successful start. */
+/**
+ * The marker file remains on a host if a run died or failed between stopping etcd and starting it
+ * successfully.
+ */
 export const resume: StageRecord<'resume'> = {
   kind: 'resume',
   description: 'Starts dependent units that an interrupted run left stopped.',

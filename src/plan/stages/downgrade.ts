@@ -48,7 +48,10 @@ export const enableDowngrade: StageRecord<'enable-downgrade'> = {
     })),
 }
 
-/** A step that undoes half a downgrade has it too: the hosts keep their notes until all run one minor. */
+/**
+ * A step that undoes a partial downgrade also has this stage, because the hosts keep their marker files until
+ * all members run the same minor release.
+ */
 export const endDowngrade: StageRecord<'end-downgrade'> = {
   kind: 'end-downgrade',
   description: 'Ends any enabled downgrade once all members run the same minor version.',

@@ -163,10 +163,6 @@ export const certifiedIn = (stages: readonly Stage[]): readonly string[] => [
   ...new Set(stages.flatMap((stage) => membersWithEffect('certifies', stage))),
 ]
 
-/**
- * Returns the members whose items in a stage change a host (`writes`) or bring a new certificate
- * (`certifies`), according to the stage's record.
- */
 const membersWithEffect = <K extends StageKind>(
   effect: 'writes' | 'certifies',
   { kind, items }: StageOf<K>,

@@ -28,10 +28,6 @@ export const REVERSIBLE_STAGES: readonly StageKind[] = [
   'restore-prove',
 ]
 
-/**
- * Returns a stage's `plan` function. It makes one item with `reason` for each member in the field `group` of
- * `RestoreFacts`.
- */
 const itemsForGroup =
   (group: Exclude<keyof RestoreFacts, 'sha256' | 'revokesLeases'>, reason: string) =>
   ({ restore }: PlannedWork): readonly Item[] =>

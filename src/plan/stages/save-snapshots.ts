@@ -34,7 +34,7 @@ export const saveSnapshots: StageRecord<'save-snapshots'> = {
 
 /**
  * A later restart could lose a change of members, including one from before the upgrade to 3.6. If the run
- * has further steps, the next look at the hosts shows whether snapshots are needed first.
+ * has further steps, the next observation of the hosts shows whether snapshots are needed first.
  */
 export const lateSaveSnapshots: StageRecord<'late-save-snapshots'> = {
   kind: 'late-save-snapshots',
@@ -58,7 +58,7 @@ export const lateSaveSnapshots: StageRecord<'late-save-snapshots'> = {
   },
 }
 
-/** Checks whether the member list changes. Clearing the host of a removed member does not change it. */
+/** Clearing the host of a removed member does not change the member list. */
 const changesList = (membership: PlannedWork['membership']): boolean =>
   membership !== undefined &&
   (membership.joining.length > 0 || membership.leaving.some(({ listed }) => listed))

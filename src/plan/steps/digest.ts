@@ -22,8 +22,8 @@ export const planDigest = (plan: Plan, target: FirstTarget, from: PlannedFrom): 
   plan.kind === 'blocked' ? '' : digestOf(digestedFacts(plan, target, from), countSnapshotDeletions(plan))
 
 /**
- * Returns the SHA-256 of a plan's facts and the number of snapshots that it deletes. Their names are left
- * out, because each backup changes which ones are the oldest.
+ * The names of the deleted snapshots are left out, because each backup changes which snapshots are the
+ * oldest.
  */
 const digestOf = (facts: object, deletions: number): string =>
   sha256(canonicalJson({ ...facts, ...(deletions > 0 && { deletions }) }))
@@ -150,7 +150,6 @@ const digestedItems = ({ kind, items }: Stage): readonly string[] =>
         )
         .sort()
 
-/** Returns JSON with the keys of every object sorted. */
 const canonicalJson = (value: unknown): string =>
   JSON.stringify(value, (_, inner: unknown) =>
     typeof inner === 'object' && inner !== null && !Array.isArray(inner)

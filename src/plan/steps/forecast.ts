@@ -1,7 +1,7 @@
 /*
- * The forecast: what a look at the hosts will show once a step has succeeded. Facts that no stage changes are
- * carried over. Facts that cannot be known, such as raft snapshots, are left out, which the planner reads as
- * "no objection". Every step is checked again against the real hosts before it begins.
+ * The forecast is what an observation of the hosts will show once a step has succeeded. Facts that no stage
+ * changes are carried over. Facts that cannot be known, such as raft snapshots, are left out, which the
+ * planner reads as "no objection". Every step is checked again against the real hosts before it begins.
  */
 import type { MemberListed } from '../../cluster/answers.js'
 import { type Desired, stayingAndLeavingMembers, desiredFor } from '../../cluster/desired.js'
@@ -34,10 +34,13 @@ export interface StepWork extends Pick<ReadyPlan, 'stages' | 'units'> {
   readonly target: Desired
 }
 
-/** A world in which a cluster answers. No other can be forecast. */
+/** An observed state in which a cluster answers. No other state can be forecast. */
 type Answering = Observed & { readonly cluster: ClusterObserved }
 
-/** Returns what a look at the hosts and the cluster will show once a step has succeeded. Pure. */
+/**
+ * Returns what an observation of the hosts and the cluster will show once a step has succeeded. The function
+ * is pure.
+ */
 export const observedAfter = (observed: Answering, step: StepWork): Observed => {
   const { cluster, upgrade = {}, silent = [], refused = [], users, usersUnread } = observed
   const members = memberListAfter(observed, step)
@@ -55,7 +58,7 @@ export const observedAfter = (observed: Answering, step: StepWork): Observed => 
   const serving = servingAfter(step)
   const certified = certifiedIn(step.stages)
   const statuses = cluster.statuses && statusesAfter(cluster.statuses, hosts, step)
-  // The notes of a downgrade stay until all members run the same minor.
+  // The marker files of a downgrade stay until all members run the same minor release.
   const isHalfWay =
     hasDowngradeNote(observed.hosts) && new Set(statuses?.map(({ version }) => minorOf(version))).size > 1
   const noted = hosts.map((host) => (isHalfWay ? { ...host, downgradeNote: true as const } : host))
@@ -93,7 +96,6 @@ const STARTS: readonly StageKind[] = ['join', 'relocate', 'roll']
 const servingAfter = ({ stages }: StepWork): readonly string[] =>
   membersIn(stages, ...STARTS, 'readdress', 'certificates', 'late-certificates')
 
-/** Returns the member list without removed members, and with new members and new addresses. */
 const memberListAfter = (
   { cluster, hosts }: Answering,
   { stages, target }: StepWork,
@@ -115,7 +117,7 @@ const memberListAfter = (
   return [...rows.values()]
 }
 
-/** Returns what the members will report of themselves. The leader is assumed to stay. */
+/** The leader is assumed to stay the same. */
 const statusesAfter = (
   before: readonly MemberStatus[],
   hosts: readonly HostObserved[],
@@ -153,7 +155,6 @@ const withLivePeers = (
   )
 }
 
-/** Forecasts each member's v2 data after a step, and the incomplete member rows that outlast it. */
 const upgradeFactsAfter = (
   facts: UpgradeFacts,
   cluster: ClusterObserved,
@@ -221,10 +222,6 @@ const hostAfter = (
   )
 }
 
-/**
- * Forecasts a host on which the units that an earlier run stopped together with etcd have been started, so
- * that its list of them is gone.
- */
 const withoutNotedDependents: Effect = ({ service: { notedDependents, ...service }, ...host }) => ({
   ...host,
   service,
@@ -246,10 +243,7 @@ const withNewLayout: Effect = ({ adopted, destination, account, handshake, quota
   )
 }
 
-/**
- * Forecasts a host with etcd, etcdctl and etcdutl of the target's release. The checksum of a new binary is a
- * placeholder.
- */
+/** The checksum of a new binary is a placeholder. */
 const withRelease: Effect = (host, { target }) => {
   const { version } = target.release
   const binary =
@@ -257,7 +251,6 @@ const withRelease: Effect = (host, { target }) => {
   return { ...host, binaries: { etcd: binary, etcdctl: binary, etcdutl: binary } }
 }
 
-/** Forecasts a host whose CA file has the target's CAs. */
 const withCa: Effect = (host, { target: { layout, certificates } }) => ({
   ...host,
   files: {
@@ -266,9 +259,6 @@ const withCa: Effect = (host, { target: { layout, certificates } }) => ({
   },
 })
 
-/**
- * Forecasts a host with a new certificate and key, and without the facts that were about the old certificate.
- */
 const withNewCertificate: Effect = ({ handshake, pairRefused, rejectedFrom, ...host }, work) => {
   if (host.adopted && work.target.layouts) return { ...host, files: withRenewedInPlace(host.files) }
   const certificate = foreseenCertificate(work.target, work.member, host.files.ca?.text ?? '')
@@ -276,16 +266,11 @@ const withNewCertificate: Effect = ({ handshake, pairRefused, rejectedFrom, ...h
   return withPrivateKey({ ...host, files }, work)
 }
 
-/** Forecasts a host whose private key has the path, mode and owner that it must have. */
 const withPrivateKey: Effect = (host, { target: { layout } }) => {
   const key = { path: tlsFilePaths(layout).serverKey, mode: '600', owner: layout.serviceUser, text: '' }
   return { ...host, files: { ...host.files, serverKey: key, peerKey: key } }
 }
 
-/**
- * Forecasts a host with the unit that the step has planned for it, or with the planned drop-in if another
- * tool has set it up.
- */
 const withUnit: Effect = (host, { units }) => {
   const planned = units.find(({ member }) => member === host.member)
   if (planned?.flags && isAdopted(host)) return withDropIn(host, planned)
@@ -294,10 +279,6 @@ const withUnit: Effect = (host, { units }) => {
   return { ...host, service: { ...host.service, loadState: 'loaded', needsReload: false, unit } }
 }
 
-/**
- * Forecasts a host with the member's data in the directories of the target, and with its service enabled at
- * boot.
- */
 const withDataAndEnabled: Effect = (host, { target, member, cluster }) => {
   const filled = (directory: DirectoryFact): DirectoryFact => ({
     ...directory,

@@ -69,9 +69,6 @@ export const whyReplaceForeseenCertificate = (
   ]
 }
 
-/**
- * Returns the DNS names and IP addresses that a member's certificate is to have, sorted and joined by commas.
- */
 const requestedNames = ({ members, certificates }: Request, member: Member): string => {
   const { dns, ips } = memberCertificateRequest({ member, members, certificates }).sans
   return [...dns, ...ips].sort().join(', ')

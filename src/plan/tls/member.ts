@@ -22,7 +22,6 @@ export const startFlagsOf = memoizeByObject(
   (host: AdoptedMember): readonly EtcdFlag[] => foreignSettings(startOf(host)).known,
 )
 
-/** Returns the paths of the CA file, certificate and key that this action gives a member without any. */
 export const addedTlsFiles = ({ adopted }: AdoptedMember) =>
   tlsFilePaths({ caDir: addedTlsDir(adopted.layout.serviceName) })
 

@@ -1,7 +1,8 @@
 /*
- * Plans the way from plain HTTP to TLS, as up to three ordinary rolling restarts in the other tool's layout.
- * No member takes a step before all have taken the one before it: a member needs its certificate before
- * another one demands it. Each look shows by the members' settings which step is next.
+ * Plans the migration from plain HTTP to TLS, as up to three ordinary rolling restarts in the other tool's
+ * layout. No member takes a step before all members have taken the previous one, because a member needs its
+ * certificate before another member demands it. In each observation, the members' settings show which step is
+ * next.
  */
 import { isLoopbackAddress, standInAddress } from '../../cluster/addresses.js'
 import { type Desired, KEPT_INPUTS, isGiven, type TlsStep } from '../../cluster/desired.js'
@@ -37,7 +38,6 @@ export const openTlsSteps = (desired: Desired, observed: Observed): readonly Tls
     hostsToSecure(desired, observed).some((host) => lacksTlsStep(startFlagsOf(host), step)),
   )
 
-/** Refuses `tls` for a cluster that cannot get there; undefined if it can, or the input is not set. */
 export const refusalOfTls = (desired: Desired, observed: Observed, now: Date): Plan | undefined =>
   blockedIfAny('the cluster cannot be moved to TLS', [
     ...hostsToSecure(desired, observed).flatMap((host) =>
@@ -65,7 +65,6 @@ const PURPOSES: Readonly<Record<TlsStep, string>> = {
   close: 'to disable plain HTTP',
 }
 
-/** Returns what the clients of a member will notice of a step. */
 const effectsOnClients = (desired: Desired, host: AdoptedMember): readonly string[] => {
   const settings = startFlagsOf(host)
   if (desired.tlsStep === 'peers' || !servesPlainClients(settings)) return []
@@ -166,8 +165,9 @@ export const inPresentLayout = (
 }
 
 /**
- * Returns the inputs as the look after a step toward TLS will complete them: with the members' new URLs or,
- * for `layout: own`, the new settings that they take along. Unchanged after any other step.
+ * Returns the inputs as the observation after a step toward TLS will complete them: with the members' new
+ * URLs or, for `layout: own`, the new settings that the members inherit. After any other step, the inputs are
+ * returned unchanged.
  */
 export const inputsAfterTlsStep = (asked: Desired, target: Desired, forecast: Observed): Desired => {
   if (target.tlsStep === undefined) return asked

@@ -42,7 +42,7 @@ export const keptCertificates = (
   const { certificates } = asked
   // etcd's users and `--peer-cert-allowed-cn` know a member by the pair with which it connects.
   const leaves = trustedCertificates(asked, present, 'peerCertificate')
-  // A copy of one member's certificate on another host is a fault, and does not cover that host.
+  // A copy of one member's certificate on another host is an error, and does not cover that host.
   const fitting = present.flatMap(({ host, address = '' }) => {
     const leaf = readCertificate(host.files.peerCertificate?.text ?? '')
     return leaf && sansIn(leaf).includes(canonicalSans([address])[0] ?? '') ? { pem: leaf.pem, address } : []
@@ -99,19 +99,14 @@ const canonicalSans = (names: readonly string[]): readonly string[] => {
   return [...dns, ...ips]
 }
 
-/** Returns the DNS names and IP addresses that a certificate covers, in canonical form. */
 const sansIn = ({ sans }: CertificateFacts): readonly string[] => canonicalSans([...sans.dns, ...sans.ips])
 
-/** Returns the DNS names and IP addresses that more than half of the certificates cover. */
 const sansOfMajority = (leaves: readonly CertificateFacts[]): readonly string[] => {
   const all = leaves.flatMap(sansIn)
   return canonicalSans(all).filter((name) => 2 * all.filter((other) => other === name).length > leaves.length)
 }
 
-/**
- * Returns the DNS names and IP addresses that any of the certificates covers, because clients may connect by
- * each of them.
- */
+/** Clients may connect by any name or address that one of the certificates covers. */
 const sansOfAny = (leaves: readonly CertificateFacts[]): readonly string[] =>
   canonicalSans(leaves.flatMap(sansIn))
 

@@ -52,8 +52,8 @@ export const fillUnsetInputs = (asked: Desired, observed: Observed): Desired => 
 
 /**
  * Fills in the ports, names, layout and settings that are not set from the hosts' units alone, so that the
- * first look is made where the members probably are. `unitTexts` is in the order of `hosts`, and a wrong
- * guess only costs another look.
+ * first observation is made where the members probably are. `unitTexts` is in the order of `hosts`. A wrong
+ * guess only costs another observation.
  */
 export const guessUnsetInputs = (asked: Desired, unitTexts: readonly string[]): Desired => {
   const units = unitTexts.map(describeOurUnit)
@@ -72,9 +72,10 @@ export const guessUnsetInputs = (asked: Desired, unitTexts: readonly string[]): 
 }
 
 /**
- * Copies the member names, certificate settings and inherited flags from `found` into `asked`, to fix them
- * for the rest of a run. A later look could miss the name of a member that is being replaced, take a removed
- * member's address for an extra SAN, or miss a flag that an upgrade overrides for a while.
+ * Copies the member names, certificate settings and inherited flags from `found` into `asked`, so that they
+ * stay the same for the rest of a run. A later observation could miss the name of a member that is being
+ * replaced, take a removed member's address for an extra SAN, or miss a flag that an upgrade overrides
+ * temporarily.
  */
 export const withSettledInputs = (asked: Desired, found: Desired): Desired => {
   const { certificates, etcd } = found
@@ -87,7 +88,7 @@ export const withSettledInputs = (asked: Desired, found: Desired): Desired => {
   }
 }
 
-/** Returns the inputs with other names for the members, in the order of `hosts`. */
+/** `names` is in the order of `hosts`. */
 export const withNames = (asked: Desired, names: readonly string[]): Desired =>
   withMembersReplaced(
     asked,
@@ -131,10 +132,6 @@ const withLeavingAsListed = (asked: Desired, { cluster }: Observed, present: rea
   return asked.leaving ? { ...asked, leaving: asked.leaving.map(asListed) } : asked
 }
 
-/**
- * Returns the inputs with the client and peer port that most members have, where those inputs are not set,
- * also in each member's URLs.
- */
 const withKeptPorts = (asked: Desired, present: readonly PresentUnit[]): Desired => {
   const keep = inputChooser(asked)
   const clientPort = keep(
@@ -155,10 +152,6 @@ const withKeptPorts = (asked: Desired, present: readonly PresentUnit[]): Desired
   return withMembersReplaced({ ...asked, etcd: { ...asked.etcd, clientPort, peerPort } }, atPorts)
 }
 
-/**
- * Gives the members the ports of the cluster unless inputs set them, and the names that they have unless
- * `hosts` names them.
- */
 const withKeptPortsAndNames = (
   asked: Desired,
   { hosts, cluster }: Observed,
@@ -178,10 +171,7 @@ const withKeptPortsAndNames = (
   return withNamesIfDistinct(atPorts, names)
 }
 
-/**
- * Returns the inputs with these names for the members, in the order of `hosts`; unchanged if a name occurs
- * twice.
- */
+/** `names` is in the order of `hosts`. */
 const withNamesIfDistinct = (asked: Desired, names: readonly string[]): Desired =>
   new Set(names).size < names.length ? asked : withNames(asked, names)
 
@@ -195,10 +185,6 @@ const keptName = ({ name, address }: Member, own: PresentUnit | undefined, liste
   return name === defaultMemberName(address) && /^[\w.:@-]{1,253}$/.test(found) ? found : name
 }
 
-/**
- * Returns the layout with each directory and the user as its input sets it, or else as most members have it.
- * `free` has the directories to use if no member has any.
- */
 const keptLayout = (
   asked: Desired,
   present: readonly PresentUnit[],
@@ -259,10 +245,7 @@ export const keptDirectories = (
   }
 }
 
-/**
- * Returns etcd's settings with `hardening`, `local-http-listener`, `metrics-urls` and the metrics port as
- * most members have them, unless an input sets them. `freePort` is the metrics port if no member has one.
- */
+/** `freePort` is the metrics port if no member has one. */
 const keptSettings = (asked: Desired, present: readonly PresentUnit[], freePort: number): Desired['etcd'] => {
   const keep = inputChooser(asked)
   const { metricsUrls: askedUrls = [], ...etcd } = asked.etcd

@@ -57,7 +57,6 @@ const argsDiffer = (asked: Desired, observed: Observed): boolean =>
 /** The inputs that shape a new cluster. */
 const SHAPING = ['hosts', 'version', 'ca-cert', 'etcd-args', 'keep-proxy', 'cluster-token', ...KEPT_INPUTS]
 
-/** Returns the inputs that ask for something else than a cluster has. */
 const inputsThatDiffer = (asked: Desired, observed: Observed): readonly string[] => {
   const { cluster, hosts } = observed
   const { caPem } = asked.certificates
@@ -94,7 +93,6 @@ const bootstrapOriginNotes = (origins: Origins): readonly string[] => {
   return when(sources.size > 0, `the settings come from ${[...sources].join(' and ')}`)
 }
 
-/** Returns a sentence for each input that makes the plan change something, with its place. */
 const originNotes = (plan: ReadyPlan, asked: Desired, observed: Observed, origins: Origins) => {
   if (planKind(plan) === 'bootstrap') return bootstrapOriginNotes(origins)
   return inputsThatDiffer(asked, observed).flatMap((input) => {

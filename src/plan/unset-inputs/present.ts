@@ -51,10 +51,6 @@ export const maybeSecret = ({ name, value }: Pick<Setting, 'name' | 'value'>): b
 export const describeOurUnit = (text: string): PresentUnit | undefined =>
   isOurUnit(text) ? { ...inputsFromUnit(text), isOurs: true, inherited: inheritedIn(text) } : undefined
 
-/**
- * Reads a host's member from the text of a unit, in the terms of the inputs; undefined unless this action
- * wrote that unit.
- */
 const memberFromOurUnit = (host: HostObserved, text: string): Present | undefined => {
   const unit = describeOurUnit(text)
   return unit && { ...unit, host }

@@ -82,7 +82,6 @@ const newRiskFindings = ({ etcd }: Desired, { hosts }: Observed): readonly Findi
   })
 }
 
-/** Checks whether the member's process or unit already has this flag with an unsafe value. */
 const hasUnsafeFlag = (host: HostObserved, { name }: EtcdFlag): boolean =>
   [runningSettings(host), unitSettings(host)].some(
     (settings) =>
@@ -93,7 +92,7 @@ const hasUnsafeFlag = (host: HostObserved, { name }: EtcdFlag): boolean =>
       }),
   )
 
-/** Returns the names that a flag may have in different releases. Many flags began as experimental. */
+/** A flag may have different names in different releases, because many flags began as experimental. */
 const flagAliases = (name: string): readonly string[] => [
   name,
   name.startsWith('experimental-') ? name.slice('experimental-'.length) : `experimental-${name}`,
@@ -161,11 +160,9 @@ const releaseOfCluster = (desired: Desired, { hosts, cluster }: Observed): Resol
   }
 }
 
-/** Returns a clause on the version that a member runs, or would start. */
 const describeVersion = ({ process }: HostObserved, version: string): string =>
   process === undefined ? `is down and would start ${version}` : `runs ${version}`
 
-/** Returns why a member cannot stay on `runs`: etcd is missing, changed or unusable, or etcdctl missing. */
 const whyReleaseNotKept = ({ layout }: Desired, host: HostObserved, runs: string): readonly string[] => {
   const { etcd, etcdctl } = host.binaries
   const path = toolPath(layout, 'etcd')
@@ -223,7 +220,6 @@ const releaseOfBootstrap = (desired: Desired, { hosts }: Observed): ResolvedRele
       }
 }
 
-/** Returns the installed version of a host that has data, as a list of at most one entry. */
 const installedVersionIfHasData = ({ member, hasMemberData, binaries }: HostObserved) =>
   hasMemberData && binaries.etcd !== undefined && binaries.etcd.version !== ''
     ? [{ member, version: binaries.etcd.version }]
@@ -239,7 +235,6 @@ export const NEW_TOKEN = '(unique)'
 export const withBegunToken = (asked: Desired, { hosts }: Observed): Desired =>
   asked.etcd.clusterToken === '' ? withToken(asked, begunToken(asked, hosts) ?? NEW_TOKEN) : asked
 
-/** Replaces the placeholder `NEW_TOKEN` with the generated token. */
 export const withNewToken = (desired: Desired, generated: string): Desired =>
   desired.etcd.clusterToken === NEW_TOKEN ? withToken(desired, generated) : desired
 
@@ -271,7 +266,6 @@ export const withKeptFlags = (
   return { ...desired, etcd: { ...etcd, clusterToken, ...(kept.length > 0 && { kept }) } }
 }
 
-/** Returns a function that reads a flag from the host's unit, or from its process if it has no unit. */
 const flagReader = (host: HostObserved): ((name: string) => string | undefined) => {
   const settings = unitSettings(host) ?? runningSettings(host)
   return (name) => settings?.get(name).value

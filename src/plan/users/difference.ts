@@ -22,7 +22,7 @@ export interface WantedUser extends DeclaredUser {
 
 export interface UsersQuestion {
   readonly seen: UsersSeen
-  /** Authentication is off now, and is switched on after the changes. */
+  /** Authentication is disabled now, and is enabled after the changes. */
   readonly switchesOn: boolean
   readonly etcdUser: string | undefined
 }
@@ -40,8 +40,9 @@ type RightsChange = Pick<UserChange, 'addsRole' | 'grants' | 'revokes' | 'gains'
 const SAME_RIGHTS: RightsChange = { grants: [], revokes: [], gains: [], loses: [] }
 
 /**
- * Returns what gives a user exactly its rights; undefined if the roles that it `has` give them already. Other
- * roles than the action's own are never edited, because other users may have them.
+ * Returns the change that gives a user exactly its declared permissions; undefined if the roles that the user
+ * `has` already give them. Roles other than the action's own are never edited, because other users may have
+ * them.
  */
 const rightsChange = (
   user: WantedUser,
@@ -116,7 +117,7 @@ export const losesReadAccess = (user: DeclaredUser, seen: UsersSeen): boolean =>
   return uncoveredBy(user, held).some(({ right }) => right === 'read')
 }
 
-/** Describes a change of rights, with all that the user loses. */
+/** The description includes every permission and role that the user loses. */
 const describeRightsChange = (
   user: WantedUser,
   { revokes, loses }: RightsChange,

@@ -11,7 +11,6 @@ import { aboutInput, type Finding } from '../plan.js'
 import { showName } from './difference.js'
 import { type Entrance, ownNames } from './way-in.js'
 
-/** Returns what to do so that none of the `lent` names is a user. */
 const remedyForLentNames = (
   { users = [], etcdUser }: Desired,
   { seen }: Entrance,
@@ -41,9 +40,9 @@ const remedyForLentNames = (
 }
 
 /**
- * Judges a cluster in which the members' name is a user, and others can borrow it. A run that would open that
- * to the network, or issue a certificate that can use it, gets a finding. One that finds it so, or opens it
- * only on loopback, gets a warning.
+ * Checks a cluster in which the members' name is a user that others can borrow. A run that would expose that
+ * name to the network, or issue a certificate that can use it, gets a finding. A run that finds the name
+ * already exposed, or exposes it only on loopback, gets a warning.
  */
 export const judgeLentNames = (
   desired: Desired,

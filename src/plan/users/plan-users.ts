@@ -31,8 +31,8 @@ import { userChange } from './difference.js'
 import { type Door, doorsOf, lockOutFindings, neededUsers, ownNames } from './way-in.js'
 
 /**
- * Plans to switch authentication off if an earlier run switched it on and did not prove the logins, whatever
- * the inputs ask for now. Undefined if none did, or the members must be brought back first.
+ * Plans to disable authentication if an earlier run enabled it and did not verify the logins, whatever the
+ * inputs ask for now. Returns undefined if no run did that, or if the members must be brought back first.
  */
 export const planUnprovenSwitch = (observed: Observed): Plan | undefined => {
   const { hosts, cluster, silent = [] } = observed
@@ -66,8 +66,9 @@ const needsUserChecks = (desired: Desired, { cluster, users, usersUnread }: Obse
   (hasNamelessClients(desired) && (cluster === undefined || usersUnread !== undefined))
 
 /**
- * Adds the work on users to the step that would end a run. It becomes a part of a bootstrap, and of a step
- * that changes no member. After any other step it is one of its own, so that it rests on a new look.
+ * Adds the work on users to the step that would end a run. That work becomes part of a bootstrap, or of a
+ * step that changes no member. After any other step it is a separate step, so that it is based on a new
+ * observation.
  */
 export const withUsersLast = <S extends { readonly plan: Plan; readonly target: Target }>(
   step: S,
@@ -90,7 +91,6 @@ export const withUsersLast = <S extends { readonly plan: Plan; readonly target: 
 
 type UsersPlan = Required<Pick<StepPlan, 'stages' | 'summary' | 'notes' | 'warnings' | 'clientEffects'>>
 
-/** Appends the work on users, and what is to be said of it, to a plan. */
 const withUsersWork = (plan: ReadyPlan, work: UsersPlan, { cluster }: Observed): ReadyPlan => {
   const joined = (list: 'notes' | 'warnings' | 'clientEffects') =>
     work[list].length > 0 && { [list]: [...(plan[list] ?? []), ...work[list]] }
@@ -198,7 +198,7 @@ interface UsersNow {
   readonly doors: readonly Door[]
 }
 
-/** Returns the items of the stages. All changes go through the first member, which also gets the timer. */
+/** All changes go through the first member, which also gets the timer. */
 const usersWorkOf = (
   desired: Desired,
   { hosts }: Observed,
@@ -230,7 +230,6 @@ const usersWorkOf = (
   }
 }
 
-/** Summarises the work: "add 2 users, switch authentication on". */
 const summariseUsersWork = ({ changes = [], switches = [] }: UsersWork): string => {
   const added = changes.filter(({ account }) => account?.startsWith('add')).length
   const parts = [
@@ -241,7 +240,6 @@ const summariseUsersWork = ({ changes = [], switches = [] }: UsersWork): string 
   return parts.join(', ') || 'test the logins, which an earlier run did not verify'
 }
 
-/** Returns what a plan says of users: who is left alone, what is not known, and who will be locked out. */
 const remarksOnUsers = (
   desired: Desired,
   { seen, doors }: UsersNow,
@@ -299,7 +297,10 @@ const remarksOnUsers = (
   }
 }
 
-/** Returns a look as it would have been without `user-passwords`; undefined if that makes no difference. */
+/**
+ * Returns an observation as it would have been without `user-passwords`; undefined if that makes no
+ * difference.
+ */
 export const withoutComparedPasswords = (observed: Observed): Observed | undefined => {
   const seen = observed.users
   if (!seen?.users.some(({ password }) => password !== undefined)) return undefined

@@ -54,7 +54,7 @@ const effectiveFlags = (host: HostObserved): readonly EtcdFlag[] =>
     ? (serviceSettings(host)?.known ?? [])
     : [unitSettings(host), runningSettings(host)].flatMap((settings) => settings?.known ?? [])
 
-/** Returns how each member tells who a client is, in a world that may be a forecast. */
+/** Returns each member's client authentication settings. The observed state may be a forecast. */
 export const doorsOf = (desired: Desired, observed: Observed): readonly Door[] =>
   desired.members.map((member) => {
     const host = hostOf(observed, member)
@@ -89,7 +89,7 @@ export const doorsOf = (desired: Desired, observed: Observed): readonly Door[] =
 export const ownNames = ({ etcdUser }: Desired, doors: readonly Door[]): readonly string[] =>
   etcdUser === undefined ? [...new Set(doors.map(({ ownName }) => ownName).filter(Boolean))] : [etcdUser]
 
-/** Returns the users that a switch needs besides the declared ones. */
+/** Returns the users that are needed to enable authentication, besides the declared ones. */
 export const neededUsers = (desired: Desired, doors: readonly Door[]): readonly WantedUser[] => {
   const { users = [], etcdUser } = desired
   const own = ownNames(desired, doors)

@@ -36,7 +36,6 @@ export const stoppedForGood = (stages: readonly Stage[]): readonly string[] => {
   return [...membersIn(stages, 'retire', 'shut-down'), ...leaving]
 }
 
-/** Returns the members that the cancel of a restore starts: only those that ran before the restore. */
 const startedByCancel = (stages: readonly Stage[]): readonly string[] =>
   stages.flatMap(({ kind, items }) =>
     kind === 'restore-cancel' ? items.flatMap(({ member, starts }) => (starts ? member : [])) : [],
@@ -65,10 +64,6 @@ const pausedIn = (stages: readonly Stage[]): readonly string[] => [
  */
 export const listUnits = (units: readonly string[]): string => visibleLine([...units].sort().join(', '), 1000)
 
-/**
- * Returns a phrase on what these stages do to the running units that depend on a member, such as "restarted
- * with etcd"; undefined if nothing.
- */
 const effectOnRunningDependents = (stages: readonly Stage[], member: string): string | undefined => {
   if (stoppedForGood(stages).includes(member)) return 'stopped with etcd, and not started again'
   if (pausedIn(stages).includes(member)) return 'stopped with etcd, and started again once it is back'
@@ -77,10 +72,6 @@ const effectOnRunningDependents = (stages: readonly Stage[], member: string): st
     : undefined
 }
 
-/**
- * Returns sentences on the units that depend on etcd and that these stages stop, restart or start, host by
- * host.
- */
 export const dependentEffects = (
   stages: readonly Stage[],
   hosts: readonly HostWithDependents[],

@@ -56,7 +56,6 @@ export const flagsDroppedFrom = (
   })
 }
 
-/** Adds a warning to the plan of a deploy for each flag that it takes from a member. */
 export const withDroppedFlags = (plan: ReadyPlan, asked: Desired, observed: Observed): ReadyPlan => {
   if (asked.operation !== 'deploy' || plan.stages.length === 0) return plan
   const warnings = asked.members.flatMap((member) =>

@@ -50,9 +50,6 @@ interface FlagRisk {
   readonly isAsked: boolean
 }
 
-/**
- * Returns the risky flags and config file settings of the running process, and whether `etcd-args` sets each.
- */
 const flagRisks = ({ etcd }: Pick<Desired, 'etcd'>, host: HostSettings): readonly FlagRisk[] =>
   (runningSettings(host)?.all ?? []).flatMap(({ name, value, from }) => {
     if (value === undefined || from === 'variable' || isNeededForTls(host, name)) return []
@@ -62,7 +59,6 @@ const flagRisks = ({ etcd }: Pick<Desired, 'etcd'>, host: HostSettings): readonl
     return danger === undefined ? [] : [{ flag: `${dashed}=${redactValue(dashed, value)}`, danger, isAsked }]
   })
 
-/** Returns the risky variables of the running process and of its next start. */
 const variableRisks = (
   desired: Desired,
   host: HostSettings,
@@ -117,7 +113,9 @@ export const fullDatabases = (observed: Pick<Observed, 'hosts' | 'cluster'>): re
     .filter(({ member, dbSize = 0 }) => isNearQuota(dbSize, quotaOfMember(observed, member)))
     .map(({ member }) => member)
 
-/** Returns a member's quota in bytes: etcd's default if none is known, Infinity if it is switched off. */
+/**
+ * Returns a member's quota in bytes: etcd's default if none is known, or Infinity if the quota is disabled.
+ */
 export const quotaOfMember = ({ hosts }: Pick<Observed, 'hosts'>, member: string): number => {
   const host = hosts.find((one) => one.member === member)
   const settings = host?.quotaBytes ? undefined : host && runningSettings(host)

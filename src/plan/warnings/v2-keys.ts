@@ -1,6 +1,6 @@
 /**
- * Says what a run means for keys of the v2 API: a snapshot lacks them, a restore drops them, and a deploy may
- * switch their API off. The last two need `allow-v2-loss` while clients can use such keys.
+ * Reports what a run means for keys of the v2 API: a snapshot lacks them, a restore drops them, and a deploy
+ * may disable their API. The last two need `allow-v2-loss` while clients can use such keys.
  */
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -46,7 +46,6 @@ const v2LossNeedsConsent = ({ allowV2Loss }: Desired, { v2Keys, cluster }: Obser
   (v2Keys?.listed !== undefined ||
     (v2Keys?.error !== undefined && cluster?.statuses?.some(({ raft }) => raft !== undefined) === true))
 
-/** Returns a clause if a snapshot of this cluster lacks v2 keys, or may. */
 export const v2KeysNotInSnapshot = (observed: Observed): readonly string[] => {
   const keys = describeV2KeysOutsideDatabase(observed)
   if (keys === undefined) return []
@@ -56,7 +55,6 @@ export const v2KeysNotInSnapshot = (observed: Observed): readonly string[] => {
   return [`it lacks ${keys}, which no snapshot of etcd holds: ${next} (${MANUAL})`]
 }
 
-/** Reports a restore that would drop v2 keys without consent. */
 export const v2RestoreFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
   const keys = describeV2KeysOutsideDatabase(observed)
   if (keys === undefined || !v2LossNeedsConsent(desired, observed)) return []
@@ -70,7 +68,6 @@ export const v2RestoreFindings = (desired: Desired, observed: Observed): readonl
   ]
 }
 
-/** Returns a sentence if a restore drops v2 keys, or may. */
 export const v2RestoreWarnings = (observed: Observed): readonly string[] => {
   const keys = describeV2KeysOutsideDatabase(observed)
   return keys === undefined
@@ -80,7 +77,6 @@ export const v2RestoreWarnings = (observed: Observed): readonly string[] => {
       ]
 }
 
-/** Checks whether a member that is started with its present files serves the v2 API. */
 const startsWithV2 = (host: HostObserved): boolean => {
   const settings = isAdopted(host) ? foreignSettings(startOf(host)) : unitSettings(host)
   return servesV2(host.binaries.etcd?.version ?? '', settings?.get(ENABLE_V2).value)
@@ -106,10 +102,6 @@ const membersLosingV2 = (plan: ReadyPlan, target: Desired, observed: Observed): 
   return enabledOn.filter((name) => !serving.includes(name) && (started.includes(name) || !serving.length))
 }
 
-/**
- * Returns the plan with a note for clients if it switches off the v2 API while there may be keys. Returns a
- * blocked plan instead if that needs `allow-v2-loss`.
- */
 const withV2SwitchOffChecked = (plan: ReadyPlan, target: Desired, observed: Observed): Plan => {
   const keys = observed.v2Keys && describeV2KeysAtStake(observed.v2Keys)
   const members = keys === undefined ? [] : membersLosingV2(plan, target, observed)
@@ -128,8 +120,8 @@ const withV2SwitchOffChecked = (plan: ReadyPlan, target: Desired, observed: Obse
 }
 
 /**
- * Adds to a step the warning that its snapshot lacks keys of the v2 API, and a note if it switches that API
- * off. Blocks the step if that needs `allow-v2-loss`.
+ * Adds to a step the warning that its snapshot lacks keys of the v2 API, and a note if the step disables that
+ * API. Blocks the step if disabling the API needs `allow-v2-loss`.
  */
 export const withV2KeyChecks = (step: PlanFor, observed: Observed): PlanFor => {
   if (step.plan.kind === 'blocked' || observed.v2Keys === undefined) return step

@@ -83,14 +83,13 @@ export const sandboxWarning = (isOurs: boolean, settings: readonly EtcdFlag[] = 
   return `etcd runs without a sandbox; ${advice}`
 }
 
-/** Returns the warning about a host on which a switch to authentication waits for its proof. */
+/**
+ * Returns the warning about a host on which authentication was enabled, but the logins have not been verified
+ * yet.
+ */
 export const unprovenSwitchWarning = (timer: 'runs' | 'gone'): string =>
   `a deploy has enabled authentication, and has not verified the logins; ${timer === 'runs' ? 'unless that deploy is still running, a timer on this host disables it again' : 'its timer is gone, so the next deploy disables it'}; deploy with authentication set to true to finish that`
 
-/**
- * Returns warnings on the weak settings and the missing or weakened sandbox that a member will have under
- * this action's unit.
- */
 const ownLayoutWarnings = (desired: Desired, observed: Observed, member: Member): readonly string[] => {
   const argv = ['etcd', ...memberFlags(desired, member).map(({ name, value }) => `--${name}=${value}`)]
   const { variables = [] } = nextStartOf(desired, hostOf(observed, member)) ?? {}
@@ -117,7 +116,6 @@ const weaknessesOfMember = (desired: Desired, observed: Observed, member: Member
   return desired.layout.adopted ? [] : ownLayoutWarnings(desired, observed, member)
 }
 
-/** Adds to the plan of a deploy the weaknesses that the members will have after it. */
 export const withWeaknesses = (plan: ReadyPlan, desired: Desired, observed: Observed): ReadyPlan => {
   if (desired.operation !== 'deploy') return plan
   const ofMembers = desired.members.flatMap((member) =>

@@ -61,7 +61,6 @@ export const checksSection = ({ phases = [], verdict }: Outcome): readonly Piece
     : [{ title: '<b>Checks</b>', pieces }]
 }
 
-/** Renders a row for each member that was changed, with a column for each check. */
 const memberChecksTable = (phases: readonly PhaseSpan[]): readonly Piece[] => {
   const members = [...new Set(phases.map(({ member }) => member).filter((name) => name !== ''))]
   const rows = members.map((member) => [
@@ -76,10 +75,6 @@ const memberChecksTable = (phases: readonly PhaseSpan[]): readonly Piece[] => {
   return rows.length === 0 ? [] : [table(['Member', ...CHECKS.map(({ title }) => title)], rows)]
 }
 
-/**
- * Returns the table cell of one health check: the result of its last attempt, and the duration of all
- * attempts.
- */
 const checkCell = ({ phase, after = [] }: Check, spans: readonly PhaseSpan[]): string => {
   const timed = spans.filter((span) => span.phase === phase || after.includes(span.phase))
   const ms = timed.reduce((sum, { from, to }) => sum + to - from, 0)
@@ -90,7 +85,6 @@ const checkCell = ({ phase, after = [] }: Check, spans: readonly PhaseSpan[]): s
   return `❌ ${formatDuration(ms)}${condition ? `: "${condition}" failed` : ''}`
 }
 
-/** Returns the condition that failed, and the reason. */
 const explainFailedCheck = ({ member, phase, verdict }: PhaseSpan): string => {
   const check = CHECKS.find((candidate) => candidate.phase === phase)
   const where = `${member === '' ? 'The cluster' : member}, ${(check?.title ?? phase).toLowerCase()}`

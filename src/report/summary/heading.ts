@@ -19,10 +19,8 @@ export const summaryHeading = (outcome: Outcome): readonly Piece[] => [
   ...downtimeLine(outcome),
 ]
 
-/** Returns the duration of all parts of the run, in milliseconds. */
 export const totalMs = ({ timings }: Outcome): number => timings.reduce((sum, { ms }) => sum + ms, 0)
 
-/** Renders the run's duration, longest write gap and failed writes, if the canary measured them. */
 const writeGapLine = (outcome: Outcome): readonly Piece[] => {
   if (outcome.writeGap === undefined) return []
   const { longestMs, failed, limitMs } = outcome.writeGap
@@ -35,7 +33,6 @@ const writeGapLine = (outcome: Outcome): readonly Piece[] => {
   return [block(figures.join(' · '))]
 }
 
-/** Renders the duration of a restore, and the part of it in which no member served. */
 const downtimeLine = (outcome: Outcome): readonly Piece[] =>
   outcome.downtimeMs === undefined
     ? []
@@ -45,7 +42,7 @@ const downtimeLine = (outcome: Outcome): readonly Piece[] =>
         ),
       ]
 
-/** Returns the icon for cancelled, passed or failed. Plans and backups pass without a health check. */
+/** Plans and backups pass without a health check. */
 const statusIcon = ({ operation, healthy, failure, cancelled, diagnosis }: Outcome): string => {
   if (cancelled) return '🛑'
   if (failure !== undefined || (!healthy && judgesHealth(operation))) return '❌'
@@ -64,7 +61,6 @@ const describeResult = (outcome: Outcome): string => {
   return `${operation} failed: ${describeProgress(outcome)}`
 }
 
-/** Describes how far a run got before it failed or was cancelled. */
 const describeProgress = ({ operation, changed, roll }: Outcome): string => {
   if (roll === undefined)
     return changed ? 'hosts were changed, but the change is not complete' : 'nothing was changed'
@@ -86,10 +82,6 @@ const describeVersionChange = (outcome: Outcome): string | undefined => {
   return `${from.join(' and ')} → ${to}${isDowngrade(from, to) ? ' (downgrade)' : ''}, ${healthLine(outcome)}`
 }
 
-/**
- * Describes a run that passed. After a bootstrap, defragmentation or restart, that is the cluster's health
- * and what was done; otherwise it is the run's `headline`.
- */
 const describeSuccess = (outcome: Outcome): string => {
   const { operation, plan, verdict, changed, roll, defragmented = [] } = outcome
   if (isPlanOnly(operation) || !changed || verdict === undefined || outcome.restored) return headline(outcome)

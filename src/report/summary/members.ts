@@ -31,7 +31,6 @@ interface MemberRow {
 /** The columns of a table by their headings; each returns its cell for a member. */
 type Columns = Readonly<Record<string, (row: MemberRow) => string | undefined>>
 
-/** Renders a row for each member: its health, its version and role before and after, and what the run did. */
 export const membersTable = (outcome: Outcome): readonly Piece[] => {
   const before = (name: string) => outcome.before?.find(({ member }) => member === name)
   const members = tableByMember(outcome, {
@@ -45,7 +44,6 @@ export const membersTable = (outcome: Outcome): readonly Piece[] => {
   return [...members, ...notes.map((note) => block(escapeMarkdown(note)))]
 }
 
-/** Renders the identifiers and measurements of each member, folded. */
 export const memberDetails = (outcome: Outcome): Piece => ({
   title: '<b>Member details</b>',
   pieces: tableByMember(outcome, {
@@ -56,7 +54,6 @@ export const memberDetails = (outcome: Outcome): Piece => ({
   }),
 })
 
-/** Renders a table of the members without the columns that are empty, or nothing if all of them are. */
 const tableByMember = (outcome: Outcome, columns: Columns): readonly Piece[] => {
   const rows = latestMemberStates(outcome)
   const filled = Object.entries(columns).filter(([, cell]) => rows.some(cell))
@@ -71,8 +68,8 @@ const tableByMember = (outcome: Outcome, columns: Columns): readonly Piece[] => 
 }
 
 /**
- * Returns the latest known state of each member as table cells: from the health verdict, else from the last
- * look of a rolling restart, else from before the run.
+ * The health result is the most recent state, followed by the last observation of a rolling restart and then
+ * the status from before the run.
  */
 const latestMemberStates = ({ operation, verdict, lastSeen, before = [] }: Outcome): readonly MemberRow[] => {
   if (verdict !== undefined && verdict.endpoints.length > 0) return verdict.endpoints.map(rowFromVerdict)
@@ -85,7 +82,6 @@ const latestMemberStates = ({ operation, verdict, lastSeen, before = [] }: Outco
   }))
 }
 
-/** Converts an endpoint of the health verdict to the table cells of its member. */
 const rowFromVerdict = (seen: EndpointHealth): MemberRow => ({
   name: seen.name,
   id: seen.memberId,
@@ -108,7 +104,6 @@ const readLatencyCell = (seen: EndpointHealth): string => {
   return `${latencyOverhead(latencyMethod) ? '≤ ' : ''}${latencyMs.toFixed(1)} ms`
 }
 
-/** Converts a member's state at the last look of a rolling restart to its table cells. */
 const rowFromLastLook = ({ member, version, isLeader, ready, state }: MemberSeen): MemberRow => ({
   name: member,
   version,
@@ -118,24 +113,21 @@ const rowFromLastLook = ({ member, version, isLeader, ready, state }: MemberSeen
   role: version === '' ? '' : isLeader ? 'leader' : 'follower',
 })
 
-/** Returns the version, as "old → new" if it changed. */
 const versionCell = (before: string | undefined, now: string): string =>
   before === undefined || before === '' || before === now ? now : `${before} → ${now === '' ? '?' : now}`
 
-/** Returns the role, as "old → new" if the member gained or lost the leadership. */
 const roleCell = (wasLeader: boolean | undefined, role: string): string => {
   if (wasLeader === true && role === 'follower') return 'leader → follower'
   if (wasLeader === false && role === 'leader') return 'follower → leader'
   return role
 }
 
-/** Returns the longest write gap while the member was being changed, which can happen several times. */
+/** A member can be changed several times in one run. */
 const writeGapCell = ({ writeGap }: Outcome, member: string): string => {
   const gaps = (writeGap?.turns ?? []).filter(({ name }) => name === member).map(({ ms }) => ms)
   return gaps.length === 0 ? '' : formatDuration(Math.max(...gaps))
 }
 
-/** Describes what `restart` or `reboot` did to a member, or would do. */
 const describeRestart = (
   { plan, roll, phases = [] }: Outcome,
   operation: RestartOperation,

@@ -43,17 +43,12 @@ export const planSection = (outcome: Outcome): readonly Piece[] => {
 export const refusedPlan = ({ plan, failure, cancelled }: Outcome): BlockedPlan | undefined =>
   plan?.kind === 'blocked' && failure !== undefined && cancelled !== true ? plan : undefined
 
-/** Renders a table of the obstacles and their remedies. */
 export const obstacleTable = (plan: BlockedPlan): readonly Piece[] =>
   tableIfAny(
     ['Where', 'Problem', 'What to do'],
     obstaclesOf(plan).map(({ who, problem, next }) => [who, problem, next]),
   )
 
-/**
- * Renders every step of a plan, under a heading each if there are several, and a note if more is planned only
- * later.
- */
 const wholePlanDetails = (plan: ReadyShown): readonly Piece[] => [
   ...(plan.steps === undefined
     ? stepDetails(plan)
@@ -69,10 +64,6 @@ const wholePlanDetails = (plan: ReadyShown): readonly Piece[] => [
     : [block(`**Not the whole run:** ${escapeMarkdown(describeOpenEnd(plan.openEnd))}.`)]),
 ]
 
-/**
- * Renders one step of a plan: restarts and quorum, a table of its changes, effects on clients, notes, and
- * diffs of files.
- */
 const stepDetails = (plan: ReadyShown): readonly Piece[] => [
   ...restartsAndQuorum(plan),
   ...tableIfAny(
@@ -86,15 +77,11 @@ const stepDetails = (plan: ReadyShown): readonly Piece[] => [
   ...fileDiffs(mergeFileChanges(plan.files ?? [], allMemberNames(plan.stages))),
 ]
 
-/**
- * Renders as a bullet list which members a plan restarts, stops or defragments, and whether the quorum holds.
- */
 const restartsAndQuorum = (plan: ReadyShown): readonly Piece[] => {
   const lines = describeImpact(plan).map(({ about, text }) => `- **${about}:** ${escapeMarkdown(text)}`)
   return lines.length === 0 ? [] : [block(...lines)]
 }
 
-/** Renders the diffs of at most `MAX_FILES` files, each folded. A single short diff is not folded. */
 const fileDiffs = (files: readonly ShownFile[]): readonly Piece[] => {
   const [first] = files
   if (files.length === 1 && first !== undefined && first.diff.length <= SHORT_DIFF)
@@ -108,9 +95,6 @@ const fileDiffs = (files: readonly ShownFile[]): readonly Piece[] => {
   ]
 }
 
-/**
- * Renders how to carry out the plan, with the digest to copy. Renders nothing for a blocked or empty plan.
- */
 const howToApplySection = ({ operation, plan, planDigest }: Outcome): readonly Piece[] =>
   planDigest === undefined || plan?.kind !== 'ready' || plan.stages.length === 0
     ? []
@@ -121,6 +105,5 @@ const howToApplySection = ({ operation, plan, planDigest }: Outcome): readonly P
         codeBlock('text', [planDigest]),
       ]
 
-/** Renders a table, or nothing if it has no rows. */
 const tableIfAny = (head: readonly string[], body: readonly (readonly string[])[]): readonly Piece[] =>
   body.length === 0 ? [] : [table(head, body)]

@@ -94,10 +94,6 @@ const groupByTurn = (phases: readonly PhaseSpan[]): readonly Turn[] => {
   return turns
 }
 
-/**
- * Returns the Gantt bars for consecutive phases of one member: a bar that spans them all, then one for each
- * failed phase and each revert. Phases of the whole cluster get no spanning bar.
- */
 const turnBars = (turn: Turn): readonly Bar[] => {
   const [{ member, from }] = turn
   const to = Math.max(...turn.map((span) => span.to))
@@ -107,7 +103,6 @@ const turnBars = (turn: Turn): readonly Bar[] => {
     : [{ section: 'Members', label: member, colour: 'blue', from, to }, ...problems]
 }
 
-/** Returns the Gantt bar of a failed phase (red) or of a revert that worked (grey). */
 const problemBar = ({ phase, ok, from, to }: PhaseSpan): Bar => ({
   section: 'Members',
   label: `${PHASE_LABELS[phase] ?? phase}${ok ? '' : ' (failed)'}`,
@@ -154,9 +149,5 @@ const TICKS = [
 ]
 const MAX_TICKS = 12
 
-/**
- * Returns the shortest round interval that puts at most `MAX_TICKS` on the time axis, but no more than an
- * hour, in mermaid's syntax.
- */
 const tickInterval = (totalMs: number): string =>
   TICKS.find(({ ms }) => totalMs / ms <= MAX_TICKS)?.name ?? '1hour'

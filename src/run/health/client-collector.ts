@@ -15,7 +15,6 @@ const LOOK_EVERY_MS = 250
  */
 export const commandTimeoutMs = (timeoutMs: number): number => Math.min(5000, Math.max(2000, timeoutMs))
 
-/** Returns a health probe with the time limit for each query, which follows from `health-timeout`. */
 export const withQueryTimeout = ({ inputs: { desired } }: Run, probe: HealthProbe): HealthProbe => ({
   ...probe,
   commandTimeoutMs: commandTimeoutMs(desired.health.timeoutMs),

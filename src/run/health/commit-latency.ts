@@ -55,7 +55,6 @@ export const probeCommitsFromRunner = async (run: Run, etcdctl: RunEtcdctl): Pro
 
 type ProbeTarget = Omit<CommitProbe, 'count'>
 
-/** Measures the commit latency of each target, logs it and records it for the report. */
 const measureCommits = (run: Run, targets: readonly ProbeTarget[]): Promise<void> =>
   run.part('Commit latency of every endpoint', async () => {
     const count = run.inputs.desired.health.commitProbe

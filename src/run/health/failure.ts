@@ -13,7 +13,6 @@ import { count } from '../../text.js'
 import { formatDuration } from '../../time/format.js'
 import type { Run } from '../run.js'
 
-/** Builds the failure for an unhealthy verdict, with its problems, the advice and the member to diagnose. */
 export const unhealthyFailure = (
   { inputs: { desired } }: Run,
   verdict: HealthVerdict,

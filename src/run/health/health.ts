@@ -43,13 +43,12 @@ export const health = async (run: Run): Promise<void> => {
   enforceFailOn(run)
 }
 
-/** Runs the operation `status`: `health` with one look, whatever `health-timeout` says. */
+/** Runs the operation `status`: `health` with a single observation, regardless of `health-timeout`. */
 export const healthWithoutWaiting = (run: Run): Promise<void> => {
   const { desired } = run.inputs
   return health(runFor(run, { ...desired, health: { ...desired.health, timeoutMs: 0 } }))
 }
 
-/** Checks the health with etcdctl on the hosts, as root. Throws Failure if the cluster is not healthy. */
 const healthFromHosts = async (run: Run, sites: readonly Site[]): Promise<void> => {
   const collector = hostCollector(run, sites)
   const lists = startSnapshotLists(run, sites)

@@ -28,10 +28,6 @@ export const withLostQuorumAdvice = async (
   }
 }
 
-/**
- * Looks at the hosts, and returns the facts to add to the failure of a cluster without a quorum: that a
- * deploy would start the members, or else the options for recovery, if any.
- */
 const lostQuorumAdvice = async (
   { inputs: { desired }, startedAt }: Run,
   sites: readonly Site[],

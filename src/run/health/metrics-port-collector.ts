@@ -10,7 +10,7 @@ import { withMetrics } from './metrics.js'
 import { readTimerOverSsh } from './read-latency.js'
 import { withoutHostSignals } from './running-members.js'
 
-/** Each look reads all metrics of every member, some hundred kilobytes. */
+/** Each observation reads all metrics of every member, some hundred kilobytes. */
 const LOOK_EVERY_MS = 1000
 
 const UNREACHED = { report: { ok: false, reason: NO_SESSION }, check: undefined } as const

@@ -19,7 +19,6 @@ import { riskWarnings } from '../../plan/warnings/risks.js'
 import { sandboxWarning, settingWarnings, unprovenSwitchWarning } from '../../plan/warnings/weaknesses.js'
 import type { Run } from '../run.js'
 
-/** Facts about the running members. */
 export interface Running {
   /** In the order of `hosts`. */
   readonly members: readonly MemberSignals[]
@@ -31,10 +30,6 @@ export interface Running {
   readonly mayBeRestoring: boolean
 }
 
-/**
- * Returns the warnings about a running member: weak or risky settings, a service without a sandbox, a CA that
- * it has not loaded, and listening sockets that do not match its settings.
- */
 const runningWarnings = (
   desired: Desired,
   host: RunningFacts & { readonly signals: HostSignals },

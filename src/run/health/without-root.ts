@@ -15,8 +15,9 @@ import { gateOnHealth } from './check.js'
 import { metricsPortCollector } from './metrics-port-collector.js'
 
 /**
- * Judges the cluster by its members' metrics ports, and records what that leaves unchecked. Throws Failure if
- * it is not healthy, if no port can be reached, or if an input asks for a check that needs more rights.
+ * Evaluates the cluster by its members' metrics ports, and records what that leaves unchecked. Throws Failure
+ * if the cluster is not healthy, if no port can be reached, or if an input asks for a check that needs more
+ * permissions.
  */
 export const healthWithoutRoot = async (run: Run, sessions: readonly HostSession[]): Promise<void> => {
   const { desired } = run.inputs
@@ -41,7 +42,6 @@ export const healthWithoutRoot = async (run: Run, sessions: readonly HostSession
   await issueCheckedCertificates(run, [], { unread: 'the SSH user cannot become root' })
 }
 
-/** Returns the endpoints of a verdict whose metrics port could not even be tried. */
 const notAsked = ({ endpoints }: HealthVerdict): HealthVerdict['endpoints'] =>
   endpoints.filter(({ error }) => isUnasked(error))
 
@@ -93,7 +93,7 @@ const requireNoNeedOfRoot = (
   })
 }
 
-/** Returns the failure for a verdict that is not healthy. It blames no member that could not be asked. */
+/** The failure blames no member that could not be asked. */
 const failureByMetrics = (
   failure: Failure,
   verdict: HealthVerdict,

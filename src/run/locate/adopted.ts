@@ -1,4 +1,4 @@
-/** Looks at a cluster that another tool has set up, for the operations that configure members. */
+/** Observes a cluster that another tool has set up, for the operations that configure members. */
 import type { MemberListed } from '../../cluster/answers.js'
 import { type Desired, stayingAndLeavingMembers, withMembersReplaced } from '../../cluster/desired.js'
 import { isIpAddress, type Member } from '../../cluster/member.js'

@@ -1,7 +1,8 @@
 /**
- * Finds and observes the members for the operations that configure them. The first glance follows the inputs
- * and the units, and is the only one if they describe the hosts. Otherwise it shows where to look next. Only
- * the last one is completed, because at wrong places healthy members seem to have lost their quorum.
+ * Finds and observes the members for the operations that configure them. The first pass of the observation
+ * follows the inputs and the units, and runs only once if they describe the hosts. Otherwise its result shows
+ * which places to inspect next. Only the last attempt is completed, because at wrong places healthy members
+ * seem to have lost their quorum.
  */
 import { type Desired, isGiven } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -69,7 +70,10 @@ export const newMemberFinder = (
   }
 }
 
-/** Each glance may show one more thing: the service, its places, and the name of a member without a unit. */
+/**
+ * Each repetition of the observation's first pass may show one more thing: the service, its places, and the
+ * name of a member without a unit.
+ */
 const MAX_GLANCES = 4
 
 const withServiceName = (desired: Desired, serviceName: string): Desired => ({
@@ -77,10 +81,6 @@ const withServiceName = (desired: Desired, serviceName: string): Desired => ({
   layout: { ...desired.layout, serviceName },
 })
 
-/**
- * Reads the hosts' units, and fills in the inputs that are not set with the places, ports and names in those
- * units.
- */
 const guessFromUnits = async (asked: Desired, sessions: readonly HostSession[]): Promise<Desired> =>
   guessUnsetInputs(
     asked,
@@ -88,9 +88,9 @@ const guessFromUnits = async (asked: Desired, sessions: readonly HostSession[]):
   )
 
 /**
- * Glances at the hosts in this action's layout, and fills in the unset inputs, also the service name. Repeats
- * that a few times while it shows other places. Returns the inputs with the last glance. `last` has the
- * inputs of the previous look. Throws Failure.
+ * Runs the first pass of an observation of the hosts in this action's layout, and fills in the unset inputs,
+ * including the service name. Repeats the pass a few times while it shows other places. Returns the inputs
+ * with the result of the last repetition. `last` has the inputs of the previous observation. Throws Failure.
  */
 const glanceAtOwnLayout = async (
   asked: Desired,
@@ -125,9 +125,9 @@ const formerPlaces = (desired: Desired, { hosts }: Observed): GivenPlaces | unde
 }
 
 /**
- * Completes a look at members that must leave their layout: fills in the new layout, and reads what each host
- * has at the new places. If the default `ca-dir` is taken, chooses another, unless the input is set or a
- * member is already this action's.
+ * Completes an observation of members that must leave their layout: fills in the new layout, and reads what
+ * each host has at the new places. If the default `ca-dir` is taken, chooses another, unless the input is set
+ * or a member is already this action's.
  */
 const withNewLayoutFacts = async (asked: Desired, found: LocatedAndObserved): Promise<LocatedAndObserved> => {
   const { hosts } = found.observed

@@ -39,10 +39,6 @@ import {
 import { type Located, locatedByInputs, makeSite } from './sites.js'
 import { NEEDED_FILES, readUnits } from './units.js'
 
-/**
- * Returns those of the files needed to query the members (etcdctl and the certificate) that every reply
- * reports as missing.
- */
 const filesMissingOnAllHosts = (layout: Layout, replies: readonly MissingFiles[]) =>
   NEEDED_FILES.filter(({ fileIn }) => replies.every(({ missing }) => missing.includes(fileIn(layout))))
 
@@ -76,7 +72,7 @@ export const findMembers = async (
     : layoutInUnits(desired, units)
   if (typeof inUnits === 'object') {
     const layout = mergeLayout(run, inUnits, missing)
-    // The default `bin-dir` comes last: it may have an older release, from before the programs were moved.
+    // The default `bin-dir` comes last: it may have an older release, from before the binaries were moved.
     for (const binDir of new Set([layout.binDir, desired.layout.binDir])) {
       const tried = { ...layout, binDir }
       const isChecked = missing.length === 0 && binDir === desired.layout.binDir
@@ -156,14 +152,9 @@ const searchHosts = async (
   return { desired: found, sites }
 }
 
-/**
- * Returns a clause that says what runs a member, at which URL, and with which etcdctl it is queried, or else
- * why it cannot be queried.
- */
 const describeQueryAccess = ({ owner, toolkit }: Discovery, { clientUrl }: Member): string =>
   typeof toolkit === 'string' ? toolkit : `${owner} at ${clientUrl}, queried with ${toolkit.programs.etcdctl}`
 
-/** Returns the inputs with the quota of `model`, and with `dataDir`, by default that of its process. */
 const withDataOf = (
   desired: Desired,
   model: EtcdCandidate,

@@ -13,7 +13,7 @@ import { searchHost } from './search.js'
 
 /**
  * Lists the data that this action has set aside for the cluster that the inputs mean, the newest first.
- * `folders` are further data directories to look next to. Warns of hosts that cannot be read.
+ * `folders` are further data directories to search next to. Warns of hosts that cannot be read.
  */
 export const findOldData = async (
   { ci, inputs: { desired, givenPlaces }, signal, startedAt }: Run,

@@ -17,7 +17,6 @@ import type { HostSession } from '../../ssh/port.js'
 import type { Looking } from '../run.js'
 import { makeSite } from './sites.js'
 
-/** Returns a Failure which says that nothing was changed on any host. */
 export const failureBeforeAnyChange = (facts: FailureFacts): Failure =>
   new Failure({ ...facts, state: 'nothing was changed on any host' })
 
@@ -28,7 +27,6 @@ export interface SearchedHost extends HostEtcds {
   readonly destroyed: readonly EtcdCandidate[]
 }
 
-/** Returns the member that the inputs have for a session's host. */
 export const memberOn = (desired: Desired, session: HostSession): Member =>
   stayingAndLeavingMembers(desired).find(({ name }) => name === session.member)!
 
@@ -70,7 +68,7 @@ export const withPortsOf = (desired: Desired, model: EtcdCandidate): Desired => 
 
 /**
  * Returns the discovery of a host's member, after checking the files of `etcd` if that runs. For a backup,
- * its toolkit must include a program that verifies snapshots. Throws Failure.
+ * its toolkit must include a binary that verifies snapshots. Throws Failure.
  */
 export const discoverMember = async (
   { inputs: { desired, givenPlaces } }: Looking,

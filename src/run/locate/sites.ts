@@ -1,4 +1,6 @@
-/** Makes each member's `Site`. Beyond this folder, only the planners know a layout of the whole cluster. */
+/**
+ * Makes each member's `Site`. Outside this directory, only the planners know a layout of the whole cluster.
+ */
 import { throughDetours } from '../../cluster/addresses.js'
 import { type Desired, stayingAndLeavingMembers, type Layout, layoutOf } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -57,7 +59,7 @@ const NOWHERE = '/dev/null/none'
 
 /**
  * Returns the layout of a member that is known only by its process. Scripts use a layout as root, so the
- * directories of programs, TLS files and a container's data are set to a path that cannot exist. A container
+ * directories of binaries, TLS files and a container's data are set to a path that cannot exist. A container
  * gets the service name `pid:PID` (sh/lib/show-service.sh).
  */
 const layoutWithoutFiles = (layout: Layout, { serviceName, process, dataDir }: Discovery): Layout => ({
