@@ -132,6 +132,8 @@ const NESTED_LITERAL = {
   message: 'Write the members of this literal into the one around it.',
 }
 
+const restrictSyntax = (...more) => ({ 'no-restricted-syntax': ['error', NESTED_LITERAL, ...more] })
+
 const LAYOUT = '/^(layouts?|givenLayout)$/'
 
 /** The ways to the layout in `Desired`, which is right for only some members of another tool's cluster. */
@@ -141,6 +143,14 @@ const CLUSTER_LAYOUT = [
   `ObjectPattern[typeAnnotation.typeAnnotation.typeName.name=/^(Desired|Target)$/] > Property[key.name=${LAYOUT}]`,
   'ImportSpecifier[imported.name=/^(layoutOf|desiredFor)$/]',
 ].map((selector) => ({ selector, message: "Take the layout from the member's Site." }))
+
+/** Words that mean nothing at a terminal. Text without a space is a name or a path, and not a message. */
+const CI_WORDS = String.raw`/^(?=.* ).*\b(?:jobs?|workflows?|runners?|pipelines?|(?:the|a) secret(?! key))\b/is`
+
+const CI_WORDS_IN_MESSAGE = {
+  selector: `Literal[value=${CI_WORDS}], TemplateElement[value.cooked=${CI_WORDS}]`,
+  message: 'The CLI can print this message too. Do not mention jobs, workflows, runners or secrets.',
+}
 
 /** What takes the types of the whole project is in .oxlintrc.json: that takes six seconds there, and a minute and a half here. */
 export default tseslint.config(
@@ -153,14 +163,17 @@ export default tseslint.config(
       '@typescript-eslint/consistent-type-imports': 'error',
       '@typescript-eslint/no-unused-vars': ['error', { ignoreRestSiblings: true }],
       'max-lines': ['error', { max: 450 }],
-      'no-restricted-syntax': ['error', NESTED_LITERAL],
+      ...restrictSyntax(),
     },
   },
+  { files: ['src/**/*.ts'], rules: restrictSyntax(CI_WORDS_IN_MESSAGE) },
   {
-    files: ['src/{apply,host,init,observe,report,run}/**/*.ts'],
+    files: ['src/{apply,host,observe,report,run}/**/*.ts'],
     ignores: ['src/run/locate/**'],
-    rules: { 'no-restricted-syntax': ['error', NESTED_LITERAL, ...CLUSTER_LAYOUT] },
+    rules: restrictSyntax(CI_WORDS_IN_MESSAGE, ...CLUSTER_LAYOUT),
   },
+  // These write workflows, or run only on GitHub.
+  { files: ['src/init/**/*.ts', 'src/ci/rerun.ts'], rules: restrictSyntax(...CLUSTER_LAYOUT) },
   {
     // Text of hosts goes through these patterns: none may take more time than in proportion to it. What these rules do not see,
     // __tests__/parsers/growth.test.ts does.

@@ -6,6 +6,11 @@ import { PARSERS } from './registry.js'
 /** slow/fuzz.test.ts tries more of them. */
 const CASES = 5_000
 
+it('each parser has a unique name and samples', () => {
+  expect(new Set(PARSERS.map(({ name }) => name)).size).toBe(PARSERS.length)
+  expect(PARSERS.filter(({ samples }) => samples.length === 0 || samples.includes(''))).toEqual([])
+})
+
 describe(`${CASES} changed texts`, () => {
   it.each(shared(PARSERS, CASES).map(([parser, cases]) => [parser.name, parser, cases] as const))(
     '%s',
@@ -23,7 +28,6 @@ describe(`${CASES} changed texts`, () => {
 describe('what is wrong is seen', () => {
   const parser = (more: Partial<Parser>): Parser => ({
     name: 'x',
-    files: [],
     read: () => '',
     samples: ['a"b'],
     ...more,

@@ -2,8 +2,6 @@
 export interface Parser {
   /** By its exported names: `parseUnit`. */
   readonly name: string
-  /** Files in src/ whose code it goes through. */
-  readonly files: readonly string[]
   /** Reads the text, in every place that takes text. Throws nothing but Failure, and that only where `refuses` is set. */
   readonly read: (text: string) => unknown
   /** Texts as they are in real life, recorded where there is a record. */

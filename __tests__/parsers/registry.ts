@@ -12,7 +12,7 @@ import { SNAPSHOTS } from './registry/snapshots.js'
 import { SSH } from './registry/ssh.js'
 import { WHOLE_INPUTS } from './registry/whole-inputs.js'
 
-/** Everything that reads text which the run has not written itself. `complete.test.ts` finds what is missing here. */
+/** The parsers of text that comes from users, hosts or etcd. Each is fuzzed, and tested for linear growth. */
 export const PARSERS: readonly Parser[] = [
   ...ETCD,
   ...FILES,

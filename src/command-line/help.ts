@@ -146,6 +146,7 @@ const operationHelp = (word: OperationWord): string => {
 const initHelp = (): string =>
   [
     ...wrapText(
+      // eslint-disable-next-line no-restricted-syntax -- init writes workflows.
       'etcd-deploy init inspects the hosts, describes their cluster in etcd-clusters.yml, and writes GitHub workflows for its plan, deploy, health and backup. For a running cluster, it finds the inputs that describe it. ' +
         'For hosts without etcd, it also creates a CA and an SSH key. It prints the commands that store the secrets, changes nothing on the hosts, and replaces no file.',
     ),

@@ -18,6 +18,7 @@ export interface CliOption {
 export const plainDescription = (markdown: string): string =>
   markdown
     .replaceAll('`', '')
+    // eslint-disable-next-line no-restricted-syntax -- This line removes the word.
     .replaceAll('the runner', 'this machine')
     .replace(/^Secret\. /, '')
 

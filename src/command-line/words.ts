@@ -36,6 +36,7 @@ export const OWN_FLAGS = {
   help: 'Shows help. After an operation, shows help for that operation.',
 } as const
 
+/* eslint-disable no-restricted-syntax -- init writes workflows. */
 /** Flags that only `init` has. Each takes a value. */
 export const INIT_FLAGS = {
   ci: {
@@ -67,6 +68,7 @@ export const INIT_FLAGS = {
   'runs-on': { description: 'The label of a runner that reaches the hosts.', default: 'self-hosted' },
   uses: { description: 'The repository and version of this action.', default: 'your-org/etcd-deploy@v1' },
 } as const
+/* eslint-enable no-restricted-syntax */
 
 /** Commands that are not operations. */
 export const OTHER_WORDS = ['init', 'etcdctl', 'replay', 'completion', 'help', 'version'] as const

@@ -127,6 +127,7 @@ export interface SecretWords {
   readonly handedOn: (input: InputName) => string
 }
 
+/* eslint-disable no-restricted-syntax -- This wording is used only on GitHub. */
 /** The wording for a GitHub workflow, where a secret often does not exist or is not visible to the run. */
 export const BY_WORKFLOW: SecretWords = {
   example: (input) => `\${{ secrets.${input.toUpperCase().replaceAll('-', '_')} }}`,
@@ -137,6 +138,7 @@ export const BY_WORKFLOW: SecretWords = {
   // `inputs.soak` is empty unless the run was started by hand. `format` preserves an explicit false.
   handedOn: (input) => `\${{ format('{0}', inputs.${input}) || '${defaultOf(input)}' }}`,
 }
+/* eslint-enable no-restricted-syntax */
 
 /** The wording for other systems and for a terminal, where secrets come from variables or files. */
 export const BY_VARIABLE: SecretWords = {

@@ -7,7 +7,6 @@ import { differs, type Parser } from '../parser.js'
 export const DIAGNOSIS: readonly Parser[] = [
   {
     name: 'keySizesReader',
-    files: ['etcd/key-sizes.ts', 'cluster/prefix-tree.ts'],
     read: (text) => {
       const reader = keySizesReader(text.length)
       for (const line of [...text.split('\n'), 'end 1']) reader.take(line)
@@ -23,7 +22,6 @@ export const DIAGNOSIS: readonly Parser[] = [
   },
   {
     name: 'parseVitalMetrics, parseSocketRoundTrips',
-    files: ['etcd/vital-signs.ts'],
     read: (text) => [
       parseVitalMetrics([text, text], { now: 0, heartbeatMs: 100, electionMs: 1000 }),
       parseSocketRoundTrips(text),

@@ -50,7 +50,6 @@ const isClause = (text: string): string | undefined =>
 export const ETCD: readonly Parser[] = [
   {
     name: 'parsePages, parseWritten, parseLeases',
-    files: ['etcd/transactions.ts'],
     read: (text) => [parseLeases(text), parseWritten(text), parsePages(text, 1)],
     refuses: true,
     samples: [
@@ -60,7 +59,6 @@ export const ETCD: readonly Parser[] = [
   },
   {
     name: 'parseExactJson',
-    files: ['etcd/replies.ts'],
     read: (text) => parseExactJson(text, 'member list'),
     refuses: true,
     samples: [...REPLIES, '{"a":[-1,2.5,1e3,18446744073709551615,"1"],"b\\"2":null}'],
@@ -90,7 +88,6 @@ export const ETCD: readonly Parser[] = [
     parseMemberList,
   }).map(([name, read]): Parser => ({
     name,
-    files: ['etcd/replies.ts'],
     read: (text) => read(text, ENDPOINT),
     refuses: true,
     samples: [...REPLIES, '{"ID":"9"}'],
@@ -99,7 +96,6 @@ export const ETCD: readonly Parser[] = [
   })),
   {
     name: 'parseAuthStatus, parsePermissions, parseRoleNames, parseUserNames',
-    files: ['etcd/users.ts'],
     read: (text) =>
       [parseAuthStatus, parsePermissions, parseRoleNames, parseUserNames].map((read) => read(text)),
     refuses: true,
@@ -110,7 +106,6 @@ export const ETCD: readonly Parser[] = [
   },
   {
     name: 'parseSnapshotStatus',
-    files: ['etcd/data.ts', 'etcd/replies.ts'],
     read: parseSnapshotStatus,
     refuses: true,
     samples: ['{"hash":2715418497,"revision":812,"totalKey":819,"totalSize":20480,"version":"3.6.0"}'],
@@ -118,7 +113,6 @@ export const ETCD: readonly Parser[] = [
   },
   {
     name: 'answers of etcdctl',
-    files: ['etcd/replies.ts'],
     read: (text) => [
       healthAnswer(result(text), ENDPOINT),
       statusAnswer({ ...result(text), code: 0 }, ENDPOINT),
@@ -135,7 +129,6 @@ export const ETCD: readonly Parser[] = [
   },
   {
     name: 'exitReasonInJournal',
-    files: ['etcd/last-words.ts'],
     read: exitReasonInJournal,
     samples: [
       ...JOURNAL,
@@ -152,7 +145,6 @@ export const ETCD: readonly Parser[] = [
   },
   {
     name: 'showsDamagedData',
-    files: ['etcd/data.ts'],
     read: showsDamagedData,
     samples: ['panic: page 12 already freed', 'panic: tocommit(18) is out of range [lastIndex(0)]'],
     attacks: [
@@ -162,7 +154,6 @@ export const ETCD: readonly Parser[] = [
   },
   {
     name: 'whyKeyPairRejected',
-    files: ['etcd/last-words.ts'],
     read: whyKeyPairRejected,
     samples: [X509, X509.replaceAll('\\"', '\\\\\\"'), 'remote error: tls: bad certificate'],
     attacks: [['x509: ', '\\"', '']],
@@ -170,26 +161,22 @@ export const ETCD: readonly Parser[] = [
   },
   {
     name: 'parseGoDuration, parseDuration',
-    files: ['etcd/replies.ts', 'time/format.ts'],
     read: (text) => [parseGoDuration(text), parseDuration(text)],
     samples: ['1m2.5s', '925.4µs', '-1h', '30d'],
     attacks: [['', '1s', 'x']],
   },
   {
     name: 'digestInSums',
-    files: ['etcd/release.ts'],
     read: (text) => digestInSums(text, 'etcd-v3.6.14-linux-amd64.tar.gz'),
     samples: [`${'ab'.repeat(32)}  etcd-v3.6.14-linux-amd64.tar.gz\n${'cd'.repeat(32)} *./b\r\n`],
   },
   {
     name: 'parseV2Check',
-    files: ['etcd/data.ts'],
     read: (text) => [parseV2Check({ ...result(text), code: 0 }), parseV2Check(result(text))],
     samples: ['No custom content found in both v2store and WAL\n', 'Error: detected custom v2 content'],
   },
   {
     name: 'parseAlarms, adviceOnAuthenticationError',
-    files: ['cluster/alarms.ts', 'health/rules/serving.ts', 'cluster/answers.ts'],
     read: (text) => [parseAlarms([text]), adviceOnAuthenticationError(text)],
     samples: ['memberID:11417610130673999598 alarm:NOSPACE ', 'etcdserver: permission denied', X509],
     attacks: [
@@ -199,7 +186,6 @@ export const ETCD: readonly Parser[] = [
   },
   {
     name: 'parseVersion, minorOf, lowestVersion, whyVariableIgnored',
-    files: ['cluster/version.ts', 'etcd/judge-flag.ts', 'etcd/environment.ts'],
     read: (text) => [
       parseVersion(text),
       minorOf(text),
@@ -210,7 +196,6 @@ export const ETCD: readonly Parser[] = [
   },
   {
     name: 'parseGoBoolean, parseDurationNs, parseGoInteger',
-    files: ['etcd/go-syntax.ts'],
     read: (text) => [parseGoBoolean(text), parseDurationNs(text), parseGoInteger(text)].map(String),
     samples: ['True', '-1h2.5m', '0x1_f', '017'],
     attacks: [
@@ -221,7 +206,6 @@ export const ETCD: readonly Parser[] = [
   },
   {
     name: 'rejectedArgs',
-    files: ['combinations', 'scalars', 'strings', 'validate'].map((name) => `etcd/validation/${name}.ts`),
     read: (value) =>
       rejectedArgs('3.6.14', [
         { name: 'enable-log-rotation', value: 'true' },

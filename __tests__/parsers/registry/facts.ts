@@ -85,13 +85,11 @@ const RUNNING_TEXTS = [
 export const FACTS_OF_HOSTS: readonly Parser[] = [
   {
     name: 'parseCandidates',
-    files: ['host/find-etcds.ts', 'plan/locate/places.ts'],
     read: (text) => chooseCluster([{ member: desired.members[0]!, etcds: parseCandidates(text) }], {}),
     samples: [`running\t7\t998\t998\t4,5\tservice\thost\t${RUNNING_TEXTS.map(coded).join('\t')}\n`],
   },
   {
     name: 'parseService, readService',
-    files: ['host/find-etcds.ts', 'plan/locate/adopted-layout.ts'],
     read: (text) => {
       const service = parseService(
         'etcd',
@@ -104,13 +102,11 @@ export const FACTS_OF_HOSTS: readonly Parser[] = [
   },
   {
     name: 'parseEtcdVariables',
-    files: ['host/parse-etcds.ts'],
     read: parseEtcdVariables,
     samples: ['ETCD_NAME="a"\nETCD_DATA_DIR=/x\n'],
   },
   {
     name: 'parseFacts',
-    files: ['host/parse-facts.ts'],
     read: facts,
     refuses: true,
     samples: [FACTS],
@@ -119,7 +115,6 @@ export const FACTS_OF_HOSTS: readonly Parser[] = [
   },
   {
     name: 'parseFacts, every field',
-    files: ['host/parse-facts.ts', 'host/parse-etcds.ts'],
     read: (text) => facts(everyField(text)),
     refuses: true,
     samples: ROWS.flatMap((row) => row.slice(1)).filter((field) => field !== ''),
@@ -134,7 +129,6 @@ export const FACTS_OF_HOSTS: readonly Parser[] = [
   },
   {
     name: 'etcdCommand, findPlaces',
-    files: ['etcd/found-start.ts'],
     read: (text) => [
       etcdCommand(text.split(' ')),
       findPlaces({ argv: [], unitText: text }),
@@ -153,7 +147,6 @@ export const FACTS_OF_HOSTS: readonly Parser[] = [
   },
   {
     name: 'inputsFromUnit, inheritedIn',
-    files: ['etcd/read-unit.ts'],
     read: (text) => [inputsFromUnit(text), inheritedIn(text)],
     samples: [
       `[Service]\nNice=1\n${INHERITED} a\nExecStart=/b/etcd --a=1 --advertise-client-urls=https://[::2]:1 --listen-metrics-urls=http://0.0.0.0:2`,
@@ -162,7 +155,6 @@ export const FACTS_OF_HOSTS: readonly Parser[] = [
   },
   {
     name: 'redactWords, redactValue, redactUnitLines',
-    files: ['etcd/hidden.ts'],
     read: (text) => [
       redactWords(text),
       redactValue('Environment', text),

@@ -42,7 +42,6 @@ const BY_HAND =
 export const FILES: readonly Parser[] = [
   {
     name: 'configFile, redactConfigLines',
-    files: ['etcd/config-file.ts', 'etcd/hidden.ts'],
     read: (text) => [configFile.read(text, '/etc/etcd.yml'), redactConfigLines(text)],
     samples: [
       '# a\nname: &x "a b" # c\ndata-dir: *x\npeer-transport-security:\n  cert-file: /p.pem\n---\nname: b',
@@ -60,7 +59,6 @@ export const FILES: readonly Parser[] = [
   },
   {
     name: 'environmentFile',
-    files: ['etcd/environment.ts', 'cluster/environment-file.ts'],
     read: (text) => environmentFile.read(text, '/etc/default/etcd'),
     samples: ['# a \\\n# b\n ETCD_A = "a \\" b" \'c\' d \nETCD_B=a\\\n b\n; c\nexport ETCD_C=1'],
     attacks: [
@@ -78,7 +76,6 @@ export const FILES: readonly Parser[] = [
   },
   {
     name: 'rejectedPeers',
-    files: ['etcd/last-words.ts'],
     read: rejectedPeers,
     samples: [
       '"msg":"rejected connection on peer endpoint","ip-addresses":["10.0.0.1"],"dns-names":["a"],"error":"tls: \\"10.0.0.9\\" does not match any of DNSNames [\\"a\\"]"',
@@ -92,7 +89,6 @@ export const FILES: readonly Parser[] = [
   },
   {
     name: 'replaceFlagValues, renderFirstStart',
-    files: ['etcd/rewrite-start.ts'],
     read: (text) => {
       const flags = [{ name: 'name', value: 'b' }]
       return [replaceFlagValues(text, flags), renderFirstStart({ unitText: text }, flags, '/settings')]
@@ -106,7 +102,6 @@ export const FILES: readonly Parser[] = [
   },
   {
     name: 'flagsInConfig, editConfigText, canonicalValue',
-    files: ['etcd/config-keys.ts'],
     read: (text) => [
       flagsInConfig(text),
       editConfigText(text, [{ name: 'max-wals', value: '3' }]),
@@ -120,13 +115,6 @@ export const FILES: readonly Parser[] = [
   },
   {
     name: 'planDropIn, readDropIn',
-    files: [
-      'etcd/drop-in.ts',
-      'etcd/drop-in-text.ts',
-      'etcd/foreign-start.ts',
-      'etcd/local-listener.ts',
-      'etcd/upgrade-flags.ts',
-    ],
     read: (text) => [
       readDropIn(text),
       planDropIn(
@@ -143,7 +131,6 @@ export const FILES: readonly Parser[] = [
   },
   {
     name: 'parseUnit, parseExecStart',
-    files: ['etcd/parse-unit.ts'],
     read: (text) => [parseUnit(text), parseExecStart(text)],
     samples: [UNIT, BY_HAND],
     attacks: [
@@ -159,7 +146,6 @@ export const FILES: readonly Parser[] = [
   },
   {
     name: 'splitWords',
-    files: ['etcd/parse-unit.ts'],
     read: splitWords,
     samples: ['/usr/bin/etcd "--a=b c" \'d\' \\x41\\t', '"\\UFFFFFFFF"', "a'b\\'c'\"d\""],
     attacks: [
@@ -169,7 +155,6 @@ export const FILES: readonly Parser[] = [
   },
   {
     name: 'quoteArgument, quoteProgram',
-    files: ['etcd/parse-unit.ts'],
     read: (text) => [quoteArgument(text), quoteProgram(text)],
     samples: ['--initial-cluster=a=https://10.0.0.1:2380', 'a b "c" \\d $e %f \t'],
     // A program is an absolute path, and no argument holds a NUL.
@@ -182,7 +167,6 @@ export const FILES: readonly Parser[] = [
   },
   {
     name: 'lastWalEntry, walIdentity, knownMembers, membersInSnapshot',
-    files: ['etcd/wal.ts', 'etcd/database.ts', 'host/raft-members.ts'],
     read: (text) => {
       const octets = Buffer.from(text, 'latin1')
       return [

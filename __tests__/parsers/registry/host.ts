@@ -55,7 +55,6 @@ const METRICS = [
 export const HOST: readonly Parser[] = [
   {
     name: 'parseHostSignals',
-    files: ['observe/health/host-signals.ts'],
     read: (text) =>
       parseHostSignals(text, {
         serviceName: 'etcd',
@@ -71,7 +70,6 @@ export const HOST: readonly Parser[] = [
   },
   {
     name: 'parseServiceState, storageOf',
-    files: ['host/service.ts', 'host/parse-facts.ts'],
     read: (text) => [
       parseServiceState(text.split('\n')),
       parseStorage({
@@ -88,7 +86,6 @@ export const HOST: readonly Parser[] = [
   },
   {
     name: 'parseEnvironment, nextStartVariables, processVariables, proxyFor',
-    files: ['host/parse-facts.ts', 'etcd/environment.ts'],
     read: (text) => {
       const words = [text, `HTTPS_PROXY=${text}`, `NO_PROXY=${text}`, `ETCD_A="${text}"`]
       const fact = parseEnvironment(
@@ -119,7 +116,6 @@ export const HOST: readonly Parser[] = [
   },
   {
     name: 'parseRestoreTraces',
-    files: ['host/restore.ts'],
     read: (text) => parseRestoreTraces('etcd-1', text),
     refuses: true,
     samples: [
@@ -130,14 +126,12 @@ export const HOST: readonly Parser[] = [
   },
   {
     name: 'parseSyncTimes',
-    files: ['host/data.ts'],
     read: parseSyncTimes,
     samples: ['1+0 records out\n8192 bytes (8.2 kB, 8.0 KiB) copied, 6.9815e-05 s, 117 MB/s'],
     attacks: [['8192 bytes ', 'copied, 1', '']],
   },
   {
     name: 'refusalOf, cannotRun',
-    files: ['host/refusal.ts', 'host/etcdctl.ts'],
     read: (text) => {
       const failure = commandFailure(session, 'cannot do it', { code: 1, stdout: text, stderr: text })
       if (!(failure instanceof Failure)) throw new Error('no Failure')
@@ -150,7 +144,6 @@ export const HOST: readonly Parser[] = [
   },
   {
     name: 'parseActivePeers, parseClusterVersion',
-    files: ['observe/loopback.ts', 'etcd/metrics.ts'],
     read: (text) => [parseActivePeers(text), parseClusterVersion(text)],
     samples: [METRICS],
     attacks: [
@@ -161,7 +154,6 @@ export const HOST: readonly Parser[] = [
   },
   {
     name: 'parseSelfReport',
-    files: ['observe/health/self-report.ts'],
     read: parseSelfReport,
     samples: [
       'etcd_server_has_leader 1\netcd_server_id{server_id="8e9e05c52164694d"} 1\netcd_server_version{server_version="3.6.14"} 1\n',
@@ -173,19 +165,16 @@ export const HOST: readonly Parser[] = [
   },
   {
     name: 'jsonFields',
-    files: ['observe/gateway.ts'],
     read: jsonFields,
     samples: ['{"error":"a","code":8}', '[]'],
   },
   {
     name: 'flagsIn',
-    files: ['etcd/settings.ts'],
     read: (text) => [flagsIn(text.split('\n')), flagsIn(text.split('\0'))],
     samples: ['etcd\n--name=a\n-data-dir\n/x\n--b'],
   },
   {
     name: 'diffLines',
-    files: ['plan/change/change.ts'],
     read: (text) => [diffLines(text, 'a\nb\n'), diffLines('[Unit]\n', text)],
     samples: ['[Service]\nEnvironment=A=b\nSetCredential=x:y\n'],
     attacks: [['Environment=', ' ', '']],
@@ -198,7 +187,6 @@ export const HOST: readonly Parser[] = [
   },
   {
     name: 'describeMarker, sameMarker, versionInMarker, begunToken',
-    files: ['plan/bootstrap/marker.ts'],
     read: (text) => [
       describeMarker(text),
       sameMarker(text, MARKER),
@@ -210,7 +198,6 @@ export const HOST: readonly Parser[] = [
   },
   {
     name: 'publicUrl',
-    files: ['runner/download.ts'],
     read: publicUrl,
     samples: ['https://user:pass@mirror.example.com/etcd'],
     law: (text) => {

@@ -46,13 +46,11 @@ const again =
   }
 
 const input = (
-  file: string,
   parsers: Readonly<Record<string, InputParser<unknown>>>,
   samples: readonly string[],
   more: Partial<Parser> = {},
 ): Parser => ({
   name: Object.keys(parsers).join(', '),
-  files: [`inputs/${file}.ts`],
   read: (text) => Object.values(parsers).map((parse) => parse(text)),
   samples,
   share: 0.5,
@@ -62,16 +60,15 @@ const input = (
 const form = (text: string) => openForm((name) => (name === 'allow-even-members' ? 'false' : text))
 
 export const INPUTS: readonly Parser[] = [
-  input('parse', { parseAddress }, ['192.168.1.1', '[fd00::1]:2380', 'etcd-1.example.com', '0x7f.1']),
-  input('parse-host', { parseMemberAddress }, ['10.0.0.1', 'fe80::1', '[::1]:22', 'a@b']),
-  input('parse', { parseBoolean }, ['true', 'False', 'constructor']),
-  input('parse', { parseClusterId }, ['0xcdf818194e3a8c32', '00ab'], { law: again(parseClusterId) }),
-  input('parse', { parseSha256 }, [`sha256:${'aB'.repeat(32)}`], { law: again(parseSha256) }),
-  input('parse', { parseDefragThreshold }, ['40%', '40% 100MiB', '7 % 1 GiB']),
-  input('parse', { durationUpTo: durationUpTo(3_600_000, '60s') }, ['1h30m', '250ms', '1.5s', '99d']),
-  input('parse', { parseEtcdFlag }, ['--heartbeat-interval=200', '--a b', '-x --y']),
+  input({ parseAddress }, ['192.168.1.1', '[fd00::1]:2380', 'etcd-1.example.com', '0x7f.1']),
+  input({ parseMemberAddress }, ['10.0.0.1', 'fe80::1', '[::1]:22', 'a@b']),
+  input({ parseBoolean }, ['true', 'False', 'constructor']),
+  input({ parseClusterId }, ['0xcdf818194e3a8c32', '00ab'], { law: again(parseClusterId) }),
+  input({ parseSha256 }, [`sha256:${'aB'.repeat(32)}`], { law: again(parseSha256) }),
+  input({ parseDefragThreshold }, ['40%', '40% 100MiB', '7 % 1 GiB']),
+  input({ durationUpTo: durationUpTo(3_600_000, '60s') }, ['1h30m', '250ms', '1.5s', '99d']),
+  input({ parseEtcdFlag }, ['--heartbeat-interval=200', '--a b', '-x --y']),
   input(
-    'parse-host',
     { parseHostLine },
     ['192.168.1.1 name=etcd-1 ssh=admin@10.0.0.1:22', '203.0.113.1 listen=10.0.0.1+fd00::1 peer=10.9.0.1'],
     {
@@ -81,9 +78,8 @@ export const INPUTS: readonly Parser[] = [
       ],
     },
   ),
-  input('parse', { integer: integerParser(1, 99, '5'), portLike: portParser('22') }, ['42', '0', '65536']),
+  input({ integer: integerParser(1, 99, '5'), portLike: portParser('22') }, ['42', '0', '65536']),
   input(
-    'list',
     {
       rowsOf: (text) => ({ ok: true, value: listRows(text) }),
       listOf: listParser(parseAddress),
@@ -101,26 +97,24 @@ export const INPUTS: readonly Parser[] = [
     },
   ),
   input(
-    'parse',
     { parseClusterToken, parseMemberName, parseServiceName, parseServiceUser },
     ['etcd.service', 'systemd-x', 'etcd-10.0.0.1', 'token:1', 'nobody'],
     {
       law: (text) => again(parseServiceName)(text.replace(/(\.service)+$/, '')),
     },
   ),
-  input('parse', { parseDirectory }, ['/var/lib/etcd/', '/a/../b', '/%n'], {
+  input({ parseDirectory }, ['/var/lib/etcd/', '/a/../b', '/%n'], {
     attacks: [['/', '/', 'x']],
     law: again(parseDirectory),
   }),
   input(
-    'parse',
     { parseAgeRecipient },
     ['age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p', 'ssh-ed25519 AAAA', 'age1qqqq'],
     { law: again(parseAgeRecipient) },
   ),
-  input('prefixes', { parsePrefixes }, ['/a/, /b/ # c', '- "/a,b/"\n[acme]', '["/a/", "/b/"]']),
-  input('parse', { parseSan }, ['*.example.com', '10.0.0.1', 'fd00::1'], { law: again(parseSan) }),
-  input('parse', { parseSubject }, ['C=CN,ST=HangZhou,L=XS,O=k8s,OU=System,CN=etcd', 'CN=a\\,b\\\\'], {
+  input({ parsePrefixes }, ['/a/, /b/ # c', '- "/a,b/"\n[acme]', '["/a/", "/b/"]']),
+  input({ parseSan }, ['*.example.com', '10.0.0.1', 'fd00::1'], { law: again(parseSan) }),
+  input({ parseSubject }, ['C=CN,ST=HangZhou,L=XS,O=k8s,OU=System,CN=etcd', 'CN=a\\,b\\\\'], {
     law: (text) => {
       const parsed = parseSubject(text)
       if (!parsed.ok) return undefined
@@ -128,29 +122,18 @@ export const INPUTS: readonly Parser[] = [
       return differs('read again', parseSubject(written), parsed)
     },
   }),
-  input(
-    'parse-host',
-    { parseSshTarget, parseLoginName },
-    ['admin@bastion.example.com:2222', '[fd00::1]:22', 'a@b@c'],
-    {
-      attacks: [['[', ']:', '']],
-    },
-  ),
-  input(
-    'parse',
-    { parseBaseUrl, parseEndpoint },
-    ['https://mirror.example.com/etcd//', 'https://10.0.0.1:443/'],
-    {
-      law: (text) => again(parseEndpoint)(text),
-      attacks: [['https://a', '/', '?']],
-    },
-  ),
-  input('parse-release', { parseVersionInput }, ['3.6.14', 'v3.4.0', '3.6.0-rc.0'], {
+  input({ parseSshTarget, parseLoginName }, ['admin@bastion.example.com:2222', '[fd00::1]:22', 'a@b@c'], {
+    attacks: [['[', ']:', '']],
+  }),
+  input({ parseBaseUrl, parseEndpoint }, ['https://mirror.example.com/etcd//', 'https://10.0.0.1:443/'], {
+    law: (text) => again(parseEndpoint)(text),
+    attacks: [['https://a', '/', '?']],
+  }),
+  input({ parseVersionInput }, ['3.6.14', 'v3.4.0', '3.6.0-rc.0'], {
     law: again(parseVersionInput),
   }),
   {
     name: 'openForm',
-    files: ['inputs/form.ts'],
     read: (text) => {
       const opened = openForm(() => text)
       for (const value of [text, ...text.split('\n', 2000)]) {
@@ -169,7 +152,6 @@ export const INPUTS: readonly Parser[] = [
   },
   {
     name: 'readMembers, readEndpoints',
-    files: ['inputs/members.ts', 'inputs/read.ts'],
     read: (text) => {
       const opened = form(text)
       const ports = { client: 2379, peer: 2380 }
@@ -186,14 +168,12 @@ export const INPUTS: readonly Parser[] = [
   },
   {
     name: 'parseProgramArguments',
-    files: ['command-line/words.ts'],
     read: (text) => parseProgramArguments(text.split('\n')),
     samples: ['deploy\n--hosts=a,b\n--version\n3.6.14', '--help'],
     share: 0.5,
   },
   {
     name: 'cleanKnownHosts, whyNoPem',
-    files: ['inputs/ssh.ts', 'inputs/secret-text.ts'],
     read: (text) => [cleanKnownHosts(text), whyNoPem(text)],
     samples: [
       '10.0.0.1 ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFOo 10.0.0.2 ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFOo',

@@ -25,9 +25,6 @@ const law = (text: string): string | undefined => {
 export const INVENTORY: readonly Parser[] = [
   {
     name: 'isAnsibleInventory, convertInventory, parseInventory, parseIniInventory',
-    files: ['inventory', 'ini', 'host-pattern', 'resolve', 'member-line', 'ignored'].map(
-      (name) => `inputs/inventory/${name}.ts`,
-    ),
     read,
     law,
     samples: ['quoting.ini', 'ranges.ini', 'precedence.ini'].map(fixtureText),
@@ -40,7 +37,6 @@ export const INVENTORY: readonly Parser[] = [
   },
   {
     name: 'parseYamlInventory',
-    files: ['inputs/inventory/yaml.ts'],
     read,
     law,
     samples: ['nested', 'flow.json'].map(fixtureText),

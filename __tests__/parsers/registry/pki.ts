@@ -43,7 +43,6 @@ const octetsOf = (text: string): Buffer => Buffer.from(text, 'latin1')
 export const PKI: readonly Parser[] = [
   {
     name: 'readPem, writePem',
-    files: ['pki/certificate.ts'],
     read: (text) => [readPem(text)],
     samples: PEM,
     attacks: AGAINST_PEM,
@@ -55,7 +54,6 @@ export const PKI: readonly Parser[] = [
   },
   {
     name: 'readCertificate, readCaBundle, checkCaBundle, commonNameOf',
-    files: ['pki/certificate.ts', 'pki/ca-bundle.ts', 'pki/der.ts', 'cluster/access.ts'],
     read: (text) => [readCertificate(text), readCaBundle(text), checkCaBundle(text, NOW), commonNameOf(text)],
     samples: PEM,
     attacks: AGAINST_PEM,
@@ -65,7 +63,6 @@ export const PKI: readonly Parser[] = [
   },
   {
     name: 'withTrustAnchors',
-    files: ['ssh/trust-anchors.ts'],
     read: (text) => [withTrustAnchors(text)],
     samples: PEM,
     attacks: AGAINST_PEM,
@@ -74,7 +71,6 @@ export const PKI: readonly Parser[] = [
   },
   {
     name: 'parseCertificate, whyGoCannotParse, unknownCriticalExtensions, forbiddenNames',
-    files: ['pki/certificate.ts', 'pki/verify.ts', 'pki/name-constraints.ts'],
     read: (text) => {
       const ca = parseCertificate(octetsOf(text))
       return ca
@@ -92,7 +88,6 @@ export const PKI: readonly Parser[] = [
   },
   {
     name: 'verifyChain',
-    files: ['pki/verify.ts'],
     read: (text) => [
       verifyChain({ certificatePem: text, caPem: CERT, at: NOW, usages: ['serverAuth', 'clientAuth'] }),
       verifyChain({ certificatePem: CERT, caPem: text, at: NOW, usages: ['serverAuth'] }),
@@ -104,7 +99,6 @@ export const PKI: readonly Parser[] = [
   },
   {
     name: 'checkAuthority, readCaKey',
-    files: ['pki/authority.ts', 'pki/ca-bundle.ts'],
     read: (text) => [checkAuthority(text, KEY, NOW), checkAuthority(CERT, text, NOW), readCaKey(text)],
     samples: PEM,
     attacks: [['', KEY, '']],
@@ -113,7 +107,6 @@ export const PKI: readonly Parser[] = [
   },
   {
     name: 'checkSubject, ipOctets, splitSansByKind',
-    files: ['pki/der.ts'],
     read: (text) => [
       checkSubject([
         ['CN', text],
@@ -126,7 +119,6 @@ export const PKI: readonly Parser[] = [
   },
   {
     name: 'cleanPem, pemLayers, secretTexts',
-    files: ['inputs/secrets.ts', 'inputs/secret-text.ts'],
     read: (text) => [cleanPem(text), pemLayers(text), secretTexts(() => text)],
     samples: PEM,
     attacks: AGAINST_PEM,
@@ -136,7 +128,6 @@ export const PKI: readonly Parser[] = [
   },
   {
     name: 'holdsPem, holdsPrivateKey, looksSecret',
-    files: ['inputs/looks-secret.ts'],
     read: (text) => [holdsPem(text), holdsPrivateKey(text), looksSecret(text)],
     samples: [...PEM, 'https://user:pw@host', '%2d%2d', Buffer.from(KEY).toString('hex')],
     attacks: [...AGAINST_PEM, ['', '://', ''], ['', '%2', ''], ['', 'A=', ''], ['', 'aA1', '']],

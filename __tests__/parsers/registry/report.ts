@@ -62,7 +62,6 @@ const wrap = await wrapperFor({ isTTY: true, columns: 80 }, {})
 export const REPORT: readonly Parser[] = [
   {
     name: 'visible, visibleLine, inert',
-    files: ['text.ts'],
     read: (text) => [visible(text), visibleLine(text), inert(text)],
     samples: FOREIGN,
     attacks: [
@@ -82,7 +81,6 @@ export const REPORT: readonly Parser[] = [
   },
   {
     name: 'makeRedactor, redactAll, maskable',
-    files: ['report/redact.ts'],
     read: (text) => [redact(text), maskableLines(text), makeRedactor(['aaaaaaaa'])(text)],
     samples: [`x ${SECRET} y`, `${PASSWORD}${PASSWORD.slice(0, 4)}`, 'MIIEvQIBADANBgkqhkiG9w0BAQ=='],
     attacks: [
@@ -100,7 +98,6 @@ export const REPORT: readonly Parser[] = [
   },
   {
     name: 'escaped, codeBlock, table, list, plainName, layOut',
-    files: ['report/markdown.ts'],
     read: (text) => [
       escapeMarkdown(text),
       mermaidLabel(text),
@@ -127,7 +124,6 @@ export const REPORT: readonly Parser[] = [
   },
   {
     name: 'failureDetails',
-    files: ['report/annotations.ts'],
     read: (text) => failureDetails({ member: 'etcd-1', serviceName: 'etcd', status: text, journal: text }),
     samples: FOREIGN,
     attacks: [['', '\u001b[', 'm']],
@@ -140,7 +136,6 @@ export const REPORT: readonly Parser[] = [
   },
   {
     name: 'layOutError',
-    files: ['report/problems.ts', 'report/next-run.ts'],
     read: (text) => {
       const each = [`a (${text}): ${text}`, `b: ${text}`, text]
       const failure = new Failure({ what: text, where: text, why: text, next: text, each })
@@ -157,7 +152,6 @@ export const REPORT: readonly Parser[] = [
   },
   {
     name: 'wrapperFor',
-    files: ['wrap.ts'],
     read: wrap,
     samples: [...FOREIGN, `  Next:  ${'then run systemctl status etcd on the host, '.repeat(3)}::error::x`],
     attacks: [
@@ -176,7 +170,6 @@ export const REPORT: readonly Parser[] = [
   },
   {
     name: 'renderJunit, renderSummary',
-    files: ['report/junit.ts', 'report/summary.ts', 'report/summary/timeline.ts'],
     read: (text) => {
       const outcome = {
         ...reverted(),
@@ -191,7 +184,6 @@ export const REPORT: readonly Parser[] = [
   },
   {
     name: 'parseTold, readReports',
-    files: ['fleet/reports.ts', 'fleet/overview.ts'],
     read: (text) => {
       const told = [text, JSON.stringify({ ...SMALL_REPORT, failure: text, warnings: [text] })]
         .map(parseTold)
@@ -203,14 +195,12 @@ export const REPORT: readonly Parser[] = [
   },
   {
     name: 'checkClusters',
-    files: ['fleet/check.ts'],
     read: (text) => checkClusters(WITH_HOST_KEYS, { env: {}, readFile: () => text, now: new Date(0) }),
     samples: [`x,10.0.0.1 ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI${'A'.repeat(43)}\n# a comment`],
     share: 0.05,
   },
   {
     name: 'dotenv',
-    files: ['ci/files.ts'],
     read: (text) => [SHELL, GITLAB].map((form) => formatDotenv(new Map([['plan', text]]), form)),
     samples: ["it's $(x)\n=\u0000", '{"a":1}'],
     law: (text) =>

@@ -10,7 +10,6 @@ const NAME = 'etcd-cdf818194e3a8c32-20261224T030000Z-rev42.db'
 export const SNAPSHOTS: readonly Parser[] = [
   {
     name: 'parseListedSnapshots',
-    files: ['host/stored-snapshots.ts', 'plan/restore/choose-snapshot.ts'],
     read: (text) =>
       ownSnapshotsNewestFirst(parseListedSnapshots(text).map((file) => storedSnapshot('a', '/b', file))),
     samples: [
@@ -19,13 +18,11 @@ export const SNAPSHOTS: readonly Parser[] = [
   },
   {
     name: 'parseOldFolders',
-    files: ['host/old-data.ts'],
     read: parseOldFolders,
     samples: ['folder\tL2EvYg==\t12\tshared\nlog\tAAAA\n4096\tAAAA\nlast\t00000000000000025f\n'],
   },
   {
     name: 'parseRestoreFrom, ageIdentitiesIn',
-    files: ['inputs/restore.ts', 'inputs/restore-from.ts'],
     read: (text) => [parseRestoreFrom(text, '/b', () => false), ageIdentitiesIn(text)],
     samples: [
       'latest',

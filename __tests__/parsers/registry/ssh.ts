@@ -76,7 +76,6 @@ const CERTIFICATE = Buffer.concat([
 export const SSH: readonly Parser[] = [
   {
     name: 'parseServerGreeting',
-    files: ['ssh/connect-failure.ts'],
     read: (text) => parseServerGreeting(Buffer.from(text, 'latin1')),
     samples: [
       'Not allowed at this time\r\n',
@@ -90,7 +89,6 @@ export const SSH: readonly Parser[] = [
   },
   {
     name: 'parseSshCertificate, readSshCertificate',
-    files: ['ssh/wire.ts', 'ssh/agent.ts', 'inputs/ssh.ts'],
     read: (text) => {
       const found = [parseSshCertificate(Buffer.from(text, 'latin1')), readSshCertificate(text)]
       return found.map(
@@ -105,7 +103,6 @@ export const SSH: readonly Parser[] = [
   },
   {
     name: 'proxyCommandFor',
-    files: ['ssh/dial.ts'],
     read: (text) => {
       const target = { user: 'root', host: 'a', port: 22 }
       return [unknownTokens(text), proxyCommandFor(text, target)]
@@ -115,7 +112,6 @@ export const SSH: readonly Parser[] = [
   },
   {
     name: 'parseKnownHosts',
-    files: ['ssh/known-hosts.ts', 'ssh/wire.ts'],
     read: (text) => {
       const { entries, authorities, problems } = parseKnownHosts(text)
       return [
@@ -139,7 +135,6 @@ export const SSH: readonly Parser[] = [
   },
   {
     name: 'globMatches',
-    files: ['ssh/known-hosts.ts'],
     // No name of a host is longer.
     read: (text) => [globMatches(text, 'a'.repeat(255)), globMatches('*a*b*?c', text)],
     samples: ['*.example.com', '[10.0.0.?]:*'],
@@ -155,7 +150,6 @@ export const SSH: readonly Parser[] = [
   },
   {
     name: 'checkPrivateKey',
-    files: ['ssh/private-key.ts'],
     read: (text) => [checkPrivateKey(text), checkPrivateKey(text, 'secret')],
     samples: [...KEYS, 'ssh-ed25519 AAAA x', 'PuTTY-User-Key-File-3: x'],
     attacks: [
@@ -167,7 +161,6 @@ export const SSH: readonly Parser[] = [
   },
   {
     name: 'keyTypeOf, isCompleteKey, nameOfKey',
-    files: ['ssh/wire.ts'],
     read: (text) => {
       const blob = Buffer.from(text, 'latin1')
       return [keyTypeOf(blob), isCompleteKey(blob), nameOfKey(blob)]
@@ -177,7 +170,6 @@ export const SSH: readonly Parser[] = [
   },
   {
     name: 'explainSudo, explainLogin',
-    files: ['ssh/session.ts', 'ssh/sudo-failure.ts', 'ssh/login.ts'],
     read: (text) => [
       explainSudo(text, 'admin'),
       ...(['refused', 'closed', 'too-many'] as const).map((ending) => explainLogin(ATTEMPT, ending, text)),
@@ -187,7 +179,6 @@ export const SSH: readonly Parser[] = [
   },
   {
     name: 'frameReader',
-    files: ['ssh/frame.ts'],
     read: (text) => [
       ...textsIn(Buffer.from(text), 4096),
       ...textsIn(Buffer.from(`${mark.text} * ${mark.text}${text}`), 4096),
@@ -216,7 +207,6 @@ export const SSH: readonly Parser[] = [
   },
   {
     name: 'quote, commandLine, pack, unpack',
-    files: ['ssh/shell.ts'],
     read: (text) => [
       quote(text),
       commandLine(

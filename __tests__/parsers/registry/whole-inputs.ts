@@ -32,7 +32,6 @@ const form = (text: string) => openForm((name) => FIXED[name] ?? text)
 export const WHOLE_INPUTS: readonly Parser[] = [
   {
     name: 'parseList, however its lines end',
-    files: ['inputs/list.ts'],
     read: (text) => parseList(text, parseSan),
     samples: ['---\n- a.example.com\n- "b", # c\n', '```\n["a",\n"b"]\n```', 'sep=;\nName;\na;b\n;c\n// d'],
     law: (text) => {
@@ -46,12 +45,6 @@ export const WHOLE_INPUTS: readonly Parser[] = [
   },
   {
     name: 'parseClustersFile, readYamlTree, filesNamedBy',
-    files: [
-      'inputs/clusters-file.ts',
-      'inputs/yaml-tree.ts',
-      'inputs/yaml-errors.ts',
-      'inputs/chosen-cluster.ts',
-    ],
     read: (text) => [parseClustersFile('f', text), filesNamedBy(text)],
     samples: [
       "x-a: &a [--pre-vote]\ndefaults: &d { version: 3.6 }\nclusters:\n  a:\n    <<: *d\n    wave: 2\n    hosts:\n      - 10.0.0.1\n    etcd-args: [*a, '--a=b']\n    ca-cert: '@a/ca.pem'\n",
@@ -67,7 +60,6 @@ export const WHOLE_INPUTS: readonly Parser[] = [
   },
   {
     name: 'parseUsers, readUserInputs',
-    files: ['inputs/users.ts'],
     read: (text) => [parseUsers(text), readUserInputs(form(text), undefined)],
     samples: ["a: { login: password, readwrite: [/a/, '*'] }\nb:\n  read: /a/, /b/\nc: { root: true }"],
     most: 64 * 1024,
@@ -75,7 +67,6 @@ export const WHOLE_INPUTS: readonly Parser[] = [
   },
   {
     name: 'checkUserPasswords, passwordLinesIn',
-    files: ['inputs/user-passwords.ts'],
     read: (text) => [
       passwordLinesIn(text),
       checkUserPasswords(form(text), [], { asked: { operation: 'deploy', mode: 'do' }, switchesOn: true }),
@@ -85,7 +76,6 @@ export const WHOLE_INPUTS: readonly Parser[] = [
   },
   {
     name: 'archiveDigestParser',
-    files: ['inputs/parse-release.ts'],
     read: listParser(archiveDigestParser('3.6.14')),
     samples: [
       `${'0a'.repeat(32)}  etcd-v3.6.14-linux-arm64.tar.gz`,
@@ -97,7 +87,6 @@ export const WHOLE_INPUTS: readonly Parser[] = [
   },
   {
     name: 'readEtcdInputs, with etcd-args and metrics-urls',
-    files: ['inputs/etcd.ts'],
     read: (text) => {
       const opened = form(text)
       const needs = { ports: PORTS, user: 'etcd', members: [], version: '3.6.14', writesUnits: true }
@@ -113,7 +102,6 @@ export const WHOLE_INPUTS: readonly Parser[] = [
   },
   {
     name: 'readClientCertificateRequests, readProxyCommand, readSsh, rejectInvalidUtf8, rejectMisplacedSecrets',
-    files: ['inputs/certificates.ts', 'inputs/ssh.ts'],
     read: (text) => {
       const opened = form(text)
       rejectMisplacedSecrets(opened)
@@ -136,7 +124,6 @@ export const WHOLE_INPUTS: readonly Parser[] = [
   },
   {
     name: 'decodeUtf8OrUtf16, userKnownHosts',
-    files: ['inputs/source.ts'],
     read: (text) => [
       decodeUtf8OrUtf16(Buffer.from(text, 'latin1')),
       decodeUtf8OrUtf16(Buffer.from(text, 'utf16le')),
