@@ -3,8 +3,8 @@ import prettier from 'eslint-config-prettier'
 import regexp from 'eslint-plugin-regexp'
 import tseslint from 'typescript-eslint'
 
-/** Which rooms of src/ a room may import from, besides itself, `failure.ts`, `text.ts` and `time/` (see docs/develop/architecture.md). */
-const ROOMS = {
+/** The modules of src/ that each module may import from, besides itself, `failure.ts`, `text.ts` and `time/` (see docs/develop/architecture.md). */
+const MODULES = {
   time: [],
   cluster: [],
   ci: [],
@@ -70,7 +70,34 @@ const ROOMS = {
   ],
 }
 
-/** Packages that live in some rooms alone. */
+/** The directories of src/plan/, lowest first. Each may import only from those before it. */
+const PLANNER_LAYERS = [
+  'state',
+  'other-etcds',
+  'locate',
+  'certificates',
+  'differences',
+  'unset-inputs',
+  'guards',
+  'checks',
+  'release',
+  'adopted',
+  'stages',
+  'steps',
+  'warnings',
+  'change',
+  'bootstrap',
+  'members',
+  'recovery',
+  'new-layout',
+  'tls',
+  'users',
+  'data',
+  'restart',
+  'restore',
+]
+
+/** Packages that only some modules may use. */
 const PACKAGES = {
   '@actions/core': ['ci'],
   '@actions/exec': ['runner'],
@@ -87,44 +114,55 @@ const PACKAGES = {
   yauzl: ['runner'],
 }
 
-/** Rooms whose code is pure: no clock of their own, no files, no processes, no network. */
+/** Pure modules use no clock, files, processes or network. */
 const PURE = ['cluster', 'engine', 'etcd', 'health', 'plan', 'report']
 const EFFECTS = ['fs', 'fs/promises', 'child_process', 'net', 'tls', 'http', 'https', 'os', 'dns']
-/** What of node:net calculates with addresses, and opens nothing. */
+/** The exports of node:net that open no connection. */
 const ADDRESSES = ['BlockList', 'isIP', 'isIPv4', 'isIPv6']
 
-const rulesOf = (room) => {
-  const forbiddenRooms = Object.keys(ROOMS).filter(
-    (other) => other !== room && other !== 'time' && !ROOMS[room].includes(other),
+const rulesOf = (module, files = `src/${module}/**/*.ts`, morePatterns = []) => {
+  const forbiddenModules = Object.keys(MODULES).filter(
+    (other) => other !== module && other !== 'time' && !MODULES[module].includes(other),
   )
-  const forbiddenPackages = Object.keys(PACKAGES).filter((name) => !PACKAGES[name].includes(room))
-  const effects = PURE.includes(room) ? EFFECTS.flatMap((name) => [name, `node:${name}`]) : []
+  const forbiddenPackages = Object.keys(PACKAGES).filter((name) => !PACKAGES[name].includes(module))
+  const effects = PURE.includes(module) ? EFFECTS.flatMap((name) => [name, `node:${name}`]) : []
   return {
-    files: [`src/${room}/**/*.ts`],
+    files: [files],
     rules: {
       'no-restricted-imports': [
         'error',
         {
           paths: [...forbiddenPackages, ...effects].map((name) => ({
             name,
-            message: `src/${room}/ must not import ${name}.`,
+            message: `src/${module}/ must not import ${name}.`,
             ...(name === 'node:net' ? { allowImportNames: ADDRESSES } : {}),
           })),
           patterns: [
-            ...forbiddenRooms.map((other) => ({
+            ...forbiddenModules.map((other) => ({
               group: [`../${other}/*`, `../../${other}/*`, `../../../${other}/*`],
-              message: `src/${room}/ must not import from src/${other}/.`,
+              message: `src/${module}/ must not import from src/${other}/.`,
             })),
             {
               group: ['../main*', '../index*', '../post*'],
-              message: 'Rooms do not import the wiring.',
+              message: 'Modules must not import the entry points.',
             },
+            ...morePatterns,
           ],
         },
       ],
     },
   }
 }
+
+const rulesOfLayer = (layer, index) =>
+  rulesOf(
+    'plan',
+    `src/plan/${layer}/*.ts`,
+    PLANNER_LAYERS.slice(index + 1).map((higher) => ({
+      group: [`../${higher}/*`],
+      message: `src/plan/${layer}/ must not import from src/plan/${higher}/, which is a higher layer.`,
+    })),
+  )
 
 const NESTED_LITERAL = {
   selector:
@@ -201,7 +239,8 @@ export default tseslint.config(
       ),
     },
   },
-  ...Object.keys(ROOMS).map(rulesOf),
+  ...Object.keys(MODULES).map((module) => rulesOf(module)),
+  ...PLANNER_LAYERS.map(rulesOfLayer),
   prettier,
   // Prettier wraps code, but not comments.
   { files: ['src/**/*.ts'], rules: { 'max-len': ['error', { code: 1000, comments: 110 }] } },

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { isUnitOfCluster } from '../../src/plan/members/who-joins-and-leaves.js'
-import { findSurvivors } from '../../src/plan/recovery/lost-quorum.js'
+import { findSurvivors } from '../../src/plan/state/survivors.js'
 import * as w from './world.js'
 
 const members = w.members.map((member, at) => ({ ...member, peerUrl: `https://[fd00::${at + 1}]:2380` }))

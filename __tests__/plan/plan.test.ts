@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Observed } from '../../src/cluster/observed.js'
-import { blocked, blockedFailure } from '../../src/plan/blocked.js'
+import { blockedFailure, blocked } from '../../src/plan/blocked.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import {

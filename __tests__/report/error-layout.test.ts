@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type AdvisedRun, Failure } from '../../src/failure.js'
 import { inputFailure } from '../../src/inputs/table.js'
-import { blocked, blockedFailure } from '../../src/plan/blocked.js'
+import { blockedFailure, blocked } from '../../src/plan/blocked.js'
 import { aboutMembers, type Finding } from '../../src/plan/plan.js'
 import { layOutError } from '../../src/report/error-layout.js'
 import { advisedRunOf, type CommandFor } from '../../src/report/next-run.js'

@@ -3,7 +3,7 @@ import type { Member } from '../cluster/member.js'
 import { toolkitOf } from '../host/as-member.js'
 import { type PairInPlace, stagePairsInPlace } from '../host/their-pairs.js'
 import { adoptedRenewal } from '../plan/adopted/certificates.js'
-import { hostOf } from '../plan/bootstrap/evidence.js'
+import { hostOf } from '../plan/state/hosts.js'
 import type { ApplyContext, CertificatePair, HostContext } from './context.js'
 
 export type Issuing = Pick<ApplyContext, 'desired' | 'observed' | 'materials' | 'startedAt'>

@@ -5,7 +5,7 @@ import { type FirstStart, replaceFlagValues, withEtcdctlPair } from '../etcd/rew
 import { Failure } from '../failure.js'
 import { describePaths, type EntryToPut, putEntries, reloadUnits } from '../host/entries.js'
 import { ensureDirectories, ensureUser, putFiles } from '../host/files.js'
-import type { Copy, MemberSetup, NewFile } from '../plan/members/setup.js'
+import type { Copy, MemberSetup, NewFile } from '../plan/member-setup.js'
 import { type ApplyContext, type HostContext, itemsWithHosts } from './context.js'
 import { startDiskCheck } from './disk.js'
 import { installRelease } from './release.js'

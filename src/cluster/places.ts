@@ -207,3 +207,5 @@ export interface GivenPlaces extends Partial<Layout> {
   readonly clientPort?: number
   readonly peerPort?: number
 }
+
+export const USUAL_PEER_PORT = 2380

@@ -1,5 +1,5 @@
 /** etcd's users: those that the inputs declare, and those that a cluster has. */
-import { type KeyRange, prefixRange, showPrefix } from './keys.js'
+import { type KeyRange, prefixRange, showPrefix, showKey } from './keys.js'
 
 /** In the order of etcd's numbers for them (api/authpb/auth.proto). */
 export const RIGHTS = ['read', 'write', 'readwrite'] as const
@@ -88,3 +88,6 @@ export const describeRights = ({ isRoot, grants }: DeclaredUser): string =>
     : grants
         .map(({ right, prefix }) => `${right} on ${prefix === '' ? 'all keys' : showPrefix(prefix)}`)
         .join(', ')
+
+/** Makes the name of a user or a role of the cluster safe to show. */
+export const showName = (name: string): string => showKey(Buffer.from(name).toString('latin1'))

@@ -238,7 +238,7 @@ const judgeMemberList = (
   { ids, task, changing, except }: CurrentRequirements,
 ): Verdict => {
   if (!listed) return notYet('no healthy member returned the member list')
-  // etcd 3.6 may not know the name of a 3.5 member until that restarts (plan/change/upgrade.ts). Its ID
+  // etcd 3.6 may not know the name of a 3.5 member until that restarts (plan/release/upgrade.ts). Its ID
   // identifies it.
   const isUnnamed = (name: string, row: (typeof listed)[number]): boolean =>
     row.name === '' && ids.get(name) === row.id && except.includes(name)

@@ -1,6 +1,13 @@
 import type { EtcdFlag } from '../cluster/desired.js'
 import type { UpgradeFacts, V2Fact } from '../cluster/observed.js'
-import { compareMinors, minorOf, compareVersions, parseVersion, type Version } from '../cluster/version.js'
+import {
+  compareMinors,
+  minorOf,
+  compareVersions,
+  parseVersion,
+  type Version,
+  isDowngrade,
+} from '../cluster/version.js'
 import type { AdvisedRun } from '../failure.js'
 import { unknownFlags } from './judge-flag.js'
 import { pinnedDigest } from './release.js'
@@ -372,3 +379,10 @@ const compareReleases = (a: string, b: string): number => {
   const [left, right] = [parseVersion(a), parseVersion(b)]
   return left === undefined || right === undefined ? 0 : compareVersions(left, right)
 }
+
+/** The first patch of each minor whose `snapshot restore` has `--bump-revision` (etcd's changelogs). */
+export const BUMPS_SINCE: Readonly<Record<string, string>> = { '3.4': '3.4.27', '3.5': '3.5.10' }
+
+/** Checks whether a release can raise the revision of a snapshot, which a whole restore needs. */
+export const canBumpRevision = (version: string): boolean =>
+  !isDowngrade([BUMPS_SINCE[minorOf(version)] ?? ''], version)

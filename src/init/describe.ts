@@ -17,7 +17,7 @@ import { isOurUnit } from '../etcd/unit.js'
 import { INPUT_NAMES, type InputName } from '../inputs/table.js'
 import { readCertificate } from '../pki/certificate.js'
 import { DAY_MS } from '../pki/issue.js'
-import { unitTextOf } from '../plan/unset-inputs/present.js'
+import { unitTextOf } from '../plan/state/present-members.js'
 import { formatTarget } from '../ssh/known-hosts.js'
 import type { InputTexts } from './decisions.js'
 

@@ -1,11 +1,8 @@
 import type { CaStep, Desired } from '../cluster/desired.js'
 import { describeDivergence, DIVERGED, DIVERGED_NEXT } from '../cluster/divergence.js'
-import { firstDestroyedMember } from '../cluster/history.js'
 import type { Observed } from '../cluster/observed.js'
 import { type Operation, operationWord } from '../cluster/operations.js'
 import { kindsAndAdviceOf, Failure, FIX_LISTED_PROBLEMS, type Problem } from '../failure.js'
-import { visibleLine } from '../text.js'
-import type { Evidence } from './bootstrap/evidence.js'
 import {
   type ReadyPlan,
   subjectName,
@@ -16,7 +13,6 @@ import {
   type Finding,
   ABOUT_CLUSTER,
   type Plan,
-  aboutMembers,
 } from './plan.js'
 
 /** Describes the state of the hosts before a step begins. `done` is the step before it, if any. */
@@ -131,45 +127,3 @@ export const refusalOfDivergence = ({ cluster }: Observed): Plan | undefined =>
       },
     ],
   })
-
-export const refusalOfClusterState = (
-  { etcd, health }: Desired,
-  observed: Observed,
-  situation: { readonly kind: 'fresh' | 'unfinished' | 'existing'; readonly evidence: readonly Evidence[] },
-): Plan | undefined => {
-  const refuse = (summary: string, next: string): Plan =>
-    blocked(summary, {
-      findings: situation.evidence.map(({ member, clause }) => ({
-        kind: 'ruled-out-by-inputs',
-        about: aboutMembers(member),
-        problem: clause,
-        next,
-      })),
-    })
-  if (situation.kind === 'existing') {
-    return etcd.clusterState === 'new'
-      ? refuse(
-          'cluster-state is new, but there is a cluster already',
-          'set cluster-state to auto, or give other hosts',
-        )
-      : undefined
-  }
-  const there = situation.kind === 'fresh' ? 'there is no cluster' : 'its bootstrap was never finished'
-  if (etcd.clusterState === 'existing') {
-    return refuse(
-      `cluster-state is existing, but ${there}`,
-      'set cluster-state to auto to bootstrap, or check hosts',
-    )
-  }
-  if (health.expectClusterId === '' || observed.cluster !== undefined) return undefined
-  const destroyed = firstDestroyedMember(observed.hosts)
-  return destroyed?.clusterId === health.expectClusterId
-    ? refuse(
-        `expect-cluster-id is set to cluster ${destroyed.clusterId}, which was destroyed`,
-        `run operation restore to bring it back, or leave expect-cluster-id out to bootstrap an empty cluster; unless it was deleted, its last data is in ${visibleLine(destroyed.dataDir)}/member.removed-${destroyed.clusterId}-*`,
-      )
-    : refuse(
-        `expect-cluster-id is set to cluster ${health.expectClusterId}, but ${there}`,
-        'leave expect-cluster-id out to bootstrap, or check hosts',
-      )
-}

@@ -2,11 +2,11 @@ import type { Desired, Target } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
 import type { Operation } from '../cluster/operations.js'
 import { planContainers, refusalOfIncompleteAdopted } from './adopted/not-ours.js'
-import { blocked, blockedIfAny, refusalOfDivergence, refusalOfClusterState } from './blocked.js'
+import { blockedIfAny, refusalOfDivergence, blocked } from './blocked.js'
 import { planBootstrap } from './bootstrap/bootstrap.js'
+import { refusalOfClusterState } from './bootstrap/cluster-state.js'
 import { evidenceOf } from './bootstrap/evidence.js'
 import { judgeSituation } from './bootstrap/situation.js'
-import { planChange } from './change/change.js'
 import {
   clientNameFindings,
   explainNameStep,
@@ -14,9 +14,9 @@ import {
   NAMES_REFUSED,
   nextNameStep,
   peerNameFindings,
-} from './change/common-name.js'
-import { refusalOfExpiredCa } from './change/outdated-ca.js'
-import { snapshotsMustWait } from './change/raft-snapshots.js'
+} from './certificates/common-name.js'
+import { refusalOfExpiredCa } from './certificates/outdated-ca.js'
+import { planChange } from './change/change.js'
 import { refusalOfLockedOut } from './checks/authentication.js'
 import { planBackup } from './data/backup.js'
 import { planDefrag } from './data/defrag.js'
@@ -38,8 +38,6 @@ import {
   refusalOfClonedData,
   withNewAddresses,
   withOldAddresses,
-  type Moved,
-  findMovedMembers,
   refusalOfMoving,
 } from './members/new-address.js'
 import { planOutdatedListRepair } from './members/outdated-list.js'
@@ -61,9 +59,11 @@ import { refusalIfCannotStart } from './recovery/cannot-start.js'
 import { planForceNewCluster } from './recovery/force.js'
 import { planStartElsewhere } from './recovery/start-elsewhere.js'
 import { planStart, withAdviceToDeploy } from './recovery/stopped.js'
+import { snapshotsMustWait } from './release/raft-snapshots.js'
 import { planRestart } from './restart/restart.js'
 import { membersIn } from './stage.js'
 import { certifiedIn } from './stages/planners.js'
+import { type Moved, findMovedMembers } from './state/moved-members.js'
 import { type Waypoints, waypointsTo } from './steps/waypoints.js'
 import { inPresentLayout, openTlsSteps, planTlsStep, refusalOfTls } from './tls/steps.js'
 import {

@@ -1,8 +1,8 @@
 import type { MemberListed } from '../cluster/answers.js'
-import { type CaStep, type EtcdFlag } from '../cluster/desired.js'
+import type { CaStep, EtcdFlag } from '../cluster/desired.js'
 import { type Member, nameWithAddress } from '../cluster/member.js'
 import type { AdvisedRun } from '../failure.js'
-import type { MemberSetup } from './members/setup.js'
+import type { MemberSetup } from './member-setup.js'
 import { type Stage, membersIn, membersInNewLayout } from './stage.js'
 
 /** The subject of a finding. */

@@ -20,7 +20,6 @@ import type { HostSession } from '../ssh/port.js'
 import { fileTimestamp } from '../time/format.js'
 import { createStageContext } from './context.js'
 import { findOldData } from './locate/old-data.js'
-
 import { searchHost, failureBeforeAnyChange } from './locate/search.js'
 import { locatedByInputs, overSessions } from './locate/sites.js'
 import { type Run, runFor } from './run.js'

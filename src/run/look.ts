@@ -8,17 +8,14 @@ import type { Site } from '../host/site.js'
 import type { RecentReads } from '../observe/cluster.js'
 import { observe } from '../observe/observe.js'
 import { withUsersSeen } from '../observe/users.js'
-import { holdsDataOfUnit } from '../plan/bootstrap/evidence.js'
-import { ownPlaces } from '../plan/other-etcds/other-etcds.js'
+import { holdsDataOfUnit, ownPlaces } from '../plan/other-etcds/other-etcds.js'
 import { formatDuration } from '../time/format.js'
-
-import { withFailureExplained } from './why-it-failed.js'
-
 import type { EarlyReadTimer } from './health/read-latency.js'
 import { newMemberFinder } from './locate/for-changes.js'
 import { overSessions, locatedByInputs, locksOf } from './locate/sites.js'
 import { type Run, runFor } from './run.js'
 import { withLocatedMembers, withLocks, withSessions } from './sessions.js'
+import { withFailureExplained } from './why-it-failed.js'
 
 /** The cluster as it was a moment ago, with the inputs and sites that match it. */
 export interface Look {

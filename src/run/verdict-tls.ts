@@ -15,7 +15,7 @@ import { etcdctlOn } from '../host/etcdctl.js'
 import type { Site } from '../host/site.js'
 import { askEndpoint, STATUS } from '../observe/ask.js'
 import { memberSites } from '../observe/gateway.js'
-import { hostOf } from '../plan/bootstrap/evidence.js'
+import { hostOf } from '../plan/state/hosts.js'
 import { mergeSentences } from '../report/steps.js'
 import type { Run } from './run.js'
 

@@ -16,14 +16,14 @@ import { parseServiceState } from '../../../src/host/service.js'
 import { parseHostSignals } from '../../../src/observe/health/host-signals.js'
 import { parseSelfReport } from '../../../src/observe/health/self-report.js'
 import { parseActivePeers, parseClusterVersion } from '../../../src/observe/loopback.js'
+import { diffLines } from '../../../src/plan/differences/text-diff.js'
 import {
   begunToken,
   versionInMarker,
   bootstrapMarker,
   describeMarker,
   sameMarker,
-} from '../../../src/plan/bootstrap/marker.js'
-import { diffLines } from '../../../src/plan/differences/text-diff.js'
+} from '../../../src/plan/state/bootstrap-marker.js'
 import { publicUrl } from '../../../src/runner/download.js'
 import type { HostSession } from '../../../src/ssh/port.js'
 import { jsonFields } from '../../../src/text.js'

@@ -5,17 +5,17 @@ import type { CheckedFile, HostObserved, WantedFile } from '../../../src/cluster
 import type { Observed } from '../../../src/cluster/observed.js'
 import { parseExecStart } from '../../../src/etcd/parse-unit.js'
 import { withAdoptedFacts } from '../../../src/observe/discovered.js'
-import { isAdopted } from '../../../src/plan/adopted/start.js'
+import { planNextStep } from '../../../src/plan/decisions.js'
 import {
   describeAdopted,
   filesToCheckForAdopted,
   wantedConfigs,
 } from '../../../src/plan/locate/adopted-layout.js'
-import { planNextStep } from '../../../src/plan/decisions.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
-import { type Plan } from '../../../src/plan/plan.js'
+import type { Plan } from '../../../src/plan/plan.js'
+import { startFlagsOf } from '../../../src/plan/state/added-tls.js'
+import { isAdopted } from '../../../src/plan/state/adopted.js'
 import { observedAfter } from '../../../src/plan/steps/forecast.js'
-import { startFlagsOf } from '../../../src/plan/tls/member.js'
 import { inputsAfterTlsStep } from '../../../src/plan/tls/steps.js'
 import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { readyOf } from '../acts.js'

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
-import { isCutOff } from '../../../src/plan/change/links.js'
+import { isCutOff } from '../../../src/plan/checks/links.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { planJson } from '../../../src/report/json.js'
 import { actsOf, findingsOf, readyOf, shortly } from '../acts.js'
 import { digestFor } from '../digest.fixture.js'
 import { finding } from '../findings.js'
-import { type Change, changed, cluster, down, planOf, runs, service, statuses } from './worlds.js'
 import * as w from '../world.js'
+import { type Change, changed, cluster, down, planOf, runs, service, statuses } from './worlds.js'
 
 const [one, two, three] = w.names as [string, string, string]
 const HOUR = 3_600_000

@@ -12,10 +12,10 @@ import {
 } from '../../host/files.js'
 import { activateRelease } from '../../host/release.js'
 import { enableAndStart } from '../../host/service.js'
-import { hostOf } from '../../plan/bootstrap/evidence.js'
-import { bootstrapMarker } from '../../plan/bootstrap/marker.js'
-import { UNKNOWN_MEMBER_ID } from '../../plan/members/who-joins-and-leaves.js'
+import { UNKNOWN_MEMBER_ID } from '../../plan/changes.js'
 import type { StageItems, Preparation } from '../../plan/stage.js'
+import { bootstrapMarker } from '../../plan/state/bootstrap-marker.js'
+import { hostOf } from '../../plan/state/hosts.js'
 import {
   type ApplyContext,
   awaitAll,

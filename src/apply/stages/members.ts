@@ -3,22 +3,24 @@ import { firstStartPaths } from '../../cluster/member-setup.js'
 import { hasPeerUrl, type Member } from '../../cluster/member.js'
 import { sameRaftMembers, canLoseMembers } from '../../cluster/raft-members.js'
 import { createJoinEngine, removeEngine, MEMBER_RULES } from '../../engine/members.js'
-import { requestTimeoutMs } from '../../etcd/etcdctl.js'
 import {
   appliedIndex,
   type CommitMark,
   dropsAppliedEntries,
   missingCommitMark,
 } from '../../etcd/commit-mark.js'
+import { requestTimeoutMs } from '../../etcd/etcdctl.js'
 import { retireRemovedMember, forceNewCluster, readDataExcerpts, stopSurvivor } from '../../host/data.js'
-import type { Site } from '../../host/site.js'
 import { removeJoinDropIn } from '../../host/entries.js'
 import { putUnit } from '../../host/files.js'
 import { restartService } from '../../host/service.js'
-import { holdsDataOfUnit, hostOf, layoutInUnit } from '../../plan/bootstrap/evidence.js'
-import { listedAt } from '../../plan/members/member-list.js'
-import { memberOfRow, peerUrlsAfterMove } from '../../plan/members/new-address.js'
+import type { Site } from '../../host/site.js'
+import { layoutInUnit } from '../../plan/bootstrap/evidence.js'
+import { holdsDataOfUnit } from '../../plan/other-etcds/other-etcds.js'
 import { type Item, membersIn, type StageItems } from '../../plan/stage.js'
+import { hostOf } from '../../plan/state/hosts.js'
+import { listedAt } from '../../plan/state/member-list.js'
+import { memberOfRow, peerUrlsAfterMove } from '../../plan/state/moved-members.js'
 import {
   type ApplyContext,
   type Bystanders,

@@ -16,12 +16,17 @@ import type { RunLock } from '../../host/lock.js'
 import { closeTurn, forgetTurn, openTurn, thawService } from '../../host/restarts.js'
 import { type AuditEntry, restartService } from '../../host/service.js'
 import type { Site } from '../../host/site.js'
-import { hostOf } from '../../plan/bootstrap/evidence.js'
+import { pendingEdits } from '../../plan/checks/edits.js'
 import { comebackFindings } from '../../plan/restart/comeback.js'
-import { pendingEdits } from '../../plan/restart/edits.js'
 import { adviceOnServicesDown, strandedServiceFindings } from '../../plan/restart/neighbours.js'
-import { bootFactsOf, describeEdits, frozenMembersIn, unknownNeedWarning } from '../../plan/restart/turns.js'
 import type { Item, StageItems } from '../../plan/stage.js'
+import {
+  bootFactsOf,
+  describeEdits,
+  frozenMembersIn,
+  unknownNeedWarning,
+} from '../../plan/stages/restart-turns.js'
+import { hostOf } from '../../plan/state/hosts.js'
 import { listUnits } from '../../plan/warnings/dependents.js'
 import { hostsOfItems, onAllHosts, type VerifyingContext } from '../context.js'
 import { waitingForDependentUnits } from '../dependents.js'

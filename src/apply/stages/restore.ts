@@ -27,9 +27,9 @@ import {
   writeRestoreRecord,
 } from '../../host/restore.js'
 import { unprotectSnapshots } from '../../host/stored-snapshots.js'
-import { hostOf } from '../../plan/bootstrap/evidence.js'
 import { settingOn } from '../../plan/restore/hosts.js'
 import { type Item, membersIn, type Preparation } from '../../plan/stage.js'
+import { hostOf } from '../../plan/state/hosts.js'
 import { formatDuration } from '../../time/format.js'
 import { pollUntil } from '../../time/poll.js'
 import { verifyRestoredMembers } from '../closed-start.js'

@@ -1,9 +1,9 @@
 import { folderOf } from '../../cluster/places.js'
 import { ensureDirectories, putFiles } from '../../host/files.js'
-import { type AdoptedMember, isAdopted } from '../../plan/adopted/start.js'
-import { hostOf } from '../../plan/bootstrap/evidence.js'
 import type { StageItems } from '../../plan/stage.js'
-import { addedTlsFiles, firstCertificateRequest } from '../../plan/tls/member.js'
+import { addedTlsFiles, firstCertificateRequest } from '../../plan/state/added-tls.js'
+import { type AdoptedMember, isAdopted } from '../../plan/state/adopted.js'
+import { hostOf } from '../../plan/state/hosts.js'
 import type { Issuing } from '../adopted-pairs.js'
 import {
   type ApplyContext,

@@ -10,9 +10,9 @@ import type { CertificateRequest } from '../../pki/issue.js'
 import { requestLike, whyNotReissuable } from '../../pki/reissue.js'
 import { differencesFromRequest, reviewValidity } from '../../pki/review.js'
 import { isFromSameAuthority, issuerIn, isTrustedBy } from '../../pki/trust.js'
-import { reviewReissuedCas } from '../change/outdated-ca.js'
+import { reviewReissuedCas } from '../certificates/outdated-ca.js'
 import { type HostFinding, when } from '../findings.js'
-import { orOwnLayout } from './start.js'
+import { orOwnLayout } from '../state/adopted.js'
 
 /** The key and certificate of the client port (`server`) or of the peer port. Both may be the same files. */
 interface FoundPair {

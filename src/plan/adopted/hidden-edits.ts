@@ -6,8 +6,8 @@ import type { Observed } from '../../cluster/observed.js'
 import { folderOf, overridePaths } from '../../cluster/places.js'
 import { planDropIn } from '../../etcd/drop-in.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
-import { servedVersion } from '../unset-inputs/release-and-token.js'
-import { type AdoptedMember, isAdopted, startOf } from './start.js'
+import { type AdoptedMember, isAdopted, startOf } from '../state/adopted.js'
+import { servedVersion } from '../state/versions.js'
 
 export const hiddenEditAdvice = ({ adopted }: AdoptedMember): string => {
   const { dropIn, config } = overridePaths(adopted.layout)

@@ -8,8 +8,8 @@ import { foreignSettings, startLine } from '../../etcd/foreign-start.js'
 import { parseUnit } from '../../etcd/parse-unit.js'
 import { unitRequiresWal } from '../../etcd/unit.js'
 import { type HostFinding, when } from '../findings.js'
+import { type AdoptedMember, fitsOwnLayout, orOwnLayout, startOf } from '../state/adopted.js'
 import { hiddenEditAdvice } from './hidden-edits.js'
-import { type AdoptedMember, fitsOwnLayout, orOwnLayout, startOf } from './start.js'
 
 /** Returns a key's last value in a member's unit and drop-ins, in any section; empty if there is none. */
 const unitValue = ({ service }: AdoptedMember, name: string): string =>

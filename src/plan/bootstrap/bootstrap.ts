@@ -17,9 +17,9 @@ import { conflictsWithMember, runningOtherEtcds } from '../other-etcds/other-etc
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { type FirstStartHost, NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
+import { bootstrapMarker, sameMarker } from '../state/bootstrap-marker.js'
+import { hostOf } from '../state/hosts.js'
 import { otherEtcdNotes, riskWarnings } from '../warnings/risks.js'
-import { hostOf } from './evidence.js'
-import { bootstrapMarker, sameMarker } from './marker.js'
 
 /**
  * Reports everything that would make a bootstrap fail half-way. Besides the checks of checks.ts, it requires

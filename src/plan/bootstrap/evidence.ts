@@ -6,7 +6,6 @@ import { logDirectory, unitName } from '../../cluster/places.js'
 import { memberFlags } from '../../etcd/flags.js'
 import { runningSettings, type Settings, unitSettings } from '../../etcd/settings.js'
 import { unitRequiresWal, isOurUnit } from '../../etcd/unit.js'
-import { listedAt } from '../members/member-list.js'
 import {
   dormantOthers,
   conflictsWithMember,
@@ -14,11 +13,14 @@ import {
   runningOtherEtcds,
   adviceOnSameServiceName,
   ownPlaces,
+  holdsDataOfUnit,
 } from '../other-etcds/other-etcds.js'
 import type { Finding } from '../plan.js'
+import { bootstrapMarker, describeMarker, sameMarker } from '../state/bootstrap-marker.js'
+import { hostOf } from '../state/hosts.js'
+import { listedAt } from '../state/member-list.js'
+import { presentMemberOn } from '../state/present-members.js'
 import { keptDirectories } from '../unset-inputs/kept-inputs.js'
-import { presentMemberOn } from '../unset-inputs/present.js'
-import { bootstrapMarker, describeMarker, sameMarker } from './marker.js'
 
 /**
  * The traces of etcd on one host.
@@ -55,24 +57,6 @@ export const FINDING_KINDS: Readonly<Record<Evidence['kind'], string>> = {
   unlinked: 'log-deleted-while-running',
   foreign: 'other-etcd',
 }
-
-/** Returns the observed host of a member. Throws Error if there is none, because a plan would be a guess. */
-export const hostOf = ({ hosts }: Observed, { name }: Pick<Member, 'name'>): HostObserved => {
-  const host = hosts.find(({ member }) => member === name)
-  if (host === undefined) throw new Error(`host of ${name} was not observed`)
-  return host
-}
-
-/** Returns the CA file that a host's member has for its peers, as PEM; empty if there is none. */
-export const peerCaOn = ({ adopted, files }: HostObserved): string =>
-  adopted?.peerCaPem ?? files.ca?.text ?? ''
-
-/**
- * Checks whether a host has our unit, and its service runs or has data in that unit's directories, whichever
- * directories the inputs name.
- */
-export const holdsDataOfUnit = ({ service, process, unitHolds = [] }: HostObserved): boolean =>
-  isOurUnit(service.unit?.text ?? '') && (process !== undefined || unitHolds.length > 0)
 
 /** Checks whether a host has a unit of ours that is disabled and has no data, as a removal leaves it. */
 export const hasRetiredUnit = (host: HostObserved): boolean =>

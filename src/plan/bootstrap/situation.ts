@@ -7,19 +7,12 @@ import { walFolder } from '../../cluster/places.js'
 import { count } from '../../text.js'
 import { differentCaCause } from '../change/quorum.js'
 import { deletedDataFindings } from '../checks/database.js'
-import { listedAt } from '../members/member-list.js'
-import { othersBeforeBootstrap } from '../other-etcds/other-etcds.js'
+import { othersBeforeBootstrap, holdsDataOfUnit } from '../other-etcds/other-etcds.js'
 import { aboutMembers, type Finding } from '../plan.js'
-import { type Survivors, findSurvivors } from '../recovery/lost-quorum.js'
-import {
-  type Evidence,
-  holdsDataOfUnit,
-  hostOf,
-  layoutInUnit,
-  dormantEvidence,
-  evidenceOf,
-  FINDING_KINDS,
-} from './evidence.js'
+import { hostOf } from '../state/hosts.js'
+import { listedAt } from '../state/member-list.js'
+import { type Survivors, findSurvivors } from '../state/survivors.js'
+import { type Evidence, layoutInUnit, dormantEvidence, evidenceOf, FINDING_KINDS } from './evidence.js'
 
 /** The share of hosts that still have usable data. */
 type Remaining = 'none' | 'minority' | 'quorum'

@@ -2,14 +2,15 @@ import { type Desired, describeCluster } from '../../cluster/desired.js'
 import { type Observed, clusterNamed } from '../../cluster/observed.js'
 import type { UpgradeJudgement } from '../../etcd/upgrade.js'
 import { overrideChanges } from '../adopted/differences.js'
-import { isAdopted } from '../adopted/start.js'
 import { blockedIfAny } from '../blocked.js'
+import { caNotes, caSummary, caWarnings } from '../certificates/ca-summary.js'
+import { judgeTrust, type Trust } from '../certificates/trust.js'
+import type { MemberChange } from '../changes.js'
 import { environmentRemarks } from '../checks/environment.js'
+import { linkFindings, proxyWarnings } from '../checks/links.js'
+import { surplusFinding } from '../checks/surplus-members.js'
 import { unitChange } from '../differences/text-diff.js'
 import { withSubject } from '../findings.js'
-import { membershipDifferences } from '../members/member-list.js'
-import type { Moved } from '../members/new-address.js'
-import { surplusFinding } from '../members/who-joins-and-leaves.js'
 import { onlyFinishesEarlierWork } from '../plan-kind.js'
 import {
   type BlockedPlan,
@@ -21,23 +22,13 @@ import {
   type Finding,
   type PlanOptions,
 } from '../plan.js'
-import { type Stage, membersIn } from '../stage.js'
-import { snapshotBeforeRoll, snapshotMember } from '../stages/change.js'
-import { NO_WORK } from '../stages/planned-work.js'
-import { stagesFor } from '../stages/planners.js'
-import { otherEtcdNotes, riskWarnings } from '../warnings/risks.js'
 import {
   enablingFindings,
   goesBackAMinor,
   revivedSettingWarnings,
   untranslatedFlagFindings,
-} from './downgrade.js'
-import { linkFindings, proxyWarnings } from './links.js'
-import { type MemberChange, memberChange } from './member.js'
-import { judgeReadiness, judgeQuorum, type QuorumJudgement, type Readiness } from './quorum.js'
-import { limitChangesUntilRaftSnapshots, type WhileSnapshotsWait } from './raft-snapshots.js'
-import { summariseChange, caNotes, caSummary, caWarnings } from './summary.js'
-import { judgeTrust, type Trust } from './trust.js'
+} from '../release/downgrade.js'
+import { limitChangesUntilRaftSnapshots, type WhileSnapshotsWait } from '../release/raft-snapshots.js'
 import {
   laterFindings,
   laterReleases,
@@ -48,7 +39,18 @@ import {
   releaseFinding,
   staleVersionAdvice,
   upgradeOf,
-} from './upgrade.js'
+} from '../release/upgrade.js'
+import { type Stage, membersIn } from '../stage.js'
+import { snapshotBeforeRoll, snapshotMember } from '../stages/change.js'
+import { NO_WORK } from '../stages/planned-work.js'
+import { stagesFor } from '../stages/planners.js'
+import { isAdopted } from '../state/adopted.js'
+import { membershipDifferences } from '../state/member-list.js'
+import type { Moved } from '../state/moved-members.js'
+import { otherEtcdNotes, riskWarnings } from '../warnings/risks.js'
+import { memberChange } from './member.js'
+import { judgeReadiness, judgeQuorum, type QuorumJudgement, type Readiness } from './quorum.js'
+import { summariseChange } from './summary.js'
 
 /**
  * Reduces a member's change to what is possible without a quorum: no restart, and a new certificate only if

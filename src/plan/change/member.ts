@@ -2,57 +2,25 @@ import { type Desired, desiredFor } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import type { MendsLinks } from '../../cluster/peer-links.js'
 import { unitPath } from '../../cluster/places.js'
 import { atCurrentAddress } from '../../etcd/settings.js'
 import { memberCertificateRequest } from '../../pki/issue.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { adoptedChange } from '../adopted/differences.js'
-import { isAdopted } from '../adopted/start.js'
-import { hostOf } from '../bootstrap/evidence.js'
+import type { Trust } from '../certificates/trust.js'
+import type { MemberChange } from '../changes.js'
 import { environmentFindings } from '../checks/environment.js'
+import { foreignDataFindings, memberIdentityFindings } from '../checks/identity.js'
+import { isCutOff, uncoveredSourceAddresses, linksMendedBy, proxyReasons } from '../checks/links.js'
 import { differencesOf } from '../differences/differences.js'
 import { unitForExistingMember } from '../differences/unit.js'
 import { type HostFinding, when } from '../findings.js'
-import { type Moved, movedReason } from '../members/new-address.js'
-import type { Aspect, Difference, PlannedUnit, RemovedBy } from '../plan.js'
+import type { Aspect, Difference, RemovedBy } from '../plan.js'
 import type { Restarted } from '../stage.js'
-import { servedVersion } from '../unset-inputs/release-and-token.js'
-import { foreignDataFindings, memberIdentityFindings } from './identity.js'
-import { isCutOff, uncoveredSourceAddresses, linksMendedBy, proxyReasons } from './links.js'
-import type { Trust } from './trust.js'
-
-/** All differences between one member and the inputs, grouped by how they are fixed. */
-export interface MemberChange {
-  readonly member: Member
-  readonly host: HostObserved
-  /** True if the service is not active, or the member does not answer. */
-  readonly down: boolean
-  /** True if all members reject its certificate (`isCutOff`), and a new one brings it back. */
-  readonly cutOff: boolean
-  readonly leads: boolean
-  /** The missing connections that its restart repairs; undefined if none. */
-  readonly mendsLinks: MendsLinks | undefined
-  /** The version that it runs, X.Y.Z; empty if unknown. */
-  readonly version: string
-  /** The parts that need a restart, each with its reasons. */
-  readonly parts: ReadonlyMap<Restarted, readonly string[]>
-  /** Reasons for changes without a restart, as are `tools` and `renew`. */
-  readonly correct: readonly string[]
-  readonly tools: readonly string[]
-  readonly renew: readonly string[]
-  /** Problems that a rolling restart cannot fix. */
-  readonly findings: readonly HostFinding[]
-  /** The text that its unit should have. */
-  readonly unit: string
-  /** Set for an adopted member, whose `unit` is our drop-in. */
-  readonly override?: Pick<PlannedUnit, 'config' | 'flags'>
-  /** True if the unit on the host differs from `unit`. */
-  readonly rewritten: boolean
-  readonly notes: readonly string[]
-  /** Problems that its next restart would run into, if this run does not restart it. */
-  readonly warnings: readonly string[]
-}
+import { isAdopted } from '../state/adopted.js'
+import { hostOf } from '../state/hosts.js'
+import { type Moved, movedReason } from '../state/moved-members.js'
+import { servedVersion } from '../state/versions.js'
 
 export interface ChangeContext {
   readonly trust: Trust

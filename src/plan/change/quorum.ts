@@ -9,12 +9,12 @@ import { isTrustedBy } from '../../pki/trust.js'
 import { count } from '../../text.js'
 import { formatDuration } from '../../time/format.js'
 import { describeFinding } from '../blocked.js'
+import type { MemberChange } from '../changes.js'
 import { checkHost, restartFindings, restartNotes } from '../checks/checks.js'
+import { rejectedSourceCause } from '../checks/links.js'
 import { type Work, type WorkOnHost, storageNotes } from '../checks/space.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { ALLOW_DOWNTIME, aboutMembers, type Finding, type QuorumPlan } from '../plan.js'
-import { rejectedSourceCause } from './links.js'
-import type { MemberChange } from './member.js'
 
 /**
  * If the member runs with a CA that no other member has, returns the kind, problem and advice that replace

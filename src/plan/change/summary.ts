@@ -1,12 +1,8 @@
-import type { Desired } from '../../cluster/desired.js'
-import type { HostObserved } from '../../cluster/observed-host.js'
 import { isDowngrade } from '../../cluster/version.js'
-import { caNames, droppedCaNames, isTrustedBy } from '../../pki/trust.js'
 import { count } from '../../text.js'
+import type { MemberChange } from '../changes.js'
 import { when } from '../findings.js'
 import type { UpgradePlan } from '../plan.js'
-import type { MemberChange } from './member.js'
-import type { Trust } from './trust.js'
 
 export interface SummaryFacts {
   readonly clusterId: string | undefined
@@ -57,74 +53,3 @@ export const summariseChange = ({
     then.map((what) => `; then ${what}`).join('')
   )
 }
-
-export const describeRestartOfAll = ({ members }: Pick<Desired, 'members'>): string =>
-  members.length === 1 ? 'restart its member' : `restart all ${members.length} members, one at a time`
-
-/**
- * Describes the step of a change of the CA that renews the certificates, or the one that drops the old CA;
- * undefined for any other step.
- */
-export const caSummary = (desired: Desired): string | undefined => {
-  const step = desired.certificates.caChange?.step
-  if (step === 'renew') return `give members certificates from ${describeNewCa(desired)}, without a restart`
-  return step === 'drop'
-    ? `${describeRestartOfAll(desired)}, to trust only ${describeNewCa(desired)}`
-    : undefined
-}
-
-export const caNotes = (
-  desired: Desired,
-  later: readonly Desired[],
-  { stillAccepted }: Trust,
-): readonly string[] => {
-  const has = (step: string): boolean =>
-    [desired, ...later].some(({ certificates }) => certificates.caChange?.step === step)
-  if (!has('renew') && !has('drop')) return []
-  return [
-    ...when(
-      has('renew'),
-      `clients that do not trust ${describeNewCa(desired)} reject each member once it has a certificate from it`,
-    ),
-    // The step that drops the CA has its own note.
-    ...when(
-      later.length > 0 && has('drop') && stillAccepted.length === 0,
-      `clients with a certificate from ${describeOldCa(desired)} are rejected in the last step`,
-    ),
-  ]
-}
-
-/**
- * Warns if the run ends with members trusting both the old and the new CA, and says what clients need before
- * `ca-rotation: finish`. Members cannot report what their clients trust.
- */
-export const caWarnings = (
-  desired: Desired,
-  later: readonly Desired[],
-  hosts: readonly HostObserved[],
-  { stillAccepted }: Trust,
-): readonly string[] => {
-  const { caChange } = desired.certificates
-  if (caChange?.step !== 'trust' || later.some(({ certificates }) => certificates.caChange?.step === 'renew'))
-    return []
-  return [
-    `the CA rotation pauses once every member trusts both ${describeOldCa(desired)} and ${describeNewCa(desired)}; ` +
-      `members' certificates are from ${describeIssuers(hosts, caChange.oldPem)}. Have every client trust the new CA too, and give it a certificate ` +
-      `from it: then set ca-rotation to finish${stillAccepted.length === 0 ? ', which locks out all other clients' : ''}`,
-  ]
-}
-
-/** CAs are told apart by their keys, because both may have the same name. */
-const describeIssuers = (hosts: readonly HostObserved[], oldPem: string): string => {
-  const ahead = hosts.filter(({ files }) => !isTrustedBy(files.serverCertificate?.text ?? '', oldPem))
-  if (ahead.length === 0) return 'the old one'
-  return ahead.length === hosts.length
-    ? 'the new one'
-    : `the old one, except for ${ahead.map(({ member }) => member).join(' and ')}`
-}
-
-const describeOldCa = ({ certificates: { caChange } }: Desired): string =>
-  `the old CA (${caNames(caChange?.oldPem ?? '').join(' and ')})`
-
-const describeNewCa = ({ certificates: { caPem, caChange } }: Desired): string =>
-  `the new CA (${[...new Set(droppedCaNames(caPem, caChange?.oldPem ?? ''))].join(' and ')})`

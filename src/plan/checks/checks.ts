@@ -4,7 +4,6 @@
  * again.
  */
 import { clocksAgree, describeSkew, MAX_SKEW_MS } from '../../cluster/clock.js'
-import { alarmAdvice, describeAlarm } from '../../cluster/alarms.js'
 import { type Desired, desiredFor } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved, ExposedFact } from '../../cluster/observed-host.js'
@@ -14,11 +13,12 @@ import { isNearQuota, NEAR_QUOTA_ADVICE, shortSize } from '../../cluster/sizes.j
 import { databaseQuota } from '../../etcd/flags.js'
 import { archOfMachine } from '../../etcd/release.js'
 import { casMissingFrom } from '../../pki/trust.js'
-import { hostOf } from '../bootstrap/evidence.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { separateCaDir } from '../other-etcds/neighbours.js'
-import { ABOUT_CLUSTER, aboutMembers, type Finding } from '../plan.js'
-import { isFull } from '../stages/defrag.js'
+import { aboutMembers, type Finding } from '../plan.js'
+import { isFull } from '../state/database.js'
+import { hostOf } from '../state/hosts.js'
+import { alarmFindings } from './alarms.js'
 import { authenticationFindings } from './authentication.js'
 import { deletedDataCheck } from './database.js'
 import { settingsCheck } from './environment.js'
@@ -70,27 +70,6 @@ const missingUserFinding = (user: string, dataDir: string): HostFinding => ({
   problem: `there is no user ${user} any more, so its member cannot start`,
   next: `create it again with the UID that owns ${dataDir} (stat -c %u ${dataDir}): useradd --system --user-group --uid ID ${user}`,
 })
-
-/**
- * Reports each alarm once, with the members that raised it. None is restarted under an alarm. NOSPACE allows
- * no write that could verify a restart, and with CORRUPT it is unknown whose data is right.
- */
-export const alarmFindings = (cluster: ClusterObserved | undefined): readonly Finding[] => {
-  const alarms = cluster?.alarms ?? []
-  return alarms.flatMap((entry) => {
-    const same = alarms.filter((other) => describeAlarm(other) === describeAlarm(entry))
-    const names = same.flatMap(({ memberId }) => memberNameOrId(cluster, memberId) || [])
-    return when(entry === same[0], {
-      kind: 'alarm',
-      about: names.length === 0 ? ABOUT_CLUSTER : aboutMembers(...names),
-      problem: `has raised ${describeAlarm(entry)}`,
-      next: alarmAdvice(entry.alarm),
-    })
-  })
-}
-
-const memberNameOrId = (cluster: ClusterObserved | undefined, memberId: string): string =>
-  cluster?.members.find(({ id }) => id === memberId)?.name || memberId
 
 /** Reports databases near the requested quota, which would fail a rolling restart's health check. */
 export const quotaFindings = (desired: Desired, cluster: ClusterObserved | undefined): readonly Finding[] =>

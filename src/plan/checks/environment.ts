@@ -20,9 +20,9 @@ import { parseExecStart } from '../../etcd/parse-unit.js'
 import { resolveSettings, runningSettings, type Settings, unitSettings } from '../../etcd/settings.js'
 import { rejectedSettingFindings } from '../../etcd/validation/validate.js'
 import { readCertificate } from '../../pki/certificate.js'
-import { hostOf } from '../bootstrap/evidence.js'
 import { flagChanges, ONLY_AT_BOOTSTRAP, wantedUnit } from '../differences/unit.js'
 import { type HostFinding, when } from '../findings.js'
+import { hostOf } from '../state/hosts.js'
 import type { Check } from './space.js'
 
 /** The settings from outside its unit that a member gets at its next start. */

@@ -11,13 +11,12 @@ import {
   inMebibytes,
 } from '../../cluster/sizes.js'
 import { count } from '../../text.js'
-import { blocked, refusalOfDivergence } from '../blocked.js'
+import { refusalOfDivergence, blocked } from '../blocked.js'
+import { alarmFindings } from '../checks/alarms.js'
 import { authenticationFindings, deniesAccess } from '../checks/authentication.js'
-import { alarmFindings } from '../checks/checks.js'
 import { deletedDataFindings } from '../checks/database.js'
 import { oldDataAdvice } from '../checks/old-data-advice.js'
 import { when, withSubject } from '../findings.js'
-import { membershipDifferences } from '../members/member-list.js'
 import { membersWithOutdatedList } from '../members/outdated-list.js'
 import {
   ALLOW_DOWNTIME,
@@ -29,9 +28,11 @@ import {
   type QuorumPlan,
 } from '../plan.js'
 import { membersIn } from '../stage.js'
-import { isFull, recoversFromNoSpace, describeThreshold, estimateDefragGain } from '../stages/defrag.js'
+import { describeThreshold } from '../stages/defrag.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
+import { isFull, recoversFromNoSpace, estimateDefragGain } from '../state/database.js'
+import { membershipDifferences } from '../state/member-list.js'
 import { fullDatabases, quotaOfMember } from '../warnings/risks.js'
 
 /**

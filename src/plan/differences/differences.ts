@@ -11,9 +11,9 @@ import { readCertificate } from '../../pki/certificate.js'
 import { memberCertificateRequest } from '../../pki/issue.js'
 import { reviewCertificate } from '../../pki/review.js'
 import { sameCaBundle, droppedCaNames } from '../../pki/trust.js'
+import { whyReplaceForeseenCertificate } from '../certificates/foreseen-certificate.js'
 import { when } from '../findings.js'
 import type { Aspect, Difference, RemovedBy } from '../plan.js'
-import { whyReplaceForeseenCertificate } from '../steps/foreseen-certificate.js'
 import { type HostDifference, type MemberPhase, flagChanges, unitDifferences } from './unit.js'
 
 /** Compares the CA, certificate and key of a member with the inputs. */

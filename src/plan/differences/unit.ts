@@ -10,8 +10,8 @@ import { parseExecStart, parseUnit } from '../../etcd/parse-unit.js'
 import { isStray, flagsIn, groupValues, unitSettings } from '../../etcd/settings.js'
 import { unitRequiresWal, renderUnit } from '../../etcd/unit.js'
 import { when } from '../findings.js'
-import { listedAt } from '../members/member-list.js'
 import type { Difference } from '../plan.js'
+import { listedAt } from '../state/member-list.js'
 
 /**
  * The phase that a member is in.

@@ -2,9 +2,10 @@
 import type { Desired } from '../../cluster/desired.js'
 import { isRestoredFrom } from '../../cluster/history.js'
 import { clusterNamed } from '../../cluster/observed.js'
-import { blocked, blockedIfAny } from '../blocked.js'
-import { type BlockedPlan, aboutMembers } from '../plan.js'
-import { mostCommon } from '../unset-inputs/present.js'
+import { blockedIfAny, blocked } from '../blocked.js'
+import { when } from '../findings.js'
+import { type BlockedPlan, aboutMembers, aboutInput, type Finding } from '../plan.js'
+import { mostCommon } from '../state/present-members.js'
 import type { GuardedState } from './state.js'
 import { refusalOfUnfinishedRestore } from './unfinished-restore.js'
 import type { UnfinishedWork } from './unfinished-work.js'
@@ -71,3 +72,11 @@ export const refusalOfForeignWork = (
   })
   return blockedIfAny('a host belongs to another cluster', findings)
 }
+
+export const confirmFindings = (confirm: string, clusterId: string): readonly Finding[] =>
+  when(confirm !== '' && confirm !== clusterId, {
+    kind: 'confirm-mismatch',
+    about: aboutInput('confirm'),
+    problem: `is set to cluster ${confirm}, but the hosts have cluster ${clusterId}`,
+    next: 'check hosts, and set service-name if they have several clusters',
+  })

@@ -4,7 +4,7 @@ import {
   FINISH_COMMITTED_RESTORE,
   type UnfinishedRestore,
 } from '../../cluster/restore-record.js'
-import { blocked, blockedIfAny } from '../blocked.js'
+import { blockedIfAny, blocked } from '../blocked.js'
 import { when } from '../findings.js'
 import { aboutMembers, type BlockedPlan, type Finding, type Plan } from '../plan.js'
 import type { GuardedHost, GuardedState } from './state.js'

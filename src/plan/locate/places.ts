@@ -13,15 +13,13 @@ import {
   isPlainUrl,
 } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
-import { addedTlsDir, folderOf, type GivenPlaces } from '../../cluster/places.js'
+import { addedTlsDir, folderOf, type GivenPlaces, USUAL_PEER_PORT } from '../../cluster/places.js'
 import { METRICS_PORT } from '../../etcd/flags.js'
 import { startSettings } from '../../etcd/found-start.js'
 import { QUOTA_FLAG } from '../../etcd/quota.js'
 import { inputsFromUnit, settingsIn } from '../../etcd/read-unit.js'
 import { listensAt, resolveSettings } from '../../etcd/settings.js'
 import type { FailureFacts } from '../../failure.js'
-
-export const USUAL_PEER_PORT = 2380
 
 /**
  * Returns the value of an etcd's `--quota-backend-bytes`, or 0 if it is not set. `quotaFor` turns that into

@@ -8,8 +8,8 @@ import type { Observed } from '../../cluster/observed.js'
 import { isRestartOperation } from '../../cluster/operations.js'
 import { type GivenPlaces, overridePaths } from '../../cluster/places.js'
 import { isOurUnit } from '../../etcd/unit.js'
-import { hostOf } from '../bootstrap/evidence.js'
 import { dormantOthers, runningOtherEtcds } from '../other-etcds/other-etcds.js'
+import { hostOf } from '../state/hosts.js'
 
 const hostHasOurUnit = ({ service }: HostObserved): boolean => isOurUnit(service.unit?.text ?? '')
 

@@ -7,18 +7,21 @@ import { firstStartPaths } from '../../cluster/member-setup.js'
 import { bareHost, isIpAddress, isPlainUrl, type Member } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { folderOf } from '../../cluster/places.js'
+import { showName } from '../../cluster/users.js'
 import { minorOf } from '../../cluster/version.js'
 import { usesAutoTls } from '../../etcd/in-force.js'
 import { commonNameIn } from '../../etcd/peer-names.js'
 import { isPlainValue, renderFirstStart } from '../../etcd/rewrite-start.js'
-import { type AdoptedMember, isAdopted, startOf } from '../adopted/start.js'
-import { hostOf } from '../bootstrap/evidence.js'
-import { sha256 } from '../differences/text-diff.js'
+import type { MembershipChange } from '../changes.js'
 import { unbindableFindings } from '../checks/addresses.js'
+import { sha256 } from '../differences/text-diff.js'
 import { type HostFinding, when } from '../findings.js'
+import type { Copy, MemberSetup } from '../member-setup.js'
 import { aboutMembers, type Aspect, type Difference, type FileChange, type Finding } from '../plan.js'
-import { startFlagsOf } from '../tls/member.js'
-import { showName } from '../users/difference.js'
+import { startFlagsOf } from '../state/added-tls.js'
+import { type AdoptedMember, isAdopted, startOf } from '../state/adopted.js'
+import { hostOf } from '../state/hosts.js'
+import { listedAt } from '../state/member-list.js'
 import {
   blankHostFindings,
   pathFactAt,
@@ -27,7 +30,6 @@ import {
   withPortableOwner,
   planFilesOfBlankHost,
 } from './copy-model.js'
-import { listedAt } from './member-list.js'
 import {
   boundAddresses,
   chooseModelMember,
@@ -42,8 +44,7 @@ import {
   usesDiscovery,
   withParents,
 } from './model.js'
-import type { Copy, MemberSetup } from './setup.js'
-import { isUnitOfCluster, type MembershipChange } from './who-joins-and-leaves.js'
+import { isUnitOfCluster } from './who-joins-and-leaves.js'
 
 /** A member that joins, with the settings that name the members at its turn. */
 interface Joiner {

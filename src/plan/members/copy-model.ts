@@ -17,9 +17,10 @@ import { readCertificate } from '../../pki/certificate.js'
 import { whyNotReissuable } from '../../pki/reissue.js'
 import { daysLeft, isFromSameAuthority, isTrustedBy } from '../../pki/trust.js'
 import { withRenewedInPlace } from '../adopted/certificates.js'
-import { fitsOwnLayout } from '../adopted/start.js'
 import { type HostFinding, when } from '../findings.js'
-import { withoutAddedTls } from '../tls/member.js'
+import type { Copy, NewFile, NewPair } from '../member-setup.js'
+import { withoutAddedTls } from '../state/added-tls.js'
+import { fitsOwnLayout } from '../state/adopted.js'
 import {
   environmentPaths,
   type LayoutLike,
@@ -31,7 +32,6 @@ import {
   startsEtcd,
   usesDiscovery,
 } from './model.js'
-import type { Copy, NewFile, NewPair } from './setup.js'
 
 export interface CopyRequest {
   readonly desired: Desired

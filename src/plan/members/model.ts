@@ -31,8 +31,8 @@ import { knownSettings } from '../../etcd/settings.js'
 import { readCertificate } from '../../pki/certificate.js'
 import type { CertificateRequest } from '../../pki/issue.js'
 import { requestLike } from '../../pki/reissue.js'
-import { type AdoptedMember, isAdopted, startOf } from '../adopted/start.js'
 import { when } from '../findings.js'
+import { type AdoptedMember, isAdopted, startOf } from '../state/adopted.js'
 
 export interface Model {
   readonly member: Member

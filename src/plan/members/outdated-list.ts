@@ -5,11 +5,13 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type ClusterObserved, type Observed } from '../../cluster/observed.js'
 import { type AtOdds, findRaftMismatch } from '../../cluster/raft-members.js'
 import { blocked } from '../blocked.js'
+import type { Joining, MembershipChange } from '../changes.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
-import { listedAt, remedyAtOldPort } from './member-list.js'
-import { withOldAddresses, findMovedMembers } from './new-address.js'
+import { listedAt, remedyAtOldPort } from '../state/member-list.js'
+import { findMovedMembers } from '../state/moved-members.js'
+import { withOldAddresses } from './new-address.js'
 import { planMembers } from './plan-members.js'
-import { type Joining, hostRole, type MembershipChange } from './who-joins-and-leaves.js'
+import { hostRole } from './who-joins-and-leaves.js'
 
 /**
  * Returns the members whose raft uses a different set of members than the member list has, which is a bug in

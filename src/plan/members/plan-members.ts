@@ -5,16 +5,15 @@ import { lowestVersion } from '../../cluster/version.js'
 import { renderUnit } from '../../etcd/unit.js'
 import { droppedCaNames } from '../../pki/trust.js'
 import { count } from '../../text.js'
-import { flagsForPeers } from '../adopted/start.js'
+import { flagsForPeers } from '../adopted/lone-member.js'
 import { blocked } from '../blocked.js'
 import { newMemberFindings, reachabilityFindings } from '../bootstrap/bootstrap.js'
-import { hostOf } from '../bootstrap/evidence.js'
-import { enabledDowngradeFindings } from '../change/downgrade.js'
-import { foreignDataFindings } from '../change/identity.js'
-import { linkFindings } from '../change/links.js'
 import { differentCaCause } from '../change/quorum.js'
+import type { MembershipChange, Joining } from '../changes.js'
 import { restartFindings } from '../checks/checks.js'
 import { preferringIntactData } from '../checks/database.js'
+import { foreignDataFindings } from '../checks/identity.js'
+import { linkFindings } from '../checks/links.js'
 import { storageNotes } from '../checks/space.js'
 import { differencesOf } from '../differences/differences.js'
 import { when, withSubject } from '../findings.js'
@@ -28,13 +27,15 @@ import {
   type PlannedUnit,
   type Remedy,
 } from '../plan.js'
+import { enabledDowngradeFindings } from '../release/downgrade.js'
 import { followerFirst } from '../stages/change.js'
 import { type FirstStartHost, NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
+import { hostOf } from '../state/hosts.js'
+import { servedVersion } from '../state/versions.js'
 import { caChangeSteps } from '../steps/waypoints.js'
 import {
   unknownFlagFindings,
-  servedVersion,
   resolveRelease,
   type ResolvedRelease,
 } from '../unset-inputs/release-and-token.js'
@@ -48,13 +49,7 @@ import {
   unprovenMemberFindings,
 } from './adopted.js'
 import { joinSourceFindings } from './networks.js'
-import {
-  removedFirst,
-  type MembershipChange,
-  describeMembershipChange,
-  type Joining,
-  joiningFlags,
-} from './who-joins-and-leaves.js'
+import { removedFirst, describeMembershipChange, joiningFlags } from './who-joins-and-leaves.js'
 
 interface ChangeToCheck extends MembershipChange {
   /** Members that serve until the new ones are added, and are removed then. */

@@ -11,35 +11,24 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import { type ClusterObserved, type Observed, clusterNamed } from '../../cluster/observed.js'
 import { unitSettings } from '../../etcd/settings.js'
 import { count } from '../../text.js'
-import { flagsForPeers } from '../adopted/start.js'
+import { flagsForPeers } from '../adopted/lone-member.js'
 import { blockedIfAny } from '../blocked.js'
-import { dormantEvidence, evidenceOf, holdsDataOfUnit, hostOf } from '../bootstrap/evidence.js'
-import { isAheadOfCluster } from '../change/identity.js'
-import { linksMendedBy } from '../change/links.js'
+import { dormantEvidence, evidenceOf } from '../bootstrap/evidence.js'
+import {
+  type Joining,
+  type ReplacedMember,
+  UNKNOWN_MEMBER_ID,
+  type Leaving,
+  type MembershipChange,
+} from '../changes.js'
+import { isAheadOfCluster } from '../checks/identity.js'
+import { linksMendedBy } from '../checks/links.js'
+import { surplusFinding, isUp } from '../checks/surplus-members.js'
 import { when } from '../findings.js'
-import { aboutMembers, type Finding, aboutInput, type Plan, type QuorumPlan, type Remedy } from '../plan.js'
-import { listedAt, remedyAtOldPort } from './member-list.js'
-import { memberOfRow, type Moved } from './new-address.js'
-
-/** A member in `hosts` that must be added to the cluster. */
-export interface Joining {
-  readonly member: Member
-  /** A clause on why it is not a member yet. */
-  readonly reason: string
-  /** The ID of its entry, if an interrupted run has added it already. */
-  readonly added?: string
-  /** The member on this host that it replaces, if any. */
-  readonly replaces?: ReplacedMember
-}
-
-export interface ReplacedMember {
-  readonly id: string
-  /** True if it is still in the member list. It is removed there before its data is touched. */
-  readonly listed: boolean
-  readonly votes: boolean
-  /** Set if it serves until it is removed; absent if it is down or has no data. */
-  readonly serves?: true
-}
+import { aboutMembers, type Finding, aboutInput, type Plan, type QuorumPlan } from '../plan.js'
+import { hostOf } from '../state/hosts.js'
+import { listedAt } from '../state/member-list.js'
+import { memberOfRow, type Moved } from '../state/moved-members.js'
 
 /**
  * The role of a host: `taken` by its member, `unclear` and left to other rules, or that of a joining member.
@@ -79,9 +68,6 @@ export const hostRole = (
     replaces: replacedMember(row),
   }
 }
-
-/** The placeholder for a member ID that cannot be read from the host. */
-export const UNKNOWN_MEMBER_ID = 'unknown'
 
 /** Checks whether the host's unit belongs to this cluster: its `--initial-cluster` names a present member. */
 export const isUnitOfCluster = (
@@ -141,29 +127,6 @@ const roleOfHostWithData = (
   return row === undefined
     ? { member, reason: holds, replaces: { id: removed, listed: false, votes: false } }
     : { member, reason: `${holds}, and none of member ${row.id}`, replaces: replacedMember(row) }
-}
-
-/** A member that is removed. */
-export interface Leaving {
-  readonly member: Member
-  readonly reason: string
-  readonly id: string
-  /** False if it was already removed from the list, and only its host must be cleared. */
-  readonly listed: boolean
-  readonly votes: boolean
-  /** True if it is known to be serving. */
-  readonly up: boolean
-  /** True if its host is in `hosts`, so that its service can be stopped and its data set aside. */
-  readonly reached: boolean
-}
-
-/** The members that stay, join and leave, so that the member list matches `hosts`. */
-export interface MembershipChange {
-  readonly staying: readonly Member[]
-  readonly joining: readonly Joining[]
-  readonly leaving: readonly Leaving[]
-  /** Problems that block the change, such as a listed member that is missing from `hosts`. */
-  readonly findings: readonly Finding[]
 }
 
 type RemovedFirst = Pick<Leaving, 'member' | 'votes'> & Pick<ReplacedMember, 'serves'>
@@ -233,36 +196,6 @@ const wrongHostFindings = (
   ]
 }
 
-type Row = Pick<MemberListed, 'id' | 'name' | 'peerUrls'>
-
-export const surplusFinding = (desired: Desired, observed: Observed, row: Row): Finding => ({
-  kind: 'not-in-hosts',
-  about: { kind: 'listed', row },
-  problem: 'is in the member list but not in hosts',
-  next: 'add its host to hosts to keep it; to remove it, add its host with leave at the end of the line, or, if that host is permanently lost, set prune to true',
-  ...(remedyAtOldPort(desired, row) ?? remedyWithoutData(observed, row)),
-})
-
-/**
- * Advises `prune` for a listed member that has never started, or is down and has no data on the host with its
- * name. Returns undefined for any other, whose line in `hosts` may be missing by mistake.
- */
-export const remedyWithoutData = (observed: Observed, row: Row): Remedy | undefined => {
-  const advice = { set: { prune: 'true' } }
-  if (row.name === '') {
-    return {
-      next: 'set prune to true to remove it from the member list; to keep it, add its host to hosts, with the address that is listed',
-      advice,
-    }
-  }
-  const host = observed.hosts.find(({ member }) => member === row.name)
-  if (!host || host.hasMemberData || holdsDataOfUnit(host) || isUp(observed, row)) return undefined
-  return {
-    next: 'it is down, and its name is in hosts with another address and no data: set prune to true to remove it, or write the listed address',
-    advice,
-  }
-}
-
 /** Returns the removal of a member that is marked `leave`; none if nothing of it is left. */
 const removalByLeave = (observed: Observed, cluster: ClusterObserved, member: Member): readonly Leaving[] => {
   const row = listedAt(cluster, member.peerUrl)
@@ -292,11 +225,6 @@ const listedState = (observed: Observed, row: MemberListed) => ({
   votes: !row.isLearner,
   up: isUp(observed, row),
 })
-
-const isUp = ({ cluster, hosts }: Observed, { id, name }: Row): boolean =>
-  cluster?.statuses?.some(({ member }) => member === name) === true ||
-  cluster?.answering?.includes(id) === true ||
-  hosts.some(({ peers }) => peers?.includes(id) === true)
 
 /**
  * Refuses a bootstrap if `prune` is set, or a host marked `leave` has traces of an etcd. Both imply a cluster

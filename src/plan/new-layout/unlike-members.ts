@@ -3,10 +3,10 @@ import type { Desired } from '../../cluster/desired.js'
 import { portOf } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { unitName } from '../../cluster/places.js'
-import { hostOf } from '../bootstrap/evidence.js'
 import { when } from '../findings.js'
 import { ABOUT_CLUSTER, type Finding } from '../plan.js'
-import { hasOurUnit } from './old-unit.js'
+import { hostOf } from '../state/hosts.js'
+import { hasOurUnit } from '../state/old-unit.js'
 
 /**
  * Reports another tool's members if they lack a common service name or client port. Our layout has one of

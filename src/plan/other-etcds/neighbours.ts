@@ -2,14 +2,13 @@
 import { type Desired, stayingAndLeavingMembers, isGiven, type Layout } from '../../cluster/desired.js'
 import { bareHost } from '../../cluster/member.js'
 import type { EtcdStart, HostObserved } from '../../cluster/observed-host.js'
-import { adoptedBinDir, folderOf } from '../../cluster/places.js'
+import { adoptedBinDir, folderOf, USUAL_PEER_PORT } from '../../cluster/places.js'
 import { METRICS_PORT, readMetricsUrl } from '../../etcd/flags.js'
 import { startSettings } from '../../etcd/found-start.js'
 import { parseExecStart } from '../../etcd/parse-unit.js'
 import { isOurUnit } from '../../etcd/unit.js'
 import { type HostFinding, when } from '../findings.js'
-import { USUAL_PEER_PORT } from '../locate/places.js'
-import { presentMembers } from '../unset-inputs/present.js'
+import { presentMembers } from '../state/present-members.js'
 
 /** An etcd on a host, running or not. */
 export interface Neighbour {

@@ -365,3 +365,10 @@ export const adviceOnSameServiceName = (desired: Desired, member: Member, host: 
   }
   return adviceOnOtherEtcd(desired, { situation: SITUATIONS[relation], places, unit })
 }
+
+/**
+ * Checks whether a host has our unit, and its service runs or has data in that unit's directories, whichever
+ * directories the inputs name.
+ */
+export const holdsDataOfUnit = ({ service, process, unitHolds = [] }: HostObserved): boolean =>
+  isOurUnit(service.unit?.text ?? '') && (process !== undefined || unitHolds.length > 0)

@@ -2,21 +2,16 @@ import { type Desired, stayingAndLeavingMembers, type ForceNewCluster } from '..
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { unitSettings } from '../../etcd/settings.js'
 import { blocked } from '../blocked.js'
-import { dormantEvidence, type Evidence, evidenceOf, FINDING_KINDS, hostOf } from '../bootstrap/evidence.js'
+import { dormantEvidence, type Evidence, evidenceOf, FINDING_KINDS } from '../bootstrap/evidence.js'
 import { reworkFindings } from '../checks/checks.js'
 import { when } from '../findings.js'
 import { aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
-import { databaseAheadFinding } from './database-ahead.js'
-import {
-  hasNewerLog,
-  hasDataForQuorum,
-  type Survivors,
-  describeExtent,
-  findSurvivors,
-  describeLostWrites,
-} from './lost-quorum.js'
+import { databaseAheadFinding } from '../state/database-ahead.js'
+import { hostOf } from '../state/hosts.js'
+import { hasNewerLog, hasDataForQuorum, type Survivors, findSurvivors } from '../state/survivors.js'
+import { describeExtent, describeLostWrites } from './lost-quorum.js'
 
 /**
  * Returns a blocked plan if `force-new-cluster` is set to a name that no member in `hosts` has. The members'

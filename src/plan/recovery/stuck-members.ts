@@ -2,11 +2,11 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { blocked, describeFinding } from '../blocked.js'
+import { describeFinding, blocked } from '../blocked.js'
 import { deletedDataFindings } from '../checks/database.js'
+import { adviceOnFrozen, describeFrozen, frozenHosts } from '../checks/frozen.js'
 import { withSubject } from '../findings.js'
 import { aboutMembers, type Finding, type Plan, subjectName } from '../plan.js'
-import { adviceOnFrozen, describeFrozen, frozenHosts } from '../restart/frozen.js'
 import { membersIn } from '../stage.js'
 
 /** The findings that report a member as down without knowing the cause. */

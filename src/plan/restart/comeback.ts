@@ -10,13 +10,13 @@ import type { BootFacts, FleetingPath } from '../../cluster/restarts.js'
 import { isDowngrade, minorOf } from '../../cluster/version.js'
 import { isEnabledAtBoot } from '../../health/service-state.js'
 import { isTrustedBy } from '../../pki/trust.js'
-import { hostOf, peerCaOn } from '../bootstrap/evidence.js'
-import { isCutOff } from '../change/links.js'
 import { checkHost, privatePathsCheck } from '../checks/checks.js'
+import { refusedEditFindings } from '../checks/edits.js'
+import { isCutOff } from '../checks/links.js'
 import type { WorkOnHost } from '../checks/space.js'
 import { type HostFinding, when } from '../findings.js'
-import { refusedEditFindings } from './edits.js'
-import { bootFactsOf, pendingRelease } from './turns.js'
+import { bootFactsOf, pendingRelease } from '../stages/restart-turns.js'
+import { hostOf, peerCaOn } from '../state/hosts.js'
 
 /** Returns the paths without which a member does not start, apart from those that systemd knows. */
 export const pathsToStart = (desired: Desired, { member, adopted }: HostObserved): readonly string[] => {

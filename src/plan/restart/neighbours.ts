@@ -7,8 +7,8 @@ import { STATE_DIR } from '../../cluster/places.js'
 import type { BootFacts, RunningService } from '../../cluster/restarts.js'
 import { when } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
+import { bootFactsOf, recentNote } from '../stages/restart-turns.js'
 import { listUnits } from '../warnings/dependents.js'
-import { bootFactsOf, recentNote } from './turns.js'
 
 export const otherEtcdUnits = ({ foreignEtcd }: HostObserved): readonly string[] => [
   ...new Set(

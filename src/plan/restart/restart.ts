@@ -6,10 +6,10 @@ import { NEAR_QUOTA_ADVICE } from '../../cluster/sizes.js'
 import { count } from '../../text.js'
 import { formatAge } from '../../time/format.js'
 import { containerFindings } from '../adopted/not-ours.js'
-import { blocked, blockedIfAny, refusalOfDivergence } from '../blocked.js'
-import { linkFindings } from '../change/links.js'
-import { describeSnapshotObstacle, raftSnapshotsNeeded, snapshotObstacle } from '../change/raft-snapshots.js'
-import { alarmFindings } from '../checks/checks.js'
+import { blockedIfAny, refusalOfDivergence, blocked } from '../blocked.js'
+import { alarmFindings } from '../checks/alarms.js'
+import { frozenHosts } from '../checks/frozen.js'
+import { linkFindings } from '../checks/links.js'
 import { wholeClusterFindings } from '../data/defrag.js'
 import { when, withSubject } from '../findings.js'
 import {
@@ -20,19 +20,10 @@ import {
   type QuorumPlan,
   subjectName,
 } from '../plan.js'
+import { describeSnapshotObstacle, raftSnapshotsNeeded, snapshotObstacle } from '../release/raft-snapshots.js'
 import { membersIn, type Stage } from '../stage.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
-import { listUnits } from '../warnings/dependents.js'
-import { fullDatabases } from '../warnings/risks.js'
-import { comebackFindings } from './comeback.js'
-import { frozenHosts } from './frozen.js'
-import {
-  downServiceFindings,
-  neighbourFindings,
-  neighbourRemarks,
-  strandedServiceFindings,
-} from './neighbours.js'
 import {
   bootFactsOf,
   describeEdits,
@@ -42,7 +33,16 @@ import {
   type RestartTurn,
   restartTurns,
   unknownNeedWarning,
-} from './turns.js'
+} from '../stages/restart-turns.js'
+import { listUnits } from '../warnings/dependents.js'
+import { fullDatabases } from '../warnings/risks.js'
+import { comebackFindings } from './comeback.js'
+import {
+  downServiceFindings,
+  neighbourFindings,
+  neighbourRemarks,
+  strandedServiceFindings,
+} from './neighbours.js'
 
 /** Plans a restart of the members, or a reboot of their hosts, or refuses it. */
 export const planRestart = (desired: Desired, observed: Observed, now: Date): Plan => {

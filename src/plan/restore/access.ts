@@ -3,10 +3,10 @@ import { type Access, type Accounts, commonNameOf } from '../../cluster/access.j
 import type { AuthenticationRefusal } from '../../cluster/answers.js'
 import { type Bytes, listSample, NO_KEYS, sampleWithKey } from '../../cluster/keys.js'
 import { isPlainUrl } from '../../cluster/member.js'
-import { hostOf } from '../bootstrap/evidence.js'
 import { ignoresCertificateNames } from '../checks/authentication.js'
 import { when } from '../findings.js'
 import { ABOUT_CLUSTER, type Finding } from '../plan.js'
+import { hostOf } from '../state/hosts.js'
 import type { RestoreSituation } from './old-cluster.js'
 
 const accountChanges = (noun: string, now: Accounts, then: Accounts): readonly string[] => {

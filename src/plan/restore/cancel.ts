@@ -9,7 +9,7 @@ import type { Observed } from '../../cluster/observed.js'
 import { FINISH_COMMITTED_RESTORE, RESTORE_PAGE } from '../../cluster/restore-record.js'
 import { inputsFromUnit } from '../../etcd/read-unit.js'
 import { blocked } from '../blocked.js'
-import { hostOf, layoutInUnit } from '../bootstrap/evidence.js'
+import { layoutInUnit } from '../bootstrap/evidence.js'
 import { checkHost } from '../checks/checks.js'
 import { withSubject } from '../findings.js'
 import {
@@ -20,6 +20,7 @@ import {
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { cancel } from '../stages/restore.js'
+import { hostOf } from '../state/hosts.js'
 import { recordedMembersWithHosts } from './old-cluster.js'
 
 /**

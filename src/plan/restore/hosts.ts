@@ -12,10 +12,11 @@ import { hasAddressesOf, inputsFromUnit, settingsIn } from '../../etcd/read-unit
 import { RECOMMENDED } from '../../etcd/release.js'
 import { unitSettings } from '../../etcd/settings.js'
 import { BEST_PATCH } from '../../etcd/upgrade-rules.js'
+import { canBumpRevision } from '../../etcd/upgrade.js'
 import { readCertificate } from '../../pki/certificate.js'
 import { rootInOpenDataFindings } from '../adopted/remarks.js'
 import { newMemberFindings, reachabilityFindings } from '../bootstrap/bootstrap.js'
-import { dormantEvidence, evidenceOf, hasRetiredUnit, hostOf } from '../bootstrap/evidence.js'
+import { dormantEvidence, evidenceOf, hasRetiredUnit } from '../bootstrap/evidence.js'
 import { checkHost } from '../checks/checks.js'
 import { settingsCheck } from '../checks/environment.js'
 import { oldDataAdvice } from '../checks/old-data-advice.js'
@@ -26,14 +27,8 @@ import { othersBeforeBootstrap } from '../other-etcds/other-etcds.js'
 import { otherServiceFindings } from '../other-etcds/other-services.js'
 import { aboutInput, aboutMembers, type Aspect, type Finding } from '../plan.js'
 import type { FirstStartHost } from '../stages/planned-work.js'
+import { hostOf } from '../state/hosts.js'
 import { begunRestore, restoreRecordOn, type RestoreSituation } from './old-cluster.js'
-
-/** The first patch of each minor whose `snapshot restore` has `--bump-revision` (etcd's changelogs). */
-export const BUMPS_SINCE: Readonly<Record<string, string>> = { '3.4': '3.4.27', '3.5': '3.5.10' }
-
-/** Checks whether a release can raise the revision of a snapshot, which a whole restore needs. */
-export const canBumpRevision = (version: string): boolean =>
-  !isDowngrade([BUMPS_SINCE[minorOf(version)] ?? ''], version)
 
 /**
  * Returns the release of the restored members: `version`, else that of an interrupted restore, else the

@@ -14,11 +14,12 @@ import type { OpenQuestion } from '../../cluster/prefixes.js'
 import { inMebibytes } from '../../cluster/sizes.js'
 import type { ChosenSnapshot } from '../../cluster/snapshots.js'
 import { count } from '../../text.js'
-import { blocked, refusalOfDivergence, blockedIfAny } from '../blocked.js'
-import { alarmFindings } from '../checks/checks.js'
+import { refusalOfDivergence, blockedIfAny, blocked } from '../blocked.js'
+import { alarmFindings } from '../checks/alarms.js'
 import { snapshotClusterFindings, refusalWithoutSource, snapshotSources } from '../data/backup.js'
 import { when } from '../findings.js'
 import { refusalByGuards } from '../guards/guards.js'
+import { confirmFindings } from '../guards/identity.js'
 import { withUnfinishedRestore } from '../guards/unfinished-restore.js'
 import { aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
@@ -48,14 +49,6 @@ export const refusalOfWrites = (desired: Desired, observed: Observed): Plan | un
   ]
   return blockedIfAny(REFUSED, findings)
 }
-
-export const confirmFindings = (confirm: string, clusterId: string): readonly Finding[] =>
-  when(confirm !== '' && confirm !== clusterId, {
-    kind: 'confirm-mismatch',
-    about: aboutInput('confirm'),
-    problem: `is set to cluster ${confirm}, but the hosts have cluster ${clusterId}`,
-    next: 'check hosts, and set service-name if they have several clusters',
-  })
 
 /** The result of comparing a snapshot with the cluster. */
 export interface KeysSurveyed {

@@ -15,9 +15,9 @@ import {
 } from '../../cluster/restore-record.js'
 import type { ChosenSnapshot, RestoreAsked } from '../../cluster/snapshots.js'
 import { inputsFromUnit } from '../../etcd/read-unit.js'
-import { hostOf } from '../bootstrap/evidence.js'
 import { when } from '../findings.js'
 import { aboutInput, aboutMembers, type Finding } from '../plan.js'
+import { hostOf } from '../state/hosts.js'
 
 /** The inputs and the hosts, as a restore sees them. */
 export interface RestoreSituation {

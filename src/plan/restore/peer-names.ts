@@ -3,7 +3,7 @@ import type { Desired } from '../../cluster/desired.js'
 import { quoteArgument } from '../../etcd/parse-unit.js'
 import { admitsName, ALLOWED_CN, allowing, commonNameIn } from '../../etcd/peer-names.js'
 import { settingsIn } from '../../etcd/read-unit.js'
-import { peerNameOn } from '../change/common-name.js'
+import { peerNameOn } from '../certificates/common-name.js'
 import type { RestoredHost } from './hosts.js'
 
 /**

@@ -2,7 +2,7 @@ import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import { compareMinors, minorOf } from '../../cluster/version.js'
 import { BEST_PATCH } from '../../etcd/upgrade-rules.js'
-import { hostOf } from '../bootstrap/evidence.js'
+import { hostOf } from '../state/hosts.js'
 
 /**
  * Chooses the binaries that open a snapshot on a member's host for `restore-keys`: the member's own, unless

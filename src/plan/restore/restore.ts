@@ -12,9 +12,8 @@ import { isDowngrade } from '../../cluster/version.js'
 import { computeClusterId, bootstrapMemberId } from '../../etcd/data.js'
 import { count } from '../../text.js'
 import { fileTimestamp } from '../../time/format.js'
-import { blocked, blockedIfAny } from '../blocked.js'
-import { hostOf } from '../bootstrap/evidence.js'
-import { nameListFindings, peerNameFindings } from '../change/common-name.js'
+import { blockedIfAny, blocked } from '../blocked.js'
+import { nameListFindings, peerNameFindings } from '../certificates/common-name.js'
 import { directoryDifferences } from '../differences/differences.js'
 import { when } from '../findings.js'
 import { networkFindings, withSourcesKept } from '../members/networks.js'
@@ -28,6 +27,7 @@ import {
 } from '../plan.js'
 import { NO_WORK, type RestoreFacts } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
+import { hostOf } from '../state/hosts.js'
 import {
   blockNewRisks,
   unknownFlagFindings,

@@ -1,10 +1,10 @@
 import type { Desired } from '../../cluster/desired.js'
-import type { MemberChange } from '../change/member.js'
+import type { MemberChange } from '../changes.js'
 import { preferringIntactData } from '../checks/database.js'
-import { planRetention, type Retention } from '../data/retention.js'
 import type { Renewal, InTurn, Item } from '../stage.js'
 import { type PlannedWork, changesWithRestart } from './planned-work.js'
 import type { StageRecord } from './record.js'
+import { planRetention, type Retention } from './retention.js'
 
 declare module '../stage.js' {
   interface StageItems {

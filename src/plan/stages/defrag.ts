@@ -1,7 +1,6 @@
-import type { Desired, DefragThreshold } from '../../cluster/desired.js'
-import { highestRevision } from '../../cluster/divergence.js'
-import type { Observed, MemberStatus } from '../../cluster/observed.js'
+import type { DefragThreshold } from '../../cluster/desired.js'
 import { inMebibytes } from '../../cluster/sizes.js'
+import { recoversFromNoSpace, newestReportedRevision, estimateDefragGain } from '../state/database.js'
 import type { StageRecord } from './record.js'
 
 declare module '../stage.js' {
@@ -9,53 +8,6 @@ declare module '../stage.js' {
     readonly compact: Item
     readonly defragment: InTurn
     readonly disarm: Item
-  }
-}
-
-type Alarms = Pick<Observed, 'cluster'>
-
-/** Checks whether the alarm NOSPACE is raised: a database is full, and the cluster accepts no writes. */
-export const isFull = ({ cluster }: Alarms): boolean =>
-  cluster?.alarms?.some(({ alarm }) => alarm === 'NOSPACE') === true
-
-export const recoversFromNoSpace = ({ defrag }: Pick<Desired, 'defrag'>, observed: Alarms): boolean =>
-  defrag.recoverSpace && isFull(observed)
-
-/** Returns the newest revision that any member reported, or 0 if none did. */
-export const newestReportedRevision = ({ cluster }: Alarms): bigint =>
-  BigInt(highestRevision((cluster?.statuses ?? []).flatMap(({ revision }) => revision ?? [])))
-
-/** The space that defragmenting a database would free, and whether that is worthwhile. */
-export interface DefragGain {
-  readonly member: string
-  readonly isLeader: boolean
-  readonly isWorthwhile: boolean
-  /** "300.0 of 512.0 MiB (58 %) are unused" */
-  readonly clause: string
-}
-
-/**
- * Evaluates whether a database is worth defragmenting, and describes its unused space for the plan. The
- * unused space must reach both limits of the threshold. A member that reports no sizes is skipped.
- */
-export const estimateDefragGain = (
-  { unusedShare, unusedBytes }: DefragThreshold,
-  { member, isLeader, dbSize, dbSizeInUse }: MemberStatus,
-): DefragGain => {
-  if (dbSize === undefined || dbSizeInUse === undefined) {
-    return {
-      member,
-      isLeader,
-      isWorthwhile: false,
-      clause: 'it does not report how much of its database is in use',
-    }
-  }
-  const unused = Math.max(0, dbSize - dbSizeInUse)
-  return {
-    member,
-    isLeader,
-    isWorthwhile: unused > 0 && unused >= unusedBytes && unused >= unusedShare * dbSize,
-    clause: `${inMebibytes(unused)} of ${inMebibytes(dbSize)} (${Math.floor((unused / dbSize) * 100)} %) are unused`,
   }
 }
 

@@ -1,6 +1,6 @@
 import { hasDowngradeNote } from '../../cluster/observed.js'
 import { minorOf } from '../../cluster/version.js'
-import { downgradeTarget, goesBackAMinor } from '../change/downgrade.js'
+import { downgradeTarget, goesBackAMinor } from '../release/downgrade.js'
 import type { StageRecord } from './record.js'
 
 declare module '../stage.js' {

@@ -1,7 +1,7 @@
 import type { FolderMove } from '../../cluster/places.js'
-import { incompleteMemberLists } from '../change/upgrade.js'
+import { UNKNOWN_MEMBER_ID } from '../changes.js'
 import { when } from '../findings.js'
-import { UNKNOWN_MEMBER_ID } from '../members/who-joins-and-leaves.js'
+import { incompleteMemberLists } from '../release/upgrade.js'
 import { PREPARATION_WORDS, preparations } from './bootstrap.js'
 import type { StageRecord } from './record.js'
 

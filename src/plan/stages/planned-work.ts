@@ -3,11 +3,10 @@ import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { FolderMove } from '../../cluster/places.js'
-import type { MemberChange } from '../change/member.js'
-import type { Moved } from '../members/new-address.js'
-import type { MembershipChange } from '../members/who-joins-and-leaves.js'
+import type { MemberChange, MembershipChange } from '../changes.js'
 import type { Difference, UpgradePlan } from '../plan.js'
 import type { Item } from '../stage.js'
+import type { Moved } from '../state/moved-members.js'
 
 /** A member whose data or log must move to other directories. */
 export interface Relocated {

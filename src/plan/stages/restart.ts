@@ -1,6 +1,6 @@
-import { describeFrozen, hostsToThaw } from '../restart/frozen.js'
-import { bootFactsOf, recentNote, type RestartTurn, restartTurns } from '../restart/turns.js'
+import { describeFrozen, hostsToThaw } from '../checks/frozen.js'
 import type { StageRecord } from './record.js'
+import { bootFactsOf, recentNote, type RestartTurn, restartTurns } from './restart-turns.js'
 
 declare module '../stage.js' {
   interface StageItems {

@@ -1,6 +1,6 @@
 import { minorOf } from '../../cluster/version.js'
-import { canLoseMembers, raftSnapshotsNeeded, snapshotObstacle } from '../change/raft-snapshots.js'
-import { listedAt } from '../members/member-list.js'
+import { canLoseMembers, raftSnapshotsNeeded, snapshotObstacle } from '../release/raft-snapshots.js'
+import { listedAt } from '../state/member-list.js'
 import type { PlannedWork } from './planned-work.js'
 import type { StageRecord } from './record.js'
 

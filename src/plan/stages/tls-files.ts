@@ -1,6 +1,6 @@
 import { addedTlsDir } from '../../cluster/places.js'
-import { isAdopted } from '../adopted/start.js'
-import { firstCertificateRequest, needsTlsFiles } from '../tls/member.js'
+import { firstCertificateRequest, needsTlsFiles } from '../state/added-tls.js'
+import { isAdopted } from '../state/adopted.js'
 import type { StageRecord } from './record.js'
 
 declare module '../stage.js' {

@@ -14,20 +14,22 @@ import {
   type Observed,
   type UpgradeFacts,
 } from '../../cluster/observed.js'
-import { tlsFilePaths } from '../../cluster/places.js'
+import { tlsFilePaths, folderOf, overridePaths } from '../../cluster/places.js'
 import { sameMembers } from '../../cluster/raft-members.js'
 import { minorOf } from '../../cluster/version.js'
+import { startAfterDropIn } from '../../etcd/drop-in.js'
 import { parseExecStart } from '../../etcd/parse-unit.js'
 import { hasV2DataInStore } from '../../etcd/upgrade.js'
 import { withRenewedInPlace } from '../adopted/certificates.js'
-import { isAdopted, withDropIn } from '../adopted/start.js'
-import { listedAt } from '../members/member-list.js'
-import { withoutOldUnit } from '../new-layout/old-unit.js'
-import type { ReadyPlan } from '../plan.js'
+import { foreseenCertificate } from '../certificates/foreseen-certificate.js'
+import { joinUnits } from '../locate/adopted-layout.js'
+import type { ReadyPlan, PlannedUnit } from '../plan.js'
 import { membersIn, type StageKind } from '../stage.js'
 import { certifiedIn } from '../stages/planners.js'
-import { withAddedTlsFiles } from '../tls/member.js'
-import { foreseenCertificate } from './foreseen-certificate.js'
+import { withAddedTlsFiles } from '../state/added-tls.js'
+import { isAdopted, type AdoptedMember, startOf } from '../state/adopted.js'
+import { listedAt } from '../state/member-list.js'
+import { withoutOldUnit } from '../state/old-unit.js'
 
 /** The work of one step, and its target. */
 export interface StepWork extends Pick<ReadyPlan, 'stages' | 'units'> {
@@ -333,3 +335,22 @@ const withoutMember: Effect = ({
   listeners: [],
   service: { ...host.service, activeState: 'inactive', subState: 'dead', unitFileState: 'disabled' },
 })
+
+/** Forecasts an adopted member after it was restarted with a new drop-in. */
+export const withDropIn = (host: AdoptedMember, { settled: unitText, config }: PlannedUnit): HostObserved => {
+  const { adopted, service } = host
+  const paths = overridePaths(adopted.layout)
+  const files = { dropIn: unitText, ...(config !== undefined && { config }) }
+  const { argv = [] } = startAfterDropIn(startOf(host), folderOf(paths.dropIn), files)
+  const override = {
+    unitText,
+    ...(config !== undefined && { config: { path: paths.config, lines: config } }),
+  }
+  const unit = { mode: '644', owner: 'root', text: joinUnits([...adopted.units, override]) }
+  return {
+    ...host,
+    adopted: { ...adopted, override },
+    service: { ...service, unit },
+    process: { pid: service.mainPid, exeSha256: '', argv },
+  }
+}

@@ -6,8 +6,8 @@ import { SNAPSHOT_COUNT } from '../../etcd/upgrade-flags.js'
 import { oldLogObstacle, HOPS } from '../../etcd/upgrade-rules.js'
 import { judgeUpgrade } from '../../etcd/upgrade.js'
 import { otherCasInAll, isTrustedBy } from '../../pki/trust.js'
-import { incompleteMemberListFindings, lowestServedVersion } from '../change/upgrade.js'
-import { servedVersion } from '../unset-inputs/release-and-token.js'
+import { incompleteMemberListFindings, lowestServedVersion } from '../release/upgrade.js'
+import { servedVersion } from '../state/versions.js'
 
 /**
  * Returns the steps that bring members to the CA in `ca-cert`; undefined if no old CA has to be dropped, or

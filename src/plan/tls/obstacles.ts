@@ -9,11 +9,11 @@ import {
   servesPlainClients,
   servesWithAutoTls,
 } from '../../etcd/tls-settings.js'
-import type { AdoptedMember } from '../adopted/start.js'
 import { type HostFinding, when } from '../findings.js'
 import { isLocalUrl } from '../locate/places.js'
 import { isCertificateValidFor } from '../members/copy-model.js'
-import { addedTlsFiles, startFlagsOf } from './member.js'
+import { addedTlsFiles, startFlagsOf } from '../state/added-tls.js'
+import type { AdoptedMember } from '../state/adopted.js'
 
 /** Reports TLS settings of the other tool that plain HTTP has kept without effect, and that would do harm. */
 const unusedSettingFindings = (member: Member, host: AdoptedMember, now: Date): readonly HostFinding[] => {

@@ -13,7 +13,7 @@ import type { ClusterObserved } from '../../cluster/observed.js'
 import { socketsIn } from '../../etcd/in-force.js'
 import type { Settings } from '../../etcd/settings.js'
 import { isLocalUrl } from '../locate/places.js'
-import type { PresentUnit } from './present.js'
+import type { PresentUnit } from '../state/present-members.js'
 
 /**
  * Returns the inputs with the addresses that each member keeps, and with its host's ways to it. `units` is in

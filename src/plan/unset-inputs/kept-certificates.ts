@@ -7,7 +7,7 @@ import { type CertificateFacts, readCertificate } from '../../pki/certificate.js
 import { checkSubject, splitSansByKind } from '../../pki/der.js'
 import { saysShared } from '../../pki/issue.js'
 import { isTrustedBy, otherCasInAll } from '../../pki/trust.js'
-import { inputChooser, type Present } from './present.js'
+import { inputChooser, type Present } from '../state/present-members.js'
 
 const KEYS: readonly CertificateKey[] = ['rsa-2048', 'rsa-3072', 'rsa-4096', 'ecdsa-p256', 'ecdsa-p384']
 

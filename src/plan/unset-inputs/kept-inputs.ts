@@ -11,12 +11,9 @@ import {
 } from '../../cluster/desired.js'
 import { bareHost, defaultMemberName, type Member, urlHostname, hasPeerUrl } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
+import { USUAL_PEER_PORT } from '../../cluster/places.js'
 import { METRICS_PORT, metricsPorts } from '../../etcd/flags.js'
-import { USUAL_PEER_PORT } from '../locate/places.js'
 import { freePlaces } from '../other-etcds/neighbours.js'
-import { withKeptAddresses } from './kept-addresses.js'
-import { keptCertificates } from './kept-certificates.js'
-import { keptMembersOnly } from './members-only.js'
 import {
   inputChooser,
   mostCommon,
@@ -24,7 +21,10 @@ import {
   presentMembers,
   describeOurUnit,
   type PresentUnit,
-} from './present.js'
+} from '../state/present-members.js'
+import { withKeptAddresses } from './kept-addresses.js'
+import { keptCertificates } from './kept-certificates.js'
+import { keptMembersOnly } from './members-only.js'
 
 /**
  * Fills in the inputs that are not set from what the cluster has: ports, names, layout, settings and

@@ -9,7 +9,7 @@ import {
   clientsNamed,
   commonNameIn,
 } from '../../etcd/peer-names.js'
-import { mostCommon, type Present } from './present.js'
+import { mostCommon, type Present } from '../state/present-members.js'
 
 /**
  * Returns `{ membersOnly: true }` if most members have the flag for it, and for a new cluster whose subject

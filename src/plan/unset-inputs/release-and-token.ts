@@ -4,7 +4,7 @@
  */
 import type { Desired, EtcdFlag, DesiredRelease } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { type ClusterObserved, hasDowngradeNote, type Observed } from '../../cluster/observed.js'
+import { hasDowngradeNote, type Observed } from '../../cluster/observed.js'
 import { toolPath } from '../../cluster/places.js'
 import { compareMinors } from '../../cluster/version.js'
 import { TUNING, type TuningFlag, flagsToKeep, TOKEN } from '../../etcd/flags.js'
@@ -13,9 +13,10 @@ import { parseExecStart } from '../../etcd/parse-unit.js'
 import { RECOMMENDED } from '../../etcd/release.js'
 import { runningSettings, serviceSettings, unitSettings } from '../../etcd/settings.js'
 import { blocked } from '../blocked.js'
-import { versionInMarker, bootstrapMarker, sameMarker, begunToken } from '../bootstrap/marker.js'
 import { when } from '../findings.js'
 import { aboutInput, type Finding, type Plan, aboutMembers } from '../plan.js'
+import { versionInMarker, bootstrapMarker, sameMarker, begunToken } from '../state/bootstrap-marker.js'
+import { servedVersion } from '../state/versions.js'
 
 /** Reports flags in `etcd-args` that the release X.Y.Z does not know. `next` is the advice to give. */
 export const unknownFlagFindings = (
@@ -35,16 +36,6 @@ export const unknownFlagFindings = (
       },
     ]
   })
-
-/** Returns the version that a member reports, X.Y.Z, or else the one that is installed. */
-export const servedVersion = (host: HostObserved, cluster: ClusterObserved | undefined): string =>
-  cluster?.statuses?.find(({ member }) => member === host.member)?.version ?? installedVersion(host)
-
-/** Returns the version of the host's etcd binary; empty if the process runs a different binary. */
-export const installedVersion = ({ binaries, process }: HostObserved): string => {
-  const { sha256 = '', version = '' } = binaries.etcd ?? {}
-  return process === undefined || process.exeSha256 === '' || process.exeSha256 === sha256 ? version : ''
-}
 
 /**
  * Blocks a deploy whose `etcd-args` would add an unsafe flag to a member. A cluster that already runs with

@@ -10,6 +10,7 @@ import {
   ROOT,
   type UserSeen,
   type UsersSeen,
+  showName,
 } from '../../cluster/users.js'
 import { when } from '../findings.js'
 import type { UserChange } from '../stages/users.js'
@@ -85,9 +86,6 @@ const passwordChange = (
     ? ['password', 'it gets its new password, which invalidates its tokens']
     : ['password', 'its password is set if it differs, which cannot be checked without user-passwords']
 }
-
-/** Makes the name of a user or a role of the cluster safe to show. */
-export const showName = (name: string): string => showKey(Buffer.from(name).toString('latin1'))
 
 const containsRange = (outer: KeyRange, { from, to }: KeyRange): boolean =>
   outer.from <= from &&

@@ -5,10 +5,9 @@
  */
 import { isLoopbackAddress } from '../../cluster/addresses.js'
 import type { Desired } from '../../cluster/desired.js'
-import { ROOT } from '../../cluster/users.js'
+import { ROOT, showName } from '../../cluster/users.js'
 import { when } from '../findings.js'
 import { aboutInput, type Finding } from '../plan.js'
-import { showName } from './difference.js'
 import { type Entrance, ownNames } from './way-in.js'
 
 const remedyForLentNames = (

@@ -13,10 +13,10 @@ import { ALLOWED_CN } from '../../etcd/peer-names.js'
 import { runningSettings } from '../../etcd/settings.js'
 import { SNAPSHOT_COUNT } from '../../etcd/upgrade-flags.js'
 import { settingsAfterRun } from '../adopted/differences.js'
-import { isAdopted } from '../adopted/start.js'
-import { hostOf } from '../bootstrap/evidence.js'
 import type { ReadyPlan } from '../plan.js'
-import { servedVersion } from '../unset-inputs/release-and-token.js'
+import { isAdopted } from '../state/adopted.js'
+import { hostOf } from '../state/hosts.js'
+import { servedVersion } from '../state/versions.js'
 
 /** A flag that a member runs with, and its value after the run; undefined if it is gone then. */
 interface DroppedFlag extends EtcdFlag {

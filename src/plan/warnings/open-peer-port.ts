@@ -13,10 +13,10 @@ import {
   takesNameList,
 } from '../../etcd/peer-names.js'
 import { serviceSettings } from '../../etcd/settings.js'
-import { fitsOwnLayout, isAdopted } from '../adopted/start.js'
-import { peerNameOn } from '../change/common-name.js'
+import { peerNameOn } from '../certificates/common-name.js'
 import { when } from '../findings.js'
-import { needsTlsFiles, withAddedTlsFiles } from '../tls/member.js'
+import { needsTlsFiles, withAddedTlsFiles } from '../state/added-tls.js'
+import { fitsOwnLayout, isAdopted } from '../state/adopted.js'
 
 const LIMITS = [ALLOWED_CN, ALLOWED_HOSTNAME]
 

@@ -8,9 +8,9 @@ import { redactValue } from '../../etcd/hidden.js'
 import { usesAutoTls } from '../../etcd/in-force.js'
 import { quotaFor } from '../../etcd/quota.js'
 import { runningSettings } from '../../etcd/settings.js'
-import { hostOf } from '../bootstrap/evidence.js'
 import { nextStartOf } from '../checks/environment.js'
 import { dormantOthers, conflictsWithMember, runningOtherEtcds } from '../other-etcds/other-etcds.js'
+import { hostOf } from '../state/hosts.js'
 
 /** The facts of a host that risks are read from. */
 type HostSettings = Pick<HostObserved, 'member' | 'environment' | 'adopted'> & {

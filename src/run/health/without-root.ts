@@ -1,12 +1,12 @@
 /** `health` for logins that cannot run commands as root. It asks each member's metrics port through sshd. */
 import type { Desired } from '../../cluster/desired.js'
+import { USUAL_PEER_PORT } from '../../cluster/places.js'
 import { coversLoopback, METRICS_URL, metricsPorts, metricsUrlAt } from '../../etcd/flags.js'
 import { errorSentence, Failure } from '../../failure.js'
 import { healthAdvice } from '../../health/advice.js'
 import { isUnasked, NO_FORWARDING, NO_LISTENER } from '../../health/metrics-port.js'
 import type { HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
-import { USUAL_PEER_PORT } from '../../plan/locate/places.js'
 import type { HostSession } from '../../ssh/port.js'
 import { issueCheckedCertificates } from '../client-access.js'
 import { makeSite } from '../locate/sites.js'

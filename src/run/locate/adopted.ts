@@ -25,7 +25,7 @@ import {
   withReachablePeerUrl,
 } from '../../plan/locate/places.js'
 import { pathQuestions } from '../../plan/members/model.js'
-import { staysOurs } from '../../plan/new-layout/old-unit.js'
+import { staysOurs } from '../../plan/state/old-unit.js'
 import { withWayToListeners } from '../../plan/unset-inputs/kept-addresses.js'
 import type { HostSession } from '../../ssh/port.js'
 import { earlyReadTimer, type EarlyReadTimer } from '../health/read-latency.js'

@@ -13,12 +13,13 @@ import { readFacts } from '../../host/facts.js'
 import { type Glance, glanceAt } from '../../observe/observe.js'
 import { placesToSearchFor } from '../../plan/locate/search.js'
 import { hasOtherCa, keepsTlsFiles } from '../../plan/new-layout/obstacles.js'
-import { hasOtherPlaces } from '../../plan/new-layout/old-unit.js'
 import {
   peerPortOfServiceToRename,
   otherServiceMeant,
   separateCaDir,
 } from '../../plan/other-etcds/neighbours.js'
+import { hasOtherPlaces } from '../../plan/state/old-unit.js'
+import { presentMembers } from '../../plan/state/present-members.js'
 import {
   fillUnsetInputs,
   needsAnotherLook,
@@ -26,7 +27,6 @@ import {
   withSettledInputs,
   guessUnsetInputs,
 } from '../../plan/unset-inputs/kept-inputs.js'
-import { presentMembers } from '../../plan/unset-inputs/present.js'
 import type { HostSession } from '../../ssh/port.js'
 import { earlyReadTimer } from '../health/read-latency.js'
 import { type Looking, runFor } from '../run.js'

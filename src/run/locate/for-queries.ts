@@ -7,7 +7,7 @@ import type { Desired, Layout } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
 import { isHealthCheck } from '../../cluster/operations.js'
-import { type Discovery, UNIT_DIR, overridePaths } from '../../cluster/places.js'
+import { type Discovery, UNIT_DIR, overridePaths, USUAL_PEER_PORT } from '../../cluster/places.js'
 import { memberList } from '../../etcd/etcdctl.js'
 import { parseMemberList, toAnswer } from '../../etcd/replies.js'
 import { canQuery } from '../../host/as-member.js'
@@ -20,12 +20,11 @@ import {
   layoutInUnits,
   listMismatches,
   quotaOf,
-  USUAL_PEER_PORT,
   withAdvertisedUrls,
   withListedNames,
 } from '../../plan/locate/places.js'
+import { describeOurUnit } from '../../plan/state/present-members.js'
 import { withAddressesInForce } from '../../plan/unset-inputs/kept-addresses.js'
-import { describeOurUnit } from '../../plan/unset-inputs/present.js'
 import type { HostSession } from '../../ssh/port.js'
 import { type Run, runFor } from '../run.js'
 import {

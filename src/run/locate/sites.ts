@@ -10,9 +10,9 @@ import { toolkitOf } from '../../host/as-member.js'
 import type { EtcdSession, Site } from '../../host/site.js'
 import { etcdLoginOf } from '../../inputs/etcd-login.js'
 import type { Inputs } from '../../inputs/read.js'
-import { hostOf } from '../../plan/bootstrap/evidence.js'
 import { discoveryFromLayout } from '../../plan/locate/adopted-layout.js'
 import { membersInNewLayout, type Stage } from '../../plan/stage.js'
+import { hostOf } from '../../plan/state/hosts.js'
 import type { HostSession } from '../../ssh/port.js'
 
 /** A cluster whose members were found. */

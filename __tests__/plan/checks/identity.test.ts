@@ -1,0 +1,158 @@
+import { describe, expect, it } from 'vitest'
+import type { MemberListed } from '../../../src/cluster/answers.js'
+import type { HostObserved } from '../../../src/cluster/observed-host.js'
+import type { Observed } from '../../../src/cluster/observed.js'
+import { blockedFailure, describeStateBeforeStep } from '../../../src/plan/blocked.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import { planKind } from '../../../src/plan/plan-kind.js'
+import { actsOf, blockedOf, findingsOf } from '../acts.js'
+import { type Change, changed, cluster, down, planOf, statuses } from '../change/worlds.js'
+import { expectWording, mentioning } from '../findings.js'
+import * as w from '../world.js'
+
+const [one] = w.names as [string]
+/** The cluster that answers, with another row for the first host, or none. */
+const listed = (row: Partial<MemberListed> | undefined): Partial<Observed> => ({
+  cluster: {
+    ...cluster,
+    members: cluster.members.flatMap((member, index) =>
+      index > 0 ? [member] : row === undefined ? [] : [{ ...member, ...row }],
+    ),
+  },
+})
+const withSnapshot =
+  (term: string, index: string): Change =>
+  (host) => ({ ...down(host), raftSnapshot: { term, index } })
+type Reach = readonly [term: string, index: string] | undefined
+/** What the second and the third member say of how far they are. */
+const answering = (...reach: readonly Reach[]): Partial<Observed> => ({
+  cluster: {
+    ...cluster,
+    statuses: statuses(1)
+      .slice(1)
+      .map((status, index) => {
+        const at = reach[index]
+        return at === undefined ? status : { ...status, raft: { term: at[0], index: at[1] } }
+      }),
+  },
+})
+
+const REFUSED: readonly [
+  name: string,
+  change: Change,
+  more: Partial<Observed>,
+  kind: string,
+  ...facts: string[],
+][] = [
+  [
+    'a cluster founded anew by the others: its row was never published',
+    down,
+    listed({ clientUrls: [] }),
+    'data-of-unstarted-member',
+    '/var/lib/etcd',
+    '8e9e05c521646940',
+    'cdf818194e3a8c32',
+  ],
+  [
+    'a place that was added and never started',
+    down,
+    listed({ name: '', clientUrls: [] }),
+    'data-of-unstarted-member',
+  ],
+  ['the same while it runs', () => ({}), listed({ clientUrls: [] }), 'data-of-unstarted-member'],
+  [
+    'while it waits for others',
+    (host) => ({ service: { ...host.service, activeState: 'activating' } }),
+    listed({ clientUrls: [] }),
+    'data-of-unstarted-member',
+  ],
+  [
+    'no place in the cluster',
+    down,
+    listed(undefined),
+    'data-of-unlisted-member',
+    'cdf818194e3a8c32',
+    'https://10.0.0.1:2380',
+  ],
+  [
+    'its place at another address',
+    down,
+    listed({ peerUrls: ['https://10.9.9.9:2380'] }),
+    'data-of-unlisted-member',
+    'https://10.0.0.1:2380',
+  ],
+  [
+    'a snapshot of an index that the others never came to',
+    withSnapshot('2', '100001'),
+    answering(['2', '40'], ['2', '41']),
+    'data-ahead-of-cluster',
+    'term 2, index 100001',
+    'term 2, index 41',
+  ],
+  [
+    'a snapshot of a term that the others never came to',
+    withSnapshot('9', '5'),
+    answering(['2', '40'], undefined),
+    'data-ahead-of-cluster',
+    'term 9, index 5',
+  ],
+  [
+    'an index beyond what a number holds exactly',
+    withSnapshot('2', '9007199254740993'),
+    answering(['2', '9007199254740992'], undefined),
+    'data-ahead-of-cluster',
+    'index 9007199254740993',
+  ],
+]
+
+const TAKEN: readonly [name: string, change: Change, more: Partial<Observed>][] = [
+  ['a member that is in the cluster and stopped', down, {}],
+  ['a snapshot that the others have passed', withSnapshot('2', '40'), answering(['3', '40'], ['3', '41'])],
+  ['a snapshot, and others that see no leader', withSnapshot('2', '100001'), answering(undefined, undefined)],
+  ['a snapshot, and others of an older release of ours', withSnapshot('2', '100001'), {}],
+]
+
+describe('data that the running cluster does not contain', () => {
+  it.each(REFUSED)('is refused: %s', (_, change, more, kind, ...facts) => {
+    const observed = changed({ 0: change }, more)
+    const plan = makePlan(w.desired, observed, { now: w.now })
+    expect(plan).toMatchObject({ kind: 'blocked' })
+    expect(findingsOf(plan)).toContainEqual({
+      member: one,
+      kind,
+      problem: mentioning(...facts),
+      next: mentioning('/var/lib/etcd'),
+    })
+    expect(blockedFailure(blockedOf(plan)).facts.state).toBe(describeStateBeforeStep())
+  })
+
+  it('is worded', () =>
+    expectWording(
+      'identity',
+      REFUSED.flatMap(([, change, more]) =>
+        findingsOf(planOf(changed({ 0: change }, more))).filter(({ kind }) =>
+          String(kind).startsWith('data-'),
+        ),
+      ),
+    ))
+
+  it.each(TAKEN)('is not: %s', (_, change, more) => {
+    expect(actsOf(planOf(changed({ 0: change }, more))).map(({ kind }) => kind)).toEqual(['staging', 'roll'])
+  })
+
+  it('is not the data of members that run, whatever their snapshots say', () => {
+    const ahead = (): Partial<HostObserved> => ({ raftSnapshot: { term: '9', index: '900' } })
+    const all = changed({ 0: ahead, 1: ahead, 2: ahead }, answering(['2', '4'], ['2', '4']))
+    const healthy = { ...all, cluster: { ...all.cluster!, statuses: statuses() } }
+    expect(planKind(planOf(healthy))).toBe('none')
+  })
+
+  it('says how its place is given to an empty member, with both directories', () => {
+    const desired = { ...w.desired, layout: { ...w.desired.layout, walDir: '/wal' } }
+    const observed = changed({ 0: down }, listed({ clientUrls: [] }))
+    const next = findingsOf(planOf(observed, desired)).find(
+      ({ kind }) => kind === 'data-of-unstarted-member',
+    )?.next
+    expect(next).toContain('/var/lib/etcd and /wal')
+  })
+})

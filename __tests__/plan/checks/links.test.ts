@@ -1,0 +1,171 @@
+import { describe, expect, it } from 'vitest'
+import type { HostObserved } from '../../../src/cluster/observed-host.js'
+import { planKind } from '../../../src/plan/plan-kind.js'
+import { actsOf, findingsOf, readyOf, shortly } from '../acts.js'
+import { type Change, changed, down, planOf, unit } from '../change/worlds.js'
+import { expectWording, finding, mentioning } from '../findings.js'
+import * as w from '../world.js'
+
+const idOf = (index: number): string => w.cluster.members[index]!.id
+/** It tells of live connections to these, by index. */
+const linked =
+  (...to: readonly number[]): Change =>
+  () => ({ peers: to.map(idOf) })
+const proxied =
+  (value = 'http://p:1', more: readonly string[] = []): Change =>
+  () => ({
+    environment: {
+      given: [],
+      process: [`HTTPS_PROXY=${value}`, ...more].map(
+        (text) => ({ kind: 'process', text, hidden: false }) as const,
+      ),
+    },
+  })
+const both =
+  (...changes: readonly Change[]): Change =>
+  (host) =>
+    changes.reduce<Partial<HostObserved>>((all, change) => ({ ...all, ...change({ ...host, ...all }) }), {})
+const rolls = unit('--snapshot-count=50000', '--snapshot-count=1')
+const steps = (...args: Parameters<typeof planOf>) => actsOf(planOf(...args)).map(shortly)
+
+describe('a member without a live connection to another one', () => {
+  const cut = { 0: linked(1, 2), 1: linked(0), 2: linked(0, 1) }
+
+  it('keeps all from being restarted', async () => {
+    const plan = planOf(changed({ ...cut, 0: both(cut[0], rolls) }))
+    expect(plan.summary).toBe(planOf(changed({ 1: down, 2: down }, { cluster: undefined })).summary)
+    expect(findingsOf(plan)).toEqual([finding('peer-link-missing', 'etcd-10.0.0.2', 'etcd-10.0.0.3')])
+    await expectWording('links-missing', findingsOf(plan))
+  })
+
+  it('is restarted where it is the one that is down', () => {
+    const statuses = w.members
+      .filter((_, index) => index !== 1)
+      .map(({ name }, index) => ({
+        member: name,
+        version: w.desired.release.version,
+        storageVersion: '',
+        isLeader: index === 0,
+      }))
+    const plan = planOf(
+      changed(
+        { 0: linked(2), 1: both(linked(), rolls), 2: linked(0) },
+        { cluster: { ...w.cluster, statuses }, silent: [{ member: w.names[1]!, reason: 'no answer' }] },
+      ),
+    )
+    expect(planKind(plan)).toBe('change')
+  })
+
+  it('is warned of where none has to be', () => {
+    const plan = planOf(changed(cut))
+    expect(planKind(plan)).toBe('none')
+    expect(readyOf(plan).warnings).toEqual([
+      mentioning('etcd-10.0.0.2', 'connection', 'etcd-10.0.0.3', 'journal'),
+    ])
+  })
+
+  it.each<[string, Readonly<Record<number, Change>>]>([
+    ['all are linked', { 0: linked(1, 2), 1: linked(0, 2), 2: linked(0, 1) }],
+    ['nobody tells', {}],
+    ['one does not tell, and the others are linked', { 0: linked(1, 2), 2: linked(0, 1) }],
+  ])('is no matter where %s', (_name, hosts) => {
+    expect(readyOf(planOf(changed(hosts))).warnings).toBeUndefined()
+  })
+
+  describe('as they reject the address that it connects from', () => {
+    const from = '10.0.0.150'
+    const rejected = both(linked(), () => ({ rejectedFrom: [from] }))
+    // The others may have lost theirs to it with its last restart.
+    const world = changed({ 0: both(rejected, rolls), 1: linked(2), 2: linked(0, 1) })
+
+    it('is told that address', async () => {
+      const findings = findingsOf(planOf(world))
+      expect(findings).toEqual([finding('source-address-rejected', w.names[0]!, from)])
+      expect(findings[0]?.next).toEqual(mentioning(from, 'certificate-sans'))
+      await expectWording('links-rejected', findings)
+    })
+
+    it('gets a certificate with it before anything is restarted', () => {
+      const certificates = { ...w.desired.certificates, sans: [from] }
+      const plan = planOf(world, { ...w.desired, certificates })
+      expect(findingsOf(plan)).toEqual([])
+      const [first] = readyOf(plan).stages
+      expect(first).toMatchObject({ kind: 'certificates' })
+      expect(first?.items[0]).toMatchObject({ member: w.names[0], cutOff: true })
+    })
+  })
+
+  it('is not one that is down', () => {
+    const { statuses } = planStatuses()
+    const plan = planOf(changed({ 0: linked(1), 1: linked(0) }, { cluster: { ...w.cluster, statuses } }))
+    expect(findingsOf(plan).filter(({ kind }) => kind === 'peer-link-missing')).toEqual([])
+  })
+})
+
+const planStatuses = () => ({
+  statuses: w.names
+    .slice(0, 2)
+    .map((member) => ({ member, version: '3.6.14', storageVersion: '', isLeader: member === w.names[0] })),
+})
+
+describe('a proxy in the environment of a process', () => {
+  it('takes a restart where it cuts the member off', () => {
+    const observed = changed({ 0: both(linked(), proxied()), 1: both(linked(), proxied()), 2: linked(0, 1) })
+    expect(steps(observed)).toEqual([
+      'staging etcd-10.0.0.1',
+      'staging etcd-10.0.0.2',
+      'roll etcd-10.0.0.2 process',
+      'roll etcd-10.0.0.1 process',
+    ])
+    expect(actsOf(planOf(observed)).at(-1)?.reason).toMatchInlineSnapshot(
+      `"runs with HTTPS_PROXY=http://p:1, and has no outgoing connection to etcd-10.0.0.2, etcd-10.0.0.3"`,
+    )
+  })
+
+  it('sends those first that it cuts off', () => {
+    const observed = changed({ 1: both(linked(0, 2), rolls), 2: both(linked(0), proxied()), 0: linked(1, 2) })
+    expect(steps(observed).filter((step) => step.startsWith('roll'))).toEqual([
+      'roll etcd-10.0.0.3 process',
+      'roll etcd-10.0.0.2 unit',
+    ])
+  })
+
+  it.each<[string, Change]>([
+    ['it does no harm yet', both(linked(0, 2), proxied())],
+    ['nobody tells of links', proxied()],
+  ])('is warned of, and restarts nothing, where %s', (_name, change) => {
+    const plan = planOf(changed({ 1: change }))
+    expect(planKind(plan)).toBe('none')
+    expect(readyOf(plan).warnings).toEqual([
+      'etcd-10.0.0.2 runs with HTTPS_PROXY=http://p:1: connections to its peers are made through that proxy; its next restart removes the variable',
+    ])
+  })
+
+  it('is no matter where NO_PROXY spares the peers', () => {
+    expect(
+      readyOf(planOf(changed({ 1: proxied('http://p:1', ['NO_PROXY=10.0.0.0/24']) }))).warnings,
+    ).toBeUndefined()
+  })
+
+  it('stays where keep-proxy asks for that', () => {
+    const keeping = { ...w.desired, etcd: { ...w.desired.etcd, keepProxy: true } }
+    const without = unit(
+      /^# etcd would[^]*?UnsetEnvironment=.*\n/m.exec(w.runningHost(w.members[0]!).service.unit!.text)![0],
+      '',
+    )
+    const hosts = Object.fromEntries([0, 1, 2].map((index) => [index, both(without, proxied(), linked())]))
+    const plan = planOf(changed(hosts), keeping)
+    expect(planKind(plan)).toBe('none')
+    expect(readyOf(plan).warnings?.[0]).toContain('it stays because keep-proxy is set')
+  })
+})
+
+it('a unit that takes no proxies away yet is written anew, and nothing is restarted for it', () => {
+  const old = unit('UnsetEnvironment=HTTP_PROXY HTTPS_PROXY ALL_PROXY http_proxy https_proxy all_proxy\n', '')
+  const plan = planOf(changed({ 0: old, 1: old, 2: old }))
+  expect(actsOf(plan).map(shortly)).toEqual(w.names.map((name) => `correct ${name}`))
+  expect(actsOf(plan)[0]?.reason).toMatchInlineSnapshot(
+    `"its unit: UnsetEnvironment: (none) -> HTTP_PROXY HTTPS_PROXY ALL_PROXY http_proxy https_proxy all_proxy, so that members do not connect through a proxy"`,
+  )
+  expect(readyOf(plan).files).toHaveLength(3)
+})

@@ -1,0 +1,226 @@
+import { describe, expect, it } from 'vitest'
+import type { Desired } from '../../../src/cluster/desired.js'
+import type { MemberStatus, Observed } from '../../../src/cluster/observed.js'
+import { raftMembersOf } from '../../../src/cluster/raft-members.js'
+import { planRun } from '../../../src/plan/make-plan.js'
+import type { Finding, Plan } from '../../../src/plan/plan.js'
+import { readyOf } from '../acts.js'
+import { running } from '../change/worlds.js'
+import { digestFor } from '../digest.fixture.js'
+import { expectWording } from '../findings.js'
+import { planOf, rows, stopped } from '../members/worlds.js'
+import * as w from '../world.js'
+
+const [V35, V36, V37] = ['3.5.33', '3.6.14', '3.7.1']
+const ENABLED = { storageVersion: '3.5.0', downgradeTo: '3.5.0' }
+const LOWERED = { storageVersion: '3.5.0' }
+
+const to = (version: string, more: Partial<Desired> = {}): Partial<Desired> => ({
+  release: { ...w.desired.release, version },
+  ...more,
+})
+const back = (version = V35, more: Partial<Desired> = {}) => to(version, { allowDowngrade: true, ...more })
+const withArgs = (name: string, value: string) => ({ etcd: { ...w.desired.etcd, args: [{ name, value }] } })
+
+/** Members on these releases. Those from 3.6 on report `status`, or else their own storage version. */
+const on = (versions: readonly string[], status: Partial<MemberStatus> = {}): Observed => {
+  const world = running(...versions)
+  const statuses = world.cluster!.statuses!.map((one) =>
+    one.version === V35
+      ? { ...one, storageVersion: '' }
+      : { ...one, storageVersion: `${one.version.slice(0, 3)}.0`, ...status },
+  )
+  return { ...world, cluster: { ...world.cluster!, statuses } }
+}
+const all = (version: string, status?: Partial<MemberStatus>) => on([version, version, version], status)
+/** As a run of this action leaves it, and not a person. */
+const noted = (world: Observed): Observed => ({
+  ...world,
+  hosts: world.hosts.map((host) => ({ ...host, downgradeNote: true })),
+})
+/** The third member is stopped, with its data or without. */
+const thirdDown = (world: Observed, hasData = true): Observed => {
+  const dataOf = hasData ? { clusterId: w.cluster.clusterId, memberId: rows[2]!.id } : undefined
+  const host = stopped(dataOf, { binaries: world.hosts[2]!.binaries })(w.members[2]!)
+  const cluster = { ...world.cluster!, statuses: world.cluster!.statuses!.slice(0, 2) }
+  return { ...world, hosts: world.hosts.with(2, host), cluster }
+}
+
+const SHOWN = /downgrade|snapshot|roll|join/
+/** The release of each step, and the stages that matter here. */
+const outline = (world: Observed, asked: Partial<Desired>): string => {
+  const { plan, target } = planRun({ ...w.desired, ...asked }, world, { now: w.now })
+  if (plan.kind === 'blocked')
+    return `refused: ${[...new Set(plan.findings.map(({ kind }) => kind))].join(' ')}`
+  return (plan.steps ?? [{ ...plan, version: target.release.version }])
+    .map(({ version, stages }) => [
+      version,
+      ...stages.map(({ kind }) => kind).filter((kind) => SHOWN.test(kind)),
+    ])
+    .map((words) => words.join(' '))
+    .join('; ')
+}
+const refusalOf = (plan: Plan): readonly Finding[] => (plan.kind === 'blocked' ? plan.findings : [])
+
+const WHOLE_WAY = `${V35} snapshot enable-downgrade roll end-downgrade`
+const THE_REST = `${V35} snapshot roll end-downgrade`
+const UNDONE = `${V36} cancel-downgrade snapshot roll end-downgrade late-save-snapshots`
+const CANCELLED = `${V36} cancel-downgrade`
+
+describe('allow-downgrade', () => {
+  it.each([
+    [V36, V35, WHOLE_WAY],
+    [V37, V36, `${V36} snapshot enable-downgrade roll end-downgrade late-save-snapshots`],
+    [V36, V36, V36],
+    [V36, '3.6.11', '3.6.11 snapshot roll'],
+  ])('takes %s to %s', (from, version, expected) => expect(outline(all(from), back(version))).toBe(expected))
+
+  it('does not warn of a stale version, and says what becomes of snapshots', () => {
+    const { warnings = [], notes, summary } = readyOf(planOf(all(V36), back()))
+    expect(warnings.filter((warning) => warning.startsWith('version asks'))).toEqual([])
+    expect(notes).toContain(
+      'snapshots that were taken on 3.6 can be restored as a whole only with 3.6: take a backup after this run',
+    )
+    expect(summary).toMatch(/^downgrade cluster \w+ from 3\.6\.14 to 3\.5\.33: restart 3 of 3/)
+  })
+
+  it('saves no raft snapshots first, because enabling it does', () => {
+    const old = { voters: ['a', 'b', 'c'], learners: [] }
+    const raftMembers = { snapshot: { raft: old, listed: raftMembersOf(rows) }, now: raftMembersOf(rows) }
+    const world = { ...all(V36), hosts: all(V36).hosts.map((host) => ({ ...host, raftMembers })) }
+    expect(outline(world, to(V36))).toBe(`${V36} save-snapshots`)
+    expect(outline(world, back())).toBe(WHOLE_WAY)
+  })
+
+  const oldTools = all(V36).hosts.map((host) => ({
+    ...host,
+    binaries: { ...host.binaries, etcdctl: { sha256: 'old', version: V35 } },
+  }))
+  const REFUSED: readonly (readonly [string, Observed, Partial<Desired>, string])[] = [
+    ['without the input', all(V36), to(V35), 'release-unreachable'],
+    ['two minors at once', all(V37), back(), 'release-unreachable'],
+    ['to 3.4', all(V35), back('3.4.45'), 'release-unreachable'],
+    ['to a patch that cannot be upgraded to 3.6', all(V36), back('3.5.25'), 'release-unreachable'],
+    ['to a patch that cannot be upgraded to 3.7', all(V37), back('3.6.10'), 'release-unreachable'],
+    ['from a minor without rules', all('3.8.0'), back(V37), 'release-unreachable'],
+    ['enable while a member is down', thirdDown(all(V36)), back(), 'member-down'],
+    ['older binary too early', thirdDown(on([V36, V36, V35])), back(), 'release-unreachable'],
+    ['without an etcdctl that can', { ...all(V36), hosts: oldTools }, back(), 'downgrade-tool-missing'],
+    [
+      'with a gate that 3.6 lacks',
+      all(V37),
+      back(V36, withArgs('feature-gates', 'PriorityRequest=true')),
+      'flag-unknown-to-release',
+    ],
+    [
+      "a member joins while a person's is enabled",
+      thirdDown(all(V36, ENABLED), false),
+      to(V36),
+      'downgrade-enabled',
+    ],
+  ]
+  it.each(REFUSED)('is refused: %s', (_, world, asked, kind) =>
+    expect(outline(world, asked)).toBe(`refused: ${kind}`),
+  )
+
+  it('words each refusal', () =>
+    expectWording(
+      'downgrade',
+      REFUSED.flatMap(([, world, asked]) => refusalOf(planOf(world, asked))),
+    ))
+
+  it.each([
+    [V36, '3.5.16'],
+    [V37, V35],
+  ])('once it is set, advises neither to set it nor to stay on %s', (from, version) => {
+    const { next } = refusalOf(planOf(all(from), back(version)))[0]!
+    expect(next).not.toMatch(/allow-downgrade|leave it out/)
+  })
+
+  it.each([V35, '3.5.16'])('has advice for %s that leads to a plan', (version) => {
+    const { set = {} } = refusalOf(planOf(all(V36), to(version)))[0]!.advice!
+    expect(set['allow-downgrade']).toBe('true')
+    expect(outline(all(V36), back(set['version'] ?? version))).toBe(WHOLE_WAY)
+  })
+
+  it("translates the flags that members keep from another tool's unit, or refuses them", () => {
+    const keeping = (name: string, value: string): Partial<Desired> => {
+      const inherited = w.names.map((member) => ({ member, flags: [{ name, value }], urls: [], lines: [] }))
+      return back(V35, { etcd: { ...w.desired.etcd, inherited } })
+    }
+    const { units } = readyOf(planOf(all(V36), keeping('feature-gates', 'InitialCorruptCheck=true')))
+    expect(units[0]!.settled).toContain('--experimental-initial-corrupt-check=true')
+    expect(units[0]!.settled).not.toContain('--feature-gates')
+    expect(outline(all(V36), keeping('log-format', 'console'))).toBe('refused: flag-unknown-to-release')
+  })
+})
+
+describe('law 22: after a downgrade was interrupted', () => {
+  it.each<[point: string, world: Observed, same: string, earlier: string, omitted: string]>([
+    ['before the enable', noted(all(V36)), WHOLE_WAY, CANCELLED, CANCELLED],
+    [
+      'while the storage version is lowered',
+      noted(all(V36, { downgradeTo: '3.5.0' })),
+      WHOLE_WAY,
+      CANCELLED,
+      CANCELLED,
+    ],
+    [
+      'with all back on the newer binary, and no cancel',
+      noted(all(V36, ENABLED)),
+      WHOLE_WAY,
+      CANCELLED,
+      CANCELLED,
+    ],
+    ['after the first member', noted(on([V36, V35, V36], ENABLED)), THE_REST, UNDONE, UNDONE],
+    ['and a 3.5 leader has ended it half-way', noted(on([V35, V36, V36], LOWERED)), THE_REST, UNDONE, UNDONE],
+    [
+      'and then the only 3.5 member has returned to 3.6',
+      noted(all(V36, LOWERED)),
+      WHOLE_WAY,
+      CANCELLED,
+      CANCELLED,
+    ],
+    ['after the last member', noted(all(V35)), `${V35} cancel-downgrade`, UNDONE, `${V35} cancel-downgrade`],
+  ])('%s', (_, world, ...expected) =>
+    expect([back(), to(V36), to('')].map((asked) => outline(world, asked))).toEqual(expected),
+  )
+
+  it('the older tools of an unconfirmed change are no obstacle', () => {
+    const world = noted(all(V36, ENABLED))
+    const { binaries } = all(V35).hosts[1]!
+    const swapped = {
+      ...world,
+      hosts: world.hosts.with(1, { ...world.hosts[1]!, binaries, unconfirmed: true }),
+    }
+    for (const asked of [back(), to(V36), to('')])
+      expect(readyOf(planOf(swapped, asked)).stages[0]?.kind).toBe('revert-leftovers')
+  })
+
+  it('what a run left enabled is no consent, whether it was to go back or to save raft snapshots', () =>
+    expect(outline(noted(all(V36, ENABLED)), to(V35))).toBe('refused: release-unreachable'))
+
+  it('the plan that was approved stays approved until a member has gone back', () => {
+    const digestOf = (world: Observed) => digestFor(planOf(world, back()), { ...w.desired, ...back() })
+    expect(digestOf(noted(all(V36, ENABLED)))).toBe(digestOf(all(V36)))
+  })
+
+  it('a lost member joins only after a cancel, and the run then goes on', () => {
+    const joined = (version: string) => `${version} cancel-downgrade snapshot join`
+    const halfWay = noted(thirdDown(on([V35, V36, V36], ENABLED), false))
+    expect(outline(halfWay, back())).toBe(`${joined(V35)}; ${THE_REST}`)
+    expect(outline(halfWay, to(''))).toBe(`${joined(V35)}; ${UNDONE}`)
+    expect(outline(noted(thirdDown(all(V36, ENABLED), false)), back())).toBe(
+      `${joined(V36)} late-save-snapshots; ${WHOLE_WAY}`,
+    )
+  })
+})
+
+describe('a downgrade that a person has enabled', () => {
+  it.each<[string, Observed, Partial<Desired>, string]>([
+    ['is consent enough once the data is ready', all(V36, ENABLED), to(V35), THE_REST],
+    ['is waited for with the input', all(V36, { downgradeTo: '3.5.0' }), back(), WHOLE_WAY],
+    ['stays if nothing is asked for', all(V36, ENABLED), to(''), V36],
+    ['is not undone half-way', on([V35, V36, V36], ENABLED), to(V36), 'refused: release-unreachable'],
+  ])('%s', (_, world, asked, expected) => expect(outline(world, asked)).toBe(expected))
+})

@@ -1,0 +1,152 @@
+import { describe, expect, it } from 'vitest'
+import type { Desired } from '../../../src/cluster/desired.js'
+import type { HostObserved } from '../../../src/cluster/observed-host.js'
+import type { MemberStatus, Observed } from '../../../src/cluster/observed.js'
+import { raftMembersOf } from '../../../src/cluster/raft-members.js'
+import { computeClusterId } from '../../../src/etcd/data.js'
+import { judgeTrust } from '../../../src/plan/certificates/trust.js'
+import { memberChange } from '../../../src/plan/change/member.js'
+import { planRun } from '../../../src/plan/make-plan.js'
+import type { Plan } from '../../../src/plan/plan.js'
+import { snapshotObstacle, limitChangesUntilRaftSnapshots } from '../../../src/plan/release/raft-snapshots.js'
+import { findingsOf, readyOf } from '../acts.js'
+import { expectWording } from '../findings.js'
+import { planOf, rows, stopped, toldBy, worldOf } from '../members/worlds.js'
+import * as w from '../world.js'
+
+const NOW = raftMembersOf(rows)
+const OLD = { voters: [rows[0]!.id, rows[1]!.id, 'c'], learners: [] }
+/** What a member's newest raft snapshot holds. */
+const RIGHT = { raftMembers: { snapshot: { raft: NOW, listed: NOW } } }
+const BEFORE_CHANGE = { raftMembers: { snapshot: { raft: OLD, listed: OLD } } }
+const UNTIL_RESTART = { raftMembers: { snapshot: { raft: OLD, listed: NOW }, now: NOW } }
+const NO_SNAPSHOT = { raftMembers: {} }
+const OLD_ALREADY = { raftMembers: { snapshot: { raft: OLD, listed: NOW }, now: OLD } }
+
+const ALL = 'save-snapshots: 1 2 3'
+const RESTARTS: Partial<Desired> = { etcd: { ...w.desired.etcd, args: [{ name: 'max-wals', value: '9' }] } }
+
+/** Three serving members, with extra facts for each host and for all statuses. */
+const three = (
+  [first = {}, second = first, third = second]: readonly Partial<HostObserved>[],
+  status: Partial<MemberStatus> = {},
+): Observed => {
+  const world = worldOf(rows)
+  const more = [first, second, third]
+  return {
+    ...world,
+    hosts: world.hosts.map((host, index) => ({ ...host, ...more[index] })),
+    cluster: {
+      ...world.cluster!,
+      statuses: world.cluster!.statuses!.map((of) => ({ ...of, ...status })),
+    },
+  }
+}
+const warningsOf = (plan: Plan): string => readyOf(plan).warnings?.join('\n') ?? ''
+
+describe('members of etcd 3.6 save raft snapshots', () => {
+  it.each<[string, Observed, readonly string[]]>([
+    ['not if theirs have the members of now', three([RIGHT]), []],
+    ['not if nobody knows', three([{}]), []],
+    ['if one is from before a change', three([RIGHT, BEFORE_CHANGE, RIGHT]), [ALL, 'verify: 1 2 3']],
+    [
+      'if the next restart would bring old members back',
+      three([UNTIL_RESTART, RIGHT]),
+      [ALL, 'verify: 1 2 3'],
+    ],
+    ['if there is none, and the founders were others', three([NO_SNAPSHOT]), [ALL, 'verify: 1 2 3']],
+    [
+      'only after the repair if one already uses an outdated member list',
+      three([OLD_ALREADY, UNTIL_RESTART]),
+      ['snapshot: 2', 'take-out: 1', 'make-ready: 1, cleared', 'join: 1', 'late-save-snapshots: 1 2 3'],
+    ],
+  ])('%s', (_, world, stages) => {
+    expect(toldBy(planOf(world))).toEqual(stages)
+  })
+
+  it.each(['3.5.30', '3.7.1'])('not with %s', (version) => {
+    const world = three([UNTIL_RESTART], { version })
+    const told = toldBy(planOf(world, { release: { ...w.desired.release, version } }))
+    expect(told.filter((line) => line.includes('save'))).toEqual([])
+  })
+
+  it('not in a cluster that still has its founders, which has none yet', () => {
+    const world = three([NO_SNAPSHOT])
+    const clusterId = computeClusterId(rows.map(({ id }) => id))
+    expect(toldBy(planOf({ ...world, cluster: { ...world.cluster!, clusterId } }))).toEqual([])
+  })
+
+  it('before any of them is restarted, and a roll without need is as it was', () => {
+    const kinds = (world: Observed): readonly string[] =>
+      toldBy(planOf(world, RESTARTS)).map((line) => line.replace(/:.*/, ''))
+    const roll = ['staging', 'roll', 'verify']
+    expect(kinds(three([RIGHT]))).toEqual(roll)
+    expect(kinds(three([UNTIL_RESTART]))).toEqual(['save-snapshots', ...roll])
+  })
+
+  it('after an upgrade to 3.6, and not on the way to 3.7', () => {
+    const old = three([{}], { version: '3.5.33' })
+    const to = (version: string): Plan =>
+      planOf(
+        { ...old, upgrade: { v2: w.names.map((member) => ({ member, kind: 'none', reason: '' })) } },
+        { release: { ...w.desired.release, version } },
+      )
+    expect(findingsOf(to('3.6.14'))).toEqual([])
+    expect(toldBy(to('3.6.14'))).toContain('late-save-snapshots: 1 2 3')
+    expect(toldBy(to('3.7.1')).filter((line) => line.includes('save'))).toEqual([])
+  })
+
+  it.each<[string, Observed]>([
+    ['old-members', three([OLD_ALREADY, RIGHT])],
+    ['mixed-minors', three([RIGHT], { version: '3.5.33' })],
+    ['downgrade-enabled', three([RIGHT], { downgradeTo: '3.5.0' })],
+  ])('not with the obstacle %s', (kind, world) => {
+    expect(snapshotObstacle(w.desired, world)?.kind).toBe(kind)
+  })
+
+  it('or are not restarted, if they cannot', async () => {
+    const refused = [{ members: w.names, user: 'etcd', reason: 'etcdserver: permission denied' }]
+    const world = { ...three([UNTIL_RESTART]), refused }
+    const desired = { ...w.desired, ...RESTARTS }
+    const context = { trust: judgeTrust(desired, world.hosts, w.now), now: w.now }
+    const changes = w.members.map((member) => memberChange(desired, world, member, context))
+    expect(limitChangesUntilRaftSnapshots(desired, world, changes).findings).toMatchObject([
+      { kind: 'raft-snapshots-needed' },
+    ])
+    await expectWording('raft-snapshots', limitChangesUntilRaftSnapshots(desired, world, changes).findings)
+  })
+
+  it('later, which is said, while a member is down: that one is started first', () => {
+    const world = worldOf(rows, stopped({ clusterId: w.cluster.clusterId, memberId: rows[2]!.id }))
+    const hosts = world.hosts.map((host) => ({ ...host, ...UNTIL_RESTART }))
+    const plan = planOf({ ...world, hosts }, RESTARTS)
+    expect(findingsOf(plan)).toEqual([])
+    expect(toldBy(plan)).toContain('roll: 3')
+    expect(readyOf(plan).steps).toHaveLength(2)
+  })
+})
+
+describe('a downgrade of the cluster', () => {
+  const TOLD = { downgradeTo: '3.5.0' }
+
+  it('that a killed run of ours left enabled is cancelled, and nothing else is planned differently', () => {
+    const left = { ...UNTIL_RESTART, downgradeNote: true as const }
+    expect(toldBy(planOf(three([left], TOLD)))).toEqual(['cancel-downgrade: 1 2 3', ALL, 'verify: 1 2 3'])
+    const settled = planOf(three([{ ...RIGHT, downgradeNote: true }], TOLD))
+    expect(toldBy(settled)).toEqual(['cancel-downgrade: 1 2 3', 'verify: 1 2 3'])
+    expect(readyOf(settled).summary).toContain('cancel the downgrade that an earlier run left enabled')
+  })
+
+  it('of somebody else stays, and members save none meanwhile, which is said', () => {
+    const plan = planOf(three([BEFORE_CHANGE], TOLD))
+    expect(toldBy(plan)).toEqual([])
+    expect(warningsOf(plan)).toContain('the cluster has a downgrade to 3.5 enabled')
+  })
+
+  it('to the version that is asked for is nobody else’s to cancel, whatever we noted', () => {
+    const world = three([{ downgradeNote: true }], TOLD)
+    const asked = { ...w.desired, release: { ...w.desired.release, version: '3.5.30' } }
+    const { plan } = planRun(asked, world, { now: w.now })
+    expect(JSON.stringify(findingsOf(plan))).not.toContain('downgrade cancel')
+  })
+})

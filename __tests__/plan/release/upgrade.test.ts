@@ -1,0 +1,156 @@
+import { describe, expect, it } from 'vitest'
+import type { MemberListed } from '../../../src/cluster/answers.js'
+import type { MemberRows, Observed } from '../../../src/cluster/observed.js'
+import { mostCompleteList } from '../../../src/cluster/raft-members.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import { planKind } from '../../../src/plan/plan-kind.js'
+import { waypointsTo } from '../../../src/plan/steps/waypoints.js'
+import { findingsOf, readyOf } from '../acts.js'
+import {
+  type Change,
+  changed,
+  cluster,
+  down,
+  planOf,
+  running,
+  runs,
+  statuses,
+  unit,
+} from '../change/worlds.js'
+import { advice, expectWording, finding, mentioning } from '../findings.js'
+import * as w from '../world.js'
+
+const [one, two, three] = w.names as [string, string, string]
+const OLD = '3.5.33'
+const { members } = cluster
+/** As 3.5.16 leaves the row of a member that has joined. */
+const unwritten = (row: MemberListed): MemberListed => ({
+  ...row,
+  name: '',
+  clientUrls: [],
+  isLearner: true,
+})
+const withRows = (seen: Observed, rows: readonly MemberRows[]): Observed => ({ ...seen, upgrade: { rows } })
+const rowsOf = (...rows: readonly (readonly MemberListed[])[]): readonly MemberRows[] =>
+  w.names.map((member, index) => ({ member, rows: rows[index] ?? members }))
+const incomplete = [members[0]!, unwritten(members[1]!), members[2]!]
+const itemsOf = (seen: Observed, desired = w.desired): readonly string[] =>
+  readyOf(planOf(seen, desired)).stages.flatMap(({ kind, items }) =>
+    kind === 'member-rows' ? items.map(({ member }) => member) : [],
+  )
+
+describe('members in the databases of 3.5, before the first restart on 3.6', () => {
+  it('are completed where they are not those of the list, or could not be read', () => {
+    const seen = running(OLD, OLD, OLD)
+    expect(itemsOf(withRows(seen, rowsOf(incomplete, [...members].reverse(), [])))).toEqual([one, three])
+    const kinds = readyOf(planOf(withRows(seen, rowsOf(incomplete)))).stages.map(({ kind }) => kind)
+    expect(kinds.indexOf('member-rows')).toBeLessThan(kinds.indexOf('roll'))
+  })
+
+  it('are nobody’s business where they are right, or 3.6 is not asked for', () => {
+    const seen = running(OLD, OLD, OLD)
+    expect(itemsOf(withRows(seen, rowsOf()))).toEqual([])
+    const stays = { ...w.desired, release: { ...w.desired.release, version: '3.5.33' } }
+    expect(itemsOf(withRows(running('3.5.30', '3.5.30', '3.5.30'), rowsOf(incomplete)), stays)).toEqual([])
+  })
+
+  it('keep a member from 3.6 that is down, as nothing can be written there', async () => {
+    const seen = changed(
+      { 0: runs(OLD), 1: (host) => ({ ...runs(OLD)(host), ...down(host) }), 2: runs(OLD) },
+      {
+        cluster: {
+          ...cluster,
+          statuses: statuses(0, [OLD, OLD, OLD]).filter(({ member }) => member !== two),
+        },
+      },
+    )
+    const findings = findingsOf(planOf(withRows(seen, rowsOf(members, incomplete))))
+    expect(findings).toEqual([finding('member-rows-incomplete', two, '3.6.14')])
+    expect(findings[0]?.next).toContain(OLD)
+    await expectWording('upgrade-rows', findings)
+  })
+})
+
+it('bring a member that did not start on 3.6 back to the release that the others serve, before all go there', () => {
+  const seen = changed(
+    { 0: runs(OLD), 1: down, 2: runs(OLD) },
+    {
+      cluster: { ...cluster, statuses: statuses(0, [OLD, OLD, OLD]).filter(({ member }) => member !== two) },
+    },
+  )
+  const legs = waypointsTo(w.desired, withRows(seen, rowsOf(members, incomplete)), w.now)
+  expect(legs.map(({ release }) => release.version)).toEqual([OLD, '3.6.14'])
+})
+
+describe('the member list of a cluster between two minors', () => {
+  it('is that of a member which knows all of them', () => {
+    const lists = [{ members: incomplete }, { members }, { members: [...members].reverse() }]
+    expect(mostCompleteList(lists)).toBe(lists[1])
+    expect(mostCompleteList([])).toBeUndefined()
+  })
+
+  it('does not make a member that answers one of another life, nor its data something to move away', async () => {
+    const listed = (row: Partial<MemberListed>) => [members[0]!, { ...members[1]!, ...row }, members[2]!]
+    const told = statuses(0, ['3.6.14', OLD, '3.6.14']).map((status) => ({
+      ...status,
+      raft: { term: '4', index: '90' },
+    }))
+    const seen = changed(
+      { 1: runs(OLD) },
+      { cluster: { ...cluster, members: listed({ clientUrls: [] }), statuses: told } },
+    )
+    expect(
+      readyOf(planOf(seen)).stages.flatMap(({ kind, items }) => (kind === 'roll' ? items : [])),
+    ).toMatchObject([{ member: two }])
+    const stopped = changed(
+      { 1: (host) => ({ ...runs(OLD)(host), ...down(host) }) },
+      {
+        cluster: {
+          ...cluster,
+          members: listed({ clientUrls: [] }),
+          statuses: told.filter(({ member }) => member !== two),
+        },
+      },
+    )
+    const kind = 'data-of-incompletely-listed-member'
+    const findings = findingsOf(planOf(stopped)).filter((found) => found.kind === kind)
+    expect(findings).toEqual([advice(kind, two, 'systemctl start etcd')])
+    await expectWording('upgrade-list', findings)
+  })
+})
+
+/** The tool that reads a snapshot back is gone, and the member has to be restarted for something else. */
+const withoutTool: Change = (host) => ({
+  ...unit('--snapshot-count=50000', '--snapshot-count=7')(host),
+  binaries: { etcd: host.binaries.etcd!, etcdctl: host.binaries.etcdctl! },
+})
+const world = () => changed({ 0: withoutTool, 1: withoutTool, 2: withoutTool })
+const asking = (version: string, when: 'auto' | 'always' | 'never') => ({
+  ...w.desired,
+  release: { ...w.desired.release, version },
+  snapshot: { ...w.desired.snapshot, when },
+})
+
+describe('a snapshot that nothing on its host could read back', () => {
+  it('is refused before anything is changed, where no release is asked for that brings the tool', async () => {
+    const plan = makePlan(asking('', 'always'), world(), { now: w.now })
+    expect(planKind(plan)).toBe('blocked')
+    expect(findingsOf(plan)).toEqual([finding('snapshot-tool-missing', two, '/opt/kube/bin/etcdutl')])
+    expect(findingsOf(plan)[0]?.next).toEqual(mentioning('version', '3.6.14', 'snapshot', 'never'))
+    await expectWording('upgrade-tool', findingsOf(plan))
+  })
+
+  it.each<[string, string, 'auto' | 'always' | 'never']>([
+    ['a version that is given brings it', '3.6.14', 'always'],
+    ['none is taken, as no version changes', '', 'auto'],
+    ['none is asked for', '', 'never'],
+  ])('is no matter where %s', (_, version, when) =>
+    expect(planKind(makePlan(asking(version, when), world(), { now: w.now }))).toBe('change'),
+  )
+
+  it('is read by etcdctl on 3.4', () => {
+    const observed = running('3.4.23', '3.4.23', '3.4.23')
+    const hosts = observed.hosts.map((host) => ({ ...host, ...withoutTool(host) }))
+    expect(planKind(makePlan(asking('', 'always'), { ...observed, hosts }, { now: w.now }))).toBe('change')
+  })
+})

@@ -1,0 +1,30 @@
+/** Opens an adopted cluster's only member to peers. */
+import type { EtcdFlag } from '../../cluster/desired.js'
+import { isIpAddress, type Member, originOf } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import { runningSettings } from '../../etcd/settings.js'
+import { when } from '../findings.js'
+import { isLocalUrl } from '../locate/places.js'
+import { isAdopted } from '../state/adopted.js'
+
+/**
+ * Returns the flags that open a cluster's only member to peers; undefined unless it is another tool's, and
+ * so far advertises only loopback to them, as etcd does by default.
+ */
+export const flagsForPeers = (
+  { peerUrl, address }: Member,
+  host: HostObserved,
+): readonly EtcdFlag[] | undefined => {
+  const settings =
+    isAdopted(host) && host.environment?.process && !isLocalUrl(peerUrl) ? runningSettings(host) : undefined
+  if (settings === undefined || settings.configFile?.isRead === false) return undefined
+  if (!settings.urls('initial-advertise-peer-urls').every(isLocalUrl)) return undefined
+  const listening = settings.urls('listen-peer-urls')
+  // etcd listens only at IP addresses.
+  const own = isIpAddress(address) ? peerUrl : originOf(new URL(peerUrl), '0.0.0.0')
+  const isOpen = listening.some((url) => url === own || url.includes('//0.0.0.0:') || url.includes('//[::]:'))
+  return [
+    { name: 'initial-advertise-peer-urls', value: peerUrl },
+    ...when(!isOpen, { name: 'listen-peer-urls', value: own }),
+  ]
+}

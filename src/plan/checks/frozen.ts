@@ -1,0 +1,75 @@
+/** Decides how `restart` revives frozen members: those whose process exists but does not answer. */
+import { type Desired, layoutOf } from '../../cluster/desired.js'
+import { quorumOf } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import { deniesAccess } from './authentication.js'
+
+/**
+ * Returns the hosts whose member is suspended or hung. A member that is starting has no active service yet,
+ * and a member that is partitioned or behind still reports its status.
+ */
+export const frozenHosts = (observed: Observed): readonly HostObserved[] =>
+  observed.hosts.filter((host) => host.process?.suspended !== undefined || isHung(observed, host))
+
+const isHung = (observed: Observed, { member, service, process }: HostObserved): boolean => {
+  const { cluster, silent = [] } = observed
+  return (
+    process !== undefined &&
+    service.activeState === 'active' &&
+    silent.some((one) => one.member === member && one.statusTimedOut) &&
+    !cluster?.statuses?.some((status) => status.member === member) &&
+    !deniesAccess(observed, member)
+  )
+}
+
+/** Checks whether a member is silent because it is defragmenting or receiving a snapshot. */
+const isBusy = ({ boots = [] }: Observed, { member, process }: HostObserved): boolean =>
+  !process?.suspended && boots.some((facts) => facts.member === member && facts.isWritingDatabase)
+
+const othersServeAsQuorum = ({ members }: Desired, { cluster, silent = [] }: Observed): boolean =>
+  (cluster?.statuses ?? []).filter(({ member, raft }) => raft && !silent.some((one) => one.member === member))
+    .length >= quorumOf(members.length)
+
+/**
+ * Returns the suspended members that the quorum needs. They are resumed instead of restarted, because the
+ * checks before a restart need a cluster that answers.
+ */
+export const hostsToThaw = (desired: Desired, observed: Observed): readonly HostObserved[] =>
+  othersServeAsQuorum(desired, observed) ? [] : observed.hosts.filter(({ process }) => process?.suspended)
+
+/**
+ * Returns the frozen members that are restarted before all others. A hung member may still vote, so the
+ * others must be a quorum without it, unless it is the only member.
+ */
+export const hostsToRevive = (desired: Desired, observed: Observed): readonly HostObserved[] =>
+  othersServeAsQuorum(desired, observed) || desired.members.length === 1
+    ? frozenHosts(observed).filter((host) => !isBusy(observed, host))
+    : []
+
+const SUSPENSIONS = {
+  signal: 'its process is suspended by a signal (SIGSTOP)',
+  freezer: 'its process is suspended by the cgroup freezer',
+}
+
+export const describeFrozen = ({ process }: HostObserved): string =>
+  process?.suspended ? SUSPENSIONS[process.suspended] : 'its process runs but does not answer'
+
+/** Returns the next step for a frozen member that this run does not revive. */
+export const adviceOnFrozen = (desired: Desired, observed: Observed, host: HostObserved): string => {
+  const { serviceName } = layoutOf(desired, { name: host.member })
+  const suspended = host.process?.suspended
+  const canRevive = suspended !== undefined || hostsToRevive(desired, observed).includes(host)
+  if (canRevive && desired.operation !== 'restart' && !host.deleted)
+    return 'run operation restart, which revives that member first'
+  if (suspended === 'signal')
+    return `run systemctl kill --signal=CONT ${serviceName} on that host to resume it`
+  if (suspended === 'freezer') return 'thaw its cgroup; operation health prints the command'
+  if (host.deleted) return 'check its journal, and do not restart it: its data files were deleted'
+  const byHand = `run systemctl restart ${serviceName} on that host`
+  if (isBusy(observed, host))
+    return `it is defragmenting or receiving a snapshot, so wait for that to finish; if its journal shows no progress, ${byHand}`
+  return canRevive
+    ? `fix any other problem listed here, or ${byHand}`
+    : `it may still vote, and the quorum would then depend on it; if writes already fail or you accept downtime, ${byHand}`
+}

@@ -1,0 +1,195 @@
+import { peerAddressOf } from '../../cluster/addresses.js'
+import type { Desired } from '../../cluster/desired.js'
+import type { Member } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import type { MendsLinks } from '../../cluster/peer-links.js'
+import { formatVariable, proxyFor, processVariables, type Variable } from '../../etcd/environment.js'
+import { listensForPeersOf, runningSettings } from '../../etcd/settings.js'
+import { listensOnlyPlain } from '../../etcd/tls-settings.js'
+import { readCertificate } from '../../pki/certificate.js'
+import { splitSansByKind } from '../../pki/der.js'
+import { isTrustedBy } from '../../pki/trust.js'
+import { isNameTurnedAway } from '../certificates/common-name.js'
+import { when } from '../findings.js'
+import { aboutMembers, type Finding } from '../plan.js'
+import { startFlagsOf } from '../state/added-tls.js'
+import { isAdopted } from '../state/adopted.js'
+import { hostOf, peerCaOn } from '../state/hosts.js'
+
+/**
+ * Checks whether the member's peer key or certificate is missing, broken, out of date on all clocks, or
+ * trusted or admitted by no member, or its server certificate has expired. etcd reads the files at each
+ * handshake (client/pkg/transport/listener.go), so replacing them then does no harm. False in doubt.
+ */
+export const isCutOff = (host: HostObserved, hosts: readonly HostObserved[], now: Date): boolean => {
+  const { handshake, pairRefused } = host
+  const { peerCertificate: certificate, peerKey: key } = host.files
+  if (handshake?.kind === 'broken' || pairRefused !== undefined) return true
+  const clocks = [now, ...hosts.map((other) => hostTime(other, now))]
+  const [leaf, served] = [certificate, host.files.serverCertificate].map((file) =>
+    readCertificate(file?.text ?? ''),
+  )
+  const isUnused = (port: 'client' | 'peer'): boolean =>
+    isAdopted(host) && listensOnlyPlain(startFlagsOf(host), port)
+  // A separate certificate for clients takes the member out of service too.
+  const shown = [...when(!isUnused('peer'), leaf), ...when(!isUnused('client'), served)]
+  if (shown.some((one) => one && clocks.every((clock) => one.notAfter <= clock))) return true
+  // Another tool's peers with plain HTTP, or with certificates of their own making, need no pair.
+  if (host.adopted?.layout.adopted?.files.peerCertificate.path === '') return false
+  // etcd does not start without a pair that its settings name, even if no port uses it.
+  if (leaf === undefined || key === undefined) return true
+  if (isUnused('peer')) return false
+  if (isNameTurnedAway(host, hosts) || clocks.every((clock) => leaf.notBefore > clock)) return true
+  // The CAs that a process trusts are unknown if it has no CA file, or that has changed since its start.
+  const known = hosts.every(
+    ({ files, process, adopted }) =>
+      files.ca !== undefined && adopted?.peerCaPem !== '' && process?.caChangedSince !== true,
+  )
+  return known && !hosts.some((other) => isTrustedBy(certificate?.text ?? '', peerCaOn(other)))
+}
+
+/** Returns the source addresses that peers have rejected, and that the member's certificate still lacks. */
+export const uncoveredSourceAddresses = ({ files, rejectedFrom = [] }: HostObserved): readonly string[] => {
+  const { ips = [] } = readCertificate(files.peerCertificate?.text ?? '')?.sans ?? {}
+  return splitSansByKind(rejectedFrom).ips.filter((address) => !ips.includes(address))
+}
+
+/** Returns the time that the host's clock shows when the runner's shows `now`. */
+const hostTime = ({ clockSkewMs }: HostObserved, now: Date): Date => new Date(now.getTime() + clockSkewMs)
+
+/**
+ * Returns the running peers to which this member has no outgoing connection; none if it does not report its
+ * connections.
+ */
+export const unreachedPeers = (desired: Desired, observed: Observed, member: Member): readonly Member[] => {
+  const { peers } = hostOf(observed, member)
+  if (peers === undefined || observed.cluster === undefined) return []
+  const { members: listed, statuses } = observed.cluster
+  const isUp = ({ name }: Member): boolean =>
+    statuses?.some((status) => status.member === name) ??
+    hostOf(observed, { ...member, name }).service.activeState === 'active'
+  return desired.members.filter((other) => {
+    const id = listed.find(({ name }) => name === other.name)?.id
+    return other.name !== member.name && id !== undefined && isUp(other) && !peers.includes(id)
+  })
+}
+
+/** Returns the variable, if any, that sends the member's connections to one of `others` through a proxy. */
+const peerProxyVariable = (
+  observed: Observed,
+  member: Member,
+  others: readonly Member[],
+): Variable | undefined => {
+  const { environment } = hostOf(observed, member)
+  const variables = (environment && processVariables(environment)) ?? []
+  return others.flatMap(({ peerUrl }) => {
+    const port = Number(/:(\d+)$/.exec(peerUrl)?.[1])
+    return proxyFor(variables, { address: peerAddressOf({ peerUrl }), port }) ?? []
+  })[0]
+}
+
+/**
+ * Returns a reason to restart a member that has a proxy variable for peers that it does not reach. The
+ * restart unsets the variable, so there is no reason with `keep-proxy`.
+ */
+export const proxyReasons = (desired: Desired, observed: Observed, member: Member): readonly string[] => {
+  if (desired.etcd.keepProxy) return []
+  const cut = unreachedPeers(desired, observed, member)
+  const proxy = peerProxyVariable(observed, member, cut)
+  return proxy === undefined
+    ? []
+    : [`runs with ${formatVariable(proxy)}, and has no outgoing connection to ${namesWithCommas(cut)}`]
+}
+
+/**
+ * Returns which connections a restart of the member repairs: `all` if it still listens at an old address, its
+ * `own` outgoing ones if a proxy blocks them, otherwise undefined.
+ */
+export const linksMendedBy = (
+  desired: Desired,
+  observed: Observed,
+  member: Member,
+): MendsLinks | undefined => {
+  const settings = runningSettings(hostOf(observed, member))
+  if (settings !== undefined && !listensForPeersOf(settings, member)) return 'all'
+  return proxyReasons(desired, observed, member).length > 0 ? 'own' : undefined
+}
+
+/** Returns no warning if the member is restarted because of the proxy (see `proxyReasons`). */
+export const proxyWarnings = (desired: Desired, observed: Observed, member: Member): readonly string[] => {
+  if (proxyReasons(desired, observed, member).length > 0) return []
+  const proxy = peerProxyVariable(
+    observed,
+    member,
+    desired.members.filter(({ name }) => name !== member.name),
+  )
+  if (proxy === undefined) return []
+  const then = desired.etcd.keepProxy
+    ? 'it stays because keep-proxy is set'
+    : 'its next restart removes the variable'
+  return [
+    `${member.name} runs with ${formatVariable(proxy)}: connections to its peers are made through that proxy; ${then}`,
+  ]
+}
+
+/**
+ * Reports members without a connection to a running peer: they could lose the leader during a restart.
+ * `mended` are members whose restart repairs their connections: one direction is enough for them, and two of
+ * them need none. `refused` are members whose rejected certificate is replaced first: they are not checked.
+ */
+export const linkFindings = (
+  desired: Desired,
+  observed: Observed,
+  mended: ReadonlyMap<string, MendsLinks>,
+  refused: readonly string[] = [],
+): readonly Finding[] => {
+  const uncovered = desired.members.flatMap(({ name }) =>
+    when(uncoveredSourceAddresses(hostOf(observed, { name })).length > 0, name),
+  )
+  const cut = new Map(
+    desired.members.map((member) => [member.name, unreachedPeers(desired, observed, member)]),
+  )
+  const isCut = (from: string, to: string): boolean => cut.get(from)?.some(({ name }) => name === to) ?? false
+  return desired.members.flatMap(({ name }) => {
+    const others = (cut.get(name) ?? []).filter((other) => {
+      if (refused.includes(name) || refused.includes(other.name)) return false
+      // The peer whose address is rejected gets the finding.
+      if (uncovered.includes(other.name) && !uncovered.includes(name) && cut.get(other.name)?.length)
+        return false
+      const [isMended, isOtherMended] = [mended.has(name), mended.has(other.name)]
+      if (isMended && isOtherMended) return false
+      return isCut(other.name, name) || !(isMended || mended.get(other.name) === 'all')
+    })
+    if (others.length === 0) return []
+    return {
+      kind: 'peer-link-missing',
+      about: aboutMembers(name),
+      problem: `has no outgoing connection to ${namesWithCommas(others)}`,
+      next: LINK_ADVICE,
+      ...rejectedSourceCause(hostOf(observed, { name })),
+    }
+  })
+}
+
+/**
+ * If peers reject the member's source address, returns the kind, problem and advice that say so, to replace
+ * those of a more general finding. Otherwise returns an empty object.
+ */
+export const rejectedSourceCause = (
+  host: HostObserved,
+): Partial<Pick<Finding, 'kind' | 'problem' | 'next'>> => {
+  const from = uncoveredSourceAddresses(host).join(', ')
+  return from === ''
+    ? {}
+    : {
+        kind: 'source-address-rejected',
+        problem: `connects to the other members from ${from}, and they reject it because its certificate does not cover that address`,
+        next: `add ${from} to certificate-sans, or have its host use the address in hosts as its source`,
+      }
+}
+
+const LINK_ADVICE =
+  'search its journal for "dial"; check firewalls and routes to their peer port, and whether its environment sets a proxy'
+
+const namesWithCommas = (members: readonly Member[]): string => members.map(({ name }) => name).join(', ')

@@ -1,0 +1,104 @@
+/** Compares how an adopted member runs with how it would start again. */
+import type { HostObserved } from '../../cluster/observed-host.js'
+import {
+  flagForVariable,
+  nextStartVariables,
+  processVariables,
+  type Variable,
+} from '../../etcd/environment.js'
+import { startLine } from '../../etcd/foreign-start.js'
+import { flagsIn, isStray } from '../../etcd/settings.js'
+import { type HostFinding, when } from '../findings.js'
+import { type AdoptedMember, startOf } from '../state/adopted.js'
+import { ONLY_AT_BOOTSTRAP } from './unit.js'
+
+/** A setting whose value in the files differs from that in the process. */
+export interface Edit {
+  readonly kind: 'flag' | 'variable' | 'config file'
+  /** The flag without dashes; empty for a config file, of which only the time of the change is known. */
+  readonly name: string
+  /** Empty if it is not set. Either may be secret. */
+  readonly from: string
+  readonly to: string
+  /** The edit as a message names it. */
+  readonly shown: string
+}
+
+/** Returns the edits of etcd's variables. Those that matter only at the bootstrap are left out. */
+export const editedVariables = ({ environment }: HostObserved): readonly Edit[] => {
+  const now = environment && processVariables(environment)
+  if (environment === undefined || now === undefined) return []
+  const next = nextStartVariables(environment)
+  const named = (all: readonly Variable[], name: string) => all.find((variable) => variable.name === name)
+  return [...new Set([...now, ...next].map(({ name }) => name))].flatMap((name) => {
+    const flag = flagForVariable(name)
+    const { value = '', source = 'removed' } = named(next, name) ?? {}
+    // systemd expands specifiers such as %H.
+    const from = named(now, name)?.value ?? ''
+    const isSame = value.includes('%') || value === from
+    return isSame || flag === undefined || ONLY_AT_BOOTSTRAP.includes(`--${flag}`)
+      ? []
+      : { kind: 'variable' as const, name: flag, from, to: value, shown: `${name} (${source})` }
+  })
+}
+
+/** Returns the edits of flags in ExecStart=. Those that matter only at the bootstrap are left out. */
+const editedFlags = (host: AdoptedMember): readonly Edit[] => {
+  const { path, program, args } = startLine(startOf(host).units)
+  if (host.process === undefined || program === '') return []
+  const now = flagsIn(host.process.argv)
+  const next = new Map<string, string | undefined>(
+    args.flatMap(({ name, value }) => (name === '' ? [] : [[`--${name}`, value] as const])),
+  )
+  // A word such as $DAEMON_ARGS may stand for any flag.
+  const isComplete = args.every(({ name }) => name !== '')
+  return [
+    ...[...next].flatMap(([flag, value]) =>
+      now.get(flag)?.some((one) => one === (value ?? one)) ? [] : flag,
+    ),
+    ...[...now.keys()].filter((flag) => isComplete && !isStray(flag) && !next.has(flag)),
+  ]
+    .filter((flag) => !ONLY_AT_BOOTSTRAP.includes(flag))
+    .map((flag) => ({
+      kind: 'flag',
+      name: flag.slice(2),
+      from: now.get(flag)?.at(-1) ?? '',
+      to: next.get(flag) ?? '',
+      shown: `${flag} (${path})`,
+    }))
+}
+
+export const pendingEditsOfAdopted = (host: AdoptedMember): readonly Edit[] => {
+  const { configChangedSince, config, override } = host.adopted
+  const shown = (override.config ?? config)?.path ?? 'its config file'
+  return [
+    ...editedFlags(host),
+    ...editedVariables(host),
+    ...when(configChangedSince, { kind: 'config file', name: '', from: '', to: '', shown }),
+  ]
+}
+
+/**
+ * Reports settings of an adopted member that were edited since it started, and missing environment files. Any
+ * restart would be affected by them, and reverting our own change would not help. Reports nothing while a
+ * change of ours is unconfirmed.
+ */
+export const pendingEditFindings = (host: AdoptedMember): readonly HostFinding[] => {
+  // The files of an unconfirmed change are ours, and are reverted or confirmed first.
+  if (host.unconfirmed) return []
+  const edited = pendingEditsOfAdopted(host).map(({ shown }) => shown)
+  const missing = (host.environment?.given ?? []).filter(({ kind }) => kind === 'missing')
+
+  return [
+    ...when(edited.length > 0, {
+      kind: 'edited-since-start',
+      problem: `its settings were edited after it started, and a restart would apply them: ${edited.join(', ')}`,
+      next: 'undo those edits, or check them and first run operation: restart, which applies them one member at a time',
+    }),
+    ...missing.map(({ file, by }) => ({
+      kind: 'environment-file-missing',
+      problem: `there is no ${file}, which ${by} needs to start it`,
+      next: 'restore that file',
+    })),
+  ]
+}

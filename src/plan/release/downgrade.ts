@@ -1,0 +1,108 @@
+/*
+ * Covers what a downgrade by one minor version needs besides a rolling restart, and who owns an enabled
+ * downgrade. A run leaves a marker file on each host before it enables a downgrade, either to downgrade or to
+ * have raft snapshots saved. A downgrade without a marker file was enabled by a person, and is never
+ * cancelled.
+ */
+import { type Desired, desiredFor } from '../../cluster/desired.js'
+import { type ClusterObserved, hasDowngradeNote, type Observed } from '../../cluster/observed.js'
+import { compareMinors, minorOf } from '../../cluster/version.js'
+import { isTooNew } from '../../etcd/downgrade-flags.js'
+import { memberFlags } from '../../etcd/flags.js'
+import { redactValue } from '../../etcd/hidden.js'
+import { runningSettings } from '../../etcd/settings.js'
+import { isDropped, translateFlag } from '../../etcd/upgrade-flags.js'
+import type { MemberChange } from '../changes.js'
+import { when } from '../findings.js'
+import { ABOUT_CLUSTER, aboutMembers, type Finding, type UpgradePlan } from '../plan.js'
+
+/** Returns the target of an enabled downgrade, X.Y.Z, if there is one. Members on 3.5 do not report it. */
+export const downgradeTarget = (cluster: ClusterObserved | undefined): string | undefined =>
+  cluster?.statuses?.find(({ downgradeTo }) => downgradeTo !== undefined)?.downgradeTo
+
+/**
+ * Returns `observed` as if a downgrade that an earlier run left enabled were cancelled already. The run
+ * cancels it before other changes, unless it goes back, for which it needs its own consent.
+ */
+export const withoutOurDowngrade = (observed: Observed): Observed => {
+  const { hosts, cluster } = observed
+  if (cluster?.statuses === undefined || !hasDowngradeNote(hosts)) return observed
+  const statuses = cluster.statuses.map(({ downgradeTo, ...status }) => status)
+  return { ...observed, cluster: { ...cluster, statuses } }
+}
+
+export const goesBackAMinor = (upgrade: UpgradePlan | undefined): boolean =>
+  upgrade?.from.some(({ version }) => compareMinors(version, upgrade.to) > 0) === true
+
+/** Reports a downgrade that a person has enabled. `work` is what cannot be done meanwhile, as a clause. */
+export const enabledDowngradeFindings = ({ cluster }: Observed, work?: string): readonly Finding[] => {
+  const to = downgradeTarget(cluster)
+  return when(to !== undefined, {
+    kind: 'downgrade-enabled',
+    about: ABOUT_CLUSTER,
+    problem: `has a downgrade to ${minorOf(to ?? '')} enabled, which must end first${work ? `: ${work}` : ''}`,
+    next: 'finish the downgrade, or run etcdctl downgrade cancel',
+  })
+}
+
+export const enablingFindings = (changes: readonly MemberChange[]): readonly Finding[] => {
+  const down = changes.filter((change) => change.down).map(({ member }) => member.name)
+  const runs = (changes.find((change) => !change.down) ?? changes[0])?.version ?? ''
+  // The tools of an unconfirmed change are reverted first.
+  const withOldTool = changes
+    .filter(
+      ({ host }) =>
+        !host.unconfirmed && ['3.4', '3.5'].includes(minorOf(host.binaries.etcdctl?.version ?? '')),
+    )
+    .map(({ member }) => member.name)
+  return [
+    ...when(down.length > 0, {
+      kind: 'member-down',
+      about: aboutMembers(...down),
+      problem: 'does not answer, and etcd prepares its data for an older minor only while all members are up',
+      next: `first deploy ${runs}, which starts it, then downgrade`,
+      advice: { set: { version: runs }, isFirst: true as const },
+      down: true,
+    }),
+    ...when(withOldTool.length > 0, {
+      kind: 'downgrade-tool-missing',
+      about: aboutMembers(...withOldTool),
+      problem: 'has an etcdctl from before 3.6, which can neither enable a downgrade nor show its progress',
+      next: `replace it with that of ${runs}`,
+    }),
+  ]
+}
+
+/** Reports flags of our unit that the older release has nothing for. A drop-in reports its own. */
+export const untranslatedFlagFindings = (
+  desired: Desired,
+  changes: readonly MemberChange[],
+): readonly Finding[] =>
+  changes.flatMap(({ member, override, version }) =>
+    (override ? [] : memberFlags(desiredFor(desired, member), member))
+      .filter((flag) => isTooNew(desired.release.version, flag))
+      .map(({ name, value }) => ({
+        kind: 'flag-unknown-to-release',
+        about: aboutMembers(member.name),
+        problem: `--${name}=${redactValue(`--${name}`, value)} cannot be translated for etcd ${desired.release.version}`,
+        next: desired.etcd.args.some((flag) => flag.name === name)
+          ? 'if nothing needs it, take it out of etcd-args'
+          : `if nothing needs it, first deploy ${version} with --${name} at its default in etcd-args`,
+      })),
+  )
+
+/** Warns of variables and keys of a config file that a member ignores now, and obeys on the older release. */
+export const revivedSettingWarnings = (
+  { release }: Desired,
+  changes: readonly MemberChange[],
+): readonly string[] =>
+  changes.flatMap(({ member, host, version }) =>
+    (runningSettings(host)?.all ?? []).flatMap(({ name, value = '', source }) =>
+      when(
+        isDropped(version, { name, value }) &&
+          !isDropped(release.version, { name, value }) &&
+          translateFlag(version, { name, value }) === undefined,
+        `${member.name}: etcd ${version} ignores --${name} (${source}), and ${release.version} obeys it`,
+      ),
+    ),
+  )

@@ -1,0 +1,217 @@
+import type { Desired, Target } from '../../cluster/desired.js'
+import type { Observed, UpgradeFacts, MemberRows } from '../../cluster/observed.js'
+import { toolPath } from '../../cluster/places.js'
+import { sameMembers } from '../../cluster/raft-members.js'
+import { isDowngrade, minorOf, compareMinors, lowestVersion } from '../../cluster/version.js'
+import { snapshotTool } from '../../etcd/data.js'
+import { memberFlags } from '../../etcd/flags.js'
+import { whyFlagUnknown } from '../../etcd/judge-flag.js'
+import { judgeUpgrade, type UpgradeJudgement, hasV2DataInStore } from '../../etcd/upgrade.js'
+import { caSummary } from '../certificates/ca-summary.js'
+import { describeRestartOfAll, type MemberChange } from '../changes.js'
+import { type HostFinding, when } from '../findings.js'
+import { aboutInput, type Finding, type UpgradePlan, aboutMembers } from '../plan.js'
+import { canLoseMembers } from './raft-snapshots.js'
+
+/**
+ * Checks that the members may go from their releases to the requested one, and that it accepts their flags.
+ * The flags are skipped for another tool's members, and if `later` releases follow (see `laterFindings`).
+ */
+export const judgeRelease = (
+  desired: Desired,
+  { cluster, upgrade }: Observed,
+  changes: readonly MemberChange[],
+  later: readonly Desired[],
+) => {
+  const [first] = desired.members
+  return judgeUpgrade({
+    from: changes.map(({ member, version }) => ({
+      ...cluster?.statuses?.find((status) => status.member === member.name),
+      member: member.name,
+      version,
+    })),
+    facts: upgrade,
+    allowDowngrade: desired.allowDowngrade,
+    to: desired.release.version,
+    flags:
+      first === undefined || later.length > 0 || desired.layout.adopted ? [] : memberFlags(desired, first),
+  })
+}
+
+/**
+ * Returns the advice to correct the input `version`, if its value `to` is older than all versions in `runs`.
+ * Another workflow may have upgraded the members.
+ */
+export const staleVersionAdvice = (to: string, runs: readonly string[]): string | undefined =>
+  runs.length > 0 && runs.every((version) => isDowngrade([version], to))
+    ? `set version, or the variable that it comes from, to ${[...new Set(runs)].join(' or ')}, or leave it out`
+    : undefined
+
+export const releaseFinding = ({
+  reason,
+  next,
+  advice,
+}: Extract<UpgradeJudgement, { readonly ok: false }>): Finding => ({
+  kind: 'release-unreachable',
+  about: aboutInput('version'),
+  problem: reason,
+  next,
+  ...(advice && { advice }),
+})
+
+/**
+ * Describes the change of version for the plan; undefined if no restarted member changes its version. `minor`
+ * is true for an upgrade to a later minor.
+ */
+export const upgradeOf = (
+  { release }: Desired,
+  rolling: readonly MemberChange[],
+  changes: readonly MemberChange[],
+  minor: boolean,
+): UpgradePlan | undefined =>
+  rolling.some(({ version }) => version !== release.version)
+    ? {
+        from: changes.map(({ member, version }) => ({ member: member.name, version })),
+        to: release.version,
+        minor,
+      }
+    : undefined
+
+export const describeWaypoint = (previous: Desired, target: Target): string => {
+  const [from, to] = [previous.release.version, target.release.version]
+  const saves = target.waypoints.length === 0 && canLoseMembers(to) && minorOf(from) !== minorOf(to)
+  return (
+    caSummary(target) ??
+    `upgrade it from ${from} to ${to}: ${describeRestartOfAll(target)}${saves ? ', then save raft snapshots' : ''}`
+  )
+}
+
+export const laterReleases = (desired: Desired, later: readonly Desired[]): readonly Desired[] =>
+  later.filter(({ release }, index) => release.version !== (later[index - 1] ?? desired).release.version)
+
+/** Reports what is already known to block the later releases of an upgrade: archive, flags, rules. */
+export const laterFindings = (
+  desired: Desired,
+  later: readonly Desired[],
+  { upgrade }: Observed,
+): readonly Finding[] => {
+  if (later.length === 0) return []
+  const between = [desired, ...later.slice(0, -1)]
+  return [
+    ...archiveFindings(desired, later),
+    ...between.flatMap((waypoint) => intermediateFlagFindings(waypoint, later.at(-1) ?? waypoint)),
+    ...later.flatMap((waypoint, index) => upgradeHopFindings(between[index] ?? desired, waypoint, upgrade)),
+  ]
+}
+
+const archiveFindings = ({ release }: Desired, later: readonly Desired[]): readonly Finding[] => {
+  if (release.archive === '' || release.archive.includes('{version}')) return []
+  const versions = [release, ...later.map((waypoint) => waypoint.release)].map(({ version }) => version)
+  return [
+    {
+      kind: 'archive-has-one-release',
+      about: aboutInput('archive'),
+      problem: `holds one release, but the upgrade needs ${versions.join(', ')}`,
+      next: 'put the archives of all of them on this machine, and write {version} where their names differ',
+    },
+  ]
+}
+
+/**
+ * Input parsing checks `etcd-args` only against the last release, so the releases on the way to `last` are
+ * checked here.
+ */
+const intermediateFlagFindings = ({ etcd, release }: Desired, last: Desired): readonly Finding[] =>
+  etcd.args.flatMap((flag) => {
+    const why = whyFlagUnknown(release.version, flag)
+    if (why === undefined) return []
+    return [
+      {
+        kind: 'flag-unknown-to-release',
+        about: aboutInput('etcd-args'),
+        problem: `on the way to ${last.release.version}, --${flag.name} ${why}`,
+        next: `leave it out, and set it once all members run ${last.release.version}`,
+      },
+    ]
+  })
+
+const upgradeHopFindings = (
+  before: Desired,
+  waypoint: Desired,
+  { authentication, v2 = [] }: UpgradeFacts = {},
+): readonly Finding[] => {
+  const judgement = judgeUpgrade({
+    from: waypoint.members.map(({ name }) => ({ member: name, version: before.release.version })),
+    to: waypoint.release.version,
+    flags: [],
+    // v2 data that is only in the log is gone by then, because each step writes a new raft snapshot.
+    facts: { ...(authentication !== undefined && { authentication }), v2: v2.filter(hasV2DataInStore) },
+  })
+  return judgement.ok ? [] : [releaseFinding(judgement)]
+}
+
+/**
+ * Returns a note if this step of an upgrade uses another `--snapshot-count` than the next. The value is
+ * lowered to clear the log of entries that the next release rejects.
+ */
+export const snapshotCountNotes = (desired: Desired, later: readonly Desired[]): readonly string[] => {
+  const countOf = ({ etcd }: Desired) => etcd.args.find(({ name }) => name === 'snapshot-count')?.value
+  const [next] = later
+  return next === undefined || countOf(desired) === countOf(next)
+    ? []
+    : [
+        `until the next step, members write a raft snapshot every ${countOf(desired)} entries (--snapshot-count), because ${next.release.version} ` +
+          'does not start with entries that older releases may have left in the log',
+      ]
+}
+
+/**
+ * Returns the 3.5 members whose stored member list is wrong or unreadable, if 3.6 or later is requested. They
+ * would not start there ("too many learner members in cluster"), or would treat others as never started (etcd
+ * issue 19557).
+ */
+export const incompleteMemberLists = (
+  { release }: Pick<Desired, 'release'>,
+  { cluster, upgrade }: Pick<Observed, 'cluster' | 'upgrade'>,
+): readonly MemberRows[] =>
+  cluster === undefined || compareMinors(release.version, '3.5.0') <= 0
+    ? []
+    : (upgrade?.rows ?? []).filter(({ rows }) => !sameMembers(rows, cluster.members))
+
+/** Returns the oldest version that a member reports, X.Y.Z; empty if none answers. */
+export const lowestServedVersion = ({ cluster }: Pick<Observed, 'cluster'>): string =>
+  lowestVersion((cluster?.statuses ?? []).map(({ version }) => version))
+
+/**
+ * Reports 3.5 members that are down while the member list in their database is incomplete. It cannot be
+ * completed then, and the requested release would not start from it.
+ */
+export const incompleteMemberListFindings = (
+  desired: Pick<Desired, 'release'>,
+  observed: Pick<Observed, 'cluster' | 'upgrade'>,
+): readonly Finding[] =>
+  incompleteMemberLists(desired, observed)
+    .filter(({ member }) => observed.cluster?.statuses?.some((status) => status.member === member) === false)
+    .map(({ member }) => ({
+      kind: 'member-rows-incomplete',
+      about: aboutMembers(member),
+      problem: `is down, and the member list in its database is incomplete, so it would not start on ${desired.release.version}`,
+      next: `deploy ${lowestServedVersion(observed)} first, which starts it so that the list can be completed; then deploy this version`,
+    }))
+
+/**
+ * Reports a host without the tool that verifies snapshots, if the run keeps the present release
+ * (`release.kept`) and so installs no tools.
+ */
+export const snapshotToolFindings = (
+  { release, layout }: Pick<Desired, 'release' | 'layout'>,
+  { host, version }: Pick<MemberChange, 'host' | 'version'>,
+  next = `set version to ${version}, which installs it, or snapshot to never`,
+): readonly HostFinding[] => {
+  const tool = snapshotTool(version)
+  return when(release.kept === true && host.binaries[tool] === undefined, {
+    kind: 'snapshot-tool-missing',
+    problem: `there is no ${toolPath(layout, tool)}, which is needed to verify a snapshot`,
+    next,
+  })
+}

@@ -1,0 +1,49 @@
+/** Queries on members that another tool has installed. */
+import type { AdoptedFact, HostObserved } from '../../cluster/observed-host.js'
+import { overridePaths } from '../../cluster/places.js'
+import { nextStartVariables } from '../../etcd/environment.js'
+import type { ForeignStart } from '../../etcd/foreign-start.js'
+import { sameCaBundle } from '../../pki/trust.js'
+
+export type AdoptedMember = HostObserved & { readonly adopted: AdoptedFact }
+
+export const isAdopted = (host: HostObserved): host is AdoptedMember => host.adopted !== undefined
+
+/** Returns everything that decides how systemd starts an adopted member. */
+export const startOf = ({ adopted, environment, process }: AdoptedMember): ForeignStart => {
+  const { dropIn } = overridePaths(adopted.layout)
+  const { unitText, config: copy } = adopted.override
+  const units = [...adopted.units, ...(unitText === undefined ? [] : [{ path: dropIn, unitText }])]
+  return {
+    units: units.map(({ path, unitText: text }) => ({ path, text })),
+    variables: environment ? nextStartVariables(environment, { without: dropIn }) : [],
+    argv: process?.argv,
+    configs: [adopted.config, copy].flatMap((file) => (file ? { path: file.path, text: file.lines } : [])),
+  }
+}
+
+/**
+ * Checks whether the hosts have another tool's cluster that no CA has a part in: it uses plain HTTP, or
+ * certificates that each member makes itself.
+ */
+export const runsWithoutCa = (hosts: readonly HostObserved[]): boolean =>
+  hosts.some(({ adopted, runBy }) => adopted ?? runBy) &&
+  hosts.every(({ adopted, runBy, files }) => {
+    // A file that is named counts even if it cannot be read.
+    const named = Object.values(adopted?.layout.adopted?.files ?? {}).filter(({ path }) => path !== '')
+    return (adopted ?? runBy) === undefined || (!files.ca?.text && named.length === 0)
+  })
+
+/**
+ * Checks whether a member has what `layout: own` needs and no input can give it: TLS with the same CAs for
+ * clients and peers. Advice names that input only then.
+ */
+export const fitsOwnLayout = ({ files, adopted }: HostObserved): boolean =>
+  Boolean(files.ca?.text) && sameCaBundle(files.ca?.text ?? '', adopted?.peerCaPem ?? '')
+
+export const allFitOwnLayout = (hosts: readonly HostObserved[]): boolean =>
+  hosts.filter(isAdopted).every(fitsOwnLayout)
+
+/** Returns the end of advice that `layout: own` would follow too; empty if the member cannot get it. */
+export const orOwnLayout = (host: HostObserved): string =>
+  fitsOwnLayout(host) ? ', or set layout to own' : ''

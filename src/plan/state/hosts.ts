@@ -1,0 +1,15 @@
+/** Finds a member's host in an observation. */
+import type { Member } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+
+/** Returns the observed host of a member. Throws Error if there is none, because a plan would be a guess. */
+export const hostOf = ({ hosts }: Observed, { name }: Pick<Member, 'name'>): HostObserved => {
+  const host = hosts.find(({ member }) => member === name)
+  if (host === undefined) throw new Error(`host of ${name} was not observed`)
+  return host
+}
+
+/** Returns the CA file that a host's member has for its peers, as PEM; empty if there is none. */
+export const peerCaOn = ({ adopted, files }: HostObserved): string =>
+  adopted?.peerCaPem ?? files.ca?.text ?? ''

@@ -1,0 +1,102 @@
+/** Finds the members whose peer URL in `hosts` differs from the member list. */
+import { type Addressing, hasAddressWords } from '../../cluster/addresses.js'
+import type { MemberListed } from '../../cluster/answers.js'
+import type { Desired } from '../../cluster/desired.js'
+import {
+  bareHost,
+  hasPeerAddress,
+  hasPeerUrl,
+  isPlainUrl,
+  type Member,
+  withScheme,
+} from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { ClusterObserved, Observed } from '../../cluster/observed.js'
+import { walFolder } from '../../cluster/places.js'
+import { inputsFromUnit } from '../../etcd/read-unit.js'
+import { listensAt, runningSettings, unitSettings } from '../../etcd/settings.js'
+import { when } from '../findings.js'
+import { listedAt } from './member-list.js'
+
+/** The result has no usable SSH login. */
+export const memberOfRow = ({ id, name, peerUrls, clientUrls }: MemberListed): Member => {
+  const [peerUrl = ''] = peerUrls
+  const host = URL.canParse(peerUrl) ? bareHost(new URL(peerUrl).hostname) : ''
+  return {
+    name: name || id,
+    address: host,
+    clientUrl: clientUrls[0] ?? '',
+    peerUrl,
+    ssh: { user: '', host, port: 0 },
+  }
+}
+
+/** A voter whose host has its data, and another address, peer port or scheme than the member list. */
+export interface Moved {
+  readonly member: Member
+  readonly row: MemberListed
+  /** The member still serves, at the old address. */
+  readonly up: boolean
+  /** The addresses in its unit, if that or its line has `listen=` or `peer=`. */
+  readonly was?: Addressing
+}
+
+/** Returns a reason to restart a member whose entry in the member list has another peer URL. */
+export const movedReason = ({ member: { peerUrl }, row }: Moved): readonly string[] =>
+  when(!hasPeerUrl(row, peerUrl), `listed at ${row.peerUrls.join(', ') || 'no URL'}, expected ${peerUrl}`)
+
+/** Checks whether a member keeps its address and port, so that its peer URL only gains or loses TLS. */
+export const changesOnlyScheme = ({ member, row }: Pick<Moved, 'member' | 'row'>): boolean =>
+  hasPeerAddress(row, member.peerUrl)
+
+/** Returns the peer URLs to list for a moved member, with commas. With only a new scheme, it keeps all. */
+export const peerUrlsAfterMove = ({ member, row }: Pick<Moved, 'member' | 'row'>): string => {
+  if (!changesOnlyScheme({ member, row })) return member.peerUrl
+  const scheme = isPlainUrl(member.peerUrl) ? 'http' : 'https'
+  return [...new Set(row.peerUrls.map((url) => withScheme(url, scheme)))].join()
+}
+
+/**
+ * Finds the voters whose address or peer port in `hosts` differs from the member list. Learners are removed
+ * and added again instead. Before 3.5.31 and 3.6.12, and in all of 3.4, `etcdctl member update` would list a
+ * learner as a voter (etcd server/etcdserver/api/membership/cluster.go, UpdateRaftAttributes).
+ */
+export const findMovedMembers = (desired: Desired, observed: Observed): readonly Moved[] => {
+  const { cluster, hosts } = observed
+  if (cluster === undefined) return []
+  return desired.members.flatMap((member) => {
+    const host = hosts.find((candidate) => candidate.member === member.name)
+    const row = host && rowOfHost(desired, host, cluster)
+    if (row === undefined || row.isLearner) return []
+    if (listedAt(cluster, member.peerUrl)) return []
+    // The only member of a cluster has no peers that could show it to be up.
+    const answers = cluster.statuses?.some((status) => status.member === member.name) === true
+    const up = answers || hosts.some(({ peers }) => peers?.includes(row.id) === true)
+    const { address, words } = inputsFromUnit(host?.service.unit?.text ?? '')
+    const was = address === undefined || host?.adopted ? undefined : { address, ...words }
+    return [{ member, row, up, ...(was && [was, member].some(hasAddressWords) && { was }) }]
+  })
+}
+
+/**
+ * Returns the member list entry of a host's member, by the IDs in its data. If its service has other
+ * directories than the inputs, no IDs are known, so name and peer URL must match. A host that has lost its
+ * data has no entry.
+ */
+export const rowOfHost = (
+  { layout }: Desired,
+  host: HostObserved,
+  { clusterId, members }: ClusterObserved,
+): MemberListed | undefined => {
+  const { dataOf, unitHolds } = host
+  if (dataOf) return members.find(({ id }) => id === dataOf.memberId && clusterId === dataOf.clusterId)
+  const settings = runningSettings(host) ?? (unitHolds?.length ? unitSettings(host) : undefined)
+  if (settings === undefined) return undefined
+  const isInPlace =
+    settings.value('data-dir') === layout.dataDir && settings.value('wal-dir') === walFolder(layout)
+  return isInPlace
+    ? undefined
+    : members.find(
+        ({ name, peerUrls }) => name === host.member && peerUrls.some((url) => listensAt(settings, url)),
+      )
+}

@@ -1,0 +1,167 @@
+/** Works out which members still have their data after a loss of quorum. */
+import type { MemberListed } from '../../cluster/answers.js'
+import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
+import { quorumOf, hasPeerAddress } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed, OfflineData } from '../../cluster/observed.js'
+import { valuesInEffect } from '../../etcd/rewrite-start.js'
+import { when } from '../findings.js'
+
+/** What is left of a cluster that has lost its quorum. */
+export interface Survivors {
+  readonly clusterId: string
+  /** Voters with usable data, the most recent log first. */
+  readonly holders: readonly OfflineData[]
+  /** Names of the voters without usable data, except those in `unstarted`. */
+  readonly missing: readonly string[]
+  /** Names of possible further members that are on none of these hosts. */
+  readonly possibleMembers: readonly string[]
+  /** Names of voters that were added and never started. They have no data to lose or to bring back. */
+  readonly unstarted: readonly string[]
+  /** Voters that have to be up. */
+  readonly quorum: number
+  /**
+   * Sets of hosts whose data forms a quorum of some host's member list. The most recent member may have been
+   * made the only one by hand, while the others are still a quorum of the earlier list.
+   */
+  readonly majorities: readonly Majority[]
+  /** Data of other clusters on these hosts. */
+  readonly others: readonly OfflineData[]
+  /** Hosts with data whose owner or extent could not be read. */
+  readonly unread: readonly string[]
+  /** Names of members that are on none of these hosts, and whose peer address answers one of them. */
+  readonly answering: readonly string[]
+}
+
+/** Hosts with data of voters, and how many of these are a quorum. */
+export interface Majority {
+  readonly members: readonly string[]
+  readonly quorum: number
+}
+
+/**
+ * Works out which voters still have their data. It inspects the cluster that `confirm` names, or else the
+ * cluster that is on most hosts. Returns undefined if there is a quorum, or no readable data.
+ */
+export const findSurvivors = (
+  desired: Pick<Desired, 'members' | 'leaving' | 'force'>,
+  { offlineData = [], hosts }: Observed,
+): Survivors | undefined => {
+  const clusterId = chooseClusterId(offlineData, desired.force?.clusterId)
+  const found = offlineData.filter(({ of }) => of.clusterId === clusterId).sort(newestLogFirst)
+  const damaged = hosts.filter((host) => host.damaged !== undefined).map(({ member }) => member)
+  const usable = found
+    .filter(({ member }) => !damaged.includes(member))
+    // A copy on another host is not a second vote.
+    .filter(({ of }, at, all) => all.findIndex((other) => other.of.memberId === of.memberId) === at)
+  // Removed members and learners may have data too. The most recent voter has the best member list.
+  const best = usable.find((entry) => isDataOfVoter(entry, entry.members)) ?? usable[0]
+  const reference = best ?? found[0]
+  if (clusterId === undefined || reference === undefined) return undefined
+  const everyone = stayingAndLeavingMembers(desired)
+  const indexInHosts = (row: MemberListed): number => {
+    const place = everyone.findIndex(({ peerUrl }) => hasPeerAddress(row, peerUrl))
+    return place < 0 ? everyone.length : place
+  }
+  const voters = reference.members
+    .filter(({ isLearner }) => !isLearner)
+    .sort((one, other) => indexInHosts(one) - indexInHosts(other))
+  const holders = usable.filter((entry) => entry === best || isDataOfVoter(entry, reference.members))
+  const without = voters.filter(({ id }) => !holders.some(({ of }) => of.memberId === id))
+  const asked = everyone.map(({ name }) => name)
+  const nameOf = (entry: MemberListed): string =>
+    everyone[indexInHosts(entry)]?.name ?? (entry.name || entry.id)
+  return {
+    clusterId,
+    holders,
+    // If its database lists no members, assume those in `hosts`.
+    missing:
+      voters.length > 0
+        ? without.filter(({ name }) => name !== '').map(nameOf)
+        : asked.filter((name) => !holders.some(({ member }) => member === name)),
+    possibleMembers: (reference.perhaps ?? [])
+      .filter(({ id }) => !found.some(({ of }) => of.memberId === id))
+      .map(nameOf),
+    unstarted: without.filter(({ name }) => name === '').map(nameOf),
+    quorum: quorumOf(voters.length || asked.length),
+    majorities: usable.flatMap(({ members, perhaps = [] }) => [
+      ...majorityOf(members, usable),
+      ...(perhaps.length === 0 ? [] : majorityOf([...members, ...perhaps], usable)),
+    ]),
+    others: offlineData.filter(({ of }) => of.clusterId !== clusterId),
+    unread: hosts
+      .filter(
+        ({ member, hasMemberData }) =>
+          hasMemberData && !damaged.includes(member) && !offlineData.some((entry) => entry.member === member),
+      )
+      .map(({ member }) => member),
+    answering: voters
+      .filter(({ id }) => found.some(({ answering = [] }) => answering.includes(id)))
+      .map(nameOf),
+  }
+}
+
+const majorityOf = (
+  members: readonly MemberListed[],
+  usable: readonly OfflineData[],
+): readonly Majority[] => {
+  const voters = members.filter(({ isLearner }) => !isLearner)
+  const present = usable.filter((entry) => isDataOfVoter(entry, voters))
+  const quorum = quorumOf(voters.length)
+  return when(voters.length > 0 && present.length >= quorum, {
+    members: present.map(({ member }) => member),
+    quorum,
+  })
+}
+
+/** Checks whether enough members have their data to form a quorum once they are started. */
+export const hasDataForQuorum = ({ holders, quorum, majorities }: Survivors): boolean =>
+  holders.length >= quorum || majorities.length > 0
+
+/**
+ * Checks whether the quorum might still return. Unreadable data and members that answer elsewhere count as
+ * present, so that nobody is advised to give them up.
+ */
+export const mayRegainQuorum = (standing: Survivors): boolean => {
+  const { holders, unread, answering, quorum } = standing
+  return hasDataForQuorum(standing) || holders.length + unread.length + answering.length >= quorum
+}
+
+/** A log whose end is unknown is behind every other log. */
+export const hasNewerLog = (one: OfflineData, other: OfflineData): boolean => compareLogs(one, other) > 0
+
+const chooseClusterId = (offlineData: readonly OfflineData[], preferred = ''): string | undefined => {
+  const ids = offlineData.map(({ of }) => of.clusterId)
+  const hostsOf = (id: string): number => ids.filter((other) => other === id).length
+  return ids.includes(preferred) ? preferred : [...ids].sort((a, b) => hostsOf(b) - hostsOf(a))[0]
+}
+
+/** Checks whether the data belongs to a voter in `members`. An empty list means unknown, and returns true. */
+const isDataOfVoter = ({ of }: OfflineData, members: readonly MemberListed[]): boolean =>
+  members.length === 0 || members.some(({ id, isLearner }) => id === of.memberId && !isLearner)
+
+const newestLogFirst = (one: OfflineData, other: OfflineData): number => compareLogs(other, one)
+
+/** Compares logs as raft does: by the term of the last entry, then by its index. */
+const compareLogs = ({ last: one }: OfflineData, { last: other }: OfflineData): number =>
+  compareDecimals(one?.term, other?.term) || compareDecimals(one?.index, other?.index)
+
+/** Compares two 64-bit numbers in decimal. A missing one is the smallest. */
+const compareDecimals = (one = '-1', other = '-1'): number => {
+  const difference = BigInt(one) - BigInt(other)
+  return difference > 0n ? 1 : difference < 0n ? -1 : 0
+}
+
+/**
+ * Returns a clause on why sh/force-new-cluster.sh cannot start a member that another tool has set up;
+ * undefined if it can, or if the member is in this action's layout.
+ */
+export const whyNotForceable = ({ adopted, service, exposed = [] }: HostObserved): string | undefined => {
+  if (adopted === undefined) return undefined
+  if (adopted.config) return `etcd reads only ${adopted.config.path}`
+  if (valuesInEffect(service.unit?.text ?? '', 'Type').at(-1) !== 'notify')
+    return 'its unit does not report when etcd is ready'
+  if (adopted.layout.walDir !== '') return 'its WAL is outside its data directory'
+  const shared = exposed.find(({ of }) => of === 'data')
+  return shared && `users other than root can write to ${shared.path}`
+}

@@ -1,0 +1,13 @@
+/** Which etcd version a member runs or has installed. */
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { ClusterObserved } from '../../cluster/observed.js'
+
+/** Returns the version that a member reports, X.Y.Z, or else the one that is installed. */
+export const servedVersion = (host: HostObserved, cluster: ClusterObserved | undefined): string =>
+  cluster?.statuses?.find(({ member }) => member === host.member)?.version ?? installedVersion(host)
+
+/** Returns the version of the host's etcd binary; empty if the process runs a different binary. */
+export const installedVersion = ({ binaries, process }: HostObserved): string => {
+  const { sha256 = '', version = '' } = binaries.etcd ?? {}
+  return process === undefined || process.exeSha256 === '' || process.exeSha256 === sha256 ? version : ''
+}
