@@ -214,7 +214,7 @@ export default tseslint.config(
   { files: ['src/init/**/*.ts', 'src/ci/rerun.ts'], rules: restrictSyntax(...CLUSTER_LAYOUT) },
   {
     // Text of hosts goes through these patterns: none may take more time than in proportion to it. What these rules do not see,
-    // __tests__/parsers/growth.test.ts does.
+    // __tests__/slow/growth.test.ts does.
     files: ['src/**/*.ts'],
     plugins: { regexp },
     rules: {

@@ -2,7 +2,7 @@ import { githubCi, savedState } from './ci/github.js'
 import { STATE } from './ci/port.js'
 import { errorSentence } from './failure.js'
 import { detectPlace } from './place.js'
-import { cleanUpAfterMainStep } from './run/clean-up.js'
+import { cleanUpAfterMainStep } from './run/ending/clean-up.js'
 
 /**
  * Runs the post step, a separate program on GitHub and compatible systems. It cleans up the runner and

@@ -6,7 +6,7 @@ import type {
   Expectations,
   MemberListReply,
   MemberListed,
-} from '../../src/cluster/answers.js'
+} from '../../src/cluster/status/answers.js'
 
 /** The answers of three healthy members, and functions that spoil them. */
 export const CLUSTER = 'cdf818194e3a8c32'

@@ -3,7 +3,7 @@ import {
   adviceOnAuthenticationError,
   authenticationAdvice,
   authenticationRefusal,
-} from '../../src/cluster/answers.js'
+} from '../../src/cluster/status/answers.js'
 
 describe('what etcd says of authentication', () => {
   // As etcdctl 3.4.23 to 3.7.1 wrote it.

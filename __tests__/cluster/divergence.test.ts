@@ -10,7 +10,7 @@ import {
   highestRevision,
   lowestRevision,
   type Round,
-} from '../../src/cluster/divergence.js'
+} from '../../src/cluster/status/divergence.js'
 
 interface Said {
   readonly revision: number

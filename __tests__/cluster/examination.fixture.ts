@@ -4,7 +4,7 @@ import type {
   Latency,
   MemberExamined,
   MemberSpeed,
-} from '../../src/cluster/diagnosis.js'
+} from '../../src/cluster/status/diagnosis.js'
 
 export const MIB = 1024 * 1024
 

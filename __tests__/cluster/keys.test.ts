@@ -8,7 +8,7 @@ import {
   showKey,
   widestPrefixes,
   sampleWithKey,
-} from '../../src/cluster/keys.js'
+} from '../../src/cluster/keys/keys.js'
 
 const bytes = (text: string): string => Buffer.from(text).toString('latin1')
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { withTimeToLogIn } from '../../src/cluster/access.js'
-import { endpointHealth } from '../../src/etcd/etcdctl.js'
+import { withTimeToLogIn } from '../../src/cluster/auth/access.js'
+import { endpointHealth } from '../../src/etcd/api/etcdctl.js'
 
 it.each([
   [500, 2000],

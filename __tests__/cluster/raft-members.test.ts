@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { type RaftMembersSeen, judgeRaftAgreement } from '../../src/cluster/raft-members.js'
+import { type RaftMembersSeen, judgeRaftAgreement } from '../../src/cluster/status/raft-members.js'
 
 const LISTED = [
   { id: 'a', isLearner: false },

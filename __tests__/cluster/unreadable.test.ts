@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { isDamagedSnapshotError, withoutQuotedRecord } from '../../src/cluster/snapshots.js'
+import { isDamagedSnapshotError, withoutQuotedRecord } from '../../src/cluster/data/snapshots.js'
 
 const OF_STATUS =
   'cannot unmarshal value, key: "\\x00" value: "/db/password hunter2" err: proto: illegal tag 0'

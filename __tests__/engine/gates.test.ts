@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { MEMBER_CONDITIONS } from '../../src/cluster/roll-phase.js'
+import { MEMBER_CONDITIONS } from '../../src/cluster/roll/phase.js'
 import {
   type ClusterRequirements,
   judgeCluster,

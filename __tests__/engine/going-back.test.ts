@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { StatusEntry } from '../../src/cluster/answers.js'
+import type { StatusEntry } from '../../src/cluster/status/answers.js'
 import { whyCannotGoBack } from '../../src/engine/gates.js'
 import { memberOf, statusOf, viewOf } from './views.fixture.js'
 

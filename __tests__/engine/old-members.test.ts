@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { OLD_MEMBERS_ADVICE } from '../../src/cluster/raft-members.js'
+import { OLD_MEMBERS_ADVICE } from '../../src/cluster/status/raft-members.js'
 import type { RollTask } from '../../src/engine/port.js'
 import { rollEngine } from '../../src/engine/roll.js'
 import { failureOf, POLICY, setUp } from './rolling.fixture.js'

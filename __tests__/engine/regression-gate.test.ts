@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { HealthBaseline } from '../../src/cluster/health-baseline.js'
+import type { HealthBaseline } from '../../src/cluster/roll/restarts.js'
 import type { HostReading, RollPolicy, RollWorld } from '../../src/engine/port.js'
 import {
   finishTurnsEngine,

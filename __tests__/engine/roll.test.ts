@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { DIVERGED_NEXT } from '../../src/cluster/divergence.js'
+import { DIVERGED_NEXT } from '../../src/cluster/status/divergence.js'
 import { Failure } from '../../src/failure.js'
 import { mentioning } from '../plan/findings.js'
 import { defaultAdvice, failureOf, missingLink, setUp, withoutLink } from './rolling.fixture.js'

@@ -1,4 +1,4 @@
-import type { StatusEntry } from '../../src/cluster/answers.js'
+import type { StatusEntry } from '../../src/cluster/status/answers.js'
 import type { ClusterView, MemberView, RollTask } from '../../src/engine/port.js'
 
 export const NAMES = ['a', 'b', 'c'] as const

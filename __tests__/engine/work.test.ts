@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { PhaseSpan } from '../../src/cluster/roll-phase.js'
+import type { PhaseSpan } from '../../src/cluster/roll/phase.js'
 import type { RollListener, RollWorld } from '../../src/engine/port.js'
 import { nextMember } from '../../src/engine/work.js'
 import { mentioning } from '../plan/findings.js'

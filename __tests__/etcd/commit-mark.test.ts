@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { appliedIndex, dropsAppliedEntries, missingCommitMark } from '../../src/etcd/commit-mark.js'
-import { recordsInWalTail } from '../../src/etcd/wal.js'
+import { appliedIndex, dropsAppliedEntries, missingCommitMark } from '../../src/etcd/storage/commit-mark.js'
+import { recordsInWalTail } from '../../src/etcd/storage/wal.js'
 import { pagesIn } from './database-pages.js'
 import { GROWN } from './database.fixture.js'
 import { RECORDED } from './wal.fixture.js'

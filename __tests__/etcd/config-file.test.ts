@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
-import { configFile } from '../../src/etcd/config-file.js'
+import { configFile } from '../../src/etcd/settings/config-file.js'
 
 /** The last one of a name counts. */
 const valuesIn = (text: string): Readonly<Record<string, string | undefined>> =>

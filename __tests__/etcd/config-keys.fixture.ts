@@ -1,5 +1,5 @@
-import { whyNotInConfigFile } from '../../src/etcd/config-keys.js'
-import { TABLED_FLAGS } from '../../src/etcd/judge-flag.js'
+import { TABLED_FLAGS } from '../../src/etcd/flags/check-flag.js'
+import { whyNotInConfigFile } from '../../src/etcd/settings/config-keys.js'
 
 /** Every flag that can be put into a config file, with a value of its type. A string gets "text". */
 export const SAMPLES = TABLED_FLAGS.flatMap(

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { flagsInConfig, editConfigText } from '../../src/etcd/config-keys.js'
+import { flagsInConfig, editConfigText } from '../../src/etcd/settings/config-keys.js'
 import { SAMPLES } from './config-keys.fixture.js'
 
 it('reads back every flag that it writes', () => {

@@ -1,5 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { endpointHashKv, moveLeader, snapshotSave, statusAsStranger } from '../../src/etcd/api/etcdctl.js'
+import { parseAuthenticationStatus, hashKvAnswer, parseEndpointHashKv } from '../../src/etcd/api/replies.js'
 import {
   checkV2Store,
   computeClusterId,
@@ -10,9 +12,7 @@ import {
   snapshotName,
   snapshotPrefix,
   snapshotStatus,
-} from '../../src/etcd/data.js'
-import { endpointHashKv, moveLeader, snapshotSave, statusAsStranger } from '../../src/etcd/etcdctl.js'
-import { parseAuthenticationStatus, hashKvAnswer, parseEndpointHashKv } from '../../src/etcd/replies.js'
+} from '../../src/etcd/storage/data.js'
 
 describe('showsDamagedData', () => {
   it.each([

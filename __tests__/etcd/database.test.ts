@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { isDowngradeEnabledIn, knownMembers } from '../../src/etcd/database.js'
+import { isDowngradeEnabledIn, knownMembers } from '../../src/etcd/storage/database.js'
 import { pagesIn } from './database-pages.js'
 import { GROWN, RESTORED } from './database.fixture.js'
 

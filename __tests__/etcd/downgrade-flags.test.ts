@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { isTooNew, translateBack } from '../../src/etcd/downgrade-flags.js'
-import { flagAsArgument } from '../../src/etcd/drop-in-text.js'
-import { TABLED_FLAGS, whyFlagUnknown } from '../../src/etcd/judge-flag.js'
+import { flagAsArgument } from '../../src/etcd/drop-in/text.js'
+import { TABLED_FLAGS, whyFlagUnknown } from '../../src/etcd/flags/check-flag.js'
+import { isTooNew, translateBack } from '../../src/etcd/releases/downgrade-flags.js'
 
 const flagOf = (text: string) => ({ name: text.split('=')[0]!, value: text.slice(text.indexOf('=') + 1) })
 

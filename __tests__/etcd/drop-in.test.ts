@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { type DropInWish, planDropIn, startAfterDropIn } from '../../src/etcd/drop-in.js'
-import { foreignSettings, type ForeignStart } from '../../src/etcd/foreign-start.js'
-import { resolveSettings } from '../../src/etcd/settings.js'
-import { SNAPSHOT_COUNT } from '../../src/etcd/upgrade-flags.js'
+import { type DropInWish, planDropIn, startAfterDropIn } from '../../src/etcd/drop-in/drop-in.js'
+import { SNAPSHOT_COUNT } from '../../src/etcd/releases/upgrade-flags.js'
+import { resolveSettings } from '../../src/etcd/settings/settings.js'
+import { foreignSettings, type ForeignStart } from '../../src/etcd/unit/foreign-start.js'
 import { expectWording } from '../plan/findings.js'
 
 const folder = '/etc/systemd/system/etcd.service.d'

@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { EnvironmentRow } from '../../src/cluster/observed-host.js'
+import type { EnvironmentRow } from '../../src/cluster/facts/service.js'
 import {
   environmentFile,
   nextStartVariables,
   processVariables,
   proxyFor,
-} from '../../src/etcd/environment.js'
+} from '../../src/etcd/settings/environment.js'
 
 const valuesIn = (text: string): Readonly<Record<string, string | undefined>> =>
   Object.fromEntries(environmentFile.read(text, '/f').map(({ name, value }) => [name, value]))

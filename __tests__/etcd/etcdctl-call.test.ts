@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { readEtcdctlCall } from '../../src/etcd/etcdctl-call.js'
+import { readEtcdctlCall } from '../../src/etcd/api/etcdctl-call.js'
 
 it.each([
   [['get', '--prefix', ''], undefined, ['get', '--prefix', '']],

@@ -8,7 +8,7 @@ import {
   putLeased,
   requestTimeoutMs,
   USUAL_REQUEST_MS,
-} from '../../src/etcd/etcdctl.js'
+} from '../../src/etcd/api/etcdctl.js'
 import { commandAt } from '../../src/host/as-member.js'
 import { siteOf } from '../host/site.js'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { minorOf } from '../../src/cluster/version.js'
-import { FLAG_CATALOGUE } from '../../src/etcd/flag-catalogue.js'
+import { FLAG_CATALOGUE } from '../../src/etcd/flags/catalogue.js'
 import {
   findRemoval,
   judgeFlag,
@@ -8,8 +8,8 @@ import {
   TABLED_RELEASES,
   whyFlagUnknown,
   whyNoFlag,
-} from '../../src/etcd/judge-flag.js'
-import { BEST_PATCH } from '../../src/etcd/upgrade-rules.js'
+} from '../../src/etcd/flags/check-flag.js'
+import { BEST_PATCH } from '../../src/etcd/releases/upgrade-rules.js'
 
 const sorted = (names: Iterable<string>): readonly string[] => [...names].sort()
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { FLAG_CATALOGUE } from '../../src/etcd/flag-catalogue.js'
-import { gatewayIsOff, memberFlags } from '../../src/etcd/flags.js'
+import { FLAG_CATALOGUE } from '../../src/etcd/flags/catalogue.js'
+import { gatewayIsOff, memberFlags } from '../../src/etcd/flags/flags.js'
 import { type DesiredChanges, desiredOf } from './desired.fixture.js'
 
 const flagsOf = (changes: DesiredChanges = {}) => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { EtcdStart } from '../../src/cluster/observed-host.js'
-import { findPlaces } from '../../src/etcd/found-start.js'
+import type { EtcdStart } from '../../src/cluster/facts/etcds.js'
+import { findPlaces } from '../../src/etcd/unit/found-start.js'
 
 const unit = (exec: string, more = ''): EtcdStart => ({
   argv: [],

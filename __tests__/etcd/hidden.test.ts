@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { redactUnitLines, redactValue, redactWords } from '../../src/etcd/hidden.js'
+import { redactUnitLines, redactValue, redactWords } from '../../src/etcd/settings/hidden.js'
 
 const SECRET = 'hunter2'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { judgeInForce, type Seen, socketsIn } from '../../src/etcd/in-force.js'
+import { judgeInForce, type Seen, socketsIn } from '../../src/etcd/settings/in-force.js'
 
 const GIB = 1024 ** 3
 const SETTINGS = {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { EtcdFlag } from '../../src/cluster/desired.js'
-import { judgeUpgrade } from '../../src/etcd/upgrade.js'
+import { judgeUpgrade } from '../../src/etcd/releases/upgrade.js'
 
 describe('flags that a release does not take', () => {
   const flag = (text: string): EtcdFlag => {

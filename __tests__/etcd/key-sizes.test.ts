@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { keySizesReader, printableKey } from '../../src/etcd/key-sizes.js'
+import { keySizesReader, printableKey } from '../../src/etcd/storage/key-sizes.js'
 import { describePrefix } from '../../src/health/causes.js'
 
 type Put = readonly [key: string, valueBytes: number]

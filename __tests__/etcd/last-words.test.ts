@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { exitReasonInJournal, whyKeyPairRejected, rejectedPeers } from '../../src/etcd/last-words.js'
+import { exitReasonInJournal, whyKeyPairRejected, rejectedPeers } from '../../src/etcd/exit-reason.js'
 import { RECORDED_COMPLAINTS, RECORDED_ENDS } from './last-words.fixture.js'
 
 const AT = '2026-11-24T21:15:57+0000 node-1'

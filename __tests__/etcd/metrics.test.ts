@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { activeLabel, metricValue, samplesOf } from '../../src/etcd/metrics.js'
+import { activeLabel, metricValue, samplesOf } from '../../src/etcd/api/metrics.js'
 
 it.each([
   ['revision 61\n', 61],

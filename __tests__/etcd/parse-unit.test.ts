@@ -6,7 +6,7 @@ import {
   quoteArgument,
   quoteProgram,
   quoteWord,
-} from '../../src/etcd/parse-unit.js'
+} from '../../src/etcd/unit/parse-unit.js'
 
 describe('parseExecStart reads what others wrote', () => {
   const service = (...lines: string[]) =>

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { variableForFlag } from '../../src/etcd/environment.js'
-import { parseExecStart } from '../../src/etcd/parse-unit.js'
-import { execStart, resolveSettings } from '../../src/etcd/settings.js'
+import { variableForFlag } from '../../src/etcd/settings/environment.js'
+import { execStart, resolveSettings } from '../../src/etcd/settings/settings.js'
+import { parseExecStart } from '../../src/etcd/unit/parse-unit.js'
 
 /** A flag on a command line: its name, its value, and how the two are written. */
 type Written = readonly [name: string, value: string, form: 'equals' | 'one dash' | 'two words']

@@ -1,4 +1,4 @@
-import type { RaftMembers } from '../../src/cluster/raft-members.js'
+import type { RaftMembers } from '../../src/cluster/status/raft-members.js'
 
 /** The octets of `member/snap/TERM-INDEX.snap` with these members, as etcd writes them (raftpb, snappb); `packed` as a newer writer might. */
 export const snapshotFile = (

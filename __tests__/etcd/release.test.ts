@@ -5,7 +5,7 @@ import {
   newestPinned,
   pinnedDigest,
   releaseArchive,
-} from '../../src/etcd/release.js'
+} from '../../src/etcd/releases/release.js'
 
 describe('archOfMachine', () => {
   it.each([

@@ -10,7 +10,7 @@ import {
   parseLeaseGrant,
   parseMemberList,
   statusAnswer,
-} from '../../src/etcd/replies.js'
+} from '../../src/etcd/api/replies.js'
 import { Failure } from '../../src/failure.js'
 import { RECORDED, VERSIONS } from './recorded.fixture.js'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { renderFirstStart, replaceFlagValues } from '../../src/etcd/rewrite-start.js'
+import { renderFirstStart, replaceFlagValues } from '../../src/etcd/unit/rewrite-start.js'
 
 const CLUSTER = { name: 'initial-cluster', value: 'b=https://[::2]:2380' }
 const STATE = { name: 'initial-cluster-state', value: 'existing' }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { flagForVariable, formatVariable, variableForFlag } from '../../src/etcd/environment.js'
-import { whyVariableIgnored } from '../../src/etcd/judge-flag.js'
-import { listensAt, resolveSettings } from '../../src/etcd/settings.js'
+import { whyVariableIgnored } from '../../src/etcd/flags/check-flag.js'
+import { flagForVariable, formatVariable, variableForFlag } from '../../src/etcd/settings/environment.js'
+import { listensAt, resolveSettings } from '../../src/etcd/settings/settings.js'
 
 const listening = (...urls: readonly string[]) =>
   resolveSettings({ argv: ['etcd', ...urls.map((url) => `--listen-peer-urls=${url}`)] })

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { logDirectory } from '../../src/cluster/places.js'
-import { memberFlags } from '../../src/etcd/flags.js'
-import { parseExecStart, parseUnit } from '../../src/etcd/parse-unit.js'
-import { unitRequiresWal, walGuardLines, renderUnit } from '../../src/etcd/unit.js'
+import { memberFlags } from '../../src/etcd/flags/flags.js'
+import { parseExecStart, parseUnit } from '../../src/etcd/unit/parse-unit.js'
+import { unitRequiresWal, walGuardLines, renderUnit } from '../../src/etcd/unit/unit.js'
 import { type DesiredChanges, desiredOf } from './desired.fixture.js'
 
 const unitOf = (changes: DesiredChanges = {}) => {

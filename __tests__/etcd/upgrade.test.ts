@@ -2,13 +2,13 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { V2Fact } from '../../src/cluster/observed.js'
 import { compareVersions, minorOf, parseVersion } from '../../src/cluster/version.js'
-import { BAD_RELEASES, HOPS, BEST_PATCH } from '../../src/etcd/upgrade-rules.js'
+import { BAD_RELEASES, HOPS, BEST_PATCH } from '../../src/etcd/releases/upgrade-rules.js'
 import {
   judgeUpgrade,
   type MemberVersion,
   pathBetween,
   type UpgradeQuestion,
-} from '../../src/etcd/upgrade.js'
+} from '../../src/etcd/releases/upgrade.js'
 
 const members = (...versions: readonly string[]): readonly MemberVersion[] =>
   versions.map((version, index) => ({ member: `m${index + 1}`, version }))

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { parseSocketRoundTrips, parseVitalMetrics } from '../../src/etcd/vital-signs.js'
+import { parseSocketRoundTrips, parseVitalMetrics } from '../../src/etcd/api/vital-signs.js'
 import { SOCKETS, vitalMetrics } from './vital-signs.fixture.js'
 
 const read = (...samples: readonly string[]) =>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { lastWalEntry, membersInSnapshot, membersSwitchedTo } from '../../src/etcd/wal.js'
+import { lastWalEntry, membersInSnapshot, membersSwitchedTo } from '../../src/etcd/storage/wal.js'
 import { snapshotFile } from './raft-snapshot.fixture.js'
 import { RECORDED } from './wal.fixture.js'
 

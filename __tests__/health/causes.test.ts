@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import type { Latency } from '../../src/cluster/diagnosis.js'
-import { examined, holding, type Illness, MIB, QUICK } from '../cluster/examination.fixture.js'
-import { diagnosisOn } from './diagnosis.fixture.js'
+import type { Latency } from '../../src/cluster/status/diagnosis.js'
 import { allFindings, findCauses } from '../../src/health/causes.js'
 import type { HealthFinding } from '../../src/health/finding.js'
 import { HEALTH_RULES } from '../../src/health/rules.js'
+import { examined, holding, type Illness, MIB, QUICK } from '../cluster/examination.fixture.js'
+import { diagnosisOn } from './diagnosis.fixture.js'
 
 const syncs = (window: Partial<Latency>, sinceStart: Partial<Latency> = {}) => ({
   logSyncs: { window: { ...QUICK, ...window }, sinceStart: { ...QUICK, ...sinceStart } },

@@ -1,5 +1,5 @@
-import type { Diagnosis, Examination, Naming } from '../../src/cluster/diagnosis.js'
-import { parseVitalMetrics } from '../../src/etcd/vital-signs.js'
+import type { Diagnosis, Examination, Naming } from '../../src/cluster/status/diagnosis.js'
+import { parseVitalMetrics } from '../../src/etcd/api/vital-signs.js'
 import { findCauses } from '../../src/health/causes.js'
 import {
   CLUSTER,

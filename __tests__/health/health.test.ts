@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { alarmAdvice, alarmMeaning, parseAlarms } from '../../src/cluster/alarms.js'
+import { alarmAdvice, alarmMeaning, parseAlarms } from '../../src/cluster/status/alarms.js'
 
 describe('alarms in a status', () => {
   it.each([

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { DEFAULT_TIMEOUTS, parseVitalMetrics } from '../../src/etcd/vital-signs.js'
+import { DEFAULT_TIMEOUTS, parseVitalMetrics } from '../../src/etcd/api/vital-signs.js'
 import { type HealthVerdict, uncheckedItems } from '../../src/health/verdict.js'
 import { renderOutputs } from '../../src/report/outputs.js'
 import { makeRedactor, redactAll } from '../../src/report/redact.js'

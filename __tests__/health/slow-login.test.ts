@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { ClusterAnswers, EndpointAnswers } from '../../src/cluster/answers.js'
-import { healthAnswer } from '../../src/etcd/replies.js'
+import type { ClusterAnswers, EndpointAnswers } from '../../src/cluster/status/answers.js'
+import { healthAnswer } from '../../src/etcd/api/replies.js'
 import { SLOW_LOGIN, SLOW_LOGIN_ADVICE } from '../../src/health/advice.js'
 import { unhealthyFailure } from '../../src/run/health/failure.js'
 import type { Run } from '../../src/run/run.js'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Divergence } from '../../src/cluster/divergence.js'
+import type { Divergence } from '../../src/cluster/status/divergence.js'
 import { healthAdvice } from '../../src/health/advice.js'
 import { judgeClusterHealth } from '../../src/health/evaluate.js'
 import { expected, good, IDS, nameOf, withAlarms } from '../cluster/answers.fixture.js'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { ClusterAnswers, EndpointAnswers } from '../../src/cluster/answers.js'
+import type { ClusterAnswers, EndpointAnswers } from '../../src/cluster/status/answers.js'
 import { judgeClusterHealth } from '../../src/health/evaluate.js'
 import { headline, verdictLines } from '../../src/report/lines.js'
 import { renderSummary } from '../../src/report/summary.js'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { ClusterAnswers, Expectations } from '../../src/cluster/answers.js'
+import type { ClusterAnswers, Expectations } from '../../src/cluster/status/answers.js'
 import { judgeClusterHealth } from '../../src/health/evaluate.js'
 import {
   CLUSTER,

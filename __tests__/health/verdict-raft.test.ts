@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { findRaftMismatch } from '../../src/cluster/raft-members.js'
+import { findRaftMismatch } from '../../src/cluster/status/raft-members.js'
 import { healthAdvice, memberToBlame } from '../../src/health/advice.js'
 import { judgeClusterHealth } from '../../src/health/evaluate.js'
 import {

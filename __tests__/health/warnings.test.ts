@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { alarmAdvice } from '../../src/cluster/alarms.js'
+import { alarmAdvice } from '../../src/cluster/status/alarms.js'
 import { alarmWarnings } from '../../src/health/advice.js'
 import { findingMessage } from '../../src/health/finding.js'
 import { verdictWarnings } from '../../src/run/health/check.js'

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { parseAccount, parseStorage, type StorageRows } from '../../src/host/parse-facts.js'
+import { parseAccount } from '../../src/host/parse-facts.js'
+import { parseStorage, type StorageRows } from '../../src/host/parse-storage.js'
 import { processorMs } from '../processor-time.js'
 
 const rows = (more: Partial<StorageRows>): StorageRows => ({

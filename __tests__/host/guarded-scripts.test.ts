@@ -1,16 +1,13 @@
-import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { describe, expect, it, test } from 'vitest'
+import { readShell, scriptPaths } from '../../script/generators/shell-json.js'
 
 describe('each script that changes something by its path', () => {
-  const folder = join(import.meta.dirname, '../../src/host/sh')
-  const scripts = readdirSync(folder)
-    .filter((name) => name.endsWith('.sh'))
-    .map((script) => ({ script, text: readFileSync(join(folder, script), 'utf8').replace(/^#.*$/gm, '') }))
+  const scripts = scriptPaths()
+    .map((script) => ({ script, text: readShell(script).replace(/^#.*$/gm, '') }))
     // Only root can write in /run itself, so a file there needs no look.
-    .filter(({ script }) => script !== 'stdin-as-file.sh')
+    .filter(({ script }) => script !== 'etcdctl/stdin-as-file.sh')
     // It deletes only a pipe in the private directory that mktemp has just created.
-    .filter(({ script }) => script !== 'time-write.sh')
+    .filter(({ script }) => script !== 'etcdctl/time-write.sh')
     .filter(({ text }) =>
       /\b(?:mkdir|chown|chmod|mv|rm|cp|ln|tee|install|tar)\b|[^&2<]>"(?!\/run\/[^/"]+")/.test(text),
     )

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { afterAll, describe, expect, it } from 'vitest'
-import { keySizesReader } from '../../src/etcd/key-sizes.js'
+import { keySizesReader } from '../../src/etcd/storage/key-sizes.js'
 import { streamKeySizes } from '../../src/host/diagnosis.js'
 import { boltFile, type Revision, VALUE_BYTE } from '../etcd/bolt-file.js'
 import { BIG_ENDIAN_SNAPSHOT } from '../etcd/snapshot.fixture.js'

@@ -13,7 +13,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { findPlaces } from '../../src/etcd/found-start.js'
+import { findPlaces } from '../../src/etcd/unit/found-start.js'
 import { cgroupOwner, parseEtcds } from '../../src/host/parse-etcds.js'
 import sh from '../../src/host/sh.json'
 import { ENVIRONMENT } from '../../src/ssh/shell.js'

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import type { Layout } from '../../src/cluster/desired.js'
-import { METRICS_URL } from '../../src/etcd/flags.js'
+import { METRICS_URL } from '../../src/etcd/flags/flags.js'
 import type { Site } from '../../src/host/site.js'
 import type { HostSession } from '../../src/ssh/port.js'
 import { desiredOf } from '../etcd/desired.fixture.js'

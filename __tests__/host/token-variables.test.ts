@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { shellScript } from '../../script/generators/shell-json.js'
-import { nextStartVariables } from '../../src/etcd/environment.js'
+import { nextStartVariables } from '../../src/etcd/settings/environment.js'
 import { parseEnvironment } from '../../src/host/parse-facts.js'
 import { localSession, SHELLS } from './local-session.js'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parseExecStart } from '../../src/etcd/parse-unit.js'
+import { parseExecStart } from '../../src/etcd/unit/parse-unit.js'
 import type { InputTexts } from '../../src/init/decisions.js'
 import { directoriesToOmit, NEW_CLUSTER } from '../../src/init/survey.js'
 import { wantedUnit } from '../../src/plan/differences/unit.js'

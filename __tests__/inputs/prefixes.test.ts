@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { settlePrefixes } from '../../src/cluster/prefixes.js'
+import { settlePrefixes } from '../../src/cluster/keys/prefixes.js'
 import { parsePrefixes } from '../../src/inputs/prefixes.js'
 
 /** Returns what a text means with a snapshot that has these keys. */

@@ -1,6 +1,6 @@
 import { inspect } from 'node:util'
 import { describe, expect, it } from 'vitest'
-import { describeRights } from '../../src/cluster/users.js'
+import { describeRights } from '../../src/cluster/auth/users.js'
 import { parseClustersFile } from '../../src/inputs/clusters-file.js'
 import { secretTexts } from '../../src/inputs/secrets.js'
 import { parseUsers } from '../../src/inputs/users.js'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { commonNameOf } from '../../src/cluster/access.js'
+import { commonNameOf } from '../../src/cluster/auth/access.js'
 import type { HostObserved } from '../../src/cluster/observed-host.js'
 import type { Site } from '../../src/host/site.js'
 import {

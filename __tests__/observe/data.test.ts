@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { Answer, HashKvEntry, StatusEntry } from '../../src/cluster/answers.js'
-import { describeDivergence, HASHED_BYTES } from '../../src/cluster/divergence.js'
 import type { Observed } from '../../src/cluster/observed.js'
-import type { EtcdctlResult } from '../../src/etcd/etcdctl.js'
+import type { Answer, HashKvEntry, StatusEntry } from '../../src/cluster/status/answers.js'
+import { describeDivergence, HASHED_BYTES } from '../../src/cluster/status/divergence.js'
+import type { EtcdctlResult } from '../../src/etcd/api/etcdctl.js'
 import {
   compareData,
   observedComparison,

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import type { Member } from '../../src/cluster/member.js'
-import type { EtcdctlResult, RunEtcdctl } from '../../src/etcd/etcdctl.js'
+import type { EtcdctlResult, RunEtcdctl } from '../../src/etcd/api/etcdctl.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
 import { keepRecentReads } from '../../src/observe/cluster.js'
 import {

@@ -1,7 +1,7 @@
 import { chmodSync, mkdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { judgeRaftAgreement } from '../../src/cluster/raft-members.js'
+import { judgeRaftAgreement } from '../../src/cluster/status/raft-members.js'
 import { memberRowsOn, observeRaftMembers } from '../../src/observe/raft-members.js'
 import { GROWN } from '../etcd/database.fixture.js'
 import { snapshotFile } from '../etcd/raft-snapshot.fixture.js'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { HashKvEntry, StatusEntry } from '../../src/cluster/answers.js'
+import type { HashKvEntry, StatusEntry } from '../../src/cluster/status/answers.js'
 import { compareSnapshotSource, type Witness } from '../../src/observe/snapshot-source.js'
 
 /** A member: its answers to HashKV in turn, of which the last one repeats. A text is an error. */

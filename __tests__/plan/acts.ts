@@ -7,7 +7,7 @@ import {
 } from '../../src/plan/plan.js'
 import type { Restarted, Stage, StageKind } from '../../src/plan/stage.js'
 
-/** Stages that go along with others; contents.test.ts is about them. */
+/** Stages that only accompany others. */
 const ALONG: readonly StageKind[] = [
   ...(['fetch', 'guard', 'late-save-snapshots', 'prune', 'verify', 'confirm'] as const),
 ]

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../src/cluster/desired.js'
-import { DIVERGED, type Divergence } from '../../src/cluster/divergence.js'
 import type { Member } from '../../src/cluster/member.js'
 import type { Observed } from '../../src/cluster/observed.js'
+import { DIVERGED, type Divergence } from '../../src/cluster/status/divergence.js'
 import { blockedFailure, requireExpectedDigest } from '../../src/plan/blocked.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { actsOf, blockedOf, findingsOf } from './acts.js'
-import { expectWording, finding, mentioning } from './findings.js'
 import { changed, cluster, down, runs, unit } from './change/worlds.js'
+import { expectWording, finding, mentioning } from './findings.js'
 import * as w from './world.js'
 
 describe('blockedFailure', () => {

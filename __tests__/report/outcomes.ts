@@ -1,4 +1,4 @@
-import type { PhaseSpan, RollPhase } from '../../src/cluster/roll-phase.js'
+import type { PhaseSpan, RollPhase } from '../../src/cluster/roll/phase.js'
 import type { ReadyPlan } from '../../src/plan/plan.js'
 import type { Outcome } from '../../src/report/outcome.js'
 import {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { PhaseSpan, RollPhase } from '../../src/cluster/roll-phase.js'
+import type { PhaseSpan, RollPhase } from '../../src/cluster/roll/phase.js'
 import { type EndedTurn, turnLine } from '../../src/report/turn.js'
 
 const PASSED = { verdict: { ok: true, condition: '', reason: '' } }

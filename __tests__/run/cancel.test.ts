@@ -7,7 +7,7 @@ import {
   isCancelled,
   type SignalSource,
   watchSignals,
-} from '../../src/run/cancel.js'
+} from '../../src/run/ending/cancel.js'
 import { withCancellation } from '../../src/ssh/wrappers.js'
 import { pause, untilAborted } from '../../src/time/abort.js'
 

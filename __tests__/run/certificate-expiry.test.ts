@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { certificateDaysLeft, hasUnloadedCa } from '../../src/health/certificate-expiry.js'
-import { expiryWarning } from '../../src/run/certificate-expiry.js'
+import { expiryWarning } from '../../src/run/certificates/expiry.js'
 import { now } from '../pki/now.js'
 import { makeCa, makeKey } from '../pki/openssl.js'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { readCertificate } from '../../src/pki/certificate.js'
-import { clientTls } from '../../src/run/client-tls.js'
+import { clientTls } from '../../src/run/certificates/client-tls.js'
 import { ca, client, deploy, now, otherCa, readWith, type Texts } from '../inputs/setting.js'
 
 const given = { 'client-cert': client.certPem, 'client-key': client.keyPem }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { Canary } from '../../src/apply/canary.js'
-import type { PhaseSpan } from '../../src/cluster/roll-phase.js'
+import type { PhaseSpan } from '../../src/cluster/roll/phase.js'
 import { withChecksLeftOut } from '../../src/health/evaluate.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
-import { rollListener } from '../../src/run/context.js'
+import { rollListener } from '../../src/run/context/context.js'
 import type { Run } from '../../src/run/run.js'
 import { memberOf, viewOf } from '../engine/views.fixture.js'
 

@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { githubCi } from '../../src/ci/github.js'
 import type { Outcome } from '../../src/report/outcome.js'
-import { cleanUpAfterMainStep, removeStaleRunnerFiles } from '../../src/run/clean-up.js'
-import { publishOutcome } from '../../src/run/finish.js'
+import { cleanUpAfterMainStep, removeStaleRunnerFiles } from '../../src/run/ending/clean-up.js'
+import { publishOutcome } from '../../src/run/ending/finish.js'
 import { outcome } from '../report/samples.js'
 
 afterEach(() => {

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest'
 import { Failure } from '../../src/failure.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
 import type { Site } from '../../src/host/site.js'
+import { withFailureExplained } from '../../src/run/ending/why-it-failed.js'
 import type { Run } from '../../src/run/run.js'
-import { withFailureExplained } from '../../src/run/why-it-failed.js'
-import { endpoint, verdict } from '../report/samples.js'
 import * as w from '../plan/world.js'
+import { endpoint, verdict } from '../report/samples.js'
 
 interface Host {
   readonly show: readonly string[]

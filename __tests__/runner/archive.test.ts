@@ -12,7 +12,7 @@ import {
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { DesiredRelease } from '../../src/cluster/desired.js'
-import { type Arch, newestPinned } from '../../src/etcd/release.js'
+import { type Arch, newestPinned } from '../../src/etcd/releases/release.js'
 import { findCached, obtainArchive, type ObtainedArchive, withPartialFile } from '../../src/runner/archive.js'
 import { type Handler, makeArchive, sha256, withFolder, withServer } from './mirror.fixture.js'
 

@@ -10,11 +10,11 @@ import {
   type Publisher,
   updateTable,
 } from '../../script/generators/published-digests.js'
-import { ARCHITECTURES } from '../../src/etcd/release.js'
-import { BEST_PATCH } from '../../src/etcd/upgrade-rules.js'
+import { ARCHITECTURES } from '../../src/etcd/releases/release.js'
+import { BEST_PATCH } from '../../src/etcd/releases/upgrade-rules.js'
 import { type Handler, withFolder, withServer } from '../runner/mirror.fixture.js'
 
-const TABLE = 'src/etcd/release-digests.json'
+const TABLE = 'src/etcd/releases/release-digests.json'
 const TODAY = '2027-01-31'
 
 const digestOf = (release: string, arch: string): string =>

@@ -31,7 +31,7 @@ describe('the shards', () => {
       ['data', 'slow'],
     ],
     [
-      ['src/host/sh/restore-stop.sh', 'src/host/sh.json'],
+      ['src/host/sh/restore/restore-stop.sh', 'src/host/sh.json'],
       ['data', 'slow'],
     ],
     [['src/apply/stages/save-snapshots.ts'], ['data', 'slow', 'upgrade']],
@@ -46,7 +46,7 @@ describe('the shards', () => {
     [['__tests__/e2e/roll/cancel.test.ts'], ['roll']],
     [['__tests__/simulation/scenario.ts'], ['slow']],
     [['src/engine/defragment.ts'], SHARDS],
-    [['src/run/deploy.ts'], SHARDS],
+    [['src/run/deploy/deploy.ts'], SHARDS],
     [['__tests__/e2e/support/lab.ts'], SHARDS],
     [['lab/lib/host.sh'], SHARDS],
     [['package-lock.json'], SHARDS],

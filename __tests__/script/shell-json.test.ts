@@ -1,12 +1,9 @@
 import { spawnSync } from 'node:child_process'
-import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { describe, expect, it, test } from 'vitest'
-import { shellScript } from '../../script/generators/shell-json.js'
+import { partPaths, readShell, scriptPaths, shellScript } from '../../script/generators/shell-json.js'
 import sh from '../../src/host/sh.json'
 import { SHELLS } from '../host/local-session.js'
 
-const HOST = join(import.meta.dirname, '../../src/host')
 const scripts: Readonly<Record<string, string>> = sh
 
 describe('src/host/sh.json', () => {
@@ -19,15 +16,9 @@ describe('src/host/sh.json', () => {
   })
 
   it('includes each file that is there to be included, and no other', () => {
-    const folder = join(HOST, 'sh')
-    const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) =>
-      path.endsWith('.sh'),
-    )
-    const texts = paths.map((path) => readFileSync(join(folder, path), 'utf8'))
+    const texts = [...scriptPaths(), ...partPaths()].map(readShell)
     const included = texts.flatMap((text) => [...text.matchAll(/^\s*\. (\S+)$/gm)].map(([, path]) => path))
-    expect([...new Set([...included, 'lib/head.sh'])].sort()).toEqual(
-      paths.filter((path) => path.includes('/')).sort(),
-    )
+    expect([...new Set([...included, 'lib/head.sh'])].sort()).toEqual(partPaths().toSorted())
   })
 
   it('has scripts that need no file beside them on the host', () => {

@@ -1,4 +1,4 @@
-import type { HealthBaseline } from '../../src/cluster/health-baseline.js'
+import type { HealthBaseline } from '../../src/cluster/roll/restarts.js'
 import type { HealthHosts, HostReading, RollWorld } from '../../src/engine/port.js'
 
 export const portReading = (

@@ -1,4 +1,4 @@
-import type { MemberListed, StatusEntry } from '../../src/cluster/answers.js'
+import type { MemberListed, StatusEntry } from '../../src/cluster/status/answers.js'
 import type { ClusterView, MemberView } from '../../src/engine/port.js'
 import type { Cluster } from './cluster.js'
 import { entriesOf, type Host } from './host.js'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { HealthBaseline } from '../../src/cluster/health-baseline.js'
+import type { HealthBaseline } from '../../src/cluster/roll/restarts.js'
 import { RESTART_RULES, restartEngine } from '../../src/engine/restart.js'
 import { rollEngine } from '../../src/engine/roll.js'
 import { POLICY, setUp } from '../engine/rolling.fixture.js'

@@ -1,6 +1,6 @@
 import type { ClusterView, RollWorld } from '../../src/engine/port.js'
 import type { Prove } from '../../src/engine/renew.js'
-import { NO_WORDS } from '../../src/etcd/last-words.js'
+import { NO_WORDS } from '../../src/etcd/exit-reason.js'
 import { Failure } from '../../src/failure.js'
 import type { Cluster } from './cluster.js'
 import { happen } from './events.js'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Ci } from '../../src/ci/port.js'
+import type { StoredSnapshot } from '../../src/cluster/data/snapshots.js'
 import type { Desired } from '../../src/cluster/desired.js'
-import type { StoredSnapshot } from '../../src/cluster/snapshots.js'
 import { recordFacts } from '../../src/plan/record.js'
 import { planRetention } from '../../src/plan/stages/retention.js'
 import { deletesMoreThanUsual, logWithoutRepeats, requireApproval } from '../../src/terminal/approval.js'

@@ -9,7 +9,7 @@ import { textOf, type Workflow } from './workflow.js'
 const { jobs } = parse(textOf('.github/workflows/etcd-releases.yml')) as Workflow
 const PROPOSE = jobs['propose']?.steps.at(-1)?.run ?? 'false'
 
-const FILES = ['dist/index.js', 'src/etcd/release-digests.json', 'script/build']
+const FILES = ['dist/index.js', 'src/etcd/releases/release-digests.json', 'script/build']
 
 /** Stands in for GitHub: the file `pulls` has the branch of each pull request. */
 const GH = `#!/bin/sh

@@ -1,10 +1,10 @@
 import { ETCD, updateTable } from './published-digests.js'
 
 /**
- * Compares src/etcd/release-digests.json with the digests that etcd publishes, and adds the new ones (script/generate digests). Prints
+ * Compares src/etcd/releases/release-digests.json with the digests that etcd publishes, and adds the new ones (script/generate digests). Prints
  * what is to be done, and nothing where nothing is; fails, and writes nothing, where a pinned digest is no longer the published one.
  */
-const PATH = 'src/etcd/release-digests.json'
+const PATH = 'src/etcd/releases/release-digests.json'
 
 try {
   const { report, isRefused } = await updateTable(PATH, ETCD, new Date().toISOString().slice(0, 10))

@@ -3,7 +3,7 @@ import { compareVersions, minorOf, parseVersion } from '../../src/cluster/versio
 import { archivesHere, flagsOf } from './binary-flags.js'
 
 /*
- * Makes src/etcd/flag-table.json from the help of the releases that the lab has on this machine (script/generate flags). Releases that
+ * Makes src/etcd/flags/flag-table.json from the help of the releases that the lab has on this machine (script/generate flags). Releases that
  * are in the table already and not on this machine stay as they are.
  */
 
@@ -12,7 +12,7 @@ interface FlagTable {
   readonly flags: Readonly<Record<string, Readonly<Record<string, string>>>>
 }
 
-const PATH = new URL('../../src/etcd/flag-table.json', import.meta.url)
+const PATH = new URL('../../src/etcd/flags/flag-table.json', import.meta.url)
 
 const tabled = JSON.parse(readFileSync(PATH, 'utf8')) as FlagTable
 const archives = archivesHere()

@@ -2,7 +2,7 @@ import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type Lab, labUp } from '../../lab/lab.js'
 import { run, type RunResult } from '../../lab/runner.js'
-import { RECOMMENDED } from '../../src/etcd/release.js'
+import { RECOMMENDED } from '../../src/etcd/releases/release.js'
 import { drawPage } from './draw-page.js'
 
 const FROM = '3.5.33'

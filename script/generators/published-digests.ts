@@ -3,10 +3,10 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import { compareVersions, minorOf, parseVersion } from '../../src/cluster/version.js'
-import { ARCHITECTURES, digestInSums, releaseArchive } from '../../src/etcd/release.js'
-import { BEST_PATCH } from '../../src/etcd/upgrade-rules.js'
+import { ARCHITECTURES, digestInSums, releaseArchive } from '../../src/etcd/releases/release.js'
+import { BEST_PATCH } from '../../src/etcd/releases/upgrade-rules.js'
 
-/** src/etcd/release-digests.json */
+/** src/etcd/releases/release-digests.json */
 export interface DigestTable {
   /** The day on which it was last compared with what is published, and something was new: YYYY-MM-DD. */
   readonly checked: string
@@ -151,7 +151,7 @@ Whoever deploys them with this action is refused the changed archive.
 `
 
 const proposal = (added: readonly (readonly [string, Readonly<Record<string, string>>])[]): string =>
-  `etcd publishes digests that src/etcd/release-digests.json did not have. All that it had are still the published ones.
+  `etcd publishes digests that src/etcd/releases/release-digests.json did not have. All that it had are still the published ones.
 
 1. Check out this change, and run \`script/generate digests\` on your own machine. It reads them once more, over another network, and fails if one differs. The new ones are:
 
@@ -174,9 +174,9 @@ const advance = (releases: readonly string[]): string => {
   return [
     newer.length === 0
       ? 'No release is newer than those in `BEST_PATCH`, which stay.'
-      : `Read etcd's changelogs up to ${newer.join(', ')}. Enter what they repair in src/etcd/upgrade-rules.ts, and raise \`BEST_PATCH\` and \`RECOMMENDED\`.`,
+      : `Read etcd's changelogs up to ${newer.join(', ')}. Enter what they repair in src/etcd/releases/upgrade-rules.ts, and raise \`BEST_PATCH\` and \`RECOMMENDED\`.`,
     ...(unknown.length === 0
       ? []
-      : [`No upgrade rule is known yet for ${unknown.join(', ')}: see src/etcd/upgrade-rules.ts.`]),
+      : [`No upgrade rule is known yet for ${unknown.join(', ')}: see src/etcd/releases/upgrade-rules.ts.`]),
   ].join(' ')
 }

@@ -1,7 +1,17 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 
 const FOLDER = 'src/host/sh'
+
+/** The directories whose files are parts that scripts include. Every other directory has scripts. */
+const PARTS = /^(?:lib|facts|signals)\//
+
+const shellFiles = (): readonly string[] =>
+  readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.sh'))
+
+export const scriptPaths = (): readonly string[] => shellFiles().filter((path) => !PARTS.test(path))
+
+export const partPaths = (): readonly string[] => shellFiles().filter((path) => PARTS.test(path))
 
 /** The text of a shell file, by its path in the folder of them all: "lib/roll.sh". */
 export type ReadShell = (path: string) => string
@@ -33,9 +43,13 @@ export const shellScript = (text: string, read: ReadShell = readShell): string =
   return `${title}${linesOf(`. lib/head.sh\n${text}`).join('\n')}\n`
 }
 
-/** src/host/sh.json: the scripts for hosts by their names. */
+/** src/host/sh.json: the scripts for hosts, by their file names without directory and extension. */
 export const shellJson = (): string => {
-  const names = readdirSync(FOLDER).filter((name) => name.endsWith('.sh'))
-  const scripts = names.sort().map((name) => [name.slice(0, -'.sh'.length), shellScript(readShell(name))])
+  const scripts = new Map<string, string>()
+  for (const path of scriptPaths().toSorted((a, b) => (basename(a) < basename(b) ? -1 : 1))) {
+    const name = basename(path, '.sh')
+    if (scripts.has(name)) throw new Error(`two scripts in ${FOLDER} are named ${name}.sh`)
+    scripts.set(name, shellScript(readShell(path)))
+  }
   return `${JSON.stringify(Object.fromEntries(scripts), undefined, 2)}\n`
 }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { playFirstDay } from '../../lab/first-day.js'
 import { labUp } from '../../lab/lab.js'
-import { RECOMMENDED } from '../../src/etcd/release.js'
+import { RECOMMENDED } from '../../src/etcd/releases/release.js'
 import { firstDayPicture } from './terminal-picture.js'
 
 const FROM = '3.5.33'

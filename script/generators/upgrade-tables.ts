@@ -1,11 +1,11 @@
-import { FLAG_CATALOGUE } from '../../src/etcd/flag-catalogue.js'
-import { findRemoval } from '../../src/etcd/judge-flag.js'
-import { pinnedDigest } from '../../src/etcd/release.js'
-import { BAD_RELEASES, FIXES, HOPS, type OldLog, BEST_PATCH } from '../../src/etcd/upgrade-rules.js'
-import { pathBetween } from '../../src/etcd/upgrade.js'
+import { FLAG_CATALOGUE } from '../../src/etcd/flags/catalogue.js'
+import { findRemoval } from '../../src/etcd/flags/check-flag.js'
+import { pinnedDigest } from '../../src/etcd/releases/release.js'
+import { BAD_RELEASES, FIXES, HOPS, type OldLog, BEST_PATCH } from '../../src/etcd/releases/upgrade-rules.js'
+import { pathBetween } from '../../src/etcd/releases/upgrade.js'
 import { between, table } from './between.js'
 
-const MADE = 'made from src/etcd/upgrade-rules.ts by script/generate'
+const MADE = 'made from src/etcd/releases/upgrade-rules.ts by script/generate'
 
 const filled = (page: string, contents: Readonly<Record<string, () => string>>): string =>
   Object.entries(contents).reduce((text, [name, content]) => between(text, name, MADE, content()), page)

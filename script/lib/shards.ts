@@ -33,17 +33,17 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
   [/^src\/(engine|ssh|host\/sh\/(lib|facts))\//, SHARDS],
   [/^src\/.*(restore|snapshot|keys|scratch|destroy|defrag|backup)/, ['data']],
   [
-    /^src\/(plan\/(adopted|new-layout|unset-inputs|locate)\/|.*(places|etcds)|etcd\/(drop-in|.*-start|config-))/,
+    /^src\/(plan\/(adopted|new-layout|unset-inputs|locate)\/|.*(places|etcds)|etcd\/(drop-in\/|.*-start|settings\/config-))/,
     ['adopted', 'data'],
   ],
   [/^src\/(plan\/members\/|apply\/stages\/members\.ts)/, ['members', 'recovery', 'adopted']],
   [/^src\/(plan\/(recovery\/|bootstrap\/(evidence|situation))|apply\/stages\/start\.ts)/, ['recovery']],
   [
-    /^src\/(plan\/change\/|(host\/(roll|revert)|apply\/stages\/change)\.ts)/,
+    /^src\/(plan\/(change|certificates|release)\/|(host\/(roll|revert)|apply\/stages\/change)\.ts)/,
     ['roll', 'upgrade', 'tls-health'],
   ],
-  [/^src\/(.*(raft|save-snapshots)|etcd\/upgrade)/, ['upgrade']],
-  [/^src\/(pki\/|observe\/|health\/|run\/(health\/|verdict|final-checks))/, ['tls-health']],
+  [/^src\/(.*(raft|save-snapshots)|etcd\/releases\/upgrade)/, ['upgrade']],
+  [/^src\/(pki\/|observe\/|health\/|run\/(health\/|deploy\/(verify|final-checks)))/, ['tls-health']],
   [/^src\/(observe|health|run\/health)\//, ['health']],
   [
     /^(src\/(inputs|command-line|ci|init|report)\/|action\.yml|node24\/|templates\/)/,

@@ -4,17 +4,17 @@
  */
 import { isIP } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Answer, HealthEntry, MemberListReply, StatusEntry } from '../cluster/answers.js'
 import { type Member, portOf } from '../cluster/member.js'
-import { mostCompleteList } from '../cluster/raft-members.js'
+import type { Answer, HealthEntry, MemberListReply, StatusEntry } from '../cluster/status/answers.js'
+import { mostCompleteList } from '../cluster/status/raft-members.js'
 import {
   endpointHealth,
   endpointStatus,
   memberList,
   type EtcdctlCommand,
   type EtcdctlAccess,
-} from '../etcd/etcdctl.js'
-import { toAnswer, healthAnswer, statusAnswer, parseMemberList } from '../etcd/replies.js'
+} from '../etcd/api/etcdctl.js'
+import { toAnswer, healthAnswer, statusAnswer, parseMemberList } from '../etcd/api/replies.js'
 import { errorClause } from '../failure.js'
 import { etcdctlOn } from '../host/etcdctl.js'
 import { memberState, type MemberState } from '../host/roll.js'

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
-import { authenticationRefusal } from '../cluster/answers.js'
 import type { Desired } from '../cluster/desired.js'
+import { authenticationRefusal } from '../cluster/status/answers.js'
 import type { WriteGap } from '../engine/port.js'
 import { errorSentence, withoutStop } from '../failure.js'
 import { isLeaseGone, type LeasedWriter } from '../observe/gateway.js'

@@ -2,15 +2,13 @@
  * The first start of restored members. They run outside their units and accept only a certificate of this
  * run, so no client can read or write data that may still be thrown away.
  */
-import type { Answer, HashKvEntry, StatusEntry } from '../cluster/answers.js'
-import type { SnapshotContents } from '../cluster/keys.js'
+import { highestKnownRevision } from '../cluster/data/restore-record.js'
+import type { SnapshotContents } from '../cluster/keys/keys.js'
 import type { Member } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
-import { highestKnownRevision } from '../cluster/restore-record.js'
 import { inMebibytes, isNearQuota, timeForDatabase } from '../cluster/sizes.js'
+import type { Answer, HashKvEntry, StatusEntry } from '../cluster/status/answers.js'
 import { compareMinors } from '../cluster/version.js'
-import { listenPeerUrls } from '../etcd/flags.js'
-import { mainLoggedError } from '../etcd/last-words.js'
 import {
   asFields,
   asNumber,
@@ -20,11 +18,13 @@ import {
   parseMemberList,
   toAnswer,
   unreadableReply,
-} from '../etcd/replies.js'
-import { parseLeases } from '../etcd/transactions.js'
+} from '../etcd/api/replies.js'
+import { parseLeases } from '../etcd/api/transactions.js'
+import { mainLoggedError } from '../etcd/exit-reason.js'
+import { listenPeerUrls } from '../etcd/flags/flags.js'
 import { errorClause, Failure } from '../failure.js'
-import { askClosedMember, CLOSED_EXITED, revokeLeasesWithEtcdctl, whileClosed } from '../host/restore.js'
 import { revokeOverConnection } from '../host/restore-leases.js'
+import { askClosedMember, CLOSED_EXITED, revokeLeasesWithEtcdctl, whileClosed } from '../host/restore.js'
 import type { Site } from '../host/site.js'
 import { settingOn } from '../plan/restore/hosts.js'
 import type { SharedRecord } from '../plan/restore/restore.js'

@@ -1,4 +1,4 @@
-import type { Answer } from '../cluster/answers.js'
+import type { Answer } from '../cluster/status/answers.js'
 import { Failure, errorClause } from '../failure.js'
 import { measureSyncTimes } from '../host/data.js'
 import { type Percentiles, percentilesOf } from '../observe/health/percentiles.js'

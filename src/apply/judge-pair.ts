@@ -3,10 +3,10 @@
  * will use a certificate checks it, in a scratch member on the host (host/judge-pair.ts). If that check
  * cannot run, the run continues: a restart or renewal that fails is still rolled back.
  */
-import { whyKeyPairRejected } from '../etcd/last-words.js'
+import { whyKeyPairRejected } from '../etcd/exit-reason.js'
 import { Failure } from '../failure.js'
-import { describeHost } from '../host/refusal.js'
 import { tryKeyAndCertificate, type PairToJudge } from '../host/judge-pair.js'
+import { describeHost } from '../host/refusal.js'
 import type { Site } from '../host/site.js'
 import { membersIn } from '../plan/stage.js'
 import { formatDuration } from '../time/format.js'

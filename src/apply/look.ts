@@ -1,6 +1,6 @@
-import { parseAlarms } from '../cluster/alarms.js'
-import type { Answer, StatusEntry, AlarmEntry, MemberListed } from '../cluster/answers.js'
 import type { Member } from '../cluster/member.js'
+import { parseAlarms } from '../cluster/status/alarms.js'
+import type { Answer, StatusEntry, AlarmEntry, MemberListed } from '../cluster/status/answers.js'
 import { compareVersions, formatVersion, parseVersion } from '../cluster/version.js'
 import type { ClusterView, MemberView } from '../engine/port.js'
 import { Failure } from '../failure.js'

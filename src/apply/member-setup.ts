@@ -1,7 +1,7 @@
 /** Prepares the host of a joining member in another tool's layout. Each part may run again. */
-import { firstStartPaths } from '../cluster/member-setup.js'
+import { firstStartPaths } from '../cluster/facts/paths.js'
 import { folderOf } from '../cluster/places.js'
-import { type FirstStart, replaceFlagValues, withEtcdctlPair } from '../etcd/rewrite-start.js'
+import { type FirstStart, replaceFlagValues, withEtcdctlPair } from '../etcd/unit/rewrite-start.js'
 import { Failure } from '../failure.js'
 import { describePaths, type EntryToPut, putEntries, reloadUnits } from '../host/entries.js'
 import { ensureDirectories, ensureUser, putFiles } from '../host/files.js'

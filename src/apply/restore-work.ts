@@ -1,6 +1,6 @@
-import type { SnapshotContents } from '../cluster/keys.js'
+import type { RestoreRecord } from '../cluster/data/restore-record.js'
+import type { SnapshotContents } from '../cluster/keys/keys.js'
 import type { Member } from '../cluster/member.js'
-import type { RestoreRecord } from '../cluster/restore-record.js'
 import type { SharedRecord } from '../plan/restore/restore.js'
 import type { VerifyingContext } from './context.js'
 

@@ -1,6 +1,6 @@
 /** The part of a restore's source that writes to hosts. A plan only delivers to a scratch directory. */
+import type { ChosenSnapshot } from '../cluster/data/snapshots.js'
 import { folderOf } from '../cluster/places.js'
-import type { ChosenSnapshot } from '../cluster/snapshots.js'
 import { deliverSnapshot, protectSnapshot, type SnapshotSource } from '../host/stored-snapshots.js'
 import type { HostSession } from '../ssh/port.js'
 import { formatByteProgress } from '../time/format.js'

@@ -3,21 +3,31 @@
  * older ones are deleted last. etcd appends a digest to the file, which is checked separately because
  * `snapshot status` ignores it (tried with 3.5.16 to 3.6.14).
  */
-import type { Answer, HashKvEntry, StatusEntry } from '../cluster/answers.js'
+import {
+  isDamagedSnapshotError,
+  type SourceCompared,
+  withoutQuotedRecord,
+} from '../cluster/data/snapshots.js'
 import type { SnapshotPolicy } from '../cluster/desired.js'
 import { folderOf } from '../cluster/places.js'
 import { spaceForSnapshot, timeForBytes } from '../cluster/sizes.js'
-import { isDamagedSnapshotError, type SourceCompared, withoutQuotedRecord } from '../cluster/snapshots.js'
+import type { Answer, HashKvEntry, StatusEntry } from '../cluster/status/answers.js'
 import { compareMinors } from '../cluster/version.js'
-import { parseSnapshotStatus, snapshotName, snapshotStatus } from '../etcd/data.js'
 import {
   endpointHashKv,
   type EtcdctlAccess,
   endpointStatus,
   endpointHealth,
   snapshotSave,
-} from '../etcd/etcdctl.js'
-import { toAnswer, hashKvAnswer, parseEndpointHashKv, statusAnswer, healthAnswer } from '../etcd/replies.js'
+} from '../etcd/api/etcdctl.js'
+import {
+  toAnswer,
+  hashKvAnswer,
+  parseEndpointHashKv,
+  statusAnswer,
+  healthAnswer,
+} from '../etcd/api/replies.js'
+import { parseSnapshotStatus, snapshotName, snapshotStatus } from '../etcd/storage/data.js'
 import { Failure } from '../failure.js'
 import { runEtcdctl } from '../host/etcdctl.js'
 import { explainStderr } from '../host/refusal.js'

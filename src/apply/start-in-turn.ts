@@ -1,6 +1,6 @@
 /** Keeps members that check for corruption at their start from waiting for each other. */
-import { requestTimeoutMs } from '../etcd/etcdctl.js'
-import { runsInitialCorruptCheck } from '../etcd/initial-check.js'
+import { requestTimeoutMs } from '../etcd/api/etcdctl.js'
+import { runsInitialCorruptCheck } from '../etcd/settings/initial-check.js'
 import { awaitInitialCheck } from '../host/service.js'
 import type { Site } from '../host/site.js'
 import { waitAtMost } from '../time/abort.js'

@@ -1,8 +1,8 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { adviceOnAuthenticationError, type MemberListed } from '../cluster/answers.js'
 import { hasPeerUrl, type Member, portOf } from '../cluster/member.js'
-import { findRaftMismatch } from '../cluster/raft-members.js'
 import { spaceForDefragment, inMebibytes } from '../cluster/sizes.js'
+import { adviceOnAuthenticationError, type MemberListed } from '../cluster/status/answers.js'
+import { findRaftMismatch } from '../cluster/status/raft-members.js'
 import type { Successor, RollWorld, WriteGap } from '../engine/port.js'
 import {
   defrag,
@@ -14,9 +14,9 @@ import {
   memberPromote,
   memberRemove,
   memberUpdate,
-} from '../etcd/etcdctl.js'
-import { NO_WORDS, type LastWords } from '../etcd/last-words.js'
-import { toAnswer, parseMemberList } from '../etcd/replies.js'
+} from '../etcd/api/etcdctl.js'
+import { toAnswer, parseMemberList } from '../etcd/api/replies.js'
+import { NO_WORDS, type LastWords } from '../etcd/exit-reason.js'
 import { Failure } from '../failure.js'
 import { countLastingSources } from '../host/connections.js'
 import { etcdctlOn, runEtcdctl } from '../host/etcdctl.js'

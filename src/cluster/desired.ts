@@ -1,9 +1,9 @@
 import { count } from '../text.js'
+import type { DeclaredUser } from './auth/users.js'
+import type { DestroyAsked, RestoreAsked } from './data/snapshots.js'
 import { type Member, type SshTarget, portOf } from './member.js'
 import type { Asked } from './operations.js'
-import type { RebootAsked } from './restarts.js'
-import type { DestroyAsked, RestoreAsked } from './snapshots.js'
-import type { DeclaredUser } from './users.js'
+import type { RebootAsked } from './roll/restarts.js'
 
 export type CertificateMode = 'per-member' | 'shared'
 export type CertificateKey = 'rsa-2048' | 'rsa-3072' | 'rsa-4096' | 'ecdsa-p256' | 'ecdsa-p384'

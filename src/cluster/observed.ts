@@ -1,12 +1,12 @@
 import type { HostNetwork, UnresolvedName } from './addresses.js'
-import type { MemberListed } from './answers.js'
-import type { Divergence } from './divergence.js'
+import type { UsersSeen } from './auth/users.js'
+import type { OldDataListing } from './data/old-data.js'
+import type { SnapshotListing, SourceCompared } from './data/snapshots.js'
+import type { V2Keys } from './keys/v2-keys.js'
 import type { DataIdentity, HostObserved } from './observed-host.js'
-import type { OldDataListing } from './old-data.js'
-import type { BootFacts } from './restarts.js'
-import type { SnapshotListing, SourceCompared } from './snapshots.js'
-import type { UsersSeen } from './users.js'
-import type { V2Keys } from './v2-keys.js'
+import type { BootFacts } from './roll/restarts.js'
+import type { MemberListed } from './status/answers.js'
+import type { Divergence } from './status/divergence.js'
 
 /**
  * The result of a TCP connection from the host `from` to the peer address of `to`. If both are the same, it

@@ -1,4 +1,4 @@
-import { DIVERGED_NEXT, hashPaceFor } from '../cluster/divergence.js'
+import { DIVERGED_NEXT, hashPaceFor } from '../cluster/status/divergence.js'
 import { errorClause } from '../failure.js'
 import { judgeCluster, judgeMember, judgeSameData } from './gates.js'
 import {

@@ -1,9 +1,9 @@
-import type { KeysHash } from '../cluster/divergence.js'
 import { hasPeerUrl, quorumOf } from '../cluster/member.js'
 import { clusterNamed } from '../cluster/observed.js'
-import type { MendsLinks } from '../cluster/peer-links.js'
-import { type MemberCondition, CLUSTER_CONDITIONS, type ClusterCondition } from '../cluster/roll-phase.js'
+import { type MemberCondition, CLUSTER_CONDITIONS, type ClusterCondition } from '../cluster/roll/phase.js'
 import { isNearQuota, shortSize } from '../cluster/sizes.js'
+import type { KeysHash } from '../cluster/status/divergence.js'
+import type { MendsLinks } from '../cluster/status/peer-links.js'
 import { compareMinors, minorOf } from '../cluster/version.js'
 import {
   type ClusterView,

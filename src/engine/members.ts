@@ -1,4 +1,4 @@
-import type { RollPhase } from '../cluster/roll-phase.js'
+import type { RollPhase } from '../cluster/roll/phase.js'
 import { timeForDatabase } from '../cluster/sizes.js'
 import { errorSentence } from '../failure.js'
 import { defineEngine, ROLL_RULES } from './engine.js'

@@ -1,4 +1,4 @@
-import { canLoseMembers, OLD_MEMBERS_ADVICE } from '../cluster/raft-members.js'
+import { canLoseMembers, OLD_MEMBERS_ADVICE } from '../cluster/status/raft-members.js'
 import { RollFailure, rollFailure } from './stop.js'
 import { findMember, restartsMembers } from './view.js'
 import { look, type EngineState } from './work.js'

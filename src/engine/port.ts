@@ -4,13 +4,13 @@
 // An observation is one query of all members. A gate is a health check that must pass before the engine
 // continues.
 
-import type { AlarmEntry, StatusEntry, MemberListed } from '../cluster/answers.js'
-import type { HashPace, KeysHash } from '../cluster/divergence.js'
-import type { HealthBaseline } from '../cluster/health-baseline.js'
-import type { MendsLinks } from '../cluster/peer-links.js'
-import type { ClusterCondition, MemberCondition, PhaseSpan, RollPhase } from '../cluster/roll-phase.js'
+import type { ClusterCondition, MemberCondition, PhaseSpan, RollPhase } from '../cluster/roll/phase.js'
+import type { HealthBaseline } from '../cluster/roll/restarts.js'
 import type { Defragmented } from '../cluster/sizes.js'
-import type { LastWords } from '../etcd/last-words.js'
+import type { AlarmEntry, StatusEntry, MemberListed } from '../cluster/status/answers.js'
+import type { HashPace, KeysHash } from '../cluster/status/divergence.js'
+import type { MendsLinks } from '../cluster/status/peer-links.js'
+import type { LastWords } from '../etcd/exit-reason.js'
 import type { MemberSignals } from '../health/signals.js'
 
 export interface MemberView {

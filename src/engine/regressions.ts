@@ -1,7 +1,7 @@
 /** Compares the results of the health rules before and after a member's restart. */
-import type { Answer, EndpointAnswers } from '../cluster/answers.js'
-import { openClientPortAdvice } from '../cluster/client-port.js'
-import type { HealthBaseline } from '../cluster/health-baseline.js'
+import type { HealthBaseline } from '../cluster/roll/restarts.js'
+import type { Answer, EndpointAnswers } from '../cluster/status/answers.js'
+import { openClientPortAdvice } from '../cluster/status/client-port.js'
 import { evaluateHealth } from '../health/evaluate.js'
 import type { HealthFinding } from '../health/finding.js'
 import type { HealthVerdict, Unchecked } from '../health/verdict.js'

@@ -1,4 +1,4 @@
-import { highestRevision } from '../cluster/divergence.js'
+import { highestRevision } from '../cluster/status/divergence.js'
 import type { ClusterView, MemberView, RollTask } from './port.js'
 
 export const findMember = (view: ClusterView, name: string): MemberView | undefined =>

@@ -1,5 +1,5 @@
-import { MEMBER_CONDITIONS } from '../cluster/roll-phase.js'
-import { NO_WORDS, type LastWords } from '../etcd/last-words.js'
+import { MEMBER_CONDITIONS } from '../cluster/roll/phase.js'
+import { NO_WORDS, type LastWords } from '../etcd/exit-reason.js'
 import { errorClause, errorSentence } from '../failure.js'
 import { judgeMember } from './gates.js'
 import { notYet, type Refusal, describeRefusal, type Verdict, type ClusterView } from './port.js'

@@ -1,5 +1,5 @@
-import type { HealthBaseline } from '../cluster/health-baseline.js'
-import type { RollPhase } from '../cluster/roll-phase.js'
+import type { RollPhase } from '../cluster/roll/phase.js'
+import type { HealthBaseline } from '../cluster/roll/restarts.js'
 import type { HealthFinding } from '../health/finding.js'
 import type { Unchecked } from '../health/verdict.js'
 import { type judgeCluster, type judgeMember, type MemberRequirements, judgeLinks } from './gates.js'

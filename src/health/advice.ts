@@ -1,12 +1,12 @@
-import { alarmAdvice, describeAlarm } from '../cluster/alarms.js'
+import { alarmAdvice, describeAlarm } from '../cluster/status/alarms.js'
 import {
   adviceOnAuthenticationError,
   type AlarmEntry,
   authenticationRefusal,
   isLockedOut,
-} from '../cluster/answers.js'
-import { DIVERGED_NEXT } from '../cluster/divergence.js'
-import { OLD_MEMBERS_ADVICE } from '../cluster/raft-members.js'
+} from '../cluster/status/answers.js'
+import { DIVERGED_NEXT } from '../cluster/status/divergence.js'
+import { OLD_MEMBERS_ADVICE } from '../cluster/status/raft-members.js'
 import { NO_SESSION } from './metrics-port.js'
 import { type HealthProblem, type HealthVerdict, type EndpointHealth, problemTexts } from './verdict.js'
 

@@ -2,7 +2,8 @@
  * Builds the result of `diagnose`: every finding of the health rules, and the causes that only the contents
  * of the database show.
  */
-import { alarmAdvice } from '../cluster/alarms.js'
+import { ANY_GAIN, isNearQuota, shortSize } from '../cluster/sizes.js'
+import { alarmAdvice } from '../cluster/status/alarms.js'
 import {
   type Cause,
   type DatabaseContents,
@@ -13,8 +14,7 @@ import {
   type PrefixUsage,
   RECOMMENDED_MS,
   SAMPLES_FOR_P99,
-} from '../cluster/diagnosis.js'
-import { ANY_GAIN, isNearQuota, shortSize } from '../cluster/sizes.js'
+} from '../cluster/status/diagnosis.js'
 import { count } from '../text.js'
 import { formatAge } from '../time/format.js'
 import { DIAGNOSE_SLOWNESS, CUT_OFF_ADVICE } from './advice.js'

@@ -1,4 +1,4 @@
-import type { ClusterAnswers, Expectations } from '../cluster/answers.js'
+import type { ClusterAnswers, Expectations } from '../cluster/status/answers.js'
 import { causeWithEvidence, type HealthFinding } from './finding.js'
 import { withLatency } from './latency.js'
 import { stateFromMetricsPorts } from './metrics-port.js'

@@ -1,8 +1,8 @@
 /** The signals that only root on a member's host can read. */
-import type { Answer } from '../cluster/answers.js'
-import type { ClockReading } from '../cluster/clock.js'
-import type { ServiceFact } from '../cluster/observed-host.js'
-import type { LastWords } from '../etcd/last-words.js'
+import type { ClockReading } from '../cluster/facts/clock.js'
+import type { ServiceFact } from '../cluster/facts/service.js'
+import type { Answer } from '../cluster/status/answers.js'
+import type { LastWords } from '../etcd/exit-reason.js'
 
 /** An automatic restart is reported for this long, so that an hourly check sees it. */
 export const RECENT_RESTART_MINUTES = 60

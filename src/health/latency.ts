@@ -1,4 +1,4 @@
-import { isLockedOut } from '../cluster/answers.js'
+import { isLockedOut } from '../cluster/status/answers.js'
 import type { EndpointHealth, LatencyMethod } from './verdict.js'
 
 export interface ReadLatency {

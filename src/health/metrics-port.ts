@@ -2,7 +2,7 @@
  * The state of a cluster as far as its members' metrics ports show it. Reading those ports needs no
  * permissions.
  */
-import type { AlarmEntry, Answer } from '../cluster/answers.js'
+import type { AlarmEntry, Answer } from '../cluster/status/answers.js'
 import { lowestVersion, minorIfBelow } from '../cluster/version.js'
 import type { EndpointHealth, ReportedState } from './verdict.js'
 

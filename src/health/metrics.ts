@@ -2,7 +2,7 @@
  * What the rules on etcd's metrics share. etcd counts from the start of its process, so one reading cannot
  * tell a current problem from an old one. The difference between two readings, the window, can.
  */
-import type { MetricsRead } from '../etcd/vital-signs.js'
+import type { MetricsRead } from '../etcd/api/vital-signs.js'
 import {
   type CheckedMember,
   type HealthRule,

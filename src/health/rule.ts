@@ -1,5 +1,5 @@
-import type { Answer } from '../cluster/answers.js'
 import { groupBy } from '../cluster/group-by.js'
+import type { Answer } from '../cluster/status/answers.js'
 import type { HealthFinding } from './finding.js'
 import type { HealthSignals, MemberSignals } from './signals.js'
 import type { ReportedState, EndpointHealth, Unchecked } from './verdict.js'

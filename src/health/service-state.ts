@@ -1,5 +1,5 @@
-import type { ServiceFact } from '../cluster/observed-host.js'
-import type { LastWords } from '../etcd/last-words.js'
+import type { ServiceFact } from '../cluster/facts/service.js'
+import type { LastWords } from '../etcd/exit-reason.js'
 
 type UnitState = Omit<ServiceFact, 'unit'>
 

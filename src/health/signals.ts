@@ -2,14 +2,14 @@
  * The input of the health rules. A signal that this check tried to read and could not is a failed `Answer`,
  * and is reported as not checked. A signal that is absent was not requested.
  */
-import type { Answer, ClusterAnswers, Expectations } from '../cluster/answers.js'
-import type { ClientPortReach } from '../cluster/client-port.js'
 import type { DesiredCertificates, EtcdFlag } from '../cluster/desired.js'
-import type { Divergence } from '../cluster/divergence.js'
-import type { PeerReport } from '../cluster/peer-links.js'
 import type { MemberPems } from '../cluster/places.js'
-import type { AtOdds } from '../cluster/raft-members.js'
-import type { MetricsRead, RaftTimeouts } from '../etcd/vital-signs.js'
+import type { Answer, ClusterAnswers, Expectations } from '../cluster/status/answers.js'
+import type { ClientPortReach } from '../cluster/status/client-port.js'
+import type { Divergence } from '../cluster/status/divergence.js'
+import type { PeerReport } from '../cluster/status/peer-links.js'
+import type { AtOdds } from '../cluster/status/raft-members.js'
+import type { MetricsRead, RaftTimeouts } from '../etcd/api/vital-signs.js'
 import type { HostSignals } from './host-signals.js'
 import type { ReadLatency } from './latency.js'
 import type { MetricsAnswers } from './metrics-port.js'

@@ -8,7 +8,7 @@ import {
   type HealthEntry,
   type MemberListReply,
   isLockedOut,
-} from '../cluster/answers.js'
+} from '../cluster/status/answers.js'
 import { lowestVersion, minorIfBelow } from '../cluster/version.js'
 import { type ReportedState, describeEndpoint, type EndpointHealth, whoAnswered } from './verdict.js'
 

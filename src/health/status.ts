@@ -1,7 +1,7 @@
 /** A cluster at a glance: what the table of `status` and `health` shows, and their reports hold. */
-import { isLockedOut, type MemberListed } from '../cluster/answers.js'
+import type { StoredSnapshot } from '../cluster/data/snapshots.js'
 import { isPlainUrl } from '../cluster/member.js'
-import type { StoredSnapshot } from '../cluster/snapshots.js'
+import { isLockedOut, type MemberListed } from '../cluster/status/answers.js'
 import { hasServedRead, latencyOverhead } from './latency.js'
 import { isUnasked } from './metrics-port.js'
 import type { SignalSource } from './signals.js'

@@ -1,7 +1,7 @@
-import type { AlarmEntry, MemberListed, EndpointAnswers, StatusEntry } from '../cluster/answers.js'
-import type { Divergence } from '../cluster/divergence.js'
 import { groupBy } from '../cluster/group-by.js'
-import type { AtOdds } from '../cluster/raft-members.js'
+import type { AlarmEntry, MemberListed, EndpointAnswers, StatusEntry } from '../cluster/status/answers.js'
+import type { Divergence } from '../cluster/status/divergence.js'
+import type { AtOdds } from '../cluster/status/raft-members.js'
 import type { HealthFinding } from './finding.js'
 
 /**

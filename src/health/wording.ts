@@ -1,4 +1,4 @@
-import type { Naming } from '../cluster/diagnosis.js'
+import type { Naming } from '../cluster/status/diagnosis.js'
 
 export const withCommas = (number: number): string => number.toLocaleString('en-US')
 

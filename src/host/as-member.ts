@@ -2,8 +2,8 @@
  * Commands of etcdctl and etcdutl are built once, and may then run on any host. Each host has its own
  * binaries and TLS files, so this module adds them just before a command is sent.
  */
-import { type EtcdLogin, withTimeToLogIn } from '../cluster/access.js'
 import { inUrl } from '../cluster/addresses.js'
+import { type EtcdLogin, withTimeToLogIn } from '../cluster/auth/access.js'
 import {
   type EtcdProcess,
   folderOf,
@@ -139,7 +139,7 @@ const loginPrefix = ({ login }: Site, argv: readonly string[], isVerified: boole
   )
 }
 
-/** Returns the start of a command line that logs etcdctl in, with the password on stdin (sh/logged-in.sh). */
+/** Returns the start of a command line that logs etcdctl in, with the password on stdin (sh/etcdctl/logged-in.sh). */
 export const loggedIn = ({ user }: EtcdLogin, when: 'always' | 'if-refused'): readonly string[] => [
   'sh',
   '-c',

@@ -2,7 +2,7 @@
  * The work of `destroy` on a host. A marker file in the state directory outlives the unit, so a later run can
  * resume.
  */
-import type { HomeState, MemberHome } from '../cluster/destroy.js'
+import type { HomeState, MemberHome } from '../cluster/data/destroy.js'
 import type { EtcdCandidate } from '../cluster/observed-host.js'
 import { STATE_DIR, UNIT_DIR } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'

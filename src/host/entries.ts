@@ -2,7 +2,7 @@
  * Reads and creates the files and directories of an adopted cluster's layout, some of which etcd's user may
  * own.
  */
-import type { PathFact, PathQuestion } from '../cluster/member-setup.js'
+import type { PathFact, PathQuestion } from '../cluster/facts/paths.js'
 import type { HostSession } from '../ssh/port.js'
 import { fromBase64 } from './etcdctl.js'
 import { runScript } from './refusal.js'
@@ -31,7 +31,7 @@ export const describePaths = async (
   })
 }
 
-/** A file or directory to create. sh/put-entry.sh explains the kinds. */
+/** A file or directory to create. sh/install/put-entry.sh explains the kinds. */
 export type EntryToPut = Pick<PathFact, 'path' | 'mode' | 'owner' | 'group'> &
   (
     | { readonly kind: 'folder' | 'data' }

@@ -50,7 +50,7 @@ const rowsByKey = (text: string) => {
 }
 
 /**
- * Parses the output of sh/find-etcds.sh into a host's running and stopped etcds. A running etcd may be listed
+ * Parses the output of sh/inspect/find-etcds.sh into a host's running and stopped etcds. A running etcd may be listed
  * a second time, for its unit or static pod manifest.
  */
 export const parseCandidates = (text: string): readonly EtcdCandidate[] => {
@@ -70,7 +70,7 @@ export const parseCandidates = (text: string): readonly EtcdCandidate[] => {
 const ownedByUnit = (unit: string) => ({ owner: unit, serviceName: unit.replace(/\.service$/, '') })
 
 /**
- * Parses a `running` row of sh/find-etcds.sh. Returns no etcd if the process exited while it was read.
+ * Parses a `running` row of sh/inspect/find-etcds.sh. Returns no etcd if the process exited while it was read.
  * `rootCgroup` is the text of `/proc/1/cgroup`.
  */
 const parseRunning = (row: readonly string[], rootCgroup: string): readonly EtcdCandidate[] => {
@@ -153,7 +153,7 @@ export const readService = async (
 }
 
 /**
- * Parses the output of sh/read-service.sh into the unit files, environment and user of a service; undefined
+ * Parses the output of sh/inspect/read-service.sh into the unit files, environment and user of a service; undefined
  * if it has no unit file.
  */
 export const parseService = (serviceName: string, text: string): FoundService | undefined => {

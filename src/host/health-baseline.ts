@@ -1,6 +1,6 @@
 /** The marker file that lets a later run compare a member's health with that before its restart. */
-import type { HealthBaseline } from '../cluster/health-baseline.js'
 import { STATE_DIR } from '../cluster/places.js'
+import type { HealthBaseline } from '../cluster/roll/restarts.js'
 import { runScript } from './refusal.js'
 import sh from './sh.json'
 import type { Site } from './site.js'

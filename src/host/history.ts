@@ -2,17 +2,17 @@
  * Reads the marker files that `destroy` and `restore` have left in the state directory. Damaged files are
  * ignored.
  */
-import type { DestroyedFact, HostHistory } from '../cluster/history.js'
-import type { HostObserved } from '../cluster/observed-host.js'
-import { timeSetAside } from '../cluster/old-data.js'
-import { STATE_DIR } from '../cluster/places.js'
+import type { DestroyedFact, HostHistory } from '../cluster/data/history.js'
+import { timeSetAside } from '../cluster/data/old-data.js'
 import {
   highestKnownRevision,
   type RestoreRecord,
   type RestoreTraces,
   revisionAfterRestore,
   type UnfinishedRestore,
-} from '../cluster/restore-record.js'
+} from '../cluster/data/restore-record.js'
+import type { HostObserved } from '../cluster/observed-host.js'
+import { STATE_DIR } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { fromBase64, linesIn } from './etcdctl.js'
 import { runScript } from './refusal.js'

@@ -1,12 +1,6 @@
-import { assignmentsIn } from '../cluster/environment-file.js'
-import type {
-  DormantEtcdFact,
-  EtcdStart,
-  ForeignEtcdFact,
-  UnexplainedData,
-} from '../cluster/observed-host.js'
+import { assignmentsIn } from '../cluster/facts/environment-file.js'
+import type { DormantEtcdFact, EtcdStart, ForeignEtcdFact, UnexplainedData } from '../cluster/facts/etcds.js'
 import { SCRATCH, UNIT_HEADING } from '../cluster/places.js'
-
 import { splitOnce, withoutEnds } from '../text.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 

@@ -1,28 +1,19 @@
 import type { Layout } from '../cluster/desired.js'
-import type { AccountFact } from '../cluster/host-offers.js'
-import type {
-  EnvironmentFact,
-  EnvironmentRow,
-  ExposedFact,
-  FileFact,
-  HostObserved,
-  PlacedFile,
-  MountFact,
-  DirectoryFact,
-  BinaryFact,
-  ListenerFact,
-} from '../cluster/observed-host.js'
+import type { ExposedFact, FileFact, PlacedFile, DirectoryFact } from '../cluster/facts/files.js'
+import type { AccountFact, ClosedFolder, HostOffers } from '../cluster/facts/offers.js'
+import type { EnvironmentFact, EnvironmentRow, BinaryFact, ListenerFact } from '../cluster/facts/service.js'
+import type { HostObserved } from '../cluster/observed-host.js'
 import { tlsFilePaths, type FileRole, STATE_DIR, unitName, unitPath, UNIT_DIR } from '../cluster/places.js'
 import { Failure } from '../failure.js'
 import { visibleLine } from '../text.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 import { parseHostHistory, withoutUncoveredUnit } from './history.js'
 import { parseEtcds } from './parse-etcds.js'
-import { parseOffers } from './parse-offers.js'
+import { parseStorage } from './parse-storage.js'
 import { parseServiceState } from './service.js'
 
 /**
- * Returns undefined if the service user does not exist, or the `user` row of sh/facts.sh has no numeric ID.
+ * Returns undefined if the service user does not exist, or the `user` row of sh/inspect/facts.sh has no numeric ID.
  */
 export const parseAccount = (row: readonly string[] | undefined): AccountFact | undefined => {
   const [uid = '', nameOfUid = '', group = ''] = row ?? []
@@ -58,7 +49,7 @@ const LABELS: readonly ExposedFact['of'][] = ['bin', 'ca', 'data', 'wal', 'unit'
 type Rows = readonly (readonly string[])[]
 
 /**
- * Parses the `exposed` and `nested` rows of sh/facts.sh: directories on the way to the member's files that
+ * Parses the `exposed` and `nested` rows of sh/inspect/facts.sh: directories on the way to the member's files that
  * users other than root can write to.
  */
 export const parseExposed = (exposed: Rows, nested: Rows): { readonly exposed?: readonly ExposedFact[] } => {
@@ -108,78 +99,6 @@ export const filesByRole = (
   }
 }
 
-export interface StorageRows {
-  /** `mount`: label of a directory, mount ID. */
-  readonly mounts: Rows
-  /** `mountinfo`: a line of /proc/self/mountinfo. */
-  readonly lines: Rows
-  /**
-   * `storage`: "INODES FREE-INODES FREE-BLOCKS BLOCK-BYTES" for each label. As in df, reserved blocks are not
-   * free.
-   */
-  readonly storage: Rows
-  /** Labels in the order of the script. */
-  readonly labels: readonly string[]
-}
-
-/** Free space and mount, by the label of a directory. */
-export type Storage = ReadonlyMap<string, Space & Pick<DirectoryFact, 'mount'>>
-
-type Space = Partial<Pick<DirectoryFact, 'availableInodes' | 'availableBytes'>>
-
-/**
- * Parses the rows of sh/facts/mount-of.sh and storage.sh into the mount and free space of each directory, by
- * its label. Leaves out malformed values, and all free space unless each label has its row.
- */
-export const parseStorage = ({ mounts, lines, storage, labels }: StorageRows): Storage => {
-  const known = new Map(
-    lines.flatMap(([line = '']) => {
-      const mount = parseMountLine(line)
-      return mount === undefined ? [] : [mount]
-    }),
-  )
-  const mountIds = new Map(mounts.map(([label, id]) => [label, id]))
-  const counted = storage.length === labels.length
-  return new Map(
-    labels.map((label, index) => {
-      const mount = known.get(mountIds.get(label) ?? '')
-      const free = counted ? parseFreeSpace(storage[index]?.[0] ?? '') : {}
-      return [label, { ...free, ...(mount === undefined ? {} : { mount }) }]
-    }),
-  )
-}
-
-/**
- * File systems that create inodes on demand (btrfs, some network ones) report a total of 0, and get no inode
- * count.
- */
-const parseFreeSpace = (text: string): Space => {
-  const [, inodes, freeInodes, blocks, bytes] =
-    /^(\d{1,20}) (\d{1,20}) (\d{1,20}) (\d{1,20})$/.exec(text) ?? []
-  if (inodes === undefined) return {}
-  return {
-    availableBytes: Number(blocks) * Number(bytes),
-    ...(Number(inodes) === 0 ? {} : { availableInodes: Number(freeInodes) }),
-  }
-}
-
-/**
- * Parses a line of /proc/self/mountinfo (proc(5)), or returns undefined if it is malformed:
- * `36 35 98:0 /root /point rw,noatime master:1 - ext3 /dev/root rw,errors=continue`.
- */
-const parseMountLine = (line: string): readonly [id: string, mount: MountFact] | undefined => {
-  const fields = line.split(' ')
-  const [id = '', , device = '', , point = '', options = ''] = fields
-  const dash = fields.indexOf('-', 6)
-  const type = fields[dash + 1] ?? ''
-  if (!/^\d+$/.test(id) || !/^\d+:\d+$/.test(device) || dash < 0 || type === '') return undefined
-  return [id, { device, point: unescapeOctal(point), type, noexec: options.split(',').includes('noexec') }]
-}
-
-/** Decodes the octal escapes that the kernel writes for spaces, tabs, newlines and backslashes. */
-const unescapeOctal = (text: string): string =>
-  text.replace(/\\([0-7]{3})/g, (_, digits: string) => String.fromCharCode(parseInt(digits, 8)))
-
 /** The runner's clock before a command was sent and after it was answered, milliseconds since the epoch. */
 export interface RoundTrip {
   readonly sentMs: number
@@ -196,7 +115,7 @@ export interface FactsText {
   readonly text: string
 }
 
-/** Turns the output of sh/facts.sh into the facts of a host. Throws Failure if the output is cut off. */
+/** Turns the output of sh/inspect/facts.sh into the facts of a host. Throws Failure if the output is cut off. */
 export const parseFacts = (input: FactsText): HostObserved => {
   const { member, layout, trip } = input
   const output = indexOutput(input.text)
@@ -428,4 +347,22 @@ const parseListeners = (rows: Rows): readonly ListenerFact[] => {
     command,
   }))
   return [...new Map(listeners.map((listener) => [`${listener.port} ${listener.pid}`, listener])).values()]
+}
+
+/** Parses the rows of sh/facts/offers.sh, each a kind and its values. Skips unknown kinds. */
+export const parseOffers = (rows: readonly (readonly string[])[]): HostOffers => {
+  const all = (kind: string) => rows.filter(([of]) => of === kind).map((row) => row.slice(1))
+  const values = (kind: string) => all(kind).flatMap(([value]) => value || [])
+  const closed = (of: ClosedFolder['of']) =>
+    all(`closed-${of}`).map(([path = '', how = '']) => ({ of, path, how }))
+  const systemd = Number(values('systemd')[0])
+  const [selinuxType] = values('selinux')
+  const [binDir, nearest] = all('fapolicyd')[0] ?? []
+  return {
+    lacks: values('lacks'),
+    closed: [...closed('bin'), ...closed('other')],
+    ...(Number.isSafeInteger(systemd) && { systemd }),
+    ...(selinuxType && { selinuxType }),
+    ...(binDir && nearest && { fapolicyd: { binDir, nearest, allowed: values('allowed') } }),
+  }
 }

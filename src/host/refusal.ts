@@ -1,4 +1,4 @@
-import { adviceOnAuthenticationError } from '../cluster/answers.js'
+import { adviceOnAuthenticationError } from '../cluster/status/answers.js'
 import { Failure, type FailureFacts } from '../failure.js'
 import type { CommandResult, HostSession, Command } from '../ssh/port.js'
 

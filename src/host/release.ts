@@ -139,7 +139,7 @@ async function* inHalves(
   if ((sendsRest ??= 'first session') === 'first session' || !(await hasArrived)) yield* read(middle)
 }
 
-/** The exit codes are those of sh/upload-release.sh. `errorLine` is the last line of its stderr. */
+/** The exit codes are those of sh/install/upload-release.sh. `errorLine` is the last line of its stderr. */
 const uploadFailures = ({ binDir, arch }: ReleaseArchive, errorLine: string): FailuresByExitCode => ({
   21: {
     why: `the archive that arrived is not the one asked for: ${errorLine}`,

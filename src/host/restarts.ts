@@ -3,7 +3,7 @@
  */
 import type { RestartOperation } from '../cluster/operations.js'
 import { logDirectory, STATE_DIR } from '../cluster/places.js'
-import type { BootFacts, FleetingPath, RunningService } from '../cluster/restarts.js'
+import type { BootFacts, FleetingPath, RunningService } from '../cluster/roll/restarts.js'
 import { visibleLine } from '../text.js'
 import { databasePath } from './data.js'
 import type { UnitState } from './dependents.js'
@@ -102,7 +102,7 @@ export const openTurn = async (site: BootSite, operation: RestartOperation): Pro
   return stdout.trim()
 }
 
-/** The exit code of sh/reboot.sh if no reboot is under way. */
+/** The exit code of sh/roll/reboot.sh if no reboot is under way. */
 const NOT_REBOOTING = 24
 
 /**

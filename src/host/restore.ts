@@ -1,7 +1,7 @@
 /** The work of a restore on one host. Each function may run twice, and throws Failure. */
+import { RESTORE_PHASES, type RestoreRecord, type RestoreTraces } from '../cluster/data/restore-record.js'
 import type { Layout } from '../cluster/desired.js'
 import { STATE_DIR, walFolder } from '../cluster/places.js'
-import { RESTORE_PHASES, type RestoreRecord, type RestoreTraces } from '../cluster/restore-record.js'
 import { Failure } from '../failure.js'
 import type { Command, CommandResult, HostSession } from '../ssh/port.js'
 import { linesIn } from './etcdctl.js'
@@ -92,7 +92,7 @@ const parseRestoreRecord = (member: string, text: string): RestoreRecord => {
 }
 
 /**
- * Parses the output of sh/restore-look.sh into the record of a host's latest restore, and what could hinder a
+ * Parses the output of sh/restore/restore-look.sh into the record of a host's latest restore, and what could hinder a
  * new one. Throws Failure if the record is damaged.
  */
 export const parseRestoreTraces = (member: string, stdout: string): RestoreTraces => {

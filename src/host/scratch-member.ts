@@ -4,9 +4,9 @@
  */
 import { randomBytes } from 'node:crypto'
 import { Readable } from 'node:stream'
-import type { EtcdLogin } from '../cluster/access.js'
+import type { EtcdLogin } from '../cluster/auth/access.js'
+import { isDamagedSnapshotError, withoutQuotedRecord } from '../cluster/data/snapshots.js'
 import { type EtcdProcess, folderOf, type Toolkit } from '../cluster/places.js'
-import { isDamagedSnapshotError, withoutQuotedRecord } from '../cluster/snapshots.js'
 import { Failure } from '../failure.js'
 import type { Command, CommandResult, HostSession } from '../ssh/port.js'
 import { visibleLine } from '../text.js'

@@ -1,4 +1,4 @@
-import type { ServiceFact } from '../cluster/observed-host.js'
+import type { ServiceFact } from '../cluster/facts/service.js'
 import { STATE_DIR } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { splitOnce } from '../text.js'
@@ -11,7 +11,7 @@ export type ServiceState = Omit<ServiceFact, 'unit'>
 
 /**
  * Parses the `Property=value` lines of `systemctl show` into a service's state (sh/lib/show-service.sh lists
- * the properties, and sh/facts.sh adds lines of its own). A missing state counts as not found or stopped.
+ * the properties, and sh/inspect/facts.sh adds lines of its own). A missing state counts as not found or stopped.
  */
 export const parseServiceState = (lines: readonly string[]): ServiceState => {
   const values = new Map(lines.map((line) => splitOnce(line, '=')))

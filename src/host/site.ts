@@ -1,4 +1,4 @@
-import type { EtcdLogin } from '../cluster/access.js'
+import type { EtcdLogin } from '../cluster/auth/access.js'
 import type { Layout } from '../cluster/desired.js'
 import { groupBy } from '../cluster/group-by.js'
 import type { Member } from '../cluster/member.js'

@@ -1,8 +1,8 @@
 /** Lists and reads the snapshots that a host keeps, and copies one to other hosts. */
 import { PassThrough } from 'node:stream'
+import type { ChosenSnapshot, SnapshotFileFacts, SnapshotListed } from '../cluster/data/snapshots.js'
 import { folderOf } from '../cluster/places.js'
 import { inMebibytes, timeForDatabase } from '../cluster/sizes.js'
-import type { ChosenSnapshot, SnapshotFileFacts, SnapshotListed } from '../cluster/snapshots.js'
 import { Failure } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { describeHost, runScript } from './refusal.js'
@@ -12,7 +12,7 @@ import { streamFromHost, timeForTransfer } from './snapshot.js'
 const MIB = 1024 * 1024
 
 /**
- * Parses the output of sh/list-snapshots.sh into files, each with its size and the facts that were stored
+ * Parses the output of sh/snapshots/list-snapshots.sh into files, each with its size and the facts that were stored
  * beside it. Facts that are missing or damaged count as empty.
  */
 export const parseListedSnapshots = (stdout: string): readonly SnapshotListed[] =>

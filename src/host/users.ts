@@ -1,7 +1,7 @@
 /** Calls of etcdctl that concern users, and the timer that disables authentication again. */
-import type { EtcdLogin } from '../cluster/access.js'
+import type { EtcdLogin } from '../cluster/auth/access.js'
+import type { Credential } from '../cluster/auth/users.js'
 import { STATE_DIR } from '../cluster/places.js'
-import type { Credential } from '../cluster/users.js'
 import type { CommandResult } from '../ssh/port.js'
 import { clientFiles, commandAt, passwordLine, toolCommand, withClientFiles } from './as-member.js'
 import { batchResults, batchRows } from './etcdctl.js'
@@ -36,7 +36,7 @@ const etcdctlAt = (endpoint: string): readonly string[] => [
 /** etcdctl skips the other text in a file of PEM, and reads its own input only to that input's end. */
 const STDIN = '/proc/self/fd/0'
 
-/** Encodes a call as a line for sh/etcdctl-calls.sh. */
+/** Encodes a call as a line for sh/etcdctl/etcdctl-calls.sh. */
 const lineOfCall = (site: Site, endpoint: string, call: Call): string => {
   const { words, input = '', pair, harmless = '\u0001' } = call
   const login = pair ? undefined : (call.login ?? site.login)
@@ -125,7 +125,7 @@ const LABELS_OF_ENDS = {
   forget: 'remove the authentication rollback timer',
 }
 
-/** The exit code of sh/end-switch.sh if it was too late to confirm, or the timer did not undo. */
+/** The exit code of sh/etcdctl/end-switch.sh if it was too late to confirm, or the timer did not undo. */
 const NOT_DONE = 21
 
 /**

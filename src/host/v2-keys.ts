@@ -1,5 +1,5 @@
-import type { Answer } from '../cluster/answers.js'
-import { MOST_V2_NAMES, type V2Tally } from '../cluster/v2-keys.js'
+import { MOST_V2_NAMES, type V2Tally } from '../cluster/keys/v2-keys.js'
+import type { Answer } from '../cluster/status/answers.js'
 import { visibleLine } from '../text.js'
 import { clientFiles, toolCommand } from './as-member.js'
 import { linesIn } from './etcdctl.js'

@@ -1,7 +1,7 @@
 /** Adds a cluster to the text of etcd-clusters.yml. Text is only inserted, so all that is there stays. */
 import { isDeepStrictEqual } from 'node:util'
 import type { Pair, ParsedNode, YAMLMap } from 'yaml'
-import { yaml } from '../etcd/yaml.js'
+import { yaml } from '../etcd/settings/yaml.js'
 import { Failure } from '../failure.js'
 import { type DescribedCluster, parseClustersFile } from '../inputs/clusters-file.js'
 import { inputFailure } from '../inputs/table.js'

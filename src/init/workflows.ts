@@ -1,10 +1,10 @@
 /** The four workflows that `init` writes for a cluster. docs/workflows.md explains their design. */
 import { format, join, parse, posix, relative } from 'node:path'
-import { yaml } from '../etcd/yaml.js'
+import { yaml } from '../etcd/settings/yaml.js'
 import { CLUSTERS_FILE, RUN_BESIDE_SECRETS } from '../inputs/clusters-file.js'
 import { BY_WORKFLOW, type InputName } from '../inputs/table.js'
-import type { NewFile } from './files.js'
 import type { InitRequest, InputTexts } from './decisions.js'
+import type { NewFile } from './files.js'
 import {
   alertStep,
   approvedPlanStep,

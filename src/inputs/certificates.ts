@@ -1,10 +1,10 @@
 import { resolve } from 'node:path'
 import { allAddressesOf } from '../cluster/addresses.js'
+import type { DeclaredUser } from '../cluster/auth/users.js'
 import type { ClientAsked, DesiredCertificates } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import { type Asked, operationWord, operationNeeds } from '../cluster/operations.js'
 import { isWithin } from '../cluster/places.js'
-import type { DeclaredUser } from '../cluster/users.js'
 import { checkAuthority, type Authority } from '../pki/authority.js'
 import { checkCaBundle, kubernetesCaWarnings } from '../pki/ca-bundle.js'
 import { certificatesIn } from '../pki/certificate.js'
@@ -15,12 +15,12 @@ import { type ChainProblem, verifyBeforeSigning } from '../pki/verify.js'
 import { checkClientPair, type ClientPair } from './client-pair.js'
 import { rejectShellVariable, type WorkspaceEnvironment, workspacesOf } from './destinations.js'
 import { type Form, ifComplete } from './form.js'
-import { withoutPaddingAndQuotes } from './list.js'
 import { saysNone } from './layout.js'
+import { withoutPaddingAndQuotes } from './list.js'
 import { choiceParser, integerParser, durationUpTo, parseSan, parseSubject } from './parse.js'
 import { whyNoPem, cleanPem } from './secret-text.js'
-import { expandTilde } from './tilde.js'
 import { bad, good, type Parsed, emptySecretFault } from './table.js'
+import { expandTilde } from './tilde.js'
 
 const EXAMPLE = 'backup=/run/etcd-backup'
 
@@ -167,13 +167,13 @@ const readCa = (form: Form, { asked, tlsEndpoints, now }: CertificateNeeds): Ca 
   const because = isAsked ? '' : ', although ca-key is set (omit ca-key if the cluster has no CA)'
   if (cert === '' && key !== '' && !certNeeded) form.warnUnused('ca-key', 'ca-cert is not set')
   if (cert === '' && certNeeded) form.fault('ca-cert', emptySecretFault(form.secrets, 'ca-cert', because))
-  // Another tool's cluster may have no CA, which only the hosts can tell (run/deploy.ts).
+  // Another tool's cluster may have no CA, which only the hosts can tell (run/deploy/deploy.ts).
   else if (cert === '' && needed) form.doubt('ca-cert', emptySecretFault(form.secrets, 'ca-cert'))
   if (key !== '' && signCommand !== '') {
     const rule = 'is set together with ca-key; set only the one that signs'
     form.fault('ca-sign-command', { value: signCommand, rule, example: '' })
   }
-  // Another tool's cluster needs the key only for a new certificate, so the plan decides (run/deploy.ts).
+  // Another tool's cluster needs the key only for a new certificate, so the plan decides (run/deploy/deploy.ts).
   if (key === '' && signCommand === '' && needed && asked?.mode === 'do')
     form.doubt('ca-key', emptySecretFault(form.secrets, 'ca-key'))
   if (cert === '') return { caPem: certNeeded ? undefined : '' }

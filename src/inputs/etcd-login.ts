@@ -1,5 +1,5 @@
 /** Reads `etcd-user` and `etcd-password`: how the action logs in to an etcd that wants a password. */
-import type { EtcdLogin } from '../cluster/access.js'
+import type { EtcdLogin } from '../cluster/auth/access.js'
 import type { Desired } from '../cluster/desired.js'
 import type { Form } from './form.js'
 import type { Secrets } from './secrets.js'

@@ -5,9 +5,9 @@ import type { DesiredEtcd, EtcdFlag, DesiredRelease } from '../cluster/desired.j
 import { bareHost, type Member } from '../cluster/member.js'
 import { type Asked, operationNeeds } from '../cluster/operations.js'
 import { compareMinors, minorOf } from '../cluster/version.js'
-import { isTooNew, translateBack } from '../etcd/downgrade-flags.js'
-import { flagAsArgument } from '../etcd/drop-in-text.js'
-import { weaknessOf } from '../etcd/flag-catalogue.js'
+import { flagAsArgument } from '../etcd/drop-in/text.js'
+import { weaknessOf } from '../etcd/flags/catalogue.js'
+import { judgeFlag } from '../etcd/flags/check-flag.js'
 import {
   isWildcardUrl,
   isLoopbackMetricsUrl,
@@ -16,15 +16,16 @@ import {
   OWN_ADDRESS,
   readMetricsUrl,
   METRICS_PORT,
-} from '../etcd/flags.js'
-import { judgeFlag } from '../etcd/judge-flag.js'
-import { ARCHITECTURES, RECOMMENDED } from '../etcd/release.js'
-import { missingFixes, BEST_PATCH } from '../etcd/upgrade-rules.js'
+} from '../etcd/flags/flags.js'
+import { isTooNew, translateBack } from '../etcd/releases/downgrade-flags.js'
+import { ARCHITECTURES, RECOMMENDED } from '../etcd/releases/release.js'
+import { missingFixes, BEST_PATCH } from '../etcd/releases/upgrade-rules.js'
 import { rejectedArgs } from '../etcd/validation/validate.js'
 import { type Form, ifComplete } from './form.js'
 import { saysNone } from './layout.js'
 import { parseList, BETWEEN_FLAGS } from './list.js'
 import type { Ports } from './members.js'
+import { archiveDigestParser, ambiguousReleases, parseVersionInput } from './parse-release.js'
 import {
   parseBoolean,
   choiceParser,
@@ -33,7 +34,6 @@ import {
   parseClusterToken,
   parseBaseUrl,
 } from './parse.js'
-import { archiveDigestParser, ambiguousReleases, parseVersionInput } from './parse-release.js'
 import { bad, good } from './table.js'
 
 const INPUT = 'metrics-urls'

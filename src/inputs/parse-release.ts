@@ -1,6 +1,6 @@
 import type { ArchiveDigest } from '../cluster/desired.js'
 import { formatVersion, parseVersion as readVersion } from '../cluster/version.js'
-import { RECOMMENDED, ARCHITECTURES } from '../etcd/release.js'
+import { RECOMMENDED, ARCHITECTURES } from '../etcd/releases/release.js'
 import { parseSha256 } from './parse.js'
 import { bad, good, type Parsed, type Parser } from './table.js'
 

@@ -2,7 +2,7 @@
  * Reads a list of key prefixes. A key may contain anything that frames or separates the items of other lists,
  * so each line is kept as it stands, beside its other readings. The strings of a JSON list have no others.
  */
-import type { LineReading, UnclearLine } from '../cluster/prefixes.js'
+import type { LineReading, UnclearLine } from '../cluster/keys/prefixes.js'
 import { withoutEnds } from '../text.js'
 import { BETWEEN_ITEMS, MARK, MAX_ITEMS, tryParseJson, unpackList } from './list.js'
 import { bad, good, type Parsed } from './table.js'

@@ -1,7 +1,7 @@
 /** Parses `restore-from`. */
 import { basename, dirname } from 'node:path'
+import type { RestoreFrom } from '../cluster/data/snapshots.js'
 import { withoutEndingSlashes } from '../cluster/places.js'
-import type { RestoreFrom } from '../cluster/snapshots.js'
 import { formatTimestamp } from '../time/format.js'
 import { bad, badSecret, good, type Parsed } from './table.js'
 

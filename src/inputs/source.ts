@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join } from 'node:path'
-import { firstMinorWith } from '../etcd/judge-flag.js'
+import { firstMinorWith } from '../etcd/flags/check-flag.js'
 import { parseKnownHosts } from '../ssh/known-hosts.js'
 import {
   clusterOfName,

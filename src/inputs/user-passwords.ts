@@ -1,6 +1,6 @@
 /** Reads `user-passwords`. No problem quotes a line: any part of a malformed one may be a password. */
+import type { DeclaredUser } from '../cluster/auth/users.js'
 import type { Asked } from '../cluster/operations.js'
-import type { DeclaredUser } from '../cluster/users.js'
 import type { Form } from './form.js'
 import { MAX_PASSWORD_LINES, type PasswordLine, passwordLinesIn } from './secret-text.js'
 import { emptySecretFault } from './table.js'

@@ -1,8 +1,8 @@
 /** Reads `users` and `authentication`. */
+import { type DeclaredUser, type Grant, type Right, RIGHTS, ROOT } from '../cluster/auth/users.js'
 import type { Desired } from '../cluster/desired.js'
+import { settlePrefixes } from '../cluster/keys/prefixes.js'
 import { type Asked, operationWord } from '../cluster/operations.js'
-import { settlePrefixes } from '../cluster/prefixes.js'
-import { type DeclaredUser, type Grant, type Right, RIGHTS, ROOT } from '../cluster/users.js'
 import type { Form } from './form.js'
 import { parseBoolean } from './parse.js'
 import { ENDS_WITH_STAR, parsePrefixes } from './prefixes.js'

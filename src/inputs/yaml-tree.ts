@@ -1,5 +1,5 @@
 import type { Alias, Node, YAMLMap } from 'yaml'
-import { yaml } from '../etcd/yaml.js'
+import { yaml } from '../etcd/settings/yaml.js'
 import { explainYamlErrors, type LineFault, MAX_DEPTH, mergeConflictsIn } from './yaml-errors.js'
 
 export type { LineFault }

@@ -6,7 +6,7 @@ import {
   type HealthEntry,
   type MemberListReply,
   type StatusEntry,
-} from '../cluster/answers.js'
+} from '../cluster/status/answers.js'
 import {
   alarmList,
   COMMAND_TIMEOUT_MS,
@@ -18,7 +18,7 @@ import {
   type EtcdctlResult,
   memberList,
   type RunEtcdctl,
-} from '../etcd/etcdctl.js'
+} from '../etcd/api/etcdctl.js'
 import {
   alarmEntries,
   hashKvAnswer,
@@ -30,8 +30,8 @@ import {
   toHashKvEntry,
   toMemberList,
   toStatusEntry,
-} from '../etcd/replies.js'
-import { ALARMS_RPC, hashKvRpc, MEMBERS_RPC, STATUS_RPC } from '../etcd/rpc.js'
+} from '../etcd/api/replies.js'
+import { ALARMS_RPC, hashKvRpc, MEMBERS_RPC, STATUS_RPC } from '../etcd/api/rpc.js'
 import { errorSentence, withoutStop } from '../failure.js'
 import { RpcError, type TokenClient } from './token-client.js'
 

@@ -1,7 +1,7 @@
 /** Finds out which cluster a member belongs to, for operations that do not observe the whole cluster. */
-import type { Answer } from '../cluster/answers.js'
 import type { Member } from '../cluster/member.js'
-import { walIdentity } from '../etcd/wal.js'
+import type { Answer } from '../cluster/status/answers.js'
+import { walIdentity } from '../etcd/storage/wal.js'
 import { readDataExcerpts } from '../host/data.js'
 import { etcdctlOn } from '../host/etcdctl.js'
 import type { Site } from '../host/site.js'

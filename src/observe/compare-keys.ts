@@ -1,7 +1,7 @@
 /** Compares the keys of a snapshot with those of a cluster, and counts the clients that they belong to. */
 import { createHash, type Hash } from 'node:crypto'
-import type { Answer } from '../cluster/answers.js'
-import type { ClientCounter } from '../cluster/clients.js'
+import type { RestoreAsked } from '../cluster/data/snapshots.js'
+import type { ClientCounter } from '../cluster/keys/clients.js'
 import {
   ALL_KEYS,
   type Bytes,
@@ -15,10 +15,10 @@ import {
   type PrefixSurvey,
   sampleWithKey,
   type StoredKey,
-} from '../cluster/keys.js'
-import type { RestoreAsked } from '../cluster/snapshots.js'
+} from '../cluster/keys/keys.js'
+import type { Answer } from '../cluster/status/answers.js'
 import { compareMinors } from '../cluster/version.js'
-import type { EtcdctlAccess } from '../etcd/etcdctl.js'
+import type { EtcdctlAccess } from '../etcd/api/etcdctl.js'
 import { errorClause } from '../failure.js'
 import type { Site } from '../host/site.js'
 import {

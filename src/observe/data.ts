@@ -1,10 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { Observed } from '../cluster/observed.js'
 import {
   type Answer,
   type HashKvEntry,
   type StatusEntry,
   adviceOnAuthenticationError,
-} from '../cluster/answers.js'
+} from '../cluster/status/answers.js'
 import {
   divergenceIn,
   suggestsDivergence,
@@ -18,10 +19,9 @@ import {
   type MemberHash,
   lowestRevision,
   type KeysHash,
-} from '../cluster/divergence.js'
-import type { Observed } from '../cluster/observed.js'
-import { endpointHashKv, type EtcdctlAccess, type RunEtcdctl } from '../etcd/etcdctl.js'
-import { hashKvAnswer } from '../etcd/replies.js'
+} from '../cluster/status/divergence.js'
+import { endpointHashKv, type EtcdctlAccess, type RunEtcdctl } from '../etcd/api/etcdctl.js'
+import { hashKvAnswer } from '../etcd/api/replies.js'
 import { Failure } from '../failure.js'
 import { NEWEST } from './ask.js'
 

@@ -1,15 +1,15 @@
 import { request, type Agent } from 'node:http'
-import type { EtcdLogin } from '../cluster/access.js'
+import type { EtcdLogin } from '../cluster/auth/access.js'
+import type { Desired } from '../cluster/desired.js'
+import { type Member, portOf } from '../cluster/member.js'
 import {
   type Answer,
   authenticationRefusal,
   type MemberListReply,
   type StatusEntry,
-} from '../cluster/answers.js'
-import type { Desired } from '../cluster/desired.js'
-import { type Member, portOf } from '../cluster/member.js'
-import { USUAL_REQUEST_MS } from '../etcd/etcdctl.js'
-import { parseGatewayStatus, parseMemberList } from '../etcd/replies.js'
+} from '../cluster/status/answers.js'
+import { USUAL_REQUEST_MS } from '../etcd/api/etcdctl.js'
+import { parseGatewayStatus, parseMemberList } from '../etcd/api/replies.js'
 import { errorSentence, withoutStop } from '../failure.js'
 import type { Site } from '../host/site.js'
 import { forwardedAgent, type ForwardedTls } from '../ssh/forward.js'

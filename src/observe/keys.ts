@@ -1,10 +1,8 @@
 /** Reads the keys of a snapshot or of a running cluster. Only one page is in memory. */
-import { adviceOnAuthenticationError, type StatusEntry } from '../cluster/answers.js'
-import { ALL_KEYS, type KeyRange, type SnapshotContents, type StoredKey } from '../cluster/keys.js'
-import { parseSnapshotStatus } from '../etcd/data.js'
-import { authenticationInDatabase, knownMembers, readDatabase } from '../etcd/database.js'
-import { endpointStatus, type EtcdctlAccess, type EtcdctlResult } from '../etcd/etcdctl.js'
-import { etcdctlError, parseEndpointHashKv, parseEndpointStatus } from '../etcd/replies.js'
+import { ALL_KEYS, type KeyRange, type SnapshotContents, type StoredKey } from '../cluster/keys/keys.js'
+import { adviceOnAuthenticationError, type StatusEntry } from '../cluster/status/answers.js'
+import { endpointStatus, type EtcdctlAccess, type EtcdctlResult } from '../etcd/api/etcdctl.js'
+import { etcdctlError, parseEndpointHashKv, parseEndpointStatus } from '../etcd/api/replies.js'
 import {
   isTransactionTooLarge,
   MAX_OPERATIONS,
@@ -13,7 +11,9 @@ import {
   pageTransaction,
   parseLeases,
   parsePages,
-} from '../etcd/transactions.js'
+} from '../etcd/api/transactions.js'
+import { parseSnapshotStatus } from '../etcd/storage/data.js'
+import { authenticationInDatabase, knownMembers, readDatabase } from '../etcd/storage/database.js'
 import { Failure } from '../failure.js'
 import { commandAt, passwordLine } from '../host/as-member.js'
 import { describeHost } from '../host/refusal.js'

@@ -3,13 +3,13 @@
  * transaction before it runs one (server/etcdserver/apply_auth.go, checkTxnAuth). A deletion in the branch
  * that is never taken therefore verifies the write permission, and changes nothing.
  */
-import { authenticationRefusal } from '../cluster/answers.js'
-import { type Bytes, prefixRange, showPrefix } from '../cluster/keys.js'
+import { type Credential, type DeclaredUser, includesRight } from '../cluster/auth/users.js'
+import { type Bytes, prefixRange, showPrefix } from '../cluster/keys/keys.js'
 import { portOf } from '../cluster/member.js'
-import { type Credential, type DeclaredUser, includesRight } from '../cluster/users.js'
-import { etcdctlError, toAnswer } from '../etcd/replies.js'
-import { trialTransaction } from '../etcd/transactions.js'
-import { parseAuthStatus } from '../etcd/users.js'
+import { authenticationRefusal } from '../cluster/status/answers.js'
+import { etcdctlError, toAnswer } from '../etcd/api/replies.js'
+import { trialTransaction } from '../etcd/api/transactions.js'
+import { parseAuthStatus } from '../etcd/api/users.js'
 import { errorClause } from '../failure.js'
 import { type Call, runEtcdctlCalls } from '../host/users.js'
 import { forwardedAgent } from '../ssh/forward.js'

@@ -4,7 +4,7 @@ import type { Desired } from '../cluster/desired.js'
 import { hasPeerUrl, isIpAddress, urlHostname } from '../cluster/member.js'
 import type { ClusterObserved } from '../cluster/observed.js'
 import { operationNeeds } from '../cluster/operations.js'
-import { serviceSettings } from '../etcd/settings.js'
+import { serviceSettings } from '../etcd/settings/settings.js'
 import { unresolvedNamesOn } from '../host/resolve-names.js'
 import type { SeenHost } from './links.js'
 

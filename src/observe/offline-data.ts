@@ -1,18 +1,18 @@
 /** Reads what is left on the hosts of a cluster that has no quorum. */
-import type { MemberListed } from '../cluster/answers.js'
 import { bareHost, hasPeerUrl, portOf, urlHostname } from '../cluster/member.js'
 import type { ClusterObserved, OfflineData } from '../cluster/observed.js'
+import type { MemberListed } from '../cluster/status/answers.js'
 import { minorOf } from '../cluster/version.js'
-import { appliedIndex } from '../etcd/commit-mark.js'
-import { parseSnapshotStatus, snapshotStatus } from '../etcd/data.js'
-import { knownMembers } from '../etcd/database.js'
+import { appliedIndex } from '../etcd/storage/commit-mark.js'
+import { parseSnapshotStatus, snapshotStatus } from '../etcd/storage/data.js'
+import { knownMembers } from '../etcd/storage/database.js'
 import {
   lastWalEntry,
   peerUrlsInLogEntry,
   peerUrlsInRaftSnapshot,
   type PeerUrlsSet,
   walIdentity,
-} from '../etcd/wal.js'
+} from '../etcd/storage/wal.js'
 import { type DataExcerpts, databasePath, readDataExcerpts } from '../host/data.js'
 import { etcdctlAtRest } from '../host/etcdctl.js'
 import type { HostSession } from '../ssh/port.js'

@@ -1,6 +1,6 @@
-import { formerPath, type OldData, timeSetAside } from '../cluster/old-data.js'
-import { readDatabase } from '../etcd/database.js'
-import { walIdentity } from '../etcd/wal.js'
+import { formerPath, type OldData, timeSetAside } from '../cluster/data/old-data.js'
+import { readDatabase } from '../etcd/storage/database.js'
+import { walIdentity } from '../etcd/storage/wal.js'
 import { listOldFolders, type OldFolder } from '../host/old-data.js'
 import type { HostSession } from '../ssh/port.js'
 

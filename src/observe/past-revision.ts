@@ -1,6 +1,6 @@
-import type { DestroyedFact } from '../cluster/history.js'
-import { highestKnownRevision } from '../cluster/restore-record.js'
-import { readDatabase } from '../etcd/database.js'
+import type { DestroyedFact } from '../cluster/data/history.js'
+import { highestKnownRevision } from '../cluster/data/restore-record.js'
+import { readDatabase } from '../etcd/storage/database.js'
 import { readOldRevisionSources } from '../host/history.js'
 import type { HostSession } from '../ssh/port.js'
 

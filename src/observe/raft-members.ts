@@ -4,10 +4,10 @@ import {
   canLoseMembers,
   type RaftMembers,
   type RaftMembersSeen,
-} from '../cluster/raft-members.js'
-import { knownMembers } from '../etcd/database.js'
-import { rejectedPeers } from '../etcd/last-words.js'
-import { membersInSnapshot, membersSwitchedTo, type SnapshotMembers } from '../etcd/wal.js'
+} from '../cluster/status/raft-members.js'
+import { rejectedPeers } from '../etcd/exit-reason.js'
+import { knownMembers } from '../etcd/storage/database.js'
+import { membersInSnapshot, membersSwitchedTo, type SnapshotMembers } from '../etcd/storage/wal.js'
 import { readMemberRows } from '../host/data.js'
 import { type RaftNow, readRaftNow, readRaftSnapshot } from '../host/raft-members.js'
 import { rejectedConnections } from '../host/service.js'

@@ -1,17 +1,22 @@
 /*
  * Compares the member that gives a snapshot with the others, at any size. A member applies nothing while it
- * hashes (cluster/divergence.ts, HASHED_BYTES). So only one hashes at a time, no more are asked than the
+ * hashes (cluster/status/divergence.ts, HASHED_BYTES). So only one hashes at a time, no more are asked than the
  * answer needs, and the leader is asked last. The others hold the quorum meanwhile.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Answer, HashKvEntry, StatusEntry } from '../cluster/answers.js'
-import { type Divergence, hashPaceFor, groupMembersByHash, type MemberHash } from '../cluster/divergence.js'
+import type { SourceCompared } from '../cluster/data/snapshots.js'
 import type { Member } from '../cluster/member.js'
 import type { ClusterObserved } from '../cluster/observed.js'
 import { timeForDatabase } from '../cluster/sizes.js'
-import type { SourceCompared } from '../cluster/snapshots.js'
-import { endpointHashKv } from '../etcd/etcdctl.js'
-import { hashKvAnswer } from '../etcd/replies.js'
+import type { Answer, HashKvEntry, StatusEntry } from '../cluster/status/answers.js'
+import {
+  type Divergence,
+  hashPaceFor,
+  groupMembersByHash,
+  type MemberHash,
+} from '../cluster/status/divergence.js'
+import { endpointHashKv } from '../etcd/api/etcdctl.js'
+import { hashKvAnswer } from '../etcd/api/replies.js'
 import { runEtcdctl } from '../host/etcdctl.js'
 import { preloadDatabase } from '../host/read-ahead.js'
 import type { Site } from '../host/site.js'

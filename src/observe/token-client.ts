@@ -7,11 +7,11 @@ import { type ClientHttp2Session, connect, type IncomingHttpHeaders } from 'node
 import { connect as connectTcp, isIP } from 'node:net'
 import { unescape } from 'node:querystring'
 import { connect as connectTls, type SecureContextOptions } from 'node:tls'
-import type { EtcdLogin } from '../cluster/access.js'
-import { authenticationRefusal, DEADLINE_EXCEEDED, type HealthEntry } from '../cluster/answers.js'
+import type { EtcdLogin } from '../cluster/auth/access.js'
 import { bareHost, isPlainUrl, portOf } from '../cluster/member.js'
-import { alarmEntries, asString, type Fields } from '../etcd/replies.js'
-import { ALARMS_RPC, authenticateRpc, decodeMessage, READ_RPC, type Rpc } from '../etcd/rpc.js'
+import { authenticationRefusal, DEADLINE_EXCEEDED, type HealthEntry } from '../cluster/status/answers.js'
+import { alarmEntries, asString, type Fields } from '../etcd/api/replies.js'
+import { ALARMS_RPC, authenticateRpc, decodeMessage, READ_RPC, type Rpc } from '../etcd/api/rpc.js'
 import { healthError } from '../health/state.js'
 
 /** An error that etcd returned, or a timeout. Any other error is one of the connection. */

@@ -1,10 +1,10 @@
 /** Looks for keys of the v2 API. A member is asked only if its settings may enable that API. */
 import type { Desired } from '../cluster/desired.js'
+import type { V2Keys } from '../cluster/keys/v2-keys.js'
 import type { ClusterObserved } from '../cluster/observed.js'
 import type { Operation } from '../cluster/operations.js'
-import type { V2Keys } from '../cluster/v2-keys.js'
-import { serviceSettings } from '../etcd/settings.js'
-import { ENABLE_V2, hasV2Store, servesV2, tallyStoredV2Keys } from '../etcd/v2-keys.js'
+import { serviceSettings } from '../etcd/settings/settings.js'
+import { ENABLE_V2, hasV2Store, servesV2, tallyStoredV2Keys } from '../etcd/storage/v2-keys.js'
 import { listV2Keys } from '../host/v2-keys.js'
 import type { SeenHost } from './links.js'
 

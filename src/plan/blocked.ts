@@ -1,7 +1,7 @@
 import type { CaStep, Desired } from '../cluster/desired.js'
-import { describeDivergence, DIVERGED, DIVERGED_NEXT } from '../cluster/divergence.js'
 import type { Observed } from '../cluster/observed.js'
 import { type Operation, operationWord } from '../cluster/operations.js'
+import { describeDivergence, DIVERGED, DIVERGED_NEXT } from '../cluster/status/divergence.js'
 import { kindsAndAdviceOf, Failure, FIX_LISTED_PROBLEMS, type Problem } from '../failure.js'
 import {
   type ReadyPlan,

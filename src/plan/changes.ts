@@ -2,7 +2,7 @@
 import type { Desired } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
-import type { MendsLinks } from '../cluster/peer-links.js'
+import type { MendsLinks } from '../cluster/status/peer-links.js'
 import type { HostFinding } from './findings.js'
 import type { PlannedUnit, Finding } from './plan.js'
 import type { Restarted } from './stage.js'

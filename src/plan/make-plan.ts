@@ -4,7 +4,7 @@
  */
 import { type Desired, lastFlag, stayingAndLeavingMembers, type Target } from '../cluster/desired.js'
 import { clusterNamed, type ClusterObserved, type Observed } from '../cluster/observed.js'
-import { ALLOWED_CN } from '../etcd/peer-names.js'
+import { ALLOWED_CN } from '../etcd/settings/peer-names.js'
 import { withHiddenEdits } from './adopted/hidden-edits.js'
 import { describeFinding } from './blocked.js'
 import { type PlanFor, planNextStep } from './decisions.js'

@@ -1,7 +1,7 @@
 /** The work that prepares a host for a member in another tool's layout. Its texts may hold secrets. */
 import type { AdoptedFile, EtcdFlag, Layout } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
-import type { FirstStart } from '../etcd/rewrite-start.js'
+import type { FirstStart } from '../etcd/unit/rewrite-start.js'
 import type { CertificateRequest } from '../pki/issue.js'
 
 export interface NewPair {

@@ -1,6 +1,6 @@
-import type { MemberListed } from '../cluster/answers.js'
 import type { CaStep, EtcdFlag } from '../cluster/desired.js'
 import { type Member, nameWithAddress } from '../cluster/member.js'
+import type { MemberListed } from '../cluster/status/answers.js'
 import type { AdvisedRun } from '../failure.js'
 import type { MemberSetup } from './member-setup.js'
 import { type Stage, membersIn, membersInNewLayout } from './stage.js'

@@ -2,7 +2,13 @@ import type { Desired } from '../cluster/desired.js'
 import type { HostObserved, HandshakeFact } from '../cluster/observed-host.js'
 import type { Observed, OfflineData } from '../cluster/observed.js'
 import { operationAndMode, type OperationWord, operationWord } from '../cluster/operations.js'
-import { NOT_SHOWN, redactConfigLines, redactUnitLines, redactValue, redactWords } from '../etcd/hidden.js'
+import {
+  NOT_SHOWN,
+  redactConfigLines,
+  redactUnitLines,
+  redactValue,
+  redactWords,
+} from '../etcd/settings/hidden.js'
 
 /** The inputs, with operation and mode in one word. */
 type RecordedDesired = Omit<Desired, 'operation' | 'mode'> & { readonly operation: OperationWord }

@@ -1,4 +1,5 @@
 /** Draws the result of `diagnose`, for the log and for the summary page. Both show the same tables. */
+import { shortSize } from '../cluster/sizes.js'
 import {
   type Diagnosis,
   type Latency,
@@ -6,8 +7,7 @@ import {
   type MemberSpeed,
   RECOMMENDED_MS,
   roundTripLimitMs,
-} from '../cluster/diagnosis.js'
-import { shortSize } from '../cluster/sizes.js'
+} from '../cluster/status/diagnosis.js'
 import { describeCompaction, describePrefix } from '../health/causes.js'
 import { shortMs, withCommas } from '../health/wording.js'
 import { count, type Toned } from '../text.js'

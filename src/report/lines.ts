@@ -1,6 +1,6 @@
-import { isLockedOut } from '../cluster/answers.js'
 import { groupBy } from '../cluster/group-by.js'
 import { operationAndMode, isPlanOnly, OPERATIONS } from '../cluster/operations.js'
+import { isLockedOut } from '../cluster/status/answers.js'
 import { isUnasked } from '../health/metrics-port.js'
 import type { SignalSource } from '../health/signals.js'
 import { type HealthVerdict, uncheckedItems } from '../health/verdict.js'

@@ -1,5 +1,5 @@
+import { ageAt } from '../cluster/data/snapshots.js'
 import { isPlanOnly, judgesHealth } from '../cluster/operations.js'
-import { ageAt } from '../cluster/snapshots.js'
 import { failureText } from '../failure.js'
 import { findingMessage, type HealthFinding } from '../health/finding.js'
 import type { HealthVerdict } from '../health/verdict.js'

@@ -1,9 +1,9 @@
 /** Renders stored snapshots and the result of a restore, for the log and the summary page. */
+import type { OldData } from '../cluster/data/old-data.js'
+import { ageAt, type ChosenSnapshot, type StoredSnapshot } from '../cluster/data/snapshots.js'
 import { groupBy } from '../cluster/group-by.js'
 import { clusterNamed } from '../cluster/observed.js'
-import type { OldData } from '../cluster/old-data.js'
 import { inMebibytes, shortSize } from '../cluster/sizes.js'
-import { ageAt, type ChosenSnapshot, type StoredSnapshot } from '../cluster/snapshots.js'
 import { count, visibleLine, singleQuoted } from '../text.js'
 import { formatAge } from '../time/format.js'
 import { alignedColumns } from './columns.js'

@@ -1,5 +1,5 @@
 /** The line that stays in the log for each member that a run has restarted, renewed, added or the like. */
-import type { PhaseSpan, RollPhase } from '../cluster/roll-phase.js'
+import type { PhaseSpan, RollPhase } from '../cluster/roll/phase.js'
 import { type Defragmented, inMebibytes } from '../cluster/sizes.js'
 import { formatDuration, formatTimeOfDay } from '../time/format.js'
 

@@ -1,10 +1,10 @@
 /** `destroy` and `plan-destroy`. They need only hosts and a login, and no member has to answer. */
 import { carryOut } from '../apply/carry-out.js'
-import type { MemberToDestroy } from '../cluster/destroy.js'
-import { knownMembers } from '../etcd/database.js'
-import { startSettings } from '../etcd/found-start.js'
-import { isOurUnit } from '../etcd/unit.js'
-import { walIdentity } from '../etcd/wal.js'
+import type { MemberToDestroy } from '../cluster/data/destroy.js'
+import { knownMembers } from '../etcd/storage/database.js'
+import { walIdentity } from '../etcd/storage/wal.js'
+import { startSettings } from '../etcd/unit/found-start.js'
+import { isOurUnit } from '../etcd/unit/unit.js'
 import { inspectServiceAndData } from '../host/destroy.js'
 import { blocked } from '../plan/blocked.js'
 import {
@@ -18,13 +18,13 @@ import {
 import { chooseCluster } from '../plan/locate/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { fileTimestamp } from '../time/format.js'
-import { createStageContext } from './context.js'
+import { createStageContext } from './context/context.js'
+import { showPlan } from './deploy/show-plan.js'
 import { findOldData } from './locate/old-data.js'
 import { searchHost, failureBeforeAnyChange } from './locate/search.js'
 import { locatedByInputs, overSessions } from './locate/sites.js'
 import { type Run, runFor } from './run.js'
 import { withLocks, withSessions } from './sessions.js'
-import { showPlan } from './show-plan.js'
 
 interface LocatedHome extends Pick<MemberToDestroy, 'home' | 'sharers'> {
   readonly session: HostSession

@@ -1,5 +1,5 @@
 /** Runs a user's own etcdctl command against the cluster. */
-import type { EtcdctlCall } from '../etcd/etcdctl-call.js'
+import type { EtcdctlCall } from '../etcd/api/etcdctl-call.js'
 import { Failure } from '../failure.js'
 import { problemKindOfError } from '../health/rules/serving.js'
 import { canQuery } from '../host/as-member.js'

@@ -1,8 +1,8 @@
 /** Connects to a cluster, locks it and observes it. */
-import { authenticationRefusal } from '../cluster/answers.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../cluster/observed.js'
 import { isRestartOperation, OPERATIONS } from '../cluster/operations.js'
+import { authenticationRefusal } from '../cluster/status/answers.js'
 import { Failure } from '../failure.js'
 import type { Site } from '../host/site.js'
 import type { RecentReads } from '../observe/cluster.js'
@@ -10,12 +10,12 @@ import { observe } from '../observe/observe.js'
 import { withUsersSeen } from '../observe/users.js'
 import { holdsDataOfUnit, ownPlaces } from '../plan/other-etcds/other-etcds.js'
 import { formatDuration } from '../time/format.js'
+import { withFailureExplained } from './ending/why-it-failed.js'
 import type { EarlyReadTimer } from './health/read-latency.js'
 import { newMemberFinder } from './locate/for-changes.js'
 import { overSessions, locatedByInputs, locksOf } from './locate/sites.js'
 import { type Run, runFor } from './run.js'
 import { withLocatedMembers, withLocks, withSessions } from './sessions.js'
-import { withFailureExplained } from './why-it-failed.js'
 
 /** The cluster as it was a moment ago, with the inputs and sites that match it. */
 export interface Look {

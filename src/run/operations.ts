@@ -1,14 +1,14 @@
 import type { Asked, Mode, Modes, Operation } from '../cluster/operations.js'
-import { backup, showBackupPlan } from './backup.js'
-import { deploy, showDeployPlan } from './deploy.js'
+import { backup, showBackupPlan } from './backup/backup.js'
+import { listSnapshotsAndOldData } from './backup/snapshots.js'
+import { deploy, showDeployPlan } from './deploy/deploy.js'
 import { destroy } from './destroy.js'
 import { diagnose } from './health/diagnose.js'
 import { health, healthWithoutWaiting } from './health/health.js'
 import { restartOrReboot } from './restart.js'
-import { restoreKeys } from './restore-keys.js'
-import { restore } from './restore.js'
+import { restoreKeys } from './restore/keys.js'
+import { restore } from './restore/restore.js'
 import type { Run } from './run.js'
-import { listSnapshotsAndOldData } from './snapshots.js'
 
 type Work = (run: Run) => Promise<void>
 

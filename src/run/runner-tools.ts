@@ -1,11 +1,11 @@
 /** etcd's own binaries on the runner, for the operations that are given `endpoints` and log in to no host. */
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { EtcdLogin } from '../cluster/access.js'
+import type { EtcdLogin } from '../cluster/auth/access.js'
 import type { MemberPems } from '../cluster/places.js'
-import { snapshotTool } from '../etcd/data.js'
-import type { RunEtcdctl } from '../etcd/etcdctl.js'
-import { RECOMMENDED, archOfMachine } from '../etcd/release.js'
+import type { RunEtcdctl } from '../etcd/api/etcdctl.js'
+import { RECOMMENDED, archOfMachine } from '../etcd/releases/release.js'
+import { snapshotTool } from '../etcd/storage/data.js'
 import { withClientFiles } from '../host/as-member.js'
 import { etcdLoginOf } from '../inputs/etcd-login.js'
 import { type TokenClient, tokenClient } from '../observe/token-client.js'
@@ -20,11 +20,11 @@ import {
   whyNoEtcdctl,
 } from '../runner/etcdctl.js'
 import { withSecretFile } from '../runner/files.js'
-import { noteCertificateDays, warnOfClientCertificate } from './certificate-expiry.js'
-import { PUBLIC_FOLDER } from './clean-up.js'
-import { endpointTls } from './client-tls.js'
+import { endpointTls } from './certificates/client-tls.js'
+import { noteCertificateDays, warnOfClientCertificate } from './certificates/expiry.js'
+import { certificateAtEndpoint } from './certificates/served.js'
+import { PUBLIC_FOLDER } from './ending/clean-up.js'
 import type { Run } from './run.js'
-import { certificateAtEndpoint } from './served-certificate.js'
 
 export interface RunnerTools {
   /** Runs etcdctl with the client certificate and the login of the inputs. */

@@ -14,13 +14,12 @@ import { createSudoLogins } from '../ssh/sudo-password.js'
 import { withCancellation, withTranscript } from '../ssh/wrappers.js'
 import { count } from '../text.js'
 import { untilAborted } from '../time/abort.js'
-import { withFailureExplained } from './why-it-failed.js'
-
+import { withFailureExplained } from './ending/why-it-failed.js'
 import { findMembers } from './locate/for-queries.js'
 import { type ServiceLock, overSessions, locksOf, withEtcdLogin } from './locate/sites.js'
 import { unitQuery } from './locate/units.js'
+import { explainUnfinishedRestore } from './restore/unfinished.js'
 import { type Run, runFor } from './run.js'
-import { explainUnfinishedRestore } from './unfinished-restore.js'
 
 /**
  * Work with a session to each host, in the order of `hosts`. `sessions` start no command after a cancel.
@@ -251,7 +250,7 @@ const newRunLock = (run: Run, wanted: ServiceLock): RunLock & { release(): void 
     release: () => {
       isNeeded = false
       // The release is not awaited. Locks end with the connections at the latest, and the next run waits a
-      // moment for them (host/sh/lock.sh).
+      // moment for them (host/sh/service/lock.sh).
       void held?.release()
     },
   }

@@ -11,7 +11,7 @@ import {
   pinnedDigest,
   releaseArchive,
   type Arch,
-} from '../etcd/release.js'
+} from '../etcd/releases/release.js'
 import { Failure, errorClause } from '../failure.js'
 import { makeDownloadLogger } from '../time/live.js'
 import { downloadFile, downloadText, MissingDownload, type DownloadLimits, publicUrl } from './download.js'

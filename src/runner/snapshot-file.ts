@@ -2,7 +2,7 @@
 import { createReadStream } from 'node:fs'
 import { readdir, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import type { SnapshotFileFacts } from '../cluster/snapshots.js'
+import type { SnapshotFileFacts } from '../cluster/data/snapshots.js'
 import {
   describePacking,
   type FileProblem,
@@ -11,7 +11,7 @@ import {
   packingOf,
   scanSnapshot,
   UNPACK,
-} from '../etcd/snapshot-file.js'
+} from '../etcd/storage/snapshot-file.js'
 import { errorClause, Failure } from '../failure.js'
 import { count } from '../text.js'
 import { explainUnpackError } from './unpack-errors.js'

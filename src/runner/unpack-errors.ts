@@ -2,7 +2,7 @@
  * Explains why a snapshot could not be decrypted or unpacked. Only errors that are known to mean damage are
  * reported as damage: a false report could make someone discard their only backup.
  */
-import { ANOTHER_COPY, type FileProblem, type Packing, UNPACK } from '../etcd/snapshot-file.js'
+import { ANOTHER_COPY, type FileProblem, type Packing, UNPACK } from '../etcd/storage/snapshot-file.js'
 import { errorClause } from '../failure.js'
 
 const ZLIB_DAMAGE = ['Z_DATA_ERROR', 'Z_BUF_ERROR']

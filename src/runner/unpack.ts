@@ -6,7 +6,7 @@ import { posix } from 'node:path'
 import { pipeline, Readable, type Transform } from 'node:stream'
 import { ReadableStream } from 'node:stream/web'
 import { createGunzip, createInflate } from 'node:zlib'
-import { type FileProblem, hasDigestBySize, type Packing, UNPACK } from '../etcd/snapshot-file.js'
+import { type FileProblem, hasDigestBySize, type Packing, UNPACK } from '../etcd/storage/snapshot-file.js'
 import { count } from '../text.js'
 import { type ZstdFrame, zstdFrameScanner } from './zstd-frames.js'
 

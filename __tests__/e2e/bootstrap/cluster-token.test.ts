@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult, start } from '../../../lab/runner.js'
-import { RECOMMENDED } from '../../../src/etcd/release.js'
+import { RECOMMENDED } from '../../../src/etcd/releases/release.js'
 import { finding, findingsOf, kindsOf } from '../support/findings.js'
 import { e2eLab, missingIn, resetHosts, VERSION } from '../support/lab.js'
 import { failed, refused } from '../support/refusal.js'

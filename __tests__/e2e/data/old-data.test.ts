@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import type { RunResult } from '../../../lab/runner.js'
-import type { OldData } from '../../../src/cluster/old-data.js'
+import type { OldData } from '../../../src/cluster/data/old-data.js'
 import { reportOf } from '../support/findings.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { etcdctl } from '../support/roll-faults.js'

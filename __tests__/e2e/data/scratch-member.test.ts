@@ -1,8 +1,8 @@
 import { readFile, stat } from 'node:fs/promises'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
-import { ALL_KEYS, lossLines } from '../../../src/cluster/keys.js'
-import { parseWritten, putTransaction } from '../../../src/etcd/transactions.js'
+import { ALL_KEYS, lossLines } from '../../../src/cluster/keys/keys.js'
+import { parseWritten, putTransaction } from '../../../src/etcd/api/transactions.js'
 import {
   type ScratchRequest,
   toolkitIn,

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { RunResult } from '../../../lab/runner.js'
-import type { StoredSnapshot } from '../../../src/cluster/snapshots.js'
+import type { StoredSnapshot } from '../../../src/cluster/data/snapshots.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { kindsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'

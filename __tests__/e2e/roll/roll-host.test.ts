@@ -2,15 +2,15 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import type { RollWorld } from '../../../src/engine/port.js'
-import { exitReasonInJournal } from '../../../src/etcd/last-words.js'
+import { exitReasonInJournal } from '../../../src/etcd/exit-reason.js'
 import { stageNext } from '../../../src/host/roll.js'
 import { lastStartJournal } from '../../../src/host/service.js'
 import type { HostSession } from '../../../src/ssh/port.js'
 import { changeState } from '../../host/change-state.js'
 import { siteOf } from '../../host/site.js'
 import { VERSION } from '../support/lab.js'
-import { DEPLOYED as OLD, threeMembers, type ThreeMembers } from './three-members.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
+import { DEPLOYED as OLD, threeMembers, type ThreeMembers } from './three-members.js'
 
 const HOSTS = [1, 2, 3]
 

@@ -1,7 +1,7 @@
 /** Support for tests of `diagnose`. */
 import { expect } from 'vitest'
 import type { RunResult } from '../../../lab/runner.js'
-import type { Diagnosis } from '../../../src/cluster/diagnosis.js'
+import type { Diagnosis } from '../../../src/cluster/status/diagnosis.js'
 import { schemaFaults } from '../../report/schema.js'
 import { type Ask, base64 } from './member-gateway.js'
 import { shownLog } from './shape.js'

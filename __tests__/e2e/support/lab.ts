@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
 import { type Lab, labDown, labUp } from '../../../lab/lab.js'
-import { BEST_PATCH as SOUND_OF } from '../../../src/etcd/upgrade-rules.js'
+import { BEST_PATCH as SOUND_OF } from '../../../src/etcd/releases/upgrade-rules.js'
 
 /** The oldest line that is supported, and one whose flags and answers are those of 3.5. */
 export const OLD = '3.4.23'

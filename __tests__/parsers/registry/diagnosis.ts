@@ -1,5 +1,5 @@
-import { keySizesReader, printableKey } from '../../../src/etcd/key-sizes.js'
-import { parseSocketRoundTrips, parseVitalMetrics } from '../../../src/etcd/vital-signs.js'
+import { parseSocketRoundTrips, parseVitalMetrics } from '../../../src/etcd/api/vital-signs.js'
+import { keySizesReader, printableKey } from '../../../src/etcd/storage/key-sizes.js'
 import { visible } from '../../../src/text.js'
 import { SOCKETS, vitalMetrics } from '../../etcd/vital-signs.fixture.js'
 import { differs, type Parser } from '../parser.js'

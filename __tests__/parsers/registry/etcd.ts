@@ -1,11 +1,6 @@
-import { parseAlarms } from '../../../src/cluster/alarms.js'
-import { adviceOnAuthenticationError } from '../../../src/cluster/answers.js'
+import { parseAlarms } from '../../../src/cluster/status/alarms.js'
+import { adviceOnAuthenticationError } from '../../../src/cluster/status/answers.js'
 import { lowestVersion, minorOf, parseVersion } from '../../../src/cluster/version.js'
-import { showsDamagedData, parseSnapshotStatus, parseV2Check } from '../../../src/etcd/data.js'
-import { parseGoBoolean, parseDurationNs, parseGoInteger } from '../../../src/etcd/go-syntax.js'
-import { whyVariableIgnored } from '../../../src/etcd/judge-flag.js'
-import { exitReasonInJournal, whyKeyPairRejected } from '../../../src/etcd/last-words.js'
-import { digestInSums } from '../../../src/etcd/release.js'
 import {
   hashKvAnswer,
   healthAnswer,
@@ -20,9 +15,19 @@ import {
   parseMemberList,
   etcdctlError,
   statusAnswer,
-} from '../../../src/etcd/replies.js'
-import { parseLeases, parsePages, parseWritten } from '../../../src/etcd/transactions.js'
-import { parseAuthStatus, parsePermissions, parseRoleNames, parseUserNames } from '../../../src/etcd/users.js'
+} from '../../../src/etcd/api/replies.js'
+import { parseLeases, parsePages, parseWritten } from '../../../src/etcd/api/transactions.js'
+import {
+  parseAuthStatus,
+  parsePermissions,
+  parseRoleNames,
+  parseUserNames,
+} from '../../../src/etcd/api/users.js'
+import { exitReasonInJournal, whyKeyPairRejected } from '../../../src/etcd/exit-reason.js'
+import { whyVariableIgnored } from '../../../src/etcd/flags/check-flag.js'
+import { parseGoBoolean, parseDurationNs, parseGoInteger } from '../../../src/etcd/flags/go-syntax.js'
+import { digestInSums } from '../../../src/etcd/releases/release.js'
+import { showsDamagedData, parseSnapshotStatus, parseV2Check } from '../../../src/etcd/storage/data.js'
 import { STRING_CHECKS } from '../../../src/etcd/validation/strings.js'
 import { rejectedArgs } from '../../../src/etcd/validation/validate.js'
 import { parseDuration } from '../../../src/time/format.js'

@@ -1,21 +1,12 @@
-import { configFile } from '../../../src/etcd/config-file.js'
-import { canonicalValue, flagsInConfig, editConfigText } from '../../../src/etcd/config-keys.js'
-import { missingCommitMark } from '../../../src/etcd/commit-mark.js'
-import { knownMembers } from '../../../src/etcd/database.js'
-import { readDropIn } from '../../../src/etcd/drop-in-text.js'
-import { planDropIn } from '../../../src/etcd/drop-in.js'
-import { environmentFile } from '../../../src/etcd/environment.js'
-import { redactConfigLines } from '../../../src/etcd/hidden.js'
-import { rejectedPeers } from '../../../src/etcd/last-words.js'
-import {
-  parseExecStart,
-  parseUnit,
-  quoteArgument,
-  quoteProgram,
-  splitWords,
-} from '../../../src/etcd/parse-unit.js'
-import { renderFirstStart, replaceFlagValues } from '../../../src/etcd/rewrite-start.js'
-import { renderUnit } from '../../../src/etcd/unit.js'
+import { planDropIn } from '../../../src/etcd/drop-in/drop-in.js'
+import { readDropIn } from '../../../src/etcd/drop-in/text.js'
+import { rejectedPeers } from '../../../src/etcd/exit-reason.js'
+import { configFile } from '../../../src/etcd/settings/config-file.js'
+import { canonicalValue, flagsInConfig, editConfigText } from '../../../src/etcd/settings/config-keys.js'
+import { environmentFile } from '../../../src/etcd/settings/environment.js'
+import { redactConfigLines } from '../../../src/etcd/settings/hidden.js'
+import { missingCommitMark } from '../../../src/etcd/storage/commit-mark.js'
+import { knownMembers } from '../../../src/etcd/storage/database.js'
 import {
   lastWalEntry,
   membersInSnapshot,
@@ -23,7 +14,16 @@ import {
   peerUrlsInLogEntry,
   peerUrlsInRaftSnapshot,
   walIdentity,
-} from '../../../src/etcd/wal.js'
+} from '../../../src/etcd/storage/wal.js'
+import {
+  parseExecStart,
+  parseUnit,
+  quoteArgument,
+  quoteProgram,
+  splitWords,
+} from '../../../src/etcd/unit/parse-unit.js'
+import { renderFirstStart, replaceFlagValues } from '../../../src/etcd/unit/rewrite-start.js'
+import { renderUnit } from '../../../src/etcd/unit/unit.js'
 import { extractRaftSnapshot } from '../../../src/host/raft-members.js'
 import { pagesIn } from '../../etcd/database-pages.js'
 import { GROWN } from '../../etcd/database.fixture.js'

@@ -4,12 +4,13 @@ import {
   processVariables,
   proxyFor,
   formatVariable,
-} from '../../../src/etcd/environment.js'
-import { flagsIn } from '../../../src/etcd/settings.js'
+} from '../../../src/etcd/settings/environment.js'
+import { flagsIn } from '../../../src/etcd/settings/settings.js'
 import { Failure } from '../../../src/failure.js'
 import { parseSyncTimes } from '../../../src/host/data.js'
 import { explainExecError } from '../../../src/host/etcdctl.js'
-import { parseEnvironment, parseStorage } from '../../../src/host/parse-facts.js'
+import { parseEnvironment } from '../../../src/host/parse-facts.js'
+import { parseStorage } from '../../../src/host/parse-storage.js'
 import { commandFailure } from '../../../src/host/refusal.js'
 import { parseRestoreTraces } from '../../../src/host/restore.js'
 import { parseServiceState } from '../../../src/host/service.js'

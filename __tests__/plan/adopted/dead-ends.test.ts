@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
 import type { Member } from '../../../src/cluster/member.js'
-import { judgeFlag } from '../../../src/etcd/judge-flag.js'
+import { judgeFlag } from '../../../src/etcd/flags/check-flag.js'
 import { withRenewedInPlace } from '../../../src/plan/adopted/certificates.js'
 import { isCutOff } from '../../../src/plan/checks/links.js'
 import { makePlan } from '../../../src/plan/make-plan.js'

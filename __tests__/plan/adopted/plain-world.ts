@@ -3,7 +3,7 @@ import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
 import { type Member, withScheme } from '../../../src/cluster/member.js'
 import type { CheckedFile, HostObserved, WantedFile } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { parseExecStart } from '../../../src/etcd/parse-unit.js'
+import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import { withAdoptedFacts } from '../../../src/observe/discovered.js'
 import { planNextStep } from '../../../src/plan/decisions.js'
 import {

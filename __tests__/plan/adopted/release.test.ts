@@ -1,13 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { type Desired, KEPT_INPUTS, type KeptInput } from '../../../src/cluster/desired.js'
+import type { EnvironmentRow } from '../../../src/cluster/facts/service.js'
 import type { Member } from '../../../src/cluster/member.js'
-import type {
-  CheckedFile,
-  EnvironmentRow,
-  HostObserved,
-  WantedFile,
-} from '../../../src/cluster/observed-host.js'
-import { parseExecStart } from '../../../src/etcd/parse-unit.js'
+import type { CheckedFile, HostObserved, WantedFile } from '../../../src/cluster/observed-host.js'
+import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import { withAdoptedFacts } from '../../../src/observe/discovered.js'
 import {
   describeAdopted,
@@ -19,7 +15,7 @@ import { makePlan } from '../../../src/plan/make-plan.js'
 import { shownPlan } from '../../../src/plan/plan.js'
 import { recordFacts } from '../../../src/plan/record.js'
 import { isApprovedBy } from '../../../src/plan/steps/digest.js'
-import { adoptedFilesAfterStep } from '../../../src/run/verdict-effects.js'
+import { adoptedFilesAfterStep } from '../../../src/run/deploy/verify-settings.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { digestFor } from '../digest.fixture.js'
 import { expectWording, mentioning } from '../findings.js'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { memberFlags } from '../../../src/etcd/flags.js'
+import { memberFlags } from '../../../src/etcd/flags/flags.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planSetup } from '../../../src/plan/members/adopted.js'
 import { hostRole } from '../../../src/plan/members/who-joins-and-leaves.js'

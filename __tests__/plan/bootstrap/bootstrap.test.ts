@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { DirectoryFact, HostObserved } from '../../../src/cluster/observed-host.js'
+import type { DirectoryFact } from '../../../src/cluster/facts/files.js'
+import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { bootstrapFindings } from '../../../src/plan/bootstrap/bootstrap.js'
 import { makePlan } from '../../../src/plan/make-plan.js'

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
-import { BEST_PATCH } from '../../../src/etcd/upgrade-rules.js'
+import { BEST_PATCH } from '../../../src/etcd/releases/upgrade-rules.js'
 import { diffLines } from '../../../src/plan/differences/text-diff.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'

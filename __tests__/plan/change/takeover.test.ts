@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
-import { parseExecStart } from '../../../src/etcd/parse-unit.js'
+import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { documentUnit } from '../../e2e/support/document.js'
 import { issueForMembers } from '../../pki/issue-for-members.js'

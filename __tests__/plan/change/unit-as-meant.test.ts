@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { bootstrapMemberId } from '../../../src/etcd/data.js'
-import { parseExecStart } from '../../../src/etcd/parse-unit.js'
-import { flagsIn } from '../../../src/etcd/settings.js'
+import { flagsIn } from '../../../src/etcd/settings/settings.js'
+import { bootstrapMemberId } from '../../../src/etcd/storage/data.js'
+import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import { unitForExistingMember, wantedUnit } from '../../../src/plan/differences/unit.js'
 import * as w from '../world.js'
 

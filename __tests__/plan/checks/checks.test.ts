@@ -1,10 +1,6 @@
 import { describe, expect, it, test } from 'vitest'
-import type {
-  DirectoryFact,
-  ExposedFact,
-  HostObserved,
-  MountFact,
-} from '../../../src/cluster/observed-host.js'
+import type { DirectoryFact, ExposedFact, MountFact } from '../../../src/cluster/facts/files.js'
+import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { CHECKS, checkHost, restartNotes } from '../../../src/plan/checks/checks.js'
 import type { Work, WorkOnHost } from '../../../src/plan/checks/space.js'
 import { expectWording, mentioning } from '../findings.js'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { MemberListed } from '../../../src/cluster/answers.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
+import type { MemberListed } from '../../../src/cluster/status/answers.js'
 import { blockedFailure, describeStateBeforeStep } from '../../../src/plan/blocked.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import type { DirectoryFact, HostObserved, MountFact } from '../../../src/cluster/observed-host.js'
+import type { DirectoryFact, MountFact } from '../../../src/cluster/facts/files.js'
+import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { checkHost } from '../../../src/plan/checks/checks.js'
 import { storageNotes, type Work, type WorkOnHost } from '../../../src/plan/checks/space.js'
 import { mentioning } from '../findings.js'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { ClusterAnswers } from '../../../src/cluster/answers.js'
+import type { ClusterAnswers } from '../../../src/cluster/status/answers.js'
 import { planBackupFromEndpoints, seenAtEndpoints } from '../../../src/plan/data/backup-endpoints.js'
 import { membersIn } from '../../../src/plan/stage.js'
 import { good, IDS, nameOf, unhealthy, withAlarms, withStatus } from '../../cluster/answers.fixture.js'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { DIVERGED } from '../../../src/cluster/divergence.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { ClusterObserved, MemberStatus, Observed } from '../../../src/cluster/observed.js'
+import { DIVERGED } from '../../../src/cluster/status/divergence.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { running } from '../change/worlds.js'

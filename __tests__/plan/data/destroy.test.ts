@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { MemberHome, MemberToDestroy } from '../../../src/cluster/destroy.js'
-import type { DestroyAsked } from '../../../src/cluster/snapshots.js'
+import type { MemberHome, MemberToDestroy } from '../../../src/cluster/data/destroy.js'
+import type { DestroyAsked } from '../../../src/cluster/data/snapshots.js'
 import { serviceAndDirectoriesOf, planDestroy, etcdsSharingDataDir } from '../../../src/plan/data/destroy.js'
 import type { Finding, Plan } from '../../../src/plan/plan.js'
 import { planLines } from '../../../src/report/lines.js'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
+import { type OldData, setAsideFolderIn, timeSetAside } from '../../../src/cluster/data/old-data.js'
 import type { EtcdCandidate } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { type OldData, setAsideFolderIn, timeSetAside } from '../../../src/cluster/old-data.js'
 import { oldDataAdvice } from '../../../src/plan/checks/old-data-advice.js'
 import { oldDataPlaces } from '../../../src/plan/data/old-data-places.js'
 import { chooseOldData, planOldDataRemoval } from '../../../src/plan/data/old-data.js'

@@ -3,7 +3,7 @@ import { type Desired, KEPT_INPUTS, type Layout } from '../../../src/cluster/des
 import type { Member } from '../../../src/cluster/member.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { parseExecStart } from '../../../src/etcd/parse-unit.js'
+import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import { issueForRequest, memberCertificateRequest } from '../../../src/pki/issue.js'
 import { renamedForMember } from '../../../src/plan/members/model.js'
 import type { Plan } from '../../../src/plan/plan.js'

@@ -1,10 +1,10 @@
 /* The states in which interrupted runs leave a cluster of three, and what may be asked for next. */
-import type { MemberListed } from '../../../src/cluster/answers.js'
 import { type Desired, stayingAndLeavingMembers } from '../../../src/cluster/desired.js'
 import type { Member } from '../../../src/cluster/member.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { parseExecStart } from '../../../src/etcd/parse-unit.js'
+import type { MemberListed } from '../../../src/cluster/status/answers.js'
+import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import type { AdvisedRun } from '../../../src/failure.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { makePlan } from '../../../src/plan/make-plan.js'

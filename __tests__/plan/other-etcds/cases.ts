@@ -1,9 +1,5 @@
-import type {
-  DormantEtcdFact,
-  ForeignEtcdFact,
-  UnexplainedData,
-  HostObserved,
-} from '../../../src/cluster/observed-host.js'
+import type { DormantEtcdFact, ForeignEtcdFact, UnexplainedData } from '../../../src/cluster/facts/etcds.js'
+import type { HostObserved } from '../../../src/cluster/observed-host.js'
 
 type Found = Partial<Pick<HostObserved, 'foreignEtcd' | 'dormantEtcd' | 'foundData'>>
 

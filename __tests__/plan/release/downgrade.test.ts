@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { MemberStatus, Observed } from '../../../src/cluster/observed.js'
-import { raftMembersOf } from '../../../src/cluster/raft-members.js'
+import { raftMembersOf } from '../../../src/cluster/status/raft-members.js'
 import { planRun } from '../../../src/plan/make-plan.js'
 import type { Finding, Plan } from '../../../src/plan/plan.js'
 import { readyOf } from '../acts.js'

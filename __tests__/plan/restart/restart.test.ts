@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import type { BootFacts, FleetingPath, TurnNote } from '../../../src/cluster/restarts.js'
+import type { BootFacts, FleetingPath, TurnNote } from '../../../src/cluster/roll/restarts.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import type { Plan } from '../../../src/plan/plan.js'
 import { membersIn } from '../../../src/plan/stage.js'

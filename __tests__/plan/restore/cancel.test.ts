@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import type { RestorePhase } from '../../../src/cluster/data/restore-record.js'
 import type { Desired } from '../../../src/cluster/desired.js'
-import type { RestorePhase } from '../../../src/cluster/restore-record.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import type { Plan } from '../../../src/plan/plan.js'
 import * as w from '../world.js'

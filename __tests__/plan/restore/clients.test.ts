@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { clientCounter, type Clients } from '../../../src/cluster/clients.js'
-import type { RestoreAsked } from '../../../src/cluster/snapshots.js'
+import type { RestoreAsked } from '../../../src/cluster/data/snapshots.js'
+import { clientCounter, type Clients } from '../../../src/cluster/keys/clients.js'
 import type { ReadyPlan } from '../../../src/plan/plan.js'
 import type { RestoreSituation } from '../../../src/plan/restore/old-cluster.js'
 import { newRestoreRecord, planRestore } from '../../../src/plan/restore/restore.js'
 import { planRestOfRestore } from '../../../src/plan/restore/resume.js'
 import { digestFor } from '../digest.fixture.js'
-import { findingsIn, interrupted, proven, record, situation } from './scenes.js'
 import * as w from '../world.js'
+import { findingsIn, interrupted, proven, record, situation } from './scenes.js'
 
 type Leases = RestoreAsked['leases']
 

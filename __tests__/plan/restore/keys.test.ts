@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
-import { NO_KEYS, type PrefixSurvey, sampleWithKey } from '../../../src/cluster/keys.js'
+import { NO_KEYS, type PrefixSurvey, sampleWithKey } from '../../../src/cluster/keys/keys.js'
 import type { ClusterObserved } from '../../../src/cluster/observed.js'
 import { planBackup } from '../../../src/plan/data/backup.js'
 import { planDefrag } from '../../../src/plan/data/defrag.js'

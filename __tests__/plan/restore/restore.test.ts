@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type RestorePhase, revisionBump } from '../../../src/cluster/restore-record.js'
+import { type RestorePhase, revisionBump } from '../../../src/cluster/data/restore-record.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import type { Finding } from '../../../src/plan/plan.js'
 import { releaseFindings, restoreVersion, unchangeableFindings } from '../../../src/plan/restore/hosts.js'
@@ -21,6 +21,7 @@ import {
 import { planRestOfRestore } from '../../../src/plan/restore/resume.js'
 import { digestFor } from '../digest.fixture.js'
 import { expectWording } from '../findings.js'
+import * as w from '../world.js'
 import {
   type Changes,
   contents,
@@ -35,7 +36,6 @@ import {
   shared,
   snapshot,
 } from './scenes.js'
-import * as w from '../world.js'
 
 describe('the revision of a restore', () => {
   it.each([

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
+import type { StoredSnapshot } from '../../../src/cluster/data/snapshots.js'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import type { StoredSnapshot } from '../../../src/cluster/snapshots.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { ownSnapshotsNewestFirst } from '../../../src/plan/restore/choose-snapshot.js'
 import { otherClustersNotes, planRetention } from '../../../src/plan/stages/retention.js'

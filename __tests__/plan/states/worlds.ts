@@ -1,8 +1,8 @@
-import type { MemberListed } from '../../../src/cluster/answers.js'
 import type { Desired } from '../../../src/cluster/desired.js'
 import { type Member, quorumOf } from '../../../src/cluster/member.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { ClusterObserved, Observed, OfflineData } from '../../../src/cluster/observed.js'
+import type { MemberListed } from '../../../src/cluster/status/answers.js'
 import * as w from '../world.js'
 import { CLUSTER, HOST_STATES, type HostState, idOf, members, type StateName } from './hosts.js'
 

@@ -1,7 +1,7 @@
 /** Works out what a deploy writes to hosts, from the functions that its executors use and not from a digest. */
 import { type Desired, layoutOf } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { givenDigest, pinnedDigest } from '../../../src/etcd/release.js'
+import { givenDigest, pinnedDigest } from '../../../src/etcd/releases/release.js'
 import { memberCertificateRequest } from '../../../src/pki/issue.js'
 import { adoptedRenewal } from '../../../src/plan/adopted/certificates.js'
 import { planNextStep } from '../../../src/plan/decisions.js'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
-import { parseExecStart } from '../../../src/etcd/parse-unit.js'
+import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import { issueForRequest, memberCertificateRequest } from '../../../src/pki/issue.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { withAdvertisedUrls } from '../../../src/plan/locate/places.js'

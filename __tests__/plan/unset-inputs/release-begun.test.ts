@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { RECOMMENDED } from '../../../src/etcd/release.js'
+import { RECOMMENDED } from '../../../src/etcd/releases/release.js'
 import { planRun } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { bootstrapMarker } from '../../../src/plan/state/bootstrap-marker.js'

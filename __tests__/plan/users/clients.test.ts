@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import type { UsersSeen } from '../../../src/cluster/auth/users.js'
 import type { Desired } from '../../../src/cluster/desired.js'
-import { type UsersSeen } from '../../../src/cluster/users.js'
 import { type Plan, stepsIn } from '../../../src/plan/plan.js'
 import { planLines } from '../../../src/report/lines.js'
 import { readyOf } from '../acts.js'

@@ -1,16 +1,16 @@
 /** Inputs and observed users for the tests of users and authentication. */
-import type { Desired } from '../../../src/cluster/desired.js'
-import type { Observed } from '../../../src/cluster/observed.js'
 import {
   type DeclaredUser,
   type Permission,
   permissionOf,
   type UserSeen,
   type UsersSeen,
-} from '../../../src/cluster/users.js'
+} from '../../../src/cluster/auth/users.js'
+import type { Desired } from '../../../src/cluster/desired.js'
+import type { Observed } from '../../../src/cluster/observed.js'
 import { parseUsers } from '../../../src/inputs/users.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
-import { type Plan } from '../../../src/plan/plan.js'
+import type { Plan } from '../../../src/plan/plan.js'
 import { type Change, changed } from '../change/worlds.js'
 import * as w from '../world.js'
 

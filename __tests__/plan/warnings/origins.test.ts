@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type Desired, type EtcdFlag, KEPT_INPUTS } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { parseExecStart } from '../../../src/etcd/parse-unit.js'
+import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { withOrigins } from '../../../src/plan/warnings/origins.js'

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { EnvironmentRow, HostObserved } from '../../../src/cluster/observed-host.js'
+import type { EnvironmentRow } from '../../../src/cluster/facts/service.js'
+import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'

@@ -2,7 +2,7 @@
  * Cancels a restore that an earlier run has left uncommitted. The records are removed last, so a run that
  * dies in between leaves the same work to the next one.
  */
-import { FINISH_COMMITTED_RESTORE, isRestoreUnfinished } from '../../cluster/restore-record.js'
+import { FINISH_COMMITTED_RESTORE, isRestoreUnfinished } from '../../cluster/data/restore-record.js'
 import { errorSentence, Failure } from '../../failure.js'
 import { putOldDataBack, readRestoreTraces } from '../../host/restore.js'
 import { serviceState } from '../../host/service.js'

@@ -1,15 +1,15 @@
-import { parseAlarms } from '../../cluster/alarms.js'
-import { adviceOnAuthenticationError, type StatusEntry } from '../../cluster/answers.js'
 import { timeForDatabase, inMebibytes } from '../../cluster/sizes.js'
+import { parseAlarms } from '../../cluster/status/alarms.js'
+import { adviceOnAuthenticationError, type StatusEntry } from '../../cluster/status/answers.js'
 import { DEFRAGMENT_RULES, defragmentEngine } from '../../engine/defragment.js'
 import {
   compactCommand as compactTo,
   alarmDisarm,
   consensusTimeoutMs,
   requestTimeoutMs,
-} from '../../etcd/etcdctl.js'
-import { quotaFor } from '../../etcd/quota.js'
-import { toAnswer } from '../../etcd/replies.js'
+} from '../../etcd/api/etcdctl.js'
+import { toAnswer } from '../../etcd/api/replies.js'
+import { quotaFor } from '../../etcd/settings/quota.js'
 import { Failure, type FailureFacts } from '../../failure.js'
 import { etcdctlOn, runEtcdctl } from '../../host/etcdctl.js'
 import { measureCommitLatency } from '../../observe/health/commit-probe.js'

@@ -4,8 +4,8 @@
  */
 import { hasDowngradeNote } from '../../cluster/observed.js'
 import { minorOf } from '../../cluster/version.js'
-import { isDowngradeEnabledIn } from '../../etcd/database.js'
-import { downgradeEnable } from '../../etcd/etcdctl.js'
+import { downgradeEnable } from '../../etcd/api/etcdctl.js'
+import { isDowngradeEnabledIn } from '../../etcd/storage/database.js'
 import { Failure } from '../../failure.js'
 import { readMemberRows } from '../../host/data.js'
 import { writeDowngradeNote } from '../../host/files.js'

@@ -1,16 +1,22 @@
 /**
  * Writes keys of a snapshot. Each write is conditional, so it is safe to repeat and never hides a newer one.
  */
-import { adviceOnAuthenticationError } from '../../cluster/answers.js'
-import { type KeySample, listSample, NO_KEYS, type PrefixSurvey, sampleWithKey } from '../../cluster/keys.js'
-import { etcdctlError } from '../../etcd/replies.js'
+import {
+  type KeySample,
+  listSample,
+  NO_KEYS,
+  type PrefixSurvey,
+  sampleWithKey,
+} from '../../cluster/keys/keys.js'
+import { adviceOnAuthenticationError } from '../../cluster/status/answers.js'
+import { etcdctlError } from '../../etcd/api/replies.js'
 import {
   type GuardedPut,
   isTransactionTooLarge,
   MAX_OPERATIONS,
   parseWritten,
   putTransaction,
-} from '../../etcd/transactions.js'
+} from '../../etcd/api/transactions.js'
 import { Failure } from '../../failure.js'
 import type { KeyStores } from '../../observe/compare-keys.js'
 import { keysIn, type KeyStore } from '../../observe/keys.js'

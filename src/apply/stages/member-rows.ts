@@ -1,5 +1,5 @@
-import { sameMembers } from '../../cluster/raft-members.js'
-import { requestTimeoutMs } from '../../etcd/etcdctl.js'
+import { sameMembers } from '../../cluster/status/raft-members.js'
+import { requestTimeoutMs } from '../../etcd/api/etcdctl.js'
 import { Failure } from '../../failure.js'
 import { memberRowsOn } from '../../observe/raft-members.js'
 import type { StageItems } from '../../plan/stage.js'

@@ -1,15 +1,15 @@
 import { stayingAndLeavingMembers } from '../../cluster/desired.js'
-import { firstStartPaths } from '../../cluster/member-setup.js'
+import { firstStartPaths } from '../../cluster/facts/paths.js'
 import { hasPeerUrl, type Member } from '../../cluster/member.js'
-import { sameRaftMembers, canLoseMembers } from '../../cluster/raft-members.js'
+import { sameRaftMembers, canLoseMembers } from '../../cluster/status/raft-members.js'
 import { createJoinEngine, removeEngine, MEMBER_RULES } from '../../engine/members.js'
+import { requestTimeoutMs } from '../../etcd/api/etcdctl.js'
 import {
   appliedIndex,
   type CommitMark,
   dropsAppliedEntries,
   missingCommitMark,
-} from '../../etcd/commit-mark.js'
-import { requestTimeoutMs } from '../../etcd/etcdctl.js'
+} from '../../etcd/storage/commit-mark.js'
 import { retireRemovedMember, forceNewCluster, readDataExcerpts, stopSurvivor } from '../../host/data.js'
 import { removeJoinDropIn } from '../../host/entries.js'
 import { putUnit } from '../../host/files.js'

@@ -1,4 +1,4 @@
-import { parseExecStart } from '../../etcd/parse-unit.js'
+import { parseExecStart } from '../../etcd/unit/parse-unit.js'
 import { ensureDirectories, ensureUser } from '../../host/files.js'
 import { stageHandOver } from '../../host/hand-over.js'
 import { tryFlags } from '../../host/release.js'

@@ -8,11 +8,11 @@ import {
   type RestorePhase,
   type RestoreRecord,
   revisionBump,
-} from '../../cluster/restore-record.js'
+} from '../../cluster/data/restore-record.js'
 import { timeForDatabase } from '../../cluster/sizes.js'
-import { parseSnapshotStatus, snapshotTool } from '../../etcd/data.js'
-import { parseExecStart, parseUnit } from '../../etcd/parse-unit.js'
-import { toAnswer } from '../../etcd/replies.js'
+import { toAnswer } from '../../etcd/api/replies.js'
+import { parseSnapshotStatus, snapshotTool } from '../../etcd/storage/data.js'
+import { parseExecStart, parseUnit } from '../../etcd/unit/parse-unit.js'
 import { errorSentence, Failure } from '../../failure.js'
 import { toolkitOf } from '../../host/as-member.js'
 import { ensureDirectories, ensureUser } from '../../host/files.js'

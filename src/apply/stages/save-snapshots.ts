@@ -1,5 +1,5 @@
-import { type Answer, type StatusEntry, adviceOnAuthenticationError } from '../../cluster/answers.js'
-import { sameRaftMembers } from '../../cluster/raft-members.js'
+import { type Answer, type StatusEntry, adviceOnAuthenticationError } from '../../cluster/status/answers.js'
+import { sameRaftMembers } from '../../cluster/status/raft-members.js'
 import { formatVersion, minorOf, parseVersion } from '../../cluster/version.js'
 import {
   downgradeCancel,
@@ -7,9 +7,9 @@ import {
   downgradeValidate,
   type EtcdctlAccess,
   type EtcdctlCommand,
-} from '../../etcd/etcdctl.js'
-import { toAnswer } from '../../etcd/replies.js'
-import { snapshotIndex, membersInSnapshot } from '../../etcd/wal.js'
+} from '../../etcd/api/etcdctl.js'
+import { toAnswer } from '../../etcd/api/replies.js'
+import { snapshotIndex, membersInSnapshot } from '../../etcd/storage/wal.js'
 import { errorClause, Failure, type FailureFacts } from '../../failure.js'
 import { runEtcdctl } from '../../host/etcdctl.js'
 import { removeDowngradeNote, writeDowngradeNote } from '../../host/files.js'

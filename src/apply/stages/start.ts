@@ -1,5 +1,5 @@
 import { thenRunAgain } from '../../engine/stop.js'
-import { atAddressIn, unitSettings } from '../../etcd/settings.js'
+import { atAddressIn, unitSettings } from '../../etcd/settings/settings.js'
 import { Failure, errorSentence } from '../../failure.js'
 import { etcdctlOn } from '../../host/etcdctl.js'
 import { serviceState, type ServiceState, startStopped } from '../../host/service.js'

@@ -1,7 +1,7 @@
 /** The stages that set up users, enable or disable authentication, and verify the logins. */
-import { type Credential, roleOfUser } from '../../cluster/users.js'
-import { etcdctlError, parseMemberList, toAnswer } from '../../etcd/replies.js'
-import { grantWords, revokeWords } from '../../etcd/users.js'
+import { type Credential, roleOfUser } from '../../cluster/auth/users.js'
+import { etcdctlError, parseMemberList, toAnswer } from '../../etcd/api/replies.js'
+import { grantWords, revokeWords } from '../../etcd/api/users.js'
 import { errorClause, Failure } from '../../failure.js'
 import { removeUsersNote, writeUsersNote } from '../../host/files.js'
 import { describeHost } from '../../host/refusal.js'

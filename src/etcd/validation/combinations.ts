@@ -2,10 +2,10 @@
  * The rules between flags. Each is from Validate in etcd's server/embed/config.go, unless it cites another
  * source. A rule that depends on an unknown value does not apply.
  */
-import { parseGoBoolean, parseDurationNs, parseGoInteger } from '../go-syntax.js'
-import { isOlderRelease } from '../judge-flag.js'
-import { ALLOWED_CN, ALLOWED_HOSTNAME } from '../peer-names.js'
-import { GATES, gateName, successorOf } from '../upgrade-flags.js'
+import { isOlderRelease } from '../flags/check-flag.js'
+import { parseGoBoolean, parseDurationNs, parseGoInteger } from '../flags/go-syntax.js'
+import { GATES, gateName, successorOf } from '../releases/upgrade-flags.js'
+import { ALLOWED_CN, ALLOWED_HOSTNAME } from '../settings/peer-names.js'
 import { isSinceMinor, type Objection, type StartContext } from './context.js'
 import { gateEntries } from './strings.js'
 

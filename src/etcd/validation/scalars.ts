@@ -1,7 +1,7 @@
 /** Checks booleans, integers and durations. Their types are the same in every release from 3.4.0 to 3.7.1. */
 import type { EtcdFlag } from '../../cluster/desired.js'
-import { flagValueType } from '../config-keys.js'
-import { MAX_INT64, parseGoBoolean, parseDurationNs, parseGoInteger } from '../go-syntax.js'
+import { MAX_INT64, parseGoBoolean, parseDurationNs, parseGoInteger } from '../flags/go-syntax.js'
+import { flagValueType } from '../settings/config-keys.js'
 import { isSinceMinor, type Objection, type StartContext } from './context.js'
 
 type Range = readonly [min: bigint, max: bigint]

@@ -3,9 +3,9 @@
  * `--backend-bbolt-freelist-type` are absent because etcd treats any unknown value as the default.
  */
 import { splitOnce } from '../../text.js'
-import { LATER_GATES } from '../downgrade-flags.js'
-import { MAX_INT64, parseGoBoolean, parseDurationNs } from '../go-syntax.js'
-import { isOlderRelease } from '../judge-flag.js'
+import { isOlderRelease } from '../flags/check-flag.js'
+import { MAX_INT64, parseGoBoolean, parseDurationNs } from '../flags/go-syntax.js'
+import { LATER_GATES } from '../releases/downgrade-flags.js'
 import { isSinceMinor, type Objection, type ValueCheck } from './context.js'
 import { durationAdvice } from './scalars.js'
 

@@ -1,5 +1,5 @@
-import type { EndpointAnswers } from '../../cluster/answers.js'
 import { groupBy } from '../../cluster/group-by.js'
+import type { EndpointAnswers } from '../../cluster/status/answers.js'
 import { DIAGNOSE_SLOWNESS, CUT_OFF_ADVICE } from '../advice.js'
 import type { HealthFinding } from '../finding.js'
 import { clusterErrors, type HealthRule, type RuleInput, uncheckedIfSilent } from '../rule.js'

@@ -1,5 +1,5 @@
-import { alarmAdvice, describeAlarm } from '../../cluster/alarms.js'
-import type { MemberListed, AlarmEntry } from '../../cluster/answers.js'
+import { alarmAdvice, describeAlarm } from '../../cluster/status/alarms.js'
+import type { MemberListed, AlarmEntry } from '../../cluster/status/answers.js'
 import { type HealthRule, uncheckedIfSilent } from '../rule.js'
 
 /** `endpoint health` checks alarms only since 3.5.0 (etcdctl/ctlv3/command/ep_command.go). */

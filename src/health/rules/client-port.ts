@@ -1,4 +1,4 @@
-import { openClientPortAdvice } from '../../cluster/client-port.js'
+import { openClientPortAdvice } from '../../cluster/status/client-port.js'
 import { type HealthRule, memberRule } from '../rule.js'
 
 /** A firewall may admit only clients, so a closed port is suspicious only if another member's is open. */

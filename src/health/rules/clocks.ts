@@ -1,4 +1,4 @@
-import { clocksAgree, describeSkew } from '../../cluster/clock.js'
+import { clocksAgree, describeSkew } from '../../cluster/facts/clock.js'
 import { hostSignal } from '../host-signals.js'
 import { memberRule } from '../rule.js'
 

@@ -1,6 +1,6 @@
-import type { ClusterAnswers, Expectations, MemberListed } from '../../cluster/answers.js'
 import { hasPeerUrl } from '../../cluster/member.js'
-import { OLD_MEMBERS_ADVICE } from '../../cluster/raft-members.js'
+import type { ClusterAnswers, Expectations, MemberListed } from '../../cluster/status/answers.js'
+import { OLD_MEMBERS_ADVICE } from '../../cluster/status/raft-members.js'
 import type { HealthFinding } from '../finding.js'
 import type { MetricsAnswers } from '../metrics-port.js'
 import { clusterErrors, type HealthRule, uncheckedIfSilent } from '../rule.js'

@@ -1,6 +1,6 @@
-import { deadLinks, describeDeadLink, DEAD_LINK_ADVICE } from '../../cluster/peer-links.js'
-import type { HealthRule } from '../rule.js'
+import { deadLinks, describeDeadLink, DEAD_LINK_ADVICE } from '../../cluster/status/peer-links.js'
 import { withoutMetrics } from '../metrics.js'
+import type { HealthRule } from '../rule.js'
 
 /** Two members that reach each other only through a third lose their quorum with it. */
 export const PEER_LINKS: HealthRule = {

@@ -1,4 +1,4 @@
-import type { Watched } from '../../cluster/diagnosis.js'
+import type { Watched } from '../../cluster/status/diagnosis.js'
 import { findingAmong, isFrequent, metricsRule, MINUTE_MS, SPAN_TEXT } from '../metrics.js'
 import type { HealthRule, RuleInput } from '../rule.js'
 import type { MetricsSignal } from '../signals.js'

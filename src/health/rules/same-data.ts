@@ -1,5 +1,5 @@
-import { authenticationRefusal } from '../../cluster/answers.js'
-import { describeDivergence, DIVERGED, DIVERGED_NEXT } from '../../cluster/divergence.js'
+import { authenticationRefusal } from '../../cluster/status/answers.js'
+import { describeDivergence, DIVERGED, DIVERGED_NEXT } from '../../cluster/status/divergence.js'
 import { clusterErrors, type HealthRule, type RuleInput } from '../rule.js'
 import { withoutStatus } from '../state.js'
 

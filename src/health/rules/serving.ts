@@ -5,7 +5,7 @@ import {
   authenticationRefusal,
   DEADLINE_EXCEEDED,
   isLockedOut,
-} from '../../cluster/answers.js'
+} from '../../cluster/status/answers.js'
 import {
   adviceOnDownMembers,
   adviceOnTls,

@@ -1,5 +1,5 @@
-import { type Latency, RECOMMENDED_MS } from '../../cluster/diagnosis.js'
-import { deadLinks } from '../../cluster/peer-links.js'
+import { type Latency, RECOMMENDED_MS } from '../../cluster/status/diagnosis.js'
+import { deadLinks } from '../../cluster/status/peer-links.js'
 import { formatAge } from '../../time/format.js'
 import {
   findingAmong,

@@ -1,4 +1,4 @@
-import { roundTripLimitMs } from '../../cluster/diagnosis.js'
+import { roundTripLimitMs } from '../../cluster/status/diagnosis.js'
 import { type CheckedMember, type HealthRule, memberRule } from '../rule.js'
 import type { MetricsSignal } from '../signals.js'
 import { shortMs } from '../wording.js'

@@ -1,5 +1,5 @@
 /** Ansible's YAML format (ansible/plugins/inventory/yaml.py). */
-import { yaml } from '../../etcd/yaml.js'
+import { yaml } from '../../etcd/settings/yaml.js'
 import { type LineFault, readYamlTree, type TreeEntry } from '../yaml-tree.js'
 import { addHostEntry } from './host-pattern.js'
 import {

@@ -1,8 +1,8 @@
 /** Tests the members' client ports from the hosts of other members. */
 import { isLoopbackAddress } from '../../cluster/addresses.js'
-import type { Answer } from '../../cluster/answers.js'
-import type { ClientPortReach } from '../../cluster/client-port.js'
 import { isIpAddress, type Member, portOf, urlHostname } from '../../cluster/member.js'
+import type { Answer } from '../../cluster/status/answers.js'
+import type { ClientPortReach } from '../../cluster/status/client-port.js'
 import { type PortAttempt, tryPortByForwarding, tryPortWithBash } from '../../host/try-port.js'
 import type { HostSession } from '../../ssh/port.js'
 

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import type { Agent } from 'node:http'
 import type { Duplex } from 'node:stream'
-import type { EtcdLogin } from '../../cluster/access.js'
+import type { EtcdLogin } from '../../cluster/auth/access.js'
 import {
   consensusTimeoutMs,
   leaseGrant,
@@ -11,8 +11,8 @@ import {
   type EtcdctlCommand,
   type RunEtcdctl,
   USUAL_REQUEST_MS,
-} from '../../etcd/etcdctl.js'
-import { toAnswer, parseLeaseGrant } from '../../etcd/replies.js'
+} from '../../etcd/api/etcdctl.js'
+import { toAnswer, parseLeaseGrant } from '../../etcd/api/replies.js'
 import { Failure, errorSentence, withoutStop } from '../../failure.js'
 import { describeEndpoint } from '../../health/verdict.js'
 import { untilAborted } from '../../time/abort.js'

@@ -1,9 +1,9 @@
-/** Reads and parses the rows of host/sh/host-signals.sh. */
-import type { Answer } from '../../cluster/answers.js'
+/** Reads and parses the rows of host/sh/inspect/host-signals.sh. */
 import type { EtcdFlag } from '../../cluster/desired.js'
 import { walFolder } from '../../cluster/places.js'
-import { exitReasonInJournal } from '../../etcd/last-words.js'
-import { runningSettings } from '../../etcd/settings.js'
+import type { Answer } from '../../cluster/status/answers.js'
+import { exitReasonInJournal } from '../../etcd/exit-reason.js'
+import { runningSettings } from '../../etcd/settings/settings.js'
 import {
   type DiskSignals,
   type HostSignals,

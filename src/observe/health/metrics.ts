@@ -1,7 +1,7 @@
 /** Downloads a member's metrics for the health rules. Nothing here rejects. */
-import type { Answer } from '../../cluster/answers.js'
 import { bareHost, canonicalAddress, type Member, urlHostname } from '../../cluster/member.js'
-import { memberIdIn, METRICS_PATTERN, parseSocketRoundTrips } from '../../etcd/vital-signs.js'
+import type { Answer } from '../../cluster/status/answers.js'
+import { memberIdIn, METRICS_PATTERN, parseSocketRoundTrips } from '../../etcd/api/vital-signs.js'
 import { errorClause } from '../../failure.js'
 import { downloadMetrics, readPeerSockets } from '../../host/diagnosis.js'
 import type { Site } from '../../host/site.js'

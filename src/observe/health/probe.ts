@@ -1,4 +1,4 @@
-import { parseAlarms } from '../../cluster/alarms.js'
+import { parseAlarms } from '../../cluster/status/alarms.js'
 import {
   type AlarmEntry,
   type Answer,
@@ -6,8 +6,8 @@ import {
   type ClusterAnswers,
   type EndpointAnswers,
   type HealthEntry,
-} from '../../cluster/answers.js'
-import type { EtcdctlCommand, RunEtcdctl } from '../../etcd/etcdctl.js'
+} from '../../cluster/status/answers.js'
+import type { EtcdctlCommand, RunEtcdctl } from '../../etcd/api/etcdctl.js'
 import { HOST_MAY_BE_OFF } from '../../health/advice.js'
 import { type EndpointHealth, type HealthVerdict, problemTexts } from '../../health/verdict.js'
 import { pause, untilAborted } from '../../time/abort.js'

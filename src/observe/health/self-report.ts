@@ -1,8 +1,8 @@
 /** Asks a member's metrics port about the member itself, which needs only a forwarded connection. */
-import type { Answer } from '../../cluster/answers.js'
+import type { Answer } from '../../cluster/status/answers.js'
 import { compareMinors, parseVersion } from '../../cluster/version.js'
-import { activeLabel, metricValue } from '../../etcd/metrics.js'
-import { memberIdIn } from '../../etcd/vital-signs.js'
+import { activeLabel, metricValue } from '../../etcd/api/metrics.js'
+import { memberIdIn } from '../../etcd/api/vital-signs.js'
 import {
   type MetricsAnswers,
   NO_FORWARDING,

@@ -1,5 +1,5 @@
-import { type EtcdctlAccess, etcdctlCall } from '../../etcd/etcdctl.js'
-import { etcdctlError } from '../../etcd/replies.js'
+import { type EtcdctlAccess, etcdctlCall } from '../../etcd/api/etcdctl.js'
+import { etcdctlError } from '../../etcd/api/replies.js'
 import { runTimedTransaction } from '../../host/etcdctl.js'
 import type { Site } from '../../host/site.js'
 

@@ -3,7 +3,8 @@
  * only if the run can sign them and they are due, or if an input asks for a change. CA files never change.
  */
 import { type Desired, isGiven } from '../../cluster/desired.js'
-import type { HostObserved, PlacedFile } from '../../cluster/observed-host.js'
+import type { PlacedFile } from '../../cluster/facts/files.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
 import { type CertificateFacts, certificatesIn, isSameCa, readCertificate } from '../../pki/certificate.js'
 import { formatName } from '../../pki/der.js'
 import type { CertificateRequest } from '../../pki/issue.js'

@@ -4,7 +4,7 @@
  */
 import type { Observed } from '../../cluster/observed.js'
 import { folderOf, overridePaths } from '../../cluster/places.js'
-import { planDropIn } from '../../etcd/drop-in.js'
+import { planDropIn } from '../../etcd/drop-in/drop-in.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { type AdoptedMember, isAdopted, startOf } from '../state/adopted.js'
 import { servedVersion } from '../state/versions.js'

@@ -2,7 +2,7 @@
 import type { EtcdFlag } from '../../cluster/desired.js'
 import { isIpAddress, type Member, originOf } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { runningSettings } from '../../etcd/settings.js'
+import { runningSettings } from '../../etcd/settings/settings.js'
 import { when } from '../findings.js'
 import { isLocalUrl } from '../locate/places.js'
 import { isAdopted } from '../state/adopted.js'

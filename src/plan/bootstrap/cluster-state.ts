@@ -1,6 +1,6 @@
 /** Enforces the inputs `cluster-state` and `expect-cluster-id` before a bootstrap or a change. */
+import { firstDestroyedMember } from '../../cluster/data/history.js'
 import type { Desired } from '../../cluster/desired.js'
-import { firstDestroyedMember } from '../../cluster/history.js'
 import type { Observed } from '../../cluster/observed.js'
 import { visibleLine } from '../../text.js'
 import { blocked } from '../blocked.js'

@@ -3,9 +3,9 @@ import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { logDirectory, unitName } from '../../cluster/places.js'
-import { memberFlags } from '../../etcd/flags.js'
-import { runningSettings, type Settings, unitSettings } from '../../etcd/settings.js'
-import { unitRequiresWal, isOurUnit } from '../../etcd/unit.js'
+import { memberFlags } from '../../etcd/flags/flags.js'
+import { runningSettings, type Settings, unitSettings } from '../../etcd/settings/settings.js'
+import { unitRequiresWal, isOurUnit } from '../../etcd/unit/unit.js'
 import {
   dormantOthers,
   conflictsWithMember,

@@ -7,7 +7,7 @@
 import { type Desired, type DesiredCertificates, isGiven, lastFlag } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { memberFlags } from '../../etcd/flags.js'
+import { memberFlags } from '../../etcd/flags/flags.js'
 import {
   admitsName,
   ALLOWED_CN,
@@ -19,8 +19,8 @@ import {
   PASSES_FOR_MEMBER,
   singlesOut,
   takesNameList,
-} from '../../etcd/peer-names.js'
-import { runningSettings, unitSettings } from '../../etcd/settings.js'
+} from '../../etcd/settings/peer-names.js'
+import { runningSettings, unitSettings } from '../../etcd/settings/settings.js'
 import { checkSubject } from '../../pki/der.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { blocked } from '../blocked.js'

@@ -1,6 +1,6 @@
 import type { Desired } from '../../cluster/desired.js'
+import type { FileFact, PlacedFile } from '../../cluster/facts/files.js'
 import { canonicalAddress, type Member } from '../../cluster/member.js'
-import type { FileFact, PlacedFile } from '../../cluster/observed-host.js'
 import { tlsFilePaths } from '../../cluster/places.js'
 import { readCertificate } from '../../pki/certificate.js'
 import { formatName, sameName } from '../../pki/der.js'

@@ -2,7 +2,7 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { listensOnlyPlain } from '../../etcd/tls-settings.js'
+import { listensOnlyPlain } from '../../etcd/settings/tls.js'
 import { type CertificateFacts, certificatesIn, latestReissue } from '../../pki/certificate.js'
 import { formatName } from '../../pki/der.js'
 import { chainExpiry } from '../../pki/expiry.js'

@@ -1,6 +1,6 @@
 import { type Desired, describeCluster } from '../../cluster/desired.js'
 import { type Observed, clusterNamed } from '../../cluster/observed.js'
-import type { UpgradeJudgement } from '../../etcd/upgrade.js'
+import type { UpgradeJudgement } from '../../etcd/releases/upgrade.js'
 import { overrideChanges } from '../adopted/differences.js'
 import { blockedIfAny } from '../blocked.js'
 import { caNotes, caSummary, caWarnings } from '../certificates/ca-summary.js'

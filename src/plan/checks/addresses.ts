@@ -4,8 +4,8 @@ import { isLoopbackAddress } from '../../cluster/addresses.js'
 import type { EtcdFlag } from '../../cluster/desired.js'
 import { canonicalAddress, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { isEveryAddress, socketsIn } from '../../etcd/in-force.js'
-import { runningSettings } from '../../etcd/settings.js'
+import { isEveryAddress, socketsIn } from '../../etcd/settings/in-force.js'
+import { runningSettings } from '../../etcd/settings/settings.js'
 import { type HostFinding, when } from '../findings.js'
 
 const ipFamily = (address: string) => (address.includes(':') ? 'ipv6' : 'ipv4')

@@ -1,5 +1,5 @@
-import { alarmAdvice, describeAlarm } from '../../cluster/alarms.js'
 import type { Observed, ClusterObserved } from '../../cluster/observed.js'
+import { alarmAdvice, describeAlarm } from '../../cluster/status/alarms.js'
 import { when } from '../findings.js'
 import { subjectName, ABOUT_CLUSTER, aboutMembers, type Finding } from '../plan.js'
 

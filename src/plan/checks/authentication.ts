@@ -1,16 +1,16 @@
 /** What a plan makes of members whose authentication refuses the action. */
+import type { Desired } from '../../cluster/desired.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
 import {
   authenticationAdvice,
   authenticationRefusal,
   CANNOT_BE_JUDGED,
   isLockedOut,
-} from '../../cluster/answers.js'
-import type { Desired } from '../../cluster/desired.js'
-import type { HostObserved } from '../../cluster/observed-host.js'
-import type { Observed } from '../../cluster/observed.js'
-import { isOnValue } from '../../etcd/flag-catalogue.js'
-import { serviceSettings } from '../../etcd/settings.js'
-import { namesUsersByCertificate } from '../../etcd/tls-settings.js'
+} from '../../cluster/status/answers.js'
+import { isOnValue } from '../../etcd/flags/catalogue.js'
+import { serviceSettings } from '../../etcd/settings/settings.js'
+import { namesUsersByCertificate } from '../../etcd/settings/tls.js'
 import { blocked } from '../blocked.js'
 import { when } from '../findings.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'

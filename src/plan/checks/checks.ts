@@ -3,15 +3,16 @@
  * `deploy` would. Each check names the work that it blocks: a member is never stopped if it could not start
  * again.
  */
-import { clocksAgree, describeSkew, MAX_SKEW_MS } from '../../cluster/clock.js'
 import { type Desired, desiredFor } from '../../cluster/desired.js'
+import { clocksAgree, describeSkew, MAX_SKEW_MS } from '../../cluster/facts/clock.js'
+import type { ExposedFact } from '../../cluster/facts/files.js'
 import type { Member } from '../../cluster/member.js'
-import type { HostObserved, ExposedFact } from '../../cluster/observed-host.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../../cluster/observed.js'
 import { folderOf, hasForeignDirectories } from '../../cluster/places.js'
 import { isNearQuota, NEAR_QUOTA_ADVICE, shortSize } from '../../cluster/sizes.js'
-import { databaseQuota } from '../../etcd/flags.js'
-import { archOfMachine } from '../../etcd/release.js'
+import { databaseQuota } from '../../etcd/flags/flags.js'
+import { archOfMachine } from '../../etcd/releases/release.js'
 import { casMissingFrom } from '../../pki/trust.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { separateCaDir } from '../other-etcds/neighbours.js'

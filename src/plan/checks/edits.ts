@@ -7,14 +7,12 @@ import { type Desired, desiredFor } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import type { BootFacts } from '../../cluster/restarts.js'
+import type { BootFacts } from '../../cluster/roll/restarts.js'
 import { isNearQuota } from '../../cluster/sizes.js'
-import { nextStartVariables, variableForFlag } from '../../etcd/environment.js'
-import { isGoFalse } from '../../etcd/flag-catalogue.js'
-import { foreignSettings } from '../../etcd/foreign-start.js'
-import { whyFlagUnknown } from '../../etcd/judge-flag.js'
-import { parseExecStart } from '../../etcd/parse-unit.js'
-import { QUOTA_FLAG, quotaFor } from '../../etcd/quota.js'
+import { isGoFalse } from '../../etcd/flags/catalogue.js'
+import { whyFlagUnknown } from '../../etcd/flags/check-flag.js'
+import { nextStartVariables, variableForFlag } from '../../etcd/settings/environment.js'
+import { QUOTA_FLAG, quotaFor } from '../../etcd/settings/quota.js'
 import {
   flagsIn,
   isAtAddressesOf,
@@ -22,7 +20,9 @@ import {
   resolveSettings,
   type Settings,
   unitSettings,
-} from '../../etcd/settings.js'
+} from '../../etcd/settings/settings.js'
+import { foreignSettings } from '../../etcd/unit/foreign-start.js'
+import { parseExecStart } from '../../etcd/unit/parse-unit.js'
 import { rejectedSettings } from '../../etcd/validation/validate.js'
 import { type Edit, editedVariables, pendingEditsOfAdopted } from '../differences/pending-edits.js'
 import { changesBetween, relevantFlags } from '../differences/unit.js'

@@ -1,10 +1,13 @@
 import type { Desired } from '../../cluster/desired.js'
+import type { EnvironmentFact } from '../../cluster/facts/service.js'
 import type { Member } from '../../cluster/member.js'
-import type { EnvironmentFact, HostObserved } from '../../cluster/observed-host.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { unitPath } from '../../cluster/places.js'
-import { isTooNew } from '../../etcd/downgrade-flags.js'
-import { flagAsArgument } from '../../etcd/drop-in-text.js'
+import { flagAsArgument } from '../../etcd/drop-in/text.js'
+import { whyVariableIgnored } from '../../etcd/flags/check-flag.js'
+import { memberFlags } from '../../etcd/flags/flags.js'
+import { isTooNew } from '../../etcd/releases/downgrade-flags.js'
 import {
   PROXY_VARIABLES,
   nextStartVariables,
@@ -13,11 +16,14 @@ import {
   variableForFlag,
   processVariables,
   flagForVariable,
-} from '../../etcd/environment.js'
-import { memberFlags } from '../../etcd/flags.js'
-import { whyVariableIgnored } from '../../etcd/judge-flag.js'
-import { parseExecStart } from '../../etcd/parse-unit.js'
-import { resolveSettings, runningSettings, type Settings, unitSettings } from '../../etcd/settings.js'
+} from '../../etcd/settings/environment.js'
+import {
+  resolveSettings,
+  runningSettings,
+  type Settings,
+  unitSettings,
+} from '../../etcd/settings/settings.js'
+import { parseExecStart } from '../../etcd/unit/parse-unit.js'
 import { rejectedSettingFindings } from '../../etcd/validation/validate.js'
 import { readCertificate } from '../../pki/certificate.js'
 import { flagChanges, ONLY_AT_BOOTSTRAP, wantedUnit } from '../differences/unit.js'
@@ -354,7 +360,7 @@ const runningVariables = ({ environment }: HostObserved): readonly Variable[] | 
 }
 
 /**
- * Drops empty variables, proxy variables (which change/links.ts checks), and variables that matter only at
+ * Drops empty variables, proxy variables (which links.ts checks), and variables that matter only at
  * the bootstrap.
  */
 const relevantVariables = (variables: readonly Variable[]): readonly Variable[] =>

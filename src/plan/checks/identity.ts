@@ -4,9 +4,9 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type ClusterObserved } from '../../cluster/observed.js'
 import { withoutEndingSlashes } from '../../cluster/places.js'
 import { compareMinors, minorOf } from '../../cluster/version.js'
-import { memberFlags } from '../../etcd/flags.js'
-import { parseUnit } from '../../etcd/parse-unit.js'
-import { listensForPeersOf, serviceSettings } from '../../etcd/settings.js'
+import { memberFlags } from '../../etcd/flags/flags.js'
+import { listensForPeersOf, serviceSettings } from '../../etcd/settings/settings.js'
+import { parseUnit } from '../../etcd/unit/parse-unit.js'
 import { type HostFinding, when } from '../findings.js'
 import {
   conflictsWithMember,

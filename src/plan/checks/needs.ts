@@ -6,7 +6,7 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { folderOf } from '../../cluster/places.js'
-import { nextStartVariables, variableForFlag } from '../../etcd/environment.js'
+import { nextStartVariables, variableForFlag } from '../../etcd/settings/environment.js'
 import { when } from '../findings.js'
 import type { Check, Work, WorkOnHost } from './space.js'
 
@@ -31,14 +31,14 @@ const hasServiceUser = ({ desired }: WorkOnHost): boolean => desired.layout.serv
 
 /**
  * Mirrors the host scripts that fail if `as_user` does (sh/lib/as-user.sh). A layout change needs no check
- * here, because sh/member-files.sh requires setpriv before anything is planned.
+ * here, because sh/inspect/member-files.sh requires setpriv before anything is planned.
  */
 const runsAsServiceUser = ({ desired: { layout, maxFsyncMs }, host, works }: WorkOnHost): boolean => {
   if (works.has('restore') || works.has('cancel-restore') || works.has('rework')) return true
-  // sh/sync-times.sh. Without a limit, the measurement is optional.
+  // sh/inspect/sync-times.sh. Without a limit, the measurement is optional.
   if (works.has('bootstrap') && maxFsyncMs !== undefined) return true
   if (layout.adopted) return false
-  // sh/directories.sh, below a directory that root does not control.
+  // sh/install/directories.sh, below a directory that root does not control.
   const { exposed = [] } = host
   return layout.inheritsDirectories === true && exposed.some(({ of }) => of === 'data' || of === 'wal')
 }

@@ -1,5 +1,6 @@
 import type { Layout } from '../../cluster/desired.js'
-import type { DirectoryFact, HostObserved } from '../../cluster/observed-host.js'
+import type { DirectoryFact } from '../../cluster/facts/files.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
 import { visibleLine } from '../../text.js'
 
 /**

@@ -1,5 +1,6 @@
 import type { Desired } from '../../cluster/desired.js'
-import type { HostObserved, DirectoryFact } from '../../cluster/observed-host.js'
+import type { DirectoryFact } from '../../cluster/facts/files.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { spaceForSnapshot } from '../../cluster/sizes.js'
 import { type HostFinding, when } from '../findings.js'

@@ -1,7 +1,7 @@
 /** Reports listed members that are not in `hosts`. */
-import type { MemberListed } from '../../cluster/answers.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
+import type { MemberListed } from '../../cluster/status/answers.js'
 import { holdsDataOfUnit } from '../other-etcds/other-etcds.js'
 import type { Finding, Remedy } from '../plan.js'
 import { remedyAtOldPort } from '../state/member-list.js'

@@ -1,7 +1,11 @@
 /** Plans a backup from `endpoints`, which knows the members only by their answers and has no host. */
-import { describeAlarm } from '../../cluster/alarms.js'
-import { adviceOnAuthenticationError, type ClusterAnswers, type Expectations } from '../../cluster/answers.js'
 import { clusterNamed, type ClusterObserved, type Observed } from '../../cluster/observed.js'
+import { describeAlarm } from '../../cluster/status/alarms.js'
+import {
+  adviceOnAuthenticationError,
+  type ClusterAnswers,
+  type Expectations,
+} from '../../cluster/status/answers.js'
 import { healthAdvice } from '../../health/advice.js'
 import { judgeClusterHealth } from '../../health/evaluate.js'
 import { describeEndpoint, type EndpointHealth, type HealthVerdict } from '../../health/verdict.js'

@@ -1,6 +1,4 @@
-import { describeAlarm } from '../../cluster/alarms.js'
 import type { Desired } from '../../cluster/desired.js'
-import { describeDivergence, DIVERGED, highestRevision } from '../../cluster/divergence.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import {
@@ -9,9 +7,11 @@ import {
   type MemberStatus,
   type Observed,
 } from '../../cluster/observed.js'
-import { OLD_MEMBERS_ADVICE } from '../../cluster/raft-members.js'
+import { describeAlarm } from '../../cluster/status/alarms.js'
+import { describeDivergence, DIVERGED, highestRevision } from '../../cluster/status/divergence.js'
+import { OLD_MEMBERS_ADVICE } from '../../cluster/status/raft-members.js'
 import { isDowngrade, minorOf } from '../../cluster/version.js'
-import { canBumpRevision, BUMPS_SINCE } from '../../etcd/upgrade.js'
+import { canBumpRevision, BUMPS_SINCE } from '../../etcd/releases/upgrade.js'
 import { refusalOfDivergence, blocked } from '../blocked.js'
 import { alarmFindings } from '../checks/alarms.js'
 import { authenticationFindings, deniesAccess } from '../checks/authentication.js'

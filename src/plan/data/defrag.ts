@@ -1,7 +1,6 @@
 import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { type Member, faultTolerance, quorumOf } from '../../cluster/member.js'
 import { type MemberStatus, type Observed, clusterNamed } from '../../cluster/observed.js'
-import { OLD_MEMBERS_ADVICE } from '../../cluster/raft-members.js'
 import {
   ANY_GAIN,
   ANY_GAIN_SHARE,
@@ -10,6 +9,7 @@ import {
   spaceForDefragment,
   inMebibytes,
 } from '../../cluster/sizes.js'
+import { OLD_MEMBERS_ADVICE } from '../../cluster/status/raft-members.js'
 import { count } from '../../text.js'
 import { refusalOfDivergence, blocked } from '../blocked.js'
 import { alarmFindings } from '../checks/alarms.js'

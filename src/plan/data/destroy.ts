@@ -1,13 +1,13 @@
 /**
  * Plans `destroy`. The cluster's ID is read from the members' logs, so a stopped cluster is confirmed too.
  */
+import type { MemberHome, MemberToDestroy } from '../../cluster/data/destroy.js'
 import type { Desired } from '../../cluster/desired.js'
-import type { MemberHome, MemberToDestroy } from '../../cluster/destroy.js'
 import { urlHostname } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { isWithin } from '../../cluster/places.js'
-import { startSettings } from '../../etcd/found-start.js'
+import { startSettings } from '../../etcd/unit/found-start.js'
 import { count, visibleLine } from '../../text.js'
 import { blocked } from '../blocked.js'
 import { type HostFinding, when, withSubject } from '../findings.js'

@@ -1,9 +1,9 @@
 /** Decides which directories of a host may have the old data of one service next to them. */
+import type { MemberHome } from '../../cluster/data/destroy.js'
 import type { Layout } from '../../cluster/desired.js'
-import type { MemberHome } from '../../cluster/destroy.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
 import { walFolder } from '../../cluster/places.js'
-import { startSettings } from '../../etcd/found-start.js'
+import { startSettings } from '../../etcd/unit/found-start.js'
 import { when } from '../findings.js'
 import { serviceAndDirectoriesOf } from './destroy.js'
 

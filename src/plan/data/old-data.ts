@@ -1,9 +1,9 @@
 /** Decides which copy of old data `restore-from` means, and which ones a backup deletes. */
+import type { OldData } from '../../cluster/data/old-data.js'
+import { ageAt } from '../../cluster/data/snapshots.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
-import type { OldData } from '../../cluster/old-data.js'
 import { inMebibytes } from '../../cluster/sizes.js'
-import { ageAt } from '../../cluster/snapshots.js'
 import { Failure } from '../../failure.js'
 import { count, visibleLine } from '../../text.js'
 import { formatAge } from '../../time/format.js'

@@ -3,8 +3,9 @@
  * no restart, a start, a restart, or none that is possible.
  */
 import type { Desired } from '../../cluster/desired.js'
+import type { FileFact, DirectoryFact } from '../../cluster/facts/files.js'
 import type { Member } from '../../cluster/member.js'
-import type { FileFact, HostObserved, DirectoryFact } from '../../cluster/observed-host.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
 import { tlsFilePaths, toolPath, unitName } from '../../cluster/places.js'
 import { compareVersions, parseVersion } from '../../cluster/version.js'
 import { readCertificate } from '../../pki/certificate.js'

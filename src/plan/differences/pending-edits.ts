@@ -5,9 +5,9 @@ import {
   nextStartVariables,
   processVariables,
   type Variable,
-} from '../../etcd/environment.js'
-import { startLine } from '../../etcd/foreign-start.js'
-import { flagsIn, isStray } from '../../etcd/settings.js'
+} from '../../etcd/settings/environment.js'
+import { flagsIn, isStray } from '../../etcd/settings/settings.js'
+import { startLine } from '../../etcd/unit/foreign-start.js'
 import { type HostFinding, when } from '../findings.js'
 import { type AdoptedMember, startOf } from '../state/adopted.js'
 import { ONLY_AT_BOOTSTRAP } from './unit.js'

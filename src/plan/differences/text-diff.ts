@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { unitPath } from '../../cluster/places.js'
-import { redactUnitLines } from '../../etcd/hidden.js'
+import { redactUnitLines } from '../../etcd/settings/hidden.js'
 import type { FileChange } from '../plan.js'
 
 export const unitChange = (
@@ -25,7 +25,7 @@ const MAX_LINES = 200
 
 /**
  * Compares two units line by line, cut off after `MAX_LINES`. `-` marks old lines, `+` new ones, and `...`
- * omitted equal ones. Possible secrets are hidden (etcd/hidden.ts).
+ * omitted equal ones. Possible secrets are hidden (etcd/settings/hidden.ts).
  */
 export const diffLines = (before: string, after: string): readonly string[] => {
   if (before === after) return []

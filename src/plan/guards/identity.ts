@@ -1,6 +1,6 @@
 /** Enforces `expect-cluster-id`, whether or not the cluster is running. */
+import { isRestoredFrom } from '../../cluster/data/history.js'
 import type { Desired } from '../../cluster/desired.js'
-import { isRestoredFrom } from '../../cluster/history.js'
 import { clusterNamed } from '../../cluster/observed.js'
 import { blockedIfAny, blocked } from '../blocked.js'
 import { when } from '../findings.js'

@@ -1,4 +1,4 @@
-import type { HostHistory } from '../../cluster/history.js'
+import type { HostHistory } from '../../cluster/data/history.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 

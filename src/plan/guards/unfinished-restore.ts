@@ -3,7 +3,7 @@ import {
   CANCEL_OR_FINISH_RESTORE,
   FINISH_COMMITTED_RESTORE,
   type UnfinishedRestore,
-} from '../../cluster/restore-record.js'
+} from '../../cluster/data/restore-record.js'
 import { blockedIfAny, blocked } from '../blocked.js'
 import { when } from '../findings.js'
 import { aboutMembers, type BlockedPlan, type Finding, type Plan } from '../plan.js'

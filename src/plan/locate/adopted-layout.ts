@@ -1,5 +1,6 @@
 /** Derives the layout and the facts of another tool's member from its service and its files. */
 import type { AdoptedFile, Layout } from '../../cluster/desired.js'
+import type { EtcdStart } from '../../cluster/facts/etcds.js'
 import type { Member } from '../../cluster/member.js'
 import type {
   AdoptedFact,
@@ -7,7 +8,6 @@ import type {
   CheckedFile,
   ConfigText,
   EtcdCandidate,
-  EtcdStart,
   FoundService,
   HostObserved,
   UnitFile,
@@ -21,9 +21,14 @@ import {
   type Discovery,
   UNVERIFIED_TLS,
 } from '../../cluster/places.js'
-import { nextStartVariables, processVariables, specifiersIn, type Variable } from '../../etcd/environment.js'
-import { etcdCommand, startSettings } from '../../etcd/found-start.js'
-import { expandSpecifiers, parseExecStart, parseUnit } from '../../etcd/parse-unit.js'
+import {
+  nextStartVariables,
+  processVariables,
+  specifiersIn,
+  type Variable,
+} from '../../etcd/settings/environment.js'
+import { etcdCommand, startSettings } from '../../etcd/unit/found-start.js'
+import { expandSpecifiers, parseExecStart, parseUnit } from '../../etcd/unit/parse-unit.js'
 import { quotaOf } from './places.js'
 import { decideDiscovery, programPaths, wantedFiles } from './toolkit.js'
 

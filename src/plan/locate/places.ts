@@ -1,6 +1,5 @@
 /** Decides which etcd on the hosts is meant, and where its members live. A given input always wins. */
 import { inUrl, localAddress } from '../../cluster/addresses.js'
-import type { MemberListed } from '../../cluster/answers.js'
 import type { Desired, Layout } from '../../cluster/desired.js'
 import {
   bareHost,
@@ -14,11 +13,12 @@ import {
 } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
 import { addedTlsDir, folderOf, type GivenPlaces, USUAL_PEER_PORT } from '../../cluster/places.js'
-import { METRICS_PORT } from '../../etcd/flags.js'
-import { startSettings } from '../../etcd/found-start.js'
-import { QUOTA_FLAG } from '../../etcd/quota.js'
-import { inputsFromUnit, settingsIn } from '../../etcd/read-unit.js'
-import { listensAt, resolveSettings } from '../../etcd/settings.js'
+import type { MemberListed } from '../../cluster/status/answers.js'
+import { METRICS_PORT } from '../../etcd/flags/flags.js'
+import { QUOTA_FLAG } from '../../etcd/settings/quota.js'
+import { listensAt, resolveSettings } from '../../etcd/settings/settings.js'
+import { startSettings } from '../../etcd/unit/found-start.js'
+import { inputsFromUnit, settingsIn } from '../../etcd/unit/read-unit.js'
 import type { FailureFacts } from '../../failure.js'
 
 /**

@@ -7,7 +7,7 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { isRestartOperation } from '../../cluster/operations.js'
 import { type GivenPlaces, overridePaths } from '../../cluster/places.js'
-import { isOurUnit } from '../../etcd/unit.js'
+import { isOurUnit } from '../../etcd/unit/unit.js'
 import { dormantOthers, runningOtherEtcds } from '../other-etcds/other-etcds.js'
 import { hostOf } from '../state/hosts.js'
 

@@ -11,10 +11,10 @@ import {
   type Toolkit,
   UNVERIFIED_TLS,
 } from '../../cluster/places.js'
-import { usesAutoTls } from '../../etcd/in-force.js'
-import { startSettings } from '../../etcd/found-start.js'
-import { settingsInConfig } from '../../etcd/settings.js'
-import { listensOnlyPlain } from '../../etcd/tls-settings.js'
+import { usesAutoTls } from '../../etcd/settings/in-force.js'
+import { settingsInConfig } from '../../etcd/settings/settings.js'
+import { listensOnlyPlain } from '../../etcd/settings/tls.js'
+import { startSettings } from '../../etcd/unit/found-start.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { metricsUrlOf, quotaOf } from './places.js'
 

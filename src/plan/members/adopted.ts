@@ -2,16 +2,16 @@
  * Adds to a change of members what another tool's layout needs. A blank host gets a copy of a member's files.
  * A host with that tool's unit keeps its files, and joins under a drop-in that is removed before it votes.
  */
+import { showName } from '../../cluster/auth/users.js'
 import { type Desired, type EtcdFlag, lastFlag, type Layout } from '../../cluster/desired.js'
-import { firstStartPaths } from '../../cluster/member-setup.js'
+import { firstStartPaths } from '../../cluster/facts/paths.js'
 import { bareHost, isIpAddress, isPlainUrl, type Member } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { folderOf } from '../../cluster/places.js'
-import { showName } from '../../cluster/users.js'
 import { minorOf } from '../../cluster/version.js'
-import { usesAutoTls } from '../../etcd/in-force.js'
-import { commonNameIn } from '../../etcd/peer-names.js'
-import { isPlainValue, renderFirstStart } from '../../etcd/rewrite-start.js'
+import { usesAutoTls } from '../../etcd/settings/in-force.js'
+import { commonNameIn } from '../../etcd/settings/peer-names.js'
+import { isPlainValue, renderFirstStart } from '../../etcd/unit/rewrite-start.js'
 import type { MembershipChange } from '../changes.js'
 import { unbindableFindings } from '../checks/addresses.js'
 import { sha256 } from '../differences/text-diff.js'

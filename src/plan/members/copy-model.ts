@@ -1,18 +1,18 @@
 /** Plans the files that make a blank host like that of a member which another tool has set up. */
 import type { AdoptedFile, Desired, EtcdFlag } from '../../cluster/desired.js'
-import type { PathFact } from '../../cluster/member-setup.js'
+import type { PathFact } from '../../cluster/facts/paths.js'
 import { isIpAddress, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { overridePaths, unitName } from '../../cluster/places.js'
-import { editConfigText } from '../../etcd/config-keys.js'
-import { isOurOverrideFile } from '../../etcd/foreign-start.js'
-import { quoteWord } from '../../etcd/parse-unit.js'
+import { editConfigText } from '../../etcd/settings/config-keys.js'
+import { isOurOverrideFile } from '../../etcd/unit/foreign-start.js'
+import { quoteWord } from '../../etcd/unit/parse-unit.js'
 import {
   isPlainValue,
   replaceFlagValues,
   withoutDataChecks,
   withVariables,
-} from '../../etcd/rewrite-start.js'
+} from '../../etcd/unit/rewrite-start.js'
 import { readCertificate } from '../../pki/certificate.js'
 import { whyNotReissuable } from '../../pki/reissue.js'
 import { daysLeft, isFromSameAuthority, isTrustedBy } from '../../pki/trust.js'

@@ -2,7 +2,7 @@ import { type Desired, desiredFor, type EtcdFlag, layoutOf } from '../../cluster
 import { type Member, quorumOf } from '../../cluster/member.js'
 import { type Observed, clusterNamed, hasDowngradeNote } from '../../cluster/observed.js'
 import { lowestVersion } from '../../cluster/version.js'
-import { renderUnit } from '../../etcd/unit.js'
+import { renderUnit } from '../../etcd/unit/unit.js'
 import { droppedCaNames } from '../../pki/trust.js'
 import { count } from '../../text.js'
 import { flagsForPeers } from '../adopted/lone-member.js'

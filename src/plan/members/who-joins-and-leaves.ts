@@ -1,4 +1,3 @@
-import type { MemberListed } from '../../cluster/answers.js'
 import {
   type Desired,
   desiredFor,
@@ -9,7 +8,8 @@ import {
 import { type Member, quorumOf, faultTolerance, hasPeerAddress } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { type ClusterObserved, type Observed, clusterNamed } from '../../cluster/observed.js'
-import { unitSettings } from '../../etcd/settings.js'
+import type { MemberListed } from '../../cluster/status/answers.js'
+import { unitSettings } from '../../etcd/settings/settings.js'
 import { count } from '../../text.js'
 import { flagsForPeers } from '../adopted/lone-member.js'
 import { blockedIfAny } from '../blocked.js'

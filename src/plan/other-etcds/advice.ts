@@ -1,6 +1,6 @@
 import { type Desired, isGiven } from '../../cluster/desired.js'
 import { portOf } from '../../cluster/member.js'
-import type { EtcdPlaces } from '../../etcd/found-start.js'
+import type { EtcdPlaces } from '../../etcd/unit/found-start.js'
 import type { AdvisedRun } from '../../failure.js'
 import { when } from '../findings.js'
 

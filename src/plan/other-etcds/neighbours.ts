@@ -1,12 +1,13 @@
 /** Tells a cluster from the others on its hosts, and keeps it out of their places. */
 import { type Desired, stayingAndLeavingMembers, isGiven, type Layout } from '../../cluster/desired.js'
+import type { EtcdStart } from '../../cluster/facts/etcds.js'
 import { bareHost } from '../../cluster/member.js'
-import type { EtcdStart, HostObserved } from '../../cluster/observed-host.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
 import { adoptedBinDir, folderOf, USUAL_PEER_PORT } from '../../cluster/places.js'
-import { METRICS_PORT, readMetricsUrl } from '../../etcd/flags.js'
-import { startSettings } from '../../etcd/found-start.js'
-import { parseExecStart } from '../../etcd/parse-unit.js'
-import { isOurUnit } from '../../etcd/unit.js'
+import { METRICS_PORT, readMetricsUrl } from '../../etcd/flags/flags.js'
+import { startSettings } from '../../etcd/unit/found-start.js'
+import { parseExecStart } from '../../etcd/unit/parse-unit.js'
+import { isOurUnit } from '../../etcd/unit/unit.js'
 import { type HostFinding, when } from '../findings.js'
 import { presentMembers } from '../state/present-members.js'
 

@@ -1,16 +1,12 @@
 import type { Desired } from '../../cluster/desired.js'
+import type { DormantEtcdFact, ForeignEtcdFact, UnexplainedData } from '../../cluster/facts/etcds.js'
 import { type Member, urlHostname, portOf } from '../../cluster/member.js'
-import type {
-  DormantEtcdFact,
-  ForeignEtcdFact,
-  UnexplainedData,
-  HostObserved,
-} from '../../cluster/observed-host.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
 import { unitName, isWithin } from '../../cluster/places.js'
-import { nextStartVariables, processVariables, type Variable } from '../../etcd/environment.js'
-import { metricsPorts } from '../../etcd/flags.js'
-import { type EtcdPlaces, UNKNOWN_PLACES, findPlaces } from '../../etcd/found-start.js'
-import { isOurUnit } from '../../etcd/unit.js'
+import { metricsPorts } from '../../etcd/flags/flags.js'
+import { nextStartVariables, processVariables, type Variable } from '../../etcd/settings/environment.js'
+import { type EtcdPlaces, UNKNOWN_PLACES, findPlaces } from '../../etcd/unit/found-start.js'
+import { isOurUnit } from '../../etcd/unit/unit.js'
 import type { AdvisedRun } from '../../failure.js'
 import { adviceOnOtherEtcd, type OtherEtcdSituation, renamingFirst } from './advice.js'
 

@@ -1,9 +1,10 @@
 /** Keeps a member from taking the data or the ports of another service on its host, running or not. */
 import type { Desired } from '../../cluster/desired.js'
+import type { EtcdStart } from '../../cluster/facts/etcds.js'
 import type { Member } from '../../cluster/member.js'
-import type { EtcdStart, HostObserved } from '../../cluster/observed-host.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
 import { unitName } from '../../cluster/places.js'
-import { findPlaces } from '../../etcd/found-start.js'
+import { findPlaces } from '../../etcd/unit/found-start.js'
 import type { HostFinding } from '../findings.js'
 import { conflictsWithMember, dormantOthers, ownPlaces, runningOtherEtcds } from './other-etcds.js'
 

@@ -1,7 +1,7 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { unitSettings } from '../../etcd/settings.js'
+import { unitSettings } from '../../etcd/settings/settings.js'
 import { blockedIfAny } from '../blocked.js'
 import { routableAddresses, unbindableAddresses } from '../checks/addresses.js'
 import { when } from '../findings.js'

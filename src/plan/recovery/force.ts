@@ -1,6 +1,6 @@
 import { type Desired, stayingAndLeavingMembers, type ForceNewCluster } from '../../cluster/desired.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
-import { unitSettings } from '../../etcd/settings.js'
+import { unitSettings } from '../../etcd/settings/settings.js'
 import { blocked } from '../blocked.js'
 import { dormantEvidence, type Evidence, evidenceOf, FINDING_KINDS } from '../bootstrap/evidence.js'
 import { reworkFindings } from '../checks/checks.js'

@@ -1,6 +1,6 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed, OfflineData } from '../../cluster/observed.js'
-import { unitSettings } from '../../etcd/settings.js'
+import { unitSettings } from '../../etcd/settings/settings.js'
 import { count } from '../../text.js'
 import { blocked } from '../blocked.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding, type Plan, bringsMembersBack } from '../plan.js'

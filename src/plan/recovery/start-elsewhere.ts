@@ -1,6 +1,6 @@
 import type { Desired } from '../../cluster/desired.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
-import { isAtAddressesOf, unitSettings } from '../../etcd/settings.js'
+import { isAtAddressesOf, unitSettings } from '../../etcd/settings/settings.js'
 import { blocked } from '../blocked.js'
 import { judgeTrust } from '../certificates/trust.js'
 import { memberChange } from '../change/member.js'

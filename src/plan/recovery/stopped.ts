@@ -75,7 +75,7 @@ const recordsStartOf = ({ members, published = [] }: OfflineData, memberId: stri
 /**
  * Returns the members whose own data says that they have started, while most others' data says that they
  * never have. This means that the others bootstrapped the cluster again, with the same IDs (see
- * change/identity.ts).
+ * checks/identity.ts).
  */
 const membersUnknownToOthers = ({ holders }: Survivors): readonly string[] =>
   holders

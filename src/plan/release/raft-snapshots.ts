@@ -6,8 +6,8 @@ import {
   canLoseMembers,
   raftMembersOf,
   judgeRaftAgreement,
-} from '../../cluster/raft-members.js'
-import { computeClusterId } from '../../etcd/data.js'
+} from '../../cluster/status/raft-members.js'
+import { computeClusterId } from '../../etcd/storage/data.js'
 import type { MemberChange } from '../changes.js'
 import { authenticationFindings } from '../checks/authentication.js'
 import { when } from '../findings.js'

@@ -1,8 +1,8 @@
 /** What a whole restore does to etcd's authentication. */
-import { type Access, type Accounts, commonNameOf } from '../../cluster/access.js'
-import type { AuthenticationRefusal } from '../../cluster/answers.js'
-import { type Bytes, listSample, NO_KEYS, sampleWithKey } from '../../cluster/keys.js'
+import { type Access, type Accounts, commonNameOf } from '../../cluster/auth/access.js'
+import { type Bytes, listSample, NO_KEYS, sampleWithKey } from '../../cluster/keys/keys.js'
 import { isPlainUrl } from '../../cluster/member.js'
+import type { AuthenticationRefusal } from '../../cluster/status/answers.js'
 import { ignoresCertificateNames } from '../checks/authentication.js'
 import { when } from '../findings.js'
 import { ABOUT_CLUSTER, type Finding } from '../plan.js'

@@ -2,12 +2,12 @@
  * Plans `deploy` with `cancel-restore`. A restore can be cancelled only if no host can have committed it:
  * otherwise the hosts would hold two clusters.
  */
+import { FINISH_COMMITTED_RESTORE, RESTORE_PAGE } from '../../cluster/data/restore-record.js'
 import type { Desired, Layout } from '../../cluster/desired.js'
 import { quorumOf, urlHostname } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { FINISH_COMMITTED_RESTORE, RESTORE_PAGE } from '../../cluster/restore-record.js'
-import { inputsFromUnit } from '../../etcd/read-unit.js'
+import { inputsFromUnit } from '../../etcd/unit/read-unit.js'
 import { blocked } from '../blocked.js'
 import { layoutInUnit } from '../bootstrap/evidence.js'
 import { checkHost } from '../checks/checks.js'

@@ -1,7 +1,12 @@
 /** Decides which stored snapshot `restore-from` means, and whether the newest one is recent enough. */
+import {
+  ageAt,
+  type RestoreFrom,
+  type SnapshotListed,
+  type StoredSnapshot,
+} from '../../cluster/data/snapshots.js'
 import { bareHost } from '../../cluster/member.js'
-import { ageAt, type RestoreFrom, type SnapshotListed, type StoredSnapshot } from '../../cluster/snapshots.js'
-import { hasDigestBySize } from '../../etcd/snapshot-file.js'
+import { hasDigestBySize } from '../../etcd/storage/snapshot-file.js'
 import { Failure } from '../../failure.js'
 import { count } from '../../text.js'
 import { formatAge } from '../../time/format.js'

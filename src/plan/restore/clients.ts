@@ -1,7 +1,7 @@
 /** What the clients of a cluster notice of a whole restore, and what to do for them. */
-import type { Clients } from '../../cluster/clients.js'
-import { listSample } from '../../cluster/keys.js'
-import type { RestoreAsked } from '../../cluster/snapshots.js'
+import type { RestoreAsked } from '../../cluster/data/snapshots.js'
+import type { Clients } from '../../cluster/keys/clients.js'
+import { listSample } from '../../cluster/keys/keys.js'
 import { count } from '../../text.js'
 import { when } from '../findings.js'
 

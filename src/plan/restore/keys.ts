@@ -1,4 +1,5 @@
 /** Plans `restore-keys`: keys of a snapshot are written into the running cluster. */
+import type { ChosenSnapshot } from '../../cluster/data/snapshots.js'
 import type { Desired } from '../../cluster/desired.js'
 import {
   joinSamples,
@@ -7,12 +8,11 @@ import {
   type PrefixSurvey,
   showPrefix,
   type SnapshotContents,
-} from '../../cluster/keys.js'
+} from '../../cluster/keys/keys.js'
+import type { OpenQuestion } from '../../cluster/keys/prefixes.js'
 import type { Member } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
-import type { OpenQuestion } from '../../cluster/prefixes.js'
 import { inMebibytes } from '../../cluster/sizes.js'
-import type { ChosenSnapshot } from '../../cluster/snapshots.js'
 import { count } from '../../text.js'
 import { refusalOfDivergence, blockedIfAny, blocked } from '../blocked.js'
 import { alarmFindings } from '../checks/alarms.js'

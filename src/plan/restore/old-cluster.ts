@@ -1,20 +1,20 @@
 /** Decides what a restore would replace, whether it may, and how far an earlier one got. */
 import { peerAddressOf } from '../../cluster/addresses.js'
-import type { MemberListed } from '../../cluster/answers.js'
-import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
-import { firstDestroyedMember, isRestoredFrom } from '../../cluster/history.js'
-import { canonicalAddress, hasPeerAddress } from '../../cluster/member.js'
-import type { HostObserved } from '../../cluster/observed-host.js'
-import type { Observed } from '../../cluster/observed.js'
+import { firstDestroyedMember, isRestoredFrom } from '../../cluster/data/history.js'
 import {
   highestKnownRevision,
   isRestoreUnfinished,
   type RestoreRecord,
   type RestoreTraces,
   revisionAfterRestore,
-} from '../../cluster/restore-record.js'
-import type { ChosenSnapshot, RestoreAsked } from '../../cluster/snapshots.js'
-import { inputsFromUnit } from '../../etcd/read-unit.js'
+} from '../../cluster/data/restore-record.js'
+import type { ChosenSnapshot, RestoreAsked } from '../../cluster/data/snapshots.js'
+import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
+import { canonicalAddress, hasPeerAddress } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import type { MemberListed } from '../../cluster/status/answers.js'
+import { inputsFromUnit } from '../../etcd/unit/read-unit.js'
 import { when } from '../findings.js'
 import { aboutInput, aboutMembers, type Finding } from '../plan.js'
 import { hostOf } from '../state/hosts.js'

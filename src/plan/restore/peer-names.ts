@@ -1,8 +1,8 @@
 /** A restore starts all members at once, so the names that they admit can change with their certificates. */
 import type { Desired } from '../../cluster/desired.js'
-import { quoteArgument } from '../../etcd/parse-unit.js'
-import { admitsName, ALLOWED_CN, allowing, commonNameIn } from '../../etcd/peer-names.js'
-import { settingsIn } from '../../etcd/read-unit.js'
+import { admitsName, ALLOWED_CN, allowing, commonNameIn } from '../../etcd/settings/peer-names.js'
+import { quoteArgument } from '../../etcd/unit/parse-unit.js'
+import { settingsIn } from '../../etcd/unit/read-unit.js'
 import { peerNameOn } from '../certificates/common-name.js'
 import type { RestoredHost } from './hosts.js'
 

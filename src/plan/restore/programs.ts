@@ -1,7 +1,7 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import { compareMinors, minorOf } from '../../cluster/version.js'
-import { BEST_PATCH } from '../../etcd/upgrade-rules.js'
+import { BEST_PATCH } from '../../etcd/releases/upgrade-rules.js'
 import { hostOf } from '../state/hosts.js'
 
 /**

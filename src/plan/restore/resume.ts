@@ -1,5 +1,5 @@
 /** Resumes a restore that was interrupted after its commit. */
-import { isRestoreUnfinished, type RestoreRecord } from '../../cluster/restore-record.js'
+import { isRestoreUnfinished, type RestoreRecord } from '../../cluster/data/restore-record.js'
 import { blocked } from '../blocked.js'
 import { when, withSubject } from '../findings.js'
 import { aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'

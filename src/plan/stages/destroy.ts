@@ -1,4 +1,4 @@
-import type { MemberHome } from '../../cluster/destroy.js'
+import type { MemberHome } from '../../cluster/data/destroy.js'
 import type { Item } from '../stage.js'
 import type { StageRecord } from './record.js'
 

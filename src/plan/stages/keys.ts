@@ -1,4 +1,4 @@
-import { showPrefix } from '../../cluster/keys.js'
+import { showPrefix } from '../../cluster/keys/keys.js'
 import type { Item } from '../stage.js'
 import type { StageRecord } from './record.js'
 

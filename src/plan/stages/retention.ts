@@ -2,9 +2,9 @@
  * Decides which older snapshots a new one replaces. Each host keeps its own: only snapshots of the cluster on
  * the host of the new one are deleted. The number to keep is the cluster's, whichever host has recorded it.
  */
+import type { KeepGiven, StoredSnapshot } from '../../cluster/data/snapshots.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
-import type { KeepGiven, StoredSnapshot } from '../../cluster/snapshots.js'
 import { count } from '../../text.js'
 
 /** A snapshot that is deleted once the new one is verified. */

@@ -1,4 +1,4 @@
-import type { Grant, Permission } from '../../cluster/users.js'
+import type { Grant, Permission } from '../../cluster/auth/users.js'
 import type { Item } from '../stage.js'
 import type { StageRecord } from './record.js'
 

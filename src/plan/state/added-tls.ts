@@ -3,16 +3,16 @@ import { type Desired, type EtcdFlag, lastFlag } from '../../cluster/desired.js'
 import { type Member, withScheme } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { addedTlsDir, tlsFilePaths } from '../../cluster/places.js'
-import { foreignSettings, isOurOverrideFile, type TextFile } from '../../etcd/foreign-start.js'
-import { isEveryAddress, socketsIn } from '../../etcd/in-force.js'
-import { memoizeByObject } from '../../etcd/settings.js'
+import { isEveryAddress, socketsIn } from '../../etcd/settings/in-force.js'
+import { memoizeByObject } from '../../etcd/settings/settings.js'
 import {
   portsWithoutCertificate,
   servesPlainClients,
   servesPlainPeers,
   type TlsRequest,
   urlsInEffect,
-} from '../../etcd/tls-settings.js'
+} from '../../etcd/settings/tls.js'
+import { foreignSettings, isOurOverrideFile, type TextFile } from '../../etcd/unit/foreign-start.js'
 import { type CertificateRequest, memberCertificateRequest } from '../../pki/issue.js'
 import { when } from '../findings.js'
 import { type AdoptedMember, startOf } from './adopted.js'

@@ -1,8 +1,8 @@
 /** Queries on members that another tool has installed. */
 import type { AdoptedFact, HostObserved } from '../../cluster/observed-host.js'
 import { overridePaths } from '../../cluster/places.js'
-import { nextStartVariables } from '../../etcd/environment.js'
-import type { ForeignStart } from '../../etcd/foreign-start.js'
+import { nextStartVariables } from '../../etcd/settings/environment.js'
+import type { ForeignStart } from '../../etcd/unit/foreign-start.js'
 import { sameCaBundle } from '../../pki/trust.js'
 
 export type AdoptedMember = HostObserved & { readonly adopted: AdoptedFact }

@@ -1,8 +1,8 @@
 /** How full the members' databases are, and what a defragmentation would free. */
 import type { Desired, DefragThreshold } from '../../cluster/desired.js'
-import { highestRevision } from '../../cluster/divergence.js'
 import type { Observed, MemberStatus } from '../../cluster/observed.js'
 import { inMebibytes } from '../../cluster/sizes.js'
+import { highestRevision } from '../../cluster/status/divergence.js'
 
 type Alarms = Pick<Observed, 'cluster'>
 

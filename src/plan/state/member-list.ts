@@ -1,7 +1,7 @@
-import type { MemberListed } from '../../cluster/answers.js'
 import { type Desired, layoutOf, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { type Member, urlHostname, hasPeerUrl } from '../../cluster/member.js'
 import { clusterNamed, type ClusterObserved } from '../../cluster/observed.js'
+import type { MemberListed } from '../../cluster/status/answers.js'
 import { when } from '../findings.js'
 import type { About, Remedy } from '../plan.js'
 

@@ -1,6 +1,5 @@
 /** Finds the members whose peer URL in `hosts` differs from the member list. */
 import { type Addressing, hasAddressWords } from '../../cluster/addresses.js'
-import type { MemberListed } from '../../cluster/answers.js'
 import type { Desired } from '../../cluster/desired.js'
 import {
   bareHost,
@@ -13,8 +12,9 @@ import {
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../../cluster/observed.js'
 import { walFolder } from '../../cluster/places.js'
-import { inputsFromUnit } from '../../etcd/read-unit.js'
-import { listensAt, runningSettings, unitSettings } from '../../etcd/settings.js'
+import type { MemberListed } from '../../cluster/status/answers.js'
+import { listensAt, runningSettings, unitSettings } from '../../etcd/settings/settings.js'
+import { inputsFromUnit } from '../../etcd/unit/read-unit.js'
 import { when } from '../findings.js'
 import { listedAt } from './member-list.js'
 

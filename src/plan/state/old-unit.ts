@@ -2,10 +2,10 @@
 import type { Desired, Layout } from '../../cluster/desired.js'
 import type { AdoptedFact, FoundService, HostObserved, UnitFile } from '../../cluster/observed-host.js'
 import { overridePaths, STATE_DIR, unitPath } from '../../cluster/places.js'
-import { nextStartVariables } from '../../etcd/environment.js'
-import { parseUnit } from '../../etcd/parse-unit.js'
-import { inputsFromUnit } from '../../etcd/read-unit.js'
-import { isOurUnit } from '../../etcd/unit.js'
+import { nextStartVariables } from '../../etcd/settings/environment.js'
+import { parseUnit } from '../../etcd/unit/parse-unit.js'
+import { inputsFromUnit } from '../../etcd/unit/read-unit.js'
+import { isOurUnit } from '../../etcd/unit/unit.js'
 import { when } from '../findings.js'
 
 /**

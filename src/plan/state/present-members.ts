@@ -2,12 +2,12 @@
 import { type Desired, type Inherited, isGiven, type KeptInput } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { toolPath } from '../../cluster/places.js'
-import { foreignSettings } from '../../etcd/foreign-start.js'
-import { redactValue } from '../../etcd/hidden.js'
-import { judgeFlag } from '../../etcd/judge-flag.js'
-import { inheritedIn, inheritFrom, inputsFromUnit, type UnitInputs } from '../../etcd/read-unit.js'
-import type { Setting } from '../../etcd/settings.js'
-import { isOurUnit } from '../../etcd/unit.js'
+import { judgeFlag } from '../../etcd/flags/check-flag.js'
+import { redactValue } from '../../etcd/settings/hidden.js'
+import type { Setting } from '../../etcd/settings/settings.js'
+import { foreignSettings } from '../../etcd/unit/foreign-start.js'
+import { inheritedIn, inheritFrom, inputsFromUnit, type UnitInputs } from '../../etcd/unit/read-unit.js'
+import { isOurUnit } from '../../etcd/unit/unit.js'
 import { type AdoptedMember, isAdopted, startOf } from './adopted.js'
 
 /** A unit that is ours, or is about to become ours. */

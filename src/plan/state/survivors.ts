@@ -1,10 +1,10 @@
 /** Works out which members still have their data after a loss of quorum. */
-import type { MemberListed } from '../../cluster/answers.js'
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { quorumOf, hasPeerAddress } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed, OfflineData } from '../../cluster/observed.js'
-import { valuesInEffect } from '../../etcd/rewrite-start.js'
+import type { MemberListed } from '../../cluster/status/answers.js'
+import { valuesInEffect } from '../../etcd/unit/rewrite-start.js'
 import { when } from '../findings.js'
 
 /** What is left of a cluster that has lost its quorum. */
@@ -153,7 +153,7 @@ const compareDecimals = (one = '-1', other = '-1'): number => {
 }
 
 /**
- * Returns a clause on why sh/force-new-cluster.sh cannot start a member that another tool has set up;
+ * Returns a clause on why sh/data/force-new-cluster.sh cannot start a member that another tool has set up;
  * undefined if it can, or if the member is in this action's layout.
  */
 export const whyNotForceable = ({ adopted, service, exposed = [] }: HostObserved): string | undefined => {

@@ -8,7 +8,7 @@
 import { type Desired, type DesiredRelease, isGiven, KEPT_INPUTS } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { archOfMachine, givenDigest, pinnedDigest } from '../../etcd/release.js'
+import { archOfMachine, givenDigest, pinnedDigest } from '../../etcd/releases/release.js'
 import { sha256 } from '../differences/text-diff.js'
 import { allStages, type ReadyPlan } from '../plan.js'
 import { membersIn, type Stage, replacesCa } from '../stage.js'

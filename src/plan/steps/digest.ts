@@ -1,6 +1,6 @@
 import type { Desired, Target } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
-import { sameMembers } from '../../cluster/raft-members.js'
+import { sameMembers } from '../../cluster/status/raft-members.js'
 import { sha256 } from '../differences/text-diff.js'
 import { wantedUnit } from '../differences/unit.js'
 import type { Plan, ReadyPlan } from '../plan.js'

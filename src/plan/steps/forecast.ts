@@ -3,10 +3,10 @@
  * changes are carried over. Facts that cannot be known, such as raft snapshots, are left out, which the
  * planner reads as "no objection". Every step is checked again against the real hosts before it begins.
  */
-import type { MemberListed } from '../../cluster/answers.js'
 import { type Desired, stayingAndLeavingMembers, desiredFor } from '../../cluster/desired.js'
+import type { DirectoryFact } from '../../cluster/facts/files.js'
 import type { Member } from '../../cluster/member.js'
-import type { DirectoryFact, HostObserved } from '../../cluster/observed-host.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
 import {
   type ClusterObserved,
   hasDowngradeNote,
@@ -15,11 +15,12 @@ import {
   type UpgradeFacts,
 } from '../../cluster/observed.js'
 import { tlsFilePaths, folderOf, overridePaths } from '../../cluster/places.js'
-import { sameMembers } from '../../cluster/raft-members.js'
+import type { MemberListed } from '../../cluster/status/answers.js'
+import { sameMembers } from '../../cluster/status/raft-members.js'
 import { minorOf } from '../../cluster/version.js'
-import { startAfterDropIn } from '../../etcd/drop-in.js'
-import { parseExecStart } from '../../etcd/parse-unit.js'
-import { hasV2DataInStore } from '../../etcd/upgrade.js'
+import { startAfterDropIn } from '../../etcd/drop-in/drop-in.js'
+import { hasV2DataInStore } from '../../etcd/releases/upgrade.js'
+import { parseExecStart } from '../../etcd/unit/parse-unit.js'
 import { withRenewedInPlace } from '../adopted/certificates.js'
 import { foreseenCertificate } from '../certificates/foreseen-certificate.js'
 import { joinUnits } from '../locate/adopted-layout.js'

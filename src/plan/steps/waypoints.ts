@@ -2,9 +2,9 @@ import type { Desired, DesiredCertificates } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { compareMinors, minorOf } from '../../cluster/version.js'
-import { SNAPSHOT_COUNT } from '../../etcd/upgrade-flags.js'
-import { oldLogObstacle, HOPS } from '../../etcd/upgrade-rules.js'
-import { judgeUpgrade } from '../../etcd/upgrade.js'
+import { SNAPSHOT_COUNT } from '../../etcd/releases/upgrade-flags.js'
+import { oldLogObstacle, HOPS } from '../../etcd/releases/upgrade-rules.js'
+import { judgeUpgrade } from '../../etcd/releases/upgrade.js'
 import { otherCasInAll, isTrustedBy } from '../../pki/trust.js'
 import { incompleteMemberListFindings, lowestServedVersion } from '../release/upgrade.js'
 import { servedVersion } from '../state/versions.js'
@@ -74,7 +74,7 @@ export const waypointsTo = (asked: Desired, observed: Observed, now: Date): Wayp
 }
 
 /**
- * Returns the waypoints that etcd's rules require (etcd/upgrade-rules.ts), with `asked` last; only `asked` if
+ * Returns the waypoints that etcd's rules require (etcd/releases/upgrade-rules.ts), with `asked` last; only `asked` if
  * no stop is needed or possible. If a member is down and cannot start on 3.6, the only stop is the others'
  * release.
  */

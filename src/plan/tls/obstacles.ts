@@ -1,14 +1,14 @@
 /** Finds what keeps another tool's cluster from getting TLS while it serves. */
 import { peerAddressOf } from '../../cluster/addresses.js'
 import { lastFlag } from '../../cluster/desired.js'
+import type { PlacedFile } from '../../cluster/facts/files.js'
 import type { Member } from '../../cluster/member.js'
-import type { PlacedFile } from '../../cluster/observed-host.js'
 import {
   listensOnlyPlain,
   namesUsersByCertificate,
   servesPlainClients,
   servesWithAutoTls,
-} from '../../etcd/tls-settings.js'
+} from '../../etcd/settings/tls.js'
 import { type HostFinding, when } from '../findings.js'
 import { isLocalUrl } from '../locate/places.js'
 import { isCertificateValidFor } from '../members/copy-model.js'

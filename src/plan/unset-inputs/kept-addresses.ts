@@ -10,8 +10,8 @@ import {
 import { type Desired, stayingAndLeavingMembers, withMembersReplaced } from '../../cluster/desired.js'
 import { bareHost, type Member, urlHostname } from '../../cluster/member.js'
 import type { ClusterObserved } from '../../cluster/observed.js'
-import { socketsIn } from '../../etcd/in-force.js'
-import type { Settings } from '../../etcd/settings.js'
+import { socketsIn } from '../../etcd/settings/in-force.js'
+import type { Settings } from '../../etcd/settings/settings.js'
 import { isLocalUrl } from '../locate/places.js'
 import type { PresentUnit } from '../state/present-members.js'
 

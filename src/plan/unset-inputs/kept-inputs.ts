@@ -12,7 +12,7 @@ import {
 import { bareHost, defaultMemberName, type Member, urlHostname, hasPeerUrl } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { USUAL_PEER_PORT } from '../../cluster/places.js'
-import { METRICS_PORT, metricsPorts } from '../../etcd/flags.js'
+import { METRICS_PORT, metricsPorts } from '../../etcd/flags/flags.js'
 import { freePlaces } from '../other-etcds/neighbours.js'
 import {
   inputChooser,

@@ -1,14 +1,14 @@
 /** Decides whether the peer port admits only members, unless `etcd-args` does. */
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { flagForVariable, nextStartVariables } from '../../etcd/environment.js'
+import { flagForVariable, nextStartVariables } from '../../etcd/settings/environment.js'
 import {
   ALLOWED_CN,
   ALLOWED_HOSTNAME,
   canBeAllowed,
   clientsNamed,
   commonNameIn,
-} from '../../etcd/peer-names.js'
+} from '../../etcd/settings/peer-names.js'
 import { mostCommon, type Present } from '../state/present-members.js'
 
 /**

@@ -1,6 +1,6 @@
 /** What clients can do with their certificates under authentication. Plans and `health` share it. */
+import { ROOT } from '../../cluster/auth/users.js'
 import type { Desired } from '../../cluster/desired.js'
-import { ROOT } from '../../cluster/users.js'
 import { when } from '../findings.js'
 import type { Finding } from '../plan.js'
 import { judgeLentNames } from './lent-name.js'

@@ -1,5 +1,4 @@
 /** How a user differs from what it must be, and what removes the difference. */
-import { ALL_KEYS, type KeyRange, showKey } from '../../cluster/keys.js'
 import {
   type DeclaredUser,
   describeRights,
@@ -11,7 +10,8 @@ import {
   type UserSeen,
   type UsersSeen,
   showName,
-} from '../../cluster/users.js'
+} from '../../cluster/auth/users.js'
+import { ALL_KEYS, type KeyRange, showKey } from '../../cluster/keys/keys.js'
 import { when } from '../findings.js'
 import type { UserChange } from '../stages/users.js'
 

@@ -4,8 +4,8 @@
  * lets in can act under that name: a certificate without a CN, and everybody at a listener without TLS.
  */
 import { isLoopbackAddress } from '../../cluster/addresses.js'
+import { ROOT, showName } from '../../cluster/auth/users.js'
 import type { Desired } from '../../cluster/desired.js'
-import { ROOT, showName } from '../../cluster/users.js'
 import { when } from '../findings.js'
 import { aboutInput, type Finding } from '../plan.js'
 import { type Entrance, ownNames } from './way-in.js'

@@ -1,5 +1,5 @@
 /** Derives from the stages of any operation what happens to the systemd units that depend on etcd. */
-import type { ServiceFact } from '../../cluster/observed-host.js'
+import type { ServiceFact } from '../../cluster/facts/service.js'
 import { visibleLine } from '../../text.js'
 import { when } from '../findings.js'
 import type { Plan, StepPlan } from '../plan.js'

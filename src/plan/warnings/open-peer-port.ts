@@ -4,15 +4,15 @@
  */
 import { type Desired, desiredFor, lastFlag } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
-import { memberFlags } from '../../etcd/flags.js'
+import { memberFlags } from '../../etcd/flags/flags.js'
 import {
   ALLOWED_CN,
   ALLOWED_HOSTNAME,
   canBeAllowed,
   commonNameIn,
   takesNameList,
-} from '../../etcd/peer-names.js'
-import { serviceSettings } from '../../etcd/settings.js'
+} from '../../etcd/settings/peer-names.js'
+import { serviceSettings } from '../../etcd/settings/settings.js'
 import { peerNameOn } from '../certificates/common-name.js'
 import { when } from '../findings.js'
 import { needsTlsFiles, withAddedTlsFiles } from '../state/added-tls.js'

@@ -2,7 +2,7 @@
 import { unusualAddresses } from '../../cluster/addresses.js'
 import { type Desired, isGiven, KEPT_INPUTS, type KeptInput } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
-import { runningSettings } from '../../etcd/settings.js'
+import { runningSettings } from '../../etcd/settings/settings.js'
 import { sameCaBundle } from '../../pki/trust.js'
 import { when } from '../findings.js'
 import { planKind } from '../plan-kind.js'

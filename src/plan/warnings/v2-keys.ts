@@ -3,12 +3,12 @@
  * may disable their API. The last two need `allow-v2-loss` while clients can use such keys.
  */
 import type { Desired } from '../../cluster/desired.js'
+import type { V2Keys } from '../../cluster/keys/v2-keys.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import type { V2Keys } from '../../cluster/v2-keys.js'
-import { foreignSettings } from '../../etcd/foreign-start.js'
-import { unitSettings } from '../../etcd/settings.js'
-import { describeV2Keys, ENABLE_V2, servesV2 } from '../../etcd/v2-keys.js'
+import { unitSettings } from '../../etcd/settings/settings.js'
+import { describeV2Keys, ENABLE_V2, servesV2 } from '../../etcd/storage/v2-keys.js'
+import { foreignSettings } from '../../etcd/unit/foreign-start.js'
 import { blocked } from '../blocked.js'
 import type { PlanFor } from '../decisions.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding, type Plan, type ReadyPlan } from '../plan.js'

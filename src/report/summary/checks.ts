@@ -3,7 +3,7 @@ import {
   MEMBER_CONDITIONS,
   type PhaseSpan,
   type RollPhase,
-} from '../../cluster/roll-phase.js'
+} from '../../cluster/roll/phase.js'
 import { raisedAlarms } from '../../health/advice.js'
 import type { HealthVerdict } from '../../health/verdict.js'
 import { formatDuration } from '../../time/format.js'

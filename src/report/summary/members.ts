@@ -4,7 +4,7 @@ import {
   operationAndMode,
   type RestartOperation,
 } from '../../cluster/operations.js'
-import type { MemberSeen } from '../../cluster/roll-phase.js'
+import type { MemberSeen } from '../../cluster/roll/phase.js'
 import { inMebibytes } from '../../cluster/sizes.js'
 import { hasServedRead, latencyOverhead, upperBoundNotes } from '../../health/latency.js'
 import type { EndpointHealth } from '../../health/verdict.js'

@@ -1,5 +1,5 @@
 import { judgesHealth } from '../../cluster/operations.js'
-import type { PhaseSpan, RollPhase } from '../../cluster/roll-phase.js'
+import type { PhaseSpan, RollPhase } from '../../cluster/roll/phase.js'
 import { formatDuration } from '../../time/format.js'
 import { mermaidDiagram, type Piece, mermaidLabel } from '../markdown.js'
 import type { Outcome } from '../outcome.js'

@@ -1,6 +1,6 @@
 /** The steps of every health check: wait for the cluster, collect the details, evaluate and report. */
 import { OPERATIONS, type Operation } from '../../cluster/operations.js'
-import { databaseQuota } from '../../etcd/flags.js'
+import { databaseQuota } from '../../etcd/flags/flags.js'
 import { cannotBeJudged, healthAdvice, alarmWarnings } from '../../health/advice.js'
 import { withChecksLeftOut, evaluateHealth } from '../../health/evaluate.js'
 import { findingMessage } from '../../health/finding.js'

@@ -1,4 +1,4 @@
-import type { ClusterAnswers } from '../../cluster/answers.js'
+import type { ClusterAnswers } from '../../cluster/status/answers.js'
 import { canQuery } from '../../host/as-member.js'
 import { prefetchingEtcdctl, etcdctlOn } from '../../host/etcdctl.js'
 import type { Site } from '../../host/site.js'

@@ -1,5 +1,5 @@
 import { portOf } from '../../cluster/member.js'
-import { type RunEtcdctl, consensusTimeoutMs } from '../../etcd/etcdctl.js'
+import { type RunEtcdctl, consensusTimeoutMs } from '../../etcd/api/etcdctl.js'
 import { etcdctlOn } from '../../host/etcdctl.js'
 import type { Site } from '../../host/site.js'
 import { etcdLoginOf } from '../../inputs/etcd-login.js'
@@ -9,7 +9,7 @@ import { timeWriteOnHost } from '../../observe/health/time-write.js'
 import { commitLatencyLines } from '../../report/lines.js'
 import { connectToEndpoint, endpointAgent } from '../../runner/endpoint-connection.js'
 import { openForwardedTls } from '../../ssh/forward.js'
-import { clientTls, endpointTls, readMemberCas } from '../client-tls.js'
+import { clientTls, endpointTls, readMemberCas } from '../certificates/client-tls.js'
 import type { Run } from '../run.js'
 
 /**

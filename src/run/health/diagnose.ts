@@ -1,6 +1,6 @@
 /** The operation `diagnose`: why a cluster is full or slow. For why a run failed, see why-it-failed.ts. */
-import { parseAlarms } from '../../cluster/alarms.js'
-import type { Examination, MemberExamined } from '../../cluster/diagnosis.js'
+import { parseAlarms } from '../../cluster/status/alarms.js'
+import type { Examination, MemberExamined } from '../../cluster/status/diagnosis.js'
 import { Failure } from '../../failure.js'
 import { allFindings, findCauses } from '../../health/causes.js'
 import type { HealthSignals } from '../../health/signals.js'
@@ -12,9 +12,9 @@ import { measureDatabase, examineMember, unknownMember } from '../../observe/hea
 import { blockedFailure } from '../../plan/blocked.js'
 import { refusalByGuards } from '../../plan/guards/guards.js'
 import { formatAge } from '../../time/format.js'
+import { downMembers } from '../ending/why-it-failed.js'
 import { type Run, runFor } from '../run.js'
 import { withLocatedMembers } from '../sessions.js'
-import { downMembers } from '../why-it-failed.js'
 import { assessHealth, type HealthResult } from './check.js'
 import { hostCollector } from './host-collector.js'
 

@@ -1,4 +1,4 @@
-import { CANNOT_BE_JUDGED } from '../../cluster/answers.js'
+import { CANNOT_BE_JUDGED } from '../../cluster/status/answers.js'
 import { Failure, kindsOf } from '../../failure.js'
 import {
   cannotBeJudged,

@@ -1,11 +1,15 @@
 import { certificateDaysLeft } from '../../health/certificate-expiry.js'
 import type { Site } from '../../host/site.js'
-import { noteCertificateDays } from '../certificate-expiry.js'
-import { clientAccessFromRunner, issueCheckedCertificates, startClientAccess } from '../client-access.js'
+import { checkSnapshotAge, findNewestSnapshot, startSnapshotLists } from '../backup/snapshots.js'
+import {
+  clientAccessFromRunner,
+  issueCheckedCertificates,
+  startClientAccess,
+} from '../certificates/client-access.js'
+import { noteCertificateDays } from '../certificates/expiry.js'
 import { type Run, runFor } from '../run.js'
 import { withRunnerTools } from '../runner-tools.js'
 import { withLocatedMembers } from '../sessions.js'
-import { checkSnapshotAge, findNewestSnapshot, startSnapshotLists } from '../snapshots.js'
 import { gateOnHealth } from './check.js'
 import { probeCommitsFromRunner, probeCommits } from './commit-latency.js'
 import { endpointCollector } from './endpoint-collector.js'

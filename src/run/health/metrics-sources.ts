@@ -1,5 +1,5 @@
 /** Where each kind of health check gets a member's metrics. */
-import type { Answer } from '../../cluster/answers.js'
+import type { Answer } from '../../cluster/status/answers.js'
 import { errorClause } from '../../failure.js'
 import { NO_SESSION } from '../../health/metrics-port.js'
 import type { Site } from '../../host/site.js'
@@ -13,7 +13,7 @@ import {
 } from '../../observe/health/metrics.js'
 import { type AskLoopback, startMetricsRequest } from '../../observe/loopback.js'
 import { endpointAgent } from '../../runner/endpoint-connection.js'
-import { endpointTls } from '../client-tls.js'
+import { endpointTls } from '../certificates/client-tls.js'
 import type { Run } from '../run.js'
 
 type ReadMetrics = () => Promise<Answer<MetricsReading>>

@@ -1,8 +1,13 @@
 /** Turns readings of the members' metrics into health signals. A healthy cluster is read only once. */
-import type { Answer } from '../../cluster/answers.js'
-import { roundTripLimitMs } from '../../cluster/diagnosis.js'
-import type { PeerReport } from '../../cluster/peer-links.js'
-import { DEFAULT_TIMEOUTS, memberIdIn, parseVitalMetrics, type RaftTimeouts } from '../../etcd/vital-signs.js'
+import type { Answer } from '../../cluster/status/answers.js'
+import { roundTripLimitMs } from '../../cluster/status/diagnosis.js'
+import type { PeerReport } from '../../cluster/status/peer-links.js'
+import {
+  DEFAULT_TIMEOUTS,
+  memberIdIn,
+  parseVitalMetrics,
+  type RaftTimeouts,
+} from '../../etcd/api/vital-signs.js'
 import type { MemberSignals, MetricsSignal } from '../../health/signals.js'
 import { isSuspicious } from '../../health/suspicion.js'
 import type { HealthVerdict } from '../../health/verdict.js'

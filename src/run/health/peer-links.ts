@@ -1,5 +1,10 @@
-import { deadLinks, type PeerReport, describeDeadLink, DEAD_LINK_ADVICE } from '../../cluster/peer-links.js'
-import { metricsPorts } from '../../etcd/flags.js'
+import {
+  deadLinks,
+  type PeerReport,
+  describeDeadLink,
+  DEAD_LINK_ADVICE,
+} from '../../cluster/status/peer-links.js'
+import { metricsPorts } from '../../etcd/flags/flags.js'
 import { Failure } from '../../failure.js'
 import type { EndpointHealth } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'

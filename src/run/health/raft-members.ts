@@ -1,4 +1,4 @@
-import { type AtOdds, findRaftMismatch } from '../../cluster/raft-members.js'
+import { type AtOdds, findRaftMismatch } from '../../cluster/status/raft-members.js'
 import type { HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
 import { askRaftMembers } from '../../observe/raft-members.js'

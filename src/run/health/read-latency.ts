@@ -8,7 +8,7 @@ import { measureReadLatency, type ReadRoute, type ServingMember } from '../../ob
 import { connectedAhead } from '../../observe/loopback.js'
 import { connectToEndpoint } from '../../runner/endpoint-connection.js'
 import { waitAtMost } from '../../time/abort.js'
-import { endpointTls } from '../client-tls.js'
+import { endpointTls } from '../certificates/client-tls.js'
 import type { Run } from '../run.js'
 
 export type TimedReads = Promise<readonly (ReadLatency | undefined)[]>

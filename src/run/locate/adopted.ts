@@ -1,11 +1,11 @@
 /** Observes a cluster that another tool has set up, for the operations that configure members. */
-import type { MemberListed } from '../../cluster/answers.js'
 import { type Desired, stayingAndLeavingMembers, withMembersReplaced } from '../../cluster/desired.js'
 import { isIpAddress, type Member } from '../../cluster/member.js'
 import type { AdoptedHost, EtcdCandidate, WantedFile } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { GivenPlaces, Discovery } from '../../cluster/places.js'
-import { startSettings, startsContainer } from '../../etcd/found-start.js'
+import type { MemberListed } from '../../cluster/status/answers.js'
+import { startSettings, startsContainer } from '../../etcd/unit/found-start.js'
 import { describePaths } from '../../host/entries.js'
 import { checkMemberFiles, readService } from '../../host/find-etcds.js'
 import { addressesOfName } from '../../host/network.js'

@@ -2,14 +2,14 @@
  * Finds the members for the operations that change no configuration, before any lock is taken. A unit that
  * follows our rules tells all in one round trip. Otherwise the hosts are searched.
  */
-import type { MemberListed } from '../../cluster/answers.js'
 import type { Desired, Layout } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
 import { isHealthCheck } from '../../cluster/operations.js'
 import { type Discovery, UNIT_DIR, overridePaths, USUAL_PEER_PORT } from '../../cluster/places.js'
-import { memberList } from '../../etcd/etcdctl.js'
-import { parseMemberList, toAnswer } from '../../etcd/replies.js'
+import type { MemberListed } from '../../cluster/status/answers.js'
+import { memberList } from '../../etcd/api/etcdctl.js'
+import { parseMemberList, toAnswer } from '../../etcd/api/replies.js'
 import { canQuery } from '../../host/as-member.js'
 import { etcdctlOn } from '../../host/etcdctl.js'
 import type { MissingFiles } from '../../host/files.js'

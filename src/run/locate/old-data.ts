@@ -1,6 +1,6 @@
 /** Finds the data that this action has set aside. It needs only hosts and a login, and no running etcd. */
+import { formerPath, type OldDataListing } from '../../cluster/data/old-data.js'
 import { stayingAndLeavingMembers, type Desired } from '../../cluster/desired.js'
-import { formerPath, type OldDataListing } from '../../cluster/old-data.js'
 import { errorSentence } from '../../failure.js'
 import type { Site } from '../../host/site.js'
 import { oldDataOn } from '../../observe/old-data.js'

@@ -1,0 +1,55 @@
+/** The facts that `destroy` needs of a host. They come from its disk, so the cluster need not run. */
+import type { MemberListed } from '../status/answers.js'
+
+/** The service and the directories of a member. `destroy` touches nothing else. */
+export interface MemberHome {
+  readonly serviceName: string
+  readonly dataDir: string
+  /** The value of `--wal-dir`; empty if the log is inside `member` in the data directory. */
+  readonly logDir: string
+  /** Its advertised URLs with commas, by which a later run recognises it. */
+  readonly peerUrls: string
+  readonly clientUrls: string
+}
+
+/** The state of a member's service and directories. */
+export interface HomeState {
+  /** The path of its unit; empty if there is none. */
+  readonly unit: string
+  readonly isOurUnit: boolean
+  readonly isActive: boolean
+  readonly isEnabled: boolean
+  /** True if a move of its data is unfinished, so that the data may not be where its unit says. */
+  readonly isMoving?: boolean
+  /** Running units that systemd stops with it. */
+  readonly dependents?: readonly string[]
+  /** True if the drop-in of an earlier `destroy` keeps it from starting. */
+  readonly isFenced: boolean
+  /** True if our drop-in gives another tool's unit a release or TLS. It stays for a restore. */
+  readonly keepsDropIn?: boolean
+  /** The units that start it when they start, except the targets of a boot. */
+  readonly wantedBy: readonly string[]
+  /** True if this action has drop-ins or marker files for the service. */
+  readonly hasOurFiles: boolean
+  /** The paths of its data and its log, as far as they exist. */
+  readonly data: readonly string[]
+  /** The paths of data that was set aside earlier. */
+  readonly setAside: readonly string[]
+  /** Paths that cannot be renamed safely. */
+  readonly fixed: readonly string[]
+  /** The IDs in its log; each empty if that is missing or unreadable. */
+  readonly clusterId: string
+  readonly memberId: string
+  /** The cluster that an unfinished restore or an earlier `destroy` has recorded; empty if neither did. */
+  readonly notedClusterId: string
+  /** The member list in its database; empty if that is missing or unreadable. */
+  readonly members: readonly MemberListed[]
+}
+
+/** A member that was found on its host. */
+export interface MemberToDestroy extends HomeState {
+  readonly member: string
+  readonly home: MemberHome
+  /** The other etcds of its host that have the same data directory. */
+  readonly sharers: readonly { readonly owner: string; readonly isInUse: boolean }[]
+}

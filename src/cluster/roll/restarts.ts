@@ -1,0 +1,70 @@
+/** The vocabulary of `restart` and `reboot`. */
+
+/** The request of the operation `reboot`. */
+export interface RebootAsked {
+  readonly when: 'needed' | 'always'
+  /** The time in which a host must be back, milliseconds. */
+  readonly timeoutMs: number
+}
+
+/** What an unfinished run of the same operation has noted on a host. */
+export interface TurnNote {
+  /** By the host's clock. */
+  readonly ageMs: number
+  /** True if the member was restarted, or its host rebooted, since the turn began. */
+  readonly hadEffect: boolean
+  /** True if the turn was not seen to its end, which is `after-member` and the check of the other units. */
+  readonly isOpen: boolean
+}
+
+/** A path of a member that a reboot would lose, or bring back only with a person's help. */
+export interface FleetingPath {
+  /**
+   * `unlisted`: nothing mounts it. `other-device`: fstab names another device than the mounted one.
+   * `unknown`: its mount could not be found.
+   */
+  readonly kind: 'memory' | 'temporary' | 'unlisted' | 'noauto' | 'other-device' | 'passphrase' | 'unknown'
+  readonly path: string
+  /** The mount point or the encrypted device. */
+  readonly place: string
+}
+
+/** A service that runs beside etcd. */
+export interface RunningService {
+  readonly unit: string
+  /** Who starts it after a reboot: systemd, a person, or nobody, because its unit is gone. */
+  readonly start: 'boot' | 'manual' | 'transient'
+}
+
+/** The facts of a host that only `restart` and `reboot` read. */
+export interface BootFacts {
+  readonly member: string
+  /** The kernel makes a new one at each boot. */
+  readonly bootId: string
+  readonly isShuttingDown: boolean
+  readonly note?: TurnNote
+  /** The services that ran before the noted reboot and do not run now, however old the note is. */
+  readonly stillDown?: readonly { readonly unit: string; readonly state: string }[]
+  /** The paths that etcd needs to start, and that do not exist. */
+  readonly missing: readonly string[]
+  /** Set if the service's process has the database and the log open that its settings name. */
+  readonly holdsData?: true
+  /** Set if the process is writing a new database file, during which it may not answer. */
+  readonly isWritingDatabase?: true
+  /** Whether the host asks for a reboot, and why. From here on, only `reboot` has facts. */
+  readonly need?: { readonly answer: 'yes' | 'no' | 'unknown'; readonly reason: string }
+  readonly fleeting: readonly FleetingPath[]
+  readonly services: readonly RunningService[]
+  /** The addresses of the SSH connection, as the host sees them; absent if they are unknown. */
+  readonly route?: { readonly from: string; readonly to: string }
+  /** Set if the action runs on this host, or in a container there. */
+  readonly runsAction?: true
+}
+
+/** A member's health before its restart, which it must have again afterwards. */
+export interface HealthBaseline {
+  /** The errors that existed, as `KIND MEMBER`. A kind alone stands for a rule that was not checked. */
+  readonly excused: readonly string[]
+  /** The `HOST:PORT` at which another host reached it, then its listeners. Empty if no host reached it. */
+  readonly openAt: readonly string[]
+}

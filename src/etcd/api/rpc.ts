@@ -1,0 +1,106 @@
+/** The gRPC requests of a health check (etcd api/etcdserverpb/rpc.proto). */
+import { decodeProtobuf, toVarint } from '../storage/wal.js'
+import type { Fields } from './replies.js'
+
+/** The fields of a message by number. They have the names of etcdctl's JSON, so one parser reads both. */
+interface Schema {
+  readonly [field: number]: readonly [name: string, type: FieldType, repeated?: 'repeated']
+}
+type FieldType = 'int' | 'bool' | 'string' | Schema
+
+export interface Rpc {
+  readonly method: string
+  readonly request: Buffer
+  readonly reply: Schema
+}
+
+/** Encodes values as the fields 1, 2 and so on of a message. */
+const encodeMessage = (...values: readonly (string | bigint)[]): Buffer =>
+  Buffer.from(
+    values.flatMap((value, index) => {
+      const tag = (index + 1) << 3
+      if (typeof value === 'bigint') return [tag, ...toVarint(value)]
+      return [tag | 2, ...toVarint(BigInt(Buffer.byteLength(value))), ...Buffer.from(value)]
+    }),
+  )
+
+/** Decodes a message, with integers as decimal strings. Skips unknown fields. Throws if it is invalid. */
+export const decodeMessage = (message: Buffer, schema: Schema): Fields => {
+  const fields = decodeProtobuf(message)
+  if (fields === undefined) throw new Error('the reply is not a protocol buffer')
+  return Object.fromEntries(
+    Object.keys(schema).map((key) => {
+      const [name, type, repeated] = schema[Number(key)]!
+      const values = fields
+        .filter(([number]) => number === Number(key))
+        .map(([, raw]) => decodeField(raw, type))
+      return [name, repeated ? values : values.at(-1)]
+    }),
+  )
+}
+
+const decodeField = (raw: bigint | Buffer, type: FieldType): unknown => {
+  // A compact revision can be -1. `asHexId` makes IDs unsigned again.
+  if (typeof raw === 'bigint') return type === 'bool' ? raw !== 0n : String(BigInt.asIntN(64, raw))
+  return typeof type === 'object' ? decodeMessage(raw, type) : raw.toString()
+}
+
+const HEADER: Schema = {
+  1: ['header', { 1: ['cluster_id', 'int'], 2: ['member_id', 'int'], 3: ['revision', 'int'] }],
+}
+
+export const authenticateRpc = (user: string, password: string): Rpc => ({
+  method: 'Auth/Authenticate',
+  request: encodeMessage(user, password),
+  reply: { 2: ['token', 'string'] },
+})
+
+/** The linearizable read of `etcdctl endpoint health`. */
+export const READ_RPC: Rpc = { method: 'KV/Range', request: encodeMessage('health'), reply: {} }
+
+export const ALARMS_RPC: Rpc = {
+  method: 'Maintenance/Alarm',
+  request: encodeMessage(),
+  reply: { ...HEADER, 2: ['alarms', { 1: ['memberID', 'int'], 2: ['alarm', 'int'] }, 'repeated'] },
+}
+
+export const STATUS_RPC: Rpc = {
+  method: 'Maintenance/Status',
+  request: encodeMessage(),
+  reply: {
+    ...HEADER,
+    2: ['version', 'string'],
+    3: ['dbSize', 'int'],
+    4: ['leader', 'int'],
+    5: ['raftIndex', 'int'],
+    6: ['raftTerm', 'int'],
+    7: ['raftAppliedIndex', 'int'],
+    8: ['errors', 'string', 'repeated'],
+    9: ['dbSizeInUse', 'int'],
+    10: ['isLearner', 'bool'],
+    11: ['storageVersion', 'string'],
+    12: ['dbSizeQuota', 'int'],
+    13: ['downgradeInfo', { 1: ['enabled', 'bool'], 2: ['targetVersion', 'string'] }],
+  },
+}
+
+const MEMBER: Schema = {
+  1: ['ID', 'int'],
+  2: ['name', 'string'],
+  3: ['peerURLs', 'string', 'repeated'],
+  4: ['clientURLs', 'string', 'repeated'],
+  5: ['isLearner', 'bool'],
+}
+
+/** Requests a linearizable list, as etcdctl does. */
+export const MEMBERS_RPC: Rpc = {
+  method: 'Cluster/MemberList',
+  request: encodeMessage(1n),
+  reply: { ...HEADER, 2: ['members', MEMBER, 'repeated'] },
+}
+
+export const hashKvRpc = (revision: string): Rpc => ({
+  method: 'Maintenance/HashKV',
+  request: encodeMessage(BigInt.asUintN(64, BigInt(revision))),
+  reply: { ...HEADER, 2: ['hash', 'int'], 3: ['compact_revision', 'int'], 4: ['hash_revision', 'int'] },
+})

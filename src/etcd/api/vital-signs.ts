@@ -1,0 +1,234 @@
+/** Reads what a member's metrics and its host's sockets say about its size and its speed. */
+import { lastFlag } from '../../cluster/desired.js'
+import { bareHost, canonicalAddress, isIpAddress } from '../../cluster/member.js'
+import type { Latency, MemberExamined, MemberSpeed, Watched } from '../../cluster/status/diagnosis.js'
+import { DEFAULT_ELECTION_MS, ELECTION_FLAG } from './etcdctl.js'
+import { activeLabel, type Sample, samplesOf } from './metrics.js'
+
+/** The metrics that are read, by what they mean. All but `lastCompaction` exist from etcd 3.4 to 3.7. */
+const METRICS = {
+  id: 'etcd_server_id',
+  version: 'etcd_server_version',
+  hasLeader: 'etcd_server_has_leader',
+  isLeader: 'etcd_server_is_leader',
+  isLearner: 'etcd_server_is_learner',
+  dbSize: 'etcd_mvcc_db_total_size_in_bytes',
+  dbSizeInUse: 'etcd_mvcc_db_total_size_in_use_in_bytes',
+  quota: 'etcd_server_quota_backend_bytes',
+  lastCompaction: 'etcd_debugging_mvcc_db_compaction_last',
+  start: 'process_start_time_seconds',
+  logSyncs: 'etcd_disk_wal_fsync_duration_seconds_bucket',
+  databaseCommits: 'etcd_disk_backend_commit_duration_seconds_bucket',
+  roundTrips: 'etcd_network_peer_round_trip_time_seconds_bucket',
+  leaders: 'etcd_server_leader_changes_seen_total',
+  slowApplies: 'etcd_server_slow_apply_total',
+  applied: 'etcd_server_proposals_committed_total',
+  reads: 'etcd_mvcc_range_total',
+  defragmenting: 'etcd_disk_defrag_inflight',
+  pendingProposals: 'etcd_server_proposals_pending',
+  failedProposals: 'etcd_server_proposals_failed_total',
+  slowReadIndexes: 'etcd_server_slow_read_indexes_total',
+  openFiles: 'process_open_fds',
+  maxFiles: 'process_max_fds',
+  started: 'grpc_server_started_total',
+  handled: 'grpc_server_handled_total',
+} as const
+
+/** Matches their lines, those that show the active peers, and the HTTP date, for `grep -E`. */
+export const METRICS_PATTERN = `^(${Object.values(METRICS).join('|')}|etcd_network_active_peers|# HELP etcd_network_[a-z_]+|Date:)[ {]`
+
+export type RaftTimeouts = Pick<MemberExamined, 'heartbeatMs' | 'electionMs'>
+
+/** etcd's defaults (server/embed/config.go). */
+export const DEFAULT_TIMEOUTS: RaftTimeouts = { heartbeatMs: 100, electionMs: DEFAULT_ELECTION_MS }
+
+export const timeoutsInSettings = (settings: Parameters<typeof lastFlag>[0]): RaftTimeouts => ({
+  heartbeatMs: Number(lastFlag(settings, 'heartbeat-interval')) || DEFAULT_TIMEOUTS.heartbeatMs,
+  electionMs: Number(lastFlag(settings, ELECTION_FLAG)) || DEFAULT_TIMEOUTS.electionMs,
+})
+
+/** Returns the ID of the member whose metrics these are. It is empty for a gRPC proxy or another server. */
+export const memberIdIn = (text: string): string =>
+  /^[\da-f]{1,16}$/.exec(activeLabel(text, METRICS.id, 'server_id'))?.[0] ?? ''
+
+const samplesIn = (text: string): readonly Sample[] => samplesOf(text, ...Object.values(METRICS))
+
+const gaugeIn = (samples: readonly Sample[], metric: keyof typeof METRICS): number | undefined =>
+  samples.find(({ name }) => name === METRICS[metric])?.value
+
+/**
+ * Sums up the cumulative buckets of a histogram, less those of an earlier reading. Samples above the last
+ * bucket count as twice its bound.
+ */
+const latencyOf = (buckets: readonly Sample[], earlier: readonly Sample[], heartbeatMs: number): Latency => {
+  const bounds = buckets.map(({ labels }) => Number(labels['le']) * 1000)
+  const rows = buckets.map(({ value }, at) => ({
+    ms: Number((bounds[at] || 2 * (bounds[at - 1] ?? 0) || 0).toPrecision(6)),
+    upTo: value - (earlier[at]?.value ?? 0),
+  }))
+  const samples = rows.at(-1)?.upTo ?? 0
+  if (samples <= 0) return { samples: 0, overHeartbeat: 0 }
+  const quantile = (share: number): number => rows.find(({ upTo }) => upTo >= share * samples)!.ms
+  const inTime = rows.find(({ ms }) => ms >= heartbeatMs)?.upTo ?? samples
+  return { samples, medianMs: quantile(0.5), p99Ms: quantile(0.99), overHeartbeat: samples - inTime }
+}
+
+/** The codes that etcd's alert etcdHighNumberOfFailedGRPCRequests counts (contrib/mixin). */
+const SERVER_ERRORS = [
+  'Unknown',
+  'FailedPrecondition',
+  'ResourceExhausted',
+  'Internal',
+  'Unavailable',
+  'DataLoss',
+  'DeadlineExceeded',
+]
+
+/**
+ * Counts the gRPC calls for keys and leases. Streams are left out, because they end with an error whenever a
+ * client leaves. So are the other services, which deploys and logins call until they succeed.
+ */
+const countCalls = (
+  samples: readonly Sample[],
+  metric: 'started' | 'handled',
+  matches: (code: string) => boolean = () => true,
+): number =>
+  samples
+    .filter(
+      ({ name, labels: { grpc_type: type, grpc_service: service = '', grpc_code: code = '' } }) =>
+        name === METRICS[metric] &&
+        type === 'unary' &&
+        ['etcdserverpb.KV', 'etcdserverpb.Lease'].includes(service) &&
+        matches(code),
+    )
+    .reduce((sum, { value }) => sum + value, 0)
+
+/** Counts the calls that are still waiting, or that ended without a reply. */
+const unansweredCalls = (samples: readonly Sample[]): number =>
+  countCalls(samples, 'started') -
+  countCalls(
+    samples,
+    'handled',
+    (code) => !['Canceled', 'DeadlineExceeded', 'Unavailable', 'Unknown'].includes(code),
+  )
+
+const keptLeader = (first: readonly Sample[], last: readonly Sample[]): boolean =>
+  [first, last].every((samples) => gaugeIn(samples, 'hasLeader')) &&
+  gaugeIn(first, 'leaders') === gaugeIn(last, 'leaders')
+
+const waitsForRaft = (first: readonly Sample[], last: readonly Sample[]): boolean =>
+  gaugeIn(last, 'slowReadIndexes') !== gaugeIn(first, 'slowReadIndexes') ||
+  unansweredCalls(last) > unansweredCalls(first) ||
+  [first, last].every((samples) => gaugeIn(samples, 'pendingProposals'))
+
+/** What a member's metrics say. Its round trips lead to member IDs. */
+export interface MetricsRead extends Pick<
+  MemberExamined,
+  'role' | 'version' | 'dbSize' | 'dbSizeInUse' | 'quota' | 'compactedAgoMs'
+> {
+  readonly id: string
+  readonly speed: MemberSpeed
+  /** The syncs of the log that outlasted the election timeout. */
+  readonly stalls: Watched<number>
+  /** It had one leader throughout the window. False without a window. */
+  readonly keptLeader: boolean
+  /** Requests reached it in the window, and got no reply. */
+  readonly waitsForRaft: boolean
+  readonly isDefragmenting: boolean
+  readonly pendingProposals: number
+  readonly proposals: Watched<number>
+  readonly failedProposals: Watched<number>
+  /** Finished gRPC calls for keys and leases. */
+  readonly calls: Watched<number>
+  readonly failedCalls: Watched<number>
+  readonly descriptors: { readonly open: number; readonly limit: number }
+}
+
+/**
+ * Reads the metrics from before and after a window. `now` is in seconds since 1970, by the member's clock.
+ * Returns undefined if they are not etcd's. If the member restarted between them, the window begins there.
+ * With one reading, or with readings of two members behind a load balancer, the window is empty.
+ */
+export const parseVitalMetrics = (
+  readings: readonly string[],
+  { now, heartbeatMs, electionMs }: { readonly now: number } & RaftTimeouts,
+): MetricsRead | undefined => {
+  const [before = '', after = before] = readings
+  const last = samplesIn(after)
+  const first = readings.length > 1 && memberIdIn(before) === memberIdIn(after) ? samplesIn(before) : last
+  const [start, hasLeader] = [gaugeIn(last, 'start'), gaugeIn(last, 'hasLeader')]
+  if (start === undefined || hasLeader === undefined) return undefined
+  // The start is computed from the time of the boot, which moves when the clock is set.
+  const earlier = Math.abs((gaugeIn(first, 'start') ?? 0) - start) < 2 ? first : []
+  const all = (samples: readonly Sample[], metric: keyof typeof METRICS) =>
+    samples.filter(({ name }) => name === METRICS[metric])
+  const histogram = (metric: 'logSyncs' | 'databaseCommits'): Watched<Latency> => ({
+    window: latencyOf(all(last, metric), all(earlier, metric), heartbeatMs),
+    sinceStart: latencyOf(all(last, metric), [], heartbeatMs),
+  })
+  const counter = (read: (samples: readonly Sample[]) => number): Watched<number> => ({
+    window: Math.max(0, read(last) - read(earlier)),
+    sinceStart: read(last),
+  })
+  const probes = all(last, 'roundTrips')
+  const compactedAt = gaugeIn(last, 'lastCompaction')
+  const role = gaugeIn(last, 'isLeader') ? 'leader' : gaugeIn(last, 'isLearner') ? 'learner' : 'follower'
+  return {
+    id: memberIdIn(after),
+    version: /^[\w.+-]{1,40}$/.exec(activeLabel(after, METRICS.version, 'server_version'))?.[0] ?? '',
+    role: hasLeader ? role : 'no leader',
+    dbSize: gaugeIn(last, 'dbSize') ?? 0,
+    dbSizeInUse: gaugeIn(last, 'dbSizeInUse') ?? 0,
+    quota: Math.max(0, gaugeIn(last, 'quota') ?? 0),
+    ...(compactedAt && { compactedAgoMs: Math.max(0, now - compactedAt) * 1000 }),
+    stalls: counter((samples) => latencyOf(all(samples, 'logSyncs'), [], electionMs).overHeartbeat),
+    keptLeader: earlier !== last && keptLeader(earlier, last),
+    waitsForRaft: waitsForRaft(earlier, last),
+    isDefragmenting: [earlier, last].some((samples) => gaugeIn(samples, 'defragmenting')),
+    pendingProposals: gaugeIn(last, 'pendingProposals') ?? 0,
+    proposals: counter(
+      (samples) => (gaugeIn(samples, 'applied') ?? 0) + (gaugeIn(samples, 'failedProposals') ?? 0),
+    ),
+    failedProposals: counter((samples) => gaugeIn(samples, 'failedProposals') ?? 0),
+    calls: counter((samples) => countCalls(samples, 'handled')),
+    failedCalls: counter((samples) => countCalls(samples, 'handled', (code) => SERVER_ERRORS.includes(code))),
+    descriptors: { open: gaugeIn(last, 'openFiles') ?? 0, limit: gaugeIn(last, 'maxFiles') ?? 0 },
+    speed: {
+      uptimeMs: Math.max(0, Math.round(now - start)) * 1000,
+      logSyncs: histogram('logSyncs'),
+      databaseCommits: histogram('databaseCommits'),
+      roundTrips: [
+        ...new Set(probes.flatMap(({ labels }) => /^[\da-f]{1,16}$/.exec(labels['To'] ?? '') ?? [])),
+      ].map((to) => ({
+        to,
+        sinceStart: latencyOf(
+          probes.filter(({ labels }) => labels['To'] === to),
+          [],
+          heartbeatMs,
+        ),
+      })),
+      leaderChanges: counter((samples) => Math.max(0, (gaugeIn(samples, 'leaders') ?? 0) - 1)),
+      slowApplies: counter((samples) => gaugeIn(samples, 'slowApplies') ?? 0),
+      requests: counter((samples) => (gaugeIn(samples, 'applied') ?? 0) + (gaugeIn(samples, 'reads') ?? 0)),
+    },
+  }
+}
+
+/**
+ * Reads from the output of `ss -tin state established` the round trip to each address, in milliseconds. It is
+ * that of the connection that has sent most, because an idle one keeps an old value.
+ */
+export const parseSocketRoundTrips = (text: string): ReadonlyMap<string, number> => {
+  const best = new Map<string, { readonly sent: number; readonly ms: number }>()
+  let address = ''
+  for (const line of text.split('\n')) {
+    const words = line.trim().split(/\s+/, 80)
+    const field = (name: string): number =>
+      Number.parseFloat(words.find((word) => word.startsWith(`${name}:`))?.slice(name.length + 1) ?? '')
+    const [ms, sent] = [field('rtt'), field('data_segs_out') || field('segs_out') || 0]
+    const peer = words[3] ?? ''
+    if (Number.isNaN(ms)) address = bareHost(peer.slice(0, peer.lastIndexOf(':'))).replace(/^::ffff:/, '')
+    else if (isIpAddress(address) && sent >= (best.get(address)?.sent ?? 0)) best.set(address, { sent, ms })
+  }
+  return new Map([...best].map(([to, { ms }]) => [canonicalAddress(to), ms]))
+}

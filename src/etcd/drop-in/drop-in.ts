@@ -1,0 +1,432 @@
+/**
+ * Changes the binary and the settings of another tool's member with one drop-in, without changing any of that
+ * tool's files.
+ * The drop-in repeats the unit's ExecStart= and appends flags. It unsets their variables, because etcd exits
+ * if both are set. With a config file etcd ignores both, so the drop-in points to a changed copy of the file.
+ * Its comments record what was requested. Each plan derives the drop-in again from these comments and the
+ * files that it overrides.
+ */
+import type { EtcdFlag } from '../../cluster/desired.js'
+import { FLAG_CATALOGUE } from '../flags/catalogue.js'
+import { whyFlagUnknown } from '../flags/check-flag.js'
+import { isTooNew, translateBack } from '../releases/downgrade-flags.js'
+import {
+  GATES,
+  isAlreadySetIn,
+  isDropped,
+  SNAPSHOT_COUNT,
+  successorOf,
+  translateFlag,
+} from '../releases/upgrade-flags.js'
+import {
+  canonicalValue,
+  configDefaultsNeededBy,
+  isBooleanFlag,
+  whyNotInConfigFile,
+  editConfigText,
+} from '../settings/config-keys.js'
+import { NOT_SHOWN, redactValue } from '../settings/hidden.js'
+import type { Setting } from '../settings/settings.js'
+import { certificateNameFindings, keepsAddresses, mergeTlsRequests, tlsEdits } from '../settings/tls.js'
+import {
+  CONFIG_COPY,
+  DROP_IN,
+  type ForeignStart,
+  isOurOverrideFile,
+  execStartFlags,
+  foreignSettings,
+  type ForeignSettings,
+  unquoteUnitWord,
+} from '../unit/foreign-start.js'
+import { rejectedSettingFindings } from '../validation/validate.js'
+import { configDefaultsFor } from './config-defaults.js'
+import { listenerEdits } from './local-listener.js'
+import {
+  DROP_IN_HEAD,
+  type DropInRequests,
+  flagAsArgument,
+  readDropIn,
+  type RecordedRequests,
+  renderDropIn,
+} from './text.js'
+
+export interface DropInWish extends DropInRequests {
+  /** The path of `NAME.service.d`. */
+  readonly folder: string
+  /** The release that the member runs, and the one that it must run. */
+  readonly runs: string
+  readonly version: string
+  /** A clause that ends the advice on each obstacle that only a drop-in has, if there is another way. */
+  readonly orElse?: string
+}
+
+export interface DropInFiles {
+  readonly dropIn: string
+  /** The copy of the config file. It may hold secrets, so only root and the member may read it. */
+  readonly config?: string
+}
+
+interface Obstacle {
+  readonly kind: string
+  readonly problem: string
+  readonly next: string
+}
+
+type RequestInput = 'etcd-args' | 'metrics-urls' | 'local-http-listener'
+
+export interface DropInPlan {
+  readonly findings: readonly Obstacle[]
+  /** One clause for each setting that changes, without secrets: `--snapshot-count: 10000 -> 50000`. */
+  readonly changes: readonly string[]
+  /** The inputs, given now or recorded earlier, that the member does not obey although it should. */
+  readonly unmet: readonly RequestInput[]
+  /** Absent if nothing changes, or if there are findings. */
+  readonly files?: DropInFiles
+  /** The binary of the next start, and the one that the unit starts without the drop-in. */
+  readonly program: string
+  readonly theirProgram: string
+  /** The flags that the drop-in sets, to be tried with the binary before a member is stopped. */
+  readonly flags: readonly EtcdFlag[]
+}
+
+/**
+ * Returns the binary and inputs that a member's drop-in must apply. Each comes from this run, or else from
+ * the record in the existing drop-in. Leaves out SNAPSHOT_COUNT, the temporary `--snapshot-count` of an
+ * upgrade.
+ */
+const mergeWithRecordedRequests = ({ units }: ForeignStart, wish: DropInWish): RecordedRequests => {
+  const recorded = readDropIn(units.find(isOurOverrideFile)?.text ?? '')
+  const args = wish.args?.filter((flag) => flag !== SNAPSHOT_COUNT) ?? []
+  return {
+    program: wish.program ?? recorded.program,
+    args: args.length > 0 ? args : recorded.args,
+    peers: wish.peers ?? recorded.peers,
+    tls: mergeTlsRequests(recorded.tls, wish.tls),
+    metricsUrls: wish.metricsUrls ?? recorded.metricsUrls,
+    localHttpListener: wish.localHttpListener ?? recorded.localHttpListener,
+    translated: recorded.translated,
+  }
+}
+
+/** The differences from the other tool's settings. */
+interface Edits {
+  readonly set: readonly EtcdFlag[]
+  readonly removed: readonly string[]
+  readonly findings: readonly Obstacle[]
+}
+
+const settingAsFlag = ({ name, value = '' }: Setting): EtcdFlag => ({ name, value })
+
+/**
+ * Decides which flags a drop-in sets and which of the other tool's it removes, so that the target release
+ * runs with the requested settings. Flags that the release has dropped, or does not have yet, are translated;
+ * one that cannot be, or a listener that cannot be applied, is a finding.
+ */
+const dropInFlagEdits = (theirs: readonly Setting[], requests: RecordedRequests, wish: DropInWish): Edits => {
+  const { args = [], peers = [], metricsUrls, localHttpListener } = requests
+  const known = theirs.filter(({ value }) => value !== undefined).map(settingAsFlag)
+  const tls = tlsEdits([...known, ...peers], requests.tls, localHttpListener)
+  const listener = listenerEdits([...known, ...tls], localHttpListener, wish.orElse)
+  const asked = [
+    ...args,
+    ...peers,
+    ...tls,
+    ...(wish.args?.includes(SNAPSHOT_COUNT) ? [SNAPSHOT_COUNT] : []),
+    ...(metricsUrls === undefined ? [] : [{ name: 'listen-metrics-urls', value: metricsUrls }]),
+    ...listener.set,
+  ]
+  const set = new Map(asked.map(({ name, value }) => [name, value]))
+  const left = theirs.filter(({ name }) => !set.has(name))
+  // etcd 3.6 exits if a setting is there under both its old and its new name.
+  const twins = left.filter((flag) => isRequestedUnderOtherName(settingAsFlag(flag), asked))
+  const all = [
+    ...left.filter((flag) => !twins.includes(flag)),
+    ...[...set].map(([name, value]): Setting => ({ name, value, source: 'etcd-args', from: 'flag' })),
+  ]
+  // A setting that the running release ignores stays ignored, unless a drop-in has translated it.
+  const isUnknownBy = (test: typeof isDropped, flag: Setting, isObeyed: boolean): boolean =>
+    test(wish.version, settingAsFlag(flag)) &&
+    (isObeyed || requests.translated.includes(flag.name) || !test(wish.runs, settingAsFlag(flag)))
+  const tooNew = all.filter((flag) => isUnknownBy(isTooNew, flag, false))
+  const dropped = [...all.filter((flag) => isUnknownBy(isDropped, flag, flag.from === 'flag')), ...tooNew]
+  const translate = (flag: Setting) =>
+    (tooNew.includes(flag) ? translateBack : translateFlag)(wish.version, flag)
+  const staying = all.filter((flag) => !dropped.includes(flag)).map(settingAsFlag)
+  for (const { name } of dropped) set.delete(name)
+  for (const successor of dropped.flatMap((flag) => translate(flag) ?? [])) {
+    if (isAlreadySetIn(staying, successor)) continue
+    const gates = set.get(GATES) ?? staying.find(({ name }) => name === GATES)?.value
+    set.set(
+      successor.name,
+      successor.name === GATES && gates ? `${gates},${successor.value}` : successor.value,
+    )
+  }
+  const lost = dropped.filter((flag) => translate(flag) === undefined)
+  return {
+    set: [...set].map(([name, value]) => ({ name, value })),
+    removed: [...twins, ...dropped].map(({ name }) => name),
+    findings: [
+      ...listener.findings,
+      ...lost.map((flag) => droppedSettingFinding(flag, wish, tooNew.includes(flag))),
+    ],
+  }
+}
+
+/**
+ * Checks whether `asked` has `flag` under another name: as the flag that replaces it in later releases, or
+ * with the prefix `experimental-`.
+ */
+const isRequestedUnderOtherName = (flag: EtcdFlag, asked: readonly EtcdFlag[]): boolean => {
+  const successor = successorOf(flag)
+  return (
+    (successor !== undefined && isAlreadySetIn(asked, successor)) ||
+    asked.some(({ name }) => name === `experimental-${flag.name}`)
+  )
+}
+
+const droppedSettingFinding = (
+  { name, source }: Setting,
+  { runs, version }: DropInWish,
+  isNew: boolean,
+): Obstacle => ({
+  kind: 'setting-dropped',
+  problem: `it runs with --${name} (${source}), which etcd ${version} ${isNew ? 'does not have in that form' : 'has dropped'}, and which cannot be translated`,
+  next: isBooleanFlag(name)
+    ? `if nothing needs it, first deploy ${runs} with --${name}=false in etcd-args`
+    : 'if nothing needs it, remove it there and restart the member',
+})
+
+/**
+ * With a config file etcd ignores flags, so the edits go into a copy, returned as `config` if needed.
+ * `onLine` has all findings and the edits for ExecStart=: all without a config file, else the copy's
+ * `--config-file` and the removal of dropped flags.
+ */
+const moveEditsToConfigCopy = (
+  start: ForeignStart,
+  theirs: ForeignSettings,
+  edits: Edits,
+  { version, folder, orElse = '' }: DropInWish,
+) => {
+  if (theirs.config === undefined) return { onLine: edits }
+  const { path, text } = theirs.config
+  // etcd parses its flags although it does not use them. A dropped key needs no copy, because it is ignored.
+  const removed = execStartFlags(start, theirs.line)
+    .filter((flag) => [isDropped, isTooNew].some((lacks) => lacks(version, settingAsFlag(flag))))
+    .map(({ name }) => name)
+  if (text !== undefined && edits.set.length === 0) return { onLine: { ...edits, removed } }
+  const copy = text === undefined ? undefined : editConfigText(text, edits.set, edits.removed)
+  const keyless = edits.set.flatMap((flag) => {
+    const why = whyNotInConfigFile(flag, version)
+    const problem = `it reads only ${path}, and --${flag.name} ${why}`
+    return why === undefined ? [] : [{ kind: 'flag-has-no-key', problem, next: `change etcd-args${orElse}` }]
+  })
+  const unreadable = {
+    kind: 'config-file-unreadable',
+    problem: `${path} cannot be read, or is not plain YAML or JSON`,
+    next: 'make it readable for the member, and write its values without anchors',
+  }
+  const findings = [...edits.findings, ...keyless, ...(copy === undefined ? [unreadable] : [])]
+  const set = [{ name: 'config-file', value: `${folder}/${CONFIG_COPY}` }]
+  return { onLine: { set, removed, findings }, config: `# Copy of ${path}\n${DROP_IN_HEAD}\n${copy ?? ''}` }
+}
+
+/**
+ * Returns findings if a drop-in cannot change ExecStart= as needed: etcd is started through a
+ * script, a later drop-in overrides ours, or a flag that must go comes from a variable.
+ */
+const execStartFindings = (
+  start: ForeignStart,
+  { line }: ForeignSettings,
+  { removed }: Edits,
+  { orElse = '' }: DropInWish,
+): Obstacle[] => {
+  if (line.program === '') {
+    const problem = `ExecStart= in ${line.path} starts etcd through a script, or a shell that does more than set variables, which a drop-in cannot change`
+    return [{ kind: 'start-wrapped', problem, next: `start etcd directly there${orElse}` }]
+  }
+  if (line.path.endsWith('.conf') && line.path.slice(line.path.lastIndexOf('/') + 1) > DROP_IN) {
+    const problem = `${line.path} sets ExecStart=, and would override ${DROP_IN}`
+    const next = 'put 10- before the name of that file, then run systemctl daemon-reload'
+    return [{ kind: 'drop-in-overridden', problem, next }]
+  }
+  const written = new Set(line.args.flatMap(({ name, value }) => (value === undefined ? [] : [name])))
+  return execStartFlags(start, line)
+    .filter(({ name, from }) => removed.includes(name) && (from === 'expansion' || !written.has(name)))
+    .map(({ name }) => ({
+      kind: 'flag-from-variable',
+      problem: `--${name} must be removed, but comes from a variable in ExecStart= of ${line.path}`,
+      next: 'remove it there, and restart the member',
+    }))
+}
+
+const dropInUnknownFlagFindings = ({ set }: Edits, { version }: DropInWish): readonly Obstacle[] =>
+  set.flatMap((flag) => {
+    const why = whyFlagUnknown(version, flag)
+    return why === undefined
+      ? []
+      : [{ kind: 'flag-unknown-to-release', problem: `--${flag.name} ${why}`, next: 'change etcd-args' }]
+  })
+
+/** A member with data ignores these flags, which other tools rewrite whenever members change. */
+const BOOTSTRAP = /^(?:initial-cluster|initial-advertise-peer-urls|discovery)/
+
+/**
+ * Returns the settings that differ between two starts of a member, each with a clause for the plan that hides
+ * secrets: `--snapshot-count: 10000 -> 50000`. Bootstrap flags are left out unless they are in `asked`.
+ */
+const settingChanges = (now: ForeignSettings, next: ForeignSettings, asked: readonly string[]) => {
+  const valuesOf = ({ all }: ForeignSettings) =>
+    new Map(all.map(({ name, value = NOT_SHOWN }) => [name, canonicalValue({ name, value })]))
+  const [before, after] = [valuesOf(now), valuesOf(next)]
+  return [...new Set([...before.keys(), ...after.keys()])]
+    .filter((name) => (asked.includes(name) || !BOOTSTRAP.test(name)) && before.get(name) !== after.get(name))
+    .map((name) => {
+      const shown = (value = '(none)'): string => redactValue(`--${name}`, value) || '""'
+      return { name, clause: `--${name}: ${shown(before.get(name))} -> ${shown(after.get(name))}` }
+    })
+}
+
+/**
+ * Returns the names of the requested inputs (`etcd-args`, `metrics-urls`, `local-http-listener`) that the
+ * member's settings do not obey yet. `changed` names the flags that a new drop-in would change.
+ */
+const unmetRequests = (
+  requests: DropInRequests,
+  now: ForeignSettings,
+  changed: readonly string[],
+): readonly RequestInput[] => {
+  const { args = [], metricsUrls, localHttpListener } = requests
+  const rows: readonly (readonly [RequestInput, boolean])[] = [
+    [
+      'etcd-args',
+      [...args, ...args.flatMap(configDefaultsNeededBy)].some(({ name }) => changed.includes(name)),
+    ],
+    ['metrics-urls', metricsUrls !== undefined && changed.includes('listen-metrics-urls')],
+    ['local-http-listener', listenerEdits(now.known, localHttpListener).set.length > 0],
+  ]
+  return rows.flatMap(([input, isUnmet]) => (isUnmet ? input : []))
+}
+
+/**
+ * Returns, as one text, the parts of ExecStart= that cannot be compared as settings: whatever precedes the
+ * binary, arguments with variables or specifiers, and words that are not flags.
+ */
+const unresolvedStartWords = ({ line }: ForeignSettings): string =>
+  [line.lead, ...line.args.flatMap(({ written, value }) => (value === undefined ? [written] : []))].join(' ')
+
+/**
+ * Returns a finding for each changed flag in `names` that defines the member (name, directories, URLs, TLS
+ * files) or forces a new cluster. The client and metrics listeners are exempt. Somebody has changed such a
+ * flag in the other tool's files since our drop-in was written, and a restart must not apply that change.
+ */
+const riskyUnitChangeFindings = (
+  names: readonly string[],
+  { config, line }: ForeignSettings,
+): readonly Obstacle[] =>
+  names
+    .filter((name) => FLAG_CATALOGUE.get(name)?.owner !== undefined || name === 'force-new-cluster')
+    .filter((name) => name !== 'listen-metrics-urls' && name !== 'listen-client-urls')
+    .map((name) => ({
+      kind: 'changed-below-drop-in',
+      problem: `--${name} in ${config?.path ?? line.path} has changed since ${DROP_IN} was written, and is not in effect`,
+      next: `undo that change, or make it in ${config ? CONFIG_COPY : DROP_IN} too and restart the member`,
+    }))
+
+/**
+ * Returns a member's unit files and config files with this action's drop-in and config copy replaced by
+ * `files`, or removed if `files` is not given.
+ */
+const withDropInFiles = ({ units, configs = [] }: ForeignStart, folder: string, files?: DropInFiles) => {
+  const ours = (name: string, text?: string) =>
+    text === undefined ? [] : [{ path: `${folder}/${name}`, text }]
+  return {
+    units: [...units.filter((file) => !isOurOverrideFile(file)), ...ours(DROP_IN, files?.dropIn)],
+    configs: [...configs.filter((file) => !isOurOverrideFile(file)), ...ours(CONFIG_COPY, files?.config)],
+  }
+}
+
+/**
+ * Plans the drop-in that gives another tool's member the requested binary and settings, and returns the
+ * changes and any findings against it. The result has files to write only if something changes and there is
+ * no finding.
+ */
+export const planDropIn = (start: ForeignStart, wish: DropInWish): DropInPlan => {
+  const now = foreignSettings(start)
+  const theirs = foreignSettings(start, withDropInFiles(start, wish.folder))
+  const requests = mergeWithRecordedRequests(start, wish)
+  const asked = dropInFlagEdits(theirs.all, requests, wish)
+  const edits = { ...asked, set: [...asked.set, ...configDefaultsFor(asked.set, { theirs, now }, wish)] }
+  const program = requests.program ?? theirs.program
+  const unchanged = {
+    findings: [],
+    changes: [],
+    unmet: [],
+    program,
+    theirProgram: theirs.program,
+    flags: edits.set,
+  }
+  const isSet = (flag: EtcdFlag): boolean =>
+    theirs.all.some(
+      (one) => one.name === flag.name && canonicalValue(settingAsFlag(one)) === canonicalValue(flag),
+    )
+  const isAsAsked = edits.set.every(isSet) && edits.removed.length + edits.findings.length === 0
+  if (isAsAsked && program === now.program && !start.units.some(isOurOverrideFile)) return unchanged
+
+  const { onLine, config } = moveEditsToConfigCopy(start, theirs, edits, wish)
+  const obstacles = [
+    ...execStartFindings(start, theirs, onLine, wish),
+    ...dropInUnknownFlagFindings(edits, wish),
+    ...onLine.findings,
+  ]
+  if (obstacles.length > 0) return { ...unchanged, findings: obstacles }
+  const dropIn = renderDropIn(start, theirs, { ...requests, translated: edits.removed }, onLine)
+  const files = config === undefined ? { dropIn } : { dropIn, config }
+  const next = foreignSettings(start, withDropInFiles(start, wish.folder, files))
+  const forPeers = (wish.peers ?? []).map(({ name }) => name)
+  const changed = settingChanges(now, next, forPeers)
+  const isForTls = (name: string): boolean =>
+    wish.tls !== undefined &&
+    (wish.tls.flags.some((flag) => flag.name === name) || keepsAddresses(name, now.known, next.known))
+  const names = changed.map(({ name }) => name).filter((name) => !forPeers.includes(name))
+  // Without its copy the member cannot start, so every setting seems new.
+  const isCopyLost = now.config !== undefined && now.config.text === undefined
+  const findings = isCopyLost
+    ? []
+    : [
+        ...riskyUnitChangeFindings(
+          names.filter((name) => !isForTls(name)),
+          theirs,
+        ),
+        ...certificateNameFindings(wish.args ?? [], now.known, next.known),
+        ...rejectedSettingFindings(
+          { version: wish.version, settings: next },
+          { version: wish.runs, settings: start.argv && now },
+        ),
+      ]
+  const changes = [
+    ...(isCopyLost ? [`${CONFIG_COPY} is missing`] : changed.map(({ clause }) => clause)),
+    ...(unresolvedStartWords(now) === unresolvedStartWords(next)
+      ? []
+      : [`ExecStart= in ${theirs.line.path} has changed`]),
+  ]
+  const isChange = changes.length > 0 || next.program !== now.program
+  const unmet = isCopyLost ? [] : unmetRequests(requests, now, names)
+  return { ...unchanged, findings, changes, unmet, ...(isChange && findings.length === 0 && { files }) }
+}
+
+/**
+ * Forecasts the unit files, config files and command line that a member has once it is restarted with this
+ * drop-in.
+ */
+export const startAfterDropIn = (start: ForeignStart, folder: string, files: DropInFiles): ForeignStart => {
+  const after = withDropInFiles(start, folder, files)
+  const { line } = foreignSettings(start, after)
+  return {
+    ...start,
+    ...after,
+    argv: [
+      unquoteUnitWord(line.program),
+      ...execStartFlags(start, line).map(settingAsFlag).map(flagAsArgument),
+    ],
+  }
+}

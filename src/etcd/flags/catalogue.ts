@@ -1,0 +1,390 @@
+import type { EtcdFlag } from '../../cluster/desired.js'
+import type table from './flag-table.json'
+
+/*
+ * One record for each of etcd's flags. The releases that have a flag are not repeated here: they are in
+ * flag-table.json, which `script/generate flags` makes from the binaries. The compiler asks for a record
+ * when that table gains a flag.
+ */
+
+/** Checks whether Go parses a text as false (strconv.ParseBool). */
+export const isGoFalse = (text: string): boolean => /^(?:0|f|F|false|FALSE|False)$/.test(text)
+
+type FlagLookup = (name: string) => string | undefined
+
+/** An objection to a flag in `etcd-args`. */
+export interface FlagRule {
+  /**
+   * `refused` stops the run before any connection. `kept` stops it unless the members already run with the
+   * flag, which an earlier version of this action may have allowed. `warned` lets the run continue.
+   */
+  readonly verdict: 'refused' | 'kept' | 'warned'
+  /** The reason, as a clause that follows the flag in a message. */
+  readonly clause: string
+  /** Limits the rule to some values. `flagValue` looks up other flags. Without it the rule always applies. */
+  readonly appliesTo?: (value: string, flagValue: FlagLookup) => boolean
+  /** The flag exposes a member or endangers its data, so a member that already has it gets a warning. */
+  readonly risk?: true
+  /** The flag weakens a member for as long as it has it, so the warning is about members, not `etcd-args`. */
+  readonly weakens?: true
+}
+
+/** The facts about a flag that etcd's binaries do not report. */
+export interface FlagRecord {
+  /** The inputs that set this flag. `etcd-args` must not set it. */
+  readonly owner?: string
+  readonly rules?: readonly FlagRule[]
+  /** The replacement once the flag is removed. `--experimental-X` becomes `--X` unless this is set. */
+  readonly instead?: string
+  /**
+   * A removal that the generated table cannot show, because it concerns one value or a release that is not
+   * in the table (etcd server/etcdmain/config.go, server/embed/config.go).
+   */
+  readonly removed?: { readonly since: string; readonly value?: string }
+  /** No patch of an older minor has this flag. Other flags may appear in patches newer than the table. */
+  readonly neverBackported?: true
+}
+
+/** A value that is not a boolean counts as true here. etcd itself rejects such a value. */
+export const isOnValue = (value: string): boolean => !isOffValue(value)
+const isOffValue = (value: string): boolean => value === '' || isGoFalse(value)
+
+const ruleWith =
+  (verdict: FlagRule['verdict']) =>
+  (clause: string, appliesTo?: FlagRule['appliesTo']): FlagRule => ({
+    verdict,
+    clause,
+    ...(appliesTo && { appliesTo }),
+  })
+const refused = ruleWith('refused')
+const warned = ruleWith('warned')
+const kept = ruleWith('kept')
+const weakeningRule: typeof warned = (clause, appliesTo) => ({ ...warned(clause, appliesTo), weakens: true })
+
+const markRisky = (rule: FlagRule): FlagRule => ({ ...rule, risk: true })
+
+const PRINTS = refused('makes etcd print something and exit, so that no member would ever start')
+const AUTO_TLS =
+  'is for certificates that etcd creates itself and nobody can verify: those of members come from ca-cert and ca-key'
+const NO_CERTIFICATE = markRisky(
+  refused('lets anyone who can reach the port read and write everything, without a certificate', isOffValue),
+)
+const PEER_CERTIFICATE_AUTH = [
+  NO_CERTIFICATE,
+  refused(
+    'is always true in the layout of this action, and in an adopted cluster it can lock members out; leave it out',
+  ),
+]
+const OTHER_PAIR = kept(
+  'names a certificate other than the one that this action installs, checks and renews in ca-dir',
+)
+const ANY_PEER = markRisky(
+  kept(
+    'lets a certificate be used from any address: one that was stolen from a member would work for a member elsewhere',
+    isOnValue,
+  ),
+)
+const DISCOVERY = refused('takes the list of members from elsewhere: only the input hosts may define them')
+/** etcd ignores the options of discovery unless another flag turns discovery on. */
+const DISCOVERY_OPTION = kept(DISCOVERY.clause)
+const V2_PROXY = kept('is for a proxy of the v2 API, which keeps no data: this action deploys only members')
+
+const isInJournal = (output: string): boolean => /^(?:default|stderr|stdout|systemd\/journal)$/.test(output)
+
+const OUTPUTS = [
+  // embed/config_logging.go setupLogging, in 3.4 to 3.7.
+  refused(
+    'keeps etcd from starting: default and systemd/journal cannot be combined with another output (write stderr to have a file as well)',
+    (value) => value.includes(',') && /(?:^|,)(?:default|systemd\/journal)(?:,|$)/.test(value),
+  ),
+  kept(
+    'takes the log out of the journal, where this action reads why a member failed: add stderr, as in stderr,FILE',
+    (value) => value !== '' && !value.split(',').some(isInJournal),
+  ),
+]
+const V2_API = weakeningRule(
+  'serves the v2 API, which has separate users, and which no release from 3.6 on has',
+  isOnValue,
+)
+const DEBUG = weakeningRule(
+  'logs each request with its key, which fills the journal and shows what is stored',
+)
+const REVOKED = warned(
+  'names a file that this action neither installs nor renews: without it on every host, readable by service-user, each handshake fails',
+  (value) => value !== '',
+)
+const NAMES_ALLOWED = warned(
+  'must match the certificates of all members and clients, including this action: otherwise they reject each other',
+  (value) => value !== '',
+)
+const KEEPS_ALL = weakeningRule('keeps all old files until the disk is full', (value) => /^0+$/.test(value))
+const TRACES = weakeningRule('sends traces of requests to a collector without TLS', isOnValue)
+const LOCKED = warned('needs LimitMEMLOCK= in the unit, which this action does not set', isOnValue)
+
+/** A tuning flag that may have any valid value (see validation/): it exposes, hides and loses nothing. */
+const FREE: FlagRecord = {}
+
+const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatible', FlagRecord> = {
+  'advertise-client-urls': { owner: 'hosts and client-port' },
+  'auth-token': {
+    rules: [
+      warned(
+        'creates tokens that a member forgets when it restarts, so that clients with a password log in again during a rolling restart; jwt does not',
+        (value) => /^simple\b/.test(value),
+      ),
+    ],
+  },
+  'auth-token-ttl': FREE,
+  'auto-compaction-mode': FREE,
+  'auto-compaction-retention': FREE,
+  'auto-tls': { rules: [markRisky(refused(AUTO_TLS, isOnValue)), refused(AUTO_TLS)] },
+  'backend-batch-interval': FREE,
+  'backend-batch-limit': FREE,
+  'backend-bbolt-freelist-type': { neverBackported: true },
+  'bcrypt-cost': {
+    rules: [
+      weakeningRule(
+        'makes passwords cheap to guess (the default of etcd is 10)',
+        (value) => Number(value) < 10,
+      ),
+    ],
+  },
+  'bootstrap-defrag-threshold-megabytes': FREE,
+  'cert-file': { owner: 'ca-dir' },
+  'cipher-suites': {
+    rules: [
+      weakeningRule(
+        'has suites that are known to be weak (RC4, 3DES, CBC, or a key exchange with only RSA)',
+        (value) => /RC4|3DES|_CBC_|(?:^|,)TLS_RSA_/.test(value),
+      ),
+    ],
+  },
+  'client-cert-allowed-hostname': { rules: [NAMES_ALLOWED] },
+  'client-cert-auth': { rules: [NO_CERTIFICATE] },
+  'client-cert-file': { rules: [OTHER_PAIR] },
+  'client-crl-file': { rules: [REVOKED] },
+  'client-key-file': { rules: [OTHER_PAIR] },
+  'compact-hash-check-time': FREE,
+  'compaction-batch-limit': FREE,
+  'compaction-sleep-interval': FREE,
+  'config-file': { rules: [refused('makes etcd read only that file and none of its flags')] },
+  'corrupt-check-time': FREE,
+  cors: {
+    rules: [
+      weakeningRule(
+        'lets web pages of these origins query etcd with the certificate that a browser holds',
+        (value) => value !== '',
+      ),
+    ],
+  },
+  'data-dir': { owner: 'data-dir' },
+  debug: { rules: [weakeningRule(DEBUG.clause, isOnValue)], instead: '--log-level=debug' },
+  discovery: { rules: [DISCOVERY] },
+  'discovery-cacert': { rules: [DISCOVERY_OPTION] },
+  'discovery-cert': { rules: [DISCOVERY_OPTION] },
+  'discovery-dial-timeout': { rules: [DISCOVERY_OPTION] },
+  'discovery-endpoints': { rules: [DISCOVERY] },
+  'discovery-fallback': {
+    rules: [DISCOVERY_OPTION],
+    removed: { since: '3.6', value: 'proxy' },
+    instead: '--discovery-fallback=exit',
+  },
+  'discovery-insecure-skip-tls-verify': { rules: [DISCOVERY_OPTION] },
+  'discovery-insecure-transport': { rules: [DISCOVERY_OPTION] },
+  'discovery-keepalive-time': { rules: [DISCOVERY_OPTION] },
+  'discovery-keepalive-timeout': { rules: [DISCOVERY_OPTION] },
+  'discovery-key': { rules: [DISCOVERY_OPTION] },
+  'discovery-password': { rules: [DISCOVERY_OPTION] },
+  'discovery-proxy': { rules: [DISCOVERY_OPTION] },
+  'discovery-request-timeout': { rules: [DISCOVERY_OPTION] },
+  'discovery-srv': { rules: [DISCOVERY] },
+  'discovery-srv-name': { rules: [DISCOVERY_OPTION] },
+  'discovery-token': { rules: [DISCOVERY] },
+  'discovery-user': { rules: [DISCOVERY_OPTION] },
+  'distributed-tracing-address': FREE,
+  'distributed-tracing-instance-id': FREE,
+  'distributed-tracing-sampling-rate': FREE,
+  'distributed-tracing-service-name': FREE,
+  'downgrade-check-time': FREE,
+  'election-timeout': FREE,
+  'enable-distributed-tracing': { rules: [TRACES] },
+  'enable-grpc-gateway': FREE,
+  'enable-log-rotation': FREE,
+  'enable-pprof': {
+    rules: [
+      weakeningRule(
+        'shows the memory and the command line of etcd to anyone with a client certificate',
+        isOnValue,
+      ),
+    ],
+  },
+  'enable-v2': { rules: [V2_API] },
+  'experimental-backend-bbolt-freelist-type': { instead: '--backend-bbolt-freelist-type' },
+  'experimental-bootstrap-defrag-threshold-megabytes': FREE,
+  'experimental-compact-hash-check-enabled': { instead: '--feature-gates=CompactHashCheck=true' },
+  'experimental-compact-hash-check-time': FREE,
+  'experimental-compaction-batch-limit': FREE,
+  'experimental-compaction-sleep-interval': FREE,
+  'experimental-corrupt-check-time': FREE,
+  'experimental-distributed-tracing-address': FREE,
+  'experimental-distributed-tracing-instance-id': FREE,
+  'experimental-distributed-tracing-sampling-rate': FREE,
+  'experimental-distributed-tracing-service-name': FREE,
+  'experimental-downgrade-check-time': FREE,
+  'experimental-enable-distributed-tracing': { rules: [TRACES] },
+  'experimental-enable-lease-checkpoint': { instead: '--feature-gates=LeaseCheckpoint=true' },
+  'experimental-enable-lease-checkpoint-persist': { instead: '--feature-gates=LeaseCheckpointPersist=true' },
+  'experimental-enable-v2v3': { rules: [V2_API] },
+  'experimental-initial-corrupt-check': { instead: '--feature-gates=InitialCorruptCheck=true' },
+  'experimental-memory-mlock': { rules: [LOCKED] },
+  'experimental-peer-skip-client-san-verification': { rules: [ANY_PEER] },
+  'experimental-snapshot-catchup-entries': FREE,
+  'experimental-stop-grpc-service-on-defrag': { instead: '--feature-gates=StopGRPCServiceOnDefrag=true' },
+  'experimental-txn-mode-write-with-shared-buffer': {
+    instead: '--feature-gates=TxnModeWriteWithSharedBuffer=true',
+  },
+  'experimental-warning-apply-duration': FREE,
+  'experimental-warning-unary-request-duration': FREE,
+  'experimental-watch-progress-notify-interval': FREE,
+  'feature-gates': {
+    rules: [
+      weakeningRule('enables all unfinished features, now and in each later release', (value) =>
+        /(?:^|,)All(?:Alpha|Beta)=(?:true|1|t)\b/i.test(value),
+      ),
+    ],
+    neverBackported: true,
+  },
+  'force-new-cluster': {
+    rules: [
+      markRisky(refused('removes all other members from the cluster at every restart', isOnValue)),
+      refused('would remove all other members from the cluster at every restart'),
+    ],
+  },
+  'grpc-keepalive-interval': FREE,
+  'grpc-keepalive-min-time': FREE,
+  'grpc-keepalive-timeout': FREE,
+  h: { rules: [PRINTS] },
+  'heartbeat-interval': FREE,
+  help: { rules: [PRINTS] },
+  'host-whitelist': {
+    rules: [warned('has no effect: etcd checks the requested host name only without TLS')],
+  },
+  'initial-advertise-peer-urls': { owner: 'hosts and peer-port' },
+  'initial-cluster': { owner: 'hosts' },
+  'initial-cluster-state': { owner: 'cluster-state' },
+  'initial-cluster-token': { owner: 'cluster-token' },
+  'initial-election-tick-advance': FREE,
+  'key-file': { owner: 'ca-dir' },
+  'listen-client-http-urls': {
+    rules: [
+      markRisky(
+        refused(
+          'opens another port to all data, without TLS if its URL begins with http, and takes the JSON gateway away from client-port, where this action needs it',
+        ),
+      ),
+    ],
+  },
+  'listen-client-urls': { owner: 'hosts, client-port and local-http-listener' },
+  'listen-metrics-urls': { owner: 'metrics-urls' },
+  'listen-peer-urls': { owner: 'hosts and peer-port' },
+  'log-format': FREE,
+  'log-level': { rules: [weakeningRule(DEBUG.clause, (value) => value === 'debug')] },
+  'log-output': { rules: OUTPUTS, instead: '--log-outputs' },
+  'log-outputs': { rules: OUTPUTS },
+  'log-package-levels': {
+    rules: [weakeningRule(DEBUG.clause, (value) => /DEBUG|TRACE/i.test(value))],
+    instead: '--log-level',
+  },
+  'log-rotation-config-json': { neverBackported: true },
+  logger: { removed: { since: '3.5', value: 'capnslog' }, instead: '--logger=zap' },
+  'max-concurrent-streams': FREE,
+  'max-learners': { neverBackported: true },
+  'max-request-bytes': FREE,
+  'max-snapshots': { rules: [KEEPS_ALL], removed: { since: '3.8' } },
+  'max-txn-ops': FREE,
+  'max-wals': { rules: [KEEPS_ALL] },
+  'memory-mlock': { rules: [LOCKED] },
+  metrics: FREE,
+  name: { owner: 'hosts' },
+  'next-cluster-version-compatible': { removed: { since: '3.5' } },
+  'peer-auto-tls': { rules: [markRisky(refused(AUTO_TLS, isOnValue)), refused(AUTO_TLS)] },
+  'peer-cert-allowed-cn': {
+    rules: [
+      refused(
+        'keeps etcd from starting together with --peer-cert-allowed-hostname: set only one of them',
+        (value, flagValue) => value !== '' && Boolean(flagValue('peer-cert-allowed-hostname')),
+      ),
+    ],
+  },
+  'peer-cert-allowed-hostname': { rules: [NAMES_ALLOWED] },
+  'peer-cert-file': { owner: 'ca-dir' },
+  'peer-client-cert-auth': { rules: PEER_CERTIFICATE_AUTH },
+  'peer-client-cert-file': { rules: [OTHER_PAIR] },
+  'peer-client-key-file': { rules: [OTHER_PAIR] },
+  'peer-crl-file': { rules: [REVOKED] },
+  'peer-key-file': { owner: 'ca-dir' },
+  'peer-skip-client-san-verification': { rules: [ANY_PEER], neverBackported: true },
+  'peer-trusted-ca-file': { owner: 'ca-dir' },
+  'pre-vote': { rules: [weakeningRule('lets a member that comes back disturb the leader', isOffValue)] },
+  proxy: {
+    rules: [refused(V2_PROXY.clause, (value) => value !== 'off')],
+    instead: 'etcd grpc-proxy, a process of its own',
+  },
+  'proxy-dial-timeout': { rules: [V2_PROXY] },
+  'proxy-failure-wait': { rules: [V2_PROXY] },
+  'proxy-read-timeout': { rules: [V2_PROXY] },
+  'proxy-refresh-interval': { rules: [V2_PROXY] },
+  'proxy-write-timeout': { rules: [V2_PROXY] },
+  'quota-backend-bytes': {
+    rules: [weakeningRule('lets the database grow until the disk is full', (value) => /^-\d/.test(value))],
+  },
+  'raft-read-timeout': FREE,
+  'raft-write-timeout': FREE,
+  'self-signed-cert-validity': { rules: [kept(AUTO_TLS)] },
+  'snapshot-catchup-entries': FREE,
+  'snapshot-count': FREE,
+  'socket-reuse-address': FREE,
+  'socket-reuse-port': {
+    rules: [
+      weakeningRule('lets a second process of the same user take connections on the same ports', isOnValue),
+    ],
+  },
+  'strict-reconfig-check': {
+    rules: [markRisky(kept('allows a change of members that loses the quorum', isOffValue))],
+  },
+  'tls-max-version': FREE,
+  'tls-min-version': FREE,
+  'trusted-ca-file': { owner: 'ca-dir' },
+  'unsafe-no-fsync': {
+    rules: [markRisky(kept('loses writes that were acknowledged when a host goes down', isOnValue))],
+  },
+  'v2-deprecation': { removed: { since: '3.8' } },
+  version: { rules: [PRINTS] },
+  'wal-dir': { owner: 'wal-dir' },
+  'warning-apply-duration': FREE,
+  'warning-unary-request-duration': FREE,
+  'watch-progress-notify-interval': FREE,
+}
+
+/** The record of each flag, by its name without dashes. A Map, because the names come from users. */
+export const FLAG_CATALOGUE: ReadonlyMap<string, FlagRecord> = new Map(Object.entries(RECORDS))
+
+/**
+ * Returns the objections in the flag catalogue (refusals and warnings) that apply to a flag with this value.
+ * Some depend on another flag in `allFlags`.
+ */
+export const matchingRules = (
+  { name, value }: EtcdFlag,
+  allFlags: readonly EtcdFlag[] = [],
+): readonly FlagRule[] => {
+  const flagValue: FlagLookup = (other) => allFlags.findLast((flag) => flag.name === other)?.value
+  const rules = FLAG_CATALOGUE.get(name)?.rules ?? []
+  return rules.filter(({ appliesTo }) => appliesTo === undefined || appliesTo(value, flagValue))
+}
+
+/**
+ * Returns how a setting makes its member less safe or reliable, as a clause, or undefined if it does not.
+ * etcd treats an empty value as not set.
+ */
+export const weaknessOf = (flag: EtcdFlag): string | undefined =>
+  flag.value === '' ? undefined : matchingRules(flag).find((rule) => rule.weakens)?.clause

@@ -1,0 +1,306 @@
+import { bindAddresses, hasAddressWords, localUrl, withAddress } from '../../cluster/addresses.js'
+import {
+  type Desired,
+  type EtcdFlag,
+  type Inherited,
+  lastFlag,
+  layoutOf,
+  valuesAskedFor,
+} from '../../cluster/desired.js'
+import { type Member, bareHost, isIpAddress } from '../../cluster/member.js'
+import { tlsFilePaths, walFolder } from '../../cluster/places.js'
+import { inFormOf } from '../releases/downgrade-flags.js'
+import { isDropped, translateFlag } from '../releases/upgrade-flags.js'
+import { ALLOWED_CN, ALLOWED_HOSTNAME, canBeAllowed, commonNameIn } from '../settings/peer-names.js'
+import { QUOTA_FLAG, quotaFor } from '../settings/quota.js'
+import { withoutPlainUrls } from '../settings/tls.js'
+import { isGoFalse } from './catalogue.js'
+
+/** The port for metrics, unless another cluster on the hosts has it. */
+export const METRICS_PORT = 2381
+
+/**
+ * Returns the loopback URL without TLS at which this action reads a member's readiness, peer connections and
+ * versions. Every member serves it from the start, whatever `metrics-urls` adds.
+ */
+export const metricsUrlAt = (port = METRICS_PORT): string => `http://127.0.0.1:${port}`
+
+export const METRICS_URL = metricsUrlAt()
+
+/** The placeholder for a member's client or peer port in inherited URLs. */
+export const OWN_PORT = '{port}'
+
+/** The flags in which another tool may have given a member more URLs than ours have. */
+export const URL_FLAGS = ['listen-peer-urls', 'listen-client-urls', 'advertise-client-urls'] as const
+
+/** The placeholder for a member's own address in `metrics-urls`. */
+export const OWN_ADDRESS = '{address}'
+
+/** A URL to listen at, as `metrics-urls` has it. */
+export interface MetricsUrl {
+  readonly scheme: 'http' | 'https'
+  /** An IP address (IPv6 in brackets), or OWN_ADDRESS. */
+  readonly host: string
+  readonly port: number
+}
+
+/** Parses exactly `SCHEME://HOST:PORT`. Returns undefined for anything else. */
+export const readMetricsUrl = (url: string): MetricsUrl | undefined => {
+  const [, scheme, host, port] = /^(https?):\/\/(\[[\da-f:.]+\]|[\w.{}-]+):(\d{1,5})\/?$/i.exec(url) ?? []
+  if (scheme === undefined || host === undefined) return undefined
+  return { scheme: scheme.toLowerCase() === 'http' ? 'http' : 'https', host, port: Number(port) }
+}
+
+/** In Go, `0.0.0.0` and `[::]` both cover IPv4 and IPv6. */
+export const isWildcardUrl = ({ host }: MetricsUrl): boolean => host === '0.0.0.0' || host === '[::]'
+
+export const isLoopbackMetricsUrl = ({ host }: MetricsUrl): boolean =>
+  host.startsWith('127.') || host === '[::1]'
+
+/** Checks whether a metrics URL answers at this port of loopback without TLS. */
+export const coversLoopback = (url: string, port = METRICS_PORT): boolean => {
+  const read = readMetricsUrl(url)
+  return (
+    read?.scheme === 'http' &&
+    read.port === port &&
+    (isWildcardUrl(read) || ['127.0.0.1', 'localhost'].includes(read.host))
+  )
+}
+
+/**
+ * Returns a member's `--listen-metrics-urls`: those in `metrics-urls`, preceded by this action's loopback URL
+ * unless one of them already answers there.
+ */
+export const listenMetricsUrls = ({ etcd }: Pick<Desired, 'etcd'>, member: Member): string => {
+  const address = /^https:\/\/(.*):\d+$/.exec(localUrl(member, member.clientUrl))?.[1] ?? ''
+  const urls = (etcd.metricsUrls ?? []).map((url) => url.replace(OWN_ADDRESS, address))
+  const covered = urls.some((url) => coversLoopback(url, etcd.metricsPort))
+  return [...new Set(covered ? urls : [metricsUrlAt(etcd.metricsPort), ...urls])].join(',')
+}
+
+/** Returns the ports of all metrics URLs, each once, beginning with the one that this action reads. */
+export const metricsPorts = ({
+  metricsUrls = [],
+  metricsPort = METRICS_PORT,
+}: Pick<Desired['etcd'], 'metricsUrls' | 'metricsPort'>): readonly number[] => [
+  ...new Set([metricsPort, ...metricsUrls.flatMap((url) => readMetricsUrl(url)?.port ?? [])]),
+]
+
+/**
+ * Returns the flags, URLs and unit lines that a member keeps from another tool's unit, or undefined if it had
+ * none. Flags that `etcd-args` sets are left out, and those that the release has dropped or does not have
+ * yet are translated. One that cannot be translated stays, so that the change of release is refused.
+ * `tls: only` ends plain HTTP in the URLs.
+ */
+export const inheritedBy = (
+  { etcd, tls, release: { version } }: Desired,
+  member: Member,
+): Inherited | undefined => {
+  const inherited = etcd.inherited?.find((one) => one.member === member.name)
+  if (inherited === undefined) return undefined
+  const flags = new Map<string, string>()
+  for (const old of inherited.flags) {
+    for (const { name, value } of (version !== '' &&
+      isDropped(version, old) &&
+      translateFlag(version, old)) ||
+      inFormOf(version, old)) {
+      flags.set(name, name === 'feature-gates' && flags.has(name) ? `${flags.get(name)},${value}` : value)
+    }
+  }
+  for (const { name } of etcd.args) flags.delete(name)
+  const urls = tls === 'only' ? inherited.urls.map(withoutPlainUrls) : inherited.urls
+  return { ...inherited, urls, flags: [...flags].map(([name, value]) => ({ name, value })) }
+}
+
+/**
+ * Returns the URLs that a member keeps for a flag from another tool's unit, with the address and port of
+ * `url` in place of the placeholders. Undefined if it keeps none.
+ */
+const inheritedUrls = (
+  inherited: Inherited | undefined,
+  flag: (typeof URL_FLAGS)[number],
+  url: string,
+): string | undefined => {
+  const template = inherited?.urls.find(({ name }) => name === flag)?.value
+  return template?.replaceAll(OWN_ADDRESS, splitUrl(url).hostname).replaceAll(OWN_PORT, splitUrl(url).port)
+}
+
+/** A flag that is set unless `etcd-args` says otherwise. */
+export interface TuningFlag extends EtcdFlag {
+  /**
+   * Earlier defaults of this action. A member that runs with one keeps it, because updating the action must
+   * not cause a restart. Any other value was set by hand, and is corrected.
+   */
+  readonly before?: readonly string[]
+}
+
+/**
+ * The flag for the cluster token. etcd uses it once, with the initial peer URLs, to derive the cluster ID.
+ */
+export const TOKEN = 'initial-cluster-token'
+
+/** Returns the flags that the named member keeps because the inputs do not set them. */
+export const keptFlags = ({ etcd }: Pick<Desired, 'etcd'>, name: string): readonly EtcdFlag[] =>
+  etcd.kept?.find(({ member }) => member === name)?.flags ?? []
+
+/**
+ * Selects the current flags of a member that stay if the inputs do not set them: the cluster's token, and
+ * tuning values that were once this action's defaults. `currentValue` looks up a flag of the member.
+ */
+export const flagsToKeep = (
+  { clusterToken, args }: Pick<Desired['etcd'], 'clusterToken' | 'args'>,
+  currentValue: (name: string) => string | undefined,
+  tuning: readonly TuningFlag[],
+): readonly EtcdFlag[] => [
+  ...(clusterToken === '' ? flagIfSet(TOKEN, currentValue(TOKEN)) : []),
+  ...tuning.flatMap(({ name, before = [] }) => {
+    const value = currentValue(name)
+    const asked = args.some((flag) => flag.name === name)
+    return asked || value === undefined || !before.includes(value) ? [] : flagIfSet(name, value)
+  }),
+]
+
+const flagIfSet = (name: string, value: string | undefined): readonly EtcdFlag[] =>
+  value === undefined ? [] : [{ name, value }]
+
+export interface FlagOptions {
+  /** Values from an existing unit that override the computed ones, by flag name without dashes. */
+  readonly kept?: ReadonlyMap<string, string>
+}
+
+/** kubeasz's tuning values, which `etcd-args` may replace. If you change one, add the old one to `before`. */
+export const TUNING: readonly TuningFlag[] = [
+  { name: 'snapshot-count', value: '50000' },
+  { name: 'auto-compaction-retention', value: '1' },
+  { name: 'auto-compaction-mode', value: 'periodic' },
+  { name: 'max-request-bytes', value: '10485760' },
+  { name: 'quota-backend-bytes', value: '8589934592' },
+]
+
+/**
+ * Returns a member's flags: those of kubeasz's setup guide in its order, this action's, then the inherited
+ * and the user's, which replace tuning values in place. A member from another tool gets no default tuning.
+ * `options.kept` overrides values.
+ */
+export const memberFlags = (
+  desired: Desired,
+  member: Member,
+  options: FlagOptions = {},
+): readonly EtcdFlag[] => {
+  const { layout, etcd, members } = desired
+  const paths = tlsFilePaths(layout)
+  const inherited = inheritedBy(desired, member)
+  const args = new Map([...(inherited?.flags ?? []), ...etcd.args].map(({ name, value }) => [name, value]))
+  limitPeerPort(desired, args)
+  // Every member of this layout has it, further down.
+  args.delete('client-cert-auth')
+  const kept = new Map(keptFlags(desired, member.name).map(({ name, value }) => [name, value]))
+  const token = kept.get(TOKEN) ?? etcd.clusterToken
+  // Our values would change a cluster that has run with etcd's own, for example by compacting its history.
+  const tuning = TUNING.filter(({ name }) => inherited === undefined || args.has(name)).map(
+    ({ name, value }) => ({ name, value: args.get(name) ?? kept.get(name) ?? value }),
+  )
+  const tuned = new Set(TUNING.map(({ name }) => name))
+  const flags = [
+    { name: 'name', value: member.name },
+    { name: 'cert-file', value: paths.serverCertificate },
+    { name: 'key-file', value: paths.serverKey },
+    { name: 'peer-cert-file', value: paths.peerCertificate },
+    { name: 'peer-key-file', value: paths.peerKey },
+    { name: 'trusted-ca-file', value: paths.ca },
+    { name: 'peer-trusted-ca-file', value: paths.ca },
+    { name: 'initial-advertise-peer-urls', value: member.peerUrl },
+    {
+      name: 'listen-peer-urls',
+      value: listenPeerUrls(member, inherited),
+    },
+    { name: 'listen-client-urls', value: listenClientUrls(desired, member, inherited) },
+    {
+      name: 'advertise-client-urls',
+      value: inheritedUrls(inherited, 'advertise-client-urls', member.clientUrl) ?? member.clientUrl,
+    },
+    ...(token === '' ? [] : [{ name: TOKEN, value: token }]),
+    { name: 'initial-cluster', value: members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(',') },
+    { name: 'initial-cluster-state', value: 'new' },
+    { name: 'data-dir', value: layout.dataDir },
+    { name: 'wal-dir', value: walFolder(layout) },
+    ...tuning,
+    { name: 'client-cert-auth', value: 'true' },
+    { name: 'peer-client-cert-auth', value: 'true' },
+    { name: 'listen-metrics-urls', value: listenMetricsUrls(desired, member) },
+    ...[...args].filter(([name]) => !tuned.has(name)).map(([name, value]) => ({ name, value })),
+  ]
+  return flags.map(({ name, value }) => ({ name, value: options.kept?.get(name) ?? value }))
+}
+
+/**
+ * Adds the flag that admits only members at the peer port to `args`, if the cluster has that and `args` does
+ * not say whom it admits. Removes that flag if it is empty: etcd would admit only nameless certificates.
+ */
+const limitPeerPort = ({ etcd, layout, certificates }: Desired, args: Map<string, string>): void => {
+  if (args.get(ALLOWED_CN) === '') args.delete(ALLOWED_CN)
+  else if (etcd.membersOnly && !layout.adopted && !args.has(ALLOWED_CN) && !args.get(ALLOWED_HOSTNAME)) {
+    const name = commonNameIn(certificates.subject)
+    if (canBeAllowed(name)) args.set(ALLOWED_CN, name)
+  }
+}
+
+/** Returns a member's `--listen-peer-urls`. `listen=` and `peer=` replace those of another tool. */
+export const listenPeerUrls = (member: Member, inherited?: Inherited): string => {
+  if (hasAddressWords(member)) return urlsAt(member.peerUrl, bindAddresses(member).peer)
+  const url = listenUrl(member.peerUrl)
+  return inheritedUrls(inherited, 'listen-peer-urls', url) ?? url
+}
+
+const urlsAt = (url: string, addresses: readonly string[]): string =>
+  addresses.map((address) => withAddress(url, address)).join(',')
+
+/** Returns a member's `--listen-client-urls`. A plan refuses a local HTTP listener that would clash. */
+const listenClientUrls = ({ etcd }: Desired, member: Member, inherited: Inherited | undefined): string => {
+  const url = listenUrl(member.clientUrl)
+  const urls = member.listen
+    ? urlsAt(member.clientUrl, bindAddresses(member).client)
+    : (inheritedUrls(inherited, 'listen-client-urls', url) ?? url)
+  return etcd.localHttpListener ? `${urls},http://127.0.0.1:${etcd.clientPort}` : urls
+}
+
+/**
+ * Returns the URL to bind for an advertised URL. A host name other than localhost becomes 0.0.0.0, which
+ * covers IPv4 and IPv6 in Go. etcd cannot bind a name ("expected IP in URL for binding", embed/config.go
+ * checkBindURLs).
+ */
+const listenUrl = (url: string): string => {
+  const { hostname, port } = splitUrl(url)
+  return isIpAddress(bareHost(hostname)) || hostname === 'localhost' ? url : `https://0.0.0.0:${port}`
+}
+
+/**
+ * Splits a member's URL into host and port, and throws Error unless it is `http(s)://HOST:PORT`. `new URL`
+ * would drop the default port of the scheme.
+ */
+const splitUrl = (url: string): { hostname: string; port: string } => {
+  const match = /^https?:\/\/(\[[^\]]+\]|[^:/]+):(\d+)$/.exec(url)
+  if (!match) throw new Error(`not a member URL: ${url}`)
+  return { hostname: match[1] ?? '', port: match[2] ?? '' }
+}
+
+/**
+ * Checks whether `etcd-args`, or a flag kept from another tool's unit, turns off any member's JSON gateway,
+ * which is on by default.
+ */
+export const gatewayIsOff = ({ etcd }: Pick<Desired, 'etcd'>): boolean =>
+  valuesAskedFor(etcd, 'enable-grpc-gateway').some(isGoFalse)
+
+/** Returns a member's quota in bytes once the inputs are applied; Infinity if unlimited. */
+export const databaseQuota = (
+  desired: Pick<Desired, 'etcd' | 'layout' | 'layouts'>,
+  name: string,
+): number => {
+  const { inherited, args } = desired.etcd
+  const { adopted } = layoutOf(desired, { name })
+  const carriedOver = inherited?.find(({ member }) => member === name)?.flags
+  const asked = lastFlag([...(carriedOver ?? []), ...args], QUOTA_FLAG)
+  if (asked !== undefined) return quotaFor(asked)
+  if (adopted) return quotaFor(adopted.quotaBytes)
+  return quotaFor(lastFlag([...(carriedOver ? [] : TUNING), ...keptFlags(desired, name)], QUOTA_FLAG))
+}

@@ -1,0 +1,62 @@
+/** Translates the settings that a release has dropped into those that replace them. */
+import type { EtcdFlag } from '../../cluster/desired.js'
+import { explainUnknownFlag, findRemoval, whyFlagUnknown } from '../flags/check-flag.js'
+import { canonicalValue } from '../settings/config-keys.js'
+
+export const GATES = 'feature-gates'
+
+/**
+ * The flag that one step of an upgrade adds to `etcd-args`. A member replays its log from its latest raft
+ * snapshot, and saves one after this many entries. The canary writes enough of them during a rolling restart.
+ * A drop-in recognises this object and does not record it, so the next step restores the earlier number.
+ */
+export const SNAPSHOT_COUNT: EtcdFlag = { name: 'snapshot-count', value: '10' }
+
+/** Checks whether etcd removed a flag, or this value of it, in `version` or earlier. */
+export const isDropped = (version: string, flag: EtcdFlag): boolean =>
+  Boolean(explainUnknownFlag(version, flag)?.use)
+
+/**
+ * Returns the flag and value that replace a removed flag in later releases, such as a feature gate. Undefined
+ * if there is none, or if the flag is off and needs none.
+ */
+export const successorOf = (flag: EtcdFlag): EtcdFlag | undefined => {
+  // The levels of single packages cannot be expressed as one level.
+  if (flag.name === 'log-package-levels') return undefined
+  const [, name, fixed] = /^--([a-z\d-]+)(?:=(.+))?$/.exec(findRemoval(flag.name)?.instead ?? '') ?? []
+  if (name === undefined) return undefined
+  if (fixed === undefined) return { name, value: flag.value }
+  const value = canonicalValue(flag)
+  if (name === GATES) return { name, value: `${gateName(fixed)}=${value}` }
+  return value === 'false' ? undefined : { name, value: fixed }
+}
+
+export const gateName = (gate: string): string => gate.split('=')[0]?.trim() ?? ''
+
+/**
+ * Checks whether `flags` have a flag with the name of `flag`, whatever its value. For `--feature-gates`, they
+ * must name the same gate.
+ */
+export const isAlreadySetIn = (flags: readonly EtcdFlag[], flag: EtcdFlag): boolean =>
+  flags.some(
+    ({ name, value }) =>
+      name === flag.name && (name !== GATES || value.split(',').map(gateName).includes(gateName(flag.value))),
+  )
+
+/** Options of the v2 proxy and of discovery, which a member with data never uses. */
+export const UNUSED_BY_MEMBERS = /^(?:proxy-|discovery)/
+
+/**
+ * Returns the flags that replace a flag which release `version` has dropped; an empty list if the flag had no
+ * effect. Returns undefined if its effect would be lost, or if its value is unknown.
+ */
+export const translateFlag = (
+  version: string,
+  { name, value }: { readonly name: string; readonly value: string | undefined },
+): readonly EtcdFlag[] | undefined => {
+  if (UNUSED_BY_MEMBERS.test(name)) return []
+  if (value === undefined) return undefined
+  const successor = successorOf({ name, value })
+  if (successor !== undefined && whyFlagUnknown(version, successor) === undefined) return [successor]
+  return ['', 'false', 'off'].includes(canonicalValue({ name, value })) ? [] : undefined
+}

@@ -1,0 +1,388 @@
+import type { EtcdFlag } from '../../cluster/desired.js'
+import type { UpgradeFacts, V2Fact } from '../../cluster/observed.js'
+import {
+  compareMinors,
+  minorOf,
+  compareVersions,
+  parseVersion,
+  type Version,
+  isDowngrade,
+} from '../../cluster/version.js'
+import type { AdvisedRun } from '../../failure.js'
+import { unknownFlags } from '../flags/check-flag.js'
+import { pinnedDigest } from './release.js'
+import { HOPS, BEST_PATCH, oldLogObstacle, BAD_RELEASES, type Hop } from './upgrade-rules.js'
+
+/** The release that a member serves now. */
+export interface MemberVersion {
+  readonly member: string
+  /** X.Y.Z, or empty if it is unknown. */
+  readonly version: string
+  /** The version of the member's data, X.Y.Z. Only 3.6 and later report it. */
+  readonly storageVersion?: string
+  /** The target X.Y.Z of an enabled downgrade, if there is one. */
+  readonly downgradeTo?: string
+}
+
+export interface UpgradeQuestion {
+  readonly from: readonly MemberVersion[]
+  /** X.Y.Z. */
+  readonly to: string
+  /** The flags that the members will be started with. */
+  readonly flags: readonly EtcdFlag[]
+  /** The results of the checks for this upgrade. An absent result is unknown. */
+  readonly facts?: UpgradeFacts | undefined
+  /** The run may enable a downgrade by one minor. */
+  readonly allowDowngrade?: boolean | undefined
+}
+
+export type UpgradeJudgement =
+  | {
+      readonly ok: true
+      /** The upgrade goes to a higher minor. Once the last member runs it, none can be reverted. */
+      readonly minor: boolean
+      /** The data must be prepared for an older minor first. */
+      readonly enablesDowngrade?: true
+      readonly notes: readonly string[]
+    }
+  | {
+      readonly ok: false
+      /** One clause. */
+      readonly reason: string
+      /**
+       * Releases that lead to the target, starting with the current one. Empty if other releases do not help.
+       */
+      readonly path: readonly string[]
+      /** The advice, as one clause. */
+      readonly next: string
+      readonly advice?: AdvisedRun
+    }
+
+type UpgradeRefusal = Extract<UpgradeJudgement, { readonly ok: false }>
+
+/**
+ * Evaluates a downgrade of members that all run a later minor than `to`: one minor at a time, never to 3.4 or
+ * 3.3, and only to a patch that may be upgraded again (etcd.io docs/v3.6/downgrades). A downgrade that a
+ * person has enabled, and for which every member has lowered its storage version, needs no further consent.
+ */
+const judgeDowngrade = (
+  { to, allowDowngrade }: UpgradeQuestion,
+  members: readonly MemberVersion[],
+): UpgradeJudgement => {
+  const target = minorOf(to)
+  const minors = [...new Set(members.map(({ version }) => minorOf(version)))].sort()
+  const from = minors.join(', ')
+  if (target === '3.4' || target === '3.3') {
+    return refuseUpgrade(
+      `this action cannot downgrade from ${from} to ${target}`,
+      'restore a snapshot that was taken before the upgrade into a new cluster: see docs/backup.md#restore-a-snapshot',
+    )
+  }
+  const hop = HOPS.find((candidate) => candidate.to === minors.at(-1))
+  if (hop !== undefined && hop.from !== target) {
+    return refuseUpgrade(
+      `etcd is downgraded one minor version at a time, and ${from} to ${target} skips ${hop.from}`,
+      `downgrade to ${BEST_PATCH[hop.from] ?? hop.from} first${allowDowngrade ? '' : ', with allow-downgrade set to true'}`,
+    )
+  }
+  const ready = members.every(
+    ({ storageVersion = '', downgradeTo = '' }) =>
+      minorOf(storageVersion) === target && minorOf(downgradeTo) === target,
+  )
+  if (ready) {
+    const notes = [`a downgrade to ${target} is enabled, and the data is ready for it`]
+    return { ok: true, minor: false, notes }
+  }
+  if (hop === undefined) {
+    return refuseUpgrade(`no rule is known for a downgrade from ${from}`, 'use a newer release of the action')
+  }
+  if (compareReleases(to, hop.minimumFrom) < 0) {
+    const version = BEST_PATCH[target] ?? hop.minimumFrom
+    return {
+      ...refuseUpgrade(
+        `a downgrade goes only to ${hop.minimumFrom} or later, from which the members can return to ${from}: ${hop.why}`,
+        `set version to ${version}${allowDowngrade ? '' : ', and allow-downgrade to true'}`,
+      ),
+      advice: { set: { version, 'allow-downgrade': 'true' } },
+    }
+  }
+  if (allowDowngrade !== true) {
+    return {
+      ...refuseUpgrade(
+        `downgrading from ${from} to ${target} changes the format of the data, and allow-downgrade is not set`,
+        'set allow-downgrade to true for this run',
+      ),
+      advice: { set: { 'allow-downgrade': 'true' } },
+    }
+  }
+  const note = `snapshots that were taken on ${from} can be restored as a whole only with ${from}: take a backup after this run`
+  return { ok: true, minor: false, enablesDowngrade: true, notes: [note] }
+}
+
+/**
+ * Returns the releases to deploy in turn for an upgrade, one minor at a time, beginning with `from`. It ends
+ * at `to`, or at a later patch if `to` is too old to upgrade to. A patch that is only recommended on the way
+ * is skipped if its digest is unknown. Empty for an older minor, or if no rule leads there.
+ */
+export const pathBetween = (from: string, to: string): readonly string[] => {
+  const path = [from]
+  for (let at = from; minorOf(at) !== minorOf(to); at = path.at(-1) ?? to) {
+    const hop = HOPS.find((candidate) => candidate.from === minorOf(at))
+    if (hop === undefined || isNewerRelease(at, to)) return []
+    const stop = BEST_PATCH[hop.from] ?? hop.recommendedFrom
+    if (isNewerRelease(hop.minimumFrom, at) || (isNewerRelease(hop.recommendedFrom, at) && isPinned(stop)))
+      path.push(stop)
+    if (hop.to !== minorOf(to)) path.push(BEST_PATCH[hop.to] ?? hop.minimumTo)
+    else path.push(isNewerRelease(hop.minimumTo, to) ? (BEST_PATCH[hop.to] ?? hop.minimumTo) : to)
+  }
+  if (path.at(-1) !== to && minorOf(path.at(-1) ?? '') === minorOf(to) && path.length === 1) path.push(to)
+  return path
+}
+
+const isPinned = (release: string): boolean => pinnedDigest(release, 'amd64') !== undefined
+
+/** A text that is not a version counts as the oldest release. */
+const isNewerRelease = (a: string, b: string): boolean =>
+  compareVersions(versionOrZero(a), versionOrZero(b)) > 0
+
+const versionOrZero = (text: string): Version => parseVersion(text) ?? { major: 0, minor: 0, patch: 0 }
+
+/** The effect of v2 data on an upgrade from 3.5 to 3.6: a refusal with advice, or notes for the plan. */
+export type V2Judgement =
+  { readonly refusal: string; readonly next: string } | { readonly notes: readonly string[] }
+
+/**
+ * Checks whether a member has v2 data in its v2 store, and not only in its WAL. A new raft snapshot does not
+ * clear the store.
+ */
+export const hasV2DataInStore = ({ kind, reason }: V2Fact): boolean =>
+  kind === 'found' && /v2store/.test(reason)
+
+/**
+ * Refuses the upgrade from 3.5 if v2 data was found. Otherwise its notes name the `members` that were not
+ * fully checked. etcd 3.6 panics at its start if the v2 store holds anything, or if the log after the latest
+ * raft snapshot has a v2 request, even a /health of 3.4 (etcd issues 20809, 21849;
+ * docs/v3.6/upgrades/upgrade_3_6).
+ */
+export const judgeV2 = (
+  facts: readonly V2Fact[],
+  members: readonly { readonly member: string; readonly version: string }[],
+): V2Judgement => {
+  const found = facts.filter(({ kind }) => kind === 'found')
+  if (found.length > 0) {
+    return {
+      refusal:
+        `${memberNames(found)} ${found.length === 1 ? 'holds' : 'hold'} data of the v2 API, on which etcd 3.6 does not start ` +
+        `(${[...new Set(found.map(({ reason }) => reason))].join('; ')})`,
+      next: found.some(hasV2DataInStore)
+        ? `delete the keys of the v2 API with their directories, and its users and roles (ETCDCTL_API=2 etcdctl ls, then rm --recursive; if that API is off, first deploy the version that runs now with --enable-v2=true in etcd-args), then ${NEW_SNAPSHOT}`
+        : NEW_SNAPSHOT,
+    }
+  }
+  const checked = facts.map(({ member }) => member)
+  const unasked = members.filter(({ member }) => !checked.includes(member))
+  const unread = facts.filter(({ kind }) => kind === 'unread-log')
+  const unknown = [
+    ...facts.filter(({ kind }) => kind === 'unknown'),
+    ...unasked.map(({ member }) => ({ member, reason: 'nothing was checked' })),
+  ]
+  return {
+    notes: [
+      ...(unread.length === 0
+        ? []
+        : [
+            `${memberNames(unread)}: no data of the v2 API in the store, but only etcdutl of 3.5.32 or later can check the log for v2 requests (each /health that 3.4 answered is one); 3.6 does not start with any: if in doubt, ${UPDATE_PATCH_FIRST}`,
+          ]),
+      ...(unknown.length === 0
+        ? []
+        : [
+            `${memberNames(unknown)}: could not check for data of the v2 API, on which 3.6 does not start (${[...new Set(unknown.map(({ reason }) => reason))].join('; ')}): if in doubt, ${UPDATE_PATCH_FIRST}`,
+          ]),
+    ],
+  }
+}
+
+/** etcd saves a raft snapshot after more than `--snapshot-count` entries. The canary's writes are enough. */
+const NEW_SNAPSHOT =
+  'deploy the version that runs now with etcd-args: --snapshot-count=1, which makes every member write a new raft snapshot, then deploy this version without it'
+
+const UPDATE_PATCH_FIRST = `deploy ${BEST_PATCH['3.5']} first, so that the next plan can check this`
+
+const memberNames = (facts: readonly { readonly member: string }[]): string =>
+  facts.map(({ member }) => member).join(', ')
+
+/**
+ * Checks whether a rolling restart may bring a cluster to a newer or older release, which must know the
+ * cluster's flags. An interrupted upgrade may continue. It may also be rolled back while one member runs the
+ * old minor, because etcd has not raised the cluster version yet (server/etcdserver/version/monitor.go).
+ */
+export const judgeUpgrade = (question: UpgradeQuestion): UpgradeJudgement => {
+  const { to, flags } = question
+  const known = question.from.filter(({ version }) => parseVersion(version) !== undefined)
+  const [oldest] = [...known].sort((a, b) => compareReleases(a.version, b.version))
+  if (oldest === undefined) {
+    return refuseUpgrade('no member reports its version', 'bring up a member that does, then run again')
+  }
+  const [clause] = unknownFlags(to, flags)
+  if (clause !== undefined) return refuseUpgrade(`etcd ${to} ${clause}`, 'correct that flag in etcd-args')
+  const downgrading = known.find(
+    ({ downgradeTo = '' }) => downgradeTo !== '' && minorOf(downgradeTo) !== minorOf(to),
+  )
+  if (downgrading?.downgradeTo !== undefined) {
+    return refuseUpgrade(
+      `a downgrade to ${minorOf(downgrading.downgradeTo)} is enabled in etcd, and the cluster stays at that version until the downgrade is cancelled`,
+      `run etcdctl downgrade cancel, or set version to a release of ${minorOf(downgrading.downgradeTo)}`,
+    )
+  }
+  const changing = known.filter(({ version }) => version !== to)
+  if (changing.length === 0) return { ok: true, minor: false, notes: [] }
+  const bad = BAD_RELEASES.find(
+    ({ first, last }) => compareReleases(first, to) <= 0 && compareReleases(to, last) <= 0,
+  )
+  if (bad?.refused === true) {
+    return refuseWithPath(`etcd ${to} ${bad.why}`, pathBetween(oldest.version, BEST_PATCH[minorOf(to)] ?? to))
+  }
+  const judgement =
+    minorOf(oldest.version) === minorOf(to)
+      ? judgePatch(known, to)
+      : compareReleases(oldest.version, to) > 0
+        ? judgeDowngrade(question, known)
+        : judgeMinorUpgrade(question, known, oldest.version)
+  if (!judgement.ok || bad === undefined) return judgement
+  return { ...judgement, notes: [...judgement.notes, `etcd ${to} ${bad.why}`] }
+}
+
+/**
+ * Allows a change of release within a minor, or back to a minor that some members never left. The notes list
+ * the members that are downgraded. A member that has the older minor and does not answer is no evidence that
+ * the cluster is still at that minor: it may have got that release too early, which the storage version of
+ * the other members shows.
+ */
+const judgePatch = (known: readonly MemberVersion[], to: string): UpgradeJudgement => {
+  const ahead = known.filter(({ version }) => minorOf(version) !== minorOf(to))
+  const isHeld = known.some((member) => !ahead.includes(member) && member.storageVersion !== undefined)
+  const unready = ahead.find(({ storageVersion = '' }) => compareMinors(storageVersion, to) > 0)
+  if (unready !== undefined && !isHeld) {
+    const early = known.filter((member) => !ahead.includes(member))
+    return {
+      ...refuseUpgrade(
+        `${memberNames(early)} cannot start on ${minorOf(to)}, because the data has the format of ${minorOf(unready.version)}`,
+        `first deploy ${unready.version}, then downgrade with allow-downgrade set to true`,
+      ),
+      advice: { set: { version: unready.version }, isFirst: true },
+    }
+  }
+  const newer = known.filter(
+    ({ version }) => minorOf(version) === minorOf(to) && compareReleases(version, to) > 0,
+  )
+  const notes = [
+    ...ahead.map(
+      ({ member, version }) =>
+        `${member} is downgraded from ${version}, which etcd allows only while another member still runs ${minorOf(to)}`,
+    ),
+    ...(newer.length === 0
+      ? []
+      : [
+          `${newer.map(({ member }) => member).join(', ')} ${newer.length === 1 ? 'is' : 'are'} downgraded from ${[
+            ...new Set(newer.map(({ version }) => version)),
+          ].join(', ')} to ${to}: fixes made in between are lost`,
+        ]),
+  ]
+  return { ok: true, minor: false, notes }
+}
+
+/**
+ * Evaluates an upgrade to a higher minor: no minor may be skipped, both patches must be new enough, and
+ * neither authentication (3.4) nor v2 data (3.5) may block it. `oldest` is the oldest running release.
+ */
+const judgeMinorUpgrade = (
+  { to, facts = {} }: UpgradeQuestion,
+  known: readonly MemberVersion[],
+  oldest: string,
+): UpgradeJudgement => {
+  const hop = HOPS.find(({ from }) => from === minorOf(oldest))
+  const path = pathBetween(oldest, to)
+  if (hop === undefined) {
+    return refuseUpgrade(
+      `no rule is known for an upgrade from ${oldest} to ${to}`,
+      'set version to a release that this action knows, or use a newer release of the action',
+    )
+  }
+  if (hop.to !== minorOf(to)) {
+    return refuseWithPath(
+      `etcd is upgraded one minor version at a time, and ${oldest} to ${to} skips ${hop.to}`,
+      path,
+    )
+  }
+  const old = known.filter(({ version }) => minorOf(version) === hop.from)
+  const below = old.filter(({ version }) => compareReleases(version, hop.minimumFrom) < 0)
+  if (below.length > 0) {
+    return refuseWithPath(
+      `${below.map(({ member, version }) => `${member} runs ${version}`).join(', ')}, and ${hop.to} accepts members only from ` +
+        `${hop.minimumFrom} on: ${hop.why}`,
+      path,
+    )
+  }
+  if (compareReleases(to, hop.minimumTo) < 0) {
+    return refuseWithPath(
+      `etcd ${to} ${hop.minimumToWhy}`,
+      pathBetween(oldest, BEST_PATCH[hop.to] ?? hop.minimumTo),
+    )
+  }
+  if (hop.from === '3.4' && facts.authentication === true) return AUTHENTICATION
+  const v2 = hop.from === '3.5' ? judgeV2(facts.v2 ?? [], old) : { notes: [] }
+  if ('refusal' in v2) return refuseUpgrade(v2.refusal, v2.next)
+  return { ok: true, minor: true, notes: [...minorUpgradeNotes(hop, to, old, facts), ...v2.notes] }
+}
+
+/** `old` lists the members to upgrade. */
+const minorUpgradeNotes = (
+  hop: Hop,
+  to: string,
+  old: readonly MemberVersion[],
+  { authentication }: UpgradeFacts,
+): readonly string[] => {
+  const log = oldLogObstacle(hop, to)?.warning
+  return [
+    `once the last member runs ${to}, none can downgrade to ${hop.from}${hop.from === '3.4' ? '' : ' except with allow-downgrade'}`,
+    ...(old.some(({ version }) => compareReleases(version, hop.recommendedFrom) < 0) ? [hop.advice] : []),
+    ...(log === undefined ? [] : [log]),
+    ...(hop.from === '3.4' && authentication === undefined
+      ? [
+          'no member reported whether authentication is enabled: it must be off, because 3.4 and 3.5 cannot run side by side with it',
+        ]
+      : []),
+  ]
+}
+
+const refuseUpgrade = (reason: string, next: string): UpgradeRefusal => ({
+  ok: false,
+  reason,
+  path: [],
+  next,
+})
+
+const refuseWithPath = (reason: string, path: readonly string[]): UpgradeJudgement => ({
+  ok: false,
+  reason,
+  path,
+  next: path.length > 1 ? `go ${path.join(' -> ')}` : 'set version to a release that can be reached',
+})
+
+const AUTHENTICATION = refuseUpgrade(
+  'authentication is enabled, and etcd does not support 3.4 and 3.5 side by side with it, because they write it to the log differently (etcd.io docs/v3.5/upgrades/upgrade_3_5)',
+  'deploy the running version with authentication: false, then this one with authentication: true; users, roles and permissions stay; until then every client can read all keys: block those that must not',
+)
+
+/** Compares two releases for sorting, oldest first. Returns 0 if either is not a version. */
+const compareReleases = (a: string, b: string): number => {
+  const [left, right] = [parseVersion(a), parseVersion(b)]
+  return left === undefined || right === undefined ? 0 : compareVersions(left, right)
+}
+
+/** The first patch of each minor whose `snapshot restore` has `--bump-revision` (etcd's changelogs). */
+export const BUMPS_SINCE: Readonly<Record<string, string>> = { '3.4': '3.4.27', '3.5': '3.5.10' }
+
+/** Checks whether a release can raise the revision of a snapshot, which a whole restore needs. */
+export const canBumpRevision = (version: string): boolean =>
+  !isDowngrade([BUMPS_SINCE[minorOf(version)] ?? ''], version)

@@ -1,0 +1,154 @@
+/**
+ * The settings that take a member from plain HTTP to TLS. etcd serves both on one client port if both URLs
+ * are listed (server/embed/etcd.go, configureClientListeners). A peer port serves only one of them.
+ */
+import { isLoopbackAddress } from '../../cluster/addresses.js'
+import { type EtcdFlag, lastFlag, type TlsStep } from '../../cluster/desired.js'
+import { isPlainUrl, withScheme } from '../../cluster/member.js'
+import { isOnValue } from '../flags/catalogue.js'
+import { socketsIn, usesAutoTls } from './in-force.js'
+
+export const TLS_STEPS: readonly TlsStep[] = ['listen', 'peers', 'close']
+
+/** How far a member has to go, and the flags for its certificates that it lacks. */
+export interface TlsRequest {
+  readonly step: TlsStep
+  readonly flags: readonly EtcdFlag[]
+}
+
+type Flags = readonly EtcdFlag[]
+
+/** The settings that have a scheme, with their defaults (server/embed/config.go). */
+const DEFAULT_URLS = {
+  'listen-client-urls': 'http://localhost:2379',
+  'advertise-client-urls': 'http://localhost:2379',
+  'listen-client-http-urls': '',
+  'listen-peer-urls': 'http://localhost:2380',
+  'initial-advertise-peer-urls': 'http://localhost:2380',
+} as const
+
+type UrlFlag = keyof typeof DEFAULT_URLS
+
+/** Returns the URLs that these settings have in effect, which may be etcd's defaults. */
+export const urlsInEffect = (settings: Flags, ...names: readonly UrlFlag[]): readonly string[] =>
+  names
+    .flatMap((name) => (lastFlag(settings, name) || DEFAULT_URLS[name]).split(','))
+    .flatMap((url) => url.trim() || [])
+
+const isOnLoopback = (url: string): boolean =>
+  socketsIn(url).some(({ address }) => isLoopbackAddress(address))
+const isPlainOnNetwork = (url: string): boolean => isPlainUrl(url) && !isOnLoopback(url)
+const secured = (url: string): string => withScheme(url, 'https')
+
+/**
+ * Checks whether a member offers clients plain HTTP. A further listener on loopback does not count, because
+ * that is the matter of `local-http-listener`.
+ */
+export const servesPlainClients = (settings: Flags): boolean =>
+  urlsInEffect(settings, 'advertise-client-urls').some(isPlainUrl) ||
+  urlsInEffect(settings, 'listen-client-urls', 'listen-client-http-urls').some(isPlainOnNetwork)
+
+export const servesPlainPeers = (settings: Flags): boolean =>
+  urlsInEffect(settings, 'listen-peer-urls', 'initial-advertise-peer-urls').some(isPlainUrl)
+
+/** Checks whether no listener of a port has TLS. Its TLS settings have no effect then. */
+export const listensOnlyPlain = (settings: Flags, port: 'client' | 'peer'): boolean =>
+  urlsInEffect(settings, `listen-${port}-urls`).every((url) => /^(http|unix):/.test(url))
+
+/** Checks whether a member serves a port with a certificate that it has made itself. */
+export const servesWithAutoTls = (settings: Flags): boolean =>
+  (usesAutoTls(settings, 'auto-tls') && !listensOnlyPlain(settings, 'client')) ||
+  (usesAutoTls(settings, 'peer-auto-tls') && !listensOnlyPlain(settings, 'peer'))
+
+/** Checks whether these flags have `--client-cert-auth`, which makes the name in a certificate a user. */
+export const namesUsersByCertificate = (flags: Flags): boolean =>
+  isOnValue(lastFlag(flags, 'client-cert-auth') ?? '')
+
+/**
+ * Reports `--client-cert-auth` in `args`, if it is new to a member whose `next` start is unfit for it. Beside
+ * plain HTTP, the JSON gateway would lend the member's name to anybody. Without a CA, no client gets in.
+ */
+export const certificateNameFindings = (args: Flags, now: Flags, next: Flags) => {
+  const isPlain = servesPlainClients(next)
+  const isNew = namesUsersByCertificate(args) && !namesUsersByCertificate(now)
+  if (!isNew || (!isPlain && lastFlag(next, 'trusted-ca-file'))) return []
+  return [
+    {
+      kind: 'certificate-names-without-tls',
+      problem: isPlain
+        ? "serves plain HTTP, where --client-cert-auth would let anybody act under the member's name"
+        : 'trusts no CA for clients, so --client-cert-auth would lock all of them out',
+      next: `take that flag out of etcd-args${isPlain ? ', and add it after a deploy with tls: only' : ''}`,
+    },
+  ]
+}
+
+/** Returns the prefixes of the TLS flags of each port that serves plain HTTP and has no certificate. */
+export const portsWithoutCertificate = (settings: Flags): readonly ('' | 'peer-')[] =>
+  (['', 'peer-'] as const).filter(
+    (prefix) =>
+      (prefix === '' ? servesPlainClients : servesPlainPeers)(settings) &&
+      !lastFlag(settings, `${prefix}cert-file`),
+  )
+
+/** Checks whether a member with these settings has yet to take a step. */
+export const lacksTlsStep = (settings: Flags, step: TlsStep): boolean => {
+  if (step === 'peers') return servesPlainPeers(settings)
+  if (step === 'close') return servesPlainClients(settings)
+  const urls = urlsInEffect(settings, 'listen-client-urls')
+  const lacksListener =
+    urls.every((url) => !url.startsWith('https:')) ||
+    urls.some((url) => isPlainOnNetwork(url) && !urls.includes(secured(url)))
+  return portsWithoutCertificate(settings).length > 0 || (servesPlainClients(settings) && lacksListener)
+}
+
+/** Returns the request that covers both. A member never goes back to an earlier step. */
+export const mergeTlsRequests = (...all: readonly (TlsRequest | undefined)[]): TlsRequest | undefined => {
+  const step = TLS_STEPS.findLast((one) => all.some((request) => request?.step === one))
+  const flags = new Map(all.flatMap((request) => request?.flags ?? []).map((flag) => [flag.name, flag]))
+  return step && { step, flags: [...flags.values()] }
+}
+
+/**
+ * Returns the flags that bring these settings to the requested step. Each plain URL gets TLS at the same
+ * address and port. With `keepsLoopback`, clients on loopback can still use plain HTTP after the last step.
+ */
+export const tlsEdits = (settings: Flags, request: TlsRequest | undefined, keepsLoopback = false): Flags => {
+  if (request === undefined) return []
+  const { step, flags } = request
+  const edit = (name: UrlFlag, staysPlain: (url: string) => boolean, getsTls = true): EtcdFlag => {
+    const urls = urlsInEffect(settings, name).flatMap((url) => [
+      ...(staysPlain(url) ? [url] : []),
+      ...(getsTls ? [secured(url)] : []),
+    ])
+    return { name, value: [...new Set(urls)].join(',') }
+  }
+  const closes = step === 'close'
+  const forClients = [
+    edit('listen-client-urls', (url) => !closes || (keepsLoopback && isOnLoopback(url))),
+    // Patroni and clients with auto-sync follow these, also if they have no certificate yet. They are set in
+    // any case, because etcd does not start with listeners and no advertised URL.
+    edit('advertise-client-urls', () => !closes, closes),
+  ]
+  const forPeers = [edit('listen-peer-urls', () => false), edit('initial-advertise-peer-urls', () => false)]
+  return [
+    ...flags,
+    ...(servesPlainClients(settings) ? forClients : []),
+    ...(step !== 'listen' && servesPlainPeers(settings) ? forPeers : []),
+  ]
+}
+
+/** Checks whether a setting has the same addresses and ports before and after, whatever their schemes. */
+export const keepsAddresses = (name: string, before: Flags, after: Flags): boolean => {
+  const places = (settings: Flags) =>
+    [...new Set(urlsInEffect(settings, name as UrlFlag).map(secured))].join()
+  return Object.hasOwn(DEFAULT_URLS, name) && places(before) === places(after)
+}
+
+/** Returns a list of URLs with TLS in place of plain HTTP, except for listeners on loopback. */
+export const withoutPlainUrls = ({ name, value }: EtcdFlag): EtcdFlag => {
+  const urls = value
+    .split(',')
+    .map((url) => (name === 'listen-client-urls' && isOnLoopback(url) ? url : secured(url)))
+  return { name, value: [...new Set(urls)].join(',') }
+}

@@ -1,0 +1,67 @@
+/**
+ * Keeps `--force-new-cluster` from dropping log entries that a member has applied.
+ *
+ * etcd syncs the index up to which its log is committed only together with the next entry. So after a crash
+ * the database can be ahead of that mark. The flag drops all entries past the mark, while their effects stay
+ * in the database. Members that join replay the log, and then hold other data (etcd issues 14009 and 20009).
+ * Newer releases raise the mark themselves. For the others it is appended to the log, as etcd would have.
+ */
+import { compareVersions, parseVersion } from '../../cluster/version.js'
+import { readDatabase } from './database.js'
+import { lastWalEntry, protobufFieldsByNumber, recordsInWalTail, toVarint } from './wal.js'
+
+/**
+ * Checks whether a release (X.Y.Z) drops applied entries with `--force-new-cluster`. etcd pull requests 20339
+ * and 20071 fix that bug.
+ */
+export const dropsAppliedEntries = (release: string): boolean => {
+  const version = parseVersion(release)
+  if (version === undefined) return false
+  return release === '3.6.0' || compareVersions(version, { major: 3, minor: 5, patch: 22 }) < 0
+}
+
+/** Returns the index of the last log entry that a database has applied; 0 if it cannot be read. */
+export const appliedIndex = (pages: readonly string[]): bigint => {
+  const value = readDatabase(pages)('meta')?.get('consistent_index')
+  return value?.length === 8 ? value.readBigUInt64BE() : 0n
+}
+
+/** A record to write into the preallocated space of a WAL file. */
+export interface CommitMark {
+  readonly offset: number
+  readonly record: Buffer
+}
+
+/** The record type of raft's term, vote and commit index (etcd server/storage/wal/walpb). */
+const STATE = 3n
+
+/**
+ * Returns the record that marks the log as committed up to `applied`, with its offset in `end`, the tail of
+ * the WAL. Undefined if the log has that mark or lacks that entry, or if its tail cannot be read.
+ */
+export const missingCommitMark = (end: Buffer, applied: bigint): CommitMark | undefined => {
+  const records = recordsInWalTail(end)
+  const newest = records.findLast(({ kind }) => kind === STATE)?.data
+  const state = newest && protobufFieldsByNumber(newest)
+  const [term, vote, commit] = [1, 2, 3].map((field) => state?.get(field))
+  if (typeof term !== 'bigint' || typeof vote !== 'bigint' || typeof commit !== 'bigint') return undefined
+  if (applied <= commit || applied > BigInt(lastWalEntry(end)?.index ?? 0)) return undefined
+  const { checksum, next } = records.at(-1)!
+  const data = Buffer.from([0x08, ...toVarint(term), 0x10, ...toVarint(vote), 0x18, ...toVarint(applied)])
+  const sum = toVarint(BigInt(crc32c(checksum, data)))
+  const record = Buffer.from([0x08, Number(STATE), 0x10, ...sum, 0x1a, data.length, ...data])
+  // The length field ends in the number of bytes that fill the record up to a multiple of eight.
+  const filled = (8 - (record.length % 8)) % 8
+  const length = Buffer.from([record.length, 0, 0, 0, 0, 0, 0, filled === 0 ? 0 : 0x80 | filled])
+  return { offset: next, record: Buffer.concat([length, record, Buffer.alloc(filled)]) }
+}
+
+/** Continues a CRC-32C, the checksum of the WAL, over more data. */
+const crc32c = (before: number, data: Buffer): number => {
+  let sum = ~before
+  for (const octet of data) {
+    sum ^= octet
+    for (let bit = 0; bit < 8; bit++) sum = (sum >>> 1) ^ (sum & 1 ? 0x82f63b78 : 0)
+  }
+  return ~sum >>> 0
+}

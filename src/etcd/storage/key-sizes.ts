@@ -1,0 +1,171 @@
+/** Adds up the lines of host/sh/inspect/key-sizes.sh. Memory is bounded, however many there are. */
+import { isUtf8 } from 'node:buffer'
+import { hashOfKey, keyTable } from '../../cluster/keys/key-table.js'
+import { choosePrefixes, type PrefixNode, prefixTree } from '../../cluster/keys/prefix-tree.js'
+import type { DatabaseContents } from '../../cluster/status/diagnosis.js'
+
+const TOP = 10
+const MAX_SHOWN_BYTES = 200
+/** A revision takes at least this much of a database: its header, its number, a name and three counters. */
+const MIN_ROW_BYTES = 42
+/** etcdserverpb.AlarmType. */
+const ALARMS: Readonly<Record<string, string>> = { 1: 'NOSPACE', 2: 'CORRUPT' }
+
+/**
+ * Returns a key, given in latin1, as one short line of text. Bytes that are not printable stand as `\xNN`,
+ * and so does the backslash.
+ */
+export const printableKey = (key: string): string => {
+  const whole = Buffer.from(key, 'latin1')
+  const isText = isUtf8(whole)
+  const encoding = isText ? 'utf8' : 'latin1'
+  const escaped = (character: string): string =>
+    Buffer.from(character, encoding).toString('hex').replace(/../g, '\\x$&')
+  const text = whole.toString(encoding, 0, MAX_SHOWN_BYTES)
+  const shown = text.replace(isText ? /[\p{C}\p{Zl}\p{Zp}\\]/gu : /[^ -[\]-~]/g, escaped)
+  return whole.length > MAX_SHOWN_BYTES ? `${shown.replace(/\ufffd$/, '')}…` : shown
+}
+
+/** Returns a list of the keys with the highest scores. A key that is offered again keeps its higher score. */
+const topKeys = () => {
+  const top: { hash: number; key: string; score: number; bytes: number }[] = []
+  const offer = (hash: number, key: string, score: number, bytes: number): void => {
+    if (top.length === TOP && score <= top[TOP - 1]!.score) return
+    const known = top.find((entry) => entry.hash === hash)
+    if (known === undefined) top.push({ hash, key, score, bytes })
+    else if (score > known.score) Object.assign(known, { score, bytes })
+    top.sort((a, b) => b.score - a.score).splice(TOP)
+  }
+  return { top, offer }
+}
+
+const emptyReading = (dbSize: number, roomForKeys: number) => ({
+  tree: prefixTree(dbSize),
+  table: keyTable(roomForKeys),
+  rewritten: topKeys(),
+  largest: topKeys(),
+  alarms: new Set<string>(),
+  counts: { revision: 0, compacted: 0, leases: 0, longestTtl: 0, leasedRevisions: 0, cutKeys: 0 },
+})
+
+type Reading = ReturnType<typeof emptyReading>
+
+const wholeNumber = (text = ''): number => (Number.isSafeInteger(Number(text)) ? Number(text) : 0)
+
+/** Every name is decoded here: a buffer for each would be megabytes of garbage a second. */
+const SCRATCH = Buffer.alloc(8192)
+
+const countRevision = ({ tree, table, rewritten, largest, counts }: Reading, words: readonly string[]) => {
+  const [revision = 0, value = 0, lease = 0, length = 0, skip = 0] = words.slice(1, 6).map(wholeNumber)
+  if (length < 1) return
+  const decoded = SCRATCH.write(words[6] ?? '', 'base64')
+  const key = SCRATCH.toString('latin1', skip, Math.min(decoded, skip + length))
+  const bytes = length + Math.max(0, value)
+  const hash = hashOfKey(key, length)
+  // The golden ratio gives each revision of a key another lot.
+  const { id: node } = tree.add(key, bytes, (hash / 2 ** 53 + revision * 0.618033988749895) % 1)
+  const known = table.add(hash, { revision, bytes, isDeletion: value < 0, lease, node })
+  if (known && known.revisions > 1) rewritten.offer(hash, key, known.revisions, known.allBytes)
+  if (value > 0) largest.offer(hash, key, value, value)
+  counts.revision = Math.max(counts.revision, revision)
+  if (lease !== 0) counts.leasedRevisions++
+  if (key.length < length) counts.cutKeys++
+}
+
+/**
+ * Sets the live keys and bytes of each prefix. With a sample of the keys, a prefix has the same share of them
+ * as its sample. Its bytes in all are exact even then.
+ */
+const countLiveKeys = (nodes: readonly PrefixNode[], table: Reading['table']): void => {
+  const samples = nodes.map(() => ({ keys: 0, liveBytes: 0, revisions: 0, bytes: 0 }))
+  table.forEach(({ node, liveBytes, revisions, allBytes }) => {
+    const sample = samples[node]!
+    sample.keys += Number(liveBytes > 0)
+    sample.liveBytes += liveBytes
+    sample.revisions += revisions
+    sample.bytes += allBytes
+  })
+  const scaled = (part: number, whole: number, all: number): number =>
+    table.oneIn() === 1 ? part : Math.min(all, Math.round(whole === 0 ? all : (all * part) / whole))
+  for (const node of nodes) {
+    const { keys, liveBytes, revisions, bytes } = samples[node.id]!
+    node.keys = scaled(keys, revisions, node.revisions)
+    node.liveBytes = scaled(liveBytes, bytes, node.bytes)
+  }
+}
+
+const contentsRead = (reading: Reading, isSteady: boolean): DatabaseContents => {
+  const { tree, table, counts } = reading
+  countLiveKeys(tree.nodes, table)
+  const { rows, isEstimate } = choosePrefixes(tree.nodes)
+  const sum = (field: 'keys' | 'revisions' | 'bytes' | 'liveBytes'): number =>
+    tree.nodes.reduce((total, node) => total + node[field], 0)
+  const isSampled = table.oneIn() > 1
+  const leasesInUse = isSampled ? counts.leasedRevisions : table.leasesInUse()
+  const estimates = [
+    !isSteady &&
+      'all key statistics, because the database changed while it was read, or a page could not be read',
+    isSampled &&
+      `the numbers of keys, the shares of history and the keys most often rewritten, which come from one key in ${table.oneIn()}`,
+    isEstimate && 'the bytes of each prefix, which may be a little low, because there are very many prefixes',
+    counts.cutKeys > 0 &&
+      'the history of keys with names over 4 KiB, which are told apart only by their start',
+  ]
+  return {
+    revision: counts.revision,
+    compactedRevision: counts.compacted,
+    keys: sum('keys'),
+    revisions: sum('revisions'),
+    liveBytes: sum('liveBytes'),
+    historyBytes: sum('bytes') - sum('liveBytes'),
+    prefixes: rows.map(({ prefix, keys, bytes, liveBytes }) => ({
+      prefix: printableKey(prefix),
+      isRest: rows.some((other) => other.prefix !== prefix && other.prefix.startsWith(prefix)),
+      keys,
+      liveBytes,
+      historyBytes: bytes - liveBytes,
+    })),
+    mostRewritten: reading.rewritten.top.map(({ key, score, bytes }) => ({
+      key: printableKey(key),
+      revisions: score,
+      bytes,
+    })),
+    largestValues: reading.largest.top.map(({ key, bytes }) => ({ key: printableKey(key), bytes })),
+    leases: {
+      count: counts.leases,
+      withoutKeys: Math.max(0, counts.leases - leasesInUse),
+      longestTtlSeconds: counts.longestTtl,
+    },
+    alarms: [...reading.alarms],
+    estimates: estimates.filter((estimate) => estimate !== false),
+  }
+}
+
+/**
+ * Returns a reader for a database of about `dbSize` bytes. `take` gets every line, and `contents` then
+ * returns the result, or undefined if the lines did not come to their end. Only tests pass `roomForKeys`.
+ */
+export const keySizesReader = (dbSize: number, roomForKeys = 1000 + dbSize / MIN_ROW_BYTES) => {
+  let reading: Reading | undefined
+  let end: string | undefined
+  const take = (line: string): void => {
+    const words = line.split(' ', 7)
+    const [word, first = ''] = words
+    if (word === 'start') return void ([reading, end] = [undefined, undefined])
+    if (!['row', 'revision', 'lease', 'alarm', 'compacted', 'end'].includes(word!)) return
+    reading ??= emptyReading(dbSize, roomForKeys)
+    const { counts } = reading
+    if (word === 'row') countRevision(reading, words)
+    else if (word === 'revision') counts.revision = Math.max(counts.revision, wholeNumber(first))
+    else if (word === 'compacted') counts.compacted = wholeNumber(first)
+    else if (word === 'end') end = first
+    else if (word === 'alarm' && Object.hasOwn(ALARMS, first)) reading.alarms.add(ALARMS[first]!)
+    else if (word === 'lease') {
+      counts.leases++
+      counts.longestTtl = Math.max(counts.longestTtl, wholeNumber(first))
+    }
+  }
+  const contents = (): DatabaseContents | undefined =>
+    reading && end !== undefined ? contentsRead(reading, end === '1') : undefined
+  return { take, contents }
+}

@@ -1,0 +1,254 @@
+import type { DataIdentity } from '../../cluster/observed-host.js'
+import type { MemberListed } from '../../cluster/status/answers.js'
+import { type RaftMembers, raftMembersOf } from '../../cluster/status/raft-members.js'
+import { type Fields, asFields, asHexId, parseExactJson, asString, asStrings } from '../api/replies.js'
+
+/** A field of a protocol buffer: its number, and its value, a number or octets. */
+export type ProtobufField = readonly [number, bigint | Buffer]
+
+/** Returns all fields of a protocol buffer in order. Undefined unless they are all varints or bytes. */
+export const decodeProtobuf = (octets: Buffer): readonly ProtobufField[] | undefined => {
+  const fields: ProtobufField[] = []
+  for (let at = 0; at < octets.length;) {
+    const tag = varintAt(octets, at)
+    const value = tag && varintAt(octets, tag.next)
+    if (tag === undefined || value === undefined || tag.value === 0n) return undefined
+    const number = Number(tag.value >> 3n)
+    at = value.next
+    if ((tag.value & 7n) === 0n) fields.push([number, value.value])
+    else if ((tag.value & 7n) === 2n && BigInt(at) + value.value <= BigInt(octets.length)) {
+      fields.push([number, octets.subarray(at, at + Number(value.value))])
+      at += Number(value.value)
+    } else return undefined
+  }
+  return fields
+}
+
+/**
+ * Returns the fields of a protocol buffer by number, or undefined if it cannot be decoded. Only the last
+ * value of a repeated field is kept.
+ */
+export const protobufFieldsByNumber = (octets: Buffer): ReadonlyMap<number, bigint | Buffer> | undefined => {
+  const fields = decodeProtobuf(octets)
+  return fields && new Map(fields)
+}
+
+export const bytesField = (octets: Buffer | undefined, number: number): Buffer | undefined => {
+  const value = octets && protobufFieldsByNumber(octets)?.get(number)
+  return typeof value === 'object' ? value : undefined
+}
+
+/** Returns the numbers in a repeated field of a protocol buffer, packed or not. */
+export const repeatedNumbers = (fields: readonly ProtobufField[], number: number): readonly bigint[] =>
+  fields.flatMap(([field, value]) => {
+    if (field !== number) return []
+    return typeof value === 'bigint' ? [value] : unpackVarints(value)
+  })
+
+const unpackVarints = (octets: Buffer): readonly bigint[] => {
+  const numbers: bigint[] = []
+  for (let at = 0; at < octets.length;) {
+    const number = varintAt(octets, at)
+    if (number === undefined) break
+    numbers.push(number.value)
+    at = number.next
+  }
+  return numbers
+}
+
+export const toVarint = (value: bigint): readonly number[] =>
+  value < 0x80n ? [Number(value)] : [Number(value & 0x7fn) | 0x80, ...toVarint(value >> 7n)]
+
+const varintAt = (octets: Buffer, begin: number): { value: bigint; next: number } | undefined => {
+  let value = 0n
+  for (let at = begin, shift = 0n; shift < 70n && at < octets.length; shift += 7n) {
+    const octet = octets[at++]!
+    value |= BigInt(octet & 0x7f) << shift
+    if (octet < 0x80) return { value: BigInt.asUintN(64, value), next: at }
+  }
+  return undefined
+}
+
+/** The members in a raft snapshot, according to raft's configuration and to etcd's member list. */
+export interface SnapshotMembers {
+  readonly raft: RaftMembers
+  readonly listed: RaftMembers
+}
+
+/**
+ * Returns raft's members and the member list from `member/snap/TERM-INDEX.snap`; undefined if it is damaged.
+ * The file holds a checksum and a raftpb.Snapshot (etcd server/etcdserver/api/snap/snappb). The member list
+ * is a v2 store (server/etcdserver/api/membership/storev2.go).
+ */
+export const membersInSnapshot = (file: Buffer): SnapshotMembers | undefined => {
+  const snapshot = bytesField(file, 2)
+  const state = bytesField(bytesField(snapshot, 2), 1)
+  const raft = state && decodeProtobuf(state)
+  const listed = membersInV2Store(bytesField(snapshot, 1))
+  if (raft === undefined || listed === undefined) return undefined
+  const hexIds = (field: number): readonly string[] =>
+    repeatedNumbers(raft, field).map((id) => id.toString(16))
+  return { raft: { voters: hexIds(1), learners: hexIds(2) }, listed }
+}
+
+/** Returns the index of the last log entry in a raft snapshot file, or undefined if the file is damaged. */
+export const snapshotIndex = (file: Buffer): bigint | undefined => {
+  const metadata = bytesField(bytesField(file, 2), 2)
+  const index = metadata && decodeProtobuf(metadata)?.find(([field]) => field === 2)?.[1]
+  return typeof index === 'bigint' ? index : undefined
+}
+
+const membersInV2Store = (store: Buffer | undefined): RaftMembers | undefined => {
+  const listed = rowsInV2Store(store)
+  return listed.length === 0 ? undefined : raftMembersOf(listed)
+}
+
+/** Returns the member list in the JSON of a v2 store, without names; empty if it is damaged. */
+const rowsInV2Store = (store: Buffer | undefined) => {
+  try {
+    const root = asFields(parseExactJson(store?.toString() ?? '', 'raft snapshot'))['Root']
+    const members = v2Children(v2Children(v2Children(root)['0'])['members'])
+    return Object.entries(members).map(([id, member]) => {
+      const attributes = asString(asFields(v2Children(member)['raftAttributes'])['Value'])
+      const { isLearner, peerURLs } = asFields(parseExactJson(attributes, 'member'))
+      return { id, isLearner: isLearner === true, peerUrls: asStrings(peerURLs) }
+    })
+  } catch {
+    return []
+  }
+}
+
+/** The peer URLs that a member had at some time. */
+export type PeerUrlsSet = Pick<MemberListed, 'id' | 'peerUrls'>
+
+/** Returns the members' peer URLs in a raft snapshot file; none if it is missing or damaged. */
+export const peerUrlsInRaftSnapshot = (file: Buffer | undefined): readonly PeerUrlsSet[] =>
+  rowsInV2Store(bytesField(bytesField(file, 2), 1))
+
+/** Returns the member and peer URLs in the JSON of a log entry that adds or moves one; none if damaged. */
+export const peerUrlsInLogEntry = (json: string): readonly PeerUrlsSet[] => {
+  try {
+    const { id, peerURLs } = asFields(parseExactJson(json, 'member'))
+    return [{ id: asHexId(id), peerUrls: asStrings(peerURLs) }]
+  } catch {
+    return []
+  }
+}
+
+const v2Children = (node: unknown): Fields => asFields(asFields(node)['Children'])
+
+/**
+ * Parses raft's log line "switched to configuration voters=(1 2) learners=(3)" (etcd-io/raft, raft.go,
+ * switchToConfig), and converts its decimal IDs to hex. Returns undefined for any other line.
+ */
+export const membersSwitchedTo = (line: string): RaftMembers | undefined => {
+  const [, voters, learners = ''] =
+    /switched to configuration voters=\(([0-9 ]{0,2000})\)(?: learners=\(([0-9 ]{0,2000})\))?/.exec(line) ??
+    []
+  if (voters === undefined) return undefined
+  const hexIds = (text: string): readonly string[] =>
+    text.split(' ').flatMap((id) => (/^\d{1,20}$/.test(id) ? [BigInt(id).toString(16)] : []))
+  return { voters: hexIds(voters), learners: hexIds(learners) }
+}
+
+/** The position of an entry in raft's log, as decimal strings. */
+export interface LogPosition {
+  readonly term: string
+  readonly index: string
+}
+
+/** The record type of a log entry, and all record types (etcd server/storage/wal/walpb). */
+const ENTRY = 2n
+const KINDS = [1n, 2n, 3n, 4n, 5n]
+
+export interface WalRecord {
+  readonly kind: bigint
+  /** The checksum of the data of all records up to this one. */
+  readonly checksum: number
+  readonly data: Buffer | undefined
+  /** The offset at which the next record begins. */
+  readonly next: number
+}
+
+/**
+ * Returns the records in the tail of a WAL file. The tail must start at a multiple of eight bytes, and may
+ * end in zeros. Nothing marks the start of a record, so this looks for a chain that reaches the end.
+ */
+export const recordsInWalTail = (end: Buffer): readonly WalRecord[] => {
+  /** The records from which a chain leads to the end, by offset. */
+  const leading = new Map<number, WalRecord>()
+  const last = end.length - (end.length % 8)
+  let first = last
+  for (let at = last - 8; at >= 0; at -= 8) {
+    const size = recordSizeAt(end, at)
+    // This is preallocated space, or the middle of a record.
+    if (size <= 0) continue
+    const next = at + 8 + Math.ceil(size / 8) * 8
+    const reaches = leading.has(next) || next === last || (next < last && recordSizeAt(end, next) === 0)
+    const record = reaches ? decodeRecord(end.subarray(at + 8, at + 8 + size)) : undefined
+    if (record === undefined) continue
+    leading.set(at, { next, ...record })
+    first = at
+  }
+  const records: WalRecord[] = []
+  for (let record = leading.get(first); record; record = leading.get(record.next)) records.push(record)
+  return records
+}
+
+/** Returns the term and index of the last raft entry in the tail of a WAL file, if there is one. */
+export const lastWalEntry = (end: Buffer): LogPosition | undefined =>
+  recordsInWalTail(end)
+    .flatMap(({ kind, data }) => {
+      const entry = kind === ENTRY && data ? protobufFieldsByNumber(data) : undefined
+      const [term, index] = [entry?.get(2), entry?.get(3)]
+      return typeof term === 'bigint' && typeof index === 'bigint'
+        ? [{ term: term.toString(), index: index.toString() }]
+        : []
+    })
+    .at(-1)
+
+/**
+ * Returns the size of the WAL record at an offset, or -1 if none can start there. The last byte of the length
+ * field must match the padding to eight bytes (encoder.go, encodeFrameSize).
+ */
+const recordSizeAt = (octets: Buffer, at: number): number => {
+  const [size, high] = [octets.readUIntLE(at, 6), octets.readUInt16LE(at + 6)]
+  const filled = (8 - (size % 8)) % 8
+  return high === (filled === 0 ? 0 : (0x80 | filled) << 8) ? size : -1
+}
+
+const decodeRecord = (octets: Buffer): Omit<WalRecord, 'next'> | undefined => {
+  const record = protobufFieldsByNumber(octets)
+  const [kind, checksum, data] = [record?.get(1), record?.get(2), record?.get(3)]
+  if (typeof kind !== 'bigint' || !KINDS.includes(kind) || typeof checksum !== 'bigint') return undefined
+  return { kind, checksum: Number(checksum), data: Buffer.isBuffer(data) ? data : undefined }
+}
+
+/** The record type of a log's metadata (etcd server/storage/wal/walpb). */
+const METADATA = 1n
+
+/**
+ * Reads the member ID and cluster ID from the start of any WAL file, or undefined if it is not one. Each file
+ * begins with a checksum and this metadata (etcd server/storage/wal/wal.go Create and cut, encoder.go
+ * encodeFrameSize).
+ */
+export const walIdentity = (head: Buffer): DataIdentity | undefined => {
+  for (let at = 0; at + 8 <= head.length;) {
+    const size = head.readUIntLE(at, 6)
+    // Records are padded to eight bytes. The last byte of the length field holds the padding.
+    const filled = size + (head[at + 7]! & 0x80 ? head[at + 7]! & 0x07 : 0)
+    const record = protobufFieldsByNumber(head.subarray(at + 8, at + 8 + size))
+    if (record === undefined) return undefined
+    if (record.get(1) === METADATA) return decodeIdentity(record.get(3))
+    at += 8 + filled
+  }
+  return undefined
+}
+
+const decodeIdentity = (metadata: bigint | Buffer | undefined): DataIdentity | undefined => {
+  const fields = Buffer.isBuffer(metadata) ? protobufFieldsByNumber(metadata) : undefined
+  const [memberId, clusterId] = [fields?.get(1), fields?.get(2)]
+  return typeof memberId === 'bigint' && typeof clusterId === 'bigint'
+    ? { memberId: memberId.toString(16), clusterId: clusterId.toString(16) }
+    : undefined
+}

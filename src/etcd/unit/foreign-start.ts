@@ -1,0 +1,227 @@
+/** Reads the settings of a member whose unit another tool wrote, with or without this action's drop-in. */
+import { flagsInConfig, isBooleanFlag } from '../settings/config-keys.js'
+import type { Variable } from '../settings/environment.js'
+import { flagsIn, isStray, resolveSettings, type Setting, type Settings } from '../settings/settings.js'
+import { parseUnit, splitWords } from './parse-unit.js'
+
+/** The name of this action's drop-in in `NAME.service.d`. */
+export const DROP_IN = 'zz-etcd-deploy.conf'
+
+/** The name of the changed copy of a config file, next to the drop-in. systemd reads only `*.conf` there. */
+export const CONFIG_COPY = 'zz-etcd-deploy.yml'
+
+export interface TextFile {
+  readonly path: string
+  readonly text: string
+}
+
+/** Everything that decides how systemd starts a member. The texts may hold secrets. */
+export interface ForeignStart {
+  /** The unit, and then all of its drop-ins in systemd's order, including ours. */
+  readonly units: readonly TextFile[]
+  /** The variables that the service would get without our drop-in. */
+  readonly variables: readonly Variable[]
+  /** The command line of the running process, which shows what variables and specifiers stand for. */
+  readonly argv?: readonly string[] | undefined
+  /** The whole config file and our copy of it, as far as they exist. */
+  readonly configs?: readonly TextFile[] | undefined
+}
+
+export const isOurOverrideFile = ({ path }: Pick<TextFile, 'path'>): boolean =>
+  path.endsWith(`/${DROP_IN}`) || path.endsWith(`/${CONFIG_COPY}`)
+
+/** A flag with its value, or any other word, in ExecStart=. */
+export interface Argument {
+  /** The text with its quotes, variables and specifiers. */
+  readonly written: string
+  /** The flag without dashes; empty for another word, such as `$DAEMON_ARGS`. */
+  readonly name: string
+  /** Undefined if systemd expands something in it. */
+  readonly value: string | undefined
+}
+
+/** The ExecStart= that is in effect. */
+export interface StartLine {
+  /** The unit or drop-in that has it. */
+  readonly path: string
+  /** The text before the binary: systemd's prefixes, and commands such as `ionice -c2` or a shell. */
+  readonly lead: string
+  /** The binary as it is written; empty if the line starts it in a way that is not understood. */
+  readonly program: string
+  readonly args: readonly Argument[]
+}
+
+const WORD = /(?:"(?:\\[^]|[^"\\])*"?|'(?:\\[^]|[^'\\])*'?|\\[^]?|[^\s"'\\])+/g
+
+/** Commands that start their arguments unchanged, in the same process and with the same variables. */
+const PRIORITY_COMMAND = /(?:^|\/)(?:nice|ionice|taskset|numactl|chrt)$/
+const SHELL = /^(?:\/\S*\/)?(?:ba|da)?sh$/
+const ETCD = /^(?:\/.*\/)?etcd(?:-?v?\d[\d.]*)?$/
+
+/**
+ * Removes systemd's quotes and escapes from a word of a unit. Several words are joined with single spaces.
+ */
+export const unquoteUnitWord = (written: string): string => splitWords(written).join(' ')
+
+const serviceValues = ({ text }: TextFile, name: string): readonly string[] =>
+  parseUnit(text).flatMap(({ section, key, value }) => (section === 'Service' && key === name ? [value] : []))
+
+/** The assignment of a variable in a shell. One of etcd's own would be a setting that no plan could see. */
+const ASSIGNMENT = String.raw`(?!ETCD_)[A-Za-z_]\w*=(?:\$+\([\w /.-]*\)|\$\{\w+\}|"[\w @%:/.,+=-]*"|[\w@%:/.,+=-])*`
+
+/** Matches what precedes the command of a script: its assignments as a group, and `exec`. */
+const BEFORE_COMMAND = new RegExp(
+  String.raw`^\s*((?:export ${ASSIGNMENT} ?(?:;|&&) *)*(?:${ASSIGNMENT} +)*)(?:exec +)?`,
+)
+
+/** Matches a word that means the same to a shell and to systemd. */
+const PORTABLE_WORD = /^(?:\$\w+|(?!\$)(?:\$\{\w+\}|[\w@%:/.,+=-]|"(?:\$\{\w+\}|[\w @%:/.,+=-])*")+)$/
+
+/** The end of a script that replaces the shell with the words that follow the script. */
+const RUN_ARGUMENTS = '"$$0" "$$@"'
+
+/**
+ * Takes apart `sh -c SCRIPT` if the script only sets variables and runs one command. The command's words move
+ * behind the script, where a drop-in can change them as in a direct start, with no second level of quotes.
+ * Undefined for any other line.
+ */
+const shellStart = ([shell = '', option, script = '', ...rest]: readonly string[]) => {
+  if (!SHELL.test(unquoteUnitWord(shell)) || option !== '-c') return undefined
+  const text = unquoteUnitWord(script)
+  const [before = '', assignments = ''] = BEFORE_COMMAND.exec(text) ?? []
+  const command = text.slice(before.length)
+  const lead = [shell, option, `"${`${assignments}exec ${RUN_ARGUMENTS}`.replaceAll('"', '\\"')}"`]
+  if (command === RUN_ARGUMENTS) return { lead, words: rest }
+  // A shell splits the value of `${NAME}` into words. systemd does that only for `$NAME`.
+  const words = (command.match(WORD) ?? []).map((word) => word.replace(/^\$\{(\w+)\}$/, '$$$1'))
+  return rest.length === 0 && words.every((word) => PORTABLE_WORD.test(word)) ? { lead, words } : undefined
+}
+
+/** Checks whether the words before etcd only set its priority, or variables that are not its settings. */
+const isTransparentLead = (written: readonly string[]): boolean => {
+  const [command, ...rest] = written.map(unquoteUnitWord)
+  if (command === undefined || PRIORITY_COMMAND.test(command)) return true
+  return /(?:^|\/)env$/.test(command) && rest.every((word) => /^(?!ETCD_)\w+=/.test(word))
+}
+
+/**
+ * Splits the last ExecStart= of a unit and its drop-ins into what precedes etcd, the binary and its
+ * arguments. All three are empty unless the line starts etcd directly, through a command such as `nice`, or
+ * through a shell that only sets variables.
+ */
+export const startLine = (units: readonly TextFile[]): StartLine => {
+  const file = units.findLast((one) => serviceValues(one, 'ExecStart').length > 0)
+  const path = (file ?? units[0])?.path ?? ''
+  const line = (file && serviceValues(file, 'ExecStart').at(-1)) ?? ''
+  const prefix = /^[-+!]*/.exec(line)?.[0] ?? ''
+  const all: readonly string[] = line.slice(prefix.length).match(WORD) ?? []
+  const { lead: shell, words } = shellStart(all) ?? { lead: [], words: all }
+  const at = words.findIndex((word) => ETCD.test(unquoteUnitWord(word)))
+  if (at < 0 || !isTransparentLead(words.slice(0, at))) return { path, lead: '', program: '', args: [] }
+  const lead = prefix + [...shell, ...words.slice(0, at), ''].join(' ')
+  return { path, lead, program: words[at] ?? '', args: groupArguments(words.slice(at + 1)) }
+}
+
+/**
+ * Groups the words of a command line into arguments, each flag with its value. A boolean flag never consumes
+ * the next word, as in Go's flag package.
+ */
+const groupArguments = (words: readonly string[]): readonly Argument[] => {
+  const args: Argument[] = []
+  for (let at = 0; at < words.length; at++) {
+    const [written = '', next] = [words[at], words[at + 1]]
+    const [, name = '', value] = /^--?([a-z][\w-]*)(?:=([^]*))?$/.exec(unquoteUnitWord(written)) ?? []
+    if (name === '') args.push({ written, name, value: undefined })
+    else if (value !== undefined) args.push({ written, name, value: valueWithoutExpansion(value) })
+    else if (next === undefined || isBooleanFlag(name) || /^--?[a-z]/.test(unquoteUnitWord(next))) {
+      args.push({ written, name, value: 'true' })
+    } else {
+      args.push({ written: `${written} ${next}`, name, value: valueWithoutExpansion(unquoteUnitWord(next)) })
+      at++
+    }
+  }
+  return args
+}
+
+/**
+ * Returns the text that etcd gets for a word of ExecStart=, with `$$` and `%%` unescaped. Undefined if it has
+ * a variable or a specifier.
+ */
+const valueWithoutExpansion = (word: string): string | undefined =>
+  /[$%]/.test(word.replace(/\$\$|%%/g, '')) ? undefined : word.replace(/([$%])\1/g, '$1')
+
+/**
+ * Returns the index of the first argument that is not a flag, such as `$DAEMON_ARGS`, which may expand to any
+ * flags. Without one, returns the number of arguments.
+ */
+const firstNonFlagIndex = ({ args }: StartLine): number => {
+  const at = args.findIndex(({ name }) => name === '')
+  return at < 0 ? args.length : at
+}
+
+/**
+ * Returns the flags that an ExecStart= passes to etcd, in order. The values of its variables and specifiers
+ * come from the command line of the running process, which may run with or without our drop-in.
+ */
+export const execStartFlags = (start: ForeignStart, line: StartLine): readonly Setting[] => {
+  const running = flagsIn(start.argv ?? [])
+  const inEffect = startLine(start.units)
+  /** Tells the values of a flag in the process apart: from an open word, or from a value with a variable. */
+  const valuesOf = (flag: string) => {
+    const isIt = ({ name }: Argument): boolean => name === flag
+    const words = inEffect.args.filter(isIt)
+    const values = [...(running.get(`--${flag}`) ?? [])]
+    const at = inEffect.args.slice(0, firstNonFlagIndex(inEffect)).filter(isIt).length
+    const expanded = values.splice(at, Math.max(values.length - words.length, 0))
+    return {
+      expanded,
+      unwritten: values[words.findLastIndex(({ value }) => value === undefined)] ?? values[0],
+    }
+  }
+  const hasMore = line.program === '' || line.args.some(({ name }) => name === '')
+  const source = line.path
+  const expanded = [...running.keys()]
+    .filter((flag) => hasMore && !isStray(flag))
+    .map((flag) => flag.slice(2))
+    .flatMap((name) =>
+      valuesOf(name).expanded.map((value): Setting => ({ name, value, source, from: 'expansion' })),
+    )
+  const written = (args: readonly Argument[]) =>
+    args
+      .filter(({ name }) => name !== '')
+      .map(({ name, value = valuesOf(name).unwritten }): Setting => ({ name, value, source, from: 'flag' }))
+  const at = firstNonFlagIndex(line)
+  return [...written(line.args.slice(0, at)), ...expanded, ...written(line.args.slice(at))]
+}
+
+/** The settings of a start by another tool's unit. The source of a flag is the file that has it. */
+export interface ForeignSettings extends Settings {
+  readonly line: StartLine
+  /** The config file, without a text if it was not read. Absent if etcd uses none. */
+  readonly config?: { readonly path: string; readonly text?: string }
+}
+
+/**
+ * Returns the settings with which another tool's unit starts its member next, together with its ExecStart=
+ * and config file. The second argument replaces the member's present files. Some values may be secret.
+ */
+export const foreignSettings = (
+  start: ForeignStart,
+  { units, configs = [] }: Pick<ForeignStart, 'units' | 'configs'> = start,
+): ForeignSettings => {
+  const line = startLine(units)
+  const unset = units.filter(isOurOverrideFile).flatMap((file) => serviceValues(file, 'UnsetEnvironment'))
+  const configAt = (path: string) =>
+    configs.find((file) => isOurOverrideFile(file) === isOurOverrideFile({ path }))
+  const settings = resolveSettings({
+    argv: [unquoteUnitWord(line.program) || (start.argv?.[0] ?? '')],
+    flags: execStartFlags(start, line),
+    variables: start.variables.filter(({ name }) => !unset.includes(name)),
+    readConfig: (path) => {
+      const file = configAt(path)
+      return file && flagsInConfig(file.text)
+    },
+  })
+  const path = settings.configFile?.path
+  return { ...settings, line, ...(path !== undefined && { config: configAt(path) ?? { path } }) }
+}

@@ -1,0 +1,99 @@
+# Copies a member's data and starts it once with force-new-cluster. Then restarts it normally, except on etcd
+# 3.6. Prints the paths of the copies.
+# Arguments: service, service user, data-dir, log folder or '', suffix of the copies, seconds for a start, and
+# for etcd 3.6 whether the members in its newest raft snapshot are `right` or `old`, else ''. Then an offset and, in
+# base64, a record to write there into its newest WAL file, else two empty ones (src/etcd/storage/commit-mark.ts). Then
+# `inherited` if another tool chose the directories, whose parents may belong to the service user.
+# Exit codes: 21 the copy failed, 22 the member exited, 23 it was not ready in time, 24 the record was not written.
+
+service=$1 user=$2 data=$3 wal=$4 tail=$5 seconds=$6 members=$7 offset=$8 record=$9 inherited=${10-} newest=
+. lib/private-way.sh
+. lib/pin.sh
+. lib/as-user.sh
+. lib/dependents.sh
+. lib/sync-disk.sh
+. lib/systemd-version.sh
+
+as_user "$user" || { echo 'the host has neither setpriv nor runuser' >&2; exit 21; }
+# The member's settings stay untouched. The flag comes from an environment file that systemd itself deletes
+# once the member is ready or has failed. So no later start finds it, even if this script is killed: that
+# would split the member from all that have joined since.
+folder=/run/systemd/system/$service.service.d
+guard "$folder"
+# This script may still be running for a run that died. In that case its result is awaited.
+exec 9>>"/run/etcd-deploy-force-$service.lock"
+flock -n 9 || { flock 9 && systemctl is-active --quiet -- "$service.service" && exit 0; }
+once=$folder/etcd-deploy-force.conf flag_file=/run/etcd-deploy-force-$service.env
+sweep() {
+  # shellcheck disable=SC2086 # word splitting is intended
+  [ -z "$newest" ] || $as mv -T -n -- "$newest.old" "$newest"
+  rm -f -- "$flag_file"
+  [ -e "$once" ] || return 0
+  rm -f -- "$once"
+  rmdir -- "$folder" 2>/dev/null
+  systemctl daemon-reload
+}
+trap 'sweep; exit 143' HUP INT TERM
+stop() { sweep; exit "$1"; }
+# Exits with the code for a failed start. timeout(1) returns 124 if it took too long.
+failed() { if [ "$1" -eq 124 ]; then stop 23; else stop 22; fi; }
+sweep
+note_dependents "$service" && systemctl stop -- "$service.service" || exit
+
+# `copy DIRECTORY NAME` copies as the directory's owner, so that a link in it cannot lead to root's files.
+copy() {
+  approach "$1" || { [ $? -eq 29 ] || return 1; { [ -n "$inherited" ] && pin "$1/."; } || not_private; }
+  cd -P "./$last" || return
+  # shellcheck disable=SC2086 # word splitting is intended
+  $as cp -a -T --reflink=auto -- "./$2" "./$2.$tail.part" && sync_disk "./$2.$tail.part" &&
+    $as mv -T -n -- "./$2.$tail.part" "./$2.$tail" && [ ! -e "./$2.$tail.part" ] && sync -- . && echo "$1/$2.$tail" && return
+  $as rm -rf -- "./$2.$tail.part"
+  return 1
+}
+copy_all() { copy "$data" member && { [ -z "$wal" ] || copy "${wal%/*}" "${wal##*/}"; }; }
+if ! copy_all; then
+  systemctl start --no-block -- "$service.service"
+  start_dependents "$service"
+  exit 21
+fi
+cd / || exit
+
+# shellcheck disable=SC2086,SC2015 # word splitting is intended, and either failure stops
+if [ -n "$record" ]; then
+  for log in "${wal:-$data/member/wal}"/*.wal; do :; done
+  # Nothing may be overwritten.
+  [ -z "$($as od -An -v -tx1 -j "$offset" -N 64 -- "$log" | tr -d ' \n0')" ] &&
+    printf %s "$record" | base64 -d | $as dd of="$log" bs=1 seek="$offset" conv=notrunc,fsync 2>/dev/null || stop 24
+fi
+
+# A member with old members would never become leader. Without this snapshot it starts from the previous one,
+# or replays its whole log. The copy still has the snapshot.
+if [ "$members" = old ]; then
+  for newest in "$data"/member/snap/*-*.snap; do :; done
+  # shellcheck disable=SC2086 # word splitting is intended
+  $as mv -T -n -- "$newest" "$newest.old" || stop 22
+fi
+. lib/allow-start.sh
+allow_start "$service"
+start() {
+  systemctl daemon-reload
+  systemctl reset-failed -- "$service.service" 2>/dev/null
+  # The member is ready once it has a quorum, which is now only itself.
+  timeout "$seconds" systemctl "$1" -- "$service.service" >&2
+}
+[ -d "$folder" ] || mkdir -m 0755 -- "$folder" || stop 22
+# Only root can delete the flag. The prefix + for that came with systemd 231.
+as_root='' remove="+/bin/rm -f $flag_file"
+if [ "$(systemd_version)" -lt 231 ] 2>/dev/null; then as_root=PermissionsStartOnly=yes remove=${remove#+}; fi
+printf '%s\n' '[Service]' "EnvironmentFile=-$flag_file" "ExecStartPost=$remove" "ExecStopPost=$remove" ${as_root:+"$as_root"} >"$once" || stop 22
+echo ETCD_FORCE_NEW_CLUSTER=true >"$flag_file" || stop 22
+start start || failed $?
+rm -f -- "$flag_file" "$once"
+rmdir -- "$folder" 2>/dev/null
+# shellcheck disable=SC2086 # word splitting is intended
+[ -z "$newest" ] || $as rm -f -- "$newest.old"
+newest=
+systemctl enable --quiet --no-reload -- "$service.service"
+[ -z "$members" ] || { systemctl daemon-reload; exit; }
+start restart || failed $?
+start_dependents "$service"

@@ -1,0 +1,100 @@
+import { carryOut } from '../../apply/carry-out.js'
+import type { Observed } from '../../cluster/observed.js'
+import type { Site } from '../../host/site.js'
+import { answeringFirst, compareSnapshotSource, memberQueriesAt } from '../../observe/snapshot-source.js'
+import { describeStateBeforeStep } from '../../plan/blocked.js'
+import { agreeingMajority, countVoters } from '../../plan/data/backup.js'
+import { makePlan } from '../../plan/make-plan.js'
+import { membersIn } from '../../plan/stage.js'
+import { listedAt } from '../../plan/state/member-list.js'
+import { createApplyContext } from '../context/context.js'
+import { decideNextStep } from '../deploy/deploy.js'
+import { findOldData, withGivenDirectories } from '../locate/old-data.js'
+import { lookAtHosts } from '../look.js'
+import { type Run, runFor } from '../run.js'
+import { withLocatedMembers } from '../sessions.js'
+import { backupFromRunner } from './from-runner.js'
+import { snapshotsForPlan } from './snapshots.js'
+
+/**
+ * Observes the reachable members, and plans and prints the backup: which member provides the snapshot, and
+ * which snapshots and old data are deleted. Throws Failure if no member can provide it, or if `expect-plan`
+ * names another plan.
+ */
+const decideBackup = async (asked: Run, run: Run, sites: readonly Site[]) => {
+  const { members, snapshot, ...desired } = run.inputs.desired
+  const reached = members.filter(({ name }) => sites.some(({ member }) => member === name))
+  // The input `snapshot` only applies to changes. A backup always takes one.
+  const always = { ...snapshot, when: 'always' } as const
+  const seen = await lookAtHosts(runFor(run, { ...desired, members: reached, snapshot: always }), sites)
+  return run.part('Plan', async () => {
+    const [compared, listing, oldData] = await Promise.all([
+      withSourceCompared(run, sites, seen),
+      snapshotsForPlan(run, sites),
+      desired.removeOldDataMs === undefined
+        ? undefined
+        : findOldData(runFor(run, withGivenDirectories(run.inputs.desired, asked.inputs.desired)), sites),
+    ])
+    const observed = { ...compared, snapshots: listing, ...(oldData && { oldData }) }
+    return { observed, ...decideNextStep(run, observed) }
+  })
+}
+
+/**
+ * Compares the data of the backup's source with the others', and returns `observed` with `source`, and with
+ * `cluster.divergence` if they differ. Members without a session are queried from the source's host.
+ */
+const withSourceCompared = async (
+  run: Run,
+  sites: readonly Site[],
+  observed: Observed,
+): Promise<Observed> => {
+  const { desired } = run.inputs
+  const { cluster } = observed
+  const plan = makePlan(desired, observed, { now: run.startedAt })
+  const [name] = plan.kind === 'ready' ? membersIn(plan.stages, 'snapshot') : []
+  const reached = desired.members.flatMap((member) =>
+    sites.filter((site) => site.member === member.name).map((site) => ({ member, site })),
+  )
+  const source = reached.find(({ member }) => member.name === name)
+  if (cluster === undefined || source === undefined) return observed
+  const agreeing = agreeingMajority(cluster)
+  if (agreeing && cluster.divergence?.shownBy === 'hashes')
+    return { ...observed, source: { kind: 'same', members: agreeing } }
+  const beyond = cluster.members
+    .filter((row) => !reached.some(({ member }) => listedAt(cluster, member.peerUrl) === row))
+    .flatMap(({ name, clientUrls: [clientUrl] }) =>
+      clientUrl === undefined ? [] : { member: { name, clientUrl }, site: source.site },
+    )
+  const others = [...reached.filter((one) => one !== source), ...beyond]
+    .filter(({ member }) => agreeing?.includes(member.name) ?? true)
+    .map(({ member, site }) => memberQueriesAt(member, site))
+  const compared = await compareSnapshotSource(
+    memberQueriesAt(source.member, source.site),
+    answeringFirst(others, cluster),
+    { voters: countVoters(cluster) },
+  )
+  if (compared.kind !== 'differ') return { ...observed, source: compared }
+  const diverged = { ...cluster, divergence: compared.divergence }
+  const members = agreeingMajority(diverged)
+  return { ...observed, cluster: diverged, ...(members && { source: { kind: 'same', members } }) }
+}
+
+/** Prints the plan of `backup`, and changes nothing. Throws Failure if the plan is refused. */
+export const showBackupPlan = (asked: Run): Promise<void> =>
+  asked.inputs.desired.endpoints.length > 0
+    ? backupFromRunner(asked)
+    : withLocatedMembers(asked, async (run, sites) => void (await decideBackup(asked, run, sites)))
+
+/**
+ * Takes and verifies a snapshot on a healthy member's host, and deletes as planned. With `endpoints`, it goes
+ * straight to the runner. Throws Failure.
+ */
+export const backup = (asked: Run): Promise<void> =>
+  asked.inputs.desired.endpoints.length > 0
+    ? backupFromRunner(asked)
+    : withLocatedMembers(asked, async (run, sites, cleanupSites) => {
+        const { observed, plan } = await decideBackup(asked, run, sites)
+        const hosts = { observed, sites, cleanupSites, undone: [], untouched: describeStateBeforeStep() }
+        await carryOut('backup', plan.stages, createApplyContext(run, plan, hosts))
+      })

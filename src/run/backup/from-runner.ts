@@ -1,0 +1,254 @@
+/** `backup` with `endpoints`: a member streams its snapshot to the runner, which checks and encrypts it. */
+import { createReadStream } from 'node:fs'
+import { mkdir, open, symlink, unlink } from 'node:fs/promises'
+import { machine } from 'node:os'
+import { join } from 'node:path'
+import { pipeline } from 'node:stream/promises'
+import { DAMAGED, DAMAGED_NEXT, judgeSnapshotRevision, MIN_SAVE_RATE } from '../../apply/snapshot.js'
+import { isDamagedSnapshotError, withoutQuotedRecord } from '../../cluster/data/snapshots.js'
+import { timeForBytes, timeForDatabase } from '../../cluster/sizes.js'
+import { adviceOnAuthenticationError, type Answer } from '../../cluster/status/answers.js'
+import { compareMinors } from '../../cluster/version.js'
+import { endpointHashKv, type RunEtcdctl, snapshotSave } from '../../etcd/api/etcdctl.js'
+import { hashKvAnswer, toAnswer } from '../../etcd/api/replies.js'
+import { byteOrderMismatch } from '../../etcd/storage/byte-order.js'
+import { parseSnapshotStatus, snapshotName, snapshotStatus } from '../../etcd/storage/data.js'
+import { isBigEndianSnapshot, snapshotFileProblem } from '../../etcd/storage/snapshot-file.js'
+import { errorClause, Failure } from '../../failure.js'
+import type { EndpointHealth } from '../../health/verdict.js'
+import { requireRunnerSpace, storeOnRunner } from '../../host/snapshot.js'
+import { askEndpoint, NEWEST, probeRootAccess, runAndParse, STATUS } from '../../observe/ask.js'
+import { compareData } from '../../observe/data.js'
+import { comparableMembers, dataQueries, probeHealth } from '../../observe/health/probe.js'
+import { compareSnapshotSource, type Witness } from '../../observe/snapshot-source.js'
+import {
+  type BackupAtEndpoints,
+  endpointsWithData,
+  planBackupFromEndpoints,
+  seenAtEndpoints,
+  sourceEndpoint,
+} from '../../plan/data/backup-endpoints.js'
+import { agreeingMajority, countVoters } from '../../plan/data/backup.js'
+import { encryptStream } from '../../runner/files.js'
+import { openSnapshotFile } from '../../runner/snapshot-file.js'
+import { untilAborted } from '../../time/abort.js'
+import { formatByteProgress } from '../../time/format.js'
+import { showPlan } from '../deploy/show-plan.js'
+import type { Run } from '../run.js'
+import { findSnapshotReader, type RunnerTools, withRunnerTools } from '../runner-tools.js'
+
+/**
+ * Plans a backup from `endpoints` and, unless the run only plans, takes it into `snapshot-download`. Logs in
+ * to no host. Throws Failure, and leaves no file then.
+ */
+export const backupFromRunner = (run: Run): Promise<void> =>
+  withRunnerTools(run, async (tools) => {
+    const { mode, snapshot } = run.inputs.desired
+    const readSnapshot = await findSnapshotReader(run)
+    const seen = await run.part('Inspect the endpoints', () =>
+      untilAborted(lookAtEndpoints(run, tools.etcdctl), run.signal),
+    )
+    const observed = { hosts: [], links: [], cluster: seen.cluster }
+    await showPlan(run, observed, planBackupFromEndpoints(seen, snapshot.download))
+    const source = sourceEndpoint(seen)!
+    await run.part('Check the space on this machine', () => requireSpaceFor(run, tools.folder, source.dbSize))
+    if (mode === 'plan') return
+    await run.part('Take the snapshot', () =>
+      withNamelessTarget(tools.folder, (path) =>
+        streamSnapshot(run, { ...tools, readSnapshot, path }, seen, source),
+      ),
+    )
+  })
+
+/** Asks the endpoints for their state, tests the client's role, and compares the data of the source. */
+const lookAtEndpoints = async ({ inputs: { desired } }: Run, run: RunEtcdctl): Promise<BackupAtEndpoints> => {
+  const probe = { endpoints: desired.endpoints.map((endpoint) => ({ endpoint, name: '' })), from: [run] }
+  const answers = await probeHealth(probe)
+  const first = seenAtEndpoints(answers, desired.health.expectClusterId)
+  const { endpoint } = sourceEndpoint(first) ?? {}
+  if (endpoint === undefined || first.cluster.clusterId === '') return first
+  const denial = await probeRootAccess(run, endpoint)
+  if (denial !== undefined) return { ...first, denial }
+
+  const { divergence } = await compareData(comparableMembers(answers), dataQueries(probe, answers))
+  const seen = { ...first, cluster: { ...first.cluster, ...(divergence && { divergence }) } }
+  if (divergence !== undefined && agreeingMajority(seen.cluster) === undefined) return seen
+  const source = sourceEndpoint(seen)
+  if (source === undefined) return seen
+  const others = endpointsWithData(seen).filter(({ memberId }) => memberId !== source.memberId)
+  const compared = await compareSnapshotSource(
+    witnessAt(run, source),
+    others.map((other) => witnessAt(run, other)),
+    { voters: countVoters(seen.cluster) },
+  )
+  if (compared.kind !== 'differ') return { ...seen, source: compared }
+  const cluster = { ...seen.cluster, divergence: compared.divergence }
+  const members = agreeingMajority(cluster)
+  return { ...seen, cluster, ...(members && { source: { kind: 'same', members } }) }
+}
+
+const witnessAt = (run: RunEtcdctl, { name, endpoint }: EndpointHealth): Witness => ({
+  name,
+  status: () => askEndpoint({ run, access: { endpoint } }, STATUS),
+  hash: (revision, { dbSize }) =>
+    runAndParse(
+      run,
+      endpointHashKv({ endpoint, commandTimeoutMs: timeForDatabase(dbSize) }, revision),
+      (result) => hashKvAnswer(result, endpoint),
+    ),
+})
+
+const NO_FILE = 'no member was touched, and no file was left on this machine'
+
+const requireSpaceFor = (run: Run, folder: string, size: number): Promise<void> =>
+  requireRunnerSpace(folder, size).catch((cause: unknown) => {
+    throw new Failure({
+      what: 'no snapshot can be taken',
+      why: errorClause(cause),
+      state: NO_FILE,
+      next: `free some space in ${run.place.tempDir}`,
+    })
+  })
+
+/**
+ * Runs `work` with a path for `etcdctl snapshot save`, whose data goes to a file without a name. So the
+ * unencrypted snapshot ends with this process, however that ends. etcdctl writes PATH.part and renames it
+ * (etcd client/v3/snapshot/v3_snapshot.go), and here that is a link to the open file.
+ */
+const withNamelessTarget = async <T>(folder: string, work: (path: string) => Promise<T>): Promise<T> => {
+  const path = join(folder, 'snapshot.db')
+  const file = await open(path, 'wx+', 0o600)
+  try {
+    await unlink(path)
+    await symlink(`/proc/${process.pid}/fd/${file.fd}`, `${path}.part`)
+    return await work(path)
+  } finally {
+    await file.close()
+  }
+}
+
+interface Streaming extends RunnerTools {
+  readonly readSnapshot: RunEtcdctl
+  readonly path: string
+}
+
+/**
+ * Saves the snapshot of `source`, checks its digest, its structure and its revision, and stores it in
+ * `snapshot-download`. Logs and records the result. Throws Failure.
+ */
+const streamSnapshot = async (
+  run: Run,
+  { etcdctl, readSnapshot, path }: Streaming,
+  { cluster, source: compared }: BackupAtEndpoints,
+  source: EndpointHealth,
+): Promise<void> => {
+  const { name, endpoint, dbSize, version } = source
+  const fail = (what: string, why: string, next = 'run again'): Failure =>
+    new Failure({ what, where: name, why, state: NO_FILE, next })
+  const valueOf = async <T>(what: string, asked: Promise<Answer<T>>): Promise<T> => {
+    const answer = await untilAborted(asked, run.signal)
+    if (answer.ok) return answer.value
+    const failure = fail(what, withoutQuotedRecord(answer.reason), adviceOnAuthenticationError(answer.reason))
+    throw isDamagedSnapshotError(answer.reason)
+      ? failure.withFacts({ next: DAMAGED_NEXT, kinds: [DAMAGED] })
+      : failure
+  }
+  run.live.set(
+    `receiving the snapshot of ${name}, whose database has ${formatByteProgress(dbSize, undefined)}`,
+  )
+  const save = snapshotSave({ endpoint, commandTimeoutMs: timeForBytes(dbSize, MIN_SAVE_RATE) }, path)
+  await valueOf(
+    'cannot save a snapshot',
+    runAndParse(etcdctl, save, (result) => toAnswer(result, String)),
+  )
+  const witness = witnessAt(etcdctl, source)
+  const after = await valueOf(NOT_COMPARED, witness.status())
+  if (after.memberId !== source.memberId)
+    throw fail(
+      NOT_COMPARED,
+      `another member answers at ${endpoint} now`,
+      "list each member's own URL in endpoints",
+    )
+
+  run.live.set('checking the snapshot')
+  const { facts } = await openSnapshotFile({ path, identities: [], signal: run.signal })
+  const problem = snapshotFileProblem(facts, false)
+  if (problem !== undefined) throw fail('the snapshot download is incomplete', problem.why)
+  const mismatch = byteOrderMismatch(isBigEndianSnapshot(facts), machine())
+  if (mismatch)
+    throw fail('cannot verify the snapshot on this machine', mismatch, 'set hosts instead of endpoints')
+  const { revision } = await valueOf(
+    'the snapshot cannot be read back',
+    runAndParse(readSnapshot, snapshotStatus(version, path), (result) =>
+      toAnswer(result, parseSnapshotStatus),
+    ),
+  )
+  const age = await judgeSnapshotRevision(revision, {
+    before: cluster.statuses!.find(({ member }) => member === name)!.revision!,
+    after: after.revision,
+    compacted: async () => (await valueOf(NOT_COMPARED, witness.hash(NEWEST, after))).compactRevision,
+  })
+  if (typeof age === 'object') throw fail('the snapshot does not match the data of its member', age.wrong)
+
+  const copy = await storeSnapshot(run, path, {
+    ...facts,
+    name: snapshotName(cluster.clusterId, run.startedAt, revision),
+  })
+  const comparedWith = compared?.kind === 'same' ? compared.members.filter((other) => other !== name) : []
+  const unchecked = [
+    ...(compared?.kind === 'unknown'
+      ? [`its data was not compared with another member (${compared.reason})`]
+      : []),
+    ...(comparedWith.length === 0 && compareMinors(version, '3.6.0') < 0 ? [NO_TEST_RESTORE] : []),
+    ...(age === 'unsure'
+      ? [`its revision does not show that it is current, because ${name} has compacted a later deletion`]
+      : []),
+  ]
+  run.progress.snapshot = {
+    path: '',
+    member: name,
+    sha256: facts.sha256,
+    revision,
+    copy,
+    comparedWith,
+    unchecked,
+  }
+  run.ci.info(`snapshot of ${name}: ${facts.size} bytes`)
+  if (comparedWith.length > 0) run.ci.info(`${name} had the same data as ${comparedWith.join(', ')}`)
+  // A cluster of one member can never do better, so it is not warned each time.
+  for (const clause of unchecked)
+    run.ci[cluster.members.length > 1 ? 'warning' : 'info'](`snapshot of ${name}: ${clause}`)
+}
+
+const NOT_COMPARED = 'cannot check the snapshot against the data of its member'
+const NO_TEST_RESTORE = 'no test restore showed that etcd can read it (that needs hosts)'
+
+/** Returns the path of the copy in `snapshot-download`. */
+const storeSnapshot = async (
+  { inputs: { desired }, ci, live, signal }: Run,
+  path: string,
+  { name, sha256, size }: { readonly name: string; readonly sha256: string; readonly size: number },
+): Promise<string> => {
+  const { download, encryptTo } = desired.snapshot
+  const isSealed = encryptTo.length > 0
+  const to = join(download, `${name}${isSealed ? '.age' : ''}`)
+  try {
+    await mkdir(download, { recursive: true })
+    return await storeOnRunner(
+      {
+        to,
+        sha256,
+        size,
+        seal: isSealed ? (plain) => encryptStream(encryptTo, plain) : undefined,
+        warn: (message) => ci.warning(message),
+        onProgress: (bytes) => live.set(`writing ${to}: ${formatByteProgress(bytes, size)}`),
+      },
+      // An error destroys the stream, which fails the copy.
+      (content) => pipeline(createReadStream(path), content, { signal }).catch(() => undefined),
+    )
+  } catch (cause) {
+    signal.throwIfAborted()
+    const next = 'free some space on this machine, or set snapshot-download to another directory'
+    throw new Failure({ what: `cannot write ${to}`, why: errorClause(cause), state: NO_FILE, next, cause })
+  }
+}

@@ -1,0 +1,140 @@
+/** The operation `snapshots`, and the check of `max-snapshot-age`. Neither needs a running etcd. */
+import { ageAt, type SnapshotListing, type StoredSnapshot } from '../../cluster/data/snapshots.js'
+import { stayingAndLeavingMembers } from '../../cluster/desired.js'
+import { errorSentence } from '../../failure.js'
+import type { SnapshotSearch } from '../../health/status.js'
+import { listSnapshots } from '../../host/stored-snapshots.js'
+import {
+  newestCompleteSnapshot,
+  ownSnapshotsNewestFirst,
+  requireRecentSnapshot,
+  storedSnapshot,
+} from '../../plan/restore/choose-snapshot.js'
+import { oldDataLines, snapshotLines } from '../../report/snapshots.js'
+import type { HostSession } from '../../ssh/port.js'
+import { undefinedIfLate } from '../../time/abort.js'
+import { formatAge } from '../../time/format.js'
+import { findOldData } from '../locate/old-data.js'
+import type { Run } from '../run.js'
+import { withReachable } from '../sessions.js'
+
+export const storedSnapshotsOn = async (
+  session: HostSession,
+  dir: string,
+): Promise<readonly StoredSnapshot[]> =>
+  (await listSnapshots(session, dir)).map((file) => storedSnapshot(session.member, dir, file))
+
+/** Lists the snapshots for a plan that may delete some. A host that cannot be read is only logged. */
+export const snapshotsForPlan = async (
+  { ci, inputs: { desired }, signal }: Run,
+  sessions: readonly HostSession[],
+): Promise<SnapshotListing> => {
+  const answers = await Promise.allSettled(
+    sessions.map((session) => storedSnapshotsOn(session, desired.snapshot.dir)),
+  )
+  signal.throwIfAborted()
+  for (const answer of answers) if (answer.status === 'rejected') ci.info(errorSentence(answer.reason))
+  const lists = answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []))
+  return {
+    found: ownSnapshotsNewestFirst(lists.flat()),
+    hostsRead: lists.length,
+    hosts: stayingAndLeavingMembers(desired).length,
+  }
+}
+
+/** The snapshots of each host, or why it could not list them. None rejects. */
+type SnapshotLists = readonly Promise<PromiseSettledResult<readonly StoredSnapshot[]>>[]
+
+/** Asks each host for its snapshots, and does not wait for the answers. */
+export const startSnapshotLists = (
+  { inputs: { desired } }: Run,
+  sessions: readonly HostSession[],
+): SnapshotLists =>
+  sessions.map(
+    async (session) => (await Promise.allSettled([storedSnapshotsOn(session, desired.snapshot.dir)]))[0],
+  )
+
+/** How long a health check that has its verdict waits for a list: a network file system may hang. */
+const LIST_PATIENCE_MS = 2000
+
+/**
+ * Finds the newest complete snapshot of the cluster in the health verdict, or of any if that has no ID. A
+ * host that fails or is late counts as not read. Never rejects.
+ */
+export const findNewestSnapshot = async (
+  { inputs: { desired }, progress, startedAt, signal }: Run,
+  lists: SnapshotLists,
+): Promise<SnapshotSearch> => {
+  const patienceMs = signal.aborted ? 0 : LIST_PATIENCE_MS
+  const answers = await Promise.all(lists.map((list) => undefinedIfLate(list, patienceMs)))
+  const read = answers.flatMap((answer) => (answer?.status === 'fulfilled' ? [answer.value] : []))
+  const found = newestCompleteSnapshot(
+    read.flat(),
+    progress.verdict?.clusterId ?? '',
+    startedAt.toISOString(),
+  )
+  return {
+    dir: desired.snapshot.dir,
+    hosts: desired.members.length,
+    hostsRead: read.length,
+    newest: found
+      ? {
+          time: found.time,
+          member: found.member,
+          path: found.path,
+          size: found.size,
+          clusterId: found.clusterId,
+        }
+      : null,
+  }
+}
+
+/** Lists the snapshots for the report. Warns of hosts that cannot be read, and throws Failure if none can. */
+const collectSnapshots = async (
+  { ci, inputs: { desired }, progress, signal }: Run,
+  asked: SnapshotLists,
+): Promise<readonly StoredSnapshot[]> => {
+  const answers = await Promise.all(asked)
+  signal.throwIfAborted()
+  const lists = answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []))
+  for (const answer of answers) {
+    if (answer.status === 'fulfilled') continue
+    if (lists.length === 0) throw answer.reason
+    ci.warning(errorSentence(answer.reason))
+  }
+  const found = ownSnapshotsNewestFirst(lists.flat())
+  progress.snapshots = { found, hostsRead: lists.length, hosts: desired.members.length }
+  return found
+}
+
+/**
+ * Runs the operation `snapshots`: logs and reports the snapshots and the data that was set aside, on all
+ * hosts that can be reached. Changes nothing.
+ */
+export const listSnapshotsAndOldData = (run: Run): Promise<void> =>
+  withReachable(run, async (sessions) => {
+    const found = await run.part('List the snapshots', () =>
+      collectSnapshots(run, startSnapshotLists(run, sessions)),
+    )
+    for (const line of snapshotLines(found)) run.ci.info(line)
+    const { found: oldData } = await run.part('List the old data', () => findOldData(run, sessions))
+    run.progress.oldData = oldData
+    for (const line of oldDataLines(oldData)) run.ci.info(line)
+  })
+
+/**
+ * If `max-snapshot-age` is set, logs the cluster's newest snapshot, and lists all for the report. Throws
+ * Failure if the cluster of the health verdict has none within that age.
+ */
+export const checkSnapshotAge = async (run: Run, lists: SnapshotLists): Promise<void> => {
+  const { maxSnapshotAgeMs: maxAgeMs, snapshot } = run.inputs.desired
+  if (maxAgeMs === undefined) return
+  await run.part('Check the age of the snapshots', async () => {
+    const now = run.startedAt.toISOString()
+    const wanted = { clusterId: run.progress.verdict?.clusterId ?? '', dir: snapshot.dir, maxAgeMs, now }
+    const newest = requireRecentSnapshot(await collectSnapshots(run, lists), wanted)
+    run.ci.info(
+      `the newest snapshot is ${formatAge(ageAt(newest, now))} old: ${newest.path} on ${newest.member}`,
+    )
+  })
+}

@@ -1,0 +1,111 @@
+/** Runs the authentication checks of a plan for `health`, which issues client certificates without one. */
+import { commonNameOf } from '../../cluster/auth/access.js'
+import { hasNamelessClients } from '../../cluster/auth/users.js'
+import type { Desired } from '../../cluster/desired.js'
+import { etcdctlCall } from '../../etcd/api/etcdctl.js'
+import { knownSettings } from '../../etcd/settings/settings.js'
+import { errorClause, Failure } from '../../failure.js'
+import { canQuery } from '../../host/as-member.js'
+import { readRunningFacts } from '../../host/network.js'
+import type { Site } from '../../host/site.js'
+import { memberSites } from '../../observe/gateway.js'
+import { type AskCalls, askOnHost, queryAccounts, queryIsEnabled } from '../../observe/users.js'
+import { when } from '../../plan/findings.js'
+import { checkClientAccess } from '../../plan/users/client-access.js'
+import { type Door, doorOfRunningMember, type Entrance } from '../../plan/users/way-in.js'
+import { issueClientCertificates } from '../context/materials.js'
+import type { Run } from '../run.js'
+import type { RunnerTools } from '../runner-tools.js'
+
+/** The authentication of a cluster, or why it cannot be read. Undefined if it is disabled or not needed. */
+export type ClientAccess = Entrance | { readonly unread: string } | undefined
+
+const readClientAccess = async (
+  { certificates: { clients = [] } }: Desired,
+  ask: AskCalls,
+  readDoors: () => Promise<readonly Door[]>,
+): Promise<ClientAccess> => {
+  try {
+    if (clients.length === 0 || !(await queryIsEnabled(ask))) return undefined
+    const doors = await readDoors()
+    const names = [...doors.map(({ servedName }) => servedName), ...clients.map(({ name }) => name)]
+    const accounts = await queryAccounts(ask, [...new Set(names)].filter(Boolean))
+    const seen = { ...accounts, isOn: true, roles: [], withOtherPair: [] }
+    return { doors, seen, endsOn: true, changes: [] }
+  } catch (error) {
+    return { unread: errorClause(error) }
+  }
+}
+
+const readDoor = async (site: Site): Promise<Door> => {
+  const facts = await readRunningFacts(site)
+  const name = commonNameOf(site.discovery?.pems.certificate ?? facts.pems.certificate)
+  return doorOfRunningMember(site.member, name, knownSettings(facts, site.discovery?.config))
+}
+
+/**
+ * Starts to read the authentication on the hosts, so that it overlaps the health check. Call the result once
+ * the cluster is healthy: it retries if the first attempt came too early. Never rejects.
+ */
+export const startClientAccess = (
+  { inputs: { desired } }: Run,
+  sites: readonly Site[],
+): (() => Promise<ClientAccess>) => {
+  const [first] = memberSites(desired, sites.filter(canQuery))
+  const read = async (): Promise<ClientAccess> =>
+    first
+      ? readClientAccess(desired, askOnHost(first), () => Promise.all(sites.map(readDoor)))
+      : { unread: 'no host has etcdctl' }
+  const early = read()
+  return () => early.then((access) => (access && 'unread' in access ? read() : access))
+}
+
+/** Reads the authentication at `endpoints`. Never rejects. */
+export const clientAccessFromRunner = (
+  { inputs: { desired } }: Run,
+  { etcdctl, etcdctlAs, served }: RunnerTools,
+): Promise<ClientAccess> => {
+  const access = { endpoint: desired.endpoints.join() }
+  const ask: AskCalls = (calls) =>
+    Promise.all(
+      calls.map(({ words, login }) => {
+        const { argv, timeoutMs } = etcdctlCall(access, words)
+        return (login ? etcdctlAs(login) : etcdctl)(argv, timeoutMs)
+      }),
+    )
+  return readClientAccess(desired, ask, async () =>
+    (await served).map(({ certificate }, at) =>
+      doorOfRunningMember(desired.endpoints[at]!, commonNameOf(certificate)),
+    ),
+  )
+}
+
+/** Issues `client-certificates`. Throws Failure and writes nothing if one would bypass authentication. */
+export const issueCheckedCertificates = async (
+  run: Run,
+  sites: readonly Site[],
+  access: ClientAccess,
+): Promise<void> => {
+  for (const warning of requireSafeAccess(run.inputs.desired, access)) run.ci.warning(warning)
+  await issueClientCertificates(run, sites)
+}
+
+const requireSafeAccess = (desired: Desired, access: ClientAccess): readonly string[] => {
+  if (access === undefined) return []
+  if ('unread' in access) {
+    return when(
+      hasNamelessClients(desired),
+      `could not check whether a certificate without a CN bypasses authentication, because etcd's users cannot be read: ${access.unread}; before you hand the certificate out, run plan with the same client-certificates`,
+    )
+  }
+  const { findings, warnings } = checkClientAccess(desired, access)
+  const [refusal] = findings
+  if (!refusal) return warnings
+  throw new Failure({
+    what: 'cannot issue a client certificate',
+    why: refusal.problem,
+    state: 'nothing was written',
+    next: refusal.next,
+    kinds: [refusal.kind],
+  })
+}

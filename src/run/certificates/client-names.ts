@@ -1,0 +1,67 @@
+/** What the name in a client's certificate opens besides its own keys. `health` has no plan that says so. */
+import type { Desired } from '../../cluster/desired.js'
+import { gatewayIsOff } from '../../etcd/flags/flags.js'
+import {
+  ALLOWED_CN,
+  clientsNamed,
+  commonNameIn,
+  PASSES_FOR_MEMBER,
+  singlesOut,
+} from '../../etcd/settings/peer-names.js'
+import { runningSettings } from '../../etcd/settings/settings.js'
+import { Failure } from '../../failure.js'
+import { readRunningFacts } from '../../host/network.js'
+import type { Site } from '../../host/site.js'
+import { readCertificate } from '../../pki/certificate.js'
+import { when } from '../../plan/findings.js'
+
+type Clients = NonNullable<Desired['certificates']['clients']>
+
+const commonNameInPem = (pem: string): string => commonNameIn(readCertificate(pem)?.subject ?? [])
+
+/** Returns the clients that are named like a member, each with whether its peer port is limited to that. */
+const namesakesOn = async (site: Site, clients: Clients) => {
+  const found = site.discovery?.pems.certificate
+  if (found !== undefined && clientsNamed(clients, [commonNameInPem(found)]).length === 0) return []
+  const facts = await readRunningFacts(site)
+  const config = site.discovery?.config
+  const allowed = runningSettings({ ...facts, ...(config && { config }) })?.value(ALLOWED_CN) ?? ''
+  return clientsNamed(clients, [commonNameInPem(found ?? facts.pems.certificate)]).map(({ name }) => ({
+    name,
+    isLimited: singlesOut(allowed, name),
+  }))
+}
+
+/**
+ * Returns the warnings for `client-certificates` that are named like the members, or have no name. Throws
+ * Failure if a client would get a name to which a peer port is limited.
+ */
+export const judgeClientNames = async (
+  desired: Pick<Desired, 'certificates' | 'etcd' | 'etcdUser'>,
+  sites: readonly Site[],
+): Promise<readonly string[]> => {
+  const { clients = [] } = desired.certificates
+  const namesakes = (await Promise.all(sites.map((site) => namesakesOn(site, clients)))).flat()
+  const refused = namesakes.find(({ isLimited }) => isLimited)
+  if (refused) {
+    throw new Failure({
+      what: 'cannot issue a client certificate',
+      why: `${refused.name} ${PASSES_FOR_MEMBER}`,
+      state: 'nothing was written',
+      next: 'give the client another name in client-certificates',
+      kinds: ['client-named-like-members'],
+    })
+  }
+  const nameless = clients.filter(({ usesPassword }) => usesPassword).map(({ name }) => name)
+  return [
+    ...[...new Set(namesakes.map(({ name }) => name))].map(
+      (name) =>
+        `${name} is the common name of the members' certificates, so etcd cannot tell that client from a member; give it another name in client-certificates`,
+    ),
+    // Without `etcd-user`, enabling authentication later makes the members' name a user.
+    ...when(
+      nameless.length > 0 && desired.etcdUser === undefined && !gatewayIsOff(desired),
+      `a certificate without a name (CN), like that of ${nameless.join(', ')}, can act under the members' name at etcd's JSON gateway without any password; with authentication on, give this action etcd-user and etcd-password, so that this name need not be a user (docs/authentication.md)`,
+    ),
+  ]
+}

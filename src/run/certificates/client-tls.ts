@@ -1,0 +1,56 @@
+import { isPlainUrl } from '../../cluster/member.js'
+import { tlsFilePaths } from '../../cluster/places.js'
+import { readPublicFile } from '../../host/files.js'
+import type { Site } from '../../host/site.js'
+import { issueClientCertificate } from '../../pki/issue.js'
+import { otherCasInAll, isTrustedBy } from '../../pki/trust.js'
+import type { ForwardedTls } from '../../ssh/forward.js'
+import { withTrustAnchors } from '../../ssh/trust-anchors.js'
+import type { Run } from '../run.js'
+
+/** The shortest possible validity, because the certificate serves only this run. */
+const CERTIFICATE_HOURS = 1
+
+/**
+ * Returns TLS client credentials that every member accepts: newly issued from the CA, or else `client-cert`.
+ * Undefined if neither fits, or a member serves plain HTTP. `memberCas` has each member's CA file as PEM,
+ * empty if unknown: during a CA change, members may still trust or use only the old CA.
+ */
+export const clientTls = async (
+  { inputs, startedAt, keepSecret }: Pick<Run, 'inputs' | 'startedAt' | 'keepSecret'>,
+  memberCas: readonly string[],
+  sites: readonly Site[],
+): Promise<ForwardedTls | undefined> => {
+  const { authority, secrets, desired } = inputs
+  if (desired.members.some(({ clientUrl }) => isPlainUrl(clientUrl))) return undefined
+  // Members with auto-tls have no certificate that `ca-cert` could verify.
+  if (sites.some(({ discovery }) => discovery?.pems.selfMadeIn)) return undefined
+  const { caPem } = desired.certificates
+  const ca = [caPem, ...otherCasInAll(memberCas, caPem).map(({ pem }) => pem)].join('')
+  const isAcceptedByAll = (certificate: string): boolean =>
+    memberCas.every((trusted) => trusted === '' || isTrustedBy(certificate, trusted))
+  if (authority) {
+    const { certificatePem, privateKeyPem } = await issueClientCertificate(authority, {
+      hours: CERTIFICATE_HOURS,
+      now: startedAt,
+      usesPassword: desired.etcdUser !== undefined,
+    })
+    keepSecret(privateKeyPem())
+    if (isAcceptedByAll(certificatePem)) return { ca, cert: certificatePem, key: privateKeyPem() }
+  }
+  return secrets.clientKey === '' || ca === '' || !isAcceptedByAll(secrets.clientCert)
+    ? undefined
+    : { ca, cert: secrets.clientCert, key: secrets.clientKey }
+}
+
+/** Reads each member's CA file as PEM; empty if it has none. */
+export const readMemberCas = (sites: readonly Site[]): Promise<readonly string[]> =>
+  Promise.all(
+    sites.map(async (site) => site.discovery?.pems.ca ?? readPublicFile(site, tlsFilePaths(site.layout).ca)),
+  )
+
+export const endpointTls = ({ desired, secrets }: Run['inputs']) => ({
+  ca: withTrustAnchors(desired.certificates.caPem),
+  cert: secrets.clientCert,
+  key: secrets.clientKey,
+})

@@ -1,0 +1,41 @@
+import { allAddressesOf } from '../../cluster/addresses.js'
+import { stayingAndLeavingMembers } from '../../cluster/desired.js'
+import { type Member, portOf } from '../../cluster/member.js'
+import { errorClause } from '../../failure.js'
+import { type ClientsSeen, readConnectedClients } from '../../host/network.js'
+import type { Site } from '../../host/site.js'
+import { memberSites } from '../../observe/gateway.js'
+import type { Run } from '../run.js'
+
+/**
+ * Logs the clients that are connected now, to help find all of them before a change that may lock some out.
+ * `unknown` is a clause on what the list cannot show. Never rejects.
+ */
+export const logConnectedClients = async (
+  run: Run,
+  sites: readonly Site[],
+  unknown: string,
+): Promise<void> => {
+  const { desired } = run.inputs
+  const { members } = desired
+  const replies = await Promise.all(
+    memberSites({ members: stayingAndLeavingMembers(desired) }, sites).map(({ member, site }) =>
+      readConnectedClients(site, portOf(member.clientUrl)).then(
+        (seen) => ({ member: site.member, seen, why: 'ss is not installed' }),
+        (error: unknown) => ({ member: site.member, seen: undefined, why: errorClause(error) }),
+      ),
+    ),
+  )
+  run.ci.info(`Clients connected now (${unknown}):`)
+  for (const { member, seen, why } of replies) {
+    run.ci.info(`  ${member}: ${seen === undefined ? `not known: ${why}` : describeClients(seen, members)}`)
+  }
+}
+
+/** Lists a member's clients other than members: remote ones by address, local ones by program name. */
+const describeClients = ({ addresses, programs }: ClientsSeen, members: readonly Member[]): string => {
+  const own = [...members.flatMap(allAddressesOf), '127.0.0.1', '::1']
+  const others = addresses.filter((address) => !own.includes(address))
+  const here = programs.filter((name) => name !== 'etcd').map((name) => `${name} on its host`)
+  return [...others, ...here].join(', ') || 'only members'
+}

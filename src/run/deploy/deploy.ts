@@ -1,0 +1,420 @@
+import { randomBytes } from 'node:crypto'
+import { carryOut, removeAbandonedFiles } from '../../apply/carry-out.js'
+import { withState } from '../../apply/context.js'
+import type { Target } from '../../cluster/desired.js'
+import type { Observed } from '../../cluster/observed.js'
+import { Failure, kindsOf, FIX_LISTED_PROBLEMS } from '../../failure.js'
+import type { Site } from '../../host/site.js'
+import { releaseWarning } from '../../inputs/etcd.js'
+import {
+  describeFinding,
+  findingsAsProblems,
+  blockedFailure,
+  requireExpectedDigest,
+  describeStateBeforeStep,
+  unapprovedStepFailure,
+} from '../../plan/blocked.js'
+import { alarmsAfterRepair, alarmFindings } from '../../plan/checks/alarms.js'
+import { firstStep, planRun, type PlanFor } from '../../plan/make-plan.js'
+import { allStages, type ReadyPlan, type RunStep, shownPlan, stepsIn } from '../../plan/plan.js'
+import { recordFacts } from '../../plan/record.js'
+import { staleVersionAdvice } from '../../plan/release/upgrade.js'
+import { membersIn, stagesBeforeNextLook, type Stage } from '../../plan/stage.js'
+import { certifiedIn } from '../../plan/stages/planners.js'
+import { runsWithoutCa } from '../../plan/state/adopted.js'
+import { hostOf } from '../../plan/state/hosts.js'
+import { compareWithShown } from '../../plan/steps/compare.js'
+import { planDigest, workFingerprint, isApprovedBy } from '../../plan/steps/digest.js'
+import { openTlsSteps } from '../../plan/tls/steps.js'
+import { withoutComparedPasswords } from '../../plan/users/plan-users.js'
+import { withHostNotices } from '../../plan/warnings/host-notices.js'
+import { withOrigins } from '../../plan/warnings/origins.js'
+import { planLines } from '../../report/lines.js'
+import { mergeSentences, stageLines } from '../../report/steps.js'
+import { count } from '../../text.js'
+import { pause } from '../../time/abort.js'
+import { snapshotsForPlan } from '../backup/snapshots.js'
+import { createApplyContext } from '../context/context.js'
+import { issueClientCertificates, makeMaterials, signAhead } from '../context/materials.js'
+import { withFailureExplained } from '../ending/why-it-failed.js'
+import { sitesForStep } from '../locate/sites.js'
+import { type Look, withCluster } from '../look.js'
+import { type Run, runFor } from '../run.js'
+import { logConnectedClients } from './connected-clients.js'
+import { credentialsFor, triesCertificates } from './credentials.js'
+import { finalChecks, readWhilePlanning } from './final-checks.js'
+import { rateSandboxes } from './sandbox.js'
+import { requireTlsAsAsked } from './verify-tls.js'
+
+/** Stages that finish work which blocks `defrag`, and which no timer may be left to roll back. */
+const UNBLOCKS_DEFRAG = ['restore-cancel', 'revert-authentication'] as const
+
+/**
+ * Throws Failure if an alarm is raised that the plan does not disarm. A deploy without restarts would go
+ * ahead and end with an unhealthy cluster, so `plan` must fail too. A plan that starts stopped members or
+ * unblocks `defrag` passes with a warning, because the alarm cannot be cleared before that.
+ */
+export const mustBeWithoutAlarms = ({ cluster }: Observed, { stages }: Pick<ReadyPlan, 'stages'>): void => {
+  if (membersIn(stages, 'disarm', 'start', ...UNBLOCKS_DEFRAG).length > 0) return
+  const findings = alarmFindings(cluster)
+  if (findings.length === 0) return
+  throw new Failure({
+    what: 'the cluster is not healthy, and would not be after a deploy',
+    state: 'nothing was changed on any host',
+    next: FIX_LISTED_PROBLEMS,
+    each: findings.map(describeFinding),
+    problems: findingsAsProblems(findings),
+    kinds: kindsOf(findings),
+  })
+}
+
+/** The step that is carried out next: the first one of `plan`. */
+export interface Decision {
+  readonly plan: ReadyPlan
+  readonly target: Target
+  /** The steps that were shown and come after this one. */
+  readonly remaining: readonly RunStep[]
+  /** The whole plan was printed, because it is the first one or differs from the one that was shown. */
+  readonly isPublished?: true
+}
+
+/**
+ * Plans the next step and prints it. Publishes the plan if it is the first, is blocked, or differs from what
+ * the previous step, `done`, showed. Throws Failure if blocked or beyond `expect-plan`. Cleanups need no
+ * approval.
+ */
+export const decideNextStep = (run: Run, observed: Observed, done?: Decision): Decision => {
+  const asked = run.inputs.desired
+  // A new cluster gets its own token, so that it is never mistaken for an earlier one at these addresses.
+  const newToken = randomBytes(16).toString('hex')
+  const planned = planRun(asked, observed, { now: run.startedAt, newToken })
+  const { plan, target } = planned
+  if (plan.kind === 'blocked') {
+    publishPlan(run, observed, planned)
+    throw blockedFailure(plan, describeStateBeforeStep(done?.plan))
+  }
+  const decision = { plan, target, remaining: plan.steps?.slice(1) ?? [] }
+  const leftovers = stagesBeforeNextLook(plan.stages)
+  if (asked.mode === 'do' && leftovers.length < plan.stages.length) {
+    // The hosts would revert these by themselves, so it needs no approval. The plan after it counts.
+    for (const { title, reason } of stageLines(leftovers)) run.ci.info(`${title}: ${reason}`)
+    run.ci.info('the rest is planned after that')
+    return decision
+  }
+  if (done === undefined) {
+    const digest = publishPlan(run, observed, planned)
+    const isApproved = () =>
+      isApprovedBy(asked.expectPlan, plan, target, observed, asked) ||
+      isApprovedWithoutPasswords(run, observed)
+    if (asked.mode === 'do' && asked.expectPlan !== '' && !isApproved()) requireExpectedDigest(digest, asked)
+    return { ...decision, isPublished: true }
+  }
+  const step = firstStep(plan, target)
+  const comparison = compareWithShown(step, done.remaining)
+  if (comparison.kind === 'as-shown') {
+    printNextStep(run, step)
+    return { ...decision, remaining: comparison.remaining }
+  }
+  if (done.plan.openEnd === undefined)
+    for (const difference of comparison.differences)
+      run.ci.info(`not in the plan that was shown: ${difference}`)
+  publishPlan(run, observed, planned)
+  if (asked.expectPlan !== '') throw unapprovedStepFailure(comparison.differences, done.plan)
+  return { ...decision, isPublished: true }
+}
+
+/** Checks whether `expect-plan` names the plan made without `user-passwords`, which sets any password. */
+const isApprovedWithoutPasswords = ({ inputs: { desired }, startedAt }: Run, observed: Observed): boolean => {
+  const blind = withoutComparedPasswords(observed)
+  if (blind === undefined) return false
+  const { plan, target } = planRun(desired, blind, { now: startedAt })
+  return plan.kind === 'ready' && isApprovedBy(desired.expectPlan, plan, target, blind, desired)
+}
+
+const printNextStep = ({ ci }: Run, step: RunStep): void => {
+  if (step.stages.length === 0) return ci.info(step.summary)
+  const summary = `continuing as planned: ${step.summary}`
+  for (const line of planLines({ ...step, kind: 'ready', summary })) ci.info(line)
+  for (const warning of mergeSentences(step.warnings ?? [])) ci.warning(warning)
+}
+
+/**
+ * Prints a plan, and keeps it for the outputs and the report. Returns its digest; empty if it is blocked.
+ * What the run's last message says is not printed here: the obstacles of a blocked plan, and the summary if
+ * the run only plans. The plan of a backup is debug output, because the backup logs each thing that it does.
+ */
+export const publishPlan = (
+  { ci, inputs, progress, startedAt }: Run,
+  observed: Observed,
+  planned: PlanFor,
+): string => {
+  const [{ target }, { desired: asked, origins }] = [planned, inputs]
+  const plan = withOrigins(withHostNotices(planned.plan, observed.hosts), { asked, observed, origins })
+  progress.plan = shownPlan(plan)
+  progress.recorded = recordFacts(asked, observed, startedAt)
+  for (const line of planned.logLines) ci.info(line)
+  const running = observed.cluster?.statuses?.map(({ version }) => version) ?? []
+  if (plan.kind === 'blocked' && origins?.['version'] && staleVersionAdvice(asked.release.version, running))
+    ci.info(`version comes from ${origins['version']}`)
+  const advice = asked.release.version === '' ? releaseWarning(target.release.version) : undefined
+  if (advice !== undefined) ci.warning(advice)
+  if (plan.kind === 'blocked') return ''
+  const print = asked.operation === 'backup' && asked.mode === 'do' ? ci.debug : ci.info
+  for (const line of planLines(plan).slice(asked.mode === 'plan' ? 1 : 0)) print(line)
+  // A deploy gives the warnings of a later step when it gets there.
+  const steps = asked.mode === 'plan' ? [plan, ...stepsIn(plan)] : [plan]
+  for (const warning of mergeSentences(steps.flatMap(({ warnings = [] }) => warnings))) ci.warning(warning)
+  const digest = planDigest(plan, target, { asked, hosts: observed.hosts })
+  progress.planDigest = digest
+  print(`plan digest: ${digest}`)
+  return digest
+}
+
+/**
+ * Fetches and checks, on the runner, the releases that any step of a plan needs. Leaves out those that the
+ * stages in `next` fetch anyway. Throws Failure, with `state` as the state of the hosts.
+ */
+const checkReleases = async (
+  run: Run,
+  plan: ReadyPlan,
+  { observed, next, state }: { observed: Observed; next: readonly Stage[]; state: string },
+): Promise<void> => {
+  const archivesIn = (stages: readonly Stage[]) =>
+    stages
+      .flatMap((stage) => (stage.kind === 'fetch' ? stage.items : []))
+      .map(({ member, version }) => ({ version, machine: hostOf(observed, { name: member }).machine }))
+  const fetched = archivesIn(next)
+  const archives = archivesIn(allStages(plan)).filter(
+    ({ version, machine }) =>
+      !fetched.some((other) => other.version === version && other.machine === machine),
+  )
+  if (archives.length === 0) return
+  const materials = makeMaterials(run)
+  await run.part('Check the releases', () =>
+    Promise.all(archives.map(({ machine, version }) => materials.archiveFor(machine, version))).catch(
+      (error: unknown) => {
+        throw withState(error, state)
+      },
+    ),
+  )
+}
+
+const MAX_LOOKS = 4
+const LOOK_AGAIN_MS = 2000
+
+const lookUntilSettled = async (look: () => Promise<Look>): Promise<Look> => {
+  let last = await look()
+  const { ci, signal, startedAt: now } = last.run
+  await repeatLookWhileBlocked(
+    last.observed,
+    (seen) => planRun(last.run.inputs.desired, seen, { now }).plan.kind === 'blocked',
+    async () => {
+      ci.info(
+        'the change of an earlier run is unconfirmed, and the obstacle may be temporary: checking again',
+      )
+      await pause(LOOK_AGAIN_MS, signal)
+      last = await look()
+      return last.observed
+    },
+  )
+  return last
+}
+
+/**
+ * Repeats an observation a few times while it is blocked and an earlier run's change is unconfirmed. A member
+ * that is restarting, or being rolled back, appears broken for a moment. Returns the last observation.
+ */
+export const repeatLookWhileBlocked = async (
+  seen: Observed,
+  isBlocked: (observed: Observed) => boolean,
+  again: () => Promise<Observed>,
+): Promise<Observed> => {
+  let observed = seen
+  for (
+    let looks = 1;
+    looks < MAX_LOOKS && anyHostHasUnconfirmedChange(observed) && isBlocked(observed);
+    looks++
+  ) {
+    observed = await again()
+  }
+  return observed
+}
+
+const anyHostHasUnconfirmedChange = ({ hosts }: Observed): boolean =>
+  hosts.some(({ unconfirmed }) => unconfirmed)
+
+/** The same work may be tried this often. A cluster without a quorum can be slow to show its effect. */
+const MAX_ATTEMPTS = 3
+
+/**
+ * Returns a check that is called with the stages of each step, and throws Failure when it gets the same ones
+ * for the fourth time.
+ */
+export const progressGuard = (): ((stages: readonly Stage[]) => void) => {
+  const done = new Map<string, number>()
+  return (stages) => {
+    const essence = workFingerprint(stages)
+    const times = done.get(essence) ?? 0
+    if (times === MAX_ATTEMPTS) {
+      throw new Failure({
+        what: 'the planned changes were made, but the same changes are still needed',
+        next: 'check the journals of all members, then run again',
+      })
+    }
+    done.set(essence, times + 1)
+  }
+}
+
+/**
+ * Shows what `deploy` or `defrag` would do, with the digest for `expect-plan`, and fetches the releases that
+ * it needs. Changes no host and holds no lock: changes of another run show in the digest. Throws Failure if
+ * the operation would refuse, or end with an unhealthy cluster.
+ */
+export const showDeployPlan = (asked: Run): Promise<void> =>
+  withCluster(asked, async (look) => void (await showPlanOfLook(await look())))
+
+const showPlanOfLook = async ({ run, sites, observed }: Look): Promise<Decision> => {
+  requireCaInputs(run, observed)
+  const decided = await run.part('Plan', () => decideAndLogClients(run, sites, observed))
+  requireCaInputs(run, observed, allStages(decided.plan))
+  const { missingKeyWarning } = run.inputs
+  if (missingKeyWarning && needsSigner(run.inputs, observed.hosts, allStages(decided.plan)))
+    run.ci.warning(missingKeyWarning)
+  mustBeWithoutAlarms(observed, decided.plan)
+  if (membersIn(decided.plan.stages, ...UNBLOCKS_DEFRAG).length > 0)
+    for (const warning of alarmsAfterRepair(observed.cluster)) run.ci.warning(warning)
+  await checkReleases(run, decided.plan, { observed, next: [], state: describeStateBeforeStep() })
+  return decided
+}
+
+/**
+ * Shows the plan of a deploy. If the plan leaves nothing to do on any host, so that no lock is needed,
+ * finishes the deploy from the same observation, as the run that `begin` returns. Returns whether it finished
+ * the deploy. Throws Failure.
+ */
+export const planOrFinishDeploy = async (planning: Run, begin: () => Run): Promise<boolean> => {
+  let isFinished = false
+  await withCluster(planning, async (look) => {
+    const seen = await look()
+    const { plan, target } = await showPlanOfLook(seen)
+    const hasRemains = seen.observed.hosts.some(({ abandoned, hasNewData }) => abandoned || hasNewData)
+    if (plan.stages.length > 0 || !target.isFinal || hasRemains) return
+    const run = runFor(begin(), { ...seen.run.inputs.desired, mode: 'do' })
+    run.progress.before = planning.progress.before
+    const sameLook = (): Promise<Look> => Promise.resolve({ ...seen, run })
+    await withFailureExplained(run, seen.sites, () => deploy(run, (_, work) => work(sameLook)))
+    isFinished = true
+  })
+  return isFinished
+}
+
+/**
+ * Brings the hosts to the state that the inputs describe, for `deploy` and `defrag`, and ends with the health
+ * check and any client certificates. Each round observes the hosts, plans the next step, compares it with the
+ * plan that was shown, and carries it out. Throws Failure.
+ */
+export const deploy = (asked: Run, withLooks = withCluster): Promise<void> =>
+  withLooks(asked, async (look) => {
+    const mustProgress = progressGuard()
+    const undone: string[] = []
+    for (let done: Decision | undefined; ;) {
+      const { run, observed, timeReads, ...seen } = await lookUntilSettled(look)
+      requireCaInputs(run, observed)
+      const earlyProbe = await readWhilePlanning(run, seen.sites, observed, seen.recentReads)
+      const title = done === undefined ? 'Plan' : 'Plan the rest'
+      const decided = await run.part(title, () => decideAndLogClients(run, seen.sites, observed, done))
+      const stages = stagesBeforeNextLook(decided.plan.stages)
+      const step = { target: decided.target, stages, observed }
+      const [sites, cleanupSites] = [sitesForStep(seen.sites, step), sitesForStep(seen.cleanupSites, step)]
+      const onlyLeftovers = stages.length < decided.plan.stages.length
+      mustProgress(stages)
+      const untouched = describeStateBeforeStep(done?.plan)
+      requireCaInputs(run, observed, allStages(decided.plan))
+      if (decided.isPublished)
+        await checkReleases(run, decided.plan, { observed, next: stages, state: untouched })
+      const stepRun = runFor(run, decided.target)
+      const end = finalChecks(stepRun, { plan: decided.plan, observed, sites, earlyProbe, timeReads })
+      const hosts = { observed, sites, cleanupSites, undone, untouched }
+      const credentials = await credentialsFor(stepRun, stages, untouched)
+      const context = { ...createApplyContext(stepRun, decided.plan, hosts), verify: end.verify, credentials }
+      await removeAbandonedFiles(context)
+      await signAhead(stepRun, stages, context)
+      await rateSandboxes(stepRun, stages, { before: seen.sites, after: sites }, () =>
+        carryOut(decided.target.operation === 'defrag' ? 'defrag' : 'deploy', stages, context),
+      )
+      run.progress.applied = [...(run.progress.applied ?? []), ...stages]
+      if (onlyLeftovers) continue
+      if (decided.target.isFinal) {
+        await end.close()
+        await requireTlsAsAsked(stepRun, sites, observed)
+        return issueClientCertificates(stepRun, sites)
+      }
+      done = decided
+    }
+  })
+
+/**
+ * Throws Failure if a run lacks `ca-cert`, or a deploy has nothing to sign certificates with. This action's
+ * own clusters always need both, so that a lost secret shows long before a certificate is due. Other tools'
+ * clusters need `ca-cert` only if they have a CA, and a signer only if `stages` issue a certificate.
+ */
+const requireCaInputs = (
+  { inputs, progress }: Run,
+  { hosts }: Observed,
+  stages: readonly Stage[] = [],
+): void => {
+  const problems = [
+    runsWithoutCa(hosts) ? undefined : inputs.missingCa,
+    needsSigner(inputs, hosts, stages) ? inputs.missingKey : undefined,
+  ].flatMap((problem) => (problem === undefined ? [] : `- ${problem}`))
+  if (problems.length === 0) return
+  if (!progress.changed) progress.hasInvalidInput = true
+  const state = progress.changed ? 'the earlier steps are done' : 'nothing was changed on any host'
+  throw new Failure({
+    what: [`${count(problems.length, 'invalid input')}; ${state}:`, ...problems].join('\n'),
+  })
+}
+
+const needsSigner = (inputs: Run['inputs'], hosts: Observed['hosts'], stages: readonly Stage[]): boolean => {
+  const isTheirs = !inputs.desired.ownLayout && hosts.some(({ adopted, runBy }) => adopted ?? runBy)
+  return !isTheirs || certifiedIn(stages).length > 0 || triesCertificates({ inputs }, stages)
+}
+
+/**
+ * Adds the list of stored snapshots to `observed` if the plan's first step takes a snapshot, so that the plan
+ * can name the older ones to delete. Later steps delete none, because the host of their snapshot is not known
+ * yet.
+ */
+const withStoredSnapshots = async (
+  run: Run,
+  sites: readonly Site[],
+  observed: Observed,
+): Promise<Observed> => {
+  const { plan } = planRun(run.inputs.desired, observed, { now: run.startedAt })
+  if (plan.kind === 'blocked' || membersIn(plan.stages, 'snapshot').length === 0) return observed
+  return { ...observed, snapshots: await snapshotsForPlan(run, sites) }
+}
+
+const decideAndLogClients = async (
+  run: Run,
+  sites: readonly Site[],
+  observed: Observed,
+  done?: Decision,
+): Promise<Decision> => {
+  const decided = decideNextStep(run, done ? observed : await withStoredSnapshots(run, sites, observed), done)
+  const unknown = done ? undefined : unknownAboutClients(run, observed, decided.plan)
+  if (unknown !== undefined) await logConnectedClients(run, sites, unknown)
+  return decided
+}
+
+/** Returns what cannot be known about the clients that a plan may lock out; undefined if there are none. */
+const unknownAboutClients = ({ inputs }: Run, observed: Observed, plan: ReadyPlan): string | undefined => {
+  if (stepsIn(plan).some(({ caStep }) => caStep !== undefined))
+    return 'etcd does not report which CA they use'
+  if (openTlsSteps(inputs.desired, observed).includes('close'))
+    return 'nothing shows which of them use plain HTTP, and those that connect only now and then are missing'
+  const switchesOn = allStages(plan).some(
+    (stage) => stage.kind === 'authentication' && stage.items.some(({ isOn }) => isOn),
+  )
+  return switchesOn && observed.cluster ? 'etcd does not report whether they log in' : undefined
+}

@@ -1,0 +1,140 @@
+import { setImmediate } from 'node:timers/promises'
+import type { Observed } from '../../cluster/observed.js'
+import { requestTimeoutMs } from '../../etcd/api/etcdctl.js'
+import type { HealthVerdict } from '../../health/verdict.js'
+import type { Site } from '../../host/site.js'
+import type { RecentReads } from '../../observe/cluster.js'
+import { type DataCompared, observedComparison } from '../../observe/data.js'
+import { type HealthProbe, withReadsAhead } from '../../observe/health/probe.js'
+import { connectedAhead } from '../../observe/loopback.js'
+import { touchesMembers } from '../../plan/plan-kind.js'
+import type { ReadyPlan } from '../../plan/plan.js'
+import { membersIn, replacesCa } from '../../plan/stage.js'
+import { certifiedIn } from '../../plan/stages/planners.js'
+import { noteCertificateDays, observedPems, readMemberPems } from '../certificates/expiry.js'
+import { gateOnHealth } from '../health/check.js'
+import { withQueryTimeout, probeFromHosts, clientCollector } from '../health/client-collector.js'
+import { probeCommits } from '../health/commit-latency.js'
+import { readPeerLinks, requirePeerLinks } from '../health/peer-links.js'
+import { findRaftMismatches } from '../health/raft-members.js'
+import {
+  type EarlyReadTimer,
+  giveHeadStart,
+  type ReadTimer,
+  readTimerOverSsh,
+} from '../health/read-latency.js'
+import type { Run } from '../run.js'
+import { checkSettingsInForce, requireSettingsInForce } from './verify-settings.js'
+
+/**
+ * Returns the result "no differences" if this step's rolling restart ended with a successful comparison of
+ * the members' data, so that the final check can skip its own. Otherwise returns undefined.
+ */
+const rollComparison = ({ progress }: Run, { stages }: ReadyPlan): DataCompared | undefined => {
+  const last = progress.phases?.at(-1)
+  return membersIn(stages, 'roll', 'restart', 'reboot').length > 0 &&
+    last?.phase === 'compare data' &&
+    last.ok
+    ? {}
+    : undefined
+}
+
+/**
+ * Starts the reads of the final health check, so that the hosts answer while the runner plans, and returns
+ * their probe. Undefined unless this is a deploy and every member serves the requested release.
+ */
+export const readWhilePlanning = async (
+  run: Run,
+  sites: readonly Site[],
+  { cluster, hosts }: Observed,
+  recentReads?: RecentReads,
+): Promise<HealthProbe | undefined> => {
+  const { operation, members, release } = run.inputs.desired
+  const serving = cluster?.statuses?.filter(({ version }) => ['', version].includes(release.version)) ?? []
+  const isComplete = [serving, hosts, cluster?.members].every((list) => list?.length === members.length)
+  if (operation !== 'deploy' || !isComplete) return undefined
+  const probe = withReadsAhead(withQueryTimeout(run, probeFromHosts(run, sites)), recentReads)
+  // Planning blocks the event loop, so the commands must be sent first.
+  await setImmediate()
+  return probe
+}
+
+const changesTlsFiles = ({ stages }: ReadyPlan): boolean =>
+  certifiedIn(stages).length > 0 || replacesCa(stages)
+
+export interface FinishedPlan {
+  /** The result of `readWhilePlanning`. Only an empty plan uses it. */
+  readonly earlyProbe?: HealthProbe | undefined
+  /** Only an empty plan uses it. */
+  readonly timeReads?: EarlyReadTimer | undefined
+  readonly plan: ReadyPlan
+  readonly observed: Observed
+  readonly sites: readonly Site[]
+}
+
+/**
+ * Returns the two functions that end a change. `verify`, a stage of the plan, checks the health and, after a
+ * change to members, their connections and settings. `close` calls `verify` if the plan is empty, then
+ * records certificate expiry and commit latency.
+ */
+export const finalChecks = (
+  run: Run,
+  { plan, observed, sites: all, earlyProbe, timeReads }: FinishedPlan,
+) => {
+  const isMember = ({ member }: { readonly member: string }): boolean =>
+    run.inputs.desired.members.some(({ name }) => name === member)
+  const sites = all.filter(isMember)
+  // These are slow and independent of the verdict, so they are read while the data is compared.
+  let replies: ReturnType<typeof readPeerLinks> | undefined
+  let certificates: ReturnType<typeof readMemberPems> | undefined
+  let effects: ReturnType<typeof checkSettingsInForce> | undefined
+  /** Throws Failure if the cluster is unhealthy, members cannot reach each other, or a setting is ignored. */
+  const verify = async (): Promise<void> => {
+    // Each member's metrics are asked for its peers and, before 3.6, for its quota.
+    const connected = touchesMembers(plan) ? sites.map((site) => connectedAhead(site, 2)) : sites
+    const startOtherReads = ({ endpoints }: HealthVerdict): void => {
+      // A plan with nothing before its verdict may end a run whose earlier steps have started members.
+      if (touchesMembers(plan) || ((plan.stages[0]?.kind ?? 'verify') === 'verify' && run.progress.changed))
+        effects = checkSettingsInForce(run, { plan, observed, sites: connected }, endpoints)
+      if (plan.stages.length === 0) return
+      replies = readPeerLinks(endpoints, connected)
+      if (!changesTlsFiles(plan)) return
+      certificates = readMemberPems(sites)
+      // `close` gets the error. If the verdict fails, nothing awaits this promise.
+      certificates.catch(() => undefined)
+    }
+    const collector = clientCollector(run, probeFromHosts(run, sites), {
+      ...(plan.stages.length === 0
+        ? { first: earlyProbe, compared: observedComparison(observed) }
+        : { compared: rollComparison(run, plan) }),
+      details: async ({ verdict }) => {
+        startOtherReads(verdict)
+        return { atOdds: await findRaftMismatches(verdict, sites) }
+      },
+    })
+    const earlyReads = plan.stages.length === 0 ? timeReads?.() : undefined
+    if (earlyReads) await giveHeadStart(earlyReads)
+    const openTimer = (): ReadTimer => readTimerOverSsh(run.inputs.desired, sites)
+    await gateOnHealth(run, {
+      ...collector,
+      earlyReads,
+      // After early reads, a second set of connections is needed only if the first probe fails.
+      timeReads: earlyReads ? (members) => openTimer()(members) : openTimer(),
+    })
+    // If no member was started or got a new certificate, the plan has already warned about missing links.
+    if (touchesMembers(plan)) await requirePeerLinks(run, sites, replies)
+    requireSettingsInForce(run, (await effects) ?? [])
+  }
+  const close = async (): Promise<void> => {
+    if (plan.stages.length === 0) await verify()
+    noteCertificateDays(
+      run,
+      (await certificates) ??
+        observed.hosts
+          .filter(isMember)
+          .map((host) => observedPems(host, sites.find(({ member }) => member === host.member)?.discovery)),
+    )
+    await probeCommits(run, sites, requestTimeoutMs(run.inputs.desired, observed.hosts))
+  }
+  return { verify, close }
+}

@@ -1,0 +1,21 @@
+import type { Observed } from '../../cluster/observed.js'
+import { blockedFailure, requireExpectedDigest } from '../../plan/blocked.js'
+import type { Plan, ReadyPlan } from '../../plan/plan.js'
+import type { Run } from '../run.js'
+import { publishPlan } from './deploy.js'
+
+/**
+ * Prints a plan of one step and returns it. The report gets no facts to replay the plan, because it depends
+ * on more than `observed`. Throws Failure if the plan is blocked, or is to be carried out while `expect-plan`
+ * names another.
+ */
+export const showPlan = (run: Run, observed: Observed, plan: Plan): Promise<ReadyPlan> =>
+  run.part('Plan', () => {
+    const { desired } = run.inputs
+    const target = { ...desired, waypoints: [], isFinal: true }
+    const digest = publishPlan(run, observed, { plan, target, logLines: [] })
+    run.progress.recorded = undefined
+    if (plan.kind === 'blocked') throw blockedFailure(plan)
+    if (desired.mode === 'do') requireExpectedDigest(digest, desired)
+    return Promise.resolve(plan)
+  })

@@ -1,0 +1,102 @@
+/** Inspects the members after a change, to check that their settings are in effect. */
+import type { Desired } from '../../cluster/desired.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import { isRestartOperation } from '../../cluster/operations.js'
+import { overridePaths } from '../../cluster/places.js'
+import { type InForce, judgeInForce } from '../../etcd/settings/in-force.js'
+import { knownSettings } from '../../etcd/settings/settings.js'
+import { Failure, kindsOf } from '../../failure.js'
+import type { EndpointHealth } from '../../health/verdict.js'
+import { readRunningFacts } from '../../host/network.js'
+import type { Site } from '../../host/site.js'
+import { readQuota } from '../../observe/loopback.js'
+import type { ReadyPlan } from '../../plan/plan.js'
+import { membersIn } from '../../plan/stage.js'
+import { settingWarnings } from '../../plan/warnings/weaknesses.js'
+import { mergeSentences } from '../../report/steps.js'
+import type { Run } from '../run.js'
+
+const METRICS_MS = 3000
+
+export interface MemberEffects extends InForce {
+  readonly member: string
+  readonly warnings: readonly string[]
+}
+
+interface Step {
+  readonly plan: ReadyPlan
+  /** The hosts before the step. */
+  readonly observed: Observed
+  readonly sites: readonly Site[]
+}
+
+/**
+ * Returns an adopted member's facts after a step, with the new config file if the step restarted it with one.
+ * Undefined if not adopted, or if that file may not be the one that the member has read.
+ */
+export const adoptedFilesAfterStep = (
+  { operation, roll }: Desired,
+  { plan, observed }: Omit<Step, 'sites'>,
+  name: string,
+): HostObserved['adopted'] => {
+  // The hook may have edited the file.
+  if (isRestartOperation(operation) && roll.beforeMember !== '') return undefined
+  const adopted = observed.hosts.find(({ member }) => member === name)?.adopted
+  if (membersIn(plan.stages, 'restart', 'reboot').includes(name)) return adopted
+  const lines = plan.units.find(({ member }) => member === name)?.config
+  if (adopted === undefined || lines === undefined || !membersIn(plan.stages, 'roll').includes(name))
+    return adopted?.configChangedSince ? undefined : adopted
+  return { ...adopted, override: { config: { path: overridePaths(adopted.layout).config, lines } } }
+}
+
+/**
+ * Compares each member's settings with the sockets and the quota that it really has. Returns each member's
+ * errors, what could not be checked and, except in a deploy, warnings. Never rejects.
+ */
+export const checkSettingsInForce = (
+  { inputs: { desired } }: Run,
+  step: Step,
+  endpoints: readonly EndpointHealth[],
+): Promise<readonly MemberEffects[]> =>
+  Promise.all(
+    step.sites.map(async (site) => {
+      const { member } = site
+      const [running, quotaBytes] = await Promise.all([
+        readRunningFacts(site).catch(() => undefined),
+        // Before 3.6, only the metrics have it.
+        endpoints.find(({ name }) => name === member)?.dbSizeQuota || readQuota(site, METRICS_MS),
+      ])
+      const adopted = adoptedFilesAfterStep(desired, step, member)
+      // Without its variables, a setting that one of them makes would seem to be ignored.
+      const settings =
+        running?.environment?.process && knownSettings({ ...running, ...(adopted && { adopted }) })
+      // The plan of a deploy has warned already.
+      const warnings = desired.operation === 'deploy' ? [] : settingWarnings(settings ?? [])
+      return { member, warnings, ...judgeInForce({ settings, sockets: running?.sockets, quotaBytes }) }
+    }),
+  )
+
+/**
+ * Throws Failure if a member's setting is not in force. Logs the warnings, and adds to the verdict what could
+ * not be checked.
+ */
+export const requireSettingsInForce = ({ ci, progress }: Run, effects: readonly MemberEffects[]): void => {
+  const sentences = (pick: (one: MemberEffects) => readonly string[]) =>
+    mergeSentences(effects.flatMap((one) => pick(one).map((text) => `${one.member}: ${text}`)))
+  const notes = sentences(({ unchecked }) => unchecked.map((what) => `could not check ${what}`))
+  for (const note of notes) ci.info(note)
+  if (progress.verdict && notes.length > 0)
+    progress.verdict = { ...progress.verdict, notes: [...(progress.verdict.notes ?? []), ...notes] }
+  for (const warning of sentences(({ warnings }) => warnings)) ci.warning(warning)
+  const failed = effects.filter(({ faults }) => faults.length > 0)
+  if (failed.length === 0) return
+  throw new Failure({
+    what: 'a setting is not in effect',
+    why: sentences(({ faults }) => faults.map(({ problem }) => problem)).join('; '),
+    state: 'the changes were made, and every endpoint is healthy',
+    next: 'find what else sets it, in systemctl cat of the service and in the first lines that etcd logs, and remove that',
+    kinds: kindsOf(failed.flatMap(({ faults }) => faults)),
+    member: failed[0]?.member,
+  })
+}

@@ -1,0 +1,106 @@
+/**
+ * Inspects the members at the end of a deploy with `tls`, to check that they serve what that input asks for.
+ */
+import { isLoopbackAddress, throughDetours } from '../../cluster/addresses.js'
+import type { Desired } from '../../cluster/desired.js'
+import { isPlainUrl, type Member, type Socket, withScheme } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import { isEveryAddress, socketsIn, socketsOf } from '../../etcd/settings/in-force.js'
+import { knownSettings } from '../../etcd/settings/settings.js'
+import { Failure } from '../../failure.js'
+import { canQuery } from '../../host/as-member.js'
+import { askWithoutTls } from '../../host/connections.js'
+import { etcdctlOn } from '../../host/etcdctl.js'
+import type { Site } from '../../host/site.js'
+import { askEndpoint, STATUS } from '../../observe/ask.js'
+import { memberSites } from '../../observe/gateway.js'
+import { hostOf } from '../../plan/state/hosts.js'
+import { mergeSentences } from '../../report/steps.js'
+import type { Run } from '../run.js'
+
+/** What was seen of one member, in clauses. */
+interface TlsSeen {
+  readonly faults: readonly string[]
+  readonly unchecked: readonly string[]
+}
+
+/** Returns the sockets of a member's client and peer ports, except one on loopback that is to stay plain. */
+const socketsThatNeedTls = ({ etcd }: Desired, member: Member, host: HostObserved): readonly Socket[] => {
+  const settings = knownSettings(host) ?? []
+  const forClients = socketsOf(settings, 'listen-client-urls')
+  const isLocal = ({ address }: Socket): boolean => isLoopbackAddress(address)
+  const keepsLocal = etcd.localHttpListener || forClients.some((socket) => socket.isPlain && isLocal(socket))
+  const all = [
+    ...socketsIn(`${member.clientUrl},${member.peerUrl}`),
+    ...socketsOf(settings, 'listen-peer-urls'),
+    ...forClients,
+  ].filter(
+    (socket) => !(keepsLocal && isLocal(socket) && forClients.some(({ port }) => port === socket.port)),
+  )
+  const reachable = all.map(({ address, port }) => ({
+    address: isEveryAddress(address) ? '127.0.0.1' : address,
+    port,
+  }))
+  return [...new Map(reachable.map((socket) => [`${socket.address} ${socket.port}`, socket])).values()]
+}
+
+/** Tries plain HTTP at each of the sockets, from the member's own host. */
+const seePlainHttpEnded = async (site: Site, sockets: readonly Socket[]): Promise<TlsSeen> => {
+  const ways = sockets.map(({ address, port }) => ({ address: throughDetours(site.detours, address), port }))
+  const answers = await askWithoutTls(site, ways)
+  const where = (answer: string): readonly string[] =>
+    sockets.filter((_, at) => answers[at] === answer).map(({ address, port }) => `port ${port} of ${address}`)
+  return {
+    faults: where('answers').map((place) => `it answers plain HTTP at ${place}`),
+    unchecked: where('unknown').map((place) => `whether plain HTTP is disabled at ${place}`),
+  }
+}
+
+/** Asks a member with TLS at its client port, unless the health check has done that. */
+const seeTlsServed = async (site: Site, { clientUrl }: Member): Promise<TlsSeen> => {
+  if (!isPlainUrl(clientUrl)) return { faults: [], unchecked: [] }
+  const endpoint = withScheme(clientUrl, 'https')
+  if (!canQuery(site)) return { faults: [], unchecked: [`whether it serves at ${endpoint}`] }
+  const status = await askEndpoint({ run: etcdctlOn(site), access: { endpoint } }, STATUS)
+  return { faults: status.ok ? [] : [`it does not answer at ${endpoint}: ${status.reason}`], unchecked: [] }
+}
+
+/**
+ * Throws Failure unless every member serves clients with TLS and, for `tls: only`, answers no plain HTTP.
+ * Adds to the verdict what could not be checked. Asks nothing if `tls` is not set.
+ */
+export const requireTlsAsAsked = async (
+  { ci, progress, inputs: { desired } }: Run,
+  sites: readonly Site[],
+  observed: Observed,
+): Promise<void> => {
+  const { tls } = desired
+  if (tls === undefined) return
+  const seen = await Promise.all(
+    memberSites(desired, sites).map(async ({ member, site }) => ({
+      name: member.name,
+      ...(await (tls === 'only'
+        ? seePlainHttpEnded(site, socketsThatNeedTls(desired, member, hostOf(observed, member)))
+        : seeTlsServed(site, member))),
+    })),
+  )
+  const faults = seen.flatMap(({ name, faults }) => faults.map((text) => `${name}: ${text}`))
+  if (faults.length > 0) {
+    throw new Failure({
+      what: `tls: ${tls} is not in effect`,
+      why: faults.join('; '),
+      state: 'every endpoint is healthy',
+      next: 'compare its URLs and TLS files with systemctl cat of the service and the first lines that etcd logs',
+      kinds: ['tls-not-in-force'],
+    })
+  }
+  const notes = mergeSentences(
+    seen.flatMap(({ name, unchecked }) => unchecked.map((what) => `${name}: could not check ${what}`)),
+  )
+  for (const note of notes) ci.info(note)
+  if (notes.length === 0)
+    ci.info(`every member serves TLS${tls === 'only' ? ', and refuses plain HTTP from the network' : ''}`)
+  else if (progress.verdict)
+    progress.verdict = { ...progress.verdict, notes: [...(progress.verdict.notes ?? []), ...notes] }
+}

@@ -1,0 +1,75 @@
+// The post step bundles this file. It must not import the reports, which would bring the planner along.
+import { readdir, rm, stat } from 'node:fs/promises'
+import { join } from 'node:path'
+import type { Ci } from '../../ci/port.js'
+import { RUN_AGAIN } from '../../failure.js'
+import { PARTIALS, removeUnfinishedCacheFiles } from '../../runner/archive.js'
+import type { RunPlace } from '../run.js'
+
+/** The name prefix of temporary directories for certificates. They hold no secrets. */
+export const PUBLIC_FOLDER = 'etcd-deploy-public-'
+
+/** The state that the main step saved for the post step. */
+export interface MainStep {
+  /** The last position, such as `during "Plan"`; empty if the run did not begin. */
+  readonly at: string
+  /** The name prefix of its unfinished files in the cache. */
+  readonly partial: string
+  /** True if it reported its outcome. */
+  readonly finished: boolean
+}
+
+/**
+ * Removes what the main step left on the runner and, if that step was killed, warns where it stopped. Hosts
+ * need no cleanup: locks end with the connections, and hosts revert unconfirmed changes.
+ */
+export const cleanUpAfterMainStep = async (
+  ci: Pick<Ci, 'info' | 'warning'>,
+  { cacheDir, tempDir }: Pick<RunPlace, 'cacheDir' | 'tempDir'>,
+  { at, partial, finished }: MainStep,
+): Promise<void> => {
+  if (!finished) {
+    ci.warning(
+      `The run was killed ${at || 'before it began'}, before it could report its progress. Its host locks are released with its ` +
+        'connections, at most a minute after the network is lost, and a member whose change was not confirmed is rolled back by its ' +
+        `own host, which also finishes or undoes a move of data. To complete the change, ${RUN_AGAIN}.`,
+    )
+  }
+  const removed = [
+    ...(await removeUnfinishedCacheFiles(cacheDir, partial)),
+    ...(await removePublicFolders(tempDir)),
+  ]
+  ci.info(removed.length === 0 ? 'Nothing was left on this machine.' : `Removed ${removed.join(', ')}.`)
+}
+
+/** Returns the names of the removed directories. */
+const removePublicFolders = async (tempDir: string): Promise<readonly string[]> => {
+  const left = (await readdir(tempDir).catch(() => [])).filter((name) => name.startsWith(PUBLIC_FOLDER))
+  for (const name of left) await rm(join(tempDir, name), { recursive: true, force: true })
+  return left
+}
+
+/** No run takes this long, so older files belong to no active run. */
+const STALE_MS = 24 * 3_600_000
+
+/**
+ * Removes the temporary files that killed runs left on the runner more than a day ago, for systems without a
+ * post step. Ignores all errors.
+ */
+export const removeStaleRunnerFiles = async (
+  { cacheDir, tempDir }: Pick<RunPlace, 'cacheDir' | 'tempDir'>,
+  now: Date,
+): Promise<void> => {
+  const kinds = [
+    { folder: cacheDir, prefix: PARTIALS },
+    { folder: tempDir, prefix: PUBLIC_FOLDER },
+  ]
+  for (const { folder, prefix } of kinds) {
+    const names = (await readdir(folder).catch(() => [])).filter((name) => name.startsWith(prefix))
+    for (const path of names.map((name) => join(folder, name))) {
+      const facts = await stat(path).catch(() => undefined)
+      if (facts === undefined || now.getTime() - facts.mtimeMs < STALE_MS) continue
+      await rm(path, { recursive: true, force: true }).catch(() => {})
+    }
+  }
+}

@@ -1,0 +1,155 @@
+/** `restore-keys` and `plan-restore-keys`. The cluster keeps running. */
+import { carryOut } from '../../apply/carry-out.js'
+import { withState } from '../../apply/context.js'
+import type { ChosenSnapshot, RestoreAsked } from '../../cluster/data/snapshots.js'
+import { describeSnapshotContents, prefixRange, widestPrefixes } from '../../cluster/keys/keys.js'
+import { prefixesInQuestion, settlePrefixes } from '../../cluster/keys/prefixes.js'
+import type { Member } from '../../cluster/member.js'
+import { canQuery } from '../../host/as-member.js'
+import { withScratchFolder } from '../../host/scratch-member.js'
+import type { Site } from '../../host/site.js'
+import { type KeyStores, surveyPrefixes } from '../../observe/compare-keys.js'
+import { clusterKeys, countKeysIn } from '../../observe/keys.js'
+import { describeStateBeforeStep } from '../../plan/blocked.js'
+import {
+  doAllMembersServe,
+  planRestoreKeys,
+  refusalOfWrites,
+  writableMembers,
+} from '../../plan/restore/keys.js'
+import { programsToOpen } from '../../plan/restore/programs.js'
+import { createApplyContext } from '../context/context.js'
+import { finalChecks } from '../deploy/final-checks.js'
+import { showPlan } from '../deploy/show-plan.js'
+import { type Look, lookAtHosts } from '../look.js'
+import { type Run, runFor } from '../run.js'
+import { withLocatedMembers } from '../sessions.js'
+import { type ScratchMember, withScratchMember } from './scratch.js'
+import { prepareSource, type SnapshotSource } from './source.js'
+
+/** The host that opens the snapshot, and whose member gets the writes. */
+interface Workplace {
+  readonly member: Member
+  readonly site: Site
+}
+
+/**
+ * Shows the keys of a snapshot that would be written into the running cluster and, unless this is a plan,
+ * writes them. Throws Failure.
+ */
+export const restoreKeys = async (asked: Run): Promise<void> => {
+  const choose = await prepareSource(asked)
+  return withLocatedMembers(asked, async (run, sites, cleanupSites) => {
+    const { desired } = run.inputs
+    const members = desired.members.filter(({ name }) => sites.some(({ member }) => member === name))
+    const observed = await lookAtHosts(runFor(run, { ...desired, members }), sites)
+    const refusal = refusalOfWrites(desired, observed)
+    if (refusal) await showPlan(run, observed, refusal)
+    const source = await choose(sites, {
+      placed: run,
+      clusterId: observed.cluster?.clusterId ?? '',
+      machines: observed.hosts.map(({ machine }) => machine),
+    })
+    const look = { run, sites, cleanupSites, observed }
+    const place = chooseHostForKeyRestore(look, source.snapshot)
+    await withOpenSnapshot(look, place, source, (scratch) =>
+      planAndWriteKeys(look, place, source.snapshot, scratch),
+    ).catch((error: unknown) => {
+      throw run.progress.plan === undefined ? withState(error, describeStateBeforeStep()) : error
+    })
+  })
+}
+
+/**
+ * Chooses the member that gets the writes of `restore-keys`, and whose host opens the snapshot. Prefers a
+ * host that can query the cluster, and among those the one with the snapshot. Ignores who leads, so that an
+ * election does not change the plan's digest.
+ */
+const chooseHostForKeyRestore = ({ run, sites, observed }: Look, snapshot: ChosenSnapshot): Workplace => {
+  const places = writableMembers(run.inputs.desired, observed).map((member) => ({
+    member,
+    site: sites.find((site) => site.member === member.name)!,
+  }))
+  const equipped = places.filter(({ site }) => canQuery(site))
+  return equipped.find(({ member }) => member.name === snapshot.member) ?? equipped[0] ?? places[0]!
+}
+
+/**
+ * Runs `work` with a temporary etcd that has the snapshot's data on the chosen host. First copies the file to
+ * a temporary directory there if it is elsewhere, or is data that was set aside.
+ */
+const withOpenSnapshot = (
+  { run, observed }: Look,
+  { site }: Workplace,
+  source: SnapshotSource,
+  work: (scratch: ScratchMember) => Promise<void>,
+): Promise<void> => {
+  const { snapshot } = source
+  const programs = programsToOpen(run.inputs.desired, observed, site.member, snapshot)
+  const open = (path: string): Promise<void> => {
+    run.ci.info(`${site.member}: opening the snapshot in a temporary etcd`)
+    return withScratchMember(run, site, { path, programs, skipHash: !snapshot.hasHash }, work)
+  }
+  // The user of etcd controls the path to old data, so that is copied first.
+  if (snapshot.member === site.member && !snapshot.isOldData) return open(snapshot.path)
+  return withScratchFolder(site, async (folder) => {
+    const path = `${folder}/snapshot.db`
+    await run.part('Send the snapshot', () => source.deliver([{ session: site, path }]))
+    return open(path)
+  })
+}
+
+/**
+ * Compares the snapshot's keys with the cluster's under the prefixes in `restore-keys`. If a line of that
+ * input is ambiguous and the snapshot's keys do not decide it, compares nothing and returns questions for the
+ * user.
+ */
+const compareRequestedKeys = async (stores: KeyStores, asked: RestoreAsked) => {
+  const { keys, unclear = [] } = asked
+  const candidates = prefixesInQuestion(unclear)
+  const totals = await countKeysIn(stores.snapshot, candidates.map(prefixRange))
+  const withKeys = new Set(candidates.filter((_, at) => totals[at]! > 0))
+  const { prefixes, questions } = settlePrefixes(keys, unclear, (prefix) => withKeys.has(prefix))
+  const surveys = questions.length > 0 ? [] : await surveyPrefixes(stores, widestPrefixes(prefixes), asked)
+  return { questions, surveys }
+}
+
+/**
+ * Compares the keys of an open snapshot with the cluster's, shows the plan and, unless only that was asked
+ * for, writes them. Ends with the final checks if every member serves. Throws Failure.
+ */
+const planAndWriteKeys = async (
+  { run, ...hosts }: Look,
+  { member, site }: Workplace,
+  snapshot: ChosenSnapshot,
+  { contents, keys }: ScratchMember,
+): Promise<void> => {
+  const { desired } = run.inputs
+  const { observed } = hosts
+  run.ci.info(`${snapshot.name}: ${describeSnapshotContents(contents)}`)
+  const stores = { snapshot: keys, cluster: clusterKeys(site, { endpoint: member.clientUrl }) }
+  const { questions, surveys } = await run.part('Compare the keys', () =>
+    compareRequestedKeys(stores, desired.restore!),
+  )
+  const differences = surveys.map(({ prefix, added, missing, different }) => ({
+    prefix,
+    onlyInCluster: added,
+    onlyInSnapshot: missing.count,
+    changed: different.count,
+  }))
+  const onWritten = (keysWritten: number): void => {
+    run.progress.restored = { snapshot, revision: contents.revision, differences, keysWritten }
+  }
+  onWritten(0)
+  const surveyed = { member: member.name, snapshot, contents, questions, surveys }
+  const plan = await showPlan(run, observed, planRestoreKeys(desired, observed, surveyed))
+  if (desired.mode === 'plan') return
+  const { verify, close } = finalChecks(run, { ...hosts, plan })
+  const context = createApplyContext(run, plan, {
+    ...hosts,
+    undone: [],
+    untouched: describeStateBeforeStep(),
+  })
+  await carryOut('restore-keys', plan.stages, { ...context, verify, stores, surveys, onWritten })
+  if (doAllMembersServe(desired, observed)) await close()
+}

@@ -1,0 +1,316 @@
+/**
+ * `restore` and `plan-restore`: observe the hosts, choose the snapshot, verify it in a scratch member, make
+ * the plan, and carry it out.
+ */
+import { randomBytes } from 'node:crypto'
+import { carryOut } from '../../apply/carry-out.js'
+import { withState } from '../../apply/context.js'
+import { type RestoreWork, withAllScopes } from '../../apply/restore-work.js'
+import { undoRestore } from '../../apply/stages/restore.js'
+import { peerAddressOf } from '../../cluster/addresses.js'
+import { firstDestroyedMember } from '../../cluster/data/history.js'
+import {
+  FINISH_RESTORE,
+  isRestoreUnfinished,
+  lostRevisions,
+  type RestoreRecord,
+  type RestoreTraces,
+} from '../../cluster/data/restore-record.js'
+import { unitSettings } from '../../etcd/settings/settings.js'
+import { authenticationInDatabase } from '../../etcd/storage/database.js'
+import { Failure } from '../../failure.js'
+import { readMemberRows } from '../../host/data.js'
+import { sinceRestore } from '../../host/history.js'
+import { readRestoreTraces } from '../../host/restore.js'
+import { withScratchFolder } from '../../host/scratch-member.js'
+import type { Site } from '../../host/site.js'
+import { pastRevision } from '../../observe/past-revision.js'
+import { blockedFailure, requireExpectedDigest, describeStateBeforeStep } from '../../plan/blocked.js'
+import { refusalByGuards } from '../../plan/guards/guards.js'
+import { etcdsOn } from '../../plan/other-etcds/neighbours.js'
+import type { Finding, Plan, ReadyPlan } from '../../plan/plan.js'
+import { ownershipFindings, restoreVersion, unchangeableFindings } from '../../plan/restore/hosts.js'
+import {
+  asksForSameRestore,
+  begunRestore,
+  committedRestore,
+  identityFindings,
+  oldClusterId,
+  repeatedRestore,
+} from '../../plan/restore/old-cluster.js'
+import {
+  newRestoreRecord,
+  planRestore,
+  preflightFindings,
+  refusalOfRestore,
+  type SharedRecord,
+  stateBeforeRestore,
+  withRestoreTarget,
+} from '../../plan/restore/restore.js'
+import { planRestOfRestore } from '../../plan/restore/resume.js'
+import { membersIn } from '../../plan/stage.js'
+import { REVERSIBLE_STAGES } from '../../plan/stages/restore.js'
+import { hostOf } from '../../plan/state/hosts.js'
+import { settingsDigest } from '../../plan/steps/digest.js'
+import type { HostSession } from '../../ssh/port.js'
+import { createApplyContext } from '../context/context.js'
+import { issueClientCertificates, signAhead } from '../context/materials.js'
+import { publishPlan } from '../deploy/deploy.js'
+import { finalChecks } from '../deploy/final-checks.js'
+import { type Look, withCluster } from '../look.js'
+import { type Run, runFor } from '../run.js'
+import { type ChooseSource, prepareSource, type SourceContext } from './source.js'
+import { type LookForRestore, makeRestoreSource, testSnapshotBeforeRestore } from './test-snapshot.js'
+
+/** Makes `hosts` a cluster with the data of a snapshot, or only shows the plan. Throws Failure. */
+export const restore = async (asked: Run): Promise<void> => {
+  const choose = await prepareSource(asked)
+  await withCluster(asked, async (look) => {
+    const situation = await readRestoreSituation(await look(), settingsDigest(asked.inputs.desired))
+    const earlier = committedRestore(situation) ?? repeatedRestore(situation)
+    return earlier
+      ? continueRestore(withRestoreTarget(situation, earlier), earlier)
+      : beginRestore(situation, choose)
+  })
+}
+
+/**
+ * Adds to an observation the inputs of the restore, and what each host has of earlier restores and old data.
+ * If the members cannot be changed, prints a blocked plan and throws Failure.
+ */
+const readRestoreSituation = async (look: Look, settings: string): Promise<LookForRestore> => {
+  const {
+    inputs: { desired },
+    progress,
+  } = look.run
+  const asked = desired.restore!
+  // A file on the runner may have another path in the next run, or other content at the same path.
+  const from = progress.restored?.snapshot.sha256 ?? JSON.stringify(asked.from)
+  const situation = { ...look, desired, asked, from, settings, traces: [] }
+  const refusal = refusalByGuards(desired, look.observed)
+  if (refusal) publishRestorePlan(situation, refusal)
+  refuseRestoreOnFindings(situation, unchangeableFindings(situation))
+  return {
+    ...situation,
+    traces: await Promise.all(look.sites.map((site) => readRestoreFactsOfHost(situation, site))),
+  }
+}
+
+const readRestoreFactsOfHost = async (
+  { desired, observed }: LookForRestore,
+  site: Site,
+): Promise<RestoreTraces> => {
+  const { destroyed, restored, hasMemberData } = hostOf(observed, { name: site.member })
+  const [traces, since, destroyedRevision, access] = await Promise.all([
+    readRestoreTraces(site),
+    restored &&
+      sinceRestore(site, {
+        ...restored,
+        serviceName: site.layout.serviceName,
+        snapshotDir: desired.snapshot.dir,
+      }),
+    destroyed && pastRevision(site, destroyed),
+    // A restore is the remedy for a damaged database, so it must do without this.
+    hasMemberData ? readMemberRows(site).then(authenticationInDatabase, () => undefined) : undefined,
+  ])
+  return {
+    ...traces,
+    ...(since && { since }),
+    ...(destroyedRevision && { destroyedRevision }),
+    ...(access && { access }),
+  }
+}
+
+const unchangedStateOfRestore = ({ traces }: LookForRestore): string => {
+  if (!traces.some(({ record }) => isRestoreUnfinished(record))) return describeStateBeforeStep()
+  const state = 'this run changed nothing, and the earlier restore is still unfinished'
+  return traces.some(({ record }) => record?.phase === 'committed')
+    ? state
+    : `${state} (while no host has committed it, deploy with cancel-restore: true keeps the old cluster)`
+}
+
+/** Prints and returns a plan with its digest, and drops the facts for a replay. Throws if blocked. */
+const publishRestorePlan = (
+  situation: LookForRestore,
+  plan: Plan,
+): { readonly plan: ReadyPlan; readonly digest: string } => {
+  const target = { ...situation.desired, waypoints: [], isFinal: true }
+  const digest = publishPlan(situation.run, situation.observed, { plan, target, logLines: [] })
+  // The plan depends on the snapshot too, so the facts of the hosts could not replay it.
+  situation.run.progress.recorded = undefined
+  if (plan.kind === 'blocked') throw blockedFailure(plan, unchangedStateOfRestore(situation))
+  return { plan, digest }
+}
+
+const refuseRestoreOnFindings = (situation: LookForRestore, findings: readonly Finding[]): void => {
+  const refusal = refusalOfRestore(findings)
+  if (refusal) publishRestorePlan(situation, refusal)
+}
+
+/**
+ * Prints the plan of a restore, and returns it with the digest to record on the hosts. Throws Failure if the
+ * plan is blocked. Unless this is only a plan, also throws if `expect-plan` is set and is the digest of
+ * neither this plan nor the restore in `continued` with the same settings.
+ */
+const publishAndCheckApproval = (situation: LookForRestore, plan: Plan, continued?: SharedRecord) =>
+  situation.run.part('Plan', () => {
+    const { mode, expectPlan } = situation.desired
+    const published = publishRestorePlan(situation, plan)
+    const isStillApproved =
+      expectPlan === continued?.digest && [undefined, situation.settings].includes(continued.settings)
+    if (mode === 'do' && !isStillApproved) requireExpectedDigest(published.digest, situation.desired)
+    return Promise.resolve({ ...published, digest: expectPlan || published.digest })
+  })
+
+const keepRestoreForReport = ({ progress }: Run, record: SharedRecord): void => {
+  const { snapshot, revision } = record
+  progress.restored = { ...progress.restored, snapshot, revision, lostRevisions: lostRevisions(record) }
+}
+
+/**
+ * Plans the rest of a committed restore and, unless this is a plan, carries it out. If nothing is left of it,
+ * only checks the cluster's health.
+ */
+const continueRestore = async (situation: LookForRestore, record: RestoreRecord): Promise<void> => {
+  const { run, desired } = situation
+  const { plan } = await publishAndCheckApproval(
+    situation,
+    planRestOfRestore(situation, record, run.startedAt),
+    record,
+  )
+  keepRestoreForReport(run, record)
+  if (desired.mode === 'do') await carryOutRestore(situation, plan, { record })
+}
+
+/**
+ * Chooses and tests the snapshot, shows the plan and, unless only that was asked for, carries out the restore
+ * from its start. It also takes over from one that was interrupted before its commit. Throws Failure.
+ */
+const beginRestore = async (seen: LookForRestore, choose: ChooseSource): Promise<void> => {
+  const { run, sites } = seen
+  refuseRestoreOnFindings(seen, ownershipFindings(seen))
+  refuseRestoreOnFindings(seen, identityFindings(seen))
+  const begun = begunRestore(seen)
+  const pinned = begun && asksForSameRestore(seen, begun) ? begun.snapshot : undefined
+  const source = await choose(sites, { ...factsForSnapshotChoice(seen), pinned })
+  const token = randomBytes(16).toString('hex')
+  const situation = withRestoreTarget(seen, { version: restoreVersion(seen, source.snapshot), token })
+  refuseRestoreOnFindings(situation, preflightFindings(situation, source.snapshot, run.startedAt))
+  const { members, mode } = situation.desired
+  const receivers = sites.slice(0, mode === 'plan' ? 1 : members.length)
+  await withAllScopes<HostSession, string, void>(receivers, withScratchFolder, async (folders) => {
+    const copies = receivers.map((session, index) => ({ session, path: `${folders[index]}/snapshot.db` }))
+    const proven = await run.part('Test the snapshot in a temporary etcd', () =>
+      testSnapshotBeforeRestore(situation, source, copies[0]!).catch((error: unknown) => {
+        throw withState(error, unchangedStateOfRestore(situation))
+      }),
+    )
+    const record = newRestoreRecord(situation, proven, token)
+    keepRestoreForReport(run, record)
+    const continued = begun && isSameRestore(begun, record) ? begun : undefined
+    const { plan, digest } = await publishAndCheckApproval(
+      situation,
+      planRestore(situation, proven, run.startedAt),
+      continued,
+    )
+    if (mode === 'plan') return
+    await carryOutRestore(situation, plan, {
+      record: { ...record, digest, settings: situation.settings },
+      source: await makeRestoreSource(situation, { ...source, ...proven }, copies),
+    })
+  })
+}
+
+const factsForSnapshotChoice = (situation: LookForRestore): SourceContext => {
+  const [{ members }, { hosts }] = [situation.desired, situation.observed]
+  const addresses = [
+    ...members.flatMap((member) => [member.address, peerAddressOf(member)]),
+    ...hosts.flatMap(etcdsOn).flatMap((etcd) => etcd.addresses),
+  ]
+  const inUnits = hosts.flatMap((host) =>
+    ['initial-advertise-peer-urls', 'listen-peer-urls'].flatMap(
+      (flag) => unitSettings(host)?.urls(flag) ?? [],
+    ),
+  )
+  return {
+    placed: runFor(situation.run, situation.desired),
+    clusterId: oldClusterId(situation),
+    machines: hosts.map(({ machine }) => machine),
+    destroyedId: firstDestroyedMember(hosts)?.clusterId,
+    own: { peerUrls: members.map(({ peerUrl }) => peerUrl), addresses, inUnits },
+  }
+}
+
+const isSameRestore = (...records: readonly SharedRecord[]): boolean =>
+  new Set(
+    records.map(({ snapshot, members, version, revokesLeases }) =>
+      JSON.stringify([snapshot.sha256, members, version, revokesLeases]),
+    ),
+  ).size === 1
+
+/**
+ * The suffix of the directory for a host's old data contains no member ID if the host has no data to set
+ * aside.
+ */
+const suffixHasMemberId = (suffix: string): boolean => !suffix.startsWith('removed-unknown-')
+
+/**
+ * Carries out the stages of a restore. A failure before the commit puts the old cluster back. Ends with the
+ * final checks and any client certificates, unless there are stages but no `verify`. Throws Failure.
+ */
+const carryOutRestore = async (
+  situation: LookForRestore,
+  plan: ReadyPlan,
+  given: Pick<RestoreWork, 'record' | 'source'>,
+): Promise<void> => {
+  const { desired, observed, sites } = situation
+  const { clusterId: expectClusterId, token } = given.record
+  const run = runFor(situation.run, { ...desired, health: { ...desired.health, expectClusterId } })
+  const work: RestoreWork = {
+    ...given,
+    hasBegun: begunRestore(situation) !== undefined,
+    formerState: (name) => stateBeforeRestore(situation, name, { token, now: run.startedAt }),
+  }
+  const end = finalChecks(run, { plan, observed, sites })
+  const usual = createApplyContext(run, plan, {
+    ...situation,
+    undone: [],
+    untouched: unchangedStateOfRestore(situation),
+  })
+  // The restored members have the addresses in `hosts`, whatever the old ones had.
+  const context = {
+    ...usual,
+    verify: end.verify,
+    restore: work,
+    hosts: usual.hosts.map((host) => ({ ...host, currentMember: host.member })),
+  }
+  await signAhead(run, plan.stages, context)
+  const reversible = plan.stages.filter(({ kind }) => given.source && REVERSIBLE_STAGES.includes(kind))
+  await carryOut('restore', reversible, context).catch(async (error: unknown) => {
+    throw await undoRestore(context, error)
+  })
+  keepRestoreForReport(run, work.record)
+  const suffix = observed.hosts.map(({ member }) => work.formerState(member).suffix).find(suffixHasMemberId)
+  if (suffix) run.progress.wayBack = { name: `member.${suffix}`, confirm: expectClusterId }
+  await carryOut('restore', plan.stages.slice(reversible.length), context).catch((error: unknown) => {
+    throw withStateAfterCommit(error, run)
+  })
+  if (plan.stages.length > 0 && membersIn(plan.stages, 'verify').length === 0) return
+  await end.close()
+  await issueClientCertificates(run, sites)
+}
+
+/**
+ * Rewords a Failure that came after the commit of a restore: its `state` becomes whether the restored cluster
+ * serves or the restore is unfinished. Adds the advice to finish the restore if the Failure has no advice.
+ * Returns any other error unchanged.
+ */
+const withStateAfterCommit = (error: unknown, { progress }: Run): unknown =>
+  error instanceof Failure
+    ? error.withFacts({
+        state: progress.verdict?.healthy
+          ? 'the cluster is restored and serves clients'
+          : 'the restore is unfinished: any member that runs has the new data, and the old data is kept in a renamed directory',
+        next: error.facts.next ?? FINISH_RESTORE,
+      })
+    : error

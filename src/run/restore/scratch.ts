@@ -1,0 +1,65 @@
+import type { Toolkit } from '../../cluster/places.js'
+import { timeForBytes } from '../../cluster/sizes.js'
+import { Failure } from '../../failure.js'
+import { describeHost } from '../../host/refusal.js'
+import {
+  type ScratchEtcd,
+  type ScratchRequest,
+  toolkitIn,
+  withScratchEtcd,
+  withScratchRelease,
+} from '../../host/scratch-member.js'
+import type { Site } from '../../host/site.js'
+import { examineSnapshotEtcd, type ScratchMember } from '../../observe/keys.js'
+import { makeMaterials } from '../context/materials.js'
+import type { Run } from '../run.js'
+
+export type { ScratchMember }
+
+export interface SnapshotToOpen extends Pick<ScratchRequest, 'bump' | 'skipHash'> {
+  /** An unencrypted snapshot on the host, in a directory that only root can change. */
+  readonly path: string
+  /** The member's own binaries, those in a directory, or a release that is sent for a `uname -m`. */
+  readonly programs:
+    'installed' | { readonly folder: string } | { readonly machine: string; readonly version: string }
+}
+
+/** An upload slower than this many bytes a second counts as stalled. */
+const MIN_UPLOAD_RATE = 50_000
+
+/**
+ * Runs `work` with a temporary etcd that has the data of a snapshot. Nothing stays on the host, even if the
+ * run dies. Throws Failure, also if the file is damaged or the host lacks space.
+ */
+export const withScratchMember = async <T>(
+  run: Run,
+  site: Site,
+  { programs, ...snapshot }: SnapshotToOpen,
+  work: (member: ScratchMember & Pick<ScratchEtcd, 'tryLogin'>) => Promise<T>,
+): Promise<T> => {
+  const materials = makeMaterials(run)
+  const pair = await materials.scratchPair()
+  const open = (toolkit: Toolkit): Promise<T> =>
+    withScratchEtcd(site, { ...snapshot, toolkit, pair }, async (etcd) =>
+      work({ ...(await examineSnapshotEtcd(site, etcd)), tryLogin: etcd.tryLogin }),
+    )
+  const { binDir } = site.layout
+  if (programs === 'installed') return open(installedToolkit(site))
+  if ('folder' in programs) return open(toolkitIn(programs.folder))
+  const { machine, version } = programs
+  const { path: archive, ...facts } = await materials.archiveFor(machine, version)
+  const release = { ...facts, archive, binDir, version, timeoutMs: timeForBytes(facts.size, MIN_UPLOAD_RATE) }
+  return withScratchRelease(site, release, (folder) => open(toolkitIn(folder)))
+}
+
+/** Returns the binaries of a host's member. Throws Failure if they were searched for and not found. */
+const installedToolkit = (site: Site): Toolkit => {
+  const toolkit = site.discovery?.toolkit ?? toolkitIn(site.layout.binDir)
+  if (typeof toolkit !== 'string' && toolkit.programs.etcd !== '') return toolkit
+  throw new Failure({
+    what: 'cannot open the snapshot in a temporary etcd',
+    where: describeHost(site),
+    why: typeof toolkit === 'string' ? toolkit : 'the etcd binary was not found',
+    next: 'set bin-dir to the directory with etcd, etcdctl and etcdutl',
+  })
+}

@@ -1,0 +1,270 @@
+/** Turns `restore-from` into one verified snapshot that can be copied to any host. */
+import { withState } from '../../apply/context.js'
+import { makeSnapshotSource } from '../../apply/snapshot-source.js'
+import { setAsideFolderIn } from '../../cluster/data/old-data.js'
+import {
+  ageAt,
+  type ChosenSnapshot,
+  type RestoreAsked,
+  type SnapshotFileFacts,
+  type StoredSnapshot,
+} from '../../cluster/data/snapshots.js'
+import { folderOf } from '../../cluster/places.js'
+import { byteOrderMismatch } from '../../etcd/storage/byte-order.js'
+import { knownMembers } from '../../etcd/storage/database.js'
+import {
+  ANOTHER_COPY,
+  isBigEndianSnapshot,
+  snapshotFileProblem,
+  minorOfDatabase,
+} from '../../etcd/storage/snapshot-file.js'
+import { inspectSnapshot, readStoredSnapshot, type SnapshotSource } from '../../host/stored-snapshots.js'
+import {
+  chooseSnapshot,
+  factsInName,
+  newestSnapshotsOfLaterClusters,
+  type OwnPeers,
+  refuseSnapshotOfNeighbour,
+  refuseSnapshotOfSuccessor,
+  type SnapshotWanted,
+} from '../../plan/restore/choose-snapshot.js'
+import { describeChosenSnapshot } from '../../report/snapshots.js'
+import { findSnapshotFile, openSnapshotFile, unusableSnapshotFailure } from '../../runner/snapshot-file.js'
+import type { HostSession } from '../../ssh/port.js'
+import { formatAge } from '../../time/format.js'
+import { storedSnapshotsOn } from '../backup/snapshots.js'
+import type { Run } from '../run.js'
+import { findByPath, findInOldData, namedHost } from './source-on-host.js'
+
+export type { SnapshotSource }
+
+/** The facts from the hosts that decide which snapshot is meant. */
+export interface SourceContext {
+  /** The run with the names that the members have in the sessions, if those are not the inputs'. */
+  readonly placed?: Run
+  /** The cluster that is on the hosts now; empty if there is none. */
+  readonly clusterId: string
+  /** The cluster that was destroyed on the hosts; absent if none was. */
+  readonly destroyedId?: string | undefined
+  /** `uname -m` of each host. */
+  readonly machines?: readonly string[]
+  /** Only for a whole restore. */
+  readonly own?: OwnPeers
+  /** The snapshot that an earlier run of the same restore chose. */
+  readonly pinned?: Pick<ChosenSnapshot, 'name' | 'sha256' | 'member' | 'path'> | undefined
+}
+
+/** Chooses and verifies the snapshot, and changes nothing. Throws Failure. */
+export type ChooseSource = (
+  sessions: readonly HostSession[],
+  context: SourceContext,
+) => Promise<SnapshotSource>
+
+type FoundFile = Pick<ChosenSnapshot, 'name' | 'member' | 'path' | 'release' | 'sha256'>
+
+/**
+ * Returns the description of a snapshot file that was read. Throws Failure if the file is unusable, or
+ * differs from the SHA-256 that was recorded for it, if there is one.
+ */
+const requireIntactSnapshot = (
+  found: FoundFile,
+  facts: SnapshotFileFacts,
+  { allowUnhashed }: RestoreAsked,
+): ChosenSnapshot => {
+  const { name, member, path, release } = found
+  const { sha256, size, digestMatches: hasHash } = facts
+  const isReplaced = found.sha256 !== '' && found.sha256 !== sha256
+  const problem =
+    snapshotFileProblem(facts, allowUnhashed) ??
+    (isReplaced && { why: 'it is not the file that was saved under this name', next: ANOTHER_COPY })
+  if (problem) throw unusableSnapshotFailure(path, problem).withFacts({ where: member || undefined })
+  const minor = minorOfDatabase(facts.pages)
+  return {
+    name,
+    member,
+    path,
+    sha256,
+    size,
+    hasHash,
+    minor,
+    release,
+    ...factsInName(name),
+    ...(isBigEndianSnapshot(facts) && { isBigEndian: true }),
+  }
+}
+
+/** etcd reports a database with the other byte order as invalid, which would look like damage. */
+const requireSameByteOrder = (snapshot: ChosenSnapshot, { machines = [] }: SourceContext): void => {
+  const why = machines
+    .map((machine) => byteOrderMismatch(snapshot.isBigEndian === true, machine))
+    .find(Boolean)
+  const next = 'restore it on hosts with the architecture that it was taken on'
+  if (why) throw unusableSnapshotFailure(snapshot.path, { why, next })
+}
+
+const sourceOnRunner = async (run: Run, asked: RestoreAsked, given: string): Promise<SnapshotSource> => {
+  const path = await findSnapshotFile(given)
+  const file = { path, identities: run.inputs.secrets.snapshotIdentities, signal: run.signal }
+  const { name, facts, read } = await openSnapshotFile(file)
+  const snapshot = requireIntactSnapshot({ name, member: '', path, release: '', sha256: '' }, facts, asked)
+  return makeSnapshotSource(snapshot, read, run.live)
+}
+
+const peerUrlsInSnapshot = ({ pages }: SnapshotFileFacts): readonly string[] =>
+  knownMembers(pages, '').rows.flatMap(({ peerUrls }) => peerUrls)
+
+/**
+ * Chooses the wanted snapshot in `snapshot-dir` on all hosts, verifies it, and returns it as the source of a
+ * restore. Throws Failure. The operation `restore` also refuses a snapshot that may be of the wrong cluster,
+ * unless `restore-from` names it.
+ */
+const sourceInSnapshotDir = async (
+  run: Run,
+  asked: RestoreAsked,
+  sessions: readonly HostSession[],
+  wanted: SnapshotWanted,
+  { clusterId, destroyedId, own }: SourceContext,
+): Promise<SnapshotSource> => {
+  const files = (await Promise.all(sessions.map((session) => storedSnapshotsOn(session, wanted.dir)))).flat()
+  const holderOf = (file: StoredSnapshot) => sessions.find(({ member }) => member === file.member)!
+  const stored = chooseSnapshot(files, wanted)
+  const holder = holderOf(stored)
+  const facts = await inspectSnapshot(holder, stored)
+  if (own && wanted.from.kind !== 'name') {
+    if (![clusterId, destroyedId].includes(stored.clusterId))
+      refuseSnapshotOfNeighbour(stored, peerUrlsInSnapshot(facts), own)
+    // The hosts remember a destroy also after another cluster has run there, and lost its data.
+    for (const later of wanted.clusterId === ''
+      ? newestSnapshotsOfLaterClusters(files, stored.clusterId)
+      : [])
+      refuseSnapshotOfSuccessor(later, peerUrlsInSnapshot(await inspectSnapshot(holderOf(later), later)), own)
+  }
+  const snapshot = requireIntactSnapshot(stored, facts, asked)
+  return makeSnapshotSource(snapshot, () => readStoredSnapshot(holder, snapshot), run.live, holder)
+}
+
+/**
+ * Finds and verifies data that was set aside, or a snapshot file at a path on a host, and returns it as the
+ * source of a restore. If `member` is given, only that member's host is inspected. Throws Failure.
+ */
+const sourceAtHostPath = async (
+  run: Run,
+  asked: RestoreAsked,
+  sessions: readonly HostSession[],
+  { path, member }: { readonly path: string; readonly member?: string | undefined },
+): Promise<SnapshotSource> => {
+  const only = member === undefined ? undefined : namedHost(run, sessions, member)
+  const folder = setAsideFolderIn(path)
+  const { holder, facts, found } = await (folder === ''
+    ? findByPath(run, only ? [only] : sessions, path)
+    : findInOldData(run, sessions, { folder, member: only?.member }))
+  // Old data never had a digest, and never left its disk. Its member would have started from this very file.
+  const allowUnhashed = asked.allowUnhashed || folder !== ''
+  const snapshot = {
+    ...requireIntactSnapshot({ ...found, release: '', sha256: '' }, facts, { ...asked, allowUnhashed }),
+    ...found,
+  }
+  const isPruned = folderOf(snapshot.path) === run.inputs.desired.snapshot.dir
+  const read = () => readStoredSnapshot(holder, snapshot)
+  return makeSnapshotSource(snapshot, read, run.live, isPruned ? holder : undefined)
+}
+
+/**
+ * Runs `open` in a log group of its own, then logs the snapshot that it returns and keeps it for the report.
+ * A Failure gets `state` as the state of the hosts.
+ */
+const openAndLogSnapshotSource = (
+  run: Run,
+  state: string,
+  open: () => Promise<SnapshotSource>,
+): Promise<SnapshotSource> =>
+  run.part('Check the snapshot', async () => {
+    const source = await open().catch((error: unknown) => {
+      throw withState(error, state)
+    })
+    const { snapshot } = source
+    run.progress.restored = { snapshot }
+    for (const line of describeChosenSnapshot(snapshot, run.startedAt.toISOString())) run.ci.info(line)
+    return source
+  })
+
+const warnAboutChosenSnapshot = (
+  { ci }: Run,
+  { from }: RestoreAsked,
+  snapshot: ChosenSnapshot,
+  clusterId: string,
+): void => {
+  const { name } = snapshot
+  if (from.kind === 'time')
+    ci.notice(`${name} was taken ${formatAge(ageAt(snapshot, from.time))} before ${from.time}`)
+  if (snapshot.isOldData)
+    ci.warning(
+      `${name} is not a snapshot: it has no checksum, and if etcd was killed, it may lack the last writes`,
+    )
+  else if (!snapshot.hasHash) ci.warning(`${name} has no checksum, so damage in it could go unnoticed`)
+  if (clusterId !== '' && snapshot.clusterId !== '' && snapshot.clusterId !== clusterId)
+    ci.warning(`${name} is from cluster ${snapshot.clusterId}, not from cluster ${clusterId}`)
+}
+
+/**
+ * Warns if `restore-from` is `latest` or a time and some hosts cannot be read. A snapshot stays on one host,
+ * so a newer one may be there.
+ */
+const warnOfUnreadHosts = (
+  run: Run,
+  { from, gone }: RestoreAsked,
+  sessions: readonly HostSession[],
+): void => {
+  const names = run.inputs.desired.members.map(({ name }) => name)
+  const unread = [...names.filter((name) => !sessions.some(({ member }) => member === name)), ...gone]
+  if (['latest', 'time'].includes(from.kind) && unread.length > 0)
+    run.ci.warning(`newer snapshots may be on hosts that cannot be read: ${unread.join(', ')}`)
+}
+
+/**
+ * Returns the function that chooses and verifies the snapshot in `restore-from` once the hosts are known. A
+ * file on the runner is verified at once, so call this before any connection. Throws Failure.
+ */
+export const prepareSource = async (run: Run): Promise<ChooseSource> => {
+  const { restore: asked, health, snapshot: policy } = run.inputs.desired
+  if (asked === undefined) throw new Error('only a restore has a source')
+  const { from } = asked
+  // After a restore the hosts have another cluster, whereas the inputs still name the old one.
+  const clusterMeant = ({ clusterId }: SourceContext) => asked.confirm || health.expectClusterId || clusterId
+  if (from.kind === 'file') {
+    const state = 'no host was contacted and nothing was changed'
+    const source = await openAndLogSnapshotSource(run, state, () => sourceOnRunner(run, asked, from.path))
+    return (_, context) => {
+      requireSameByteOrder(source.snapshot, context)
+      warnAboutChosenSnapshot(run, asked, source.snapshot, clusterMeant(context))
+      return Promise.resolve(source)
+    }
+  }
+  return (sessions, context) =>
+    openAndLogSnapshotSource(run, 'nothing was changed on any host', async () => {
+      const { placed = run, pinned, destroyedId } = context
+      const clusterId = clusterMeant(context)
+      const open = (): Promise<SnapshotSource> => {
+        if (from.kind === 'path') return sourceAtHostPath(placed, asked, sessions, pinned ?? from)
+        if (from.kind === 'name' && setAsideFolderIn(from.name) !== '')
+          return sourceAtHostPath(placed, asked, sessions, pinned ?? { path: from.name })
+        const wanted = pinned ? ({ kind: 'name', name: pinned.name } as const) : from
+        return sourceInSnapshotDir(
+          run,
+          asked,
+          sessions,
+          { from: wanted, clusterId, destroyedId, dir: policy.dir },
+          context,
+        )
+      }
+      if (!pinned) warnOfUnreadHosts(placed, asked, sessions)
+      const source = await open()
+      if (pinned && pinned.sha256 !== source.snapshot.sha256) {
+        const why = 'it has changed since an earlier run of this restore used it'
+        throw unusableSnapshotFailure(source.snapshot.path, { why, next: ANOTHER_COPY })
+      }
+      requireSameByteOrder(source.snapshot, context)
+      warnAboutChosenSnapshot(run, asked, source.snapshot, pinned ? '' : clusterId)
+      return source
+    })
+}

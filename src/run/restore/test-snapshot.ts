@@ -1,0 +1,175 @@
+/** Tests the snapshot of a restore in a scratch member, and gives the stages what they need of it. */
+import type { RestoreSource } from '../../apply/restore-work.js'
+import { revisionBump } from '../../cluster/data/restore-record.js'
+import type { Desired } from '../../cluster/desired.js'
+import { type ClientCounter, clientCounter } from '../../cluster/keys/clients.js'
+import { lossLines } from '../../cluster/keys/keys.js'
+import { authenticationRefusal } from '../../cluster/status/answers.js'
+import { atCurrentAddress } from '../../etcd/settings/settings.js'
+import { errorClause } from '../../failure.js'
+import type { Site } from '../../host/site.js'
+import { countRestoreLoss, countSnapshotClients } from '../../observe/compare-keys.js'
+import { idIfReachable } from '../../observe/offline-data.js'
+import { checkAuthority } from '../../pki/authority.js'
+import { issueForRequest, memberCertificateRequest } from '../../pki/issue.js'
+import { createCa } from '../../pki/new-ca.js'
+import { oldMembersNotInHosts, type RestoreSituation } from '../../plan/restore/old-cluster.js'
+import { planRestoredHosts, type ProvenSnapshot } from '../../plan/restore/restore.js'
+import { needsRelease } from '../../plan/stages/bootstrap.js'
+import { hostOf } from '../../plan/state/hosts.js'
+import type { Look } from '../look.js'
+import type { Run } from '../run.js'
+import { type ScratchMember, withScratchMember } from './scratch.js'
+import type { SnapshotSource } from './source.js'
+
+export type LookForRestore = Look &
+  RestoreSituation & {
+    /** The `settingsDigest` of the inputs, before any of them is filled in from the hosts. */
+    readonly settings: string
+  }
+
+/** A temporary copy of the snapshot on a host. */
+interface Copy {
+  readonly session: Site
+  readonly path: string
+}
+
+/**
+ * Copies the snapshot to the first host, and opens it in a temporary etcd of the release that will run it.
+ * Returns its contents, its clients, how its keys differ from the cluster's, and which of its members outside
+ * `hosts` still answer. Throws Failure.
+ */
+export const testSnapshotBeforeRestore = async (
+  situation: LookForRestore,
+  { snapshot, deliver }: SnapshotSource,
+  copy: Copy,
+): Promise<ProvenSnapshot> => {
+  const { run, desired } = situation
+  await deliver([copy])
+  const first = planRestoredHosts(situation, run.startedAt)[0]!
+  const programs = needsRelease(first)
+    ? { machine: first.host.machine, version: desired.release.version }
+    : 'installed'
+  // etcdutl opens some files whose revision it cannot raise.
+  const bump = revisionBump({ revision: '0', oldRevision: '' })
+  return withScratchMember(
+    run,
+    copy.session,
+    { path: copy.path, programs, bump, skipHash: !snapshot.hasHash },
+    async (scratch) => {
+      const { contents } = scratch
+      const probes = oldMembersNotInHosts(situation, contents.members).map(async (row) => ({
+        name: row.name || row.id,
+        answers: (await idIfReachable(copy.session, row)).length > 0,
+      }))
+      const { login } = copy.session
+      const tried = login && contents.access.isOn ? await scratch.tryLogin(login) : undefined
+      return {
+        snapshot,
+        contents,
+        loginRefusal: tried && authenticationRefusal(tried.stderr),
+        outsiders: await Promise.all(probes),
+        ...(await readClientsAndKeyLoss(situation, scratch)),
+      }
+    },
+  )
+}
+
+/**
+ * Returns which programs use the cluster, inferred from the names of keys, and which keys the restore would
+ * lose or change. Never rejects, because a restore can do without both.
+ */
+const readClientsAndKeyLoss = async (
+  situation: LookForRestore,
+  scratch: ScratchMember,
+): Promise<Pick<ProvenSnapshot, 'clients' | 'loss' | 'goneKeys'>> => {
+  const counter = clientCounter()
+  const [fault, compared] = await Promise.all([
+    countSnapshotClients(scratch, situation.desired.release.version, counter).then(
+      () => ({}),
+      (error: unknown) => ({ unread: errorClause(error) }),
+    ),
+    compareKeys(situation, scratch, counter),
+  ])
+  return { ...compared, clients: { ...counter.result(), ...fault } }
+}
+
+/**
+ * Compares the snapshot's keys with those of an old member that is active, if there is one. Returns lines on
+ * what the restore changes and the number of keys that it loses, and keeps the counts for the report.
+ */
+const compareKeys = async (
+  { run, desired, observed, sites }: LookForRestore,
+  scratch: ScratchMember,
+  counter: ClientCounter,
+): Promise<Pick<ProvenSnapshot, 'loss' | 'goneKeys'>> => {
+  const member = desired.members.find((one) => hostOf(observed, one).service.activeState === 'active')
+  if (member === undefined) return { loss: [] }
+  const { clientUrl } = atCurrentAddress(member, hostOf(observed, member))
+  const loss = await countRestoreLoss(
+    scratch,
+    sites[desired.members.indexOf(member)]!,
+    { endpoint: clientUrl },
+    counter.add,
+  )
+  if (!loss.ok) return { loss: [`its keys could not be compared with those of the cluster: ${loss.reason}`] }
+  const differences = loss.value.prefixes.map(({ prefix, gone, older, back }) => ({
+    prefix,
+    onlyInCluster: gone,
+    changed: older,
+    onlyInSnapshot: back,
+  }))
+  run.progress.restored &&= { ...run.progress.restored, differences }
+  return { loss: lossLines(loss.value), goneKeys: loss.value.gone }
+}
+
+export const makeRestoreSource = async (
+  situation: LookForRestore,
+  { snapshot, contents, deliver, protect }: SnapshotSource & ProvenSnapshot,
+  copies: readonly Copy[],
+): Promise<RestoreSource> => {
+  const { run, desired } = situation
+  const { session, path } = copies[0]!
+  return {
+    contents,
+    protect,
+    quota: Math.min(...planRestoredHosts(situation, run.startedAt).map(({ quota }) => quota)),
+    pems: await createTrialCredentials(run, desired),
+    deliver: async () => {
+      if (copies.length > 1) await deliver(copies.slice(1))
+      return copies.map((copy) => copy.path)
+    },
+    examine: (bump, folder) =>
+      withScratchMember(
+        run,
+        session,
+        { path, bump, programs: session.discovery ? 'installed' : { folder }, skipHash: !snapshot.hasHash },
+        (scratch) => Promise.resolve(scratch.contents),
+      ),
+  }
+}
+
+/**
+ * Creates a temporary CA, certificate and key for the first start of restored members, which accept no other
+ * client. The certificate is for the user root, who may do everything if etcd's authentication is on.
+ */
+const createTrialCredentials = async (
+  run: Run,
+  { members, certificates }: Desired,
+): Promise<RestoreSource['pems']> => {
+  const [now, key] = [new Date(), 'ecdsa-p256'] as const
+  const ca = await createCa(now, 'etcd-deploy restore', key)
+  const { authority } = checkAuthority(ca.certificatePem, ca.privateKeyPem(), now)
+  const request = memberCertificateRequest({
+    member: members[0]!,
+    members,
+    certificates: { ...certificates, mode: 'shared', sans: ['127.0.0.1'] },
+  })
+  const pair = await issueForRequest(
+    authority!,
+    { ...request, key, subject: [['CN', 'root']] },
+    { days: 1, now },
+  )
+  run.keepSecret(pair.privateKeyPem())
+  return () => [ca.certificatePem, pair.certificatePem, pair.privateKeyPem()]
+}
